@@ -21,7 +21,7 @@ else()
   target_compile_options(distributed-core PRIVATE -w)  # the project around it may have stricter rules
 endif()
 if(EMSCRIPTEN AND PROJECT_IS_TOP_LEVEL)
-  # Where millions of draws are made: at -Oz clang inlines not even an array access.
+  # These make millions of random draws, so they may inline any function.
   set_source_files_properties(
     gossip/dissemination.cpp gossip/rumor.cpp hash/md5.cpp partition/point_table.cpp quorum/wars.cpp
     queueing/arrivals.cpp queueing/requests.cpp queueing/routing.cpp

@@ -135,6 +135,10 @@ int main(int count, char** arguments) {
     if (write_png(render_still(*session, options.still), options.picture)) return EXIT_SUCCESS;
     return fail("'" + options.picture + "' cannot be written");
   }
+  // The window has no story column, so it shows the Simulation view unless a task was asked for.
+  const bool has_task =
+      options.link.find("task=") != std::string::npos || session->tasks().index() > 0;
+  if (!has_task) session->play_freely();
   if (options.paused) session->playback().pause(Playback::State::paused_by_script);
 
   const std::string why_not = run_window(*session, options.still.width, options.still.dark);

@@ -5,13 +5,12 @@
 
 lock_holder="tools/${0##*/}${*:+ $*}"
 
-# lock copy|watch|native|web|setup: holds that lock until this shell ends. The commands that it starts share the lock.
+# lock watch|native|web|setup: holds that lock until this shell ends. The commands that it starts share the lock.
 lock() {
   local file=$PWD/build/locks/$1 descriptor
   [[ ${MICROSIMS_LOCKS:-} != *"<$file>"* ]] || return 0
   mkdir -p build/locks
   case $1 in
-    copy) descriptor=5 && exec 5>>"$file" ;;
     watch) descriptor=6 && exec 6>>"$file" ;;
     native) descriptor=7 && exec 7>>"$file" ;; # the native builds, and the tests' logs
     web) descriptor=8 && exec 8>>"$file" ;;    # the WebAssembly builds, and the pages

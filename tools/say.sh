@@ -32,7 +32,7 @@ with_progress() {
     [[ ! -t 1 ]] || printf '\r\033[K' # Ninja's status line has no line break
     printf '    %s: %s%d s so far\n' "$label" "$(done_so_far "$log")" "$due"
     due=$((due + 15))
-  done 5>&- 6>&- 7>&- 8>&- 9>&- & # without the locks of lock.sh
+  done 6>&- 7>&- 8>&- 9>&- & # without the locks of lock.sh
   ticker=$!
   disown "$ticker"
   "$@" || status=$?

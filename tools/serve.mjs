@@ -30,11 +30,12 @@ const TYPES = {
   '.png': 'image/png',
   '.ts': 'text/plain; charset=utf-8',
   '.wasm': 'application/wasm',
+  '.woff2': 'font/woff2',
 };
 
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; " +
-  "style-src 'self'; img-src 'self' data:; frame-ancestors *";
+  "style-src 'self'; font-src 'self'; img-src 'self' data:; frame-ancestors *";
 
 const { port, bind, check, illustrate, watch } = options();
 const folder = watch ? WATCHED_DIST : join(root, 'dist');

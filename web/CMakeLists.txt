@@ -29,7 +29,10 @@ function(add_shipped_module name sims folder)
     set(linker_directory "${CMAKE_BINARY_DIR}")
   endif()
   cmake_path(RELATIVE_PATH folder BASE_DIRECTORY "${linker_directory}" OUTPUT_VARIABLE relative_folder)
-  file(CONFIGURE OUTPUT "${folder}/linker-options.txt" CONTENT "--Map=${relative_folder}/microsims.map")
+  # LLVM gives a function with one caller an inlining bonus of 15,000. The threshold cancels it for all but small
+  # functions, so that a page can load the others later.
+  file(CONFIGURE OUTPUT "${folder}/linker-options.txt"
+       CONTENT "--Map=${relative_folder}/microsims.map -mllvm -inline-threshold=-14900")
   # Any number that equals the address of some data counts as a use of it. So the data begin above 2^18, where code and
   # tables have few numbers; lower down, rewording one sim could add half a KB to the pages of all.
   target_link_options(${name} PRIVATE -sASSERTIONS=0 --closure=1 -sGLOBAL_BASE=266240

@@ -206,8 +206,9 @@ export interface OwnGuide {
 /**
  * Messages that embed.js sends to a loading sim, with no reply. 'microsim-keys' tells the sim that the host will replay
  * each PassedKey.
+ * 'microsim-window' gives the height of the host's window, and is sent again whenever that changes.
  */
-export type HostOffer = OwnGuide | { type: 'microsim-keys' };
+export type HostOffer = OwnGuide | { type: 'microsim-keys' } | { type: 'microsim-window'; height: number };
 
 /** A PageUp, PageDown or Escape key event that the sim forwards to the host page after a click gave it focus. */
 export interface PassedKey {

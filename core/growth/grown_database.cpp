@@ -78,7 +78,7 @@ void GrownDatabase::set_cache_up(bool up) {
 }
 
 bool GrownDatabase::is_leader(std::uint32_t machine) const {
-  return up(machine) && shards_[shard_of(machine)].leader == machine;
+  return up(machine) && answers(shard_of(machine)) && shards_[shard_of(machine)].leader == machine;
 }
 
 void GrownDatabase::set_up(std::uint32_t machine, bool up) {

@@ -115,8 +115,9 @@ class HashRing {
     }
   }
 
-  /// The first `replicas` distinct nodes clockwise from a key, its owner first; all nodes if there
-  /// are fewer.
+  /// The first `replicas` distinct nodes clockwise from a key, its owner first. If fewer nodes have
+  /// a point on the ring, it lists all that do. A node can be too light to earn a point, as the
+  /// last is in a Ketama ring with weights of 1024, 1024 and 5.
   std::vector<NodeId> preference_list(std::string_view key, std::size_t replicas) const {
     return preference_list_of_hash(scheme_.of_key(key), replicas);
   }

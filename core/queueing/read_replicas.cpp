@@ -104,7 +104,10 @@ void ReadReplicas::advance_to(Time time) {
       }
     } else if (next == retry) {
       const Requests::Due due = requests_.pop_retry();
-      if (due.counts) send(due.place);
+      if (due.counts) {
+        tally_.read_retries += requests_[due.place].is_read;
+        send(due.place);
+      }
     } else {
       arrivals_.pop();
       arrive();

@@ -32,6 +32,8 @@ struct Tally {
   std::uint64_t microseconds = 0;    ///< total latency of answered requests, including retries
   CoarseLatencyHistogram latencies;  ///< the same latencies, in ms
 
+  std::uint64_t read_retries = 0;  ///< of the `attempts - sent` retries, those of reads
+
   void add(const Tally& later) {
     if (from == until) from = later.from;
     until = later.until;
@@ -41,6 +43,7 @@ struct Tally {
     stale += later.stale;
     failed += later.failed;
     attempts += later.attempts;
+    read_retries += later.read_retries;
     timeouts += later.timeouts;
     refused += later.refused;
     wasted += later.wasted;

@@ -71,7 +71,7 @@ void ReplicatedRows::put(RowId row, bool deleted) {
     }
     if (!options_.hints || age() - nodes_[owner].down_since > options_.hint_window) continue;
     while (keeper < options_.nodes && !up(keeper)) ++keeper;
-    if (keeper == options_.nodes) break;
+    if (keeper == options_.nodes) continue;
     simulation_.send(client(), keeper++, {Kind::hint, {{row, copy}}, {}, owner});
   }
 }

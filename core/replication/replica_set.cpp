@@ -28,6 +28,7 @@ namespace {
 SingleLeader begun(const ReplicaSetSettings& settings, Generator& rng) {
   SingleLeaderOptions options;
   options.nodes = ReplicaSetSettings::nodes;
+  options.answers_inherited_writes = false;
   SingleLeader cluster(options, rng.split());
   settings.set_ways(cluster);
   for (std::size_t i = 0; i < ReplicaSet::writes_before; ++i) cluster.write(0);
@@ -234,7 +235,9 @@ Time ReplicaSet::furthest_behind() const {
 bool ReplicaSet::waits_for_acks() const {
   if (settings_.mode != ReplicationMode::semi_synchronous || cluster_.degraded()) return false;
   const std::vector<LogEntry>& log = cluster_.log(leader());
-  return cluster_.up(leader()) && !cluster_.writes()[log.back().write - 1].confirmed;
+  const bool is_inherited = log.back().epoch <= failovers_;
+  return cluster_.up(leader()) && !is_inherited &&
+         !cluster_.writes()[log.back().write - 1].confirmed;
 }
 
 bool ReplicaSet::moves() const {

@@ -139,7 +139,7 @@ std::optional<Failover> SingleLeader::promote_best() {
     node.confirmed = 0;
     node.greeted = false;
   }
-  answered_ = 0;
+  answered_ = options_.answers_inherited_writes ? 0 : after.size();
   retry_armed_ = false;
   degraded_ = false;
   ship_to_all_behind();

@@ -65,6 +65,9 @@ struct SingleLeaderOptions {
   Time ack_timeout = simulation::never;
   /// How long a replica takes to apply a write, unless write() gave a time of its own.
   simulation::Latency apply = simulation::Latency::constant(0);
+  /// Whether a new leader acknowledges the pending writes that it got from the old one, as if their
+  /// clients had asked it again. Otherwise those clients never learn the outcome.
+  bool answers_inherited_writes = true;
 };
 
 /// MySQL's default for ack_timeout.
@@ -245,7 +248,7 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   NodeId leader_ = 0;
   std::uint32_t epoch_ = 1;
   std::uint32_t terms_ = 1;   // incremented on a leader or mode change, to cancel old timeouts
-  std::size_t answered_ = 0;  // length of the log prefix already acknowledged to clients
+  std::size_t answered_ = 0;  // length of the log prefix whose clients are owed no answer
   std::uint64_t retry_set_ = 0;
   bool retry_armed_ = false;
   bool degraded_ = false;

@@ -39,6 +39,17 @@ std::uint32_t UserQuery::rows(const Users& users) const {
 std::vector<NodeId> UserQuery::asked(const Placement& placement) const {
   if (kind == QueryKind::join) return placement.asked(Query::join, 0, 0);
   if (column != placement.scheme().column()) return placement.asked(Query::other_column, 0, 0);
+  // A range of countries is a list of values, and a rule can place each one without a lookup.
+  if (column == Column::country && placement.scheme().strategy != Strategy::directory) {
+    std::vector<NodeId> shards;
+    for (NodeId shard = 1; shard <= placement.shards(); ++shard) {
+      bool owns_one = false;
+      for (std::uint32_t country = low; country < high; ++country)
+        owns_one |= placement.owner(country) == shard;
+      if (owns_one) shards.push_back(shard);
+    }
+    return shards;
+  }
   return placement.asked(of_one_value(placement) ? Query::one_key : Query::key_range, low, high);
 }
 

@@ -303,7 +303,19 @@ bool CapTheorem::diverged() const {
   return account_.missing(a, b) > 0 && account_.missing(b, a) > 0;
 }
 
+// A write that returned an error may still have reached its own site.
+bool CapTheorem::has_split_account() const {
+  if (!is_cut() || !diverged()) return false;
+  int paid = 0;
+  for (const SiteRequest& write : protocol_.requests()) {
+    if (!write.writes || write.outcome != SiteRequest::ok) continue;
+    paid += write.value == protocol_.value(0) || write.value == protocol_.value(1);
+  }
+  return paid == 2;
+}
+
 bool CapTheorem::has_conflict() const {
+  if (otherwise_ == Otherwise::site && has_split_account()) return true;
   return has_lost_write_ || (choice_ == Choice::ap && diverged());
 }
 

@@ -166,6 +166,14 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   const SiteRequest* last_active() const;
   std::string result_of(const SiteRequest& request) const;
   std::string result_of_withdrawal(const SiteRequest& request) const;
+  std::string with_missing_cash(std::string result) const;
+  std::string state_of_network() const;
+  /// Whether a partition separates two balances, each with a paid withdrawal that the other lacks.
+  bool has_split_account() const;
+  /// The balance that a stale read got, less the withdrawals that it missed.
+  int correct_balance(const SiteRequest& read) const {
+    return balance(read.value) - account_.missing(read.missed, read.value);
+  }
   /// Whether a majority read was stale, which takes a write that didn't wait for a majority.
   bool has_missed_ap_write(const SiteRequest& read) const;
   void write_value(Json& json, std::uint32_t value) const;

@@ -143,15 +143,22 @@ bool CapTheorem::has_missed_ap_write(const SiteRequest& read) const {
   return read.missed && !read.alone && protocol_.rules().reads == Needs::majority;
 }
 
-std::string CapTheorem::result_of_withdrawal(const SiteRequest& request) const {
-  if (balance(request.value) < 0) return t::told_overdrawn;
-  std::string paid = fill(t::written, {{"client", site_letters[request.client]},
-                                       {"amount", dollars(Account::withdrawal[request.client])}});
-  if (is_paused()) return joined(paid, t::time_is_paused);
+std::string CapTheorem::with_missing_cash(std::string result) const {
   const int deducted = opening_balance() - newest_balance();
-  if (moving() || diverged() || cash_paid() <= deducted) return paid;
-  return joined(
-      paid, fill(t::books_differ, {{"cash", dollars(cash_paid())}, {"amount", dollars(deducted)}}));
+  if (moving() || diverged() || cash_paid() <= deducted) return result;
+  return joined(result, fill(t::books_differ,
+                             {{"cash", dollars(cash_paid())}, {"amount", dollars(deducted)}}));
+}
+
+std::string CapTheorem::result_of_withdrawal(const SiteRequest& request) const {
+  const std::string paid =
+      fill(t::written, {{"client", site_letters[request.client]},
+                        {"amount", dollars(Account::withdrawal[request.client])},
+                        {"value", money(request.value)}});
+  if (has_split_account()) return joined(paid, t::two_values);
+  if (balance(request.value) < 0) return joined(paid, t::told_overdrawn);
+  if (is_paused()) return joined(paid, t::time_is_paused);
+  return with_missing_cash(paid);
 }
 
 // Speaks only of this request, because the meters sum up the earlier ones.
@@ -172,34 +179,62 @@ std::string CapTheorem::result_of(const SiteRequest& request) const {
   if (has_missed_ap_write(request))
     return fill(t::missed_ap_write, {{"client", client}, {"old", money(request.value)}});
   if (request.missed) {
-    return fill(
-        is_cut() ? t::old_answer : t::faster,
-        {{"client", client}, {"old", money(request.value)}, {"new", money(request.missed)}});
+    return fill(is_cut() ? t::old_answer : t::faster, {{"client", client},
+                                                       {"old", money(request.value)},
+                                                       {"new", dollars(correct_balance(request))}});
   }
-  if (is_cut() && diverged() && available()) return t::two_values;
   if (request.writes) return result_of_withdrawal(request);
+  if (has_split_account()) {
+    const std::string read =
+        fill(t::did_read, {{"client", client}, {"value", money(request.value)}});
+    return joined(as_sentence(read), t::two_values);
+  }
   const auto& requests = protocol_.requests();
   const bool has_raced =
       std::any_of(requests.begin(), requests.end(), [&](const SiteRequest& write) {
         return write.writes && write.outcome == SiteRequest::ok &&
                write.version > request.version && write.ended > request.called;
       });
-  return fill(has_raced ? t::concurrent_answer : t::fresh_answer,
-              {{"client", client}, {"value", money(request.value)}, {"time", latency_of(request)}});
+  return with_missing_cash(
+      fill(has_raced ? t::concurrent_answer : t::fresh_answer,
+           {{"client", client}, {"value", money(request.value)}, {"time", latency_of(request)}}));
 }
 
 std::string CapTheorem::status() const {
+  std::string_view last_move;
+  std::string_view last_network_move;
+  for (const Mark& mark : record_.marks()) {
+    if (!mark.command) continue;
+    last_move = mark.id;
+    if (last_move == "heal" || last_move.starts_with("node-")) last_network_move = last_move;
+  }
   if (const SiteRequest* last = last_active()) {
-    bool has_just_healed = false;
-    for (const Mark& mark : record_.marks()) {
-      if (mark.command) has_just_healed = mark.id == "heal";
+    const bool has_healed = last_network_move == "heal" && !is_cut();
+    if (!has_healed || last->outcome != SiteRequest::ok) return result_of(*last);
+    const SiteRequest* first = protocol_.requests().data();
+    const bool began_before_heal = last < first + protocol_.first_measured();
+    if (began_before_heal) return joined(t::healed_in_time, result_of(*last));
+    // Healing clears the other ATM's error from its screen, and a replay never shows it.
+    const SiteRequest* other = last_request_at(1 - last->client);
+    if (other && other >= first + meters_.first_request && other->writes &&
+        other->outcome == SiteRequest::error) {
+      return joined(result_of(*last),
+                    fill(t::refused_earlier, {{"client", site_letters[other->client]}}));
     }
-    if (has_just_healed && last->outcome == SiteRequest::ok)
-      return joined(t::healed_in_time, result_of(*last));
     return result_of(*last);
   }
   if (!outcome_.empty()) return outcome_;
   if (!protocol_.requests().empty() && news_.words == news_of_rules().words) return t::mode_changed;
+  if (last_move == "heal") return joined(as_sentence(t::healed_head), state_of_network());
+  for (NodeId node = 0; node < TwoSites::nodes; ++node) {
+    if (last_move != node_control(node) || !is_up(node)) continue;
+    return joined(as_sentence(fill(t::node_restarted, {{"node", replica_name(node)}})),
+                  state_of_network());
+  }
+  return state_of_network();
+}
+
+std::string CapTheorem::state_of_network() const {
   std::vector<std::string> down;
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
     if (!is_up(node)) down.push_back(replica_name(node));
@@ -215,8 +250,7 @@ std::string CapTheorem::status() const {
   if (moving()) return protocol_.value(0) == protocol_.value(1) ? t::told_whole : t::comparing;
   if (protocol_.requests().empty())
     return reads_then_writes() ? t::reads_come_first : t::one_account;
-  return joined(t::told_whole, fill(t::sites_hold, {{"a", money(protocol_.value(0))},
-                                                    {"b", money(protocol_.value(1))}}));
+  return fill(t::sites_hold, {{"a", money(protocol_.value(0))}, {"b", money(protocol_.value(1))}});
 }
 
 StatusLine CapTheorem::status_line() const {

@@ -125,8 +125,9 @@ void CapTheorem::record_event(const SiteEvent& event) {
                   t::old_value,
                   MarkKind::conflict,
                   "old-value",
-                  fill(t::read_old,
-                       {{"client", client}, {"value", seen}, {"newer", money(request.missed)}}),
+                  fill(t::read_old, {{"client", client},
+                                     {"value", seen},
+                                     {"newer", dollars(correct_balance(request))}}),
                   seen};
       } else {
         report = {Tone::good,
@@ -281,6 +282,7 @@ std::string CapTheorem::describe() const {
   append(text, {" ", fill(t::answered_of,
                           {{"answered", measured.answered}, {"asked", measured.requests}})});
   if (!consistent()) return phrase({text, " ", t::no_register, witness_});
+  if (has_conflict()) return phrase({text, " ", t::conflict_unread});
   std::vector<std::string> overlap;
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
     if (replica(node).is_in_both()) overlap.push_back(replica_name(node));

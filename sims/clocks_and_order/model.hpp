@@ -124,11 +124,18 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   std::optional<std::size_t> rival_at(std::size_t latest) const;
   std::string why_kept(std::size_t kept, std::size_t rival) const;
   std::string why_lost(std::size_t lost, std::size_t kept) const;
+  /// Says that one write's commit wait held up another editor's turn. Empty if it didn't.
+  std::string why_postponed(std::size_t later, std::size_t earlier) const;
+  /// Whether the latest event is the arrival of writes that its node had all seen.
+  bool got_nothing_new() const;
+  /// Names the latest save or message.
+  std::string move_news() const;
+  bool last_write_merged() const;
   bool has_had_siblings() const;
   bool last_two_concurrent() const;
   NodeId second_writer() const;
   Text writer(std::size_t write) const { return editor(event(write).node); }
-  std::string commit_wait_text(std::size_t write) const;
+  std::string commit_wait_text() const;
   std::string status_at_rest() const;
   std::string status() const;
   void record_change(Milliseconds at, NodeId of, const Writes& before);

@@ -10,16 +10,6 @@ using distributed::replication::Service;
 // A call that doesn't wait takes one round trip to its node.
 constexpr auto round_trip = distributed::simulation::milliseconds(10);
 
-// The client's last call if it is a finished read. A reload with replies is two reads, so this
-// returns the first of them if only that one is stale.
-const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client) {
-  const ConsistencyLevels::Feed feed = model.feed(client);
-  const StoreCall *last = feed.last, *first = feed.known[1];
-  if (!last || last->kind != Operation::read || !last->answered()) return nullptr;
-  const bool is_pair = first && first->answered_at == last->sent_at;
-  return is_pair && !model.missed_by(*last) && model.missed_by(*first) ? first : last;
-}
-
 bool sees_only(const ConsistencyLevels& model, NodeId client, std::uint32_t key) {
   const ConsistencyLevels::Feed feed = model.feed(client);
   const StoreCall *seen = feed.known[key], *unseen = feed.known[1 - key];
@@ -32,6 +22,16 @@ bool has_two_orders(const ConsistencyLevels& model) {
 }
 
 }  // namespace
+
+const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client) {
+  const ConsistencyLevels::Feed feed = model.feed(client);
+  const StoreCall* last = feed.last;
+  const StoreCall* first = feed.known[1];
+  if (!last || last->kind != Operation::read || !last->answered()) return nullptr;
+  if (!first || first->answered_at != last->sent_at || !model.missed_by(*first)) return last;
+  return !model.missed_by(*last) || model.anomaly_of(*first) < model.anomaly_of(*last) ? first
+                                                                                       : last;
+}
 
 const StoreCall* latest_read(const ConsistencyLevels& model) {
   const auto& calls = model.store().calls();

@@ -169,7 +169,10 @@ void ConsistencyLevels::declare() {
   };
   controls_.toggle("second-register", t::second_register, uses_reply_);
   Control& cut = controls_.toggle("cut", t::cut, cut_);
-  cut.changed = [this] { act([this] { protocol_.cut_off(2, cut_); }); };
+  cut.changed = [this] {
+    note_move(cut_ ? t::is_cut : t::healed);
+    act([this] { protocol_.cut_off(2, cut_); });
+  };
   cut.mark = MarkKind::cut;
   cut.mark_off = MarkKind::heal;
   controls_.toggle(
@@ -207,7 +210,12 @@ void ConsistencyLevels::declare_moves() {
       controls_
           .button(deliver_id(from, to), fill(t::do_deliver, {{"from", from + 1}, {"to", to + 1}}),
                   MarkKind::write,
-                  [this, from, to] { deliver(lane_of_node(from), lane_of_node(to)); })
+                  [this, from, to] {
+                    const bool is_cut_off = cut_ && (from == 2 || to == 2);
+                    note_move(fill(is_cut_off ? t::is_cut : t::delivered,
+                                   {{"from", from + 1}, {"to", to + 1}}));
+                    deliver(lane_of_node(from), lane_of_node(to));
+                  })
           .when([this, from, to] { return can_deliver(lane_of_node(from), lane_of_node(to)); },
                 t::nothing_held);
     }
@@ -357,6 +365,7 @@ bool ConsistencyLevels::is_idle(NodeId client) const {
 
 void ConsistencyLevels::call(NodeId client, NodeId node, Operation::Kind kind, std::uint32_t key) {
   const StoreCall call{nodes + client, node, kind, key, level_};
+  note_move({});
   answers_alone_ = protocol_.answers_alone(call);
   waiting_.push_back(protocol_.call(call));
 }
@@ -388,6 +397,7 @@ void ConsistencyLevels::restart_protocol() {
     fresh.cut_off(2, cut_);
     fresh.advance_to(protocol_.now());
     replace(std::move(fresh));
+    note_move({});
     waiting_.clear();
     reloads_.clear();
     has_replied_ = false;

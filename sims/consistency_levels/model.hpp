@@ -152,6 +152,9 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   enum class Client : std::uint8_t { a, b, c };
   enum class Node : std::uint8_t { one, two, three };
 
+  /// Makes the status line answer a move on the network, or forget the last one if `words` is empty.
+  void note_move(std::string words);
+  std::string describe_response(NodeId client) const;
   std::string describe_wait(const StoreCall& call) const;
   std::string describe_rest() const;
   std::string describe_miss(const StoreCall& read) const;
@@ -183,6 +186,9 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   std::vector<std::size_t> waiting_;  // calls still awaiting a response
   std::vector<std::size_t> reloads_;  // reads of the reply, after which the client reads the post
   bool answers_alone_ = false;        // whether the last call would survive a partition
+  // The status line opens with whichever came last, so at most one of these is set.
+  std::string move_news_;
+  std::optional<NodeId> answered_client_;
   std::int64_t converged_at_ = Operation::none;
   CheckedHistory live_, draft_;
   bool is_draft_edited_ = false;  // the draft differs from the live history

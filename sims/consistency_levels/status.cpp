@@ -23,6 +23,18 @@ double ConsistencyLevels::time_scale() const {
   return messages.empty() ? std::max(1.5, lag_ms_ / 100.) : 1.5;
 }
 
+void ConsistencyLevels::note_move(std::string words) {
+  move_news_ = std::move(words);
+  answered_client_.reset();
+}
+
+std::string ConsistencyLevels::describe_response(NodeId client) const {
+  const StoreCall* read = judged_read(*this, client);
+  Text words = t::write_acknowledged;
+  if (read) words = missed_by(*read) ? t::read_was_stale : t::read_was_fresh;
+  return fill(words, {{"name", t::people[client]}, {"node", feed(client).last->node + 1}});
+}
+
 std::string ConsistencyLevels::describe_wait(const StoreCall& call) const {
   const bool is_cut_off = cut_ && call.node == 2;
   if (!moving() && (is_cut_off || !waits_for_delivery())) return t::unreachable;
@@ -52,37 +64,55 @@ std::string ConsistencyLevels::describe_miss(const StoreCall& read) const {
                {"node", read.node + 1}});
 }
 
-// For when no call is waiting and the last read wasn't stale.
+// For when no call is waiting.
 std::string ConsistencyLevels::describe_rest() const {
+  if (protocol_.calls().empty()) {
+    // In the order of Service.
+    constexpr Text promises[] = {t::strong_promises, t::session_promises, t::causal_promises,
+                                 t::eventual_promises};
+    return promises[static_cast<std::size_t>(level_)];
+  }
+  if (!is_written(0) && !is_written(1)) return t::nothing_written;
   if (protocol_.agrees()) return t::all_have_it;
+  for (NodeId node = 0; node < nodes; ++node) {
+    if (level_ == Service::causal && is_holding_reply(node))
+      return fill(t::hides_reply, {{"node", node + 1}});
+  }
   if (cut_ && !moving() && !waits_for_delivery()) return t::unreachable;
   const StoreCall& last = protocol_.calls().back();
-  const bool has_just_replied = last.kind == Operation::write && last.key == 1;
-  const Text news = has_just_replied && has_blind_reply(*this) ? t::replied_blind : t::some_lack_it;
+  const bool has_just_replied = answered_client_ && last.kind == Operation::write && last.key == 1;
+  Text news = cut_ && answered_client_ ? t::is_cut : t::some_lack_it;
+  if (has_just_replied && has_blind_reply(*this))
+    news = is_written(0) ? t::replied_blind : t::replied_first;
   if (!waits_for_delivery()) return news;
   return joined(news, t::deliver_cue);
 }
 
 StatusLine ConsistencyLevels::status_line() const {
   if (is_full()) return {.news = full_run, .control = "reset"};
-  if (!waiting_.empty()) return {.news = describe_wait(protocol_.calls()[waiting_.back()])};
-  if (protocol_.calls().empty()) {
-    // In the order of Service.
-    constexpr Text promises[] = {t::strong_promises, t::session_promises, t::causal_promises,
-                                 t::eventual_promises};
-    return {.news = promises[static_cast<std::size_t>(level_)], .control = "write"};
+  std::string opening = move_news_;
+  if (answered_client_ && (is_written(0) || is_written(1))) {
+    const NodeId client = *answered_client_;
+    const StoreCall* read = judged_read(*this, client);
+    // The Causal level hides a reply on purpose, which describe_rest() explains.
+    if (read && (level_ != Service::causal || !is_holding_reply(read->node))) {
+      const Text cause = cut_ && read->node == 2 ? t::is_cut : Text{};
+      if (const std::string miss = describe_miss(*read); !miss.empty())
+        return {.news = joined(miss, cause), .control = "level"};
+    }
+    opening = describe_response(client);
   }
-  if (!is_written(0) && !is_written(1)) return {.news = t::nothing_written, .control = "write"};
-  for (NodeId node = 0; node < nodes; ++node) {
-    if (level_ == Service::causal && is_holding_reply(node))
-      return {.news = fill(t::hides_reply, {{"node", node + 1}}), .control = "read"};
+  const auto& calls = protocol_.calls();
+  StatusLine status;
+  if (waiting_.empty()) {
+    status.news = describe_rest();
+    status.control = !calls.empty() && calls.back().kind == Operation::write ? "read" : "write";
+  } else {
+    status.news = describe_wait(calls[waiting_.back()]);
   }
-  if (const StoreCall* read = latest_read(*this)) {
-    if (std::string miss = describe_miss(*read); !miss.empty())
-      return {.news = std::move(miss), .control = "level"};
-  }
-  const StoreCall& last = protocol_.calls().back();
-  return {.news = describe_rest(), .control = last.kind == Operation::write ? "read" : "write"};
+  const bool repeats_cut = opening == t::is_cut.view() && status.news == t::unreachable.view();
+  if (!repeats_cut) status.news = joined(opening, status.news);
+  return status;
 }
 
 }  // namespace microsims

@@ -79,6 +79,8 @@ std::string ConsistencyLevels::arrow_label(const Message& message) const {
 
 void ConsistencyLevels::record_response(Milliseconds at, const StoreCall& call) {
   const NodeId client = call.client - nodes;
+  move_news_.clear();
+  answered_client_ = client;
   const bool writes = call.kind == Operation::write;
   record_.mark(at, MarkKind::settled, writes ? "written" : "was-read",
                fill(writes           ? t::event_posted

@@ -1,12 +1,9 @@
 // Labels, tooltips, and descriptions for screen readers.
 
-#include <algorithm>
-
 #include "consistent_hash_ring/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 
 #include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -60,6 +57,7 @@ std::string ConsistentHashRing::describe_key(std::size_t index) const {
 }
 
 std::string ConsistentHashRing::node_tooltip(NodeId node) const {
+  if (!nodes().contains(node) && node != change_.node) return texts::not_on_ring;
   if (!nodes().contains(node)) return fill(texts::node_left, {{"node", node_label(node)}});
   const std::string tip = fill(texts::node_tip, {{"node", node_label(node)},
                                                  {"name", nodes().at(node).name},
@@ -108,69 +106,6 @@ std::string ConsistentHashRing::describe_change() const {
     if (keys_[i].migrates()) moves.push_back(describe_move(texts::move_in_list, i));
   }
   return fill(texts::these_moves, {{"change", change}, {"moves", list_of(moves)}});
-}
-
-// The bars of the histogram while it counts the background keys.
-std::string ConsistentHashRing::describe_sample() const {
-  std::vector<std::string> bars;
-  double fewest = max_keys, most = 0;
-  for (const Node& node : nodes()) {
-    const double keys = background_keys()[node.id];
-    fewest = std::min(fewest, keys);
-    most = std::max(most, keys);
-    bars.push_back(
-        fill(texts::sample_bar, {{"node", node_label(node.id)}, {"count", number_text(keys, 0)}}));
-  }
-  std::string text = nodes().size() <= default_max_nodes
-                         ? fill(texts::sample_bars, {{"bars", list_of(bars)}})
-                         : fill(texts::sample_between, {{"fewest", number_text(fewest, 0)},
-                                                        {"most", number_text(most, 0)}});
-  if (const double gain = background_gain(change_.node); gain != 0) {
-    append(text, {" ", fill(gain > 0 ? texts::sample_joined : texts::sample_left,
-                            {{"node", node_label(change_.node)},
-                             {"count", number_text(gain > 0 ? gain : -gain, 0)}})});
-  }
-  return text;
-}
-
-std::string ConsistentHashRing::describe() const {
-  std::string text;
-  if (is_comparing() && can_show_hash_mod())
-    text =
-        fill(texts::told_comparing, {{"count", change_.by_hash_mod}, {"all", keys_.size()}}) + " ";
-  // The story draws the sample in place of the keys on the ring, so their counts would mislead.
-  if (counts_background()) {
-    return phrase({text, fill(texts::ring_of_sample, {{"nodes", nodes().size()}}), " ",
-                   fill(texts::vnodes_now, {{"count", vnodes_}}), " ", describe_sample(),
-                   followed() ? " " + describe_key(*followed()) : ""});
-  }
-  text += fill(texts::ring_now, {{"nodes", nodes().size()}, {"keys", keys_.size()}});
-  if (change_.kind != Kind::vnodes)
-    append(text, {" ", fill(texts::vnodes_now, {{"count", vnodes_}})});
-  std::vector<std::string> parts;
-  std::size_t fewest = max_keys, most = 0;
-  std::vector<std::vector<std::size_t>> keys_by_node(max_nodes + 1);
-  for (std::size_t i = 0; i < keys_.size(); ++i) keys_by_node[holder(keys_[i])].push_back(i);
-  for (const Node& node : nodes()) {
-    const std::vector<std::size_t>& held = keys_by_node[node.id];
-    fewest = std::min(fewest, held.size());
-    most = std::max(most, held.size());
-    std::vector<std::string> names;
-    for (const std::size_t key : held) {
-      if (keys_.size() <= max_named_keys) names.push_back(key_label(key));
-    }
-    parts.push_back(
-        fill(names.empty() ? texts::owns : texts::owns_these,
-             {{"node", node_label(node.id)}, {"count", held.size()}, {"keys", list_of(names)}}));
-  }
-  append(text, {" ", nodes().size() <= default_max_nodes
-                         ? as_sentence(list_of(parts))
-                         : fill(texts::owns_between, {{"fewest", fewest}, {"most", most}})});
-  if (!has_moved_slider()) append(text, {" ", as_sentence(counter())});
-  const std::string change = describe_change();
-  if (!change.empty()) append(text, {" ", change});
-  if (const auto key = followed()) append(text, {" ", describe_key(*key)});
-  return text;
 }
 
 std::string ConsistentHashRing::describe_methods() const {

@@ -125,6 +125,8 @@ void ConsistentHashRing::declare() {
       .when([this] { return change_.is_membership() && !is_migrating(); }, texts::needs_change);
   controls_.choice("layout", texts::layout, layout_, layouts).changed = restart;
   declare_touches();
+  controls_.button("show-ring", texts::show_ring, [this] { end_comparison(); })
+      .when([this] { return is_comparing(); }, texts::shows_ring);
   controls_.place(ControlPlace::parameter, parameters);
 }
 
@@ -205,17 +207,20 @@ void ConsistentHashRing::add_node() {
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   auto& chosen = placements_.degrees[node - 1];
+  const bool keeps_sample = change_.keeps_sample;
   if (!nodes().contains(node)) {
     if (degrees == 0) return;
     chosen = {degrees, 0};
-    return change_nodes(node, true);
+    change_nodes(node, true);
+    change_.keeps_sample = keeps_sample;
+    return;
   }
   if (chosen[token] == degrees) return;
   chosen[token] = degrees;
   ring_ = ring_with(vnodes_);
   if (!has_changed_nodes()) preview_join();
   spreads_.clear();
-  change_ = {.kind = Kind::placed, .node = node};
+  change_ = {.kind = Kind::placed, .node = node, .keeps_sample = keeps_sample};
   change_.moved = place_keys();
   total_migrated_ += change_.moved;
   schedule_moves();
@@ -261,6 +266,12 @@ void ConsistentHashRing::remove_node() {
 void ConsistentHashRing::start_demo(Demo demo) {
   demo_ = demo;
   demo_left_ = duration_of(demo);
+}
+
+void ConsistentHashRing::end_comparison() {
+  demo_ = Demo::lookup;
+  demo_left_ = 0ms;
+  change_.was_compared = true;
 }
 
 float ConsistentHashRing::demo_progress(Demo demo) const {
@@ -441,6 +452,10 @@ std::vector<ConsistentHashRing::Load> ConsistentHashRing::loads() const {
 }
 
 double ConsistentHashRing::background_gain(NodeId node) const {
+  if (const auto result = relief()) {
+    if (node == change_.node) return result->taken;
+    return node == result->neighbor ? -result->taken : 0;
+  }
   if (!change_.is_membership() || bound() != 0) return 0;
   const Ring& before = compared_.before;
   if (!before.nodes().contains(node)) return background_keys()[node];

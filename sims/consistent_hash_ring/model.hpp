@@ -70,9 +70,11 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
     int moved = 0;       // keys that migrated as a result
     int reassigned = 0;  // keys that a rebuilt ring gave a new owner, relative to vnodes_before
     int vnodes_before = 0;
-    int by_hash_mod = 0;        // how many of the same keys hash % N would have moved
-    int already_leaving = 0;    // keys that were in flight from the node when it was removed
-    bool keeps_sample = false;  // the slider is back at 1, and its bars stay for this change
+    int by_hash_mod = 0;      // how many of the same keys hash % N would have moved
+    int already_leaving = 0;  // keys that were in flight from the node when it was removed
+    bool keeps_sample =
+        false;  // the slider is back at 1, and its bars stay while nodes are dragged
+    bool was_compared = false;  // the user has come back from hash % N
 
     bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
   };
@@ -93,6 +95,14 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   struct Handover {
     Point start, end;
     NodeId from, to;
+  };
+
+  /// What a node that was placed by hand does for the load, compared with the same ring without it.
+  struct Relief {
+    enum class Verdict { wrong_arc, too_little, too_much, relieved } verdict;
+    NodeId neighbor;  // the next node clockwise
+    double had;       // its background keys without the placed node
+    double taken;     // how many of those the placed node has
   };
 
   /// A timed explanation that leaves the ring unchanged.
@@ -173,6 +183,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::vector<Load> loads() const;
   /// The same in detail. A removed node keeps its place until the next change.
   std::vector<Pile> piles() const;
+  /// The background keys' piles on a ring that has one token per node, one of which is being placed.
+  static std::vector<Pile> piles_on(const Ring& planned, NodeId placed);
   /// Whether loads() counts the 10,000 background keys instead of the keys on the ring.
   bool counts_background() const { return counted_ == Counted::background || change_.keeps_sample; }
   /// How many background keys each node owns, indexed by node number.
@@ -183,9 +195,15 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   bool compares_evenness() const;
   /// Whether the last change was to the virtual nodes, and not just as an initial setting.
   bool has_moved_slider() const { return change_.kind == Kind::vnodes && !record_.marks().empty(); }
-  /// How many background keys a node gained in the last join or removal, without a load limit. A
-  /// loss is negative.
+  /// How many background keys a node gained in the last join, removal or relief(), without a load
+  /// limit. A loss is negative.
   double background_gain(NodeId node) const;
+  /// The node that owns the most background keys.
+  NodeId busiest() const;
+  /// Whether the slider is back at 1, with the bars to show how uneven that is and a node to spare.
+  bool awaits_new_node() const;
+  /// There is one if the last change placed a node's only token, and the bars count background keys.
+  std::optional<Relief> relief() const;
   /// The tallest bar as a multiple of the average.
   double peak_load() const;
   /// The load limit as a multiple of the average, or 0 if there is none.
@@ -227,7 +245,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::string describe_methods() const;
   std::string describe_spread() const;
 
-  /// Whether the comparison with hash % N is on screen. It stays until the ring changes.
+  /// Whether the comparison with hash % N is on screen. It stays until the user leaves it or the
+  /// ring changes.
   bool is_comparing() const { return demo_ == Demo::hash_mod; }
 
   /// A long migration plays faster, so that nobody waits more than three seconds for its result.
@@ -238,6 +257,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
   std::string describe() const override;
+  SceneSummary summary() const override;
+  std::optional<std::string> response() const override;
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
 
@@ -255,6 +276,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void add_node();
   void remove_node();
   void start_demo(Demo demo);
+  void end_comparison();
   void declare_touches();
   void place(NodeId node, unsigned token, int degrees);
   void pick(NodeId node);
@@ -272,7 +294,11 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   std::string describe_move(Text sentence, std::size_t key) const;
   std::string describe_change() const;
   std::string describe_evenness() const;
-  std::string describe_sample() const;
+  std::string describe_relief(const Relief& result) const;
+  std::string describe_range() const;
+  std::string describe_sample_change() const;
+  std::vector<std::string> summary_items() const;
+  std::string explain_change() const;
   Text outcome() const;
   std::string news() const;
   Idea next_idea() const;

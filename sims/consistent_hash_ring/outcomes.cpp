@@ -44,6 +44,43 @@ std::vector<Pile> ConsistentHashRing::piles() const {
   return piles;
 }
 
+std::vector<Pile> ConsistentHashRing::piles_on(const Ring& planned, NodeId placed) {
+  std::vector<Pile> piles;
+  const distributed::Balance balance = distributed::key_balance(planned, key_names());
+  for (const distributed::Share& each : balance.shares)
+    piles.push_back({.node = each.node, .kept = std::round(each.share * max_keys)});
+  Pile& own = piles[planned.nodes().index(placed)];
+  std::swap(own.kept, own.gained);
+  const NodeId neighbor = planned.next(planned.points_of(placed)[0] + 1).owner;
+  piles[planned.nodes().index(neighbor)].lost = own.gained;
+  return piles;
+}
+
+distributed::NodeId ConsistentHashRing::busiest() const {
+  const std::vector<double>& loads = background_keys();
+  return static_cast<NodeId>(std::max_element(loads.begin(), loads.end()) - loads.begin());
+}
+
+bool ConsistentHashRing::awaits_new_node() const {
+  return has_moved_slider() && vnodes_ == 1 && compares_evenness() &&
+         keys_.size() <= max_named_keys && nodes().size() < default_max_nodes;
+}
+
+std::optional<ConsistentHashRing::Relief> ConsistentHashRing::relief() const {
+  if (!counts_background() || change_.kind == Kind::left) return std::nullopt;
+  const auto arc = handover();
+  if (!arc || !placements_.has(change_.node)) return std::nullopt;
+  const std::vector<double>& loads = background_keys();
+  const double taken = loads[change_.node];
+  const double had = loads[arc->from] + taken;
+  // Half of a very long arc can still be the longest, so a roughly even split always counts.
+  auto verdict = Relief::Verdict::relieved;
+  if (loads[busiest()] > had) verdict = Relief::Verdict::wrong_arc;
+  if (busiest() == arc->from && taken < had / 3) verdict = Relief::Verdict::too_little;
+  if (busiest() == change_.node && taken > 2 * had / 3) verdict = Relief::Verdict::too_much;
+  return Relief{verdict, arc->from, had, taken};
+}
+
 double ConsistentHashRing::background_keys_with(int vnodes, NodeId node) const {
   return std::round(spread_with(vnodes).shares[nodes().index(node)].share * max_keys);
 }

@@ -11,9 +11,38 @@ namespace microsims {
 
 namespace texts = consistent_hash_ring_texts;
 
+namespace {
+
+using Verdict = ConsistentHashRing::Relief::Verdict;
+
+Text sentence_for(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::wrong_arc:
+      return texts::relief_wrong_arc;
+    case Verdict::too_little:
+      return texts::relief_too_little;
+    case Verdict::too_much:
+      return texts::relief_too_much;
+    case Verdict::relieved:
+      break;
+  }
+  return texts::relieved;
+}
+
+}  // namespace
+
+std::string ConsistentHashRing::describe_relief(const Relief& result) const {
+  return fill(sentence_for(result.verdict), {{"node", node_label(change_.node)},
+                                             {"neighbor", node_label(result.neighbor)},
+                                             {"busiest", node_label(busiest())},
+                                             {"had", number_text(result.had, 0)},
+                                             {"taken", number_text(result.taken, 0)}});
+}
+
 // Quotes only numbers that the slider and the histogram show.
 std::string ConsistentHashRing::describe_evenness() const {
-  if (!compares_evenness()) return fill(texts::arcs_each, {{"count", vnodes_}});
+  if (!compares_evenness()) return fill(texts::arc_per_vnode, {{"count", vnodes_}});
+  if (vnodes_ == 1) return fill(texts::busiest_is, {{"node", node_label(busiest())}});
   double most = 0;
   double before = 0;
   for (const Node& node : nodes()) {
@@ -64,6 +93,7 @@ std::string ConsistentHashRing::news() const {
     return fill(texts::versus_hash_mod,
                 {{"count", change_.by_hash_mod}, {"moved", change_.moved}, {"all", keys_.size()}});
   }
+  if (const auto result = relief(); result && !is_migrating()) return describe_relief(*result);
   // The nodes that gave up or inherited the changed node's arcs.
   std::bitset<max_nodes + 1> neighbors;
   const Ring& with = compared_.joined() ? compared_.after : compared_.before;
@@ -83,23 +113,49 @@ std::string ConsistentHashRing::news() const {
   return news;
 }
 
-// The tour leads from one change to hash % N, then to virtual nodes, and to a join that they spread out.
+// The tour leads from one change to hash % N and two virtual nodes, and the reader slides on to fifty.
+// It ends back at one, because dragging one of fifty virtual nodes would hardly change the load.
 Idea ConsistentHashRing::next_idea() const {
   if (moving() || change_.kind == Kind::none || bound() != 0 || replicas() > 1) return {};
+  if (awaits_new_node() || relief()) return {stage_texts::story_start, "story"};
   if (vnodes_ == 1) {
-    if (change_.is_membership() && !is_comparing() && can_show_hash_mod())
+    if (change_.is_membership() && !is_comparing() && !change_.was_compared && can_show_hash_mod())
       return {texts::compare_hash_mod, "compare-hash-mod"};
-    return {texts::idea_vnodes, "vnodes=50"};
+    // The bars go on counting the same keys, so that only one thing changes.
+    return {texts::idea_two_vnodes, counts_background() ? "vnodes=2" : "vnodes=2,histogram=shown"};
   }
-  if (change_.kind == Kind::vnodes && nodes().size() < node_limit_)
-    return {texts::idea_add, "add-node"};
-  return {stage_texts::story_start, "story"};
+  if (vnodes_ < 50) return {};
+  if (!counts_background() || keys_.size() > max_named_keys || nodes().size() > default_max_nodes)
+    return {stage_texts::story_start, "story"};
+  // A full ring has no spare, so one of its nodes comes off for the reader to put back.
+  if (nodes().size() == default_max_nodes) return {texts::idea_move_node, "remove-node,vnodes=1"};
+  return {texts::idea_by_hand, "vnodes=1"};
 }
 
 StatusLine ConsistentHashRing::status_line() const {
-  return {.news = news(),
-          .control = nodes().size() < node_limit_ ? "add-node" : "remove-node",
-          .idea = next_idea()};
+  StatusLine status{.news = news(),
+                    .control = nodes().size() < node_limit_ ? "add-node" : "remove-node",
+                    .idea = next_idea()};
+  if (moving() || is_comparing() || keys_.size() > max_named_keys) return status;
+  if (vnodes_ > 1 && vnodes_ < 50 && change_.kind != Kind::none && bound() == 0 &&
+      replicas() == 1) {
+    status.words = counts_background() ? texts::slide_on : texts::move_slider;
+    status.control = "vnodes";
+    status.value = 50.0;
+    status.invitation = Command{status.control, status.value};
+    return status;
+  }
+  // The hand rests on the node. Its command needs an angle, which is arbitrary so as not to be a hint.
+  if (awaits_new_node()) {
+    status.words = fill(texts::invite_drag,
+                        {{"node", node_label(spare())}, {"busiest", node_label(busiest())}});
+    status.invitation = Command{placement_id(spare(), 0), 360.0};
+  } else if (const auto result = relief(); result && result->verdict != Verdict::relieved) {
+    const bool is_at_top = placements_.degrees[change_.node - 1][0] == 360;
+    status.words = fill(texts::invite_again, {{"node", node_label(change_.node)}});
+    status.invitation = Command{placement_id(change_.node, 0), is_at_top ? 180.0 : 360.0};
+  }
+  return status;
 }
 
 }  // namespace microsims

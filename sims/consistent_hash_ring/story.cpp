@@ -253,7 +253,9 @@ const tasks::Story& consistent_hash_ring_story() {
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
           [](Text sentence, const ConsistentHashRing& ring) {
-            return fill(sentence, {{"key", key_label(ring.probe(ring.found()).index)}});
+            const auto probe = ring.probe(ring.found());
+            return fill(sentence,
+                        {{"key", key_label(probe.index)}, {"angle", degrees_text(probe.point)}});
           },
       .unrelated_controls = "follow-key",
       .drawn_controls = "add-node,vnodes"};

@@ -26,8 +26,11 @@ struct ScenePlan {
 
 struct FigurePlan {
   Stretch radius;
+  Stretch sampled_radius;  // while the bars count 10,000 keys
   float token, margin = 0;
   float left, legend_width, right;  // across the histogram, around its piles
+  float legend_row =
+      0;  // if not 0, the legend of 10,000 keys goes below the bars, in a row this tall
 };
 
 struct Plans {
@@ -37,11 +40,12 @@ struct Plans {
 
 constexpr Plans wide_plans{
     .figure = {.radius = {172, 256},
+               .sampled_radius = {162, 188},
                .token = 23,
                .margin = 180,
-               .left = 24,
-               .legend_width = 132,
-               .right = 156},
+               .left = 12,
+               .legend_width = 156,
+               .right = 168},
     .alone = {.dial = {.center = {500, 277}, .radius = 201, .token = 31},
               .zone = wide_board,
               .dock = {500, 262},
@@ -53,7 +57,13 @@ constexpr Plans wide_plans{
                   .legend = {.x = 654, .y = 502, .width = 342, .height = 56},
                   .piles = {.x = 650, .y = 108, .width = 348, .height = 394}}};
 constexpr Plans narrow_plans{
-    .figure = {.radius = {120, 180}, .token = 15, .left = 4, .legend_width = 84, .right = 2},
+    .figure = {.radius = {120, 180},
+               .sampled_radius = {110, 140},
+               .token = 15,
+               .left = 4,
+               .legend_width = 84,
+               .right = 2,
+               .legend_row = 17},
     .alone = {.dial = {.center = {195, 184}, .radius = 136, .token = 19},
               .zone = {.width = 390, .height = 372},
               .dock = {195, 174},
@@ -64,17 +74,23 @@ constexpr Plans narrow_plans{
                   .legend = {.x = 6, .y = 314, .width = 82, .height = 96},
                   .piles = {.x = 88, .y = 330, .width = 300, .height = 80}}};
 
-// The ring is as large as the board allows, and the histogram gets the rest.
-ScenePlan figure_plan(const Board& board, const FigurePlan& plan) {
+// The ring is as large as the board allows, and the histogram gets the rest. With 10,000 keys the bars
+// are the result, so the ring makes room for them.
+ScenePlan figure_plan(const Board& board, const FigurePlan& plan, bool is_sampled) {
   Box rest = board.bounds();
   Dial dial{.center = {}, .radius = 0, .token = plan.token};
   const float rim = dial.reach() + 2;
   dial.radius = std::min(board.stretch(plan.radius), rest.width / 2 - rim);
+  dial.radius +=
+      (board.stretch(plan.sampled_radius) - dial.radius) * board.phase("sampled", is_sampled);
   const Box zone = cut_top(rest, 2 * (dial.radius + rim));
   dial.center = zone.center();
   cut_left(rest, plan.left);
   cut_right(rest, plan.right);
-  const Box legend = cut_left(rest, plan.legend_width);
+  const bool has_legend_row = is_sampled && plan.legend_row > 0;
+  if (has_legend_row) cut_bottom(rest, 2);  // keeps descenders clear of the board's edge
+  const Box legend =
+      has_legend_row ? cut_bottom(rest, plan.legend_row) : cut_left(rest, plan.legend_width);
   return {.dial = dial,
           .zone = zone,
           .dock = {zone.right() - 3 * plan.token, 1.5f * plan.token},
@@ -132,18 +148,24 @@ struct RingScene {
       const Chip chip = chip_of(token.node);
       const Box face = dial.face(token.at);
       if (board.canvas().hides_chips) {
-        hang_chips(board, face, {{chip}});
+        hang_chips(board, face, {.all = {chip}, .is_owner_tappable = !token.is_movable});
       } else if (!board.offers(chip.action.command)) {
         board.explain_inert(face);
       } else {
-        touch::tap_also(board.canvas(), ring, board.to_canvas(face), chip.action.command);
+        if (!token.is_movable)
+          touch::tap_also(board.canvas(), ring, board.to_canvas(face), chip.action.command);
         if (token.index == 0 && ring.nodes().contains(token.node)) tokens.push_back(&token);
       }
     }
     if (tokens.empty() || hang_chips_on(tokens)) return {};
     for (const Token* token : tokens) {
-      touch::tap(board.canvas(), ring, board.to_canvas(dial.face(token->at)),
-                 chip_of(token->node).action);
+      const Box face = board.to_canvas(dial.face(token->at));
+      const touch::Action action = chip_of(token->node).action;
+      if (token->is_movable) {
+        touch::conceal(board.canvas(), ring, face, action, false);  // a tap lifts it instead
+      } else {
+        touch::tap(board.canvas(), ring, face, action);
+      }
     }
     if (!board.allows(chip_of(tokens[0]->node).action.command)) return {};
     return board.shows(Part::lookup) ? texts::select_to_pick : texts::select_to_remove;
@@ -266,12 +288,12 @@ struct RingScene {
       // In the figure, the piles reach up to the ring, or to a node that stands below it.
       Box piles = plan.piles;
       if (is_figure) cut_top(piles, lowest + 0.5f * em - piles.y);
-      draw_histogram(board, ring, plan.legend, piles);
+      draw_histogram(board, ring, picture.piles(), plan.legend, piles);
     }
     if (picture.probe() || picture.handover() || picture.shows_sample()) explain();
     draw_zero();
     const Text instruction = offer_actions();
-    const bool is_in_hub = is_figure && dial.radius > 10.5f * em;
+    const bool is_in_hub = is_figure && !picture.invites_spare() && dial.radius > 10.5f * em;
     if (is_figure) {
       draw_counter(board, ring, picture, is_in_hub ? instruction : Text{});
     } else {
@@ -293,8 +315,8 @@ void microsims::ConsistentHashRingView::draw(Canvas& canvas, const Box& area,
   if ((board.has_layout(Layout::buckets) || model.is_comparing()) && model.can_show_hash_mod())
     return draw_buckets(board, model);
   const Plans& plans = board.pick(wide_plans, narrow_plans);
-  const ScenePlan plan = board.has_layout(Layout::specified)   ? figure_plan(board, plans.figure)
-                         : board.has_layout(Layout::with_load) ? plans.with_load
-                                                               : plans.alone;
+  ScenePlan plan = board.has_layout(Layout::with_load) ? plans.with_load : plans.alone;
+  if (board.has_layout(Layout::specified))
+    plan = figure_plan(board, plans.figure, model.counts_background());
   RingScene{board, model, plan}.draw();
 }

@@ -65,15 +65,31 @@ std::string division_text(const distributed::Nodes& nodes, NodeId owner) {
                  node_label(owner), ")"});
 }
 
-// The arithmetic for the first key. A hash has too many digits to go on every card.
-std::string worked_example(const ConsistentHashRing& ring, ConsistentHashRing::Owners owners) {
+// The arithmetic for the first key that moves. A hash has too many digits to go on every card.
+std::string worked_example(const ConsistentHashRing& ring,
+                           std::span<const ConsistentHashRing::Owners> all) {
+  std::size_t key = 0;
+  while (key + 1 < all.size() && all[key].before == all[key].after) ++key;
+  const auto owners = all[key];
   const auto& change = ring.compared_change();
-  const std::string hash = std::to_string(distributed::xxh64(key_names(1).front()));
-  std::string words = fill(texts::full_hash, {{"key", key_label(0)}, {"hash", hash}});
+  const std::string hash = std::to_string(distributed::xxh64(key_names(key + 1).back()));
+  std::string words = fill(texts::full_hash, {{"key", key_label(key)}, {"hash", hash}});
   append(words, {"  ", division_text(change.before.nodes(), owners.before)});
   if (ring.has_changed_nodes())
     append(words, {"\u00a0→\u00a0", division_text(change.after.nodes(), owners.after)});
   return words;
+}
+
+void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
+  const std::string title = fill(texts::hash_mod, {{"count", ring.nodes().size()}});
+  if (ring.is_comparing()) {
+    const Box corner = cut_left(row, chip_size(board, texts::show_ring).x + 0.4f * board.em());
+    draw_chip(board, corner.center(), {texts::show_ring, {{"show-ring", {}}}});
+    // Keep the title centered on the board if there is room.
+    if (board.fits(title, row.width - corner.width, {Size::figure})) cut_right(row, corner.width);
+  }
+  board.text(row.center(), title,
+             board.shrunk_to_fit(title, row.width - board.em(), {Size::figure}));
 }
 
 }  // namespace
@@ -159,10 +175,9 @@ std::string worked_example(const ConsistentHashRing& ring, ConsistentHashRing::O
     }
   }
 
-  board.text(heading.center(), fill(texts::hash_mod, {{"count", ring.nodes().size()}}),
-             {Size::figure});
+  draw_heading(board, ring, heading);
   const float width = board.bounds().width - em;
-  draw_note(board, example.center(), worked_example(ring, owners.front()), Align::center, width);
+  draw_note(board, example.center(), worked_example(ring, owners), Align::center, width);
   // A count that is still rising would disagree with the status line.
   if (!ring.has_changed_nodes() || progress < 0.9f) {
     draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);

@@ -1,5 +1,7 @@
 #include "consistent_hash_ring/view_drag.hpp"
 
+#include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "consistent_hash_ring/texts.hpp"
@@ -25,27 +27,67 @@ double clockwise(double from, double to) {
   return to > from ? to - from : to - from + 360;
 }
 
-// The angles of the tokens that are drawn as nodes, other than the one that is being dragged.
-std::vector<double> other_tokens(const ConsistentHashRing& ring, NodeId node, unsigned token) {
-  std::vector<double> angles;
+struct OtherToken {
+  double degrees;
+  NodeId node;
+};
+
+// The tokens that are drawn as nodes, other than the one that is being dragged.
+std::vector<OtherToken> other_tokens(const ConsistentHashRing& ring, NodeId node, unsigned token) {
+  std::vector<OtherToken> tokens;
   for (const distributed::Node& other : ring.nodes()) {
     for (unsigned i = 0; i < (ring.vnodes() == 2 ? 2U : 1U); ++i) {
-      if (other.id != node || i != token) angles.push_back(Ring::degrees(ring.home_of(other, i)));
+      if (other.id != node || i != token)
+        tokens.push_back({Ring::degrees(ring.home_of(other, i)), other.id});
     }
   }
-  return angles;
+  return tokens;
 }
 
-// Halfway from a key to whatever comes next, if a token fits there.
-std::optional<int> spot_after(const ConsistentHashRing& ring, std::size_t key,
-                              std::span<const double> tokens) {
-  const double from = Ring::degrees(ring.keys()[key].point);
-  double gap = 360;
-  for (const double token : tokens) gap = std::min(gap, clockwise(from, token));
-  for (const auto& other : ring.keys())
-    gap = std::min(gap, clockwise(from, Ring::degrees(other.point)));
+OtherToken token_after(double from, std::span<const OtherToken> tokens) {
+  return *std::min_element(tokens.begin(), tokens.end(), [from](const auto& a, const auto& b) {
+    return clockwise(from, a.degrees) < clockwise(from, b.degrees);
+  });
+}
+
+// The destinations for a tap or the keyboard, as a name for each angle from 0° that is one.
+using SpotNames = std::array<std::string, 360 / snap>;
+
+// The middle of a gap, if a token fits there.
+std::optional<int> halfway(double from, double gap) {
   const int degrees = snapped(from + gap / 2);
-  return clockwise(from, degrees) <= gap - 1 ? std::optional{degrees} : std::nullopt;
+  return clockwise(from, degrees) <= gap - 1 ? std::optional{degrees % 360} : std::nullopt;
+}
+
+SpotNames spots_after_keys(const ConsistentHashRing& ring, std::span<const OtherToken> tokens) {
+  SpotNames spots;
+  for (std::size_t key = 0; key < ring.keys().size(); ++key) {
+    const double from = Ring::degrees(ring.keys()[key].point);
+    const OtherToken next = token_after(from, tokens);
+    double gap = clockwise(from, next.degrees);
+    for (const auto& other : ring.keys())
+      gap = std::min(gap, clockwise(from, Ring::degrees(other.point)));
+    if (const auto degrees = halfway(from, gap)) {
+      spots[*degrees / snap] = fill(texts::after_key, {{"angle", phrase({*degrees, "°"})},
+                                                       {"key", key_label(key)},
+                                                       {"node", node_label(next.node)}});
+    }
+  }
+  return spots;
+}
+
+// With 10,000 keys, what counts is which arc is split, whether or not it has a labeled key.
+[[gnu::noinline]] SpotNames spots_between(std::span<const OtherToken> tokens) {
+  SpotNames spots;
+  for (const auto& [from, node] : tokens) {
+    const OtherToken next = token_after(from, tokens);
+    if (const auto degrees = halfway(from, clockwise(from, next.degrees))) {
+      spots[*degrees / snap] = fill(texts::between_nodes, {{"angle", phrase({*degrees, "°"})},
+                                                           {"before", node_label(node)},
+                                                           {"after", node_label(next.node)}});
+    }
+  }
+  return spots;
 }
 
 }  // namespace
@@ -54,7 +96,7 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& d
                      unsigned token, Point home) {
   const std::string id = placement_id(node, token);
   const double current = ring.controls().find(id)->number();
-  const std::vector<double> others = other_tokens(ring, node, token);
+  const std::vector<OtherToken> others = other_tokens(ring, node, token);
   const auto degrees_at = [&](Point at) -> std::optional<int> {
     const Point way = at - dial.center;
     if (way.length() < 0.55f * dial.radius || way.length() > dial.orbit() + 2 * dial.token)
@@ -63,8 +105,9 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& d
     int degrees = snapped(angle);
     // Step off another token, to the side that the pointer is on.
     const int side = std::remainder(angle - degrees, 360) < 0 ? -snap : snap;
-    for (const double other : others) {
-      if (std::abs(std::remainder(other - degrees, 360)) < 1) degrees = snapped(degrees + side);
+    for (const OtherToken& other : others) {
+      if (std::abs(std::remainder(other.degrees - degrees, 360)) < 1)
+        degrees = snapped(degrees + side);
     }
     return degrees == current ? std::nullopt : std::optional{degrees};
   };
@@ -80,16 +123,16 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& d
                           return Command{id, static_cast<double>(*degrees)};
                         },
                         .why_not_there = texts::drop_on_ring};
+  const SpotNames names =
+      ring.counts_background() ? spots_between(others) : spots_after_keys(ring, others);
   std::vector<int> spots;
-  for (std::size_t key = 0; key < ring.keys().size(); ++key) {
-    const auto degrees = spot_after(ring, key, others);
-    if (!degrees || *degrees == current) continue;
-    spots.push_back(*degrees);
-    const Point at = dial.at(static_cast<float>(*degrees) * full_turn / 360, dial.radius);
+  for (int degrees = snap; degrees <= 360; degrees += snap) {
+    const std::string& name = names[degrees % 360 / snap];
+    if (name.empty() || degrees == current) continue;
+    spots.push_back(degrees);
+    const Point at = dial.at(static_cast<float>(degrees) * full_turn / 360, dial.radius);
     object.spots.push_back({Box::around(at, 0.9f * dial.token, 0.9f * dial.token),
-                            {{id, static_cast<double>(*degrees)},
-                             fill(texts::after_key, {{"angle", phrase({*degrees % 360, "°"})},
-                                                     {"key", key_label(key)}})}});
+                            {{id, static_cast<double>(degrees)}, name}});
   }
   const touch::Move move = draw_movable(board, std::move(object), [](const touch::Move&) {});
   const Point at = home + move.offset;

@@ -31,9 +31,15 @@ Reference reference_of(const Board& board, const ConsistentHashRing& ring, doubl
   if (const int limit = key_limit(board); limit > 0 && !ring.counts_background())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
   if (shows_outlines(board, ring)) return {0, texts::with_one_each, board.theme().text};
-  if (mean == 0) return {};
+  // Placing a node is about the tallest bar, not the average.
+  if (mean == 0 || ring.awaits_new_node() || ring.relief()) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
+}
+
+void draw_dashed_cap(const Board& board, const Box& box, ImU32 color) {
+  board.dashes({{box.x, box.bottom()}, box.top_left(), {box.right(), box.y}, box.bottom_right()},
+               color, 1.5f, 0.15f * board.em(), 0.25f * board.em());
 }
 
 struct Histogram {
@@ -71,7 +77,9 @@ struct Histogram {
                                   : own;
       Box block = span(x, level, 1);
       cut_top(block, std::max(1.f, 0.09f * unit));
-      const bool has_label = block.height >= em && width >= 2.1f * em;
+      // Virtual nodes below the ring leave a short figure no room for labels, so no figure has them.
+      const bool is_crowded = is_figure && ring.vnodes() > 1;
+      const bool has_label = !is_crowded && block.height >= em && width >= 2.1f * em;
       draw_key(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
     }
     // The change counts only owned keys, so it wouldn't add up to a pile that includes replicas.
@@ -93,30 +101,29 @@ struct Histogram {
     return span(x, 0, ring.background_keys_with(1, pile.node));
   }
 
-  void draw_dashed_cap(const Box& box, ImU32 color) const {
-    board.dashes({{box.x, box.bottom()}, box.top_left(), {box.right(), box.y}, box.bottom_right()},
-                 color, 1.5f, 0.15f * em, 0.25f * em);
-  }
-
   void draw_outline(const Pile& pile, float x, const Hue& own) const {
     const double excess = ring.background_keys_with(1, pile.node) - pile.stored();
     if (excess > 0) {
-      draw_dashed_cap(span(x, pile.stored(), excess).inset_by(1), board.theme().text);
+      draw_dashed_cap(board, span(x, pile.stored(), excess).inset_by(1), board.theme().text);
     } else {
       const Box outline = outline_of(pile, x);
-      draw_dashed_cap(Box::around(outline.center(), width - 4, outline.height), own.ink);
+      draw_dashed_cap(board, Box::around(outline.center(), width - 4, outline.height), own.ink);
     }
   }
 
   // The count goes inside the outline, or above it if the bar is in the way and no node is.
-  void label_outline(const Pile& pile, float x) const {
-    const double before = ring.background_keys_with(1, pile.node);
+  void label_outline(const Pile& pile, float x, double before) const {
     const Box emptied = span(x, pile.stored(), before - pile.stored());
     const std::string count = number_text(before, 0);
     const Type type{.color = board.theme().text_soft, .is_bold = false};
     if (emptied.height <= 0 || !has_room_for_counts()) return;
-    const bool fits_inside = emptied.height >= 1.2f * em;
-    if (!fits_inside && draw_if_free(board, above(emptied, 0.1f), count, type)) return;
+    const bool fits_inside =
+        emptied.height >= 1.2f * em && span(x, 0, pile.stored()).height >= 1.15f * em;
+    if (fits_inside) {
+      board.text(inside(emptied, Side::above, 0.05f), count, {.is_bold = false});
+      return;
+    }
+    if (draw_if_free(board, above(emptied, 0.1f), count, type)) return;
     draw_if_free(board, inside(emptied, Side::above, 0.15f), count, type);
   }
 
@@ -171,8 +178,14 @@ struct Histogram {
 
   void draw(const Pile& pile, float x, bool has_blocks) const {
     const Hue own = owner_hue(board.theme(), pile.node);
-    if (pile.lost > 0)
-      draw_dashed_cap(span(x, pile.stored(), pile.lost).inset_by(1), board.hue(Color::write).text);
+    if (pile.lost > 0) {
+      // Tinted like the arc that these keys were on.
+      const Box lost = span(x, pile.stored(), pile.lost);
+      const Hue& orange = board.hue(Color::write);
+      if (is_figure && !has_blocks)
+        board.box(lost, 0, {mixed(board.theme().region, orange.fill, 0.25f)});
+      draw_dashed_cap(board, lost.inset_by(1), orange.text);
+    }
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
     if (shows_outlines(board, ring)) draw_outline(pile, x, own);
     if (!has_blocks && is_figure && has_room_for_counts()) {
@@ -190,7 +203,6 @@ struct Histogram {
 };
 
 Text histogram_title(const Board& board, const ConsistentHashRing& ring) {
-  if (shows_outlines(board, ring)) return texts::keys_10000;  // the entry below it takes two lines
   if (ring.counts_background())
     return board.shows(Part::sample) ? texts::per_node_of_10000 : texts::sample_of_10000;
   return ring.replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
@@ -198,30 +210,49 @@ Text histogram_title(const Board& board, const ConsistentHashRing& ring) {
 
 void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
                  const Reference& reference) {
+  const float em = board.em();
+  const float swatch = 1.2f * em;
+  const Type title_type{.align = Align::left, .width = box.width, .is_bold = false};
+  const Type entry_type{.color = reference.color,
+                        .align = Align::left,
+                        .width = box.width - swatch,
+                        .is_bold = false};
   const Text title = histogram_title(board, ring);
-  const float em = board.em(), dash = 0.9f * em;
-  const float entry_height =
-      reference.name.empty()
-          ? 0
-          : board.measure(reference.name, {.width = box.width - dash, .is_bold = false}).y;
-  const Point middle{box.x, box.center().y - entry_height / 2};
-  const Box heading =
-      board.text(middle, title, {.align = Align::left, .width = box.width, .is_bold = false});
-  if (reference.name.empty()) return;
-  const Box name = board.text(below(heading, 0, Flush::start) + Point{dash, 0}, reference.name,
-                              {.color = reference.color,
-                               .align = Align::left,
-                               .width = box.width - dash,
-                               .is_bold = false});
-  board.dashes(
-      {Point{name.left_middle()} - Point{dash, 0}, Point{name.left_middle()} - Point{2, 0}},
-      reference.color, 1.5f, 0.2f * em, 0.22f * em);
+  if (reference.name.empty()) {
+    board.text(box.left_middle(), title, title_type);
+    return;
+  }
+  const Point entry = board.measure(reference.name, entry_type);
+  Box name;
+  if (const bool is_row = box.height < 2 * em; is_row) {
+    board.text(
+        box.left_middle(),
+        board.fitting({title, texts::keys_10000}, box.width - entry.x - 1.5f * swatch, title_type),
+        title_type);
+    name = board.text(Point{box.right_middle()} - Point{entry.x, 0}, reference.name, entry_type);
+  } else {
+    // A legend that is taller than its box grows upward, since the board ends below it.
+    const float excess =
+        std::max(0.f, board.measure(title, title_type).y + entry.y + 0.5f * em - box.height);
+    const Box heading =
+        board.text(Point{box.left_middle()} - Point{0, (entry.y + excess) / 2 + 0.15f * em}, title,
+                   title_type);
+    name = board.text(below(heading, 0.3f, Flush::start) + Point{swatch, 0}, reference.name,
+                      entry_type);
+  }
+  const Box mark{name.x - swatch, name.y + 0.2f * em, 0.85f * em, 0.85f * em};
+  if (shows_outlines(board, ring)) {
+    draw_dashed_cap(board, mark, reference.color);
+  } else {
+    board.dashes({mark.left_middle(), mark.right_middle()}, reference.color, 1.5f, 0.2f * em,
+                 0.22f * em);
+  }
 }
 
 }  // namespace
 
-void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& legend, Box plot) {
-  std::vector<Pile> piles = ring.piles();
+void draw_histogram(Board& board, const ConsistentHashRing& ring, std::vector<Pile> piles,
+                    const Box& legend, Box plot) {
   // In the figure, a new node's bar takes the node's color once its keys have landed.
   if (board.has_layout(Layout::specified) && !ring.is_migrating()) {
     for (Pile& pile : piles) {
@@ -266,7 +297,9 @@ void draw_histogram(Board& board, const ConsistentHashRing& ring, const Box& leg
     // The status line quotes the tallest outline.
     if (shows_outlines(board, ring) &&
         ring.background_keys_with(1, piles[i].node) == tallest_outline)
-      histogram.label_outline(piles[i], middle.x);
+      histogram.label_outline(piles[i], middle.x, tallest_outline);
+    if (ring.relief())
+      histogram.label_outline(piles[i], middle.x, piles[i].stored() + piles[i].lost);
     touch::explain(board.canvas(),
                    board.to_canvas(Box::around(middle, histogram.pitch, whole.height)),
                    ring.node_tooltip(piles[i].node));

@@ -42,8 +42,11 @@ void draw_positions(Board& board, const Dial& dial, int now) {
       board.shows(Part::split) && now < more && board.allows(split.action.command);
   const Point middle = dial.center - Point{0, (has_chip ? 2.1f : 0.7f) * board.em()};
   const Box number = board.text(middle, number_text(now), {Size::figure});
-  const Box words = board.text(below(number, -0.2f), fill(texts::positions_each, {{"count", now}}),
-                               {.is_bold = false});
+  // The step that splits the nodes introduces the term when it reaches 50.
+  const Text unit =
+      board.shows(Part::split) && now < more ? texts::positions_each : texts::vnodes_each;
+  const Box words = board.text(below(number, -0.2f), fill(unit, {{"count", now}}),
+                               {.width = 1.3f * dial.radius, .is_bold = false});
   if (has_chip) draw_chip(board, below(words), split);
 }
 
@@ -51,20 +54,40 @@ void draw_positions(Board& board, const Dial& dial, int now) {
 Box write_counter(Board& board, const ConsistentHashRing& ring, Point at, float width) {
   const std::string counter = ring.counter();
   const std::size_t slash = counter.find("/ ");
-  const std::size_t half = slash == counter.npos ? slash : slash + 1;
+  std::size_t half = slash == counter.npos ? slash : slash + 1;
+  // In a small ring, the slash would wrap onto a line of its own.
+  if (slash != counter.npos && !board.fits(counter.substr(0, half), width + board.em()))
+    half = counter.rfind(' ', slash);
   const std::string first = counter.substr(0, half);
   const ImU32 color = ring.change().moved > 0 ? board.hue(Color::write).text : 0;
   Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
   type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
+  // Beside 10,000 keys the ring is small and has no note, so the counter's two parts share the middle.
+  const bool is_raised = ring.counts_background() && !ring.followed() && half != counter.npos;
+  if (is_raised) at.y -= board.measure(first, type).y / 2;
   const Box box = board.text(at, first, type);
   if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
   return box;
 }
 
-Box write_vnodes(Board& board, int vnodes, Point at, float width) {
-  const Box number = board.text(at, number_text(vnodes), {Size::heading});
-  board.text(below(number, 0), fill(texts::vnodes_each, {{"count", vnodes}}), {.width = width});
-  return number;
+// The number that the last move was about. Returns its first line's bounds.
+Box write_result(Board& board, const ConsistentHashRing& ring, Point at, float width) {
+  const auto write_number = [&](double count, std::string_view unit, ImU32 color) {
+    const Box number = board.text(at - Point{0, ring.followed() ? 0 : 0.9f * board.em()},
+                                  number_text(count, 0), {Size::heading, color});
+    board.text(below(number, 0), unit, {.color = color, .width = width});
+    return number;
+  };
+  if (ring.has_moved_slider())
+    return write_number(ring.vnodes(), fill(texts::vnodes_each, {{"count", ring.vnodes()}}), 0);
+  // The bars and the status line count 10,000 keys, so a count out of ten would contradict them.
+  if (const auto relief = ring.relief()) {
+    return write_number(relief->taken,
+                        fill(texts::keys_from, {{"count", number_text(relief->taken, 0)},
+                                                {"node", node_label(relief->neighbor)}}),
+                        board.hue(Color::write).text);
+  }
+  return write_counter(board, ring, at, width);
 }
 
 }  // namespace
@@ -107,18 +130,26 @@ Box write_vnodes(Board& board, int vnodes, Point at, float width) {
 
 void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPicture& picture,
                   Text note) {
-  if (picture.planned()) return draw_hub(board, ring, picture);
+  if (picture.invites_spare()) return;
+  if (picture.planned()) {
+    if (!ring.relief()) draw_hub(board, ring, picture);
+    return;
+  }
   const Dial& dial = picture.dial();
   const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
-  const Box box = ring.has_moved_slider() ? write_vnodes(board, ring.vnodes(), dial.center, width)
-                                          : write_counter(board, ring, dial.center, width);
+  const Box box = write_result(board, ring, dial.center, width);
   std::string above_it = note;
   if (const auto key = ring.followed()) {
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
                        degrees_text(ring.keys()[*key].point)});
   }
-  if (above_it.empty()) above_it = board.fitting({texts::hash_space_range, "0–360°"}, width);
-  draw_note(board, above(box, 0.2f), above_it, Align::center, width);
+  if (!above_it.empty()) {
+    draw_note(board, above(box, 0.2f), above_it, Align::center, width);
+  } else if (!ring.counts_background() && !ring.has_moved_slider()) {
+    // On one line, this would touch the keys of a small ring.
+    const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
+    draw_note(board, above(name, -0.1f), "0–360°");
+  }
 }
 
 }  // namespace microsims::ring_scene

@@ -36,11 +36,15 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& ring, const Dia
   board.disc(dial.center, dial.radius, {board.theme().board});
   if (!labels_keys_) return;
   for (Token& token : tokens_) {
-    if (board.shows(Part::movable) && ring.nodes().contains(token.node)) offer_drag(token);
+    const bool can_try_again = token.node == ring.change().node && ring.relief();
+    if ((board.shows(Part::movable) || can_try_again) && ring.nodes().contains(token.node))
+      offer_drag(token);
   }
   if (board.allows({placement_id(ring.spare(), 0), {}})) {
     spare_ = {ring.spare(), 0, 0, 0, dock};
+    if (invites_spare()) spare_->at = dial.center;
     offer_drag(*spare_);
+    board.canvas().wants_chips |= spare_->is_lifted && !invites_spare();
   }
 }
 
@@ -90,9 +94,17 @@ void RingPicture::offer_drag(Token& token) {
   token.at = drag.at;
   token.is_movable = true;
   token.is_lifted = drag.is_lifted;
-  has_lifted_ |= drag.is_lifted;
-  board_.canvas().wants_chips |= drag.is_lifted;
+  if (drag.is_lifted) lifted_ = token.node;
   if (drag.degrees) planned_ = ring_.ring_with(token.node, token.index, *drag.degrees);
+}
+
+std::vector<Pile> RingPicture::piles() const {
+  if (planned_ && (ring_.awaits_new_node() || ring_.relief()))
+    return ConsistentHashRing::piles_on(*planned_, lifted_);
+  std::vector<Pile> piles = ring_.piles();
+  // An empty place for the new node keeps the other bars still. Every lower number is in use.
+  if (invites_spare()) piles.insert(piles.begin() + ring_.spare() - 1, Pile{ring_.spare()});
+  return piles;
 }
 
 const Token* RingPicture::token_of(NodeId node) const {
@@ -115,8 +127,9 @@ std::vector<std::string> RingPicture::migrated_keys() const {
 }
 
 std::optional<ConsistentHashRing::Handover> RingPicture::handover() const {
-  const bool is_shown = ring_.change().is_membership() || board_.shows(Part::newcomer);
-  return is_shown && !has_lifted_ ? ring_.handover() : std::nullopt;
+  const bool is_shown =
+      ring_.change().is_membership() || ring_.relief() || board_.shows(Part::newcomer);
+  return is_shown && lifted_ == 0 ? ring_.handover() : std::nullopt;
 }
 
 void RingPicture::draw_arrow(float from, float sweep, ImU32 color) const {
@@ -327,8 +340,13 @@ void RingPicture::draw() {
   for (Token& token : tokens_) {
     if (!token.is_lifted) token.bounds = draw_node(token);
   }
+  if (!spare_ || spare_->is_lifted) return;
+  if (invites_spare()) {
+    draw_note(board_, above(draw_node(*spare_), 0.2f), texts::new_node);
+    return;
+  }
   // The specification doesn't name the spare node, so a figure shows it along with the chips.
-  if (!spare_ || spare_->is_lifted || board_.canvas().hides_chips) return;
+  if (board_.canvas().hides_chips) return;
   const bool is_back = ring_.change().kind == Kind::left && ring_.change().node == spare_->node;
   const float room = 2 * (board_.bounds().width - spare_->at.x);
   draw_note(board_, below(draw_node(*spare_), 0.1f),

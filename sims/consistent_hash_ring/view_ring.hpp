@@ -37,8 +37,12 @@ class RingPicture {
   const std::vector<Token>& tokens() const { return tokens_; }
   const Token* token_of(NodeId node) const;
   bool has_spare() const { return spare_.has_value(); }
+  /// Whether the spare node waits in the middle of the ring, with the hand on it.
+  bool invites_spare() const { return spare_ && ring_.awaits_new_node() && board_.canvas().hand; }
   /// The ring as it would be if the lifted node were put down now.
   const std::optional<distributed::Ring>& planned() const { return planned_; }
+  /// The histogram, which previews that move if it is about relieving a node.
+  std::vector<Pile> piles() const;
   /// The key whose owner the learner is looking for.
   const std::optional<ConsistentHashRing::Probe>& probe() const { return probe_; }
   bool shows_sample() const { return shows_sample_; }
@@ -71,7 +75,8 @@ class RingPicture {
   cast::Board& board_;
   const ConsistentHashRing& ring_;
   Dial dial_;
-  bool shows_sample_, labels_keys_, has_lifted_ = false;
+  bool shows_sample_, labels_keys_;
+  NodeId lifted_ = 0;
   std::vector<Token> tokens_;
   std::vector<float> key_angles_;  // the probe's is last
   std::optional<Token> spare_;

@@ -63,6 +63,7 @@ void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
   grants_.clear();
   latest_grants_ = {};
   late_token_ = 0;
+  last_move_ = {};
   stored_write_ = -1;
   stored_total_ = first_total;
   is_by_hand_ = false;
@@ -77,6 +78,8 @@ void CoordinationService::track(const LockService::Event& event) {
   using Event = LockService::Event;
   overwritten_ += event.kind == Event::overwritten;
   refused_ += event.kind == Event::refused;
+  last_move_.server.reset();
+  if (event.kind != Event::granted && event.kind != Event::ended) last_move_.worker.reset();
   if (event.kind == Event::written || event.kind == Event::overwritten) {
     stored_write_ = static_cast<int>(first_write_with(event.token));
     stored_total_ = total_of(grant_of(event.token));
@@ -87,8 +90,8 @@ void CoordinationService::track(const LockService::Event& event) {
   } else if (event.kind == Event::ended && !grants_.empty() &&
              grants_.back().worker == event.worker) {
     grants_.back().has_expired = latest_grants_[event.worker].has_expired = true;
-  } else if (event.kind == Event::written && is_fencing_ && !grants_.empty() &&
-             event.token < grants_.back().token) {
+  } else if (event.kind == Event::written && !grants_.empty() &&
+             (event.token < grants_.back().token || grants_.back().has_expired)) {
     late_token_ = event.token;
   }
 }
@@ -150,6 +153,11 @@ const LockService::Write* CoordinationService::just_erased() const {
   return replaced;
 }
 
+const LockService::Write* CoordinationService::lost_late_write() const {
+  const LockService::Write* erased = just_erased();
+  return erased && erased->token < protocol_.writes().back().token ? erased : nullptr;
+}
+
 bool CoordinationService::has_written(NodeId worker) const {
   return std::any_of(
       protocol_.writes().begin(), protocol_.writes().end(),
@@ -183,13 +191,26 @@ void CoordinationService::set_by_hand(bool on) {
   for (NodeId worker = 0; !on && worker < workers; ++worker) protocol_.finish_work(worker);
 }
 
+void CoordinationService::take_lock(NodeId worker) {
+  last_move_ = {.worker = worker};
+  protocol_.take_lock(worker);
+}
+
+void CoordinationService::resume(NodeId worker) {
+  last_move_ = {.worker = worker};
+  protocol_.resume(worker);
+}
+
 // By hand, a pause strikes at the worst moment, when the write is about to leave.
 void CoordinationService::pause(NodeId worker) {
+  last_move_ = {.worker = worker};
   protocol_.pause(worker);
   if (is_by_hand_) protocol_.finish_work(worker);
 }
 
 Time CoordinationService::next_event_time() const {
+  // A write goes straight to storage, so it arrives even if the lock service has stopped.
+  if (!protocol_.has_majority() && is_writing()) return protocol_.next_event();
   if (!is_by_hand_ || !protocol_.about_to_write() || is_acquiring())
     return ProtocolModelOf::next_event_time();
   for (const auto& packet : protocol_.in_flight()) {
@@ -205,7 +226,7 @@ void CoordinationService::declare() {
               [this] {
                 act([this] {
                   set_by_hand(false);
-                  protocol_.take_lock(chosen());
+                  take_lock(chosen());
                 });
               })
       .when([this] { return can_take(chosen()); },
@@ -216,7 +237,7 @@ void CoordinationService::declare() {
       .when([this] { return !protocol_.worker(chosen()).paused; }, texts::sleeps_already);
   controls_
       .button("resume-worker", texts::resume_worker, MarkKind::heal,
-              [this] { act([this] { protocol_.resume(chosen()); }); })
+              [this] { act([this] { resume(chosen()); }); })
       .when([this] { return protocol_.worker(chosen()).paused; }, texts::is_not_paused);
   controls_.toggle("check-token", texts::check_token, is_fencing_).changed = [this] {
     act([this] { protocol_.check_tokens(is_fencing_); });
@@ -253,18 +274,19 @@ void CoordinationService::declare_moves(NodeId worker) {
   button("lock", texts::tip_lock, MarkKind::act,
          [](CoordinationService& self, NodeId id) {
            self.set_by_hand(true);
-           self.protocol_.take_lock(id);
+           self.take_lock(id);
          })
       .when([this, worker] { return has_item_left(worker) && !is_writing(); },
             texts::wants_it_already);
   button("write", texts::tip_write, MarkKind::write, [](CoordinationService& self, NodeId id) {
+    self.last_move_ = {.worker = id};
     self.protocol_.finish_work(id);
   }).when(is_working, texts::is_not_working);
   button("pause", texts::tip_pause, MarkKind::cut, [](CoordinationService& self, NodeId id) {
     self.pause(id);
   }).when(is_working, texts::is_not_working);
   button("resume", texts::tip_resume, MarkKind::heal, [](CoordinationService& self, NodeId id) {
-    self.protocol_.resume(id);
+    self.resume(id);
   }).when([this, worker] { return protocol_.worker(worker).paused; }, texts::is_not_paused);
   controls_.place(ControlPlace::picture, first);
 }
@@ -274,7 +296,7 @@ void CoordinationService::declare_scene_controls() {
     node_toggle(
         node_control_id(worker), fill(texts::worker_is_awake, {{"worker", name(worker)}}),
         [this, worker] { return !protocol_.worker(worker).paused; },
-        [this, worker](bool on) { on ? protocol_.resume(worker) : pause(worker); });
+        [this, worker](bool on) { on ? resume(worker) : pause(worker); });
     declare_moves(worker);
   }
   for (NodeId server = 0; server < most_servers; ++server) {
@@ -284,6 +306,7 @@ void CoordinationService::declare_scene_controls() {
           return server < protocol_.options().servers && protocol_.servers().up(server);
         },
         [this, server](bool on) {
+          last_move_ = {.server = server};
           on ? protocol_.restart_server(server) : protocol_.crash_server(server);
         })
         .when([this, server] { return server < protocol_.options().servers; },

@@ -87,7 +87,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   /// Oldest first.
   const std::vector<Grant>& grants() const { return grants_; }
-  /// The latest superseded token that storage accepted while fencing was on, or 0.
+  /// The latest token that storage accepted after its lease had ended but before it saw a newer one, or 0.
   std::uint64_t late_token() const { return late_token_; }
   /// The seconds until the holder's lease expires, or nullopt if there is no lease to renew.
   std::optional<double> lease_left() const;
@@ -106,6 +106,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   int lost_updates() const;
   /// The stored write that the latest one erased, or null.
   const LockService::Write* just_erased() const;
+  /// That write, if it was lost because it came late, after the next holder had read the total.
+  const LockService::Write* lost_late_write() const;
   bool has_written(NodeId worker) const;
   /// Whether the worker has yet to ask for the lock and add its item.
   bool has_item_left(NodeId worker) const { return can_take(worker) && !has_written(worker); }
@@ -153,7 +155,9 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   static int total_of(const Grant& grant) { return grant.read + prices[grant.worker]; }
   void declare_scene_controls();
   void declare_moves(NodeId worker);
+  void take_lock(NodeId worker);
   void pause(NodeId worker);
+  void resume(NodeId worker);
   void set_by_hand(bool on);
   /// `skip_ahead` plays the opening of the run instantly.
   void start_run(void (*skip_ahead)(LockService&) = nullptr);
@@ -167,7 +171,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   bool is_acquiring() const;
   std::string describe_last_write() const;
   std::string describe_paused(NodeId paused) const;
-  std::string describe_holder(NodeId holder) const;
+  std::string describe_server_move(NodeId server) const;
+  std::string describe_progress() const;
   std::string describe_lock() const;
   std::string describe_storage() const;
   std::string describe_worker(NodeId worker) const;
@@ -184,6 +189,11 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::uint64_t late_token_ = 0;
   int stored_write_ = -1, stored_total_ = first_total;  // as of the last event
   bool is_by_hand_ = false;
+  /// What the learner last acted on, until there is newer news.
+  struct Move {
+    std::optional<NodeId> worker{};
+    std::optional<NodeId> server{};
+  } last_move_;
   std::vector<Purpose> purposes_;
   MessageNumber last_tracked_message_ = 0;
 };

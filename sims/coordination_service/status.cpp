@@ -54,19 +54,25 @@ double CoordinationService::time_scale() const {
   return waits ? 4.0 / 3 : 1;
 }
 
-// What became of a late write, for as long as it is the latest news. Otherwise empty.
+// What became of the latest write. Empty if there is none, or if a worker has made a move since.
 std::string CoordinationService::describe_last_write() const {
   const auto& writes = protocol_.writes();
-  if (writes.empty()) return {};
+  if (writes.empty() || last_move_.worker) return {};
   const auto& last = writes.back();
   const std::string worker = name(last.worker);
   if (!last.accepted) {
     return fill(texts::told_to_the_end,
                 {{"worker", worker}, {"old", last.token}, {"newer", protocol_.largest_token()}});
   }
+  const Text caveat = is_fencing_ ? texts::fence_needs_newer : Text{};
+  if (const auto* late = lost_late_write())
+    return joined(fill(texts::late_write_lost, {{"worker", name(late->worker)}, {"other", worker}}),
+                  caveat);
   if (const auto* replaced = just_erased())
     return fill(texts::old_over_new, {{"worker", worker}, {"other", name(replaced->worker)}});
-  if (!has_retried()) return {};
+  if (last.token == late_token_)
+    return joined(fill(texts::wrote_late, {{"worker", worker}}), caveat);
+  if (!has_retried()) return fill(texts::wrote, {{"worker", worker}, {"total", invoice()}});
   return fill(texts::retried,
               {{"worker", worker}, {"old", writes.end()[-2].token}, {"newer", last.token}});
 }
@@ -82,42 +88,58 @@ std::string CoordinationService::describe_paused(NodeId paused) const {
               {{"worker", name(paused)}});
 }
 
-std::string CoordinationService::describe_holder(NodeId holder) const {
-  const auto& writes = protocol_.writes();
-  const bool was_rejected = !writes.empty() && !writes.back().accepted;
-  if (!was_rejected) return fill(texts::has_not_written, {{"worker", name(holder)}});
-  return joined(describe_last_write(),
-                fill(texts::has_new_token,
-                     {{"worker", name(holder)}, {"token", protocol_.worker(holder).token}}));
+// It isn't inlined, so that the first frame can do without it.
+[[gnu::noinline]] std::string CoordinationService::describe_server_move(NodeId server) const {
+  if (!protocol_.has_majority())
+    return fill(texts::up_of, {{"up", protocol_.servers_up()}, {"servers", servers_}});
+  const bool awaits_election = !protocol_.servers().leader() && !moving();
+  const Text election = awaits_election ? texts::leader_down : Text{};
+  if (protocol_.servers().up(server))
+    return joined(fill(texts::server_back, {{"server", server + 1}}), election);
+  const auto holder = protocol_.holder();
+  return joined(fill(holder ? texts::lock_survives : texts::server_down,
+                     {{"server", server + 1}, {"worker", name(holder.value_or(0))}}),
+                election);
+}
+
+std::string CoordinationService::describe_progress() const {
+  if (last_move_.server) return describe_server_move(*last_move_.server);
+  if (is_writing()) return texts::total_on_its_way;
+  if (const auto worker = last_move_.worker) {
+    if (protocol_.worker(*worker).paused) return describe_paused(*worker);
+    if (is_blocked(*worker)) return describe_worker(*worker);
+  }
+  std::string news = describe_last_write();
+  if (const auto paused = paused_worker()) return joined(news, describe_paused(*paused));
+  if (const auto holder = protocol_.about_to_write()) {
+    if (news.empty()) return fill(texts::has_not_written, {{"worker", name(*holder)}});
+    return joined(news,
+                  fill(is_fencing_ ? texts::has_new_token : texts::holds_lock,
+                       {{"worker", name(*holder)}, {"token", protocol_.worker(*holder).token}}));
+  }
+  if (news.empty() && moving()) return texts::on_its_way;
+  if (news.empty()) return is_fencing_ ? texts::store_checks : texts::only_with_lock;
+  if (lost_updates() > 0 && !just_erased())
+    news = joined(news, fill(texts::still_missing, {{"count", lost_updates()}}));
+  const bool is_done = is_by_hand_ && has_written(0) && has_written(1) && has_written(2);
+  return joined(news, is_done ? texts::all_written : Text{});
 }
 
 StatusLine CoordinationService::status_line() const {
   if (is_full()) return {.news = texts::run_is_full, .control = "reset"};
-  if (!protocol_.has_majority()) return {.news = texts::too_few_servers};
-  if (const auto paused = paused_worker())
-    return {.news = describe_paused(*paused), .control = node_control_id(*paused)};
-  if (const auto holder = protocol_.about_to_write()) {
-    return {.news = describe_holder(*holder), .control = node_control_id(*holder)};
+  StatusLine status{.news = describe_progress()};
+  if (!protocol_.has_majority()) {
+    // A write doesn't need the servers, so its result stands alone.
+    if (last_move_.server || describe_last_write().empty())
+      status.news = joined(status.news, texts::too_few_servers);
+  } else if (const auto paused = paused_worker()) {
+    status.control = node_control_id(*paused);
+  } else if (const auto holder = protocol_.about_to_write()) {
+    status.control = node_control_id(*holder);
+  } else if (!moving() && can_take(chosen())) {
+    status.control = "take-lock";
   }
-  const char* const next = can_take(chosen()) ? "take-lock" : "";
-  if (is_writing()) return {.news = texts::total_on_its_way};
-  const bool is_done = is_by_hand_ && has_written(0) && has_written(1) && has_written(2);
-  const Text ending = is_done ? texts::all_written : Text{};
-  if (const std::string news = describe_last_write(); !news.empty())
-    return {.news = joined(news, ending), .control = next};
-  if (!protocol_.servers().leader() && !moving())
-    return {.news = joined(texts::leader_down, ending), .control = next};
-  for (NodeId server = 0; server < protocol_.options().servers; ++server) {
-    if (!protocol_.servers().up(server))
-      return {.news = joined(fill(texts::server_down, {{"server", server + 1}}), ending),
-              .control = next};
-  }
-  if (moving()) return {.news = texts::on_its_way};
-  if (lost_updates() > 0)
-    return {.news = joined(fill(texts::still_missing, {{"count", lost_updates()}}), ending),
-            .control = next};
-  if (is_done) return {.news = texts::all_written, .control = next};
-  return {.news = is_fencing_ ? texts::store_checks : texts::only_with_lock, .control = next};
+  return status;
 }
 
 }  // namespace microsims

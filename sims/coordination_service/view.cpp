@@ -321,17 +321,27 @@ struct LockScene {
     return box;
   }
 
-  // What became of the latest write, on its author's side of the invoice.
+  // What became of the latest write, on the side of the worker that is responsible.
   void draw_outcome() const {
     News outcome = locks.write_outcome();
     if (outcome.head.empty()) return;
-    // The middle worker has no side of its own, so its stamp would seem to blame the last one.
-    if (has_three && service.writes().back().worker == 1 && locks.just_erased())
-      outcome.head = fill(texts::verdict_erased, {{"letter", letter(1)}});
-    const bool is_first = service.writes().back().worker == 0;
+    const LockService::Write* late = locks.lost_late_write();
+    const NodeId author = late ? late->worker : service.writes().back().worker;
+    if (late) {
+      outcome.head = fill(texts::verdict_wrote_late, {{"letter", letter(author)}});
+    } else if (has_three && author == 1 && locks.just_erased()) {
+      // The middle worker has no side of its own, so its stamp would seem to blame the last one.
+      outcome.head = fill(texts::verdict_erased, {{"letter", letter(author)}});
+    }
+    const bool is_first = author == 0;
     const Box corner = box_around(bend(is_first ? 0 : worker_count - 1));
-    draw_stamp(board, beside(corner, is_first ? plan.first_outcome_side : Side::below),
-               outcome.head, tone_color(outcome.tone), Size::label, plan.sign_width);
+    const Anchor at = beside(corner, is_first ? plan.first_outcome_side : Side::below);
+    // A stamp has a check or a cross, and a late write that was accepted deserves neither.
+    if (outcome.tone == Tone::plain) {
+      draw_label(board, at, outcome.head, Color::write, plan.sign_width);
+    } else {
+      draw_stamp(board, at, outcome.head, tone_color(outcome.tone), Size::label, plan.sign_width);
+    }
   }
 
   // Routine traffic has no label.

@@ -120,7 +120,7 @@ News CoordinationService::write_outcome() const {
   const auto& last = protocol_.writes().back();
   if (!last.accepted) return {Tone::bad, fill(texts::verdict_rejected, {{"token", last.token}})};
   if (just_erased()) return {Tone::bad, texts::verdict_lost};
-  if (last.token == late_token_) return {Tone::good, texts::verdict_late};
+  if (is_fencing_ && last.token == late_token_) return {Tone::plain, texts::verdict_late};
   if (!has_retried()) return {};
   return {Tone::good, fill(texts::verdict_retry, {{"letter", letters[last.worker].label}})};
 }

@@ -57,6 +57,7 @@ void GossipProtocolSpread::declare() {
   const auto start_or_resume = [this] {
     if (running() && !(start_restarts_ && spread_.complete())) {
       is_paused_ = false;
+      select(0);
     } else {
       start();
     }
@@ -79,7 +80,7 @@ void GossipProtocolSpread::declare() {
     if (earlier_) earlier_->fanout = 0;
     broadcast_.reset();
     runs_by_fanout_ = {};
-    specified_rounds_ = {};
+    runs_by_size_ = {};
     settings_changed();
   };
   declare_steering();
@@ -106,6 +107,16 @@ void GossipProtocolSpread::declare() {
   controls_.button("clear-run", texts::reset_run, clear_run_and_cuts)
       .when([this] { return started_ || broadcast_ || cuts_ != 0; }, texts::start_first)
       .place = ControlPlace::parameter;
+  Control& trace = controls_.slider("trace", texts::trace, traced_number_, {});
+  trace.range = [this] { return Range{0, static_cast<double>(options_.nodes), 1}; };
+  trace.changed = [this] { select(traced_number_); };
+  trace.when([this] { return started_; }, texts::start_first).place = ControlPlace::parameter;
+}
+
+// Other moves select 0, so that the status line can answer them.
+void GossipProtocolSpread::select(std::uint32_t number) {
+  traced_number_ = number;
+  has_moved_since_tour_ = has_moved_since_tour_ || (has_toured() && !running());
 }
 
 // Discards all results, since they no longer match the settings.
@@ -128,12 +139,13 @@ void GossipProtocolSpread::switch_style() {
   if (run_fanout_ == options_.fanout && (started_ || earlier_))
     kept = OtherStyle{started_ ? spread_.history() : earlier_->history, run_exchange_};
   start_over();
-  specified_rounds_ = {};
+  runs_by_size_ = {};
   other_style_ = std::move(kept);
 }
 
 // Makes every node uninformed again, and keeps the run for comparison.
 void GossipProtocolSpread::clear_run() {
+  select(0);
   end_messages();
   if (started_) earlier_ = Earlier{spread_.history(), run_fanout_};
   broadcast_.reset();
@@ -156,7 +168,6 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> first) {
   tried_fanout_ = options_.fanout;
   tried_loss_percent_ = loss_percent_;
   has_run_specified_ = has_run_specified_ || options_.nodes == specified_nodes;
-  has_run_large_ = has_run_large_ || !small();
   spread_ = GossipRun{options_};
   if (first) spread_.inform(*first);
   first_ = first ? *first : spread_.inform_random(rng_);
@@ -176,6 +187,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> first) {
 
 // The first step is round 0, in which a node notices the crash.
 void GossipProtocolSpread::step() {
+  select(0);
   if (!started_) {
     start();
     is_paused_ = true;
@@ -259,6 +271,7 @@ void GossipProtocolSpread::list_arrivals() {
 
 // A run in progress switches to the new settings in its next round, and so does the expected curve.
 void GossipProtocolSpread::settings_changed() {
+  select(0);
   options_.loss = loss_percent_ / 100.0;
   if (is_flood_ && !fits_links()) return start_over();
   picks_.clear();
@@ -402,10 +415,15 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
 
 // A run whose settings changed along the way can't be compared with others.
 void GossipProtocolSpread::keep_result() {
+  largest_converged_ = std::max(largest_converged_, options_.nodes);
   if (!run_fanout_) return;
   runs_by_fanout_[run_fanout_ - 1] = spread_.history();
-  if (options_.nodes == specified_nodes && !is_flood_)
-    specified_rounds_[run_fanout_ - 1] = rounds_with(run_fanout_);
+  if (is_flood_) return;
+  // A run is compared only with smaller clusters: the smallest and the nearest.
+  auto& runs = runs_by_size_[run_fanout_ - 1];
+  while (!runs.empty() && runs.back().back() >= spread_.live()) runs.pop_back();
+  runs.push_back(spread_.history());
+  if (runs.size() > 3) runs.erase(runs.begin() + 1);
 }
 
 std::vector<Lane> GossipProtocolSpread::lanes() const {

@@ -48,6 +48,9 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   static constexpr Milliseconds time_for_trials = 2000ms;
 
   static constexpr std::uint32_t specified_nodes = 12;
+  /// The tour grows the cluster about tenfold twice, because two points can't show a logarithm.
+  static constexpr std::uint32_t tour_middle_nodes = 100;
+  static constexpr std::uint32_t tour_last_nodes = 1000;
 
   /// When flooding, each node tells two fixed neighbors, once. Node 12 is the only one with a
   /// single incoming link, and Node 6 the only one with three.
@@ -117,7 +120,13 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
     std::uint32_t from = 0, fanout = 0;  // the fanout is 0 unless this run stands for it
     std::optional<std::uint32_t> converged_in{};
     bool is_current = false, is_expected = false;
+    std::uint32_t live = 0;
+    std::uint32_t series =
+        0;  // 1 to 4 for a run that is compared, which gives it a color and a marker
   };
+
+  /// What differs between the runs in the chart.
+  enum class Comparison { none, fanouts, sizes };
 
   explicit GossipProtocolSpread(std::uint64_t seed);
 
@@ -205,6 +214,21 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   /// This run, the ones to compare it with, and the theory, as far as there are any.
   std::vector<Curve> curves() const;
   std::vector<Curve> curves_by_fanout() const;
+  Comparison comparison() const;
+  /// The messages in a round in which every node that can make contact does. This is what a higher
+  /// fanout costs, since the total until convergence depends more on luck.
+  std::uint32_t peak_messages(std::uint32_t live, std::uint32_t fanout) const;
+  /// The round after which a curve never gains more than half as much as at its steepest, provided
+  /// that most nodes knew by then, but not all.
+  static std::optional<std::size_t> flattens_after(const std::vector<int>& informed);
+
+  /// The node that the user has selected.
+  std::optional<std::uint32_t> traced() const;
+  /// The nodes that the news first passed through, from the source to this one. Empty if it hasn't heard.
+  std::vector<std::uint32_t> path_to(std::uint32_t node) const;
+  std::uint32_t last_to_hear() const;
+  /// The node that the hand points at when the tour ends.
+  std::uint32_t node_to_invite() const;
 
   /// When a node turns orange or green on this round's clock. Negative if it already had.
   Milliseconds changed_at(std::uint32_t node) const;
@@ -242,6 +266,8 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   double time_scale() const override;
   void state(Json& json) const override;
   std::string describe() const override;
+  SceneSummary summary() const override;
+  std::optional<std::string> response() const override;
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
   /// What is happening, in a sentence or two.
@@ -304,11 +330,20 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::optional<Curve> previous_curve() const;
   std::optional<Curve> expected_band() const;
   std::string round_summary() const;
-  std::string comparison(std::uint32_t other_fanout) const;
-  std::string invitation() const;
+  std::vector<Curve> curves_of_smaller_clusters() const;
+  std::vector<Curve> curves_by_size() const;
+  std::string rule() const;
+  std::string fanouts_in_words(std::uint32_t other_fanout) const;
+  std::string sizes_in_words() const;
+  std::string cost_in_words() const;
+  std::string trace_in_words(std::size_t most_hops_named) const;
+  std::string next_run_prompt() const;
   std::string outcome() const;
   std::string with_note_on_replies(std::string message_count) const;
   Idea next_idea() const;
+  bool has_toured() const { return largest_converged_ >= tour_last_nodes; }
+  bool invites_trace() const;
+  void select(std::uint32_t number);
   std::string before_start() const;
   void start_over();
   void switch_style();
@@ -327,6 +362,13 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void hear(std::uint32_t node, std::uint32_t from, Milliseconds at);
   void list_arrivals();
   void record_progress(Milliseconds at);
+
+  // See spoken.cpp.
+  std::string round_in_words() const;
+  std::string curve_in_words() const;
+  std::string cluster_in_words() const;
+  std::vector<std::string> run_in_words() const;
+  std::vector<std::string> summary_items() const;
 
   // See steering.cpp.
   static constexpr Milliseconds held_at = 300ms;  // every message has left, and none has arrived
@@ -374,7 +416,9 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::uint32_t tried_fanout_ = 0;
   int tried_loss_percent_ = 0;
   bool has_run_specified_ = false;
-  bool has_run_large_ = false;
+  std::uint32_t largest_converged_ = 0;  // in nodes
+  std::uint32_t traced_number_ = 0;      // 1-based, or 0 for none
+  bool has_moved_since_tour_ = false;
   bool is_paused_ = false;  // automatic rounds wait for Start Gossip
   bool next_round_pauses_ = false, start_restarts_ = false, stops_at_convergence_ = false,
        is_flood_ = false;
@@ -383,8 +427,8 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::optional<Milliseconds> waiting_since_;
   std::uint32_t cuts_ = 0;  // a bit for each link
   std::array<std::vector<std::uint32_t>, 4> runs_by_fanout_;
-  // How many rounds the specified cluster took with each fanout, or 0. It outlasts a change of size.
-  std::array<std::uint32_t, 4> specified_rounds_{};
+  // For each fanout, the latest history of up to three cluster sizes, smallest first.
+  std::array<std::vector<std::vector<std::uint32_t>>, 4> runs_by_size_;
 };
 
 }  // namespace microsims

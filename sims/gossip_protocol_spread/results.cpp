@@ -14,8 +14,8 @@ namespace {
 // A finished run's curve ends in the round in which it reached every node.
 GossipProtocolSpread::Curve curve_of(std::string name, const std::vector<std::uint32_t>& history,
                                      std::uint32_t live) {
-  GossipProtocolSpread::Curve curve{.name = std::move(name),
-                                    .informed = {history.begin(), history.end()}};
+  GossipProtocolSpread::Curve curve{
+      .name = std::move(name), .informed = {history.begin(), history.end()}, .live = live};
   if (history.back() < live) return curve;
   curve.converged_in = GossipProtocolSpread::rounds_until(live, history);
   curve.informed.resize(*curve.converged_in + 1);
@@ -141,14 +141,19 @@ std::optional<GossipProtocolSpread::Curve> GossipProtocolSpread::expected_band()
   if (!started_ || has_untried_settings()) {
     return Curve{.name = fill(texts::expected_with, {{"fanout", options_.fanout}}),
                  .informed = until_level(analytic_.expected),
-                 .is_expected = true};
+                 .is_expected = true,
+                 .live = spread_.live()};
   }
   if (expected_.size() <= 1) return std::nullopt;
-  return Curve{
-      .name = texts::predicted, .informed = expected_, .from = expected_from_, .is_expected = true};
+  return Curve{.name = texts::predicted,
+               .informed = expected_,
+               .from = expected_from_,
+               .is_expected = true,
+               .live = spread_.live()};
 }
 
 std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves() const {
+  if (comparison() == Comparison::sizes) return curves_by_size();
   std::vector<Curve> all = curves_by_fanout();
   const bool has_earlier_run =
       std::any_of(all.begin(), all.end(), [](const Curve& curve) { return !curve.is_current; });
@@ -173,8 +178,58 @@ std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves_by_fanout(
                       ? current_curve(fanout_name(fanout))
                       : curve_of(fanout_name(fanout), run_with_fanout(fanout), spread_.live()));
     all.back().fanout = fanout;
+    all.back().series = fanout;
   }
   return all;
+}
+
+// They ran with the same fanout, style and loss rate.
+std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves_of_smaller_clusters() const {
+  const std::uint32_t fanout = started_ ? run_fanout_ : options_.fanout;
+  std::vector<Curve> all;
+  if (fanout != options_.fanout || fanout_to_compare_with(fanout)) return all;
+  for (const auto& history : runs_by_size_[fanout - 1]) {
+    if (history.back() >= spread_.live()) break;
+    all.push_back(curve_of({}, history, history.back()));
+    all.back().fanout = fanout;
+  }
+  return all;
+}
+
+[[gnu::noinline]] std::vector<GossipProtocolSpread::Curve> GossipProtocolSpread::curves_by_size()
+    const {
+  std::vector<Curve> all = curves_of_smaller_clusters();
+  for (Curve& own : curves_by_fanout()) all.push_back(std::move(own));
+  for (std::uint32_t i = 0; i < all.size(); ++i) {
+    all[i].name = fill(texts::with_nodes, {{"nodes", all[i].live + 1}});
+    // The smallest keeps the color that it had as a fanout.
+    all[i].series = 1 + (all[i].fanout - 1 + i) % 4;
+  }
+  return all;
+}
+
+GossipProtocolSpread::Comparison GossipProtocolSpread::comparison() const {
+  if (largest_converged_ == 0) return Comparison::none;
+  if (curves_by_fanout().size() > 1) return Comparison::fanouts;
+  return curves_of_smaller_clusters().empty() ? Comparison::none : Comparison::sizes;
+}
+
+std::uint32_t GossipProtocolSpread::peak_messages(std::uint32_t live, std::uint32_t fanout) const {
+  // The source never has to ask.
+  return fanout * (options_.exchange == Exchange::pull ? live - 1 : live);
+}
+
+std::optional<std::size_t> GossipProtocolSpread::flattens_after(const std::vector<int>& informed) {
+  int steepest = 0;
+  std::size_t bend = 0;
+  for (std::size_t round = 1; round < informed.size(); ++round) {
+    const int gain = informed[round] - informed[round - 1];
+    steepest = std::max(steepest, gain);
+    if (2 * gain > steepest) bend = round;
+  }
+  if (informed[bend] == informed.back() || 2 * informed[bend] < informed.back())
+    return std::nullopt;
+  return bend;
 }
 
 }  // namespace microsims

@@ -32,7 +32,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .title = texts::title,
      .texts = texts::all_texts,
      .step = 0.25,
-     .first = "start,fanout,reset,down-node",
+     .first = "start,fanout,reset,down-node,trace",
      .first_screen_override = "fanout,start,next-round,reset",
      .moved_from_experiments = "exchange,nodes,loss",
      .settings = {.apply_from_now_on = "fanout,auto,loss", .start_over = "exchange,nodes,rumor"},

@@ -16,7 +16,7 @@ enum class Layout {
 };
 
 enum class Part {
-  details,    ///< tooltips, a mark on the node that noticed, and a DOWN label that can be moved
+  details,    ///< tooltips, the source, who told whom, and a DOWN label that can be moved
   picks,      ///< chips for choosing the node that notices, and its peers
   ping,       ///< the first node's ping stays after round 0
   tally,      ///< how many messages brought news

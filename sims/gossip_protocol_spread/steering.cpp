@@ -127,7 +127,7 @@ void GossipProtocolSpread::run_round_of(Exchange exchange) {
   options_.exchange = exchange;
   settings_changed();
   run_fanout_ = 0;
-  specified_rounds_ = {};
+  runs_by_size_ = {};
   spread_.switch_to(options_);
   run_round(now());
 }

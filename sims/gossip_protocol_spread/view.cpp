@@ -22,12 +22,16 @@ Box draw_floor(Board& board, Box box) {
   return box;
 }
 
+Box crowd_box(const Board& board, const Box& ground) {
+  return ground.inset_by(0.5f * board.em());
+}
+
 template <typename ColorOf>
 [[gnu::noinline]] void draw_dots(const Drawing& drawing, const Box& ground, ColorOf color_of_node) {
   std::vector<Color> members(drawing.model.nodes().size());
   for (std::uint32_t node = 0; node < members.size(); ++node)
     members[node] = node == drawing.model.down() ? Color::down : color_of_node(node);
-  draw_crowd(drawing.board, ground.inset_by(0.5f * drawing.board.em()), members);
+  draw_crowd(drawing.board, crowd_box(drawing.board, ground), members);
   drawing.board.explain_inert(ground);
 }
 
@@ -37,9 +41,15 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
     drawing.grid.lay_out(moved(ground.inset_by(drawing.plan.margin), shift), radius, drawing.model);
     return draw_cluster(drawing, ground);
   }
-  draw_dots(drawing, ground, [&](std::uint32_t node) {
-    return is_marked_first(drawing, node) ? Color::read : color_of(drawing.model.shown(node));
-  });
+  const bool can_trace = drawing.board.shows(Part::details) && drawing.model.started();
+  {
+    const bool has_path = can_trace && (drawing.model.is_over() || drawing.model.traced());
+    const Pen::Scope behind = drawing.board.fade(0.45f * drawing.board.phase("path", has_path));
+    draw_dots(drawing, ground, [&](std::uint32_t node) {
+      return is_marked_first(drawing, node) ? Color::read : color_of(drawing.model.shown(node));
+    });
+  }
+  if (can_trace) draw_crowd_trace(drawing, crowd_box(drawing.board, ground));
 }
 
 void draw_counter(const Drawing& drawing, const Box& line) {
@@ -75,12 +85,18 @@ void draw_key(const Drawing& drawing, Box line) {
     if (!board.fits(words, line.width, {.is_bold = false})) return;
     draw_badge(board, icon, sign.center(), 0.6f * em, color);
     // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && drawing.model.small())
+    if (icon == Icon::none && (drawing.model.small() || drawing.model.is_over()))
       board.disc(sign.center(), 0.32f * em, {board.theme().region});
     cut_left(line, draw_note(board, right_of(sign, 0.1f), words).width + 0.7f * em);
   };
-  draw_entry(Icon::alert, Color::write, texts::key_fresh);
-  draw_entry(Icon::check, Color::good, texts::key_spread);
+  if (shows_rounds_heard(drawing)) {
+    const Box sign = cut_left(line, 1.6f * em);
+    draw_round_heard(board, sign.center(), 1, 0.68f * em);
+    cut_left(line, draw_note(board, right_of(sign, 0.1f), texts::key_round).width + 0.9f * em);
+  } else {
+    draw_entry(Icon::alert, Color::write, texts::key_fresh);
+    draw_entry(Icon::check, Color::good, texts::key_spread);
+  }
   draw_entry(Icon::none, Color::read, texts::key_first);
 }
 
@@ -94,6 +110,8 @@ void draw_figure(const Drawing& drawing, Box area) {
   draw_counter(drawing, line);
   if (model.holds_messages()) draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
+  if (model.comparison() != GossipProtocolSpread::Comparison::none)
+    draw_comparison(board, cut_right(area, plan.figure.bars_width), model);
   draw_growth_chart(board, area, model);
 }
 

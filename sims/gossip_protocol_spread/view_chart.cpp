@@ -1,4 +1,5 @@
-// The line chart of informed nodes by round. Each curve carries its own name.
+// The line chart of informed nodes by round. Each curve carries its own name, unless bars beside
+// the chart compare the runs.
 
 #include <algorithm>
 #include <cmath>
@@ -14,6 +15,7 @@ namespace {
 using namespace cast;
 namespace texts = gossip_protocol_spread_texts;
 using Curve = GossipProtocolSpread::Curve;
+using Comparison = GossipProtocolSpread::Comparison;
 
 struct Plot {
   Box box;
@@ -26,8 +28,10 @@ struct Plot {
   /// Leaves out the last `unfinished` rounds.
   Route route(const Curve& curve, std::size_t unfinished = 0) const {
     Route route;
+    // A smaller cluster's curve is stretched to the same height.
+    const double stretch = static_cast<double>(live) / curve.live;
     for (std::size_t i = 0; i + unfinished < curve.informed.size(); ++i)
-      route.add(at(static_cast<double>(curve.from + i), curve.informed[i]));
+      route.add(at(static_cast<double>(curve.from + i), stretch * curve.informed[i]));
     if (curve.is_expected) route.add(at(last_round, curve.informed.back()));  // it has leveled out
     return route;
   }
@@ -35,14 +39,34 @@ struct Plot {
 
 // Each fanout keeps its color, whichever one ran last.
 Color curve_color(const Curve& curve) {
-  constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
-  if (curve.fanout > 0) return by_fanout[curve.fanout - 1];
+  constexpr Color by_series[] = {Color::conflict, Color::good, Color::read, Color::write};
+  if (curve.series > 0) return by_series[curve.series - 1];
   if (curve.is_expected) return Color::idle;
   return curve.is_current ? Color::peer : Color::down;
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
   return curve.is_expected ? board.theme().text_soft : board.hue(curve_color(curve)).text;
+}
+
+// Each series has a shape too, so that color isn't the only cue.
+void draw_point(Board& board, const Curve& curve, Point at, float radius) {
+  const Paint paint{ink_of(board, curve)};
+  switch (curve.series) {
+    case 1:
+      board.box(box_around(at, 0.9f * radius), 1, paint);
+      break;
+    case 3:
+    case 4: {
+      Route outline;
+      for (const Point corner : ring(static_cast<int>(curve.series), at, 1.3f * radius))
+        outline.add(corner);
+      board.polygon(outline, paint);
+      break;
+    }
+    default:
+      board.disc(at, radius, paint);
+  }
 }
 
 [[gnu::noinline]] void draw_curve(Board& board, const Plot& plot, const Curve& curve,
@@ -61,9 +85,9 @@ ImU32 ink_of(const Board& board, const Curve& curve) {
     route.add(plot.at(static_cast<double>(curve.informed.size() - 1), model.shown_informed()));
   board.line(route, color, width);
   for (const Point point : route.points()) {
-    if (plot.box.width / plot.last_round > 0.9f * em) board.disc(point, 0.26f * em, {color});
+    if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
   }
-  board.disc(route.at(1), 0.36f * em, {color, board.theme().region});
+  draw_point(board, curve, route.at(1), 0.34f * em);
   if (!curve.converged_in) return;
   const Point foot = plot.at(*curve.converged_in, 0);
   board.dashes({plot.at(*curve.converged_in, plot.live), foot}, color, 1.5f, 3, 6);
@@ -104,8 +128,9 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
 
 // Labels go by the end of the round, so that they stay put while its messages arrive.
 [[gnu::noinline]] void label_curves(Board& board, Room& room, const Plot& plot,
-                                    const std::vector<Curve>& curves) {
-  const bool compares = board.shows(Part::fanouts) || curves.size() > 2 || !curves[0].is_current;
+                                    const std::vector<Curve>& curves, bool has_legend) {
+  const bool compares =
+      has_legend || board.shows(Part::fanouts) || curves.size() > 2 || !curves[0].is_current;
   for (const Curve& curve : curves) {
     room.trace(plot.route(curve));
     // Between fanouts, a label has to cross something, and a dashed line matters least.
@@ -113,6 +138,7 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
       room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
   }
   for (const Curve& curve : curves) {
+    if (has_legend && curve.series > 0) continue;
     const Pen::Scope noun = board.as_noun(curve_color(curve));
     if (curve.is_current && curve.converged_in && !compares) {
       const Route drop{plot.at(*curve.converged_in, 0),
@@ -126,28 +152,70 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
 
 }  // namespace
 
+[[gnu::noinline]] void draw_comparison(Board& board, Box box, const GossipProtocolSpread& model) {
+  const float em = board.em();
+  const bool compares_sizes = model.comparison() == Comparison::sizes;
+  const std::vector<Curve> curves = compares_sizes ? model.curves() : model.curves_by_fanout();
+  const auto value_of = [&](const Curve& curve) {
+    return static_cast<float>(compares_sizes ? curve.informed.size() - 1
+                                             : model.peak_messages(curve.live, curve.fanout));
+  };
+  float most = 1;
+  float name_width = 0;
+  for (const Curve& curve : curves) {
+    most = std::max(most, value_of(curve));
+    name_width = std::max(name_width, board.measure(curve.name).x);
+  }
+  const float value_width = board.measure(number_text(most)).x + 0.5f * em;
+
+  cut_left(box, 0.04f * box.width);
+  const bool pulls = model.options().exchange == GossipProtocolSpread::Exchange::pull;
+  const Text traffic = pulls ? texts::bars_messages_pull : texts::bars_messages;
+  const Text title = compares_sizes ? texts::bars_rounds : traffic;
+  const Anchor corner = inside(box, Side::above, 0, Flush::start);
+  cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
+  // If there is room, a bar gets a line of its own and can be twice as long.
+  const float pitch = std::min(3.1f * em, box.height / static_cast<float>(curves.size()));
+  const bool is_stacked = pitch >= 2.3f * em;
+  for (const Curve& curve : curves) {
+    Box line = cut_top(box, pitch);
+    if (is_stacked) cut_top(line, pitch - 2.3f * em);
+    Box name = is_stacked ? cut_top(line, 1.25f * em) : cut_left(line, name_width + 1.4f * em);
+    const Type type{.color = ink_of(board, curve)};
+    draw_point(board, curve, cut_left(name, 0.8f * em).center(), 0.32f * em);
+    board.text(inside(name, Side::left, 0.25f), curve.name, type);
+    const float length = std::max(2.f, (line.width - value_width) * value_of(curve) / most);
+    const Box bar = Box::around(cut_left(line, length).center(), length, 0.85f * em);
+    board.box(bar, 1, {type.color});
+    board.text(right_of(bar, 0.3f), number_text(value_of(curve)), type);
+  }
+}
+
 void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model) {
   const float em = board.em(), live = static_cast<float>(model.spread().live());
   const std::vector<Curve> curves =
       board.shows(Part::fanouts) ? model.curves_by_fanout() : model.curves();
-  std::size_t rounds = !model.started() && board.shows(Part::long_axis) ? 300
-                       : model.small()                                  ? 6
-                                                                        : 12;
+  const Comparison comparison = model.comparison();
+  const bool has_legend = board.has_layout(Layout::simulation) && comparison != Comparison::none;
+  std::size_t rounds = model.small() || comparison == Comparison::sizes ? 6 : 12;
+  if (!model.started() && board.shows(Part::long_axis)) rounds = 300;
   for (const Curve& curve : curves)
     rounds = std::max(rounds, curve.from + curve.informed.size() - 1);
 
   const Box ticks = cut_bottom(box, 1.7f * em);
-  const Box most = draw_note(board, inside(box, Side::above, 0, Flush::start) + Point{0.2f * em, 0},
-                             number_text(live));
-  const Box unit = draw_note(board, inside(ticks, Side::right, 0), texts::fact_round);
-  cut_left(box, most.width + 0.7f * em);
+  const std::string top = comparison == Comparison::sizes ? texts::axis_all : number_text(live);
+  const Box unit = draw_note(board, inside(ticks, Side::left, 0.2f), texts::fact_round);
+  const Box title = draw_note(board, inside(box, Side::left, 0.2f), texts::axis_informed_short);
+  cut_left(box, std::max({unit.width + 0.7f * em, title.width, board.measure(top).x + 0.2f * em}) +
+                    0.6f * em);
   Room room{box.inset_by(-1)};
-  cut_top(box, most.height / 2);
-  cut_right(box, unit.width + 1.4f * em);
+  cut_top(box, unit.height / 2);
+  cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
                   .live = live};
   draw_note(board, plot.at(0, 0) - Point{0.5f * em, 0}, "0", Align::right);
+  draw_note(board, plot.at(0, live) - Point{0.5f * em, 0}, top, Align::right);
 
   // The rounds in which runs converged come first, and other numbers make way for them.
   const auto draw_tick = [&](std::uint32_t round, const Type& type) {
@@ -168,10 +236,7 @@ void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model)
 
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, model);
-  if (!curves.empty()) label_curves(board, room, plot, curves);
-  const Box title =
-      label_box(board, inside(box, Side::above, 0, Flush::start), texts::fact_informed);
-  if (room.cost_of(title) == 0) draw_note(board, inside(title, Side::left), texts::fact_informed);
+  if (!curves.empty()) label_curves(board, room, plot, curves, has_legend);
 }
 
 }  // namespace microsims::gossip_scene

@@ -60,13 +60,16 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
                       : is_guarded              ? Color::read
                       : was_missed              ? Color::bad
                                                 : Color::idle;
+  const bool is_traced = drawing.model.traced() == node;
+  const bool shows_round = shows_rounds_heard(drawing) && drawing.model.knows(node);
+  if (is_traced) draw_selection(board, drawing.grid.token(node).center(), 1.16f * radius);
   if (is_marked_first(drawing, node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
                {0, board.hue(Color::read).fill, 0.14f * radius});
   draw_server(board, {.at = at,
                       .radius = radius,
                       .number = phrase({node + 1}),
-                      .value = signs[static_cast<std::size_t>(status)],
+                      .value = shows_round ? " " : signs[static_cast<std::size_t>(status)],
                       .color = color,
                       .health = status == Status::down ? Health::down : Health::up,
                       .chips = pick_chips(drawing, room, node)});
@@ -79,6 +82,9 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
     if (status != Status::unknown)
       draw_badge(board, status == Status::fresh ? Icon::alert : Icon::check, corner, 0.5f * radius,
                  color);
+  } else if (shows_round) {
+    draw_round_heard(board, at + Point{0, 0.36f * radius}, drawing.model.nodes()[node].heard_round,
+                     0.68f * board.em());
   } else if (status == Status::spread) {
     draw_icon(board, Icon::check, at + Point{0, 0.3f * radius}, 0.62f * radius,
               board.hue(color).ink);
@@ -86,7 +92,9 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   if (is_guarded && status == Status::unknown && drawing.model.running())
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
   Canvas& canvas = board.canvas();
-  if (board.shows(Part::details) && canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
+  // The selected node's tooltip would cover its path.
+  if (board.shows(Part::details) && !is_traced &&
+      canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
     canvas.tooltip(drawing.model.knowledge_in_words(node));
 }
 
@@ -220,6 +228,12 @@ bool is_marked_first(const Drawing& drawing, std::uint32_t node) {
          model.knows(node);
 }
 
+bool shows_rounds_heard(const Drawing& drawing) {
+  const auto& [board, plan, grid, model] = drawing;
+  if (!board.shows(Part::details) || !model.is_over()) return false;
+  return !model.small() || grid.radius() >= 1.5f * board.em();
+}
+
 void draw_cluster(const Drawing& drawing, const Box& area) {
   Board& board = drawing.board;
   const Grid& grid = drawing.grid;
@@ -236,6 +250,7 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
   draw_messages(drawing, room, [&] {
     for (std::uint32_t node = 0; node < grid.size(); ++node) draw_node(drawing, room, node);
     if (board.shows(Part::details)) {
+      if (model.started()) offer_traces(drawing, area);
       draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad, model.down(),
                   [](std::uint32_t node) {
                     return Command{"down-node", node + 1.};

@@ -97,6 +97,9 @@ void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& mo
                           static_cast<double>(chart.bars.size() - 1);
   canvas.answer().lines = {
       fill(texts::scaling_finding, {{"rounds", std::lround(per_step)}}),
+      fill(texts::scaling_values, {{"ten", std::lround(chart.bars[0].value)},
+                                   {"hundred", std::lround(chart.bars[1].value)},
+                                   {"thousand", std::lround(chart.bars[2].value)}}),
       fill(texts::scaling_settings,
            {{"style",
              GossipProtocolSpread::exchanges[static_cast<std::size_t>(options.exchange)].label},

@@ -25,10 +25,30 @@ void draw_cluster(const Drawing& drawing, const Box& area);
 
 /// An orange arrow for a message that brings news, and a thin gray one for any other.
 void draw_message_arrow(cast::Board& board, const cast::Route& route, bool brings_news);
+/// A green arrow for a message that brought news in an earlier round.
+void draw_branch(cast::Board& board, const cast::Route& route);
 bool shows_gray_arrows(const Drawing& drawing);
 /// Draws the wires, then calls `draw_nodes`, then draws the envelopes. The room must have the nodes in it.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes);
 
+/// The ring around a selected node.
+void draw_selection(cast::Board& board, cast::Point at, float radius);
+/// A disc with the round in which a node heard the news.
+void draw_round_heard(cast::Board& board, cast::Point at, std::uint32_t round, float radius);
+/// Whether any node has such a disc.
+bool shows_rounds_heard(const Drawing& drawing);
+/// Whether the selected node heard from another, so that everything off its path recedes.
+bool has_traced_path(const GossipProtocolSpread& model);
+bool is_on_traced_path(const GossipProtocolSpread& model, std::uint32_t node);
+/// An arrow to each informed node of a small cluster, from the peer that told it first.
+void draw_tree(const Drawing& drawing);
+/// Lets the user select a node of a small cluster, or touch the ground to select none.
+void offer_traces(const Drawing& drawing, const Box& ground);
+/// The path to the selected dot of the crowd in `box`, or else to the last one that heard.
+void draw_crowd_trace(const Drawing& drawing, const Box& box);
+
+/// A bar for each run that is compared. The bars are also the chart's legend.
+void draw_comparison(cast::Board& board, Box box, const GossipProtocolSpread& model);
 /// The line chart of informed nodes by round.
 void draw_growth_chart(cast::Board& board, Box box, const GossipProtocolSpread& model);
 

@@ -39,7 +39,8 @@ void at_scale(Board& board, const Route& route, float scale, Draw draw) {
     const Route route = drawing.grid.link(link.from, link.to, is_two_way ? 0.62f : 0);
     const bool is_cut = model.is_cut(i);
     const bool has_informed = model.knows(link.to) && link.to != model.first() &&
-                              model.nodes()[link.to].heard_from == link.from;
+                              model.nodes()[link.to].heard_from == link.from &&
+                              (!has_traced_path(model) || is_on_traced_path(model, link.to));
     const touch::Action toggle{{GossipProtocolSpread::cut_id(link), !is_cut},
                                fill(is_cut ? texts::touch_repair : texts::touch_cut,
                                     {{"from", link.from + 1}, {"to", link.to + 1}})};
@@ -214,7 +215,13 @@ void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
   });
 }
 
+void draw_branch(Board& board, const Route& route) {
+  at_scale(board, route, 0.62f,
+           [&](const Route& scaled) { draw_wire(board, scaled, Color::good); });
+}
+
 bool shows_gray_arrows(const Drawing& drawing) {
+  if (has_traced_path(drawing.model)) return false;
   // While the learner decides about held messages, the redundant ones would only be in the way.
   if (drawing.model.held_count() > 0) return false;
   // The story's tally counts them. In the figure, their envelopes and the status line say enough.
@@ -234,6 +241,10 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   std::vector<Transfer> transfers = looks_back ? model.drops_and_last_news() : model.transfers();
   // The round after convergence would leave the finished picture under a tangle of gray arrows.
   if (model.is_over() && model.is_past_convergence()) transfers.clear();
+  if (board.shows(Part::details) && model.started()) {
+    draw_tree(drawing);
+    if (!model.is_waiting() && (model.is_over() || has_traced_path(model))) transfers.clear();
+  }
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
   if (model.started() && (model.spread().round() == 0 || board.shows(Part::ping))) {

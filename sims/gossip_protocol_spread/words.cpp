@@ -1,4 +1,4 @@
-// The model's metrics, state and screen reader text.
+// The model's metrics and state, and the words for its nodes and experiments.
 
 #include <algorithm>
 #include <cmath>
@@ -81,6 +81,11 @@ void GossipProtocolSpread::state(Json& json) const {
       json.key(id_of(exchanges, exchange)).object([&] { write_metrics(json, costs(exchange)); });
     }
   });
+  if (const auto node = traced()) {
+    json.key("trace").array([&] {
+      for (const std::uint32_t each : path_to(*node)) json.value(node_id(static_cast<int>(each)));
+    });
+  }
   if (broadcast_) json.member("broadcastInformed", broadcast_->informed);
   if (is_flood_) {
     json.key("cuts").array([&] {
@@ -93,32 +98,6 @@ void GossipProtocolSpread::state(Json& json) const {
     json.member("threshold", threshold_);
     write_metrics(json, silences());
   });
-}
-
-std::string GossipProtocolSpread::describe() const {
-  // Held messages may still be dropped, so their round has no result yet.
-  const std::uint32_t live = spread_.live();
-  const std::uint32_t informed = is_waiting() ? shown_informed() : spread_.informed();
-  std::string text = fill(texts::group, {{"nodes", options_.nodes}, {"down", down_number()}}) + " ";
-  if (active_broadcast()) return text + before_start();
-  if (!started_) return text + fill(texts::others_unaware, {{"live", live}});
-  if (is_past_convergence()) append(text, {counter(), " "});
-  append(
-      text,
-      {fill(texts::counter, {{"round", spread_.round()}, {"informed", informed}, {"live", live}}),
-       " ", fill(texts::noticed_first, {{"node", node_name(static_cast<int>(first_))}}), " "});
-  const auto fresh = static_cast<std::uint32_t>(arrivals_.size()) - (spread_.informed() - informed);
-  std::vector<std::string> groups;
-  const auto add_group = [&groups](std::uint32_t count, Text what) {
-    if (count > 0) groups.push_back(fill(what, {{"count", count}}));
-  };
-  add_group(fresh, texts::heard_now);
-  add_group(informed - fresh, texts::passed_on);
-  add_group(live - informed, texts::unaware);
-  const auto [messages, wasted] = is_waiting() ? shown_calls() : calls();
-  return phrase(
-      {text, fill(texts::who_knows, {{"groups", list_of(groups)}}), " ",
-       with_note_on_replies(fill(texts::calls_so_far, {{"count", messages}, {"vain", wasted}}))});
 }
 
 std::string GossipProtocolSpread::heard_in_words(std::uint32_t node) const {

@@ -65,8 +65,10 @@ GrowADatabase::Queue GrowADatabase::queue() const {
   const auto& recent = database_.recent();
   double seconds = 0;
   for (const auto& request : recent) {
-    seconds +=
-        request.refused ? 1 : distributed::simulation::to_seconds(request.answered_at - request.at);
+    const bool found_queue_full = request.refused && database_.refused(request.machine) > 0;
+    seconds += found_queue_full
+                   ? 1
+                   : distributed::simulation::to_seconds(request.answered_at - request.at);
   }
   const auto count = static_cast<double>(std::max<std::size_t>(recent.size(), 1));
   const double root = std::sqrt(std::sqrt(std::min(1., seconds / count)));
@@ -74,7 +76,9 @@ GrowADatabase::Queue GrowADatabase::queue() const {
   if (measuring()) return queue;
   const Gauges& gauges = present_.gauges;
   queue.refused = gauges.answered_share < goals().answered_share ? 1 - gauges.answered_share : 0;
-  if (queue.refused > 0) queue.length = 1;
+  for (std::uint32_t server = 0; server < database_.machines(); ++server)
+    queue.is_full |= queue.refused > 0 && database_.refused(server) > 0;
+  if (queue.is_full) queue.length = 1;
   queue.expected_refused =
       event_ ? queue.refused
              : 1 - distributed::growth::gauges(setup_, demand_, costs_).answered_share;
@@ -99,10 +103,15 @@ void GrowADatabase::declare() {
   // The chips in the scene do the same as these three, which embeds and links use.
   controls_.choice("remedy", texts::remedy, remedy_, texts::remedies);
   controls_.button("apply", texts::apply, MarkKind::heal, [this] { apply(remedy_, false); })
-      .when([this] { return changes(remedy_, false); },
-            [this] { return remedy_ == Remedy::region ? texts::needs_replica : texts::exhausted; });
+      .when(
+          [this] { return changes(remedy_, false); },
+          [this] { return is_in_use(setup_, remedy_) ? texts::exhausted : texts::needs_replica; });
   controls_.button("take-back", texts::take_back, MarkKind::heal, [this] { apply(remedy_, true); })
-      .when([this] { return changes(remedy_, true); }, texts::nothing_to_take_back);
+      .when([this] { return changes(remedy_, true); },
+            [this] {
+              return is_in_use(setup_, remedy_) ? texts::needs_replica
+                                                : texts::nothing_to_take_back;
+            });
   declare_remedies();
   declare_experiments();
 }
@@ -119,9 +128,12 @@ void GrowADatabase::declare_remedies() {
       button(texts::add_remedy, false, [this, remedy] {
         apply(remedy, false);
       }).when([this, remedy] { return changes(remedy, false); }, texts::exhausted);
-      button(texts::remove_remedy, true, [this, remedy] {
-        apply(remedy, true);
-      }).when([this, remedy] { return changes(remedy, true); }, texts::nothing_to_take_back);
+      button(texts::remove_remedy, true, [this, remedy] { apply(remedy, true); })
+          .when([this, remedy] { return changes(remedy, true); },
+                [this, remedy] {
+                  return is_in_use(setup_, remedy) ? texts::needs_replica
+                                                   : texts::nothing_to_take_back;
+                });
     } else {
       button(texts::toggle_remedy, false, [this, remedy] { apply(remedy, changes(remedy, true)); })
           .when([this, remedy] { return remedy != Remedy::region || setup_.replicas > 0; },
@@ -201,6 +213,11 @@ void GrowADatabase::start_challenge() {
       setup_, distributed::growth::gauges(setup_, demand_, costs_));  // until it is measured
 }
 
+bool GrowADatabase::counts_as_challenge() const {
+  return budget() > 0 &&
+         std::abs(demand_.write_share - spec_of(challenge_).demand.write_share) < 0.01;
+}
+
 void GrowADatabase::start_measuring() {
   was_repaired_ = false;
   shown_advice_.reset();
@@ -240,7 +257,7 @@ void GrowADatabase::simulate(Milliseconds time) {
 void GrowADatabase::finish_measuring(Milliseconds at) {
   evaluate();
   const bool kept = meets_targets();
-  if (kept && budget() > 0) solved_ |= 1u << static_cast<int>(challenge_);
+  if (kept && counts_as_challenge()) solved_ |= 1u << static_cast<int>(challenge_);
   record_.mark(at, kept ? MarkKind::settled : MarkKind::lost, kept ? "kept" : "broken",
                news().head);
   if (kept && event_is_due_) ends_ += incident_delay;
@@ -309,6 +326,7 @@ void GrowADatabase::apply_event() {
                                                  : false;
     database_.set_up(i, !fails);
   }
+  database_.set_cache_up(event_ != Event::region);  // the cache is in the main region
   if (!has_survivor()) needs_backup_ = true;
   for (int i = 0; event_ == Event::report && i < 50; ++i) {
     database_.scan(setup_.replicas > 0 ? 1 : 0);
@@ -317,6 +335,7 @@ void GrowADatabase::apply_event() {
 
 void GrowADatabase::end_event() {
   event_.reset();
+  database_.set_cache_up(true);
   demand_.hot_share = spec_of(challenge_).demand.hot_share;
   for (std::uint32_t i = 0; i < database_.machines(); ++i) {
     if (!database_.up(i)) database_.set_up(i, true);

@@ -50,6 +50,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
     double refused = 0;           // the share of requests that are rejected
     double expected_refused = 0;  // the same by formula, which is steady from run to run
     bool is_growing = false;
+    bool is_full = false;  // requests also fail when no server can take them
   };
 
   /// The best next move when a target is missed.
@@ -166,6 +167,8 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   /// The warning before a challenge replaces the design. Empty if nothing has been built.
   Text replacement_warning() const;
   void start_challenge();
+  /// Whether a challenge is on, with the share of writes that it came with.
+  bool counts_as_challenge() const;
   void start_measuring();
   void finish_measuring(Milliseconds at);
   void evaluate();

@@ -44,6 +44,7 @@ const Sim grow_a_database = sim_of<GrowADatabase, growth_scene::GrowADatabaseVie
      .moments = moments,
      .has_board = true,
      .shows = show(Layout::dashboard, Part::cores, Part::replicas, Part::shards, Part::staleness),
-     .things_to_try = things_to_try});
+     .things_to_try = things_to_try,
+     .things_to_try_need = "challenge=none"});
 
 }  // namespace microsims

@@ -19,7 +19,7 @@ std::string two_sentences(std::string_view first, std::string_view second) {
 
 GrowADatabase::Advice advise(Remedy remedy, bool undo) {
   return {
-      undo ? texts::not_needed : texts::reasons[static_cast<int>(remedy)], control_id(remedy, undo),
+      undo ? Text{} : texts::reasons[static_cast<int>(remedy)], control_id(remedy, undo),
       fill(undo ? texts::choose_undo : texts::choose_remedy, {{"remedy", remedy_name(remedy)}})};
 }
 
@@ -50,7 +50,7 @@ GrowADatabase::Advice GrowADatabase::advice() const {
   if (event_ == Event::region && !setup_.second_region) {
     return advise(setup_.replicas > 0 ? Remedy::region : Remedy::replica, false);
   }
-  if (event_ == Event::report && setup_.replicas == 0) return advise(Remedy::replica, false);
+  if (has_server_incident() && setup_.replicas == 0) return advise(Remedy::replica, false);
   std::optional<std::pair<Remedy, bool>> best;
   double least = penalty(setup_);
   for (const Remedy remedy : all_remedies) {
@@ -100,10 +100,15 @@ StatusLine GrowADatabase::off_target_status() const {
         .control = shown_advice_->control};
   }
   const News now = news();
-  const std::string detail =
-      budget() > 0 && std::string_view{most_urgent_miss().id} == "costPerHour"
-          ? fill(texts::budget_is, {{"budget", hourly_cost_text(budget())}})
-          : now.words;
+  const bool is_over_budget =
+      budget() > 0 && std::string_view{most_urgent_miss().id} == "costPerHour";
+  std::string detail = now.words;
+  if (has_tried_remedy_ && event_ == Event::machine && setup_.replicas == 0) {
+    detail = texts::crash_without_replica.view();
+  } else if (is_over_budget && (!event_ || has_tried_remedy_)) {
+    detail = fill(texts::budget_is, {{"cost", hourly_cost_text(present_.gauges.cost_per_hour)},
+                                     {"budget", hourly_cost_text(budget())}});
+  }
   const std::string words = two_sentences(now.head, detail);
   const bool explains_incident = event_ && has_seen_event_ && has_random_events_;
   return {.news = explains_incident ? joined(words, texts::random_incidents) : words,
@@ -122,8 +127,8 @@ StatusLine GrowADatabase::on_target_status() const {
     return {.news = joined(texts::all_served, texts::remedy_words[static_cast<int>(remedy_)]),
             .control = "grow"};
   }
-  return {.news = !has_demand_doubled_ && setup_ == Setup{} ? texts::shop_opens : texts::all_served,
-          .control = "grow"};
+  if (steps_.size() == 1) return {.news = texts::shop_opens, .control = "grow"};
+  return {.news = two_sentences(texts::all_served, cpu_demand_text()), .control = "grow"};
 }
 
 StatusLine GrowADatabase::status_line() const {

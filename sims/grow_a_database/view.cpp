@@ -129,7 +129,7 @@ struct Storefront {
   void draw_queue() const {
     const Box& box = queue_box;
     const ImU32 red = board.hue(Color::bad).text;
-    const bool is_bad = is_rejecting || queue.is_growing;
+    const bool is_bad = queue.is_full || queue.is_growing;
     board.box(box, 0.6f * em, {board.theme().board, is_bad ? red : board.theme().rail, 0.15f * em});
     const float pitch = 0.46f * box.height;
     const auto slots = static_cast<int>((box.width - 6) / pitch);
@@ -142,7 +142,7 @@ struct Storefront {
     }
     board.text(above(box, 0.2f),
                model.measuring()  ? texts::measuring
-               : is_rejecting     ? texts::queue_full
+               : queue.is_full    ? texts::queue_full
                : queue.is_growing ? texts::queue_growing
                                   : texts::queue,
                {.color = is_bad ? red : 0});
@@ -156,10 +156,15 @@ struct Storefront {
     const double share = demand.hot_share * hits.hot + (1 - demand.hot_share) * hits.others;
     const float radius = plan.cache_radius;
     const Point at{fork.x, plan.shop.y + radius};
-    draw_wire(board, Route{fork, at}.trimmed(0, 1.3f * radius), Color::read);
-    const Box token = draw_server(
-        board, {.at = at, .radius = radius, .number = texts::cache_initial, .color = Color::read});
-    const std::string words = fill(texts::cache_hits, {{"share", percent_text(share, 0)}});
+    const bool is_up = model.database().cache_up();
+    if (is_up) draw_wire(board, Route{fork, at}.trimmed(0, 1.3f * radius), Color::read);
+    const Box token = draw_server(board, {.at = at,
+                                          .radius = radius,
+                                          .number = texts::cache_initial,
+                                          .color = Color::read,
+                                          .health = is_up ? Health::up : Health::down});
+    const std::string words =
+        fill(texts::cache_hits, {{"share", percent_text(is_up ? share : 0, 0)}});
     board.text(right_of(token),
                board.fitting({words, texts::cache}, plan.servers.x - token.right() - 2));
   }

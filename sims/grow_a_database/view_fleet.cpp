@@ -1,6 +1,7 @@
 // The database servers: a column with requests arriving on its left, and replication on its right.
 
 #include <algorithm>
+#include <optional>
 
 #include "grow_a_database/texts.hpp"
 #include "grow_a_database/view.hpp"
@@ -60,13 +61,13 @@ struct Fleet {
     const float reads_x = box.x + wire_width(board);
     const float writes_x = box.center().x + radius + 4.4f * wire_width(board);
     const float lift = setup.machines() == 1 ? 0 : 0.1f * radius;  // for the token's lower edge
-    Point leader;
+    std::optional<Point> leader;  // a shard that has lost its quorum has none
     for (std::uint32_t server = shard * per_shard; server < (shard + 1) * per_shard; ++server) {
       const Point at = Point{cut_top(box, pitch).center()} - Point{0, lift};
       if (database.is_leader(server)) {
         leader = at;
-      } else if (database.up(server)) {
-        const Route writes{leader, {writes_x, leader.y}, {writes_x, at.y}, at};
+      } else if (leader && database.up(server)) {
+        const Route writes{*leader, {writes_x, leader->y}, {writes_x, at.y}, at};
         draw_wire(board, writes.trimmed(radius + 3, radius + 2), Color::write);
       }
       const Route reads{queue_exit, {reads_x, queue_exit.y}, {reads_x, at.y}, at};

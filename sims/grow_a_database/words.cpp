@@ -136,7 +136,9 @@ std::vector<Metric> GrowADatabase::comparison(const std::optional<Solution>& sol
 
 std::string GrowADatabase::cpu_demand_text() const {
   const CpuDemand cpu = cpu_demand();
-  const Text usual = setup_.machines() > 1 ? texts::cpu_demand_each_short : texts::cpu_demand;
+  const bool has_hot_shard = setup_.shards > 1 && demand_.hot_share > 0;
+  const Text usual =
+      setup_.machines() > 1 && !has_hot_shard ? texts::cpu_demand_each_short : texts::cpu_demand;
   return fill(cpu.ignores_incident ? texts::cpu_demand_before : usual,
               {{"share", percent_text(cpu.load.busy(), 0)}});
 }
@@ -147,7 +149,9 @@ Text GrowADatabase::cause_of(Work work) const {
   if (event_) return {};
   if (work == Work::write && setup_.shards > 1) return texts::cause_split;
   if (work == Work::write && setup_.replicas > 0) return texts::cause_replayed;
-  return work == Work::lookup && setup_.replicas > 0 ? texts::cause_shared : Text{};
+  // A majority of two servers is both of them.
+  const bool shares_reads = setup_.replicas > (setup_.majority ? 1U : 0U);
+  return work == Work::lookup && shares_reads ? texts::cause_shared : Text{};
 }
 
 Text GrowADatabase::crash_finding() const {
@@ -210,7 +214,7 @@ News GrowADatabase::news() const {
   Text story = texts::challenge_words[static_cast<int>(challenge_)];
   if (measuring()) {
     if (is_new) return {Tone::plain, story, texts::measuring};
-    if (event_) return {Tone::plain, event_words(), texts::by_chance};
+    if (event_) return {Tone::plain, event_words(), texts::measuring};
     return {Tone::plain, texts::measuring, was_repaired_ ? texts::was_repaired : ""};
   }
   if (!has_demand_doubled_ && !in_challenge && setup_ == Setup{} && !event_) {
@@ -222,7 +226,8 @@ News GrowADatabase::news() const {
     const std::string traffic = fill(
         texts::serving, {{"requests", amount(demand_.requests)}, {"rows", amount(demand_.rows)}});
     if (!in_challenge) return {Tone::good, texts::all_kept, can_grow ? traffic : price_words()};
-    return {Tone::good, texts::challenge_solved, price_words()};
+    return {Tone::good, counts_as_challenge() ? texts::challenge_solved : texts::all_kept,
+            price_words()};
   }
   const Named& head = most_urgent_miss();
   const std::string_view worst = head.id;
@@ -235,13 +240,15 @@ News GrowADatabase::news() const {
   const bool waits_for_region = worst == "p99Ms" && is_in_use(setup_, Remedy::quorum) &&
                                 setup_.second_region && load_.busy() < 1 &&
                                 present_.gauges.p99_ms >= costs_.far_ms;
-  const std::string why = event_                  ? event_words()
-                          : waits_for_region      ? texts::far_quorum
-                          : worst == "staleShare" ? texts::far_copies
-                          : worst == "atRisk"
-                              ? texts::no_copy
-                              : fill(texts::busy_with, {{"share", percent_text(load_.busy(), 0)},
-                                                        {"work", list_of(works)}});
+  const Text cpu_words =
+      worst == "p99Ms" && load_.busy() < 1 ? texts::slow_below_capacity : texts::busy_with;
+  const std::string why =
+      event_                  ? event_words()
+      : waits_for_region      ? texts::far_quorum
+      : worst == "staleShare" ? texts::far_copies
+      : worst == "atRisk"
+          ? texts::no_copy
+          : fill(cpu_words, {{"share", percent_text(load_.busy(), 0)}, {"work", list_of(works)}});
   if (is_new) return {worst == "costPerHour" ? Tone::plain : Tone::bad, story, why};
   return {Tone::bad, is_rising() ? texts::not_for_long : head.label, why};
 }

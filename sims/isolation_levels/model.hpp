@@ -107,6 +107,8 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   /// The sum of the scenario's rows: money, doctors on call, or bookings of the contested room.
   int tally(const std::vector<tx::Row>& rows) const;
   std::string event_text(const tx::Execution& execution) const;
+  /// What the latest statement did, including to a write that was waiting for it.
+  std::string statement_news() const;
   std::string ending_text() const;
 
   Anomaly scenario_ = Anomaly::lost_update;

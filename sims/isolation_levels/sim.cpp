@@ -89,6 +89,7 @@ const Sim isolation_levels =
         .shows = show(isolation_levels_sim::Layout::schedule, isolation_levels_sim::Part::snapshots,
                       isolation_levels_sim::Part::serial_order),
         .things_to_try = isolation_levels_sim::things_to_try,
+        .things_to_try_need = "atomic=false",
     });
 
 }  // namespace microsims

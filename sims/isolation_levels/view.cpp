@@ -224,7 +224,7 @@ struct ScheduleScene {
     const Box box = tile_at(client, execution.answered_in);
     if (execution.reply->error) {
       draw_fitted_tile(box, {.words = texts::tile_aborted,
-                             .color = Color::bad,
+                             .color = Color::down,
                              .detail = fill(texts::failed_short, {{"statement", words}})});
       if (is_latest_attempt)
         hang_chips(board, box, {{{texts::retry, {{"retry", {}}}}}, side_of(client)(Side::right)});
@@ -282,7 +282,11 @@ struct ScheduleScene {
     board.text(cut_top(header, line).center(),
                fill(run.current_case().roles[client], {{"name", IsolationLevels::name(client)}}),
                {.width = width});
-    draw_note(board, cut_top(header, line).center(), run.level_text(), Align::center, width);
+    // Other databases mean something else by the same names.
+    std::string level = fill(texts::level_of_postgresql, {{"level", run.level_text()}});
+    const Point size = board.measure(level, {.width = width, .is_bold = false});
+    if (size.x > width || size.y > line + 0.3f * em) level = run.level_text().view();
+    draw_note(board, cut_top(header, line).center(), level, Align::center, width);
     const std::string snapshot = run.snapshot_text(client);
     if (snapshot.empty() || header.height < line || !board.shows(Part::snapshots)) return;
     draw_text(board, header.center(), labeled(texts::snapshot, snapshot), Color::read,

@@ -49,11 +49,17 @@ void draw_verdict(Board& board, const Box& area, const IsolationLevels& run) {
   const std::optional<tx::Verdict>& verdict = run.verdict();
   if (verdict && !aborted && board.shows(Part::serial_order))
     return draw_order(board, area, run, *verdict);
+  std::string result = labeled(run.current_case().outcome, run.outcome_text());
+  Color color = run.shows_anomaly() ? Color::bad : Color::idle;
+  // An abort is the level doing its job, so red is kept for anomalies.
+  if (aborted) {
+    result = labeled(texts::verdict_fine,
+                     fill(texts::verdict_aborted, {{"name", IsolationLevels::name(*aborted)}}));
+    color = Color::good;
+  }
   const Box title =
-      draw_text(board, inside(area, Side::above, 0),
-                aborted ? fill(texts::verdict_aborted, {{"name", IsolationLevels::name(*aborted)}})
-                        : labeled(run.current_case().outcome, run.outcome_text()),
-                aborted || run.shows_anomaly() ? Color::bad : Color::idle, {.size = Size::subhead});
+      draw_text(board, inside(area, Side::above, 0), result, color,
+                board.shrunk_to_fit(result, board.bounds().width - 4, {.size = Size::subhead}));
   draw_note(
       board, below(title, 0),
       aborted ? run.abort_reason(*aborted) : labeled(texts::rule, run.current_case().rule.view()),

@@ -120,6 +120,17 @@ std::string IsolationLevels::event_text(const tx::Execution& execution) const {
               {{"name", who}, {"row", row_text(reply.rows.front())}});
 }
 
+std::string IsolationLevels::statement_news() const {
+  const std::vector<tx::Execution>& log = database().log();
+  const int last = static_cast<int>(log.size()) - 1;
+  std::string news = as_sentence(event_text(log.back()));
+  for (int earlier = 0; earlier < last; ++earlier) {
+    if (log[earlier].answered_in == last)
+      news = joined(news, as_sentence(event_text(log[earlier])));
+  }
+  return news;
+}
+
 std::string IsolationLevels::ending_text() const {
   if (const auto client = aborted_client()) {
     return joined(as_sentence(fill(texts::event_aborted, {{"name", name(*client)}})),
@@ -150,7 +161,7 @@ StatusLine IsolationLevels::status_line() const {
   if (verdict_) return {.news = ending_text(), .control = "start-over"};
   StatusLine status{.news = current_case().introduction,
                     .control = step_controls[schedule_.can_step(0) ? 0 : 1]};
-  if (!database().log().empty()) status.news = as_sentence(event_text(database().log().back()));
+  if (!database().log().empty()) status.news = statement_news();
   for (const int client : {0, 1}) {
     if (schedule_.attempt(client) > 1 && snapshots_[client].empty())
       status.news = fill(texts::news_retrying, {{"name", name(client)}});

@@ -28,7 +28,12 @@ void LeaderElection::declare_moves_by_hand() {
   controls_
       .toggle(
           "term-rule", texts::term_rule, [this] { return by_hand_.cluster.has_term_rule(); },
-          [this](bool on) { take_turn([&] { by_hand_.cluster.set_term_rule(on); }); })
+          [this](bool on) {
+            take_turn([&] {
+              by_hand_.cluster.set_term_rule(on);
+              by_hand_.news = (on ? texts::hand_rule_on : texts::hand_rule_off).view();
+            });
+          })
       .when([this] { return is_by_hand_; }, texts::not_by_hand);
   const auto append = [this] {
     by_hand_.cluster.append();
@@ -92,6 +97,9 @@ void LeaderElection::take_turn(Callback<void()> move) {
                                  {"write", committed[i].write}});
     mark(MarkKind::settled, "entry-committed", words);
   }
+  if (committed.size() > before)
+    by_hand_.news =
+        joined(by_hand_.news, fill(texts::write_committed, {{"write", committed.back().write}}));
 }
 
 void LeaderElection::write_logs_by_hand(Json& json) const {

@@ -65,6 +65,9 @@ Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
     if (!is_idling_) begin_episode();
     if (what == &Electorate::write) episode_.leaders_written_to = protocol_.leaders().size();
     act([&] { (protocol_.*what)(); });
+    if (what == &Electorate::heal) episode_.healed = true;
+    if (const auto leader = protocol_.leader(); leader && what == &Electorate::write)
+      episode_.write = protocol_.raft().log(*leader).back().write;
   });
 }
 
@@ -108,6 +111,7 @@ void LeaderElection::declare_writes() {
     const auto write = [this, node] {
       begin_episode();
       act([&] { protocol_.write_to(node); });
+      episode_.write = protocol_.raft().log(node).back().write;
     };
     const auto has_rival = [this, node] {
       const std::vector<NodeId> leaders = protocol_.leaders();
@@ -131,6 +135,7 @@ void LeaderElection::declare_nodes() {
         [this, node] { return node < protocol_.size() && protocol_.up(node); },
         [this, node](bool on) {
           begin_episode();
+          episode_.toggled_node = node;
           protocol_.set_up(node, on);
         })
         .when([this, node] { return node < protocol_.size(); }, texts::no_such_node);
@@ -138,6 +143,7 @@ void LeaderElection::declare_nodes() {
   for (int number = 1; number <= static_cast<int>(most_nodes * (most_nodes - 1) / 2); ++number) {
     const auto cut = [this, number](bool on) {
       begin_episode();
+      episode_.toggled_link = number;
       act([&] { protocol_.cut(link(number).a, link(number).b, on); });
     };
     controls_
@@ -193,6 +199,7 @@ void LeaderElection::declare_links() {
   const auto is_cut = [this] { return this->is_cut(link_); };
   const auto cut = [this](bool on) {
     begin_episode();
+    episode_.toggled_link = link_;
     act([this, on] { protocol_.cut(link(link_).a, link(link_).b, on); });
   };
   Control& cut_link = controls_.toggle("cut-link", texts::cut, is_cut, cut);

@@ -181,7 +181,9 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   std::string progress() const;
   std::string progress_without_leader() const;
   std::string candidate_status(NodeId candidate) const;
+  std::string answer() const;
   std::string finding() const;
+  std::string describe_leader(NodeId leader) const;
   void begin(Situation situation);
   void crash_with_staggered_timeouts();
   void record_event(const distributed::election::ElectionEvent& event);
@@ -202,6 +204,11 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
     std::optional<NodeId> outvoted{};  // ran for leader with an out-of-date log
     std::optional<NodeId> asked{};     // for pre-votes, while the leader was healthy
     std::size_t leaders_written_to = 0;
+    // The move that began it. At most one of these is set.
+    std::optional<NodeId> toggled_node{};
+    int toggled_link = 0;
+    std::uint32_t write = 0;
+    bool healed = false;
   } episode_;
   std::vector<std::uint32_t> sender_terms_{0};  // by message number, which counts from 1
   bool is_idling_ = false;  // running only because the user asked it to keep going

@@ -150,6 +150,7 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .moments = moments,
      .has_board = true,
      .shows = show(election_scene::Layout::with_logs),
-     .things_to_try = things_to_try});
+     .things_to_try = things_to_try,
+     .things_to_try_need = "by-hand=false"});
 
 }  // namespace microsims

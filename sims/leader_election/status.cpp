@@ -96,19 +96,46 @@ StatusLine LeaderElection::cluster_status() const {
     return episode_.is_new ? joined(texts::new_cluster, news) : news;
   };
   if (const auto leader = cut_off_leader())
-    return {.news = with_context(with_node(texts::cut_off_leads, *leader)), .control = "write"};
+    return {.news = with_context(with_node(texts::cut_off_leads, *leader)),
+            .words = texts::advise_write,
+            .control = "write"};
   if (!protocol_.rests()) return {.news = progress()};
   std::string news = finding();
-  if (news.empty()) {
-    const auto leader = working_leader();
-    news = !leader ? texts::not_decided
-                   : with_node(is_raft() ? texts::saves_orders : texts::highest_leads, *leader);
+  if (const auto leader = working_leader()) {
+    if (news.empty()) news = describe_leader(*leader);
+  } else if (is_electable()) {
+    news = joined(news, texts::not_decided);
   }
+  if (now() > 0ms) news = joined(answer(), news);
   return {.news = with_context(news),
           .control = !protocol_.is_whole() ? "heal"
                      : !protocol_.all_up() ? "restart"
                      : protocol_.leader()  ? "crash-leader"
                                            : "go-on"};
+}
+
+// What the learner's last move did.
+// It isn't inlined, so that the first frame can do without it.
+[[gnu::noinline]] std::string LeaderElection::answer() const {
+  if (const auto node = episode_.toggled_node)
+    return with_node(protocol_.up(*node) ? texts::node_is_back : texts::node_crashed, *node);
+  if (const int number = episode_.toggled_link; number != 0)
+    return fill(is_cut(number) ? texts::link_is_cut : texts::link_is_healed,
+                {{"link", link_words(number)}});
+  if (episode_.healed && protocol_.is_whole()) return texts::all_healed;
+  if (episode_.write == 0 || !discarded().empty()) return {};
+  bool is_committed = false;
+  for (const auto& entry : protocol_.raft().promises().applied())
+    is_committed |= entry.write == episode_.write;
+  return fill(is_committed ? texts::write_committed : texts::write_uncommitted,
+              {{"write", episode_.write}});
+}
+
+// Why a node leads, when the last move didn't change that.
+std::string LeaderElection::describe_leader(NodeId leader) const {
+  if (!is_raft()) return with_node(texts::highest_leads, leader);
+  const bool has_fault = !protocol_.all_up() || !protocol_.is_whole();
+  return with_node(has_fault ? texts::keeps_majority : texts::saves_orders, leader);
 }
 
 std::string LeaderElection::progress() const {
@@ -120,7 +147,8 @@ std::string LeaderElection::progress() const {
   const auto leader = working_leader();
   if (!leader) return progress_without_leader();
   if (!is_raft()) {
-    if (protocol_.leaders().size() == 1) return with_node(texts::bully_calls, *leader);
+    if (protocol_.leaders().size() == 1)
+      return with_node(episode_.elected ? texts::bully_calls : texts::heartbeats_empty, *leader);
     return protocol_.is_whole() ? texts::leaders_meet : texts::several_take_orders;
   }
   if (const auto back = recovering_node()) return with_node(texts::kept_its_log, *back);
@@ -137,7 +165,7 @@ std::string LeaderElection::progress() const {
 }
 
 std::string LeaderElection::progress_without_leader() const {
-  if (!is_electable()) return texts::too_few_voters;
+  if (!is_electable()) return is_raft() ? texts::too_few_voters : texts::nobody_left;
   NodeId standing = 0;
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     standing += protocol_.role(node) == Electorate::Role::candidate &&

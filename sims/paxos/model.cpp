@@ -31,7 +31,7 @@ void Paxos::declare() {
         .button(node == proposer_a ? "propose-a" : "propose-b",
                 node == proposer_a ? texts::propose_a : texts::propose_b, MarkKind::write,
                 [this, node] {
-                  seat_.has_backed_off = false;
+                  note_move({});
                   act([this, node] { protocol_.propose(node); });
                 })
         .when([this, node] { return protocol_.up(node); }, texts::proposer_is_down);
@@ -52,7 +52,10 @@ void Paxos::declare() {
     node_toggle(
         control_of(node), fill(stage_texts::node_is_up, {{"node", name(node)}}),
         [this, node] { return protocol_.up(node); },
-        [this, node](bool on) { protocol_.set_up(node, on); });
+        [this, node](bool on) {
+          note_move({Move::Kind::crash_or_restart, node});
+          protocol_.set_up(node, on);
+        });
   }
   controls_.button("half-accept", texts::half_accept, [this] { open_half_accepted_seat(); });
   declare_moves_by_hand();
@@ -62,18 +65,26 @@ void Paxos::declare() {
   controls_.slider("jitter", texts::jitter, jitter_, {0, 20, 5});
 }
 
+void Paxos::note_move(const Move& move) {
+  seat_.last_move = move;
+  seat_.has_backed_off = false;
+}
+
 void Paxos::declare_moves_by_hand() {
   for (const NodeId from : proposer_ids) {
     controls_
         .button(prepare_control(from), fill(texts::new_ballot, {{"name", short_name(from)}}),
-                [this, from] { act([&] { protocol_.propose_by_hand(from); }); })
+                [this, from] {
+                  note_move({});
+                  act([&] { protocol_.propose_by_hand(from); });
+                })
         .when([this, from] { return protocol_.up(from); }, texts::proposer_is_down);
     for (const NodeId to : acceptor_ids) {
       const auto deliver = [this, from, to] {
         act([&] {
           if (!protocol_.waiting(from, to)) protocol_.propose_by_hand(from);
           protocol_.deliver(from, to);
-          seat_.has_backed_off = false;
+          note_move({Move::Kind::deliver, to, from});
           seat_.undelivered[from] = waiting_requests(from);
         });
       };
@@ -87,6 +98,7 @@ void Paxos::declare_moves_by_hand() {
   }
   for (const NodeId node : acceptor_ids) {
     const auto erase = [this, node] {
+      note_move({Move::Kind::erase, node});
       seat_.erased |= protocol::only(node - acceptor_ids[0]);
       act([&] { protocol_.erase_disk(node); });
     };
@@ -181,8 +193,9 @@ void Paxos::record_event(const protocol::Event& event) {
   } else {
     if (attempt.fate == Attempt::Fate::open) attempt.fate = Attempt::Fate::rejected;
     ++seat_.rejections;
-    seat_.has_backed_off |=
-        seat_.is_duel && protocol_.options.max_backoff > 0 && protocol_.chosen().empty();
+    const bool has_rival = protocol_.proposer(1 - event.node).phase != Phase::idle;
+    seat_.has_backed_off |= seat_.is_duel && has_rival && protocol_.options.max_backoff > 0 &&
+                            protocol_.chosen().empty();
     const bool gave_up = protocol_.proposer(event.node).phase == Phase::idle;
     note(MarkKind::lost, "rejected", gave_up ? texts::mark_gave_up : texts::mark_rejected);
     if (++seat_.rejections_in_a_row == livelock_rejections && is_livelocked()) {

@@ -49,13 +49,22 @@ struct Choice {
   protocol::AcceptorSet acceptors = 0;
 };
 
+/// The learner's last move, if the status line has to answer it.
+struct Move {
+  enum class Kind { none, deliver, crash_or_restart, erase };
+  Kind kind = Kind::none;
+  NodeId node = 0;
+  NodeId sender = 0;  // of a delivered request
+};
+
 /// What has happened to the current seat.
 struct Seat {
   std::vector<Attempt> attempts{};  // only the latest ones
   int ballots = 0, rejections = 0;
   int rejections_in_a_row = 0;  // since an acceptor last accepted anything
+  Move last_move{};
   bool is_duel = false;
-  bool has_backed_off = false;       // in a duel, since the learner last proposed
+  bool has_backed_off = false;       // in a duel, since the learner last stepped in
   bool was_ann_on_majority = false;  // two acceptors held Ann at once, in any ballots
   protocol::AcceptorSet erased = 0;
   std::array<protocol::AcceptorSet, 2> undelivered{};  // by proposer, as of its last delivery
@@ -117,12 +126,16 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
  private:
   protocol::Cluster new_cluster() { return {protocol_.options, rng_.split()}; }
   void declare_moves_by_hand();
+  void note_move(const Move& move);
   void open_seat(protocol::Cluster cluster);
   void open_half_accepted_seat();
   void record_event(const protocol::Event& event);
 
   std::string progress() const;
+  std::string answer() const;
   std::string finding() const;
+  std::string describe_choice() const;
+  const Attempt& current_attempt() const;
   std::string obstacle() const;
 
   distributed::Generator rng_;

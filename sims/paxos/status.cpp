@@ -1,13 +1,19 @@
 // The status line of the Simulation view.
 
+#include <algorithm>
+
 #include "paxos/model.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::paxos_sim {
 
 StatusLine Paxos::status_line() const {
+  if (seat_.attempts.empty() && seat_.last_move.kind == Move::Kind::none)
+    return {.news = texts::news_start,
+            .words = texts::advise_delivery,
+            .control = deliver_control(proposer_a, acceptor_ids[0])};
   const NodeId next = is_chosen(ann) || !protocol_.up(proposer_a) ? proposer_b : proposer_a;
-  return {.news = moving() ? progress() : finding(),
+  return {.news = moving() ? progress() : joined(answer(), finding()),
           .control = protocol_.up(next) ? (next == proposer_a ? "propose-a" : "propose-b")
                                         : control_of(next)};
 }
@@ -21,6 +27,7 @@ std::string Paxos::progress() const {
     const Phase phase = protocol_.proposer(node).phase;
     if (phase != Phase::idle && phase != Phase::succeeded) active.push_back(node);
   }
+  if (active.empty() && protocol_.chosen().size() > 1) return describe_choice();
   if (active.empty()) return texts::news_in_flight;
   if (seat_.is_duel && protocol_.chosen().size() == 1)
     return fill(texts::news_already_chosen, {{"value", value_name(protocol_.chosen().front())}});
@@ -35,30 +42,80 @@ std::string Paxos::progress() const {
       {{"node", name(active.front())}, {"ballot", self.ballot}, {"value", value_name(self.value)}});
 }
 
-// How things stand while nothing is in flight.
-std::string Paxos::finding() const {
-  const auto& chosen = protocol_.chosen();
-  if (chosen.size() > 1) return seat_.violation ? texts::news_conflict : texts::news_forgotten;
-  if (seat_.attempts.empty()) return texts::news_start;
-  const std::string blocked = obstacle();
-  if (chosen.empty()) {
-    if (!blocked.empty()) return blocked;
-    return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
+// What the learner's last move did.
+std::string Paxos::answer() const {
+  const Move& move = seat_.last_move;
+  Text words{};
+  std::string reply;
+  switch (move.kind) {
+    case Move::Kind::none:
+      return {};
+    case Move::Kind::crash_or_restart:
+      words = protocol_.up(move.node) ? texts::answer_restarted : texts::describe_down;
+      break;
+    case Move::Kind::erase:
+      words = texts::answer_erased;
+      break;
+    case Move::Kind::deliver: {
+      const int acceptor = static_cast<int>(move.node);
+      const int proposer = static_cast<int>(move.sender);
+      const Message* last = nullptr;
+      for (const Message& each : record_.messages()) {
+        if (std::min(each.from, each.to) == proposer && std::max(each.from, each.to) == acceptor)
+          last = &each;
+      }
+      if (last && last->from == acceptor) reply = arrow_label(*last);
+      words = reply.empty() ? texts::answer_lost : texts::answer_replied;
+    }
   }
-  const NamedValues winner = {{"value", value_name(chosen.front())}};
-  if (seat_.erased != 0 && holders_of(chosen.front()) < 2)
-    return joined(fill(texts::news_erased, winner), blocked);
-  if (seat_.has_backed_off) return joined(fill(texts::news_backed_off, winner), blocked);
-  const Attempt& last = seat_.attempts.back();
-  const bool was_adopted = last.has_adopted && last.fate == Attempt::Fate::chosen;
-  return joined(fill(was_adopted ? texts::news_adopted : texts::news_chosen,
-                     {{"node", name(last.proposer)}, {"value", value_name(chosen.front())}}),
-                blocked);
+  return fill(words, {{"node", name(move.node)}, {"reply", reply}});
 }
 
-// What the latest ballot is waiting for. Empty if it has ended.
+// How things stand while nothing is in flight.
+std::string Paxos::finding() const {
+  if (seat_.attempts.empty()) return texts::news_start;
+  if (!protocol_.chosen().empty()) {
+    // There is room for either the answer to a move or the obstacle.
+    return joined(describe_choice(), seat_.last_move.kind == Move::Kind::none ? obstacle() : "");
+  }
+  if (std::string blocked = obstacle(); !blocked.empty()) return blocked;
+  return holders_of(ann) + holders_of(ben) > 0 ? texts::news_not_chosen : texts::news_no_majority;
+}
+
+std::string Paxos::describe_choice() const {
+  const auto& chosen = protocol_.chosen();
+  if (chosen.size() > 1) {
+    if (!seat_.violation) return texts::news_forgotten;
+    return seat_.erased == 0 ? texts::news_conflict : texts::news_two_faults;
+  }
+  const Attempt& last = current_attempt();
+  Text words = texts::news_chosen;
+  const bool is_final =
+      protocol_.options.adoption == protocol::Adoption::on && !seat_.violation && seat_.erased == 0;
+  if (seat_.erased != 0 && holders_of(chosen.front()) < 2) {
+    words = texts::news_erased;
+  } else if (seat_.has_backed_off) {
+    words = texts::news_backed_off;
+  } else if (last.has_adopted && last.fate == Attempt::Fate::chosen) {
+    words = texts::news_adopted;
+  }
+  return joined(fill(words, {{"node", name(last.proposer)}, {"value", value_name(chosen.front())}}),
+                is_final ? texts::news_final : Text{});
+}
+
+// The latest ballot of the proposer whose request was just delivered, or else the latest of all.
+const Attempt& Paxos::current_attempt() const {
+  const Move& move = seat_.last_move;
+  const Attempt* current = &seat_.attempts.back();
+  for (const Attempt& each : seat_.attempts) {
+    if (move.kind == Move::Kind::deliver && each.proposer == move.sender) current = &each;
+  }
+  return *current;
+}
+
+// What that ballot is waiting for. Empty if it has ended.
 std::string Paxos::obstacle() const {
-  const Attempt& last = seat_.attempts.back();
+  const Attempt& last = current_attempt();
   if (last.fate != Attempt::Fate::open) return {};
   Text reason = texts::news_stalled;
   if (protocol_.proposer(last.proposer).phase == Phase::idle) {

@@ -113,6 +113,7 @@ void QuorumCalculator::declare_exploration() {
         [this, i](bool is_down) {
           store_.set_up(i, !is_down);
           std::erase(picked_, i);
+          if (has_begun()) last_ = {Event::crash_or_restart, i};
         });
     down.mark = MarkKind::cut;
     down.mark_off = MarkKind::heal;
@@ -126,20 +127,20 @@ void QuorumCalculator::change(int n, int w, int r) {
   quorum_ = {n, std::min(w, n), std::min(r, n)};
   refused_.reset();
   picked_.clear();
+  if (has_begun()) last_ = {n == store_.size() ? Event::quorum_change : Event::resize};
   if (n == store_.size()) return store_.forget_read();
   sales_.clear();
   catch_up();
   was_reset_ |= store_.latest() > 1;
   store_.start_over(n);
   // Nodes that a URL parameter takes down before the run starts stay down.
-  const bool begun = !record_.marks().empty();
-  for (int node = 0; node < most_replicas && begun; ++node) store_.set_up(node, true);
+  for (int node = 0; node < most_replicas && has_begun(); ++node) store_.set_up(node, true);
   note({.origin = -ahead_});
   record_.end_all(Delivery::lost, now());
 }
 
 bool QuorumCalculator::is_rejected(bool is_write) const {
-  return refused_ && refused_->is_write == is_write && quorum_.n - down() < refused_->needed;
+  return refused_ && refused_->is_write == is_write && up() < refused_->needed;
 }
 
 bool QuorumCalculator::has_failed(bool is_write) const {
@@ -194,11 +195,11 @@ void QuorumCalculator::leap(const RunMapping& run) {
 
 bool QuorumCalculator::enough(bool is_write, int needed) {
   finish();
-  const int up = quorum_.n - down();
+  last_ = {Event::request};
   refused_.reset();
   picked_.clear();
-  if (up >= needed || (is_write && writes_anyway_)) return true;
-  refused_ = Refused{is_write, up, needed};
+  if (up() >= needed || (is_write && writes_anyway_)) return true;
+  refused_ = Refused{is_write, up(), needed};
   note_rejection();
   return false;
 }
@@ -232,6 +233,7 @@ void QuorumCalculator::deliver(int node) {
   if (store_.last_read() || store_.read_follows()) finish();
   catch_up();
   store_.release(node);
+  last_ = {Event::delivery, node};
   leap({.origin = -ahead_});
 }
 
@@ -240,11 +242,12 @@ void QuorumCalculator::ask(int node) {
   picked.push_back(node);
   const bool is_complete = static_cast<int>(picked.size()) == quorum_.r;
   // Choosing a replica doesn't hurry a write along, but the read does.
-  const bool can_wait = !is_complete && !store_.last_read() && !store_.read_follows() &&
-                        quorum_.n - down() >= quorum_.r;
+  const bool can_wait =
+      !is_complete && !store_.last_read() && !store_.read_follows() && up() >= quorum_.r;
   if (!can_wait && !enough(false, quorum_.r)) return;
   store_.forget_read();
   refused_.reset();
+  last_ = {Event::request};
   if (!is_complete) {
     picked_ = std::move(picked);
     return;
@@ -267,6 +270,7 @@ void QuorumCalculator::read_worst_case() {
 
 void QuorumCalculator::read_past() {
   finish();
+  last_ = {Event::request};
   refused_.reset();
   picked_.clear();
   if (static_cast<int>(store_.missed().size()) >= quorum_.r) {
@@ -280,6 +284,7 @@ void QuorumCalculator::read_past() {
 
 void QuorumCalculator::let_arrive() {
   finish();
+  last_ = {Event::delivery};
   store_.let_arrive();
   leap({.origin = now() - store_now()});
   for (const auto& copy : store_.in_flight()) {
@@ -343,6 +348,10 @@ std::optional<std::string> QuorumCalculator::why_fault_not_allowed(const Message
 
 void QuorumCalculator::inject_fault(const Message& message, Fault fault) {
   catch_up();
+  const int replica = message.to - 1;  // the first lane is the clients'
+  const auto waiting = store_.waiting_for(replica);
+  if (fault == Fault::drop && waiting && waiting->id == message.number)
+    last_ = {Event::drop, replica};
   microsims::inject_fault(store_, message.number, fault, delays);
   note({.origin = -ahead_});
 }

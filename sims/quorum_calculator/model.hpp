@@ -25,6 +25,8 @@ namespace microsims {
 std::string price_of(int version);
 /// Lists zero-based replicas by their numbers on screen: "1, 3 and 4".
 std::string node_numbers(std::vector<int> nodes);
+/// Fills in a sentence about a request and some of its nodes.
+std::string describe_with(Text sentence, const Request& request, const std::vector<int>& nodes);
 
 /// Ann, Ben and Cleo take turns as the customer.
 Text customer_name(std::size_t customer);
@@ -44,6 +46,9 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
     bool is_write;
     int up, needed;
   };
+
+  /// What the status line has to answer. The start and the end of a request both count as `request`.
+  enum class Event { none, request, resize, quorum_change, crash_or_restart, delivery, drop };
 
   explicit QuorumCalculator(std::uint64_t seed);
 
@@ -67,7 +72,9 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   bool has_acknowledged(int node) const;
   bool is_asked(int node) const;
   bool has_answered(int node) const;
-  int down() const { return quorum_.n - static_cast<int>(store_.live().size()); }
+  int up() const { return static_cast<int>(store_.live().size()); }
+  int down() const { return quorum_.n - up(); }
+  Event last_event() const { return last_.event; }
   /// Whether every read overlaps the last write, which may have used a different W than the current one.
   bool must_meet() const;
   /// Whether the last read could have been stale or, if there is none, the next one could be.
@@ -97,6 +104,8 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   Milliseconds busy_for() const override;
   void state(Json& json) const override;
   std::string describe() const override;
+  SceneSummary summary() const override;
+  std::optional<std::string> response() const override;
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
 
@@ -116,6 +125,8 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void declare_hands_on();
   void declare_exploration();
   Microseconds store_now() const { return Microseconds{store_.now()}; }
+  /// False while a URL's settings are being applied.
+  bool has_begun() const { return !record_.marks().empty(); }
   void change(int n, int w, int r);
   bool can_read_past() const;
   bool is_rejected(bool is_write) const;
@@ -135,10 +146,35 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void note(const RunMapping& run);
   void note(const Store::News& news, Milliseconds at);
   void note_rejection();
+
+  // tour.cpp
   Idea next_idea() const;
+  bool is_at_end_of_tour() const;
+  bool has_just_written() const;
+  bool write_survived_crashes() const;
+  bool write_failed_from_crashes() const;
+
+  // status.cpp
   std::string status() const;
-  std::string status_after(const Request& read) const;
+  std::string status_before_writes() const;
+  std::string status_after_write(const Request& write) const;
+  std::string status_after_read(const Request& read) const;
   Text why_fresh(const Request& read) const;
+  std::string overlap_rule() const;
+  std::string availability() const;
+
+  // speech.cpp
+  std::string response_to_setting() const;
+  std::string response_to_write(const Request& write) const;
+  std::string response_to_read(const Request& read) const;
+  std::string summary_of_write(const Request& write) const;
+  std::string summary_of_read(const Request& read) const;
+  std::string summary_of_overlap() const;
+
+  struct LastEvent {
+    Event event = Event::none;
+    int node = nobody;  // the replica that it happened to, if there is just one
+  };
 
   distributed::Quorum quorum_{5, 3, 3};
   Store store_;
@@ -147,9 +183,11 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::vector<int> picked_;
   std::vector<Sale> sales_;
   std::size_t customers_ = 0;
-  bool writes_anyway_ = false;   // whether a write is sent even if too few replicas are up
-  bool was_reset_ = false;       // whether changing N has discarded a write
-  bool has_read_stale_ = false;  // after that, the tour no longer offers to lower R
+  bool writes_anyway_ = false;            // whether a write is sent even if too few replicas are up
+  bool was_reset_ = false;                // whether changing N has discarded a write
+  bool has_read_stale_ = false;           // after that, the tour no longer offers to lower R
+  bool has_failed_from_crashes_ = false;  // after that, it no longer invites crashes
+  LastEvent last_;
   distributed::LatencyProfile latency_ = distributed::LatencyProfile::lnkd_ssd;
   double node_percent_ = 99;
   distributed::QuorumKind quorum_kind_ = distributed::QuorumKind::sloppy;

@@ -13,56 +13,88 @@ using namespace cast;
 namespace texts = quorum_calculator_texts;
 
 struct CalculatorPlan {
-  Stretch radius, readouts_height;
-  // The bars go beside the readouts if they have a width, and otherwise above them if there is room.
-  float bars_width = 0, bars_height = 0;
-  float least_cluster_height = 0;
+  Stretch radius;
+  float
+      shelf_drop;  // from halfway between the clients; negative to make room for two rows of chips
+  Stretch panel_height;
+  float bars_width;
+  bool has_lines_under_bars;  // otherwise, they are beside the bars
 };
-constexpr CalculatorPlan wide_calculator{
-    .radius = {54, 80}, .readouts_height = {150, 216}, .bars_width = 420};
-constexpr CalculatorPlan narrow_calculator{.radius = {28, 32},
-                                           .readouts_height = {122, 136},
-                                           .bars_height = 66,
-                                           .least_cluster_height = 284};
+constexpr CalculatorPlan wide_calculator{.radius = {54, 80},
+                                         .shelf_drop = 4,
+                                         .panel_height = {150, 216},
+                                         .bars_width = 420,
+                                         .has_lines_under_bars = false};
+constexpr CalculatorPlan narrow_calculator{.radius = {30, 30},
+                                           .shelf_drop = -9,
+                                           .panel_height = {144, 204},
+                                           .bars_width = 232,
+                                           .has_lines_under_bars = true};
 
-// The lines that the specification lists, and the condition of its verdict.
-void draw_readouts(Board& board, const QuorumCalculator& model, Box box) {
-  const std::vector<Metric> metrics = model.metrics();
+// One line of the panel, as large as its row allows.
+void draw_readout(Board& board, const Box& row, std::string_view words, Type type) {
+  while (board.em(type.size) > 0.85f * row.height && type.size != Size::label)
+    type.size = static_cast<Size>(static_cast<int>(type.size) - 1);
+  board.text(inside(row, Side::left, 0), words, board.shrunk_to_fit(words, row.width, type));
+}
+
+void draw_sum(Board& board, const QuorumCalculator& model, const Box& row) {
   const auto& [n, w, r] = model.quorum();
-  const ImU32 verdict = board.hue(verdict_color(model)).text;
-  const float line = box.height / 5;
-  const auto draw_line = [&](std::string_view words, float lines, Type type) {
-    const Box row = cut_top(box, lines * line);
-    while (board.em(type.size) > 0.85f * row.height && type.size != Size::label)
-      type.size = static_cast<Size>(static_cast<int>(type.size) - 1);
-    board.text(inside(row, Side::left, 0), words, board.shrunk_to_fit(words, row.width, type));
-  };
-  draw_line(phrase({fill(texts::sum_is, {{"sum", w + r}}), w + r > n ? " > N" : " ≤ N"}), 1.3f,
-            {Size::figure, verdict});
-  const auto with_crashes = [&](const std::string& words) {
-    if (model.down() == 0) return words;
-    return board.fitting(
-        {fill(texts::with_down, {{"tolerance", words}, {"down", model.down()}}), words}, box.width,
-        {.is_bold = false});
-  };
+  draw_readout(board, row,
+               phrase({fill(texts::sum_is, {{"sum", w + r}}), w + r > n ? " > N" : " ≤ N"}),
+               {Size::figure, board.hue(verdict_color(model)).text});
+}
+
+// The two fault tolerances, the verdict and its condition.
+void draw_guarantees(Board& board, const QuorumCalculator& model, Box box) {
+  const std::vector<Metric> metrics = model.metrics();
+  const float height = box.height;
   // Both lines get the same size, which a count of nodes doesn't change.
-  const Type tolerance = board.shrunk_to_fit(
-      with_crashes(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}})),
-      0.96f * box.width, {.size = Size::subhead, .is_bold = false});
+  const Type tolerance =
+      board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
+                          0.96f * box.width, {.size = Size::subhead, .is_bold = false});
   for (const char* id : {"writeTolerance", "readTolerance"}) {
     const Metric& metric = find_metric(metrics, id);
     Type type = tolerance;
     if (metric.tone == Tone::bad) type.color = board.hue(Color::bad).text;
-    draw_line(with_crashes(QuorumCalculator::label_for(metric)), 0.87f, type);
+    draw_readout(board, cut_top(box, 0.235f * height), QuorumCalculator::label_for(metric), type);
   }
-  draw_line(QuorumCalculator::label_for(find_metric(metrics, "consistent")), 1.16f,
-            {Size::heading, verdict});
+  draw_readout(board, cut_top(box, 0.3f * height),
+               QuorumCalculator::label_for(find_metric(metrics, "consistent")),
+               {Size::heading, board.hue(verdict_color(model)).text});
   const auto [condition, in_short] = model.guarantee_condition();
   Type note{.color = board.theme().text_soft, .is_bold = false};
   // A reader who overlooked this would see the picture contradict the verdict.
   if (condition.view() == texts::condition_next_write.view())
     note = {.color = board.hue(Color::write).text};
-  draw_line(board.fitting({condition, in_short}, box.width, note), 0.8f, note);
+  draw_readout(board, box, board.fitting({condition, in_short}, box.width, note), note);
+}
+
+std::string caption_of_bars(const QuorumCalculator& model) {
+  const auto& [n, w, r] = model.quorum();
+  if (model.down() > 0) return fill(texts::count_up, {{"up", model.up()}, {"n", n}});
+  return w + r > n ? fill(texts::worst_overlap, {{"count", w + r - n}}) : texts::worst_miss;
+}
+
+// What follows from N, W and R.
+void draw_panel(Board& board, const QuorumCalculator& model, const CalculatorPlan& plan, Box box) {
+  board.line({box.top_left(), {box.right(), box.y}}, board.theme().board_edge, 2);
+  cut_top(box, 0.3f * board.em());
+  if (plan.has_lines_under_bars) {
+    Box top = cut_top(box, 0.45f * box.height);
+    draw_quorums(board, model, cut_left(top, plan.bars_width), true);
+    cut_left(top, 0.7f * board.em());
+    draw_sum(board, model, cut_top(top, 0.42f * top.height));
+    draw_note(board, inside(top, Side::left, 0), caption_of_bars(model), Align::left, top.width);
+  } else {
+    Box bars = cut_left(box, plan.bars_width);
+    const Box caption = cut_bottom(bars, 0.18f * bars.height);
+    draw_quorums(board, model, bars, true);
+    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_bars(model));
+    cut_left(box, 1.3f * board.em());
+    draw_sum(board, model, cut_top(box, 0.26f * box.height));
+  }
+  draw_guarantees(board, model, box);
 }
 
 // The outcome of a request, beside its client.
@@ -89,9 +121,17 @@ Box draw_writer(Board& board, const QuorumCalculator& model, const Box& area) {
                                                            : texts::acknowledged_earlier;
   draw_outcome(board, client, fill(outcome, {{"needed", write ? write->needed : 0}}),
                has_failed ? Color::bad : Color::write);
-  if (const Command deliver{"let-them-arrive", {}}; board.allows(deliver) && !model.store().busy())
+  const Command deliver{"let-them-arrive", {}};
+  if (board.allows(deliver) && !model.store().busy() && !is_inviting(board)) {
     hang_chips(board, client,
                {{{texts::deliver, {deliver, texts::let_arrive}, Color::write}}, Side::left});
+  } else if (has_failed && has_sent) {
+    const NamedValues counts = {{"count", write->answered.size()}, {"needed", write->needed}};
+    draw_text(board, left_of(client),
+              board.fitting({fill(texts::count_acks, counts), fill(texts::count_only, counts)},
+                            client.x - board.em()),
+              Color::bad);
+  }
   return client;
 }
 
@@ -113,30 +153,13 @@ void draw_calculator(Board& board, const QuorumCalculator& model) {
   const CalculatorPlan& plan = board.pick(wide_calculator, narrow_calculator);
   const float em = board.em();
   Box area = board.bounds();
-  Box readouts =
-      cut_bottom(area, board.stretch(plan.readouts_height)).middle(area.width, 0.8f * em);
-  if (plan.bars_height > 0 && area.height - plan.bars_height >= plan.least_cluster_height)
-    draw_quorums(board, model,
-                 cut_bottom(area, plan.bars_height).inset_by(2).middle(readouts.width), true);
-  board.line({{readouts.x, area.bottom()}, {readouts.right(), area.bottom()}},
-             board.theme().board_edge, 2);
-  cut_top(readouts, 0.3f * em);
-  if (plan.bars_width > 0) {
-    Box bars = cut_left(readouts, plan.bars_width);
-    const Box caption = cut_bottom(bars, 0.18f * bars.height);
-    draw_quorums(board, model, bars, true);
-    const int shared = model.quorum().w + model.quorum().r - model.quorum().n;
-    draw_note(board, inside(caption, Side::right, 0.1f),
-              shared > 0 ? fill(texts::worst_overlap, {{"count", shared}}) : texts::worst_miss);
-    cut_left(readouts, 1.3f * em);
-  }
-  draw_readouts(board, model, readouts);
-
+  draw_panel(board, model, plan,
+             cut_bottom(area, board.stretch(plan.panel_height)).middle(area.width, 0.8f * em));
   const Box writer = draw_writer(board, model, area), reader = draw_reader(board, model, area);
   draw_replicas(board, model,
                 {.writer = writer.bottom_middle(),
                  .reader = reader.top_middle(),
-                 .y = (writer.bottom() + reader.y) / 2 + 0.2f * em,
+                 .y = (writer.bottom() + reader.y) / 2 + plan.shelf_drop,
                  .radius = board.stretch(plan.radius)});
 }
 

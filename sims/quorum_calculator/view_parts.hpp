@@ -15,11 +15,17 @@ struct Shelf {
 /// The replicas, their wires and the messages on them.
 void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Shelf& shelf);
 
-/// A row each for W, N and R. Their bars show the least that the two quorums can overlap.
+/// A row each for W, N and R. Their bars show the least that the two quorums can overlap. While
+/// replicas are down, the figure's show instead whether each quorum fits among the rest.
 void draw_quorums(cast::Board& board, const QuorumCalculator& model, Box box, bool has_bars);
 
 inline cast::Color verdict_color(const QuorumCalculator& model) {
   return model.quorum().consistent() ? cast::Color::good : cast::Color::bad;
+}
+
+/// While the figure invites a crash, it shows no other chips.
+inline bool is_inviting(const cast::Board& board) {
+  return board.canvas().is_figure && board.canvas().hand;
 }
 
 void draw_cafe(cast::Board& board, const QuorumCalculator& model);

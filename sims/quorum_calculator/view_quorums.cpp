@@ -28,6 +28,31 @@ void draw_bar(Board& board, const Box& bar, Color color, std::string_view words,
              {.color = board.hue(color).ink});
 }
 
+// A quorum's bar over the replicas that are up, and an empty outline for each one that it lacks.
+void draw_needed(Board& board, const QuorumCalculator& model, const Box& row, int needed,
+                 Color color, Text name, Text short_name) {
+  const int n = model.quorum().n;
+  const int found = std::min(needed, model.up());
+  for (int i = n - needed; i < n - found; ++i) {
+    board.dashed_box(cells_of(row, n, static_cast<float>(i), 1).inset_by(1),
+                     board.hue(Color::bad).text, 0.12f * board.em());
+  }
+  if (found == 0) return;
+  const Box bar = cells_of(row, n, static_cast<float>(n - found), static_cast<float>(found));
+  if (found == needed) return draw_bar(board, bar, color, name, short_name);
+  draw_bar(board, bar, color, fill(texts::count_only, {{"count", found}, {"needed", needed}}), {});
+}
+
+void draw_survivors(Board& board, const QuorumCalculator& model, const Box& row) {
+  for (int i = 0; i < model.quorum().n; ++i) {
+    const bool is_down = i < model.down();
+    const Box cell = cells_of(row, model.quorum().n, static_cast<float>(i), 1);
+    draw_bar(board, cell, is_down ? Color::down : Color::idle, {}, {});
+    if (is_down)
+      draw_icon(board, Icon::cross, cell.center(), 0.7f * board.em(), board.hue(Color::down).ink);
+  }
+}
+
 }  // namespace
 
 void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has_bars) {
@@ -46,6 +71,12 @@ void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has
   const Box replicas = start_row("n", "N", n, Color::idle);
   const Box reads = start_row("r", "R", r, Color::read);
   if (!has_bars) return;
+  if (board.has_layout(Layout::calculator) && model.down() > 0) {
+    draw_needed(board, model, writes, w, Color::write, texts::write_quorum, texts::write);
+    draw_survivors(board, model, replicas);
+    draw_needed(board, model, reads, r, Color::read, texts::read_quorum, texts::read);
+    return;
+  }
 
   // The figure's bars explain the verdict beside them, so they too follow from the settings alone.
   const int written = board.has_layout(Layout::calculator) ? w : model.write_quorum_met();

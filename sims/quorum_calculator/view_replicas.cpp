@@ -25,6 +25,9 @@ struct Replicas {
   float radius = std::min(shelf.radius, (has_halos ? 0.41f : 0.46f) * pitch);
   Seats seats = row(count, {shelf.writer.x, shelf.y}, pitch);
   float envelopes_y = shelf.y - radius - 1.6f * board.em();
+  // A crash or a restart puts the requests before it in the past.
+  bool are_requests_past = board.has_layout(Layout::calculator) && !store.busy() &&
+                           model.last_event() == QuorumCalculator::Event::crash_or_restart;
 
   // The wires leave side by side, and the outer ones turn first, so that none cross.
   Route write_route(int node) const {
@@ -104,7 +107,8 @@ struct Replicas {
 
   void draw_wires() const {
     const bool is_unread_figure = board.has_layout(Layout::calculator) && !store.last_read();
-    const bool is_write_past = board.has_layout(Layout::cafe) && store.last_read();
+    const bool is_write_past =
+        are_requests_past || (board.has_layout(Layout::cafe) && store.last_read());
     for (int node = 0; node < count; ++node) {
       const bool is_held_up = !store.up(node) || store.waiting_for(node);
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
@@ -114,7 +118,8 @@ struct Replicas {
     }
     for (int node = 0; node < count; ++node) {
       if (has_write(node)) draw_wire(board, write_route(node), Color::write, is_write_past);
-      if (model.has_answered(node)) draw_wire(board, read_route(node), Color::read);
+      if (model.has_answered(node))
+        draw_wire(board, read_route(node), Color::read, are_requests_past);
     }
   }
 
@@ -141,22 +146,33 @@ struct Replicas {
     return write && write->succeeded && !has_write(node) ? Health::behind : Health::up;
   }
 
+  // The narrow board's tokens are too small for a third line, so the version goes on the rim.
+  void draw_version_on_rim(int node, std::string_view version) const {
+    const Point size = board.measure(version) + Point{0.6f * board.em(), 0};
+    const Box box = Box::around(seats[node] + Point{0, radius + 1}, size.x, size.y);
+    const Pen::Scope piece = board.piece(box, color_of(node));
+    board.box(box, box.height / 2, {board.theme().region, hue_of(node).edge, 1.5f});
+    board.text(box.center(), version);
+  }
+
   void draw_replica(int node) const {
+    const std::string version = fill(texts::version, {{"version", store.version(node)}});
+    const bool is_compact = board.has_layout(Layout::calculator) && board.pick(false, true);
     const bool has_price = board.shows(Part::prices);
     const Chips chips = chips_of(node);
     const Hue hue = hue_of(node);
     if (has_halos) draw_halo(node);
-    const Box token =
-        draw_server(board, {.at = seats[node],
-                            .radius = radius,
-                            .number = number_text(node + 1),
-                            .name = node_name(node),
-                            .value = has_price ? price_of(store.version(node)) : "",
-                            .detail = fill(texts::version, {{"version", store.version(node)}}),
-                            .color = color_of(node),
-                            .health = health_of(node),
-                            .chips = chips,
-                            .hue = &hue});
+    const Box token = draw_server(board, {.at = seats[node],
+                                          .radius = radius,
+                                          .number = number_text(node + 1),
+                                          .name = is_compact ? "" : node_name(node),
+                                          .value = has_price ? price_of(store.version(node)) : "",
+                                          .detail = version,
+                                          .color = color_of(node),
+                                          .health = health_of(node),
+                                          .chips = chips,
+                                          .hue = &hue});
+    if (is_compact && store.up(node)) draw_version_on_rim(node, version);
     // A replica without an action of its own takes the envelope that waits for it.
     if (!chips.is_owner_tappable)
       touch::tap_also(board.canvas(), model, board.to_canvas(token), deliver_to(node));
@@ -170,6 +186,7 @@ struct Replicas {
       return board.fits(words, pitch - envelope_size(board, price).x / 2 - 3.4f * board.em());
     };
     const Command deliver = deliver_to(node);
+    const bool has_drop_chip = has_room(stage_texts::drop_chip) && !is_inviting(board);
     const Box envelope = draw_waiting_envelope(
         board,
         {.at = at,
@@ -177,9 +194,10 @@ struct Replicas {
          .destination = seats[node],
          .deliver = {deliver, fill(texts::deliver_price, {{"price", price}, {"number", node + 1}})},
          .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
-         .drop_side = has_room(stage_texts::drop_chip) ? std::optional{Side::right} : std::nullopt,
+         .drop_side = has_drop_chip ? std::optional{Side::right} : std::nullopt,
          .why_inert = board.offers({"ask-1", {}}) ? texts::stays_delayed : Text{}});
-    if (has_room(texts::delayed) && (board.canvas().hides_chips || !board.allows(deliver)) &&
+    if (has_room(texts::delayed) &&
+        (board.canvas().hides_chips || is_inviting(board) || !board.allows(deliver)) &&
         store.last_write() && store.last_write()->succeeded)
       draw_note(board, right_of(envelope), texts::delayed);
   }
@@ -237,7 +255,7 @@ struct Replicas {
         height / 2);
     draw_wires();
     for (int node = 0; node < count; ++node) draw_replica(node);
-    draw_reason();
+    if (!are_requests_past) draw_reason();
     draw_delayed_writes();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }

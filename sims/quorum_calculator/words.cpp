@@ -1,4 +1,4 @@
-// The Quorum Calculator's metrics, state, timeline marks and screen reader text.
+// The Quorum Calculator's metrics, state and timeline marks.
 
 #include <algorithm>
 
@@ -15,15 +15,6 @@ namespace {
 
 int count(const std::vector<int>& nodes) {
   return static_cast<int>(nodes.size());
-}
-
-// Fills in a sentence about a request and some of its nodes.
-std::string describe_with(Text sentence, const Request& request, const std::vector<int>& nodes) {
-  return fill(sentence, {{"count", count(nodes)},
-                         {"numbers", node_numbers(nodes)},
-                         {"price", price_of(request.version)},
-                         {"answers", count(request.answered)},
-                         {"needed", request.needed}});
 }
 
 bool is_in(const std::optional<Request>& request, int node) {
@@ -51,16 +42,25 @@ std::string node_numbers(std::vector<int> nodes) {
   return list_of_numbers(nodes);
 }
 
+std::string describe_with(Text sentence, const Request& request, const std::vector<int>& nodes) {
+  return fill(sentence, {{"count", count(nodes)},
+                         {"numbers", node_numbers(nodes)},
+                         {"price", price_of(request.version)},
+                         {"answers", count(request.answered)},
+                         {"needed", request.needed}});
+}
+
 Text customer_name(std::size_t customer) {
   constexpr Text names[] = {texts::ann, texts::ben, texts::cleo};
   return names[customer % std::size(names)];
 }
 
 void QuorumCalculator::note_rejection() {
-  const auto& [is_write, up, needed] = *refused_;
+  const auto& [is_write, live, needed] = *refused_;
+  has_failed_from_crashes_ |= is_write;
   record_.mark(now(), MarkKind::lost, outcome_of(refused_, store_),
                fill(is_write ? texts::write_refused_mark : texts::read_refused_mark,
-                    {{"up", up}, {"n", quorum_.n}, {"needed", needed}}),
+                    {{"up", live}, {"n", quorum_.n}, {"needed", needed}}),
                0);
 }
 
@@ -73,6 +73,7 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
                 fill(texts::copies_arrived, {{"price", price_of(store_.latest())}}));
   }
   const Request& request = *news.request;
+  last_ = {Event::request};
   const auto text_for = [&](Text words) { return describe_with(words, request, request.answered); };
   if (!request.is_write && request.succeeded) {
     const bool went_back = !sales_.empty() && sales_.back().version > request.version;
@@ -83,12 +84,12 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
   if (request.is_write && request.succeeded) {
     mark(MarkKind::settled, "write-acknowledged", text_for(texts::write_acknowledged));
   } else if (request.is_write) {
+    has_failed_from_crashes_ |= up() < request.needed;
     mark(MarkKind::lost, "write-failed", text_for(texts::write_failed_mark));
   } else if (!request.succeeded) {
     mark(MarkKind::lost, "read-failed", text_for(texts::read_failed_mark));
   } else if (request.stale()) {
     has_read_stale_ = true;
-    // The status line begins with the words of these two marks, so a screen reader says them once.
     mark(MarkKind::conflict, "stale-read", text_for(texts::read_stale));
   } else {
     mark(MarkKind::settled, "fresh-read", text_for(texts::read_fresh));
@@ -98,22 +99,22 @@ void QuorumCalculator::note(const Store::News& news, Milliseconds at) {
 std::vector<Metric> QuorumCalculator::metrics() const {
   const auto& [n, w, r] = quorum_;
   const Tone tone = quorum_.consistent() ? Tone::good : Tone::bad;
-  const double up = node_availability();
+  const double uptime = node_availability();
   const auto tolerance = [&](const char* id, Text label, int nodes) {
     return Metric{id, label, nodes, nodes_unit, {}, down() > nodes ? Tone::bad : Tone::plain};
   };
   const auto share = [](const char* id, Text label, double value) {
     return Metric{id, label, value, percent_unit};
   };
-  return {
-      {"sum", texts::sum, w + r, plain_number, {}, tone},
-      {"consistent", texts::consistent, quorum_.consistent(), yes_or_no, {}, tone},
-      tolerance("writeTolerance", texts::write_tolerance, quorum_.write_tolerance()),
-      tolerance("readTolerance", texts::read_tolerance, quorum_.read_tolerance()),
-      share("staleReadProbability", texts::miss, distributed::stale_read_probability(quorum_)),
-      share("writeAvailability", texts::writes_succeed,
-            distributed::write_availability(quorum_, up)),
-      share("readAvailability", texts::reads_succeed, distributed::read_availability(quorum_, up))};
+  return {{"sum", texts::sum, w + r, plain_number, {}, tone},
+          {"consistent", texts::consistent, quorum_.consistent(), yes_or_no, {}, tone},
+          tolerance("writeTolerance", texts::write_tolerance, quorum_.write_tolerance()),
+          tolerance("readTolerance", texts::read_tolerance, quorum_.read_tolerance()),
+          share("staleReadProbability", texts::miss, distributed::stale_read_probability(quorum_)),
+          share("writeAvailability", texts::writes_succeed,
+                distributed::write_availability(quorum_, uptime)),
+          share("readAvailability", texts::reads_succeed,
+                distributed::read_availability(quorum_, uptime))};
 }
 
 std::string QuorumCalculator::label_for(const Metric& metric) {
@@ -189,51 +190,6 @@ void QuorumCalculator::state(Json& json) const {
     json.member("version", read->version);
     json.member("stale", read->stale());
   });
-}
-
-std::string QuorumCalculator::describe() const {
-  const auto metrics = this->metrics();
-  std::string text = fill(quorum_.consistent() ? texts::told_more : texts::told_not_more,
-                          {{"n", quorum_.n}, {"sum", quorum_.w + quorum_.r}});
-  const auto say = [&text](Text sentence, NamedValues values) {
-    append(text, {" ", fill(sentence, values)});
-  };
-  const auto add_sentence = [&text](Text sentence, const Request& request,
-                                    const std::vector<int>& nodes) {
-    append(text, {" ", describe_with(sentence, request, nodes)});
-  };
-  for (const char* id : {"consistent", "writeTolerance", "readTolerance"}) {
-    say(texts::full_stop, {{"sentence", label_for(find_metric(metrics, id))}});
-  }
-  if (must_meet() != quorum_.consistent()) {
-    say(texts::verdict_from_next_write, {{"needed", store_.waited_for()}});
-  }
-  if (down() > 0) say(texts::replicas_down, {{"down", down()}});
-  if (refused_) say(refused_->is_write ? texts::write_refused : texts::read_refused, {});
-
-  if (!picked_.empty())
-    say(texts::told_picked, {{"count", count(picked_)}, {"numbers", node_numbers(picked_)}});
-
-  const auto &write = store_.last_write(), &read = store_.last_read();
-  if (write && !write->over) {
-    say(texts::told_write_goes, {{"price", price_of(write->version)},
-                                 {"n", quorum_.n},
-                                 {"answers", count(write->answered)},
-                                 {"needed", write->needed}});
-  } else if (write) {
-    add_sentence(write->succeeded ? texts::told_write : texts::told_write_failed, *write,
-                 write->answered);
-  }
-  if (write && write->over && store_.late() > 0) say(texts::told_late, {{"late", store_.late()}});
-  if (!read) return text;
-  add_sentence(!read->over        ? texts::told_read_goes
-               : !read->succeeded ? texts::told_read_failed
-               : read->stale()    ? texts::told_read_stale
-                                  : texts::told_read_fresh,
-               *read, read->asked);
-  if (const std::vector<int> both = overlap(); !both.empty())
-    add_sentence(texts::told_both, *read, both);
-  return text;
 }
 
 std::string QuorumCalculator::describe_experiments() const {

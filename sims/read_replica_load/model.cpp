@@ -229,13 +229,18 @@ void ReadReplicaLoad::take_readings() {
   }
   if ((test_.elapsed() + reading_lead) % seconds(1) != 0) return;
   const Tally second = test_.database().tally();
-  recent_.second = {second.throughput(), error_share(second), second.mean_ms()};
+  const auto rounded = [](std::uint64_t count) {
+    return 10 * std::round(static_cast<double>(count) / 10);
+  };
+  const RetryRates retries{.reads = rounded(second.read_retries),
+                           .writes = rounded(second.attempts - second.sent - second.read_retries)};
+  recent_.second =
+      Recent::Second{second.throughput(), error_share(second), second.mean_ms(), retries};
 }
 
-double ReadReplicaLoad::retry_rate() const {
-  if (!troubled_by(Trouble::storm) || test_.elapsed() < seconds(1)) return 0;
-  const double extra = test_.seconds().back().attempts - options_.traffic.mean_rate;
-  return 100 * std::round(std::max(0.0, extra) / 100);
+ReadReplicaLoad::RetryRates ReadReplicaLoad::retry_rates() const {
+  if (!troubled_by(Trouble::storm) || !recent_.second) return {};
+  return recent_.second->retries;
 }
 
 void ReadReplicaLoad::record_events(Trouble before, Milliseconds at) {
@@ -345,15 +350,17 @@ bool ReadReplicaLoad::has_uneven_load() const {
 }
 
 ReadReplicaLoad::Demand ReadReplicaLoad::busiest_node() const {
-  const auto demand = [this](Text heading, double writes, double reads, double speed) {
-    return Demand{heading, writes, reads, reads > 0 ? retry_rate() / readers_of(options_) : 0,
+  const RetryRates retries = retry_rates();
+  const auto demand = [&](Text heading, double writes, double reads, double speed) {
+    return Demand{heading, writes, reads, reads > 0 ? retries.reads / readers_of(options_) : 0,
                   speed * service_rate};
   };
   const double reads = reads_at(0);
   const double writes = load_of(options_, 0).writes;
-  const bool are_alike = options_.readers == Readers::all && accepted_writes() == writes && !slow_;
-  const Demand leader =
-      demand(are_alike ? texts::load_of_all : texts::load_of_leader, writes, reads, 1);
+  const bool are_alike = options_.readers == Readers::all && accepted_writes() == writes &&
+                         !slow_ && retries.writes == 0;
+  Demand leader = demand(are_alike ? texts::load_of_all : texts::load_of_leader, writes, reads, 1);
+  leader.retries += retries.writes;
   Text heading = options_.routing == Routing::sticky ? texts::load_of_average : texts::load_of_each;
   if (slow_) heading = texts::load_of_slow;
   const Demand replica =

@@ -44,17 +44,22 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   /// The share of that queue that is reads.
   double queued_read_share(std::uint32_t node) const;
 
+  struct RetryRates {
+    double reads = 0;
+    double writes = 0;
+  };
   /// The latest readings, for the scene. They are empty until the load has run for long enough.
   struct Recent {
     struct Second {
       double throughput, errors, mean_ms;
+      RetryRates retries;
     };
     std::optional<Second> second;                                 // the last whole one
     std::vector<distributed::queueing::LoadTest::Figures> nodes;  // over the last two seconds
   };
   const Recent& recent() const { return recent_; }
-  /// The retries per second during a storm, rounded to hundreds, and otherwise 0.
-  double retry_rate() const;
+  /// The retries per second during a storm, rounded to tens, and otherwise 0.
+  RetryRates retry_rates() const;
 
   /// The writes per second that the leader has time for. Only these reach the replicas.
   double accepted_writes() const;
@@ -165,6 +170,9 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void declare_moves();
   void apply_under_load();
   std::string status() const;
+  std::string load_result() const;
+  /// Why the cluster has no more capacity than one node. Empty if the layout isn't the reason.
+  Text layout_remark() const;
   bool routes_around_slow_replica() const;
   /// Whether the measurements should match queueing theory, apart from noise.
   bool analytic_model_applies() const;

@@ -43,11 +43,24 @@ std::string ReadReplicaLoad::status() const {
     return is_lagging() ? joined(words, texts::throttled) : words;
   }
   if (is_refusing && is_running && is_lagging()) return texts::throttled;
+  return joined(load_result(), layout_remark());
+}
+
+Text ReadReplicaLoad::layout_remark() const {
   if (options_.replicas == 0) return texts::alone;
   if (options_.readers == Readers::leader) return texts::only_leader_reads;
-  if (is_refusing) return is_running ? texts::refused : texts::refused_at_end;
+  if (options_.replicas == 1 && options_.readers == Readers::replicas) return texts::scaling_first;
+  return {};
+}
+
+std::string ReadReplicaLoad::load_result() const {
+  const bool is_running = test_.under_load();
+  const double rate = options_.traffic.mean_rate;
+  if (troubled_by(Trouble::refusing)) return is_running ? texts::refused : texts::refused_at_end;
   if (nothing_measured() && !is_running)
-    return retries_ ? texts::begin_with_retries : fill(texts::begin, {{"rate", rate}});
+    return retries_
+               ? texts::begin_with_retries
+               : fill(texts::begin, {{"rate", rate}, {"capacity", number_text(capacity(), 0)}});
   // It's too early to judge the result.
   if (is_running && test_.measured() < distributed::simulation::seconds(2))
     return had_burst_ ? texts::spike_sent : texts::every_write;
@@ -56,7 +69,10 @@ std::string ReadReplicaLoad::status() const {
   for (std::uint32_t node = 0; node <= options_.replicas; ++node) {
     if (is_saturated(node)) return texts::queue_is_long;
   }
-  return had_burst_ && !retries_ ? texts::recovered_without_retries : texts::keeps_up;
+  if (had_burst_) return retries_ ? texts::spike_recovered : texts::recovered_without_retries;
+  if (!is_running) return texts::kept_up;
+  return joined(texts::keeps_up,
+                fill(texts::expected_capacity, {{"capacity", number_text(capacity(), 0)}}));
 }
 
 StatusLine ReadReplicaLoad::status_line() const {

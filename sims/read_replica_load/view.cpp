@@ -117,7 +117,7 @@ struct ReplicaScene {
 
   void draw_reads() const {
     if (reads <= 0) return;
-    const double retries = model.retry_rate();
+    const double retries = model.retry_rates().reads;
     const Text words = retries > 0 ? texts::reads_and_retries : texts::reads_rate;
     const Point source =
         draw_source(replica_queues(), rate_text(words, reads + retries), Color::read);
@@ -134,10 +134,11 @@ struct ReplicaScene {
   }
 
   void draw_writes() const {
-    const Point source =
-        draw_source(queue_of(0), rate_text(texts::writes_rate, writes), Color::write);
+    const double retries = model.retry_rates().writes;
+    const Text words = retries > 0 ? texts::reads_and_retries : texts::writes_rate;
+    const Point source = draw_source(queue_of(0), rate_text(words, writes + retries), Color::write);
     if (writes <= 0) return;
-    draw_flow({source, queue_of(0).top_middle()}, writes, Color::write);
+    draw_flow({source, queue_of(0).top_middle()}, writes + retries, Color::write);
     const double accepted = model.accepted_writes();
     const Point trunk{plan.replicas_center.x, ring_of(0).bottom() + 1.6f * em};
     for (std::uint32_t node = 1; node <= replicas; ++node)

@@ -37,7 +37,9 @@ std::optional<ReplicaRepair::Diagnosis> ReplicaRepair::diagnose(NodeId node) con
   for (auto repair = repairs_.rbegin(); repair != repairs_.rend(); ++repair) {
     const auto [repaired, row, mechanism] = *repair;
     if (repaired != node) continue;
-    if (protocol_.is_back(row)) return Diagnosis{row, texts::callout_spread, Tone::bad};
+    if (is_revived(node, row)) return Diagnosis{row, texts::callout_spread, Tone::bad};
+    // A copy of another stale version isn't a fix.
+    if (mechanism != Mechanism::handoff && has_newer_copy(node, row)) continue;
     return Diagnosis{row,
                      mechanism == Mechanism::handoff       ? texts::callout_handoff
                      : protocol_.copy(node, row).deleted   ? texts::callout_tombstone

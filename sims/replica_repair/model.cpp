@@ -6,6 +6,7 @@
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/requests.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -62,6 +63,9 @@ void ReplicaRepair::clear_highlights() {
   before_command_ = last_message();
   read_row_.reset();
   was_write_ = false;
+  move_news_.clear();
+  crashed_.reset();
+  mechanism_ = Mechanism::none;
   repairs_.clear();
   tree_diff_.reset();
   checked_ = 0;
@@ -71,8 +75,8 @@ void ReplicaRepair::write(bool is_delete) {
   row_ = is_delete ? current_row() : next_row();
   written_ = true;
   has_expired_hints_ = {};
-  mechanism_ = Mechanism::none;
   clear_highlights();
+  move_news_ = fill(is_delete ? texts::you_deleted : texts::you_edited, {{"row", row_ + 1}});
   was_write_ = true;
   has_new_loss_ = false;
   act([this, is_delete] { is_delete ? protocol_.erase(row_) : protocol_.write(row_); });
@@ -116,6 +120,7 @@ bool ReplicaRepair::can_check(std::uint32_t index) const {
 // The timeline's clock counts only message time, so an event marks the jump.
 void ReplicaRepair::skip(int hours, const char* event, Text words) {
   clear_highlights();
+  move_news_ = as_sentence(words);
   mark(MarkKind::act, event, words);
   const auto hints = protocol_.hints();
   act([this, hours] { protocol_.skip(seconds(hours * 3600.0)); });
@@ -197,10 +202,10 @@ void ReplicaRepair::declare_nodes() {
             [this, node] { return !protocol_.up(node); },
             [this, node](bool on) {
               clear_highlights();
-              if (node < replica_count) {
-                mechanism_ = Mechanism::none;
-                has_expired_hints_[node] = false;
-              }
+              move_news_ = fill(on ? texts::crashed : texts::restarted,
+                                {{"node", node_name(static_cast<int>(node))}});
+              if (on) crashed_ = node;
+              if (node < replica_count) has_expired_hints_[node] = false;
               act([this, node, on] { on ? protocol_.crash(node) : protocol_.restart(node); });
             })
         .in_scene(MarkKind::cut, MarkKind::heal);

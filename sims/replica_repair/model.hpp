@@ -142,6 +142,10 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool is_revived(NodeId node, RowId row) const;
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;
+  /// Whether the user has dropped one of the latest command's messages.
+  bool has_dropped_message() const;
+  /// What the latest command did, unless `replicas`, the rest of the status line, says so.
+  std::string opening(std::string_view replicas) const;
   std::string status() const;
   Text status_after_read(RowId row) const;
   /// Names a crash that matters, and that the two functions below leave out. May be empty.
@@ -154,10 +158,12 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool hints_ = true, read_repair_ = true;
   bool written_ = false;
   std::uint32_t checked_ = 0;              // a bit for each hash that the learner has compared
-  Mechanism mechanism_ = Mechanism::none;  // of the latest repair, until a write or a failure
+  Mechanism mechanism_ = Mechanism::none;  // of the latest repair, until the next command
   std::optional<RowId> read_row_;          // if the latest command was a read
   bool was_write_ = false;                 // whether it was a write or a delete
   std::array<bool, replica_count> has_expired_hints_{};  // until the next write, crash or restart
+  std::string move_news_;                                // names the latest command
+  std::optional<NodeId> crashed_;                        // if that was a crash
   std::optional<NodeId> reviver_;
   std::uint32_t revived_ = 0;
   MessageNumber before_command_ = 0;  // the last message sent before the latest command

@@ -39,7 +39,7 @@ std::string ReplicaRepair::status_while_down(NodeId node) const {
   if (!held.empty()) return held;
   if (replicas_up() == 0) return texts::all_homes_down;
   if (has_revived(node)) return about_node(texts::forgotten, node);
-  const bool is_long = protocol_.down_for(node) > protocol_.options().hint_window;
+  const bool is_long = hints_ && protocol_.down_for(node) > protocol_.options().hint_window;
   const std::uint32_t missed = behind(node);
   if (missed == 0) return about_node(is_long ? texts::long_down : texts::node_down, node);
   return fill(has_expired_hints_[node] ? texts::hints_expired
@@ -74,21 +74,53 @@ std::string ReplicaRepair::other_outage() const {
 
 Text ReplicaRepair::status_after_read(RowId row) const {
   std::size_t stale = 0;
-  for (NodeId node = 0; node < replica_count; ++node)
-    stale += protocol_.up(node) && has_newer_copy(node, row);
+  std::optional<NodeId> newest;
+  for (NodeId node = 0; node < replica_count; ++node) {
+    if (!protocol_.up(node)) continue;
+    stale += has_newer_copy(node, row);
+    if (!newest || protocol_.copy(node, row).version > protocol_.copy(*newest, row).version)
+      newest = node;
+  }
+  if (newest && is_revived(*newest, row)) return texts::read_revived;
   if (stale == replicas_up() || is_lost(row)) return texts::read_stale;
-  return stale > 0 && !read_repair_ ? texts::read_without_repair : texts::read_latest;
+  if (stale > 0 && !read_repair_) return texts::read_without_repair;
+  const distributed::RowCopy found = protocol_.copy(newest.value_or(0), row);
+  return found.deleted || found.version == 0 ? texts::read_deleted : texts::read_latest;
+}
+
+bool ReplicaRepair::has_dropped_message() const {
+  for (const Message& message : record_.messages()) {
+    if (message.number > before_command_ && message.fate == Delivery::dropped) return true;
+  }
+  return false;
+}
+
+std::string ReplicaRepair::opening(std::string_view replicas) const {
+  if (has_dropped_message()) return texts::message_dropped;
+  if (checked_ != 0) return as_sentence(hashes_compared());
+  if (tree_diff_ && !tree_diff_->differs(1)) return texts::nothing_to_copy;
+  if (crashed_ && replicas.find(node_name(static_cast<int>(*crashed_))) != std::string_view::npos)
+    return {};
+  if (repairs_.empty()) return move_news_;
+  if (is_in_sync() || replicas == texts::others_still_old.view()) return {};
+  // In the order of Mechanism.
+  constexpr Text received[] = {{}, texts::handed_back, texts::repaired, texts::compared};
+  return as_sentence(
+      about_node(received[static_cast<std::size_t>(mechanism_)], repairs_.back().node));
 }
 
 std::string ReplicaRepair::status() const {
   if (was_write_ && replicas_up() == 0 && last_message() == before_command_)
     return texts::write_failed;
-  if (read_row_ && repairs_.empty() && !protocol_.is_back(*read_row_))
-    return status_after_read(*read_row_);
+  if (read_row_ && repairs_.empty() && !has_dropped_message()) return status_after_read(*read_row_);
   const auto down = first_replica_down();
+  if (down && checked_ == 0 && tree_diff_ && !tree_diff_->differs(1))
+    return about_node(texts::compared_without, *down);
   std::string replicas = down ? status_while_down(*down) : status_while_up();
-  if (newly_lost() == 0) return joined(replicas, other_outage());
-  return joined(fill(texts::writes_lost, {{"count", newly_lost()}}), replicas);
+  replicas = newly_lost() == 0
+                 ? joined(replicas, other_outage())
+                 : joined(fill(texts::writes_lost, {{"count", newly_lost()}}), replicas);
+  return joined(opening(replicas), replicas);
 }
 
 StatusLine ReplicaRepair::status_line() const {

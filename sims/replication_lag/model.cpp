@@ -36,7 +36,12 @@ const char* ReplicationLag::id(NodeId node) {
 }
 
 void ReplicationLag::action(const char* id, Text label, void (ReplicaSet::*what)()) {
-  controls_.button(id, label, MarkKind::write, [this, what] { act([&] { (protocol_.*what)(); }); })
+  controls_
+      .button(id, label, MarkKind::write,
+              [this, what] {
+                last_move_ = {};
+                act([&] { (protocol_.*what)(); });
+              })
       .when([this] { return !full(); }, texts::run_is_full);
 }
 
@@ -101,7 +106,10 @@ void ReplicationLag::declare_faults() {
         [this, node] { return protocol_.cluster().up(node); },
         [this, node](bool on) { crash_or_restart(node, on); });
   }
-  const auto cut = [this](bool on) { act([&] { protocol_.cut_off_leader(on); }); };
+  const auto cut = [this](bool on) {
+    last_move_ = {on ? Move::cut : Move::heal, protocol_.leader()};
+    act([&] { protocol_.cut_off_leader(on); });
+  };
   Control& cut_off = controls_.toggle(
       "cut-leader", texts::cut_leader, [this] { return protocol_.cut_off().has_value(); }, cut);
   cut_off.when([this] { return protocol_.cut_off() || protocol_.cluster().up(protocol_.leader()); },
@@ -115,6 +123,7 @@ void ReplicationLag::declare_moves() {
   controls_
       .button("post", texts::post, MarkKind::write,
               [this] {
+                last_move_ = {};
                 set_holding(true);
                 act([this] { protocol_.write(); });
               })
@@ -130,7 +139,10 @@ void ReplicationLag::declare_moves() {
     controls_
         .button(phrase({"deliver-", node}), fill(texts::deliver_to, {{"node", name}}),
                 MarkKind::write,
-                [this, lane] { deliver(lane_of(protocol_.leader(), nodes), lane); })
+                [this, node, lane] {
+                  last_move_ = {Move::delivery, node};
+                  deliver(lane_of(protocol_.leader(), nodes), lane);
+                })
         .when([this, lane] { return can_deliver(lane_of(protocol_.leader(), nodes), lane); },
               texts::nothing_held);
   }
@@ -138,12 +150,14 @@ void ReplicationLag::declare_moves() {
 }
 
 void ReplicationLag::send_read(std::optional<NodeId> node) {
+  last_move_ = {};
   chosen_node_ = node;
   act([&] { protocol_.read(node); });
 }
 
 // Entries that the learner is holding haven't left the leader yet, so they go down with it.
 void ReplicationLag::crash_or_restart(NodeId node, bool up) {
+  last_move_ = {up ? Move::restart : Move::crash, node};
   if (!up) drop_held_from(lane_of(node, node));
   protocol_.crash_or_restart(node, up);
 }

@@ -99,6 +99,10 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool holds_read(NodeId node) const;
   /// Whether the current leader inherited this write from an earlier leader.
   bool survived_failover(const distributed::replication::WriteRecord& write) const;
+  /// Whether a failover lost the write, and no later one promoted a node that still had it.
+  bool is_lost(const distributed::replication::WriteRecord& write) const {
+    return write.lost && !survived_failover(write);
+  }
   /// Whether the write never reached a leader and is no longer on its way to one.
   bool never_reached_leader(const distributed::replication::WriteRecord& write) const;
   /// Whether the read saw the user's latest write while the leader was still waiting for ACKs.
@@ -116,6 +120,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
   /// "written-not-copied": a read now would miss the latest acknowledged write.
+  /// "written-not-copied-again": the same, after a failover.
   /// "only-leader-has-it": a crash now would lose it.
   /// "some-have-it": the leader waited for a replica, so a crash now would not.
   std::string_view moment() const override;
@@ -139,6 +144,11 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
 
  private:
   enum class From : std::uint8_t { leader, replica_1, replica_2, replica_3, any };
+  enum class Move : std::uint8_t { request, crash, restart, cut, heal, delivery };
+  struct LastMove {
+    Move kind = Move::request;
+    NodeId node = 0;
+  };
   void action(const char* id, Text label, void (ReplicaSet::*what)());
   bool full() const;
   void declare_faults();
@@ -157,6 +167,13 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   int acks_needed() const;
   /// Explains what the read strategy did with the latest read. Empty if it did nothing.
   std::string strategy_note() const;
+  /// Names the last move. Empty for a request, whose outcome says enough.
+  std::string move_news() const;
+  /// The current read, unless it has ended and a later move is more interesting.
+  const distributed::replication::NodeRead* read_to_report() const;
+  /// Adds a request to deliver the log, if time has stopped for that.
+  StatusLine with_delivery_cue(std::string news) const;
+  StatusLine request_status() const;
   std::string status_without_write() const;
   std::string status_before_ack(const distributed::replication::WriteRecord& own) const;
   std::string status_after_loss(const distributed::replication::WriteRecord& own) const;
@@ -175,6 +192,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   From from_ = From::replica_2;
   distributed::replication::Remedy remedy_ = distributed::replication::Remedy::none;
   int read_after_ms_ = 60;
+  LastMove last_move_;
   std::optional<NodeId> chosen_node_;  // for the latest read, which a strategy may send elsewhere
   std::uint32_t loaded_ = 0;           // the latest answered read, or 0
   std::vector<std::uint32_t> loaded_comments_{1, 2};

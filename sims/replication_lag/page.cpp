@@ -51,11 +51,11 @@ ReplicationLag::Page ReplicationLag::page() const {
     const auto add = [&](Shown how) { page.comments.push_back({write.number, how}); };
     const bool acknowledged = write.acknowledged_at != never;
     const auto& loaded = loaded_comments_;
-    if (write.lost && (&write == own || (visitors && acknowledged))) {
+    if (is_lost(write) && (&write == own || (visitors && acknowledged))) {
       add(Shown::lost);
     } else if (std::find(loaded.begin(), loaded.end(), write.number) != loaded.end()) {
       add(Shown::there);
-    } else if (write.lost) {
+    } else if (is_lost(write)) {
       continue;
     } else if (visitors) {
       if (acknowledged) add(write.number > ReplicaSet::writes_before ? Shown::saved : Shown::there);
@@ -100,6 +100,7 @@ ReplicationLag::Caption ReplicationLag::phone_caption(bool checks_monotonic) con
   if (went_back) return {texts::phone_went_back, Tone::bad, texts::say_went_back};
   if (own && !is_saved) {
     if (never_reached_leader(*own)) return {texts::phone_unsaved};
+    if (!own->confirmed && survived_failover(*own)) return {texts::no_answer};
     if (own->had(protocol_.leader()) && !moving() && (!is_holding() || blocker_of(*own)))
       return {texts::phone_blocked, Tone::bad, texts::say_blocked};
     return {texts::phone_saving};

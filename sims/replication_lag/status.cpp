@@ -46,7 +46,8 @@ std::string_view ReplicationLag::moment() const {
   if (!own || own->lost || own->acknowledged_at == never || current_read()) return {};
   if (is_holding() || !protocol_.cluster().up(protocol_.leader())) return {};
   const bool has_missed = protocol_.reads_that_are(&ReplicaSet::Outcome::stale) > 0;
-  if (!has_missed && would_miss()) return "written-not-copied";
+  if (!has_missed && would_miss())
+    return protocol_.failovers() == 0 ? "written-not-copied" : "written-not-copied-again";
   if (has_missed && protocol_.failovers() == 0 && only_leader_has(*own))
     return "only-leader-has-it";
   const bool waited = settings_.mode == ReplicationMode::semi_synchronous;
@@ -95,9 +96,8 @@ bool ReplicationLag::never_reached_leader(const WriteRecord& write) const {
 std::optional<NodeId> ReplicationLag::blocker_of(const WriteRecord& write) const {
   if (settings_.mode != ReplicationMode::synchronous) return std::nullopt;
   for (NodeId node = 0; node < nodes; ++node) {
-    // A node that got the write has sent its ACK, but only to the leader of that time.
-    if (!protocol_.cluster().up(node) && (!write.had(node) || survived_failover(write)))
-      return node;
+    // A node that got the write has sent its ACK.
+    if (!protocol_.cluster().up(node) && !write.had(node)) return node;
   }
   return std::nullopt;
 }
@@ -109,24 +109,68 @@ std::string ReplicationLag::strategy_note() const {
   return {};
 }
 
+std::string ReplicationLag::move_news() const {
+  const NodeId node = last_move_.node;
+  std::string subject = name(node);
+  if (node == 0 && protocol_.failovers() > 0) subject = texts::the_first_leader.view();
+  switch (last_move_.kind) {
+    case Move::request:
+      break;
+    case Move::crash:
+      return fill(texts::crashed, {{"node", subject}});
+    case Move::restart:
+      return fill(texts::restarted, {{"node", subject}});
+    case Move::cut:
+      return protocol_.promotion_comes() ? "" : fill(texts::told_cut_off, {{"node", subject}});
+    case Move::heal:
+      return texts::healed;
+    case Move::delivery: {
+      const SingleLeader& cluster = protocol_.cluster();
+      const bool arrives =
+          cluster.up(node) && cluster.network().connected(protocol_.leader(), node);
+      return fill(arrives ? texts::delivered : texts::undeliverable, {{"node", name(node)}});
+    }
+  }
+  return {};
+}
+
+const NodeRead* ReplicationLag::read_to_report() const {
+  const NodeRead* read = current_read();
+  if (!read || last_move_.kind == Move::request || is_pending(*read)) return read;
+  if (last_move_.node != read->node) return nullptr;
+  const Move related = read->answered_at == never ? Move::crash : Move::delivery;
+  return last_move_.kind == related ? read : nullptr;
+}
+
+StatusLine ReplicationLag::with_delivery_cue(std::string news) const {
+  StatusLine status{.news = std::move(news)};
+  if (moving()) return status;
+  for (NodeId node = 0; node < nodes; ++node) {
+    if (!protocol_.cluster().up(node) ||
+        !can_deliver(lane_of(protocol_.leader(), node), lane_of(node, node)))
+      continue;
+    status.words = texts::deliver_cue.view();
+    status.control = phrase({"deliver-", node});
+  }
+  return status;
+}
+
 // The user hasn't written anything, though other visitors may have.
 std::string ReplicationLag::status_without_write() const {
-  const NodeRead* read = loaded_ ? &protocol_.cluster().reads()[loaded_ - 1] : nullptr;
-  if (read && protocol_.outcome(*read).backwards)
-    return fill(texts::went_back, {{"node", name(read->node)}});
+  if (read_to_report()) {
+    const NodeRead& read = protocol_.cluster().reads()[loaded_ - 1];
+    const Text page = protocol_.outcome(read).backwards ? texts::went_back : texts::page_came;
+    return joined(strategy_note(), fill(page, {{"node", name(read.node)}}));
+  }
   if (const std::size_t lost = protocol_.lost().size(); lost > 0)
     return fill(texts::visitors_lost, {{"count", lost}});
   if (protocol_.failovers() > 0)
     return fill(texts::none_lost, {{"node", name(protocol_.leader())}});
-  if (const NodeRead* latest = current_read(); latest && is_pending(*latest))
-    return fill(texts::read_goes, {{"node", name(latest->node)}});
-  if (read) return joined(strategy_note(), fill(texts::page_came, {{"node", name(read->node)}}));
-  return shows_visitors() ? texts::visitors_comment : texts::begin;
+  return has_visitor_writes() ? texts::visitors_comment : texts::begin;
 }
 
 std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
-  // The leader may have sent an acknowledgment that hasn't arrived yet.
-  if (own.lost) return own.confirmed ? status_after_loss(own) : texts::lost_untold;
+  if (!own.confirmed && survived_failover(own)) return texts::outlived_untold;
   if (never_reached_leader(own)) return texts::write_vanished;
   if (const auto node = blocker_of(own)) {
     if (*node == 0) return texts::no_write_without_old_leader;
@@ -141,8 +185,11 @@ std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
               {{"count", acks_needed()}});
 }
 
-// The old leader's log can still reach a replica after the failover.
 std::string ReplicationLag::status_after_loss(const WriteRecord& own) const {
+  if (!is_lost(own))
+    return joined(as_sentence(texts::write_returned), as_sentence(texts::returned_because));
+  if (!own.confirmed) return texts::lost_untold;
+  // A replica may have been down for the failover, or may have got the old leader's log after it.
   const SingleLeader& cluster = protocol_.cluster();
   for (NodeId node = 1; node < nodes; ++node) {
     if (cluster.up(node) && protocol_.cut_off() != node &&
@@ -163,7 +210,6 @@ std::string ReplicationLag::status_after_write(const WriteRecord& own) const {
 std::string ReplicationLag::status_after_read(const WriteRecord& own) const {
   const NodeRead& read = protocol_.cluster().reads().back();
   const auto about_node = [&](Text words) { return fill(words, {{"node", name(read.node)}}); };
-  if (read.answered_at == never) return about_node(texts::got_no_page);
   // An earlier read may have been answered after this one.
   if (read.number != loaded_)
     return fill(texts::page_came, {{"node", name(protocol_.cluster().reads()[loaded_ - 1].node)}});
@@ -174,25 +220,43 @@ std::string ReplicationLag::status_after_read(const WriteRecord& own) const {
   return about_node(has_it ? texts::has_it_now : texts::is_gone);
 }
 
-StatusLine ReplicationLag::status_line() const {
-  if (full()) return {.news = full_run, .control = "reset"};
+StatusLine ReplicationLag::request_status() const {
   if (!protocol_.cluster().up(protocol_.leader())) return {.news = texts::all_down};
   if (protocol_.promotion_comes()) return {.news = texts::goes_alone};
+  const NodeRead* read = read_to_report();
+  const auto about_read = [&](Text words) { return fill(words, {{"node", name(read->node)}}); };
+  if (read && is_pending(*read))
+    return with_delivery_cue(
+        about_read(holds_read(read->node) ? texts::read_is_held : texts::read_goes));
+  if (read && read->answered_at == never)
+    return {.news = about_read(texts::got_no_page), .control = "write"};
   const WriteRecord* own = protocol_.last_own();
   if (!own) return {.news = status_without_write(), .control = "write"};
-  const NodeRead* read = current_read();
-  if (read && is_pending(*read)) {
-    return {.news = fill(holds_read(read->node) ? texts::read_is_held : texts::read_goes,
-                         {{"node", name(read->node)}})};
+  if (own->lost || own->acknowledged_at == never) {
+    std::string page;
+    if (read && last_move_.kind == Move::request)
+      page = about_read(protocol_.outcome(*read).sees_last ? texts::page_has : texts::page_lacks);
+    if (own->lost) return {.news = joined(page, status_after_loss(*own)), .control = "write"};
+    std::string news = joined(page, status_before_ack(*own));
+    if (blocker_of(*own) || survived_failover(*own)) return {.news = std::move(news)};
+    return with_delivery_cue(std::move(news));
   }
-  if (own->acknowledged_at == never) return {.news = status_before_ack(*own)};
-  if (own->lost) return {.news = status_after_loss(*own), .control = "write"};
   if (read && read->number == loaded_ && protocol_.outcome(*read).early)
-    return {.news = fill(texts::read_too_soon, {{"node", name(read->node)}}), .control = "read"};
+    return {.news = about_read(texts::read_too_soon), .control = "read"};
   if (read && protocol_.outcome(*read).own == own->number)
     return {.news = joined(strategy_note(), status_after_read(*own)), .control = "write"};
-  const bool could_crash = !moment().empty() && moment() != "written-not-copied";
-  return {.news = status_after_write(*own), .control = could_crash ? "crash-leader" : "read"};
+  const std::string_view chance = moment();
+  if (chance.empty()) return {.news = status_after_write(*own), .control = "read"};
+  return {.news = status_after_write(*own),
+          .words = texts::step_in,
+          .control = chance.starts_with("written-not-copied") ? "read" : "crash-leader"};
+}
+
+StatusLine ReplicationLag::status_line() const {
+  if (full()) return {.news = full_run, .control = "reset"};
+  StatusLine status = request_status();
+  status.news = joined(move_news(), status.news);
+  return status;
 }
 
 }  // namespace microsims

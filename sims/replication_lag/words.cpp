@@ -142,7 +142,7 @@ std::string ReplicationLag::lag_words(NodeId node) const {
   // A former leader keeps its lost writes until the new leader's log arrives.
   const std::vector<LogEntry>& log = cluster.log(node);
   const auto lost = std::count_if(log.begin(), log.end(), [&](const LogEntry& entry) {
-    return cluster.writes()[entry.write - 1].lost;
+    return is_lost(cluster.writes()[entry.write - 1]);
   });
   if (lost > 0) return fill(texts::has_lost, {{"count", lost}});
   if (unseen == 0) return node == protocol_.leader() ? texts::leads : texts::in_step;
@@ -161,7 +161,7 @@ ReplicationLag::Caption ReplicationLag::node_caption(NodeId node) const {
     return {texts::mode_captions[static_cast<int>(settings_.mode)]};
   }
   const auto& log = cluster.log(node);
-  if (!log.empty() && cluster.writes()[log.back().write - 1].lost)
+  if (!log.empty() && is_lost(cluster.writes()[log.back().write - 1]))
     return {texts::has_diverged, Tone::bad};
   if (cluster.unseen(node) == 0) return {texts::in_step};
   // Under heavy traffic, this caption would flicker.
@@ -177,6 +177,7 @@ ReplicationLag::Caption ReplicationLag::ack_count() const {
   const NodeId leader = protocol_.leader();
   if (!own || own->lost || !own->had(leader) || acks_needed() == 0 || has_visitor_writes())
     return {};
+  if (survived_failover(*own)) return {};  // the new leader owes the user no answer
   bool has_acked[nodes]{};
   for (const Message& message : record_.messages()) {
     if (message.kind != static_cast<int>(DatabaseMessageKind::ack)) continue;
@@ -186,8 +187,7 @@ ReplicationLag::Caption ReplicationLag::ack_count() const {
   }
   const int count =
       std::min(acks_needed(), static_cast<int>(std::count(has_acked, has_acked + nodes, true)));
-  if (own->confirmed && count < acks_needed())
-    return {};  // by an earlier leader, or in another mode
+  if (own->confirmed && count < acks_needed()) return {};  // in another mode
   return {fill(texts::ack_count, {{"count", count}, {"needed", acks_needed()}}),
           own->confirmed ? Tone::good : Tone::plain};
 }
@@ -202,7 +202,10 @@ bool ReplicationLag::is_in_a_log(std::uint32_t write) const {
 }
 
 std::string ReplicationLag::losses() const {
-  const auto& lost = protocol_.lost();
+  auto lost = protocol_.lost();
+  std::erase_if(lost, [this](std::uint32_t write) {
+    return !is_lost(protocol_.cluster().writes()[write - 1]);
+  });
   auto dropped = protocol_.diverged();
   // One node may have dropped what another still has.
   std::erase_if(dropped, [this](std::uint32_t write) { return is_in_a_log(write); });
@@ -305,7 +308,11 @@ News ReplicationLag::news_of(const WriteRecord& write) const {
                            {"copies", live_copies(write)},
                            {"all", live_nodes()}});
   };
+  if (write.lost && !is_lost(write))
+    return {Tone::plain, texts::write_returned, texts::returned_because};
   if (known == never) {
+    if (!write.confirmed && survived_failover(write))
+      return {Tone::plain, texts::no_answer, words(texts::had_by)};
     if (write.lost && !write.confirmed)
       return {Tone::bad, texts::write_is_gone, words(texts::gone_untold)};
     return {Tone::plain, write.confirmed ? texts::done_comes : texts::not_confirmed,

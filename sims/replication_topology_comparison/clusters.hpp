@@ -45,6 +45,8 @@ struct Rules {
   bool holds_copies = false;  // whether nodes update each other only on request
   bool skips_down_nodes =
       false;  // whether a leaderless client picks its W nodes among the live ones
+
+  bool operator==(const Rules&) const = default;
 };
 
 /// A write as its client sees it.

@@ -40,8 +40,19 @@ void ReplicationTopologyComparison::start_over() {
     fresh.set_up(node, protocol_.up(node));
   }
   if (!has_started && protocol_.is_cable_cut()) fresh.set_cable_cut(true);
+  use_clusters(std::move(fresh));
+}
+
+void ReplicationTopologyComparison::use_clusters(Clusters fresh) {
+  first_message_number_ += logged_.trial_messages;
   replace(std::move(fresh));
   logged_ = {};
+  trial_.reset();
+}
+
+void ReplicationTopologyComparison::act_on_clusters(Callback<void()> action) {
+  leave_trial();
+  act(action);
 }
 
 void ReplicationTopologyComparison::declare() {
@@ -49,25 +60,31 @@ void ReplicationTopologyComparison::declare() {
   declare_writes();
   declare_settings();
   for (const NodeId node : World::all) {
-    node_toggle(
-        node_id(node), node_name(node), [this, node] { return protocol_.up(node); },
-        [this, node](bool on) { protocol_.set_up(node, on); });
+    controls_
+        .toggle(
+            node_id(node), node_name(node), [this, node] { return is_up(node); },
+            [this, node](bool on) { set_up(node, on); })
+        .in_scene(MarkKind::heal, MarkKind::cut);
   }
   declare_hands_on();
+  declare_trials();
 }
 
 void ReplicationTopologyComparison::declare_writes() {
   using Self = ReplicationTopologyComparison;
   const auto button = [this](const char* id, Text label, void (*write)(Self&)) -> Control& {
     return controls_
-        .button(id, label, MarkKind::write, [this, write] { act([&] { write(*this); }); })
+        .button(id, label, MarkKind::write,
+                [this, write] { act_on_clusters([&] { write(*this); }); })
         .when([this] { return !full(); }, full_run);
   };
   const auto can_race = [this] { return are_both_leaders_up() && !full(); };
   const auto why_not = [this] { return full() ? full_run : texts::leader_is_down; };
 
-  button("simulate-write", texts::simulate_write,
-         [](Self& self) { self.protocol_.write(self.topology_); });
+  controls_
+      .button("simulate-write", texts::simulate_write, MarkKind::write,
+              [this] { simulate_write(); })
+      .when([this] { return !full(); }, full_run);
   button("write-all", texts::write_all, [](Self& self) {
     for (const Topology topology : all_topologies) self.protocol_.write(topology);
   });
@@ -96,7 +113,7 @@ void ReplicationTopologyComparison::declare_writes() {
 }
 
 bool ReplicationTopologyComparison::are_both_leaders_up() const {
-  return protocol_.up(Clusters::leaders[0]) && protocol_.up(Clusters::leaders[1]);
+  return is_up(Clusters::leaders[0]) && is_up(Clusters::leaders[1]);
 }
 
 std::size_t ReplicationTopologyComparison::write_count() const {
@@ -137,12 +154,13 @@ void ReplicationTopologyComparison::declare_hands_on() {
   controls_
       .toggle(
           "cable-cut", texts::cable_cut, [this] { return protocol_.is_cable_cut(); },
-          [this](bool is_cut) { act([&] { protocol_.set_cable_cut(is_cut); }); })
+          [this](bool is_cut) { act_on_clusters([&] { protocol_.set_cable_cut(is_cut); }); })
       .in_scene(MarkKind::cut, MarkKind::heal);
   controls_.place(ControlPlace::picture, first);
 }
 
 void ReplicationTopologyComparison::carry(std::size_t client, NodeId node) {
+  leave_trial();
   const Clusters::Rejection rejection = protocol_.rejection(topology_, client, node);
   if (rejection == Clusters::Rejection::none)
     return act([&] { protocol_.carry(topology_, client, node); });
@@ -226,6 +244,7 @@ void ReplicationTopologyComparison::declare_settings() {
 double ReplicationTopologyComparison::time_scale() const {
   using Kind = distributed::replication::DatabaseMessageKind;
   if (!moving()) return 1;
+  if (trial_) return trial_time_scale();
   double scale = protocol_.is_failover_pending() || protocol_.moving(Topology::leaderless) ? 2 : 3;
   for (const Message& message : record_.messages()) {
     if (!message.is_in_flight()) continue;
@@ -323,6 +342,7 @@ void ReplicationTopologyComparison::log_failover(Milliseconds at) {
 }
 
 void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
+  if (trial_) return log_trial(at);
   for (const Topology topology : all_topologies) log_writes(topology, at);
   for (const Topology topology : all_topologies) log_conflicts(topology, at);
   const bool undecided = protocol_.has_undecided();

@@ -3,6 +3,7 @@
 // what happens when a node crashes or two clients write at once.
 //
 //   controls ──► Clusters (three databases) ──► Ledger ──► TopologyOutcome ──► scene, status, description
+//   a row of the scorecard ──► Trial ──► TrialResult ──► the same three
 
 #include <array>
 #include <string>
@@ -36,6 +37,8 @@ constexpr Text name_of_client(std::size_t client) {
 }
 /// The control with which a client takes a deposit to a node: "ann-to-3".
 std::string carry_id(std::size_t client, NodeId node);
+/// The button that a row of the scorecard is: "test-latency".
+std::string trial_button(TrialKind kind);
 
 class ReplicationTopologyComparison
     : public ProtocolModelOf<ReplicationTopologyComparison, Clusters> {
@@ -47,6 +50,12 @@ class ReplicationTopologyComparison
   const World& world() const { return world_; }
   const Rules& rules() const { return rules_; }
   const Clusters& clusters() const { return protocol_; }
+  /// While there is a trial, the scene shows it instead of the clusters, as of their now().
+  const std::optional<Trial>& trial() const { return trial_; }
+  bool is_up(NodeId node) const;
+  distributed::replication::Role role(Topology topology, NodeId node) const;
+  /// Whether a crash by hand should start a trial. It doesn't interrupt a run that a URL has set up.
+  bool should_test_crash() const;
   Ledger ledger(Topology topology) const { return {protocol_, topology}; }
   TopologyOutcome outcome(Topology topology) const {
     return outcome_of(protocol_, rules_, topology);
@@ -74,14 +83,18 @@ class ReplicationTopologyComparison
   /// The highlighted topology's measurements, and how many acknowledged writes it has lost.
   std::vector<Metric> metrics() const override;
   std::string describe() const override;
+  SceneSummary summary() const override;
+  std::optional<std::string> response() const override;
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override { return database_message_kinds(); }
+  std::optional<std::string> why_fault_not_allowed(const Message&, Fault) const override;
 
  protected:
+  Time next_event_time() const override;
   void declare() override;
   void record_new_events(Milliseconds at) override;
 
@@ -94,10 +107,7 @@ class ReplicationTopologyComparison
   bool are_both_leaders_up() const;
   std::optional<double> latency_ms(Topology topology) const;
   bool have_leaders_overlapped() const;
-  Idea next_stop_of_tour() const;
   std::string news() const;
-  std::string news_of_race() const;
-  std::string news_of_comparison() const;
   std::string news_of_write(Topology topology) const;
   Text sentence_about_write(Topology topology) const;
   Text sentence_in_flight(Topology topology) const;
@@ -109,9 +119,22 @@ class ReplicationTopologyComparison
   void declare_writes();
   void declare_settings();
   void start_over();
+  void use_clusters(Clusters fresh);
+  void act_on_clusters(Callback<void()> action);
   void log_writes(Topology topology, Milliseconds at);
   void log_conflicts(Topology topology, Milliseconds at);
   void log_failover(Milliseconds at);
+
+  void declare_trials();
+  std::bitset<World::nodes> down_nodes() const;
+  void set_up(NodeId node, bool up);
+  void simulate_write();
+  void start_trial(TrialKind kind, std::bitset<World::nodes> down,
+                   std::optional<Topology> only = {});
+  void leave_trial();
+  void log_trial(Milliseconds at);
+  double trial_time_scale() const;
+  StatusLine trial_status() const;
 
   /// What has already been logged about the current clusters.
   struct Logged {
@@ -119,6 +142,7 @@ class ReplicationTopologyComparison
     std::size_t conflicts[3]{};
     bool undecided = false;
     NodeId leader = 0;  // in the single-leader database
+    MessageNumber trial_messages = 0;
   };
 
   Topology topology_ = Topology::single_leader;
@@ -126,6 +150,10 @@ class ReplicationTopologyComparison
   World world_;
   Rules rules_;
   Logged logged_;
+  std::optional<Trial> trial_;
+  std::array<SwitchPosition, all_trials.size()> switches_{};
+  std::bitset<all_trials.size()> tested_rows_;
+  bool has_tested_crash_ = false;
 };
 
 }  // namespace microsims

@@ -76,15 +76,6 @@ std::string balances_text(const Clusters& clusters, Topology topology) {
               {{"least", dollars_text(*least)}, {"most", dollars_text(*most)}});
 }
 
-std::optional<double> both_leaders_ms(const Clusters& clusters) {
-  if (clusters.multi().writes().empty()) return std::nullopt;
-  const WriteRecord& write = clusters.multi().writes().back();
-  const Time both =
-      std::max(write.had_at[Clusters::leaders[0]], write.had_at[Clusters::leaders[1]]);
-  if (both > clusters.now()) return std::nullopt;
-  return distributed::simulation::to_milliseconds(both - write.sent_at);
-}
-
 int live_copies(const Clusters& clusters, Topology topology) {
   const Ledger ledger{clusters, topology};
   int copies = 0;

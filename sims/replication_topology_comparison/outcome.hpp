@@ -52,8 +52,6 @@ std::string dollars_text(std::int64_t dollars);
 std::string write_text(const Clusters& clusters, Topology topology, std::size_t write);
 /// The range of the nodes' balances: "$100 to $300".
 std::string balances_text(const Clusters& clusters, Topology topology);
-/// How long the last multi-leader write took to reach both leaders, if it has.
-std::optional<double> both_leaders_ms(const Clusters& clusters);
 /// How many live nodes have the database's latest write.
 int live_copies(const Clusters& clusters, Topology topology);
 

@@ -66,9 +66,9 @@ void draw_cost_of_distance(const Canvas& canvas, const Box& box,
   draw_latency_chart(canvas, box, std::move(bars), texts::topology);
 }
 
-void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopologyComparison& model) {
+void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopologyComparison&) {
   auto& [lines, table] = canvas.answer();
-  lines = {texts::scorecard_finding, texts::scorecard_latency};
+  lines = {texts::scorecard_finding, texts::scorecard_links, texts::scorecard_failover};
   table = {{{""}}};
   for (const Topology topology : all_topologies) table[0].push_back({title_of(topology)});
   for (const texts::Score& score : texts::scores) {
@@ -77,11 +77,6 @@ void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopology
       table.back().push_back(
           {fill(texts::score_said, {{"rating", score.ratings[i]}, {"reason", score.reasons[i]}})});
     }
-  }
-  table.push_back({{texts::latency_here}});
-  for (const Topology topology : all_topologies) {
-    table.back().push_back(
-        {ms_text(std::round(mean_write_latency(model.world(), model.rules(), topology)))});
   }
 }
 
@@ -92,14 +87,15 @@ void explain_measurements(const Canvas& canvas, const Box&,
   canvas.answer().table = table_of({title_of(topology), model.measured(topology)});
 }
 
+// The scorecard's tests answer the unlisted ones.
 constexpr Question questions[] = {
-    {"leader", texts::ask_leader, "replication", draw_with_model<draw_cost_of_waiting>, 220},
+    {"leader", texts::ask_leader, "replication", draw_with_model<draw_cost_of_waiting>, 220, false},
     {"conflicts", texts::ask_conflicts, "conflicts",
      draw_with_model<explain_measurements<Topology::multi_leader>>, 0, false},
     {"quorum", texts::ask_quorum, "w,r,write-to-all",
      draw_with_model<explain_measurements<Topology::leaderless>>, 0, false},
     {"distance", texts::ask_distance, "regions,between,client-in-b",
-     draw_with_model<draw_cost_of_distance>, 220},
+     draw_with_model<draw_cost_of_distance>, 220, false},
     {"scorecard", texts::ask_scorecard, "", draw_with_model<explain_ratings>}};
 
 constexpr Named moments[] = {{"elected", texts::moment_failover},
@@ -126,13 +122,13 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .texts = replication_topology_comparison_texts::all_texts,
      .step = 0.15,
      .first = "topology,simulate-write,reset",
-     .first_screen_override = "topology,simulate-write,write-all",
      .moved_from_experiments = "replication,conflicts,keep-first,keep-second,w,r,write-to-all,link",
      .settings =
          {.start_over =
               "replication,conflicts,w,r,write-to-all,link,hold-copies,regions,between,client-in-b",
           .change_view = "topology"},
-     .unlisted = "keep-first,keep-second",
+     .unlisted = "write-all,concurrent-all,replication,conflicts,keep-first,keep-second,w,r,"
+                 "write-to-all,link,hold-copies,regions,between,client-in-b",
      .has_controls_on_top = true,
      .questions = questions,
      .tasks = replication_topology_comparison_story,

@@ -1,8 +1,10 @@
-// The figure's status line, and its tour: one write, two concurrent ones, and those two with a CRDT.
+// The status line and the spoken response, outside a trial. The clusters' client is next to a leader,
+// so these sentences give no times, which would flatter the leaders.
 
 #include <algorithm>
 
 #include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/trial_words.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -37,34 +39,49 @@ std::string news_of_crashes(const Clusters& clusters, std::size_t w) {
       fill(live < w ? texts::quorum_lost : texts::quorum_left, {{"w", w}, {"count", live}}));
 }
 
+// A row's finding refers to its ratings and its setup, so they are spoken while its test runs.
+[[gnu::noinline]] std::string spoken_setup_of(const Trial& trial, const Record& record) {
+  if (last_command(record) != trial_button(trial.setup.kind)) return {};
+  const auto& ratings = texts::scores[static_cast<std::size_t>(trial.setup.kind)].ratings;
+  return joined(fill(texts::spoken_ratings,
+                     {{"single", ratings[0]}, {"multi", ratings[1]}, {"leaderless", ratings[2]}}),
+                task_of(trial));
+}
+
 }  // namespace
 
 StatusLine ReplicationTopologyComparison::status_line() const {
+  if (trial_) return trial_status();
   if (full()) return {.news = full_run, .control = "reset"};
   if (record_.marks().empty() && !moving() && is_healthy())
     return {.news = texts::opening, .control = "simulate-write"};
-  return {.news = news(), .control = "simulate-write", .idea = next_stop_of_tour()};
+  StatusLine status{.news = news(), .control = "simulate-write"};
+  if (tested_rows_.none() && !moving() && should_test_crash() &&
+      outcome(topology_).kind == TopologyOutcome::replicated) {
+    status.words = texts::invite_test.view();
+    status.invitation = Command{trial_button(TrialKind::latency), {}};
+  }
+  return status;
+}
+
+std::optional<std::string> ReplicationTopologyComparison::response() const {
+  if (moving()) return trial_ ? spoken_setup_of(*trial_, record_) : "";
+  if (!trial_) return status_line().news;
+  if (last_command(record_) == "topology")
+    return as_sentence(texts::descriptions[static_cast<std::size_t>(topology_)]);
+  const StatusLine status = trial_status();
+  for (const TrialKind kind : all_trials) {
+    if (status.invitation || !trial_->setup.has_majority() || status.control != trial_button(kind))
+      continue;
+    return joined(
+        spoken_results_of(*trial_),
+        fill(texts::spoken_next, {{"row", texts::scores[static_cast<std::size_t>(kind)].label}}));
+  }
+  return spoken_results_of(*trial_);
 }
 
 bool ReplicationTopologyComparison::is_healthy() const {
   return protocol_.single().live() == World::nodes && !protocol_.is_cable_cut();
-}
-
-// Each stop starts from $0, so that the panels can be compared. That would also undo a crash or a
-// choice that is pending, so the tour waits for the reader to deal with those.
-[[gnu::noinline]] Idea ReplicationTopologyComparison::next_stop_of_tour() const {
-  if (moving() || !is_healthy() || rules_.holds_copies || protocol_.has_undecided()) return {};
-  if (protocol_.deposits(topology_).empty()) return {};
-  const std::vector<Deposit>& deposits = protocol_.deposits(Topology::multi_leader);
-  const bool has_raced = std::any_of(deposits.begin(), deposits.end(),
-                                     [](const Deposit& each) { return each.is_concurrent; });
-  if (has_raced && rules_.policy == distributed::replication::ConflictPolicy::crdt)
-    return {stage_texts::story_start, "story"};
-  if (has_raced) return {texts::idea_merge, "conflicts=merge,concurrent-all"};
-  for (const Topology topology : all_topologies) {
-    if (protocol_.deposits(topology).empty()) return {texts::idea_compare, "clear-run,write-all"};
-  }
-  return {texts::idea_concurrent, "clear-run,concurrent-all"};
 }
 
 // The first frame doesn't need this, so noinline lets the module splitter load it later.
@@ -78,12 +95,10 @@ bool ReplicationTopologyComparison::is_healthy() const {
     return texts::leader_missing;
   if (protocol_.is_cable_cut()) return texts::cable_is_cut;
 
-  // Picking a topology after a comparison asks about that one.
   const std::string_view command = last_command(record_);
-  if (command == "write-all" && !rules_.holds_copies) return news_of_comparison();
-  if (command == "concurrent-all" && !rules_.holds_copies) return news_of_race();
   const Control* control = controls_.find(command);
-  if (control && control->changed && write_count() == 0) return texts::started_over;
+  if (control && control->changed && control->place != ControlPlace::picture && write_count() == 0)
+    return texts::started_over;
   if (is_healthy()) {
     // A leader that restarts may bring back a write that conflicts.
     if (command.starts_with("node-") && have_leaders_overlapped()) return texts::leaders_overlapped;
@@ -107,60 +122,17 @@ bool ReplicationTopologyComparison::have_leaders_overlapped() const {
          !protocol_.deposits(Topology::multi_leader).back().is_concurrent;
 }
 
-std::string ReplicationTopologyComparison::news_of_race() const {
-  if (moving()) {
-    return fill(texts::race_running_news, {{"first", dollars_text(Clusters::amounts[0])},
-                                           {"second", dollars_text(Clusters::amounts[1])}});
-  }
-  if (protocol_.has_undecided()) return texts::decide;
-  const TopologyOutcome::Kind kind = outcome(Topology::leaderless).kind;
-  if (outcome(Topology::single_leader).kind == TopologyOutcome::ordered &&
-      outcome(Topology::multi_leader).kind == kind) {
-    // The tour ends here, and nothing in the picture says that nodes can crash.
-    if (kind == TopologyOutcome::merged)
-      return protocol_.has_had_crash() ? texts::all_kept_both : texts::merged_try_crash;
-    if (kind == TopologyOutcome::overwritten) return texts::only_single_kept;
-  }
-  return news_of_write(topology_);
-}
-
-std::string ReplicationTopologyComparison::news_of_comparison() const {
-  if (have_leaders_overlapped()) return texts::leaders_overlapped;
-  if (protocol_.has_undecided()) return texts::decide;
-  const auto single = latency_ms(Topology::single_leader);
-  const auto multi = latency_ms(Topology::multi_leader);
-  const auto quorum = latency_ms(Topology::leaderless);
-  const auto both = both_leaders_ms(protocol_);
-  if (single && multi && quorum && both && is_healthy()) {
-    // The single leader is slower if it is far from the client or waits for its replicas.
-    return fill(*single == *multi ? texts::compared : texts::compared_each,
-                {{"single", ms_text(*single)},
-                 {"multi", ms_text(*multi)},
-                 {"both", ms_text(*both)},
-                 {"quorum", ms_text(*quorum)}});
-  }
-  if (moving()) return texts::comparing;
-  if (sentence_about_write(Topology::single_leader).view() == texts::leader_crashed.view() &&
-      has_orphaned_replica(protocol_))
-    return texts::crashed_with_orphans;
-  for (const Topology topology : all_topologies) {
-    if (!latency_ms(topology)) return news_of_write(topology);
-  }
-  return has_orphaned_replica(protocol_) ? texts::all_with_orphans : texts::all_despite_crash;
-}
-
 // The sentences below are chosen first and filled in here, because they share their values.
 std::string ReplicationTopologyComparison::news_of_write(Topology topology) const {
   const SiblingStore& store = protocol_.leaderless();
-  return fill(sentence_about_write(topology),
-              {{"topology", title_of(topology)},
-               {"description", texts::descriptions[static_cast<std::size_t>(topology)]},
-               {"node", protocol_.single().leader() + 1},
-               {"w", rules_.w},
-               {"count", store.targets().size()},
-               {"acks", store.writes().empty() ? 0 : store.acknowledgments(store.writes().size())},
-               {"time", ms_text(latency_ms(topology).value_or(0))},
-               {"both", ms_text(both_leaders_ms(protocol_).value_or(0))}});
+  return fill(
+      sentence_about_write(topology),
+      {{"topology", title_of(topology)},
+       {"description", texts::descriptions[static_cast<std::size_t>(topology)]},
+       {"node", protocol_.single().leader() + 1},
+       {"w", rules_.w},
+       {"count", store.targets().size()},
+       {"acks", store.writes().empty() ? 0 : store.acknowledgments(store.writes().size())}});
 }
 
 Text ReplicationTopologyComparison::sentence_about_write(Topology topology) const {
@@ -216,10 +188,8 @@ Text ReplicationTopologyComparison::sentence_with_ack(Topology topology) const {
   }
   if (topology == Topology::multi_leader) {
     if (has_orphaned_replica(protocol_)) return texts::answered_with_orphans;
-    return both_leaders_ms(protocol_) ? texts::waited_locally : texts::one_answered;
+    return is_healthy() ? texts::waited_locally : texts::one_answered;
   }
-  if (world_.home() == 0 && protocol_.deposits(topology).back().single_leader != 0)
-    return texts::leader_is_farther;
   if (!is_healthy()) return texts::one_answered;
   return texts::waited_for_replicas[static_cast<std::size_t>(rules_.mode)];
 }

@@ -16,9 +16,9 @@ using tasks::Status;
 
 constexpr int outlive_crashes = 2;
 
-// The settings that reset the banks, apart from the conflict resolution rule.
+// The controls that reset the banks, apart from the conflict resolution rule.
 constexpr std::string_view resetting =
-    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b";
+    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b,test*";
 
 bool was_reset(const Attempt& attempt) {
   return attempt.count(resetting) + attempt.count("conflicts") > 0;

@@ -2,6 +2,7 @@
 // The strings from texts.json that the code looks up by enum or shows in a table.
 
 #include "replication_topology_comparison/texts.hpp"
+#include "replication_topology_comparison/trial.hpp"
 #include "stage/model/model.hpp"
 
 namespace microsims::replication_topology_comparison_texts {
@@ -28,14 +29,12 @@ constexpr Named keeps[] = {{"keep-first", button_keep_first}, {"keep-second", bu
 struct Score {
   const char* id;
   Text label, ratings[3], reasons[3];
-  Text conditions[3]{};  // without which a rating would mislead
 };
 constexpr Score scores[] = {
     {"writeLatency",
      score_write_latency,
      {score_single_latency, score_multi_latency, score_leaderless_latency},
-     {about_single_latency, about_multi_latency, about_leaderless_latency},
-     {{}, condition_medium, {}}},
+     {about_single_latency, about_multi_latency, about_leaderless_latency}},
     {"readScalability",
      score_read_scalability,
      {score_single_reads, score_multi_reads, score_leaderless_reads},
@@ -43,12 +42,30 @@ constexpr Score scores[] = {
     {"conflictHandling",
      score_conflict_handling,
      {score_single_conflicts, score_multi_conflicts, score_leaderless_conflicts},
-     {about_single_conflicts, about_multi_conflicts, about_leaderless_conflicts},
-     {{}, {}, condition_quorum}},
+     {about_single_conflicts, about_multi_conflicts, about_leaderless_conflicts}},
     {"geographicDistribution",
      score_geographic_distribution,
      {score_single_regions, score_multi_regions, score_leaderless_regions},
      {about_single_regions, about_multi_regions, about_leaderless_regions}}};
+
+/// The id of a row's test, and its switch. Indexed by TrialKind.
+struct RowSwitch {
+  const char* test;
+  const char* id;
+  Text label;
+  Named positions[2];
+};
+inline constexpr RowSwitch row_switches[] = {
+    {"latency", "leader-waits", switch_latency, {{"no", switch_no_wait}, {"yes", switch_wait}}},
+    {"reads", "reads-see", switch_reads, {{"own-writes", switch_own}, {"stale", switch_stale}}},
+    {"conflicts",
+     "on-conflict",
+     switch_conflicts,
+     {{"last-write-wins", policy_last_write_wins}, {"merge", switch_merge}}},
+    {"geography", "ben-in", switch_geography, {{"tokyo", tokyo}, {"new-york", new_york}}}};
+constexpr const RowSwitch& switch_of(TrialKind kind) {
+  return row_switches[static_cast<std::size_t>(kind)];
+}
 
 constexpr Text explain_modes[] = {explain_asynchronous, explain_semi_synchronous,
                                   explain_synchronous};

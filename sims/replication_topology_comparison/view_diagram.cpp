@@ -24,7 +24,7 @@ Diagram::Diagram(Board& board, const ReplicationTopologyComparison& model, Topol
       style_(style) {}
 
 bool Diagram::leads(NodeId node) const {
-  return database_.role(node) == Role::leader;
+  return model_.role(topology_, node) == Role::leader;
 }
 
 Color Diagram::color_of(std::size_t client) const {
@@ -36,13 +36,13 @@ Box Diagram::bounds_of(NodeId node) const {
 }
 
 Server Diagram::server_for(NodeId node) const {
-  const Role role = database_.role(node);
+  const Role role = model_.role(topology_, node);
   Server server{.at = seats_[node],
                 .radius = radius_,
                 .number = number_text(node + 1),
                 .name = style_.is_large ? node_name(node) : "",
                 .color = Color::idle,
-                .health = clusters_.up(node) ? Health::up : Health::down,
+                .health = model_.is_up(node) ? Health::up : Health::down,
                 .has_crown = role == Role::leader};
   if (role == Role::leader) server.color = Color::lead;
   if (role == Role::peer) server.color = Color::peer;

@@ -8,8 +8,9 @@ namespace microsims::topology_scene {
 struct PanelPlan {
   float gap, margin;    // between panels, and between a panel's side and its outer nodes
   float radius, radii;  // the nodes shrink if they get less than `radii` times `radius` of height
-  float shoulder;       // how far down a region's outer replicas sit, from 0 to 1
-  float neck;           // how far apart the wires to the lower peers run; 0 for straight wires
+  float least_radius = 0;
+  float shoulder;  // how far down a region's outer replicas sit, from 0 to 1
+  float neck;      // how far apart the wires to the lower peers run; 0 for straight wires
   cast::Size title;
 };
 
@@ -49,10 +50,10 @@ class Panel : protected Diagram {
                                 color_of(client));
   }
 
-  /// Seats the nodes between two heights, and draws the wires that a write would take.
-  void lay_out(float ceiling, float floor) {
+  /// Seats the nodes between two heights.
+  void seat_nodes(float ceiling, float floor) {
     const float room = floor - ceiling;
-    radius_ = std::min(plan_.radius, room / plan_.radii);
+    radius_ = std::clamp(room / plan_.radii, plan_.least_radius, plan_.radius);
     const float top = ceiling + 0.13f * room + 1.5f * radius_, span = floor - 1.25f * radius_ - top;
     const float outer = box_.width / 2 - plan_.margin - radius_;
     const float inner = std::min(outer, 2.1f * radius_);
@@ -71,11 +72,18 @@ class Panel : protected Diagram {
       const float low = std::max(1.12f * radius_, 0.42f * outer);
       seats_ = {at(0, 0), at(-outer, 0.46f), at(-low, 1), at(low, 1), at(outer, 0.46f)};
     }
+  }
+
+  /// Like seat_nodes(), and draws the wires that a write would take.
+  void lay_out(float ceiling, float floor) {
+    seat_nodes(ceiling, floor);
     if (has_regions_) {
+      const float x = between(seats_[1], seats_[3], 0.5f).x;
+      const float overhang = 0.2f * (seats_[3].y - seats_[0].y);
       const ImU32 color =
           clusters_.is_cable_cut() ? board_.hue(Color::bad).text : board_.theme().rail;
-      board_.dashes({at(-outer / 2, -0.2f), at(-outer / 2, 1.2f)}, color, 0.12f * em_, 0.35f * em_,
-                    0.45f * em_);
+      board_.dashes({{x, seats_[0].y - overhang}, {x, seats_[3].y + overhang}}, color, 0.12f * em_,
+                    0.35f * em_, 0.45f * em_);
     }
     const bool is_race = style_.shows_whose;
     for (std::size_t client = 0; client < (is_race ? 2U : 1U); ++client) {
@@ -91,12 +99,19 @@ class Panel : protected Diagram {
     const Point seat = seats_[node], outlet = outlets_[client];
     const float middle = box_.center().x, offset = outlet.x - middle, across = seat.x - middle;
     Route route{outlet + Point{offset == 0 ? 0.13f * across : 0, 0}};
-    // Straight wires from two clients would run through the upper peers.
-    const float neck = style_.shows_whose ? std::max(plan_.neck, 0.24f) : plan_.neck;
-    if (topology_ == Topology::leaderless && seat.y > seats_[0].y && (neck > 0 || has_regions_))
+    const bool is_low = seat.y > seats_[0].y;
+    const bool is_tree = topology_ == Topology::single_leader && !has_regions_;
+    // Only a lone client's wires to a ring of peers can be straight without crossing the upper nodes.
+    const bool is_fan = topology_ == Topology::leaderless && !style_.shows_whose && !has_regions_;
+    const float neck = is_fan ? plan_.neck : std::max(plan_.neck, 0.24f);
+    if (is_low && is_tree) {
+      const float aside = std::max(1.3f * radius_, 0.75f * std::abs(across));
+      route.add({middle + std::copysign(aside, across), seats_[0].y - 0.7f * radius_});
+    } else if (is_low && neck > 0) {
       route.add({middle + neck * across + 0.14f * offset, seats_[0].y + 0.3f * radius_});
+    }
     route.add(seat + Point{across == 0 ? 0.2f * offset : 0, 0});
-    const bool meets_crown = leads(node) && clusters_.up(node) && (offset == 0 || across != 0);
+    const bool meets_crown = leads(node) && model_.is_up(node) && (offset == 0 || across != 0);
     return route.trimmed(0, (meets_crown ? 1.55f : 1.08f) * radius_);
   }
   Route node_route(NodeId from, NodeId to) const override {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/trial_words.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -30,11 +31,70 @@ std::vector<Metric> scorecard_of(Topology topology) {
   return metrics;
 }
 
+Figures figures_in(const Trial& trial, Topology topology, Time now) {
+  using distributed::simulation::to_milliseconds;
+  const TrialRun& run = trial.of(topology);
+  Figures figures;
+  if (!trial.setup.is_timed() || !run.is_answered()) return figures;
+  if (run.answered_at <= now) figures.latency_ms = to_milliseconds(run.answered_at);
+  if (run.copied_at <= now) figures.everywhere_ms = to_milliseconds(run.copied_at);
+  return figures;
+}
+
+// Who leads, and what has become of the last write.
+std::string panel_summary(const ReplicationTopologyComparison& model, Topology topology) {
+  std::vector<int> leaders;
+  for (const NodeId node : World::all) {
+    if (model.role(topology, node) == distributed::replication::Role::leader && model.is_up(node))
+      leaders.push_back(static_cast<int>(node) + 1);
+  }
+  const TopologyOutcome result = model.outcome(topology);
+  std::string text;
+  const auto add = [&](Text sentence) {
+    text = joined(text, fill(sentence, {{"topology", title_of(topology)},
+                                        {"w", model.trial() ? TrialSetup::quorum : model.rules().w},
+                                        {"numbers", list_of_numbers(leaders)},
+                                        {"count", leaders.size()},
+                                        {"headline", result.headline},
+                                        {"detail", result.detail}}));
+  };
+  const Text leadership = leaders.empty() ? texts::nobody_leads : texts::who_leads;
+  add(topology == Topology::leaderless ? texts::all_equal : leadership);
+  if (result.kind != TopologyOutcome::none) add(texts::told_outcome);
+  const auto figures = model.clusters().of(topology).figures();
+  if (figures && !figures->latency_ms) add(texts::told_no_answer_yet);
+  return text;
+}
+
+// The scorecard, after a first row with the results of a finished trial.
+SummaryTable comparison_table(const ReplicationTopologyComparison& model) {
+  SummaryTable table{texts::table_caption, {texts::table_criterion}};
+  for (const Topology topology : all_topologies) table.headings.push_back(title_of(topology));
+  if (const auto& trial = model.trial(); trial && !trial->setup.only && !model.moving()) {
+    const TrialSetup& setup = trial->setup;
+    const Named& position =
+        texts::switch_of(setup.kind).positions[static_cast<int>(setup.position)];
+    auto& row = table.rows.emplace_back();
+    row.push_back(
+        fill(texts::table_tested, {{"row", texts::scores[static_cast<int>(setup.kind)].label},
+                                   {"position", position.label}}));
+    for (const Topology topology : all_topologies)
+      row.push_back(result_of(*trial, topology, never).as_sentences());
+  }
+  for (const texts::Score& score : texts::scores) {
+    auto& row = table.rows.emplace_back();
+    row.push_back(score.label);
+    for (const Text rating : score.ratings) row.push_back(rating);
+  }
+  return table;
+}
+
 }  // namespace
 
 std::vector<Metric> ReplicationTopologyComparison::measured(Topology topology) const {
-  const Figures known = protocol_.of(topology).figures().value_or(Figures{});
-  const Figures analytic = protocol_.expected(topology);
+  const Figures known = trial_ ? figures_in(*trial_, topology, protocol_.now())
+                               : protocol_.of(topology).figures().value_or(Figures{});
+  const Figures analytic = trial_ ? Figures{} : protocol_.expected(topology);
   return {
       {"clientLatencyMs", texts::client_latency, known.latency_ms, ms_unit, analytic.latency_ms},
       {"everywhereMs", texts::everywhere, known.everywhere_ms, ms_unit, analytic.everywhere_ms},
@@ -101,6 +161,7 @@ std::string ReplicationTopologyComparison::explanation(Topology topology) const 
 
 void ReplicationTopologyComparison::state(Json& json) const {
   json.member("topology", id_of(topology_));
+  if (trial_) json.member("test", texts::switch_of(trial_->setup.kind).test);
   json.key("panels").object([&] {
     for (const Topology topology : all_topologies) {
       json.key(id_of(topology)).object([&] {
@@ -108,11 +169,13 @@ void ReplicationTopologyComparison::state(Json& json) const {
         const Database& database = protocol_.of(topology);
         json.objects("nodes", World::all, [&](NodeId node) {
           json.member("id", node_id(node));
-          json.member("role", id_of(texts::roles, database.role(node)));
-          json.member("up", protocol_.up(node));
+          json.member("role", id_of(texts::roles, role(topology, node)));
+          json.member("up", is_up(node));
           json.member("acked", database.acked(node));
           json.member("version", database.version(node));
-          json.member("value", protocol_.value(topology, node));
+          if (!trial_) return json.member("value", protocol_.value(topology, node));
+          json.member("value", phrase({trial_->of(topology).balance(node, protocol_.now())}));
+          json.member("reads", trial_->of(topology).reads_served(node, protocol_.now()));
         });
         json.member("pulses", database.in_flight().size());
         json.member("writes", database.writes().size());
@@ -136,62 +199,34 @@ void ReplicationTopologyComparison::state(Json& json) const {
   });
 }
 
-std::string ReplicationTopologyComparison::describe() const {
-  std::string text = fill(texts::panels, {{"topology", title_of(topology_)}});
+SceneSummary ReplicationTopologyComparison::summary() const {
+  SceneSummary summary{.table = comparison_table(*this)};
+  if (trial_) {
+    if (!moving()) summary.items.push_back(spoken_results_of(*trial_));
+    if (!trial_->setup.only) summary.items.push_back(task_of(*trial_));
+  }
+  std::string crashes;
   for (const NodeId node : World::all) {
-    if (!protocol_.up(node)) text = joined(text, fill(texts::is_down, {{"node", node_name(node)}}));
+    if (!is_up(node)) crashes = joined(crashes, fill(texts::is_down, {{"node", node_name(node)}}));
   }
-  for (const Topology topology : all_topologies) {
-    const Database& database = protocol_.of(topology);
-    const TopologyOutcome result = outcome(topology);
-    std::vector<int> leaders;
-    for (const NodeId node : World::all) {
-      if (database.role(node) == distributed::replication::Role::leader && protocol_.up(node))
-        leaders.push_back(static_cast<int>(node) + 1);
-    }
-    // Screen readers announce only the sentences that have changed, so each one names its topology.
-    const auto add = [&](Text sentence, double figure = 0) {
-      const std::string rounded = number_text(figure, 1);
-      text = joined(text, fill(sentence, {{"topology", title_of(topology)},
-                                          {"w", rules_.w},
-                                          {"numbers", list_of_numbers(leaders)},
-                                          {"headline", result.headline},
-                                          {"detail", result.detail},
-                                          {"count", static_cast<int>(figure)},
-                                          {"ms", rounded},
-                                          {"percent", rounded},
-                                          {"time", ms_text(figure)}}));
-    };
-    const Text leadership = leaders.empty() ? texts::nobody_leads : texts::who_leads;
-    add(topology == Topology::leaderless ? texts::all_equal : leadership,
-        static_cast<double>(leaders.size()));
-    text = joined(text, metrics_as_sentences(scorecard_of(topology)));
-    if (topology != Topology::single_leader)
-      add(topology == Topology::leaderless ? texts::note_quorum : texts::note_medium);
-    const auto figures = database.figures();
-    if (!figures) continue;
-    add(texts::told_write, static_cast<double>(database.writes().size()));
-    if (result.kind != TopologyOutcome::none) add(texts::told_outcome);
-    add(figures->latency_ms ? texts::told_waited : texts::told_no_answer_yet,
-        figures->latency_ms.value_or(0));
-    if (figures->everywhere_ms) {
-      add(texts::told_had_after, *figures->everywhere_ms);
-      if (figures->stale_share) add(texts::told_missed, *figures->stale_share * 100);
-    }
-    if (const auto both = both_leaders_ms(protocol_); both && topology == Topology::multi_leader)
-      add(texts::told_both_leaders, *both);
-  }
+  if (!crashes.empty()) summary.items.push_back(crashes);
+  for (const Topology topology : all_topologies)
+    summary.items.push_back(panel_summary(*this, topology));
+  summary.items.push_back(fill(texts::panels, {{"topology", title_of(topology_)}}));
+  return summary;
+}
+
+std::string ReplicationTopologyComparison::describe() const {
+  std::string text;
+  for (const std::string& item : summary().items) text = joined(text, item);
+  for (const Topology topology : all_topologies)
+    text = joined(text, labeled(title_of(topology), metrics_as_sentences(scorecard_of(topology))));
   return text;
 }
 
 std::string ReplicationTopologyComparison::describe_experiments() const {
   std::string text;
   for (const Topology topology : all_topologies) {
-    const Metric latency = find_metric(measured(topology), "clientLatencyMs");
-    if (latency.expected) {
-      text = joined(text, fill(texts::expected_latency, {{"topology", title_of(topology)},
-                                                         {"time", expected_text(latency)}}));
-    }
     text = joined(text, explanation(topology));
   }
   return text;

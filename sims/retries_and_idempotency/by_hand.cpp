@@ -64,6 +64,8 @@ void Retries::decide(std::optional<Fault> fault) {
   act([&] {
     Stop& stop = stops_[static_cast<std::size_t>(next_stop() - stops_.data())];
     stop.is_passed = true;
+    last_move_ = fault == Fault::delay ? Move::delay : Move::deliver_or_drop;
+    last_decided_ = stop.message;
     if (fault) microsims::inject_fault(protocol_, stop.message, *fault, hold_up);
   });
 }

@@ -58,6 +58,7 @@ void Retries::declare() {
   node_toggle(
       "server", texts::payment_server, [this] { return protocol_.up(retries::payment_server); },
       [this](bool up) {
+        last_move_ = Move::crash;
         up ? protocol_.restart(retries::payment_server)
            : protocol_.crash(retries::payment_server, downtime);
       });
@@ -81,6 +82,7 @@ void Retries::start_order() {
 void Retries::start_over() {
   is_by_hand_ = false;
   follows_unfinished_order_ = false;
+  last_move_ = Move::none;
   stops_.clear();
   crash_at_ = distributed::simulation::never;
   act([this] {
@@ -102,7 +104,7 @@ std::optional<Status> Retries::status() const {
 Outcome Retries::outcome() const {
   if (count(Operation::charge) > 1) {
     if (dedupe_ == Dedupe::none) return Outcome::double_charge;
-    const bool has_lost_key = dedupe_ == Dedupe::key && has_write(Write::Progress::interrupted);
+    const bool has_lost_key = dedupe_ == Dedupe::key && crashed_before_second_charge_;
     return has_lost_key ? Outcome::key_lost : Outcome::overlapped;
   }
   if (count(Operation::reserve) > 1 || count(Operation::refund) > 1) return Outcome::repeated_step;
@@ -225,6 +227,7 @@ void Retries::crash_if_due() {
   crash_at_ = distributed::simulation::never;
   if (!protocol_.up(retries::payment_server)) return;
   protocol_.crash(retries::payment_server, downtime);
+  last_move_ = Move::crash;
   mark(MarkKind::cut, "crashed", texts::event_crashed, retries::payment_server);
   record_messages();
 }
@@ -252,6 +255,8 @@ void Retries::record_event(const retries::Event& event) {
     case What::replayed:
       return mark(MarkKind::settled, "replayed", texts::event_replayed, server);
     case What::interrupted:
+      // With keys, the status line already says what the crash did to the write.
+      if (dedupe_ != Dedupe::none) last_move_ = Move::none;
       return mark(MarkKind::lost, "interrupted",
                   is_atomic ? texts::event_rolled_back : texts::event_interrupted, server);
     case What::lost_request:
@@ -280,6 +285,8 @@ void Retries::record_write(const Attempt& attempt) {
   } else if (attempt.operation == Operation::reserve) {
     mark(MarkKind::write, "reserved", texts::event_reserved, server);
   } else if (count(Operation::charge) > 1) {
+    if (count(Operation::charge) == 2)
+      crashed_before_second_charge_ = has_write(Write::Progress::interrupted);
     mark(MarkKind::conflict, "double-charge", texts::event_charged_again, server);
   } else {
     mark(MarkKind::write, "charged", texts::event_charged, server);

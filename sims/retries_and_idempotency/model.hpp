@@ -116,6 +116,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
 
   Text waiting_text(const Message& waiting) const;
   Text progress() const;
+  Text answer() const;
   std::string finding() const;
 
   distributed::Generator rng_;
@@ -124,6 +125,10 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   int orders_ = 0;
   bool follows_unfinished_order_ = false;
   bool has_unique_key_ = true;
+  bool crashed_before_second_charge_ = false;
+  enum class Move : std::uint8_t { none, deliver_or_drop, delay, crash };
+  Move last_move_ = Move::none;
+  retries::MessageId last_decided_ = 0;
   struct Stop {
     Time at = 0;
     retries::MessageId message = 0;  // 0 for the server's write

@@ -46,6 +46,7 @@ const Sim retries_and_idempotency = sim_of<retries_sim::Retries, retries_sim::Re
     .moments = retries_sim::moments,
     .has_board = true,
     .things_to_try = retries_sim::things_to_try,
+    .things_to_try_need = "retry=true&item=none,in-stock",
 });
 
 }  // namespace microsims

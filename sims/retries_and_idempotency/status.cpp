@@ -69,15 +69,36 @@ Text Retries::progress() const {
   return first_attempts[static_cast<std::size_t>(attempt.operation)];
 }
 
+// What the learner's last move did.
+Text Retries::answer() const {
+  switch (last_move_) {
+    case Move::none:
+      return {};
+    case Move::delay:
+      return texts::answer_delayed;
+    case Move::crash:
+      return protocol_.up(retries::payment_server) ? texts::answer_restarted : Text{};
+    case Move::deliver_or_drop:
+      break;
+  }
+  const Message* decided = last_decided_ == 0 ? nullptr : message(last_decided_);
+  if (!decided) return {};
+  if (decided->is_in_flight()) return texts::answer_in_flight;
+  const bool has_arrived = decided->fate == Delivery::arrived;
+  if (decided->from == int{retries::client})
+    return has_arrived ? texts::answer_request_arrived : texts::answer_request_lost;
+  return has_arrived ? texts::answer_reply_arrived : texts::answer_reply_lost;
+}
+
 StatusLine Retries::status_line() const {
   if (follows_unfinished_order_) {
     if (moving()) return {.news = joined(texts::new_order, progress())};
     return {.news = joined(texts::new_order, finding()), .control = "pay"};
   }
   if (moving()) return {.news = progress()};
-  if (!progress().empty()) return {.news = joined(finding(), progress()), .control = "deliver"};
-  return {.news = status() ? finding() : fill(texts::ready, {{"price", dollars(price)}}),
-          .control = "pay"};
+  const std::string news =
+      status() ? joined(finding(), progress()) : fill(texts::ready, {{"price", dollars(price)}});
+  return {.news = joined(answer(), news), .control = progress().empty() ? "pay" : "deliver"};
 }
 
 std::string Retries::describe() const {

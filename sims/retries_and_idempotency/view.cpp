@@ -219,7 +219,9 @@ struct CheckoutScene {
     // The story introduces the lock along with the transaction.
     const bool knows_lock =
         model.dedupe() == Dedupe::key_in_transaction || board.offers({"unique-key", {}});
-    if (has_keys && (knows_lock || !has_lock)) {
+    // A crash releases the server's locks.
+    const bool shows_lock = knows_lock && model.checkout().up(retries::payment_server);
+    if (has_keys && (shows_lock || !has_lock)) {
       const Color color = has_lock ? Color::good : Color::bad;
       const Box words = draw_text(board, below(card, 0.95f) + Point{0.7f * em, 0},
                                   has_lock ? texts::key_lock : texts::no_key_lock, color);

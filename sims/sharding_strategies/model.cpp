@@ -155,6 +155,7 @@ void ShardingStrategies::declare_exploration() {
   down.when(of_directory, texts::only_directory).changed = [this] {
     router_.directory().set_up(!directory_down_);
     forget_outcome();
+    has_directory_restarted_ = !directory_down_;
   };
   controls_.toggle("redirect", texts::redirect, shards_redirect_)
       .when(of_directory, texts::only_directory)
@@ -188,6 +189,7 @@ void ShardingStrategies::forget_outcome() {
   flush_messages(false);
   asked_.reset();
   change_failed_ = false;
+  has_directory_restarted_ = false;
 }
 
 // The directory has to record each row's shard. Both sides hold one table, so they fail together.

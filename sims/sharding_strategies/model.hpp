@@ -217,6 +217,9 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   std::string news() const;
   bool has_remote_join(int side) const;
   std::string join_news() const;
+  std::string query_news() const;
+  /// Fills in how many shards each side contacted.
+  std::string contacts_news(Text sentence) const;
   std::string moving_news() const;
   void declare_moves();
   void start_over();
@@ -240,6 +243,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   double rows_at_first_ = fewest_rows, exponent_ = 1, slow_percent_ = 1, cache_percent_ = 50;
   distributed::QueryKind query_kind_ = distributed::QueryKind::one_key;
   bool directory_down_ = false, shards_redirect_ = false, change_failed_ = false;
+  bool has_directory_restarted_ = false;  // in the last move
 
   distributed::Generator rng_;
   Side sides_[2];

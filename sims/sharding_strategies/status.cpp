@@ -23,23 +23,38 @@ std::string ShardingStrategies::join_news() const {
               {{"share", percent_text(rows_travelling(static_cast<std::size_t>(shards())), 0)}});
 }
 
+std::string ShardingStrategies::contacts_news(Text sentence) const {
+  return fill(sentence, {{"By", texts::By[static_cast<std::size_t>(scheme_.strategy)]},
+                         {"asked", shards_contacted(0)},
+                         {"shards", shards()},
+                         {"beside", texts::by[static_cast<std::size_t>(beside_)]},
+                         {"others", shards_contacted(1)}});
+}
+
+std::string ShardingStrategies::query_news() const {
+  if (asked_->failed()) return texts::directory_silent;
+  if (asked_->query.kind == QueryKind::join) return join_news();
+  // Only side 0 follows a moving row, so comparing the sides would mislead.
+  if (asked_->both_places) return as_sentence(fill(texts::query_told, {{"answer", answer()}}));
+  std::string counts = contacts_news(texts::asked_by);
+  if (router_.has_directory() && !asked_->route.lookup) return joined(counts, texts::no_lookup);
+  if (directory_down_) return joined(counts, texts::used_cache);
+  return counts;
+}
+
 std::string ShardingStrategies::news() const {
   if (change_failed_) return texts::directory_blocks;
-  if (asked_ && asked_->failed()) return texts::directory_silent;
-  if (asked_ && asked_->query.kind == QueryKind::join) return join_news();
+  if (asked_) return query_news();
+  if (directory_down_) return texts::lookup_down;
+  if (has_directory_restarted_) return texts::directory_is_back;
   const auto strategy = static_cast<std::size_t>(scheme_.strategy);
-  const Text By = texts::By[strategy], beside = texts::by[static_cast<std::size_t>(beside_)];
-  if (asked_) {
-    return fill(texts::asked_by, {{"By", By},
-                                  {"asked", asked_->shards.size()},
-                                  {"shards", shards()},
-                                  {"beside", beside},
-                                  {"others", asked_->beside.size()}});
-  }
-  for (int side = 0; side < 2; ++side) {
-    if (const auto hot = hot_spot(side)) return hot->news;
-  }
   const ShardedTable::Change& change = table().change();
+  for (int side = 0; side < 2; ++side) {
+    const auto hot = hot_spot(side);
+    if (!hot) continue;
+    if (change.kind != Kind::inserted) return hot->news;
+    return joined(fill(texts::table_grew, {{"rows", table().users().size()}}), hot->news);
+  }
   switch (change.kind) {
     case Kind::none:
       // Fresh ranges are even, which hides where the next rows will go.
@@ -49,9 +64,10 @@ std::string ShardingStrategies::news() const {
           texts::same_rows,
           {{"rows", table().users().size()}, {"shards", shards()}, {"by", texts::by[strategy]}});
     case Kind::inserted:
-      return fill(texts::new_rows, {{"rows", change.rows}});
+      return contacts_news(texts::new_rows);
     case Kind::moved_by_hand:
-      return scheme_.strategy == Strategy::geographic ? texts::country_went : texts::logical_went;
+      if (scheme_.strategy != Strategy::geographic) return texts::logical_went;
+      return joined(texts::country_went, as_sentence(counter()));
     default:
       return as_sentence(change_summary());
   }

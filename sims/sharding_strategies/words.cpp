@@ -254,6 +254,7 @@ std::optional<ShardingStrategies::HotSpot> ShardingStrategies::hot_spot(int side
   const ShardedTable& placed = table(side);
   const int shard = assess_key(side).hot;
   if (shard == 0 || asked_ || change_failed_ || moving()) return std::nullopt;
+  if (directory_down_ || has_directory_restarted_) return std::nullopt;  // that is the news now
   const ShardedTable::Change& change = table().change();
   const std::string times = number_text(load_factor(placed, shard), 1);
   const NamedValues values = {{"by", by_strategy(placed.scheme().strategy)},

@@ -54,6 +54,7 @@ void SplitBrainScenario::cut() {
   act([this] {
     episode_.sides = setup_;
     episode_.is_custom = false;
+    episode_.is_trial = false;
     protocol_.partition({setup_.side(true), setup_.side(false)});
     episode_.timed_node = sides().first_across();
     episode_.began = protocol_.now();
@@ -62,15 +63,31 @@ void SplitBrainScenario::cut() {
 }
 
 bool SplitBrainScenario::can_cut_link(NodeId a, NodeId b) const {
-  if (is_healing()) return episode_.healed[link_index(a, b)];
   if (b >= setup_.nodes() || is_cut(a, b)) return false;
+  if (setup_.runs_trials()) return !in_conflict() && !is_syncing();
+  if (is_healing()) return episode_.healed[link_index(a, b)];
   return can_begin() || (setup_.times_first_cut() && protocol_.split() && !is_disconnected());
 }
 
+bool SplitBrainScenario::can_heal_link(NodeId a, NodeId b) const {
+  return is_cut(a, b) && (can_heal() || (episode_.is_trial && cut_links() > 1));
+}
+
+void SplitBrainScenario::run_trial(const std::vector<std::pair<NodeId, NodeId>>& cuts) {
+  start_over();
+  episode_.is_trial = true;
+  cut_before_timeout(cuts);
+}
+
 void SplitBrainScenario::cut_link(NodeId a, NodeId b) {
-  if (is_healing()) {
+  if (is_healing() && episode_.healed[link_index(a, b)]) {
     episode_.healed[link_index(a, b)] = false;
     return act([this, a, b] { protocol_.network().cut(a, b); });
+  }
+  if (setup_.runs_trials()) {
+    auto cuts = current_cuts();
+    cuts.emplace_back(a, b);
+    return run_trial(cuts);
   }
   if (protocol_.split()) return cut_after_timer_start(a, b);
   if (!is_fresh()) start_over();
@@ -102,17 +119,17 @@ void SplitBrainScenario::cut_before_timeout(const std::vector<std::pair<NodeId, 
     for (const auto& [a, b] : cuts) protocol_.network().cut(a, b);
     update_sides();
   });
-  const bool is_timer_due = setup_.times_first_cut() ? sides().splits() : is_disconnected();
+  const bool is_eager = episode_.is_trial || setup_.times_first_cut();
+  const bool is_timer_due = is_eager ? sides().splits() : is_disconnected();
   if (is_timer_due && !setup_.by_hand) start_timeout();
 }
 
 void SplitBrainScenario::heal_link(NodeId a, NodeId b) {
-  std::vector<std::pair<NodeId, NodeId>> rest = links();
-  std::erase_if(rest, [&](const std::pair<NodeId, NodeId>& link) {
-    return link == std::pair{a, b} || protocol_.connected(link.first, link.second);
-  });
+  auto rest = current_cuts();
+  std::erase(rest, std::pair{a, b});
   const bool has_writes = !protocol_.writes().empty();
   if (rest.empty()) return protocol_.split() || has_writes ? heal() : start_over();
+  if (episode_.is_trial || (setup_.runs_trials() && !decided())) return run_trial(rest);
   if (decided()) {
     episode_.is_custom = true;
     episode_.healed[link_index(a, b)] = true;
@@ -162,6 +179,12 @@ std::vector<std::pair<NodeId, NodeId>> SplitBrainScenario::links() const {
   return pairs;
 }
 
+std::vector<std::pair<NodeId, NodeId>> SplitBrainScenario::current_cuts() const {
+  auto cuts = links();
+  std::erase_if(cuts, [this](const auto& link) { return !is_cut(link.first, link.second); });
+  return cuts;
+}
+
 int SplitBrainScenario::cut_links() const {
   int count = 0;
   for (const auto& [a, b] : links()) count += !protocol_.connected(a, b);
@@ -189,6 +212,7 @@ void SplitBrainScenario::heal() {
   act([this] {
     // The protocol catches up only after a partition that it knows about.
     if (is_cutting()) protocol_.partition({all_nodes(protocol_)});
+    episode_.had_leader_at_heal = !protocol_.leaders().empty();
     protocol_.heal();
     episode_.ends = protocol_.now() + 3 * longest_link + margin;
   });
@@ -257,14 +281,27 @@ void SplitBrainScenario::record_messages() {
       episode_.ends = setup_.writes_by_hand()
                           ? episode_.writes_at
                           : second_write_at() + 2 * longest_client_link + 2 * longest_link + margin;
-      // A replica that can't hear the new leader either still has its own timeout to come.
-      if (episode_.is_custom) {
-        const Time last_timeout = episode_.began + seconds(timeout_of(sides().side(false).back()));
-        episode_.ends = std::max(episode_.ends, last_timeout + fencing_delay + margin);
-      }
+      if (episode_.is_custom) episode_.ends = std::max(episode_.ends, last_takeover_at());
     }
   }
+  retry_if_idle();
   ProtocolModelOf::record_messages();
+}
+
+// A replica that can't hear the new leader either still has its own timeout to come.
+Time SplitBrainScenario::last_takeover_at() const {
+  return episode_.began + seconds(timeout_of(sides().side(false).back())) + fencing_delay + margin;
+}
+
+bool SplitBrainScenario::is_election_over() const {
+  if (!decided()) return false;
+  if (!episode_.is_custom || !moving() || protocol_.now() >= last_takeover_at()) return true;
+  const std::vector<NodeId> leaders = protocol_.leaders();
+  for (const NodeId node : nodes_in(LogCluster::Role::replica)) {
+    const auto is_heard = [&](NodeId leader) { return has_heartbeat(leader, node); };
+    if (node > 0 && std::none_of(leaders.begin(), leaders.end(), is_heard)) return false;
+  }
+  return true;
 }
 
 Time SplitBrainScenario::second_write_at() const {
@@ -329,7 +366,7 @@ bool SplitBrainScenario::over() const {
 
 NodeId SplitBrainScenario::target_b() const {
   for (const LogCluster::Write& write : protocol_.writes()) {
-    if (write.at != 0) return write.at;
+    if (write.at != 0 && !retrier_of(write.number)) return write.at;
   }
   const auto elected = protocol_.elected();
   if (elected && !sides().beside[*elected]) return *elected;
@@ -355,7 +392,7 @@ bool SplitBrainScenario::has_heartbeat(NodeId from, NodeId to) const {
 }
 
 bool SplitBrainScenario::is_wronged(int client) const {
-  return is_lost(client) || has_failed(client) || in_conflict();
+  return has_failed(client) || (is_lost(client) && surplus() < 0);
 }
 
 bool SplitBrainScenario::is_lost(int client) const {
@@ -364,7 +401,7 @@ bool SplitBrainScenario::is_lost(int client) const {
 }
 
 bool SplitBrainScenario::is_first_victim(int client) const {
-  return (is_lost(client) || has_failed(client)) && (client == 0 || !is_wronged(0));
+  return is_wronged(client) && (client == 0 || !is_wronged(0));
 }
 
 bool SplitBrainScenario::has_failed(int client) const {
@@ -373,7 +410,8 @@ bool SplitBrainScenario::has_failed(int client) const {
 }
 
 bool SplitBrainScenario::has_failed_safely() const {
-  return over() && (has_failed(0) || has_failed(1)) && stored_balance() == correct_balance();
+  if (!over() || surplus() != 0 || is_retrying()) return false;
+  return has_failed(0) || has_failed(1) || latest_retrier();
 }
 
 std::optional<NodeId> SplitBrainScenario::fencer_of(NodeId node) const {
@@ -384,16 +422,24 @@ std::optional<NodeId> SplitBrainScenario::fencer_of(NodeId node) const {
 }
 
 std::optional<ClientWrite> SplitBrainScenario::write_of(int client) const {
+  std::optional<ClientWrite> latest;
   for (const ClientWrite& write : writes()) {
-    if (write.client() == client) return write;
+    if (write.client == client) latest = write;
   }
-  return std::nullopt;
+  return latest;
+}
+
+int SplitBrainScenario::last_writer() const {
+  const auto written_at = [this](NodeId node) {
+    return protocol_.log(node).empty() ? 0 : protocol_.log(node).back().written_at;
+  };
+  return written_at(0) > written_at(target_b()) ? 0 : 1;
 }
 
 std::int64_t SplitBrainScenario::correct_balance() const {
   std::int64_t balance = initial_balance;
   for (const ClientWrite& write : writes()) {
-    if (write.fate == Fate::confirmed) balance += change_by(write.client());
+    if (write.fate == Fate::confirmed) balance += change_by(write.client);
   }
   return balance;
 }
@@ -402,15 +448,21 @@ std::vector<ClientWrite> SplitBrainScenario::writes() const {
   const bool both_count = protocol_.value(0) == balance_of_both;
   std::vector<ClientWrite> all;
   for (const LogCluster::Write& write : protocol_.writes()) {
-    const auto& [id, name] = split_brain_scenario_texts::writes[write.at == 0 ? 0 : 1];
+    const int client = client_of(write.number, write.at);
     const bool over =
         (setup_.writes_by_hand() || protocol_.now() >= answered_at()) && !protocol_.pending(write);
     const Fate fate = write.confirmed ? Fate::confirmed
                       : write.refused ? Fate::refused
                       : over          ? Fate::unanswered
                                       : Fate::under_way;
-    all.push_back(
-        {id, name, write.at, write.value, fate, write.confirmed && write.lost && !both_count});
+    all.push_back({.id = split_brain_scenario_texts::writes[client].id,
+                   .name = name_of(write.number, write.at),
+                   .at = write.at,
+                   .balance = write.value,
+                   .fate = fate,
+                   .lost = write.confirmed && write.lost && !both_count,
+                   .client = client,
+                   .is_retry = retrier_of(write.number).has_value()});
   }
   return all;
 }
@@ -420,7 +472,7 @@ Outcome SplitBrainScenario::outcome() const {
   if (protocol_.elected())
     outcome.elected_after = to_seconds(protocol_.elected_at() - episode_.began);
   for (const ClientWrite& write : writes()) {
-    (write.at == 0 ? outcome.a : outcome.b) = write.fate;
+    if (!write.is_retry) (write.client == 0 ? outcome.a : outcome.b) = write.fate;
     outcome.lost += write.lost;
   }
   return outcome;

@@ -70,6 +70,13 @@ void SplitBrainScenario::declare() {
   controls_.button("choose-again", texts::choose_again, [this] { reopen_conflict(); })
       .when([this] { return resolution() != Resolution::none; }, texts::nothing_chosen)
       .place = ControlPlace::picture;
+  const std::size_t first = controls_.all().size();
+  const auto restart = [this] {
+    if (!is_fresh() || is_cutting()) start_over();
+  };
+  controls_.toggle("retry-writes", texts::retry_writes, setup_.has_retries).changed = restart;
+  controls_.toggle("replay-cuts", texts::replay_cuts, setup_.has_trials).changed = restart;
+  controls_.place(ControlPlace::parameter, first);
 }
 
 void SplitBrainScenario::declare_decision() {
@@ -102,7 +109,7 @@ void SplitBrainScenario::declare_cluster() {
   controls_.button("compare-rules", texts::compare_rules, [this] { compare_rules(); });
   controls_.place(ControlPlace::explore, "compare-rules");
   controls_.choice("promotion", texts::rule, setup_.promotion, texts::promotions).changed = [this] {
-    start_over();
+    change_policy();
   };
   const auto changed = [this] { change_cluster(); };
   controls_.choice("nodes", texts::nodes, setup_.size, texts::sizes).changed = changed;
@@ -164,7 +171,7 @@ void SplitBrainScenario::declare_link_heals() {
       controls_
           .button(heal_id(a, b), fill(texts::heal_link, {{"a", a + 1}, {"b", b + 1}}),
                   MarkKind::heal, [this, a, b] { heal_link(a, b); })
-          .when([this, a, b] { return is_cut(a, b) && can_heal(); },
+          .when([this, a, b] { return can_heal_link(a, b); },
                 [this, a, b] { return is_cut(a, b) ? why_not_heal() : texts::link_is_whole; });
     }
   }
@@ -185,6 +192,12 @@ void SplitBrainScenario::begin_episode(distributed::Generator rng) {
   episode_ = {.sides = setup_};
 }
 
+void SplitBrainScenario::change_policy() {
+  if (setup_.runs_trials() && episode_.is_custom && cut_links() > 0)
+    return run_trial(current_cuts());
+  start_over();
+}
+
 void SplitBrainScenario::change_cluster() {
   outcomes_ = {};
   comparison_.reset();
@@ -194,15 +207,16 @@ void SplitBrainScenario::change_cluster() {
 
 int SplitBrainScenario::lane_of(NodeId node, NodeId other) const {
   if (node != cluster().client()) return lane_of_node(node);
-  return other == 0 ? 0 : 1;
+  return client_of(cluster().writes().size(), other);
 }
 
 bool SplitBrainScenario::refused(const Message& message) const {
   const auto& writes = cluster().writes();
-  return message.kind == static_cast<int>(LogClusterMessage::Kind::write) &&
-         std::any_of(writes.begin(), writes.end(), [&](const LogCluster::Write& write) {
-           return write.refused && lane_of_node(write.at) == message.to;
-         });
+  if (message.kind != static_cast<int>(LogClusterMessage::Kind::write)) return false;
+  if (latest_retrier()) return writes.back().refused;
+  return std::any_of(writes.begin(), writes.end(), [&](const LogCluster::Write& write) {
+    return write.refused && lane_of_node(write.at) == message.to;
+  });
 }
 
 void SplitBrainScenario::record_new_events(Milliseconds at) {
@@ -223,7 +237,7 @@ void SplitBrainScenario::record_new_events(Milliseconds at) {
          fill(texts::was_elected, {{"node", node_name(*elected)}}), lane_of_node(*elected));
   }
   for (const ClientWrite& write : writes()) {
-    const auto& [id, name, node, balance, fate, lost] = write;
+    const auto& [id, name, node, balance, fate, lost, client, is_retry] = write;
     const std::string taker = node_name(node);
     const int lane = lane_of_node(node);
     once(
@@ -233,7 +247,7 @@ void SplitBrainScenario::record_new_events(Milliseconds at) {
     once(fate == Fate::refused, MarkKind::lost, "write-refused",
          fill(texts::event_refused, {{"node", taker}, {"write", name}}), lane, id);
     once(fate == Fate::unanswered, MarkKind::lost, "write-unanswered",
-         fill(texts::event_unanswered, {{"write", name}}), write.client());
+         fill(texts::event_unanswered, {{"write", name}}), client, name);
     once(lost, MarkKind::lost, "write-lost", fill(texts::event_lost, {{"write", name}}), nobody,
          id);
   }
@@ -277,7 +291,7 @@ Outcome SplitBrainScenario::simulate_policy(Promotion policy, distributed::Gener
   SplitBrainScenario other{0};
   other.setup_ = setup_;
   other.setup_.promotion = policy;
-  other.setup_.by_hand = other.setup_.holds_writes = false;
+  other.setup_.by_hand = other.setup_.holds_writes = other.setup_.has_retries = false;
   other.begin_episode(rng);
   other.cut();
   other.run(1min);

@@ -11,9 +11,11 @@
 // One pass through these phases is an episode. Each has a new LogCluster; episode.cpp schedules it.
 // The model also keeps each failover policy's latest outcome.
 //
-// Links can also be cut one at a time. The heartbeat timeout then waits until the network is in two
-// parts, or until the user starts it (but see Setup::times_first_cut()). The "other side" is the nodes
-// that have lost their link to Node 1.
+// Links can also be cut one at a time. The "other side" is then the nodes that have lost their link to
+// Node 1. In the figure, each new set of cuts starts an episode of its own, called a trial.
+//
+// In the story and in older links, the heartbeat timeout instead waits until the network is in two
+// parts, or until the user starts it (but see Setup::times_first_cut()).
 // Links can be healed one at a time too. After an election, the nodes sync once the last one is back.
 
 #include <array>
@@ -57,6 +59,9 @@ struct Setup {
   /// Whether the user sends the writes once the election is over. The timeout still starts by itself.
   bool holds_writes = false;
   bool has_eager_timer = false;
+  /// Sim::defaults turns these two on. Stored links and the story's replays need them off.
+  bool has_retries = false;
+  bool has_trials = false;
 
   /// Whether the timeout starts as soon as a replica loses Node 1. A second cut can then come while it
   /// runs, and only in this simplest cluster does that cut need no timeout of its own.
@@ -65,6 +70,8 @@ struct Setup {
            promotion == Promotion::timeout_only;
   }
   bool writes_by_hand() const { return by_hand || holds_writes; }
+  bool retries_writes() const { return has_retries && !writes_by_hand(); }
+  bool runs_trials() const { return has_trials && !writes_by_hand(); }
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
   /// The nodes on Node 1's side, or on the other side.
   std::vector<NodeId> side(bool with_node_1) const;
@@ -90,13 +97,14 @@ struct ClientWrite {
   NodeId at;
   std::int64_t balance;
   Fate fate;
-  bool lost;  ///< acknowledged, but no longer reflected in the balance
+  bool lost;   ///< acknowledged, but no longer reflected in the balance
+  int client;  ///< 0 for Client A and 1 for Client B
+  bool is_retry;
 
-  /// 0 for Client A, which is the only one that writes to Node 1, and 1 for Client B.
-  int client() const { return at == 0 ? 0 : 1; }
+  bool has_failed() const { return fate == Fate::refused || fate == Fate::unanswered; }
 };
 
-/// The result of one episode.
+/// The result of one episode, not counting retries.
 struct Outcome {
   std::size_t leaders = 1;         // the most at any one time
   double elected_after = not_yet;  // seconds after the partition
@@ -178,21 +186,28 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool has_changed_history() const {
     return over() && (outcome().lost > 0 || resolution() != Resolution::none);
   }
-  /// Whether the episode is over, and a write failed without making the balance wrong.
+  /// Whether a retry is in flight, or is waiting for the replicas to catch up.
+  bool is_retrying() const;
+  bool has_retried(int client) const {
+    return episode_.retries[static_cast<std::size_t>(client)] > 0;
+  }
+  /// Whether the episode and its retries are over, and a write failed without making the balance wrong.
   bool has_failed_safely() const;
   /// The leader's balance. Requires over().
   std::int64_t stored_balance() const { return protocol_.value(protocol_.leaders().front()); }
   /// Whether that balance is the correct one, in a few words.
   Reason audit() const;
-  /// Whether a client's write has failed, been lost or is in conflict.
+  /// How much more the account holds than it should, which is the bank's loss. 0 until over().
+  std::int64_t surplus() const { return over() ? stored_balance() - correct_balance() : 0; }
+  /// Whether a client's write has failed, or its loss has left the account short.
   bool is_wronged(int client) const;
   bool is_lost(int client) const;
-  /// Whether this is the first client whose write has failed or been lost.
+  /// Whether this is the first client who was wronged.
   bool is_first_victim(int client) const;
   /// Whether a client's write was rejected or got no reply, as far as the client knows.
   bool has_failed(int client) const;
 
-  /// The node that Client B writes to. Client A always writes to Node 1.
+  /// The node that Client B writes to during the partition, while Client A writes to Node 1.
   NodeId target_b() const;
   NodeId target_of(int client) const { return client == 0 ? 0 : target_b(); }
   /// Whether a client's node leads during a partition without the other client's acknowledged write.
@@ -201,9 +216,15 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool has_rolled_back(NodeId node) const { return episode_.had_a[node] && !holds(node, 0); }
   /// The node that is powering this one off, or has done so.
   std::optional<NodeId> fencer_of(NodeId node) const;
-  /// The writes sent so far, in order.
+  /// The writes sent so far, in order, including retries.
   std::vector<ClientWrite> writes() const;
+  /// A client's latest write.
   std::optional<ClientWrite> write_of(int client) const;
+  /// Who sent the write with this number to this node, and what it is called: "Write A" or "Retry A".
+  int client_of(std::size_t write, NodeId node) const;
+  Text name_of(std::size_t write, NodeId node) const;
+  /// The client whose write has the later timestamp. Requires in_conflict().
+  int last_writer() const;
   /// The balance that the acknowledged writes add up to.
   std::int64_t correct_balance() const;
   Outcome outcome() const;
@@ -224,6 +245,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
   std::string describe() const override;
+  SceneSummary summary() const override;
+  std::optional<std::string> response() const override;
   std::string describe_experiments() const override;
   StatusLine status_line() const override;
   /// One line that says what is happening.
@@ -257,6 +280,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   struct Episode {
     Setup sides{};
     bool is_custom = false;  // links were cut one at a time
+    bool is_trial = false;   // healing one of several links starts a new trial too
     Time began = 0;          // when the heartbeat timeout started
     Time ends = 0;           // the model stays active until then, even without events
     NodeId timed_node = 1;   // the replica whose timeout expires first
@@ -265,6 +289,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     std::bitset<max_nodes> had_a{};  // the nodes whose log has ever held Write A
     std::size_t most_leaders = 1;
     Resolution resolution = Resolution::none;
+    bool had_leader_at_heal = false;
+    std::array<std::size_t, 2> retries{};  // the number of each client's second write, or 0
 
     // What has been recorded so far.
     std::string events{};  // "[id lane about]" of each event that is marked only once
@@ -285,11 +311,15 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void cut_link(NodeId a, NodeId b);
   void cut_before_timeout(const std::vector<std::pair<NodeId, NodeId>>& cuts);
   void cut_after_timer_start(NodeId a, NodeId b);
+  void run_trial(const std::vector<std::pair<NodeId, NodeId>>& cuts);
+  std::vector<std::pair<NodeId, NodeId>> current_cuts() const;
+  void change_policy();
   void update_sides();
   void heal_link(NodeId a, NodeId b);
   static std::size_t link_index(NodeId a, NodeId b) { return std::size_t{a} * max_nodes + b; }
   bool is_cut(NodeId a, NodeId b) const { return b < setup_.nodes() && !protocol_.connected(a, b); }
   bool can_cut_link(NodeId a, NodeId b) const;
+  bool can_heal_link(NodeId a, NodeId b) const;
   /// Whether a node's log has an entry that `leader` wrote.
   bool holds(NodeId node, NodeId leader) const;
   void start_timeout();
@@ -314,6 +344,15 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool can_heal() const;
   Time second_write_at() const;
   Time answered_at() const;
+  Time last_takeover_at() const;
+  /// Like decided(), but no other replica is still about to take over.
+  bool is_election_over() const;
+
+  std::optional<int> next_to_retry() const;
+  void retry_if_idle();
+  /// The client that sent the write with this number, if it is a retry.
+  std::optional<int> retrier_of(std::size_t write) const;
+  std::optional<int> latest_retrier() const { return retrier_of(protocol_.writes().size()); }
 
   void declare_decision();
   void declare_cluster();
@@ -321,11 +360,21 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_link_heals();
   void record_role_changes(Milliseconds at);
   Idea next_idea() const;
+  bool invites_cuts() const;
   std::string status_while_cut() const;
+  std::string status_after_heal() const;
+  std::string election_result() const;
+  std::string why_node_1_leads() const;
   std::string status_after_timeout() const;
   std::string status_of_writes() const;
   Reason reason_under_majority(NodeId node) const;
+  Reason reason_for_safety(NodeId node) const;
   std::string finding() const;
+  std::string finding_after_retries() const;
+  std::string cost() const;
+  std::string network_in_words() const;
+  std::string response_while_cut() const;
+  std::string response_to_loss() const;
   std::string safe_rules() const;
   void start_over() { begin_episode(rng_.split()); }
   void change_cluster();

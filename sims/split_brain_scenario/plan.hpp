@@ -31,6 +31,7 @@ struct ClientPlan {
   Spot wire_start{}, wire_bend{};
   Spot reply{};           // without one, the reply goes above the bubble
   float reply_width = 0;  // a check mark stands in for a longer word
+  Stretch cash_scale{1, 1.3f};
 };
 
 struct Plan {
@@ -60,8 +61,8 @@ struct Plans {
 
 // clang-format off
 constexpr ClientPlan wide_clients{
-    .feet = {104, {508, 702}}, .height = {110, 210}, .bubble_width = 200,
-    .wire_start = {190, {300, 394}}, .wire_bend = {190, {266, 330}}, .reply_width = 240};
+    .feet = {104, {508, 702}}, .height = {110, 210}, .bubble_width = 184,
+    .wire_start = {202, {300, 394}}, .wire_bend = {202, {266, 330}}, .reply_width = 240};
 constexpr Plans wide_plans{
     .three = {.node_1 = {330, 186}, .node_3 = {670, 416}, .radius = {70, 70},
               .label_x = 340, .label_width = 250, .low_label_width = 230,
@@ -79,7 +80,7 @@ constexpr Plans wide_plans{
     .figure = {.node_1 = {356, {178, 206}}, .node_3 = {644, {424, 600}}, .radius = {64, 82},
                .label_x = 362, .label_width = 226, .low_label_width = 230,
                .timer = {860, {168, 212}}, .timer_width = 170, .banner = {500, 42},
-               .prompt = {372, {286, 440}}, .receipt = {400, {316, 470}},
+               .prompt = {352, {286, 440}}, .receipt = {400, {316, 470}},
                .choose_again = {654, {526, 722}}, .log = {126, {20, 30}},
                .log_width = 196, .client = wide_clients},
     .five_figure = {.node_1 = {400, {146, 176}}, .node_3 = {664, {324, 430}},
@@ -94,7 +95,7 @@ constexpr ClientPlan narrow_clients{
     .feet = {28, {60, 92}}, .height = {50, 78}, .is_bust = true,
     .bubble_side = Side::right, .bubble_width = 96,
     .wire_start = {13, {84, 116}}, .wire_bend = {13, {184, 218}},
-    .reply = {118, {82, 104}}, .reply_width = 120};
+    .reply = {118, {82, 104}}, .reply_width = 120, .cash_scale = {0.45f, 0.5f}};
 constexpr Plans narrow_plans{
     .three = {.node_1 = {108, 118}, .node_3 = {282, 276}, .radius = {44, 44},
               .label_x = 100, .label_width = 160, .low_label_width = 160, .lowest_label = Side::left,

@@ -83,6 +83,7 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneVi
      .questions = questions,
      .tasks = split_brain_scenario_story,
      .moments = moments,
+     .defaults = "retry-writes=true&replay-cuts=true",
      .has_board = true,
      .shows = show(split_brain::Layout::specified, split_brain::Part::client_a,
                    split_brain::Part::client_b),

@@ -24,12 +24,12 @@ Status progress(const Attempt& attempt, const SplitBrainScenario& model) {
   const bool is_about_writes = model.is_fresh() || (model.cluster().split() && model.decided());
   if (const std::vector<ClientWrite> writes = model.writes(); is_about_writes && !writes.empty()) {
     const ClientWrite& last = writes.back();
-    const Fate fate = model.fate_seen_by(last.client());
+    const Fate fate = model.fate_seen_by(last.client);
     if (fate != Fate::confirmed && fate != Fate::refused) return {};
     const Text refusal =
         model.lacks_majority(last.at) ? texts::without_majority : texts::has_refused;
     return note(fate == Fate::confirmed ? texts::write_taken : refusal,
-                {{"node", node_name(last.at)}, {"write", texts::transactions[last.client()]}});
+                {{"node", node_name(last.at)}, {"write", texts::transactions[last.client]}});
   }
   return model.is_fresh() ? Status{} : Status{Status::Kind::note, {}, model.status()};
 }
@@ -66,10 +66,10 @@ Status diverge_goal(const Attempt& attempt, const SplitBrainScenario& model) {
     return won(texts::diverge_result);
   if (model.cluster().leaders().size() < 2) return lost(texts::diverge_no_rival);
   for (const ClientWrite& write : model.writes()) {
-    const Text name = texts::transactions[write.client()];
+    const Text name = texts::transactions[write.client];
     if (write.fate == Fate::refused || write.fate == Fate::unanswered)
       return miss(texts::diverge_failed, {{"write", name}});
-    if (model.fate_seen_by(write.client()) == Fate::confirmed && model.cluster().split()) {
+    if (model.fate_seen_by(write.client) == Fate::confirmed && model.cluster().split()) {
       return note(
           texts::diverge_one,
           {{"node", node_name(write.at)}, {"balance", money(write.balance)}, {"write", name}});
@@ -161,18 +161,19 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 
 }  // namespace
 
+// Every task turns off Sim::defaults, because a replay opens in its task only if their settings match.
 const tasks::Story& split_brain_scenario_story() {
   using split_brain::Layout, split_brain::Part;
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::split(),
-            .settings = "hold-writes=true&eager-timer=true",
+            .settings = "hold-writes=true&eager-timer=true&retry-writes=false&replay-cuts=false",
             .controls = "cut-*,heal,heal-*",
             .shows = show(Layout::nodes),
             .goal = goal<split_goal>,
             .solution = "cut-1-2 +500 cut-1-3 @elected +1400"},
            {.texts = texts::tasks::diverge(),
-            .settings = "by-hand=true",
+            .settings = "by-hand=true&retry-writes=false&replay-cuts=false",
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+12000"); },
@@ -182,6 +183,7 @@ const tasks::Story& split_brain_scenario_story() {
             .goal = goal<diverge_goal>,
             .solution = "write-a ... +600 write-b ..."},
            {.texts = texts::tasks::resolve(),
+            .settings = "retry-writes=false&replay-cuts=false",
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+17000"); },
@@ -190,45 +192,47 @@ const tasks::Story& split_brain_scenario_story() {
             .goal = goal<resolve_goal>,
             .solution = "heal ... +600 resolve-lww ..."},
            {.texts = texts::tasks::majority(),
-            .settings = "promotion=majority&hold-writes=true",
-            .former_settings = "promotion=majority",
+            .settings = "promotion=majority&hold-writes=true&retry-writes=false&replay-cuts=false",
+            .former_settings = "promotion=majority&retry-writes=false&replay-cuts=false",
             .controls = "cut-*,heal,heal-*,write-*",
             .shows = show(Layout::bank, Part::client_a, Part::client_b),
             .correct = 2,
             .goal = goal<majority_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ... write-b ..."},
            {.texts = texts::tasks::fence(),
-            .settings = "promotion=fencing&hold-writes=true",
-            .former_settings = "promotion=fencing",
+            .settings = "promotion=fencing&hold-writes=true&retry-writes=false&replay-cuts=false",
+            .former_settings = "promotion=fencing&retry-writes=false&replay-cuts=false",
             .controls = "cut-*,heal,heal-*,write-a",
             .shows = show(Layout::bank, Part::client_a),
             .correct = 2,
             .goal = goal<fence_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
-      .puzzles = {{.texts = texts::tasks::depose(),
-                   .settings = "promotion=majority&nodes=5&by-hand=true",
-                   .controls = "cut-*,start-timeout",
-                   .shows = show(Layout::nodes),
-                   .goal = goal<depose_goal>,
-                   .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
-                   .budget = {"cut-*", cuts_among_five},
-                   .depth = 4},
-                  {.texts = texts::tasks::triple(),
-                   .settings = "nodes=5&by-hand=true",
-                   .controls = "cut-*,start-timeout",
-                   .shows = show(Layout::nodes),
-                   .goal = goal<triple_goal>,
-                   .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
-                   .budget = {"cut-*", cuts_among_five},
-                   .depth = 4},
-                  {.texts = texts::tasks::lose(),
-                   .settings = "promotion=fencing&by-hand=true",
-                   .controls = "cut-*,write-a,start-timeout,heal",
-                   .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
-                   .goal = goal<lose_goal>,
-                   .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
-                   .budget = {"cut-*", 1},
-                   .depth = 5}},
+      .puzzles =
+          {{.texts = texts::tasks::depose(),
+            .settings =
+                "promotion=majority&nodes=5&by-hand=true&retry-writes=false&replay-cuts=false",
+            .controls = "cut-*,start-timeout",
+            .shows = show(Layout::nodes),
+            .goal = goal<depose_goal>,
+            .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
+            .budget = {"cut-*", cuts_among_five},
+            .depth = 4},
+           {.texts = texts::tasks::triple(),
+            .settings = "nodes=5&by-hand=true&retry-writes=false&replay-cuts=false",
+            .controls = "cut-*,start-timeout",
+            .shows = show(Layout::nodes),
+            .goal = goal<triple_goal>,
+            .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
+            .budget = {"cut-*", cuts_among_five},
+            .depth = 4},
+           {.texts = texts::tasks::lose(),
+            .settings = "promotion=fencing&by-hand=true&retry-writes=false&replay-cuts=false",
+            .controls = "cut-*,write-a,start-timeout,heal",
+            .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
+            .goal = goal<lose_goal>,
+            .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
+            .budget = {"cut-*", 1},
+            .depth = 5}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .drawn_controls = "heal,resolve-lww,resolve-manual,manual-balance"};

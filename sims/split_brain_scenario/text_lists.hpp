@@ -15,6 +15,8 @@ constexpr Named sizes[] = {{"3", size_3}, {"5", size_5}};
 constexpr Text people[] = {ann, ben};
 constexpr Text transactions[] = {withdrawal, deposit};
 constexpr Text sends[] = {ann_sends, ben_sends}, amounts[] = {ann_amount, ben_amount};
+constexpr Text receipts[] = {ann_withdrew, ben_deposited};
+constexpr Text retries[] = {retry_a, retry_b};
 constexpr Text claims[] = {ann_claims, ben_claims}, complaints[] = {ann_complains, ben_complains};
 constexpr Text missed[] = {missed_ann, missed_ben};
 constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},

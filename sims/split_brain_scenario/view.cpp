@@ -42,6 +42,8 @@ struct Picture {
   const bool ends_well = is_figure && model.has_failed_safely();
   const bool has_receipt = plan.receipt && (ends_well || model.has_changed_history() ||
                                             (shows_damage && model.has_diverged()));
+  /// The final statement takes the place of the requests and their replies.
+  const bool has_statement = has_receipt && model.over();
   const bool has_verdict = plan.verdict && cluster.split() && cluster.elected() && cluster.up(0);
 
   void draw() const {
@@ -74,9 +76,6 @@ struct Picture {
     return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
            !(plan.prompt_covers_clients && (model.is_syncing() || (five && has_receipt)));
   }
-  Text name_of(int client) const {
-    return is_figure ? texts::writes[client].label : texts::people[client];
-  }
   Route link_route(NodeId from, NodeId to) const {
     return Route{at(from), at(to)}.trimmed(radius, radius);
   }
@@ -86,8 +85,14 @@ struct Picture {
     return route.trimmed(0, 0.26f * radius * std::max(rise, 0.f));
   }
   Route client_route(int client) const {
-    const NodeId node = model.target_of(client);
+    const auto write = model.write_of(client);
+    const NodeId node = write ? write->at : model.target_of(client);
     const Point start = side_of(client)(at(plan.client.wire_start)), seat = at(node);
+    if (node != model.target_of(client)) {
+      // A retry crosses to the leader on the other side.
+      const Route across{start, {board.bounds().center().x, start.y}, seat};
+      return above_rim(across.trimmed(0, radius + 3));
+    }
     const Point bend = side_of(client)(at(plan.client.wire_bend));
     // Ben's wire to Node 5 passes below the other nodes.
     const float level = node < 2 ? bend.y : node == 4 ? at(plan.node_4).y + 1.5f * radius : seat.y;
@@ -166,9 +171,9 @@ struct Picture {
     const Text why_inert = is_cut && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
     draw_link(board, {shown, is_cut, toggle, 0.5f * route.length() / shown.length(),
                       has_heartbeat(a, b) ? Color::good : Color::idle, why_inert});
-    if (model.in_conflict() && cluster.role(a) == Role::leader && cluster.role(b) == Role::leader) {
+    if (model.in_conflict() && a == 0 && b == model.target_b()) {
       // The middle of the diagonal is too close to the prompt.
-      const Point middle = route.at(!five && b - a == 2 ? 0.3f : 0.5f);
+      const Point middle = route.at(!five && b - a == 2 ? 0.68f : 0.5f);
       for (const float end : {0.f, 1.f})
         draw_wire(board, above_rim({middle, route.at(end)}), Color::read);
       draw_flying_envelope(board, middle, texts::message_sync, Color::read);
@@ -281,40 +286,42 @@ struct Picture {
     }
   }
 
-  std::string logged_write(int client, std::int64_t balance) const {
+  std::string logged_write(const LogClusterEntry& entry) const {
+    std::string named = model.description_of(entry, Length::brief);
     // Above the banner, an entry has no room for a second line.
-    const bool is_too_long =
-        plan.logs_replace_writes &&
-        !board.fits(brief_entry(name_of(client), balance), plan.log_width - 0.9f * em);
-    return brief_entry(is_too_long ? texts::people[client] : name_of(client), balance);
+    const bool fits = !plan.logs_replace_writes || board.fits(named, plan.log_width - 0.9f * em);
+    if (entry.write == 0 || (is_figure && fits)) return named;
+    return brief_entry(texts::people[model.client_of(entry.write, entry.node)], entry.value);
   }
 
   void draw_log_of(int client) const {
     if (!plan.log) return;
-    if (!is_figure && has_receipt && model.over()) return;  // the final statement replaces the logs
+    if (!is_figure && has_statement) return;  // the final statement replaces the logs
     const NodeId node = model.target_of(client);
     Log log{.top = side_of(client)(at(plan.log)),
             .width = plan.log_width,
             .title = fill(texts::log_of, {{"node", node_name(node)}}),
             .entries = {{brief_entry(texts::start, initial_balance)}}};
+    // The nodes' labels need the third entry's room.
+    const std::size_t most = plan.logs_replace_writes && ends_well ? 2 : plan.log_entries;
     for (const LogClusterEntry& entry : cluster.log(node)) {
-      const int writer = entry.node == 0 ? 0 : 1;
-      const bool is_lost = entry.write > 0 && model.is_lost(writer);
-      log.entries.push_back({entry.write > 0 ? logged_write(writer, entry.value)
-                                             : model.description_of(entry, Length::brief),
+      const bool is_lost =
+          entry.write > 0 && model.is_lost(model.client_of(entry.write, entry.node));
+      log.entries.push_back({logged_write(entry),
                              is_lost || model.in_conflict() ? Color::bad : Color::write,
                              is_lost ? Icon::cross : Icon::none});
-      if (log.entries.size() > plan.log_entries) log.entries.erase(log.entries.begin());
+      if (log.entries.size() > most) log.entries.erase(log.entries.begin());
     }
     draw_log(board, log);
   }
 
-  bool can_retry(int client) const { return ends_well && model.has_failed(client); }
+  bool is_turned_away(int client) const { return ends_well && model.has_failed(client); }
 
   Mood mood_of(int client) const {
     const Fate fate = model.fate_seen_by(client);
-    if (can_retry(client)) return Mood::calm;
-    if (model.is_wronged(client) || (shows_damage && model.has_diverged())) return Mood::wronged;
+    if (is_turned_away(client)) return Mood::calm;
+    if (model.is_wronged(client)) return Mood::wronged;
+    if (model.in_conflict() || (shows_damage && model.has_diverged())) return Mood::waiting;
     if (fate == Fate::confirmed) return Mood::pleased;
     return fate == Fate::unsent ? Mood::calm : Mood::waiting;
   }
@@ -324,7 +331,10 @@ struct Picture {
     const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
     const bool is_sent = fate != Fate::unsent;
-    if (is_sent && !can_retry(client) && !model.is_syncing() && !plan.logs_replace_writes)
+    // One client's retry is the only thing to watch.
+    const bool is_bystander = model.has_retried(1 - client) && fate != Fate::under_way;
+    const bool shows_write = !is_bystander && !(is_figure && has_statement);
+    if (is_sent && shows_write && !model.is_syncing() && !plan.logs_replace_writes)
       draw_wire(board, client_route(client), Color::write, !is_figure && model.over());
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const DrawnPerson person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
@@ -334,11 +344,51 @@ struct Picture {
                                                    .faces_left = client == 1,
                                                    .is_bust = plan.client.is_bust});
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
+    if (client == 0 && fate == Fate::confirmed) draw_cash(person);
     if (plan.logs_replace_writes) return;
-    if (is_sent) return draw_write(client, person);
+    if (is_sent && shows_write) return draw_write(client, person);
+    if (is_sent) {
+      if (has_statement) draw_speech(client, person, remark_of(client));
+      return;
+    }
     if (!model.setup().writes_by_hand()) return;
     offer(person.bounds, {texts::sends[client], {{texts::send_ids[client], {}}}, Color::write},
           side(plan.client.bubble_side));
+  }
+
+  // Ann keeps her cash, whatever becomes of her write.
+  [[gnu::noinline]] void draw_cash(const DrawnPerson& person) const {
+    // A bubble beside her would cover it.
+    if (plan.client.bubble_side != Side::above && !plan.logs_replace_writes) return;
+    const Hue& green = board.hue(Color::good);
+    const Pen::Scope held = board.place(person.hand, board.stretch(plan.client.cash_scale), -0.5f);
+    board.box({-6, -13, 46, 26}, 3, {green.fill, board.theme().region, 2});
+    board.path("M21 -4C14 -8 10 -1 17 0C24 1 20 8 13 4M17 -8L17 8", {0, green.ink, 1.8f});
+  }
+
+  // How a write turned out, in its client's words. At most one of them has something to say.
+  std::string remark_of(int client) const {
+    const Fate fate = model.fate_seen_by(client);
+    if (model.surplus() > 0) {
+      if (client == 1 || !model.is_lost(0) || model.is_lost(1)) return {};
+      return fill(texts::ann_gains, {{"amount", money(model.surplus())}});
+    }
+    if (model.has_retried(client) && fate == Fate::confirmed)
+      return client == 0 || !model.has_retried(0) ? texts::retry_worked : Text{};
+    if (!model.is_first_victim(client)) return {};
+    if (is_turned_away(client)) return texts::will_retry;
+    if (fate == Fate::unanswered) return texts::wonders;
+    return (fate == Fate::refused ? texts::complaints : texts::claims)[client];
+  }
+
+  // Returns the bubble's bounds or, if there are no words, the person's.
+  [[gnu::noinline]] Box draw_speech(int client, const DrawnPerson& person,
+                                    std::string_view words) const {
+    if (words.empty()) return person.bounds;
+    const Side toward = side_of(client)(plan.client.bubble_side);
+    return draw_bubble(board, beside(person.bounds, toward, 0.5f), words,
+                       toward == Side::above ? Point{person.bounds.top_middle()} : person.mouth,
+                       plan.client.bubble_width);
   }
 
   // What a client says about its write, and the reply that it got.
@@ -346,29 +396,21 @@ struct Picture {
     const Mirror side = side_of(client);
     const Fate fate = model.fate_seen_by(client);
     if (!is_figure && fate == Fate::under_way) return;
-    const Side toward = side(plan.client.bubble_side);
-    const Text remark = fate == Fate::unanswered
-                            ? texts::wonders
-                            : (fate == Fate::refused ? texts::complaints : texts::claims)[client];
+    const auto write = model.write_of(client);
     const std::string request =
-        fill(can_retry(client) ? texts::will_retry : texts::write_request,
-             {{"write", name_of(client)}, {"balance", money(model.write_of(client)->balance)}});
-    Box bubble = person.bounds;
-    if (is_figure || model.is_first_victim(client)) {
-      bubble = draw_bubble(board, beside(person.bounds, toward, 0.5f),
-                           is_figure ? request : std::string{remark},
-                           toward == Side::above ? Point{person.bounds.top_middle()} : person.mouth,
-                           plan.client.bubble_width);
-    }
-    if (fate == Fate::under_way || model.is_syncing() || can_retry(client)) return;
+        fill(texts::write_request, {{"write", write->name}, {"balance", money(write->balance)}});
+    const Box bubble = draw_speech(client, person, is_figure ? request : remark_of(client));
+    if (fate == Fate::under_way || model.is_syncing()) return;
+    // The specified request gives only the new balance, so the reply says what the money did.
+    const Text receipt = is_figure ? texts::receipts[client] : texts::screen_confirmed;
     const Anchor reply = plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f);
     if (model.has_failed(client)) {
       draw_stamp(board, reply,
                  fate == Fate::refused ? texts::screen_refused : texts::screen_unanswered);
     } else if (model.is_lost(client) && !has_receipt) {
       draw_stamp(board, reply, texts::screen_lost);
-    } else if (board.fits(texts::screen_confirmed, plan.client.reply_width)) {
-      draw_tag(board, reply, texts::screen_confirmed, Color::good);
+    } else if (board.fits(receipt, plan.client.reply_width)) {
+      draw_tag(board, reply, receipt, Color::good);
     } else {
       draw_badge(board, Icon::check, reply, 0.75f * em, Color::good);
     }
@@ -389,11 +431,11 @@ struct Picture {
                 .items = {{texts::start, money(initial_balance)}},
                 .value = texts::unknown_balance};
     for (const ClientWrite& write : model.writes()) {
-      if (can_retry(write.client()))
-        paper.items.push_back({texts::people[write.client()], money(0)});
+      if (is_turned_away(write.client) && !write.is_retry)
+        paper.items.push_back({texts::people[write.client], money(0)});
       if (write.fate != Fate::confirmed) continue;
       paper.items.push_back(
-          {texts::people[write.client()], texts::amounts[write.client()], write.lost});
+          {texts::people[write.client], texts::amounts[write.client], write.lost});
     }
     if (!model.over()) return void(draw_paper(board, paper));
     const Reason audit = model.audit();

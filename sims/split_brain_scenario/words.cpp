@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "split_brain_scenario/model.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -28,6 +29,46 @@ Metric metric_of(std::size_t write, Fate fate) {
           .label = texts::writes[write].label,
           .tone = open ? Tone::plain : good_if(fate == Fate::confirmed),
           .words = text_of(fate)};
+}
+
+std::string roles_in_words(const SplitBrainScenario& model) {
+  std::string text;
+  for (const Role role : {Role::leader, Role::replica, Role::down}) {
+    const std::vector<NodeId> nodes = model.nodes_in(role);
+    if (nodes.empty()) continue;
+    text = joined(text, fill(texts::who_is_what[static_cast<int>(role)],
+                             {{"nodes", names_of(nodes)}, {"count", nodes.size()}}));
+  }
+  const auto elected = model.cluster().elected();
+  if (!elected || model.cluster().role(*elected) != Role::leader) return text;
+  return joined(text, fill(texts::elected_in_words, {{"node", node_name(*elected)}}));
+}
+
+std::string write_in_words(const ClientWrite& write) {
+  return fill(write.lost ? texts::lost_write_in_words : texts::write_in_words,
+              {{"write", write.name},
+               {"purpose", texts::transactions[write.client]},
+               {"balance", money(write.balance)},
+               {"node", node_name(write.at)},
+               {"fate", text_of(write.fate)}});
+}
+
+std::string balance_in(Text sentence, const LogCluster& cluster, NodeId node) {
+  return fill(sentence, {{"node", node_name(node)}, {"balance", money(cluster.value(node))}});
+}
+
+std::string conflict_in_words(const LogCluster& cluster) {
+  std::string text = texts::conflict_in_words;
+  for (const NodeId leader : cluster.contradiction())
+    text = joined(text, balance_in(texts::says, cluster, leader));
+  return joined(text, texts::which_wins_in_words);
+}
+
+std::string balances_in_words(const LogCluster& cluster) {
+  std::string balances;
+  for (const NodeId node : all_nodes(cluster))
+    balances = listed(balances, balance_in(texts::balance_in_list, cluster, node));
+  return fill(texts::balances, {{"balances", balances}});
 }
 
 }  // namespace
@@ -71,7 +112,7 @@ std::string tenths_text(double seconds) {
 std::string SplitBrainScenario::description_of(const LogClusterEntry& entry, Length length) const {
   const std::string balance = money(entry.value);
   const bool full = length == Length::full, manual = resolution() == Resolution::manual;
-  Text what = entry.write > 0 ? texts::writes[entry.node == 0 ? 0 : 1].label
+  Text what = entry.write > 0 ? name_of(entry.write, entry.node)
               : manual        ? (full ? texts::manual_resolution : texts::manual_brief)
                               : (full ? texts::last_write_wins : texts::last_write_wins_brief);
   return fill(full ? texts::write_of : texts::write_brief, {{"write", what}, {"balance", balance}});
@@ -145,57 +186,42 @@ std::vector<NodeId> SplitBrainScenario::nodes_in(Role role) const {
   return nodes;
 }
 
+std::string SplitBrainScenario::network_in_words() const {
+  if (cut_links() == 0) return texts::is_whole;
+  if (!episode_.is_custom) {
+    return fill(texts::network_split,
+                {{"here", names_of(setup_.side(true))}, {"there", names_of(setup_.side(false))}});
+  }
+  std::string cuts;
+  for (const auto& [a, b] : current_cuts())
+    cuts = listed(cuts, fill(texts::link_in_list, {{"a", a + 1}, {"b", b + 1}}));
+  return fill(texts::cuts_in_words, {{"links", cuts}});
+}
+
+SceneSummary SplitBrainScenario::summary() const {
+  std::vector<std::string> items;
+  if (in_conflict()) items.push_back(conflict_in_words(cluster()));
+  if (over() && !is_retrying()) items.push_back(joined(verdict(), cost()));
+  items.push_back(balances_in_words(cluster()));
+  const std::vector<ClientWrite> sent = writes();
+  for (auto write = sent.rbegin(); write != sent.rend(); ++write)
+    items.push_back(write_in_words(*write));
+  if (cluster().split() && !decided())
+    items.push_back(fill(texts::seconds_without, {{"seconds", seconds_text(timer())}}));
+  items.push_back(roles_in_words(*this));
+  items.push_back(network_in_words());
+  return {.items = std::move(items)};
+}
+
+// The summary, oldest first.
 std::string SplitBrainScenario::describe() const {
-  const LogCluster& cluster = this->cluster();
-  std::string text, balances;
-  const auto say = [&text](const std::string& words) { append(text, {words, " "}); };
-  for (const Role role : {Role::leader, Role::replica, Role::down}) {
-    const std::vector<NodeId> nodes = nodes_in(role);
-    if (nodes.empty()) continue;
-    say(fill(texts::who_is_what[static_cast<int>(role)],
-             {{"nodes", names_of(nodes)}, {"count", nodes.size()}}));
-  }
-  if (cut_links() == 0) {
-    say(texts::is_whole);
-  } else if (!episode_.is_custom) {
-    say(fill(texts::network_split,
-             {{"here", names_of(setup_.side(true))}, {"there", names_of(setup_.side(false))}}));
-  }
-  for (const auto& [a, b] : links()) {
-    if (episode_.is_custom && !cluster.connected(a, b))
-      say(fill(texts::link_in_words, {{"a", a + 1}, {"b", b + 1}}));
-  }
-  if (cluster.split() && !decided()) {
-    say(fill(texts::seconds_without, {{"seconds", seconds_text(timer())}}));
-  }
-  if (cluster.elected() && cluster.role(*cluster.elected()) == Role::leader) {
-    say(fill(texts::elected_in_words, {{"node", node_name(*cluster.elected())}}));
-  }
-  for (const ClientWrite& write : writes()) {
-    say(fill(write.lost ? texts::lost_write_in_words : texts::write_in_words,
-             {{"write", write.name},
-              {"balance", money(write.balance)},
-              {"node", node_name(write.at)},
-              {"fate", text_of(write.fate)}}));
-  }
-  if (in_conflict()) {
-    say(texts::conflict_in_words);
-    for (const NodeId leader : cluster.contradiction()) {
-      say(fill(texts::says,
-               {{"node", node_name(leader)}, {"balance", money(cluster.value(leader))}}));
-    }
-    say(texts::which_wins_in_words);
-  }
-  for (const NodeId node : all_nodes(cluster)) {
-    balances = listed(balances,
-                      fill(texts::balance_in_list,
-                           {{"node", node_name(node)}, {"balance", money(cluster.value(node))}}));
-  }
-  text += fill(texts::balances, {{"balances", balances}});
-  return over() ? phrase({text, " ", verdict()}) : text;
+  std::string text;
+  for (const std::string& item : summary().items) text = joined(item, text);
+  return text;
 }
 
 std::string SplitBrainScenario::verdict() const {
+  if (latest_retrier()) return finding_after_retries();
   const auto& [leaders, after, a, b, lost] = outcome();
   Text names[] = {texts::writes[0].label, texts::writes[1].label};
   std::string loss =

@@ -34,12 +34,15 @@ std::optional<CommitMessage::Kind> TwoPhaseCommit::next_message(NodeId shard) co
 }
 
 void TwoPhaseCommit::expire_timers() {
+  nodes_[coordinator].had_timers = up(coordinator) && !node(coordinator).awaited.empty();
   if (up(coordinator)) {
     node(coordinator).phase == Phase::asking ? decide(Phase::aborted, texts::answer_missing)
                                              : notify_from(1);
   }
   for (NodeId shard = 1; shard < size(); ++shard) {
-    if (up(shard) && is_locked(shard)) time_out(shard);
+    if (!up(shard) || !is_locked(shard)) continue;
+    nodes_[coordinator].had_timers = true;
+    time_out(shard);
   }
 }
 

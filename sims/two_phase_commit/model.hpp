@@ -49,6 +49,7 @@ struct CommitNode {
   std::set<NodeId> yes_votes{};
   std::map<NodeId, CommitMessage::Kind> waiting{};  // for the learner to deliver
   bool is_by_hand = false;
+  bool had_timers = false;     // when the learner last expired them
   bool notified_one = false;   // only Shard 1 has been sent the commit
   bool was_refused = false;    // a shard voted no
   bool was_undecided = false;  // it aborted because it restarted with no decision
@@ -245,7 +246,10 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
 
  private:
   std::string owners_of(const std::vector<NodeId>& shards) const;
+  std::string answer() const;
   std::string outcome() const;
+  std::string situation() const;
+  Text obstacle() const;
   Text progress() const;
   Text advice() const;
   void declare_moves_by_hand();

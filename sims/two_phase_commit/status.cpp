@@ -167,35 +167,72 @@ Text TwoPhaseCommit::advice() const {
   return {};
 }
 
-StatusLine TwoPhaseCommit::status_line() const {
-  if (!moment().empty()) return {.news = texts::decided, .control = node_control_id(coordinator)};
-  if (moving()) return {.news = progress()};
-  StatusLine status{.news = outcome(), .words = advice(), .control = "begin"};
-  Text obstacle{};
-  for (NodeId id = size(); id-- > 0;) {
-    if (up(id)) continue;
-    status.control = node_control_id(id);
-    if (node(coordinator).awaited.contains(id)) obstacle = texts::awaits_restart;
+// What the learner's last move did. Empty if the outcome says it all.
+// It isn't inlined, so that the first frame can do without it.
+[[gnu::noinline]] std::string TwoPhaseCommit::answer() const {
+  const auto& marks = record_.marks();
+  const auto move =
+      std::find_if(marks.rbegin(), marks.rend(), [](const Mark& each) { return each.command; });
+  if (move == marks.rend()) return {};
+  if (move->id == "time-out")
+    return node(coordinator).had_timers ? texts::timers_expired : texts::no_timer_ran;
+  if (move->id.starts_with("deliver-")) {
+    const Message& last = record_.messages().back();
+    const bool is_reply = last.to == int{coordinator};
+    if (!is_reply && last.fate == Delivery::arrived) return {};  // a Prepare that came too late
+    return fill(is_reply ? texts::shard_replied : texts::shard_missed,
+                {{"shard", name(static_cast<NodeId>(is_reply ? last.from : last.to))},
+                 {"kind", message_kinds()[last.kind].label}});
   }
-  if (!up(coordinator)) obstacle = texts::is_down_now;
-  if (!status.news.empty() && !obstacle.empty() && shards_in(Phase::blocked).empty())
-    append(status.news, {" ", obstacle});
-  if (!status.news.empty()) return status;
-  if (node(coordinator).phase != Phase::idle) {
-    status.news = node(coordinator).phase == Phase::asking ? progress() : texts::not_all_know;
-    if (is_decided()) status.news = joined(status.news, obstacle);
-    if (up(coordinator) && obstacle.empty() && !node(coordinator).waiting.empty())
-      status.news = joined(status.news, texts::awaits_delivery);
-    return status;
+  if (move->id == node_control_id(coordinator) && up(coordinator)) return texts::is_back_now;
+  for (NodeId shard = 1; shard < size(); ++shard) {
+    if (move->id == node_control_id(shard))
+      return fill(up(shard) ? texts::shard_is_back : texts::shard_is_down,
+                  {{"shard", name(shard)}});
   }
+  return {};
+}
+
+// How things stand while nothing is in flight.
+std::string TwoPhaseCommit::situation() const {
+  if (std::string ending = outcome(); !ending.empty()) return ending;
+  if (is_decided()) return texts::not_all_know;
+  if (node(coordinator).phase == Phase::asking) return progress();
   std::vector<NodeId> paid;
   for (NodeId shard = 2; shard < size(); ++shard) paid.push_back(shard);
-  status.news = fill(paid.size() == 1 ? texts::wants_to_pay : texts::wants_to_pay_each,
-                     {{"payer", owner(1)},
-                      {"amount", dollars(payment)},
-                      {"owners", owners_of(paid)},
-                      {"count", size() - 1}});
-  status.news = joined(status.news, obstacle);
+  return fill(paid.size() == 1 ? texts::wants_to_pay : texts::wants_to_pay_each,
+              {{"payer", owner(1)},
+               {"amount", dollars(payment)},
+               {"owners", owners_of(paid)},
+               {"count", size() - 1}});
+}
+
+// What the run is waiting for, unless the rest of the status line says so.
+Text TwoPhaseCommit::obstacle() const {
+  if (!up(coordinator)) {
+    const bool is_said = !advice().empty() || situation() == texts::hear_nothing.view();
+    return is_said ? Text{} : texts::is_down_now;
+  }
+  const auto& awaited = node(coordinator).awaited;
+  if (awaited.empty() || !shards_in(Phase::blocked).empty()) return {};
+  for (const NodeId shard : awaited) {
+    if (is_decided() && !up(shard)) return texts::awaits_restart;
+  }
+  return is_by_hand() ? texts::awaits_delivery : Text{};
+}
+
+StatusLine TwoPhaseCommit::status_line() const {
+  if (!moment().empty())
+    return {.news = texts::decided,
+            .words = texts::advise_crash,
+            .control = node_control_id(coordinator)};
+  if (moving()) return {.news = progress()};
+  StatusLine status{.news = situation(), .words = advice(), .control = "begin"};
+  if (!record_.marks().empty()) status.news = joined(answer(), status.news);
+  status.news = joined(status.news, obstacle());
+  for (NodeId id = size(); id-- > 0;) {
+    if (!up(id)) status.control = node_control_id(id);
+  }
   return status;
 }
 

@@ -20,8 +20,8 @@ std::string query_of(const Setup& setup) {
 }
 
 void start_over(Session& session, std::uint32_t seed, std::string_view overrides, bool permanent) {
-  session.start_over(seed, phrase({"example=none", overrides.empty() ? "" : "&", overrides}),
-                     permanent);
+  session.start_editor_run(seed, phrase({"example=none", overrides.empty() ? "" : "&", overrides}),
+                           permanent);
 }
 
 // The example of the step on screen, once its question has been answered.
@@ -201,8 +201,8 @@ class NodeEditorState : public EditorState {
                  false);
       return false;
     }
-    session.start_over(session.initial().seed, phrase({"example=", id_of(examples, example)}),
-                       false);
+    session.start_editor_run(session.initial().seed, phrase({"example=", id_of(examples, example)}),
+                             false);
     (void)session.press("play-example");
     return true;
   }

@@ -155,9 +155,7 @@ void RecordedRun::note(const Event& event, Record& record, Milliseconds origin,
       if (run.verdict.passed()) {
         return record.mark(at, MarkKind::settled, "judged", texts::mark_passed);
       }
-      return record.mark(at, MarkKind::lost, "judged",
-                         run.verdict.kind == Verdict::internal_error ? texts::title_internal_error
-                                                                     : texts::mark_failed,
+      return record.mark(at, MarkKind::lost, "judged", title_of(run.verdict),
                          static_cast<int>(run.verdict.node));
   }
 }

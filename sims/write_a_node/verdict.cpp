@@ -327,8 +327,9 @@ std::string cause_of(const Run& run) {
   const std::string value = value_in_words(verdict.value);
   if (verdict.line) return fill(texts::cause_line, {{"line", verdict.line}});
   if (verdict.kind == Verdict::duplicate_id) {
-    return fill(verdict.restarts.empty() ? texts::cause_duplicate_id : texts::cause_restart,
-                {{"id", value}});
+    const bool has_forgotten =
+        !verdict.restarts.empty() && named(run, verdict, 0).node == named(run, verdict, 1).node;
+    return fill(has_forgotten ? texts::cause_restart : texts::cause_duplicate_id, {{"id", value}});
   }
   if (verdict.kind == Verdict::lost_message)
     return fill(texts::cause_lost_message, {{"value", value}});

@@ -91,4 +91,7 @@ if(NOT MICROSIMS_SANITIZE)  # the sims' own tests play at random there
   add_subdirectory(played)
   add_subdirectory(links)
   add_subdirectory(transcripts)
+  if(NOT EMSCRIPTEN)
+    add_subdirectory(announcements)
+  endif()
 endif()

@@ -128,7 +128,7 @@ for (const name of named) if (!HOSTS[name]) throw new Error(`There is no book fo
 const leftOut = spawnSync('micromamba', ['--version']).error ? named.filter((name) => HOSTS[name].conda) : [];
 const wanted = named.filter((name) => !leftOut.includes(name));
 // tests/web/policy.spec.ts tests the pages from a disk and in a sandbox.
-const untried = [...TABLE.keys()].filter((name) => !HOSTS[name] && !/\((not tried|only read)\)$|^a disk/.test(name));
+const untried = [...TABLE.keys()].filter((name) => !HOSTS[name] && !/\(not tried\)$|^a disk/.test(name));
 if (untried.length) throw new Error(`docs/hosts.md has hosts without a test, and does not say so: ${untried.join('; ')}`);
 const [forOthers, forMkDocs] = ['', '-mkdocs'].map((kind) => unpacked(`distributed-data-microsims-${version}${kind}`));
 // Some hosts need a newer Node than Debian 12 has.

@@ -143,10 +143,10 @@ test('npm builds the package of a git repository, or the package says what is mi
   git('commit', '--quiet', '--message', 'A release');
   const repository = join(emptyFolder(), 'microsims.git');
   git('clone', '--quiet', '--bare', '.', repository);
-  // The command of the README, with the default of npm 12, in a terminal that `script` provides.
+  // The command of the manual, with the default of npm 12, in a terminal that `script` provides.
   const fromGit = emptyApp();
   writeFileSync(join(fromGit, '.npmrc'), 'allow-git=none\n');
-  const [install] = /npm install [^`\n]*?(?=git\+https)/.exec(readFileSync('README.md', 'utf8'));
+  const [install] = /npm install [^`\n]*?(?=git\+https)/.exec(readFileSync('docs/commands.md', 'utf8'));
   const shown = run('script', ['-qec', `${install} ${QUIET.join(' ')} git+file://${repository}`, '/dev/null'], { cwd: fromGit });
   assert.match(shown, /compiling the sims from their sources.*Building the module/s);
   assert.ok(existsSync(join(fromGit, 'node_modules', NAME, 'react/package.json')));

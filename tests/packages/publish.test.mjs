@@ -68,18 +68,18 @@ test("the newest release's commit is found without a tag, until its pages and it
     return status ? `failed: ${stderr}` : stdout;
   }
 
-  const older = release('1.0.0');
-  const found = `version=1.1.0\ncommit=${release('1.1.0')}\n`;
+  const older = release('0.9.0');
+  const found = `version=0.10.0\ncommit=${release('0.10.0')}\n`;
   assert.equal(unpublished(''), found);
-  assert.equal(unpublished('echo v1.1.0'), found, 'the pages are missing');
+  assert.equal(unpublished('echo v0.10.0'), found, 'the pages are missing');
   writeFileSync(join(pages, 'page.html'), '');
-  run(resolve('.ci/publish'), [pages, '1.1.0'], { cwd: clone });
-  assert.equal(unpublished('echo v1.0.0'), found, 'the packages are missing');
-  assert.equal(unpublished('echo v1.0.0; echo v1.1.0'), '');
+  run(resolve('.ci/publish'), [pages, '0.10.0'], { cwd: clone });
+  assert.equal(unpublished('echo v0.9.0'), found, 'the packages are missing');
+  assert.equal(unpublished('echo v0.9.0; echo v0.10.0'), '');
   assert.match(unpublished('exit 1'), /^failed/);
-  git('tag', 'v1.1.0', older);
-  assert.match(unpublished(''), /^failed.*the tag v1\.1\.0 is at/);
-  release('1.2.0', '1.1.0');
+  git('tag', 'v0.10.0', older);
+  assert.match(unpublished(''), /^failed.*the tag v0\.10\.0 is at/);
+  release('0.11.0', '0.10.0');
   assert.match(unpublished(''), /^failed.*has another version/);
 });
 

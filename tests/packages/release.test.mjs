@@ -5,8 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
+import { fingerprintsOf } from '../../web/package/npm/copy/lessons.mjs';
 import { emptyFolder, run } from './folders.mjs';
 
+const LESSONS = 'web/package/npm/copy/released-lessons.txt';
 const tree = emptyFolder();
 const git = (...words) => run('git', words, { cwd: tree });
 const read = (path) => readFileSync(join(tree, path), 'utf8');
@@ -27,6 +29,7 @@ for (const program of ['tools/setup', 'tools/build', 'build/cmake']) write(progr
 write('build/native/tests/golden/links/links', '#!/bin/sh\necho "$@"\n[ "$2" != "$BROKEN" ] || echo "?do=lost" >&2\n');
 write('tests/golden/links/programs.mjs', "console.log('links with programs');\n");
 for (const header of ['new/header', 'internal/header', 'partition/ring']) write(`core/${header}.hpp`, '');
+write(LESSONS, '');
 write('CHANGELOG.md', '## 100.0.0\n\nNewer.\n\n## 99.0.0\n\nOlder.\n\n## 98.0.0\n\n');
 git('init', '--quiet');
 git('config', 'user.name', 'test');
@@ -39,6 +42,14 @@ test('it refuses a wrong version and uncommitted changes', () => {
   write('notes.txt', 'mine');
   assert.match(release('99.0.0').stderr, /commit or remove.*notes\.txt/s);
   rmSync(join(tree, 'notes.txt'));
+});
+
+test('0.10.0 comes after 0.9.0', (t) => {
+  t.after(() => git('restore', 'tests/released/releases.txt'));
+  write('tests/released/releases.txt', '0.9.0 commit\n');
+  assert.match(release('0.10.0').stderr, /CHANGELOG.md has no entry/, 'it gets past the comparison');
+  write('tests/released/releases.txt', '0.9.0 commit\n0.10.0 commit\n');
+  assert.match(release('0.9.1').stderr, /must be higher than 0\.10\.0/);
 });
 
 test('it refuses a version whose changelog entry is missing or empty', () => {
@@ -60,6 +71,7 @@ test('it sets the version, records links and names, commits and tags', () => {
   assert.equal(read('tests/released/99.0.0/headers.txt'), 'new/header.hpp\n');
   assert.equal(read('tests/golden/links/99.0.0/cap-theorem.txt'), 'record cap-theorem\n');
   assert.equal(read('tests/golden/links/99.0.0/programs/write-a-node.txt'), 'links with programs\n');
+  for (const fingerprint of fingerprintsOf(read('dist/sims/paxos/index.md'))) assert.ok(read(LESSONS).includes(fingerprint));
   assert.ok(git('grep', '-l', 'sims/SIM/sheet.html', 'tests/released'));
   assert.match(release('99.0.0').stderr, /must be higher than 99\.0\.0/);
 });

@@ -12,6 +12,7 @@
 #include "stage/draw/view.hpp"
 #include "stage/draw/watched.hpp"
 #include "stage/narration/narrator.hpp"
+#include "stage/story/task_words.hpp"
 #include "stage/text/text.hpp"
 #include "tested_sims.hpp"
 
@@ -57,6 +58,13 @@ std::string spoken_text(const Session& session, const Control& control) {
          (control.kind == ControlKind::button ? play::state(session.model()) : "");
 }
 
+std::string story_reply(const Session& session) {
+  const TaskPlayer& player = session.tasks();
+  if (!player.is_in_task()) return {};
+  const TaskWords words = task_words(player);
+  return player.screen() == TaskPlayer::Screen::result ? words.sentence : words.note;
+}
+
 // Up to a full stop.
 std::size_t longest_sentence(std::string_view text) {
   std::size_t longest = 0;
@@ -98,6 +106,12 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
     check_names(sim->settings.replay_moves);
     check_names(sim->settings.start_over);
     check_names(sim->settings.change_view);
+    for (std::string_view rest = sim->things_to_try_need; !rest.empty();) {
+      std::string_view values = take_until(rest, '&');
+      const std::string_view mode = take_until(values, '=');
+      while (!values.empty())
+        CHECK_FALSE(session->model().controls().validate_text(mode, take_until(values, ',')));
+    }
     std::set<std::string_view> ids{"all", "none"};
     for (const Question& question : session->page().questions()) {
       INFO(sim->id << ", " << question.id);
@@ -131,11 +145,15 @@ TEST_CASE("Whatever is done is announced, briefly, and so is what follows", "[al
       // Of a model; the timeline's controls speak for themselves.
       const bool own = session->model().controls().find(control.id) == nullptr;
       play::Listener listener{*session};
+      const std::string old_reply = story_reply(*session);
       use(*session, control);
       // A run that starts over has a new model, with new controls.
       const std::string after = spoken_text(*session, *session->controls()[i]);
       listener.wait(15);
-      if (!own && before != after) CHECK_FALSE(listener.heard.empty());
+      // The story speaks its own reply to a move, so the announcer doesn't repeat it.
+      const std::string reply = story_reply(*session);
+      const bool story_replied = !reply.empty() && reply != old_reply;
+      if (!own && before != after) CHECK((story_replied || !listener.heard.empty()));
       CHECK(listener.heard.size() <= 5);
       for (const std::string& words : listener.heard) CHECK(words.size() <= Announcer::longest);
     }

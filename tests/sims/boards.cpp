@@ -256,3 +256,18 @@ TEST_CASE("The Simulation view fits both boards at the extremes of each control"
     }
   });
 }
+
+TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][boards]") {
+  check_each_board([](const Sim& sim, BoardCheck& check) {
+    if (sim.id != "replication-topology-comparison") return;
+    Session session{sim, 1};
+    session.play_freely();
+    for (const char* moves : {"test-latency", "leader-waits=yes", "test-reads", "reads-see=stale",
+                              "test-conflicts", "on-conflict=merge", "test-geography",
+                              "ben-in=new-york", "node-1=false", "node-2=false,node-3=false"}) {
+      REQUIRE_FALSE(session.follow({.commands = moves}));
+      REQUIRE_FALSE(session.advance(30));
+      check.observe(session);
+    }
+  });
+}

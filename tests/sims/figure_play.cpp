@@ -100,6 +100,14 @@ std::vector<std::string> Figure::follow_tour() {
   }
 }
 
+void Figure::accept_invitation() {
+  const std::optional<Command> move = invitation();
+  if (!move) FAIL(moves_ << ": there is no invitation after '" << said() << "'");
+  if (const auto error = give(*move)) FAIL(moves_ << as_logged(*move) << ": " << error->reason);
+  look();
+  settle();
+}
+
 void Figure::play_at_random(std::uint32_t seed, int moves) {
   constexpr std::array pauses{0.0, 0.1, 0.4, 1.0, 2.5, 10.0, 10.0};
   distributed::Generator rng{seed};
@@ -180,6 +188,10 @@ std::string Figure::said() const {
 
 Idea Figure::link() const {
   return Narrator{*session_}.idea();
+}
+
+std::optional<Command> Figure::invitation() const {
+  return Narrator{*session_}.invitation();
 }
 
 const std::vector<Canvas::OccupiedArea>& Figure::drawn() const {

@@ -54,9 +54,11 @@ class Figure {
   void wait(double seconds);
   /// Waits until the model is idle, or for `long_enough` if it never is.
   void settle();
-  /// Waits for each link and follows it, until none is left but the story's. Returns their labels.
-  /// More than three fail the test.
+  /// Waits for each link and follows it, until the figure invites a move or offers the story. Returns
+  /// their labels. More than three fail the test.
   std::vector<std::string> follow_tour();
+  /// Gives the invited command, and waits for its result.
+  void accept_invitation();
   /// Uses `controls`, targets and links, at rest, during animations and twice in a row. Ends settled.
   void play_at_random(std::uint32_t seed, int moves);
 
@@ -66,6 +68,7 @@ class Figure {
   std::string said() const;
   microsims::Idea link() const;
   bool offers_story() const { return link().commands == "story"; }
+  std::optional<microsims::Command> invitation() const;
   /// The scene's text and pieces, in the order of drawing.
   const std::vector<microsims::Canvas::OccupiedArea>& drawn() const;
   const std::vector<microsims::Canvas::Target>& targets() const;

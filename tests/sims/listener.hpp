@@ -27,12 +27,15 @@ class Listener {
       } else if (++calm_ == 2) {
         const std::string words = announcer_.speak();
         if (!words.empty()) heard.push_back(words);
+        const std::string offer = announcer_.speak_offer();
+        if (!offer.empty()) offers.push_back(offer);
       }
       session_->tick(0.25);
     }
   }
 
   std::vector<std::string> heard;
+  std::vector<std::string> offers;  // questions, invitations and links
 
  private:
   microsims::Session* session_;

@@ -13,12 +13,10 @@ using namespace microsims;
 
 namespace {
 
-// A disabled setting can't be set on a new model, so Reset doesn't keep its value.
 std::map<std::string, std::string> setting_values(const Session& session) {
   std::map<std::string, std::string> values;
   for (const Control& control : session.model().controls().all()) {
-    if (session.sim().settings.effect_of(control.id) && control.is_enabled())
-      values[control.id] = text_of(control.value());
+    if (session.sim().settings.effect_of(control.id)) values[control.id] = text_of(control.value());
   }
   return values;
 }
@@ -124,7 +122,7 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
       session->playback().set_speed(2);
 
       session->clear_run();
-      for (const auto& [id, value] : settings) CHECK(text_of(session->find(id)->value()) == value);
+      CHECK(setting_values(*session) == settings);
       CHECK(session->playback().speed() == 2);
       CHECK_FALSE(session->has_run_to_clear());
       CHECK(play::open(*sim, play::link_to(*session))->model().describe() ==
@@ -133,7 +131,7 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
       REQUIRE_FALSE(session->follow({.commands = std::string{story_command}}));
       CHECK(session->current_task() == session->task_ids().front());
       session->show_simulation();
-      for (const auto& [id, value] : settings) CHECK(text_of(session->find(id)->value()) == value);
+      CHECK(setting_values(*session) == settings);
 
       play::press(*session, "reset");
       CHECK(play::link_to(*session) == opening);

@@ -78,11 +78,19 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
     int ideas = 0;
     const auto observe = [&](const Session& session) {
       const StatusLine status = session.model().status_line();
-      if (!found.insert(status.news + status.idea.label).second) return;
-      INFO(sim->id << ": " << status.news << " " << status.idea.label << " at "
+      if (!found.insert(status.text() + status.idea.label).second) return;
+      INFO(sim->id << ": " << status.text() << " " << status.idea.label << " at "
                    << play::link_to(session));
       const auto lines = canvas.wrap_lines(status.news, line_width, TextSize::medium);
       REQUIRE_FALSE(lines.empty());
+      if (status.invitation) {
+        // The invitation is bold, and takes the place of the link.
+        const std::string rest = phrase({lines.back(), " ", status.words});
+        CHECK(lines.size() - 1 +
+                  canvas.wrap_lines(rest, line_width, TextSize::medium_strong).size() <=
+              2);
+        return;
+      }
       const float last = canvas.text_width(phrase({lines.back(), " "}), TextSize::medium) +
                          canvas.text_width(status.idea.label, TextSize::medium_strong);
       CHECK(lines.size() + (!status.idea.label.empty() && last > line_width) <= 2);
@@ -97,7 +105,7 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
     const auto session = play::open(*sim, "");
     for (int step = 0; step < 12; ++step) {
       const StatusLine status = Narrator{*session}.status_line();
-      if (status.idea.commands == story_command) break;
+      if (status.invitation || status.idea.commands == story_command) break;
       if (!status.idea.label.empty()) {
         REQUIRE_FALSE(session->follow(status.idea));
       } else if (play::can_follow(*session, status)) {
@@ -106,7 +114,8 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
       for (int i = 0; i < 60 && (observe(*session), session->model().moving()); ++i)
         REQUIRE_FALSE(session->advance(0.5));
     }
-    CHECK(ideas > 0);
+    // In Topology, the scorecard's rows are the tour.
+    CHECK((ideas > 0 || sim->id == "replication-topology-comparison"));
   }
 }
 
@@ -133,8 +142,10 @@ TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives n
       CHECK(gives_nothing);
       ++chips;
     }
-    // Nothing hangs on the nodes of Gossip.
-    CHECK((sim->id == "gossip-protocol-spread" ? chips == 0 : chips >= 2));
+    // Nothing hangs on the nodes of Gossip or Topology.
+    CHECK((is_listed(sim->id, "gossip-protocol-spread,replication-topology-comparison")
+               ? chips == 0
+               : chips >= 2));
   }
 }
 

@@ -186,6 +186,26 @@ TEST_CASE("The move that spends a budget is announced", "[all-sims][puzzles]") {
   }
 }
 
+TEST_CASE("Nothing is announced on top of a new step, its result or the recap",
+          "[all-sims][tasks][announcer]") {
+  for (const Sim* sim : tested_sims()) {
+    Session session{*sim, 1};
+    Announcer announcer{session};
+    const tasks::Task& step = sim->tasks().steps[1];
+    INFO(sim->id << ", " << step.texts.id);
+    play::open_task(session, step.texts.id);
+    CHECK(announcer.speak() == "");
+    for (int press = 0; session.tasks().screen() != TaskPlayer::Screen::result; ++press) {
+      REQUIRE(press < 3);
+      session.advance_story(0);
+      play::watch(session);
+    }
+    if (step.budget.most == 0) CHECK(announcer.speak() == "");
+    session.show_recap();
+    CHECK(announcer.speak() == "");
+  }
+}
+
 TEST_CASE("A task's sentences fit, and no solution drags on", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
     Session session{*sim, 1};

@@ -14,6 +14,7 @@ const said = [];
 let hear;
 globalThis.document = { documentElement: { dataset: {}, lang: 'en' }, querySelector: () => null };
 globalThis.frameElement = null;
+globalThis.addEventListener = () => {};
 globalThis.matchMedia = () => ({ addEventListener() {} });
 globalThis.location = { href: 'https://book.example/sims/main.html' };
 globalThis.window = {

@@ -37,6 +37,13 @@ fits("Write a Node's page, which includes the search for failing runs", 338, [wh
 
 fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map((name) => sharedFile(name))]]);
 
+// The page's typeface loads after its first move is possible, and comes on top of the budgets for a whole page.
+const fontFiles = (subset) => [subset, [400, 600].map((weight) => sharedFile(`inter-${subset}-${weight}.woff2`))];
+
+fits('the typeface', 17, [fontFiles('english')]);
+
+fits('the accented letters of the typeface', 20, [fontFiles('latin')]);
+
 fits(
   'what a translation adds before the first picture',
   8,

@@ -5,7 +5,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { json, text } from '../../web/generator/common/files.mjs';
+import { fingerprintsOf, isLesson } from '../../web/package/npm/copy/lessons.mjs';
 import { hashOf, RECORD } from '../../web/package/npm/copy/record.mjs';
+import { selectFiles } from '../../web/package/npm/copy/select.mjs';
+import { isNewer } from '../../web/package/npm/copy/version.mjs';
 import { newSite } from './new-site.mjs';
 
 const LESSON = 'paxos/index.md';
@@ -99,6 +102,86 @@ test('a record without hashes, as 0.8.0 wrote it, loses no edit', () => {
   assert.match(report, /Kept your version of these lessons:\n.*index\.md\n$/);
   assert.equal(saved(site, report, 'shared/embed.js'), 'mine');
   assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), 'mine');
+});
+
+test('without checksums, --keep-edits keeps a released lesson with a changed link, and names one that it replaces', () => {
+  const sheet = 'paxos/sheet.html';
+  const released = text('tests/site/paxos-sheet-0.8.0.html');
+  const site = newBook();
+  const current = site.read(sheet);
+  function upgrade(lesson) {
+    changeRecord(site, (record) => delete record.hashes);
+    site.write(sheet, lesson);
+    return site.copy('--keep-edits');
+  }
+  for (const edited of [
+    released.replace('task=forget', 'task=convert'),
+    released.replace('../shared/results.html', 'https://example.org/hand-in'),
+  ]) {
+    assert.match(upgrade(edited), /Kept your version of these lessons:\n.*sheet\.html/);
+    assert.equal(site.read(sheet).split('</head>')[1], edited.split('</head>')[1]); // the head gets the current styles
+  }
+  const report = upgrade(released);
+  assert.match(report, /Replaced these lessons.*\n.*paxos: sheet\.html\n/);
+  assert.deepEqual([site.read(sheet), saved(site, report, sheet)], [current, released]);
+});
+
+test('without a record, --keep-edits keeps only the edited lessons', () => {
+  const site = newBook();
+  rmSync(site.at(RECORD));
+  site.write('paxos/sheet.html', text('tests/site/paxos-sheet-0.8.0.html'));
+  site.write(LESSON, `${site.read(LESSON)}Mine`);
+  // Another language changes every page's menu.
+  assert.match(site.copy('--keep-edits', '--add=de'), /Kept these lessons.*\n.*paxos\/index\.md\n\n/);
+  assert.match(site.read('paxos/students.html'), /students\.de\.html/);
+});
+
+test("a lesson's fingerprints don't depend on the copy's choices", () => {
+  for (const choices of [
+    { sims: ['all'], languages: [], extras: ['lessons'], markdown: true },
+    { sims: ['specified'], languages: ['de'], extras: ['answers'], markdown: false },
+  ]) {
+    const lessons = [...selectFiles('dist/sims', choices, 'https://example.org/')].filter(([path]) => isLesson(path));
+    assert.ok(lessons.length);
+    for (const [path, lesson] of lessons)
+      assert.deepEqual(fingerprintsOf(lesson), fingerprintsOf(text(`dist/sims/${path}`)), path);
+  }
+});
+
+test('versions are ordered by their numbers', () => {
+  const versions = ['0.9.0', '0.9.2', '0.9.10', '0.10.0', '0.10.1', '1.0.0'];
+  for (const [i, one] of versions.entries())
+    for (const [j, other] of versions.entries()) assert.equal(isNewer(one, other), i > j, `${one}, ${other}`);
+});
+
+test('a copy from a newer release is replaced only with --downgrade', () => {
+  const site = newBook();
+  const original = snapshot(site);
+  assert.equal(JSON.parse(site.read(RECORD)).version, json('package.json').version);
+  changeRecord(site, (record) => {
+    record.version = '100.0.0';
+    record.choices.sims.push('a-later-sim');
+  });
+  const newer = snapshot(site);
+  assert.match(site.attempt('docs', '--add=de').stderr, /from version 100\.0\.0, which is newer.*--downgrade/);
+  assert.deepEqual(snapshot(site), newer);
+  site.copy('--downgrade');
+  assert.deepEqual(snapshot(site), original);
+  for (const version of ['0.2.0', undefined]) {
+    changeRecord(site, (record) => Object.assign(record, { version }));
+    site.copy();
+    assert.deepEqual(snapshot(site), original);
+  }
+});
+
+test('the undo of --remove brings back "all", and the files that only "all" has', () => {
+  const site = newSite();
+  site.copy('--sims=all', '--languages=all');
+  const before = snapshot(site);
+  for (const names of ['paxos,de', 'es']) {
+    site.copy(.../with only (.*)/.exec(site.copy(`--remove=${names}`))[1].split(' '));
+    assert.deepEqual(snapshot(site), before);
+  }
 });
 
 test('it lists what --sims removes, with an option that brings it back', () => {

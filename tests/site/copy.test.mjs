@@ -6,6 +6,7 @@ import { cpSync, existsSync, readdirSync, rmSync, statSync, symlinkSync } from '
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { json, text } from '../../web/generator/common/files.mjs';
+import { inlineFontRules } from '../../web/generator/common/typeface.mjs';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 import { RECORD } from '../../web/package/npm/copy/record.mjs';
 import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
@@ -26,10 +27,11 @@ test('the five take at most 3 MB and 70 files, with no lesson, translation or of
   for (const id of SIM_IDS) assert.equal(files.some((path) => path.includes(id)), SPECIFIED.includes(id), id);
 });
 
-test('an offline page is under 1 MB, except with the editor', (t) => {
+test('an offline page is under 1 MB plus its typeface, except with the editor', async (t) => {
+  const typeface = (await inlineFontRules()).length; // budgets.test.mjs limits this
   const sizes = SIM_IDS.filter((id) => id !== 'write-a-node').map((id) => [id, statSync(`dist/sims/${id}/offline.html`).size]);
   t.diagnostic(sizes.join(' '));
-  assert.deepEqual(sizes.filter(([, bytes]) => bytes >= 1e6), []);
+  assert.deepEqual(sizes.filter(([, bytes]) => bytes >= 1e6 + typeface), []);
 });
 
 test('it prints an iframe for each sim, with its height and the path for that kind of site', () => {
@@ -87,6 +89,25 @@ test('it accepts names as people type them', () => {
   const title = json('sims/coordination_service/texts.json').title;
   const report = newSite().copy('--dry-run', '--sims=Paxos,', `${title},`, 'sims/cap_theorem/', ',quorum-calculator/,', '--languages', 'ES,de-AT');
   assert.match(report, /--sims=paxos,coordination-service,cap-theorem,quorum-calculator --languages=es,de\)/);
+});
+
+test('it accepts a list whose commas PowerShell turned into spaces', () => {
+  const title = json('sims/coordination_service/texts.json').title;
+  const report = newSite().copy('--dry-run', `--sims=specified ${title} sims/paxos sims/cap-theorem`, '--languages=de-AT es', '--add=lessons offline');
+  assert.match(report, /--sims=specified,coordination-service,paxos,cap-theorem --languages=de,es --lessons --offline\)/);
+  assert.match(newSite().attempt('docs', '--sims=paxos raft').stderr, /no sim "paxos raft"/);
+});
+
+test("if the author's file is in the way, it suggests only options that work", () => {
+  const site = newSite();
+  const advice = (...options) => /by adding (.*)/.exec(site.attempt('docs', ...options).stderr)?.[1].split(' ');
+  site.write('paxos/main.html');
+  assert.match(site.copy('--dry-run', ...advice('--languages=de')), /--sims=specified,.* --languages=de\)/);
+  assert.equal(advice('--sims=paxos'), undefined);
+  for (const option of ['--sims=paxos,cap-theorem', '--add=paxos']) site.copy(option, ...advice(option));
+  assert.equal(site.read('paxos/main.html'), 'mine');
+  site.write('shared/results.html');
+  assert.match(site.attempt('docs', '--add=lessons,quorum-calculator').stderr, /Rename what is yours\n$/);
 });
 
 test('the README and the manual show the iframe that it prints', () => {
@@ -215,7 +236,7 @@ test("it doesn't copy the build onto itself", () => {
 });
 
 test('in a clone, it checks its arguments before it builds', () => {
-  const { status, stdout, stderr } = spawnSync('node', ['web/package/copy.mjs', emptyFolder(), '--sims=raft'], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync('node', ['tools/copy.mjs', emptyFolder(), '--sims=raft'], { encoding: 'utf8' });
   assert.deepEqual([status, stdout], [1, '']);
   assert.match(stderr, /no sim "raft"; choose from .*leader-election/);
 });

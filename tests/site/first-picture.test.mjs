@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import zlib from 'node:zlib';
 import { loadAbout } from '../../web/generator/common/about.mjs';
 import { bundle } from '../../web/generator/common/bundle.mjs';
 import { openLink } from '../../web/generator/engine/engine.mjs';
@@ -37,7 +38,7 @@ globalThis.XMLHttpRequest = class {
   overrideMimeType() {}
   send() {
     asked.push(this.part);
-    this.responseText = Array.from(bytesOf(this.part), (byte) => String.fromCharCode(byte < 128 ? byte : 0xf700 + byte)).join('');
+    this.responseText = Buffer.from(new Uint16Array(bytesOf(this.part)).map((byte) => (byte < 128 ? byte : 0xf700 + byte)).buffer).toString('utf16le');
   }
 };
 const code = await bundle('web/module/parts.ts', { minify: false, format: 'esm' });
@@ -52,8 +53,9 @@ async function wholePage() {
   return { pictures, ...(await windowFactory(script, noteIn(pictures))((imports) => WebAssembly.instantiate(wholeModule, imports))) };
 }
 
-const noteIn = (pictures) => ({ data, width, height }) =>
-  pictures.push(`${width} ${height} ${createHash('sha1').update(data).digest('hex')}`);
+/** Node.js has CRC-32, which is several times as fast, from version 20.15. */
+const hashOf = zlib.crc32 ?? ((data) => createHash('sha1').update(data).digest('hex'));
+const noteIn = (pictures) => ({ data, width, height }) => pictures.push(`${width} ${height} ${hashOf(data)}`);
 
 const movesParts = (id) => ['moves', `${id}-moves`];
 const laterParts = (id) => [...movesParts(id), 'more', `${id}-more`];

@@ -1,28 +1,31 @@
-// The checker's reading and judging of hand-ins. tests/web/check.spec.ts covers its page and its worker.
+// The checker's reading and judging of hand-ins that have no code.
+// tests/web/check.spec.ts covers its page and its worker.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { openLink } from '../../web/generator/engine/engine.mjs';
+import { engine, lessons, outcomesOf, phrases, read } from './checker.mjs';
 import { MANGLERS, quote, recorded, wrap } from './mail.mjs';
-import { load, newEngine } from './play.mjs';
+import { load } from './play.mjs';
 
-const { parseHandIns } = await load('web/site/check/parse.ts');
+const { decodeMail } = await load('web/site/check/mail.ts');
+const { patternsFor } = await load('web/site/check/phrases.ts');
+const { parseTexts } = await load('web/site/check/parse.ts');
 const { compareWithLesson } = await load('web/site/check/compare.ts');
-const { judge } = await load('web/site/check/judge.ts');
 const { isCutShort } = await load('web/page/api/cut-short.ts');
 const { pack } = await load('web/node/link.ts');
-const engine = await newEngine();
 
-const page = readFileSync('dist/sims/shared/results.html', 'utf8');
-const [lessons, phrases] = ['outlines', 'phrases'].map((id) =>
-  JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(page)[1]),
-);
-
-const parse = (text) => parseHandIns(text, phrases);
+const patterns = patternsFor(phrases);
+const parse = (text) =>
+  parseTexts(decodeMail(text), patterns).map(({ name, date, isCutShort, sections }) => ({
+    name,
+    date,
+    isCutShort,
+    sections,
+  }));
+const flagsIn = async (text) => (await read(text)).map(({ name, problem }) => [name, problem]);
 const worksIn = (text) =>
   parse(text).flatMap(({ sections }) => sections.map((each) => compareWithLesson(each, lessons)));
-const outcomesOf = ({ puzzles }) => puzzles.map(({ outcome, replay }) => outcome ?? judge(engine, replay));
 const withoutSpaces = (data) =>
   JSON.parse(JSON.stringify(data, (_, value) => (typeof value === 'string' ? value.replace(/\s/g, '') : value)));
 
@@ -49,6 +52,12 @@ for (const [tag, name] of Object.entries({ en: 'Ada Lovelace', de: 'Jürgen Wei�
       ],
     );
     assert.equal(quorum.answers[2].answer, '<img src=x> &amp; N=50\n\n- a list');
+  });
+
+  test(`${tag}: neither mail nor a reworded title gets a hand-in flagged`, async () => {
+    for (const [how, mangle] of Object.entries(MANGLERS))
+      assert.deepEqual({ [how]: await flagsIn(mangle(text)) }, { [how]: [[name, undefined]] });
+    assert.deepEqual(await flagsIn(text.replace(/^[^·]*/, 'Lab report ')), [[name, undefined]]);
   });
 
   test(`${tag}: mail changes nothing but white space`, () => {
@@ -118,19 +127,46 @@ test('a wrapped answer gets its own lines back', () => {
   assert.deepEqual(worksIn(quote(wrap(english, 72)))[0].answers, worksIn(english)[0].answers);
 });
 
-test('part of a hand-in is read as far as it goes', () => {
-  const start = english.slice(0, english.indexOf(resize));
-  assert.deepEqual(
-    parse(`${start}\n${quote(english)}`).map((each) => each.isCutShort),
-    [true, false],
-  );
-  assert.deepEqual(outcomesOf(worksIn(wrap(`${survive}\n${resize}`, 72))[0]), ['solved', 'solved', 'not_listed']);
-  const [{ answers }] = worksIn(english.replace(/^> /gm, ''));
-  assert.deepEqual(
-    answers.filter(({ answer }) => !answer).map(({ question }) => question[0]),
-    ['4'],
-  );
-  assert.deepEqual(parse('Hello, see https://school.example/'), []);
+test("a hand-in that doesn't add up is flagged, with its text and its replays", async () => {
+  const cases = [
+    [english.replaceAll('\n', '   '), 'wrong_structure'],
+    [english.replace(/- Fool.*\n/, ''), 'wrong_totals'],
+    [english.replace(/Paxos.*\n.*\n/, ''), 'wrong_totals'],
+    [english.replace('0 steps', '4 steps'), 'wrong_totals'],
+    [english.replace(/^\d\. /gm, ''), 'wrong_structure'],
+    [english.replace(/^\d\. /gm, '1. '), 'wrong_structure'],
+    [english.replace(/^> /gm, ''), 'wrong_structure'],
+    [english.replace('\n\n5.', ' 5.'), 'wrong_structure'],
+    [english.slice(0, english.indexOf(` ${resize}`)), 'incomplete'],
+  ];
+  for (const [text, problem] of cases) {
+    const [handIn, ...others] = await read(text);
+    assert.deepEqual([handIn.problem, handIn.text, others], [problem, text, []]);
+    assert.deepEqual(
+      handIn.works.flatMap(outcomesOf),
+      text.match(/http/g).map(() => 'solved'),
+    );
+  }
+  assert.deepEqual(await flagsIn(recorded('every-puzzle')), [['Sam', undefined]]);
+  assert.deepEqual(await read('Hello, see https://school.example/'), []);
+});
+
+test("a hand-in without its last sentence doesn't get the next one's work", async () => {
+  const followedBy = (text) => flagsIn(english.replace(/.*$/, '') + text);
+  const ada = ['Ada Lovelace', 'incomplete'];
+  const grace = recorded('program');
+  assert.deepEqual(await followedBy(quote(grace)), [ada, ['Grace', undefined]]);
+  assert.deepEqual(await followedBy(grace.replace(/.*/, '')), [ada, ['', 'incomplete']]);
+  assert.deepEqual(await followedBy(grace.replace(/.*\n\n.*/, '')), [['Ada Lovelace', 'wrong_totals']]);
+});
+
+test('links by themselves are replayed, without the greeting after them', async () => {
+  const shared = survive.replace('#', '?').replace('&play=1', '');
+  for (const greeting of ['\nThanks,\nAda', '\n\nthanks', ' Cheers!', '\n-- \nAda', '\nada@school.example']) {
+    const [{ works }] = await read(wrap(`${resize}\n${shared}${greeting}`, 72));
+    assert.deepEqual(outcomesOf(works[0]), ['solved', 'solved'], greeting);
+    assert.equal(works[0].puzzles[1].replay.link.query, shared.split('?')[1]);
+  }
 });
 
 test('a sim recognizes a replay link that is cut short, and no whole link', () => {

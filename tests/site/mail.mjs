@@ -1,6 +1,7 @@
 // Hand-ins that were copied from release 0.8.0, and what mail does to them.
 
 import { readFileSync } from 'node:fs';
+import { marked } from 'marked';
 
 /** @param {string} name  a language, "program" or "every-puzzle" */
 export const recorded = (name) => readFileSync(`tests/released/0.8.0/hand-ins/${name}.txt`, 'utf8');
@@ -51,4 +52,25 @@ export const MANGLERS = {
       `https://defense.example/v2/url?u=${encodeURIComponent(url).replaceAll('-', '%2D').replaceAll('%2F', '_').replaceAll('%', '-')}&d=Dw`,
   ),
   'Proofpoint 3': eachLink((url) => `https://defense.example/v3/__${url.replace('#', '*')}__;Iw!!abc$`),
+};
+
+/** @param {string} text */
+const escaped = (text) =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll("'", '&#39;');
+
+/** What learning platforms and editors do. Only a code has to survive these. @type {Record<string, (text: string) => string>} */
+export const EXPORTS = {
+  'three spaces for a line break': (text) => text.replaceAll('\n', '   '),
+  'on one line': (text) => text.replace(/\s+/g, ' '),
+  'without line breaks': (text) => text.replaceAll('\n', ''),
+  CSV: (text) => `\ufeffID;Online text;Grade\r\nParticipant 17;"${text.replaceAll('"', '""')}";100\r\n`,
+  'a cell for each line': (text) => text.replaceAll('"', '""').replace(/^.*$/gm, '"$&",,'),
+  JSON: (text) => JSON.stringify({ body: text }),
+  'HTML with line breaks': (text) => escaped(text).replaceAll('\n', '<BR>\n'),
+  'HTML from Word': (text) =>
+    escaped(text).replace(/^.*$/gm, '<p class=MsoNormal><span style="font:12pt Arial">$&&#160;<o:p></o:p></span></p>'),
+  'Markdown as HTML': (text) => marked.parse(text, { async: false }),
+  'rendered Markdown': (text) => text.replace(/^(\d+\.|[->*]) /gm, ''),
+  'without numbers': (text) => text.replace(/^\d+\. /gm, ''),
+  'escaped Markdown': (text) => text.replace(/[-*_.#>]|$/gm, '\\$&'),
 };

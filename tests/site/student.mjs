@@ -63,13 +63,20 @@ function look(id, sim, { said, with: values, once, mean, share, ...condition }) 
 /** Lets the sim go on, even if it waits for a person. False if nothing moves any more. */
 function watch(sim, seconds) {
   const { now } = sim;
+  const movesWithin = (patience) => {
+    for (let waited = 0; waited < patience && sim.now <= now; waited += seconds) sim.wait(seconds);
+    return sim.now > now;
+  };
+  // Listing the controls costs far more than waiting, so this happens only before and after a wait.
+  const resumeIfPaused = () => {
+    const isPaused = sim.controls().some(({ id, value }) => id === 'pause' && value);
+    if (isPaused) sim.set('pause', false);
+    return isPaused;
+  };
+  if (movesWithin(seconds)) return true;
+  resumeIfPaused();
   // The run also stands still while a sentence is read.
-  for (let waited = 0; waited < LONGEST_READING; waited += seconds) {
-    sim.wait(seconds);
-    if (sim.now > now) return true;
-    if (sim.controls().find(({ id }) => id === 'pause')?.value) sim.set('pause', false);
-  }
-  return false;
+  return movesWithin(LONGEST_READING) || (resumeIfPaused() && movesWithin(LONGEST_READING));
 }
 
 /** A student can only press visible controls: those of Experiments need it to be open. */

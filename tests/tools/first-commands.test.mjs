@@ -10,7 +10,7 @@ const { BOOK, SERVED } = process.env;
 
 const MAIN_BUTTONS = {
   'consistent-hash-ring': 'Add Node',
-  'replication-topology-comparison': 'Compare All',
+  'replication-topology-comparison': 'Simulate Write',
   'quorum-calculator': 'Simulate Write',
   'split-brain-scenario': 'Partition Network',
   'gossip-protocol-spread': 'Start Gossip',

@@ -3,7 +3,7 @@
 // (tests/sims/all_sims.cpp), and the contrast of the pictures (tests/sims/stage/draw/theme.cpp).
 
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from './shared-tab';
 import { advance, button, controls, followStory, LAG, openDialog, openHelp, openLinks, openSettings, openSim, openStory, openTab, picture, settle, SIMS, state, storyAction, switchTo, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { fill, sentence, plain } from '../sentence.mjs';
 import gossip from '../../sims/gossip_protocol_spread/texts.json';
@@ -182,13 +182,14 @@ test('a dragged slider is announced once', async ({ page }) => {
 
 test('a new user learns what the sim is, what it shows, what can be done and what to try', async ({ page }) => {
   await openStory(page);
-  const summary = page.getByRole('region', { name: 'Summary' });
-  const words = await page.evaluate(() => microsim.describe());
+  const summary = page.locator('.summary');
   const about = (await page.locator('meta[name=description]').getAttribute('content'))!;
-  await expect(summary.getByRole('paragraph')).toHaveText([about, words]);
+  await expect(summary.getByRole('paragraph')).toHaveText(about);
+  await expect(summary.getByRole('heading')).toHaveText(fill(reader.summary, { sim: texts.title }));
+  expect((await summary.getByRole('listitem').allTextContents()).join(' ')).toBe(await page.evaluate(() => microsim.describe()));
   await expect(storyAction(page)).toHaveAccessibleName(stage.task_do_it);
   await expect(target(page, 'deliver-1')).toHaveAccessibleName(fill(texts.deliver_price, { price: '$5', number: 1 }));
-  await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(words);
+  await expect(page.getByRole('img', { name: texts.title, exact: true })).toHaveAccessibleDescription(''); // or the summary would be read twice
   await expect(page.getByRole('main')).toHaveCount(1);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(texts.title);
   await switchTo(page, 'simulation');
@@ -324,7 +325,7 @@ test('a person can switch from the picture to words, keeps the chosen speed, and
   await expect(page.locator('#words')).toContainText(sentence(texts.told_read_stale));
   await openTab(page, 'scene');
   await page.locator('.spots [data-id="node-2-down"]').getByRole('checkbox').check();
-  await expect(page.locator('#words')).toContainText(fill(texts.replicas_down, { down: 1 }));
+  await expect(page.locator('#words')).toContainText(fill(texts.told_down, { count: 1, numbers: 2 }));
   await openLinks(page);
   await page.getByRole('link', { name: manual.with_picture }).click();
   await expect(page.locator('#canvas')).toBeVisible();

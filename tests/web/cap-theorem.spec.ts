@@ -1,6 +1,6 @@
 // CAP and PACELC, played through on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, pressAndAdvance, settle, simPage } from './sim';
 import texts from '../../sims/cap_theorem/texts.json';
 

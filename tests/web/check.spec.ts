@@ -41,7 +41,7 @@ test('hand-ins get their verdicts from this copy alone, and their text stays tex
   await expect(page.locator('#checked li:first-child')).toHaveClass([
     'solved',
     'solved',
-    'unsolved',
+    'by_hand',
     'solved',
     'damaged',
     'solved',
@@ -49,7 +49,7 @@ test('hand-ins get their verdicts from this copy alone, and their text stays tex
   await expect(page.locator('.tally .unsaved')).toHaveCount(2);
   await expect(page.locator('.work').first().locator('dd')).toHaveText([
     /./,
-    site['check.script.unanswered'],
+    site['check.script.no_answer_found'],
     /^<img src=x> &amp;/,
   ]);
   for (const origin of await page
@@ -60,6 +60,25 @@ test('hand-ins get their verdicts from this copy alone, and their text stays tex
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await page.setViewportSize({ width: 320, height: 600 });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});
+
+test('a code survives an export, and what is damaged or unclear gets no grade', async ({ page }) => {
+  const coded = readFileSync(join(ROOT, 'tests/site/hand-in-code-01.txt'), 'utf8');
+  const wrongChecksum = coded.replace(/\w(?=(\s?\w){9}0MSEND)/, (digit) => (digit === 'A' ? 'B' : 'A'));
+  await check(page, [coded, wrongChecksum, recorded('en')].map((text) => text.replaceAll('\n', '   ')).join('\n'));
+  const handIns = page.locator('#checked article');
+  await expect(handIns).toHaveCount(3);
+  await expect(handIns.first().locator('.solved')).toHaveCount(3);
+  await expect(handIns.first().locator('.unanswered').first()).toHaveText(site['check.script.unanswered']);
+  await expect(handIns.locator('.unsaved strong')).toHaveText([
+    site['check.script.damaged'],
+    site['check.script.by_hand'],
+  ]);
+  for (const flagged of [handIns.nth(1), handIns.nth(2)]) {
+    await expect(flagged.locator('li')).toHaveClass(['by_hand', 'by_hand', 'by_hand']);
+    await expect(flagged.getByText('With seven replicas')).toBeVisible();
+  }
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });
 
 test('the worker can judge every sim', async ({ page }) => {

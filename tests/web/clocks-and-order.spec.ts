@@ -1,6 +1,6 @@
 // Plays through Clocks and Ordering on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, chooseBy, described, settle, simPage } from './sim';
 import { sentence } from '../sentence.mjs';
 import texts from '../../sims/clocks_and_order/texts.json';

@@ -1,6 +1,6 @@
 // Consistency Levels: the scene, the controls and the experiments on its page.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { PNG } from 'pngjs';
 import { centerOf } from './pointers';
 import { advance, controls, LIGHT, pressAndAdvance, settle, simPage, target } from './sim';

@@ -1,6 +1,6 @@
 // The specification of the Consistent Hash Ring, played through on its page.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import {
   advance, button, controls, described, frames, paint, pressAndAdvance, pressBy, settle, showChips, simPage, slideBy,
   target, type Part,
@@ -118,6 +118,26 @@ test('dragging the new node onto the ring takes keys from one neighbor', async (
   const { nodes } = await state(page);
   expect(nodes[5]!.tokens[0]).toBeCloseTo(200);
   expect(nodes.map(({ keys }) => keys)).toEqual([2, 1, 2, 3, 2, 2]);
+});
+
+test('at two virtual nodes, the tour hands over to the slider', async ({ page }) => {
+  await open(page, '?seed=1&do=add-node@0,compare-hash-mod@5&at=20');
+  await page.getByRole('button', { name: texts.idea_two_vnodes }).press('Enter');
+  await expect(page.locator('#sentence')).toContainText(texts.move_slider);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('End');
+  await expect(page.locator('.idea')).toHaveText(texts.idea_by_hand);
+});
+
+test('the invited node can be placed, and placed again, with the keyboard', async ({ page }) => {
+  await open(page, '?seed=1&do=add-node@0,vnodes=50@5,vnodes=1@5&at=5');
+  for (const [degrees, answer] of [[310, texts.relief_wrong_arc], [160, texts.relieved]] as const) {
+    await target(page, 'place-7').press('Enter');
+    await target(page, `place-7=${degrees}`).press('Enter');
+    await expect.poll(async () => (await state(page)).nodes[6]?.tokens[0]).toBeCloseTo(degrees);
+    await advance(page, 10);
+    await expect(page.locator('#sentence')).toContainText(sentence(answer, { node: 'G' }));
+  }
 });
 
 test.describe('with a finger', () => {

@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { button, controls, frames, openHelp, openSim, pressAndAdvance, settle, state } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 

@@ -1,6 +1,6 @@
 // Distributed Locks, played on its page.
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page, test } from './shared-tab';
 import { advance, button, described, settle, simPage, tabTo } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import texts from '../../sims/coordination_service/texts.json';

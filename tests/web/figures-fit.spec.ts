@@ -1,6 +1,6 @@
 // The five figures where people read them: half scrolled into a window, on a sideways phone and on paper.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import texts from '../../web/controls/texts.json';
 import { openDialog, openHost, openPlain, openSettings, openTab, SITE, SPECIFIED } from './sim';
 
@@ -73,7 +73,7 @@ test('the keyboard keeps its place after Settings and after the story', async ({
   await openPlain(page);
   await page.locator('.dots').press('Enter');
   await page.locator('.settings-opener').press('Enter');
-  await expect(page.locator('#settings')).toBeFocused();
+  await expect(page.getByRole('button', { name: texts.close_settings })).toBeFocused();
   await page.getByRole('button', { name: texts.close_settings }).press('Enter');
   await expect(page.locator('#settings')).toBeHidden();
   await expect(page.locator('.dots')).toBeFocused();
@@ -87,7 +87,7 @@ for (const [id, query, presses] of [
   ['consistent-hash-ring', '', ['add-node']],
   ['gossip-protocol-spread', '?fanout=3', ['start']],
   ['quorum-calculator', '?w=2', ['simulate-write', 'simulate-read']],
-  ['replication-topology-comparison', '', ['write-all']],
+  ['replication-topology-comparison', '', ['test-conflicts']],
   ['split-brain-scenario', '', ['partition']],
 ] as const) {
   test(`untouched, ${id} prints a result of its own settings that fills its frame`, async ({ page }) => {

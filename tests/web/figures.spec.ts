@@ -1,7 +1,10 @@
 // The five specified sims as figures in a book: what they show at first, and how they fit into their host.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import { PNG } from 'pngjs';
+import quorum from '../../sims/quorum_calculator/texts.json';
+import stage from '../../sims/stage/texts.json';
+import { fill } from '../sentence.mjs';
 import texts from '../../web/controls/texts.json';
 import { commands, openHost, openPlain, openSettings, QUORUM, settle, showChips, SITE, SPECIFIED, state, target, untilReady, widget } from './sim';
 import { isDark } from './site';
@@ -70,7 +73,7 @@ test('chips appear after a tap on a node, a Tab into the scene or a choice in th
   expect(await isChip()).toBe(true);
 });
 
-test('the status line offers the next idea as a link that does it', async ({ page }) => {
+test('the status line leads through a tour of links, and then invites a move in the scene', async ({ page }) => {
   await openPlain(page, '?paused=1');
   const idea = page.locator('.idea');
   await expect(idea).toHaveCount(0);
@@ -81,6 +84,24 @@ test('the status line offers the next idea as a link that does it', async ({ pag
     await idea.click();
   }
   expect(await state(page)).toMatchObject({ consistent: false, lastRead: { stale: true } });
+
+  const finish = async () => {
+    await page.evaluate(() => microsim.advance(10));
+    await settle(page);
+  };
+  await finish();
+  await idea.click();
+  await finish();
+  await expect(page.locator('#sentence')).toContainText(quorum.invite_crashes);
+  for (const number of [1, 2, 3]) {
+    await expect(idea).toHaveCount(0);
+    await target(page, `node-${number}-down`).click();
+    await expect(page.locator('#sentence')).toContainText(fill(quorum.node_crashed, { number }));
+    await idea.click();
+    await finish();
+  }
+  expect(await state(page)).toMatchObject({ outcome: 'write-failed' });
+  await expect(idea).toHaveText(stage.story_start);
 });
 
 test('a specified button returns from Experiments to the scene that it animates', async ({ page }) => {

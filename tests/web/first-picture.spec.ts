@@ -146,7 +146,7 @@ test('the story’s button works before the module has loaded, and nothing moves
   await untilReady(page);
   await page.evaluate(() => microsim.advance(60));
   expect(await page.evaluate(() => microsim.story().steps.map(({ done }) => done).slice(0, 2))).toEqual([true, false]);
-  await expect(storyAction(page)).toBeFocused();
+  await expect(page.locator('.card h2')).toBeFocused();
   expect(await places()).toEqual(before);
 });
 

@@ -1,6 +1,6 @@
 // Dragging an envelope. one-touch.spec.ts covers each board's other gestures, and hands-on.spec.ts the story around a task.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { centerOf, moved, Pointer } from './pointers';
 import { commands, openStory, settle } from './sim';
 import stage from '../../sims/stage/texts.json';

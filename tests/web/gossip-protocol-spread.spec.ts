@@ -1,6 +1,6 @@
 // The specification of Gossip Protocol Spread, played through on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, described, paint, pressAndAdvance, settle, openPlain, openSettings, simPage, target } from './sim';
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
@@ -17,6 +17,7 @@ interface GossipState {
   nodes: { id: string; status: 'down' | 'unknown' | 'new' | 'spread' }[];
   history: number[];
   messages: number;
+  trace?: string[];
 }
 
 const [, , ORANGE, , GREEN, RED] = colors.light.pieces.map(({ fill }) => Number.parseInt(fill.slice(1), 16));
@@ -114,15 +115,19 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await settle(page);
 });
 
-test('after convergence, the status line leads to another fanout, 1,000 nodes and the story', async ({ page }) => {
+test('after convergence, the status line leads to another fanout, larger clusters, a trace and the story', async ({ page }) => {
   await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
   await pressAndAdvance(page, 'start', 60);
-  for (const [idea, total] of [[sentence(texts.idea_fanout, { fanout: 4 }), 11], [texts.idea_scale, 999]] as const) {
-    await page.getByText(idea, { exact: true }).click();
+  for (const [idea, total] of [[sentence(texts.idea_fanout, { fanout: 4 }), 11], [texts.idea_hundred, 99], [texts.idea_scale, 999]] as const) {
+    await page.getByRole('button', { name: idea, exact: true }).click();
     await expect.poll(async () => (await state(page)).total).toBe(total);
     await advance(page, 60);
     expect(await state(page)).toMatchObject({ informed: total, running: false });
   }
+  await expect(page.getByText(texts.invite_trace).first()).toBeVisible();
+  await settle(page);
+  await page.getByRole('button', { name: sentence(texts.touch_trace) }).first().press('Enter');
+  await expect.poll(async () => (await state(page)).trace?.length ?? 0).toBeGreaterThan(1);
   await button(page, stage.story_start).click();
   await expect(page.locator('.page')).toHaveAttribute('data-view', 'story');
 });

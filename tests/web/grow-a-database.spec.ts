@@ -1,6 +1,6 @@
 // Grow a Database: the game, played on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, described, settle, simPage, tabTo } from './sim';
 import texts from '../../sims/grow_a_database/texts.json';
 

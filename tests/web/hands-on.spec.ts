@@ -1,6 +1,6 @@
 // A hands-on story in the page, played on the Quorum Calculator. The native tests check what each story says.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, commands, frames, openRecap, openSim, openStory, openTask, picture, QUORUM, settle, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
@@ -101,7 +101,8 @@ test('a wrong move gets a reason, Undo takes it back, and a result is announced'
   await button(page, texts.story_restart).click();
   expect(await commands(page)).toBe(before - 3);
   await page.evaluate(() => (microsim.set('r', 2), microsim.press('simulate-stale-read'), microsim.advance(9)));
-  await expect(page.locator('#narration')).toHaveText(plain(quorum.shrink_result, { name: 'Ann', old: '$4', sum: 5 }));
+  const next = plain(stage.story_next, { title: await page.evaluate(() => microsim.story().steps[3]!.title) });
+  await expect(page.locator('#narration')).toHaveText(`${plain(quorum.shrink_result, { name: 'Ann', old: '$4', sum: 5 })} ${next}`);
 });
 
 test('a reload keeps the place, Reset keeps finished steps, and a new tab keeps them and solved puzzles', async ({ page, context }) => {

@@ -30,7 +30,7 @@ async function watchClipboard(page: Page): Promise<(where: Page | Frame) => Prom
   await page.addInitScript(() => (navigator.clipboard.writeText = async (copied) => void Object.assign(window, { copied })));
   return async (where) => {
     await where.getByRole('button', { name: report.results_copy }).click();
-    await expect(where.getByRole('status').getByText(report.results_copied)).toBeVisible();
+    await expect(where.locator('[aria-live]').getByText(report.results_copied)).toBeVisible();
     return where.evaluate('copied');
   };
 }
@@ -81,6 +81,7 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await solveResize(await follow(page, 'a[href$="task=resize"]'));
   await expect(page.locator('[data-puzzle=resize]')).toHaveText(site['lesson.script.solved']);
   await expect(page.locator('[data-puzzle=survive]')).toBeEmpty();
+  await expect(page.getByText(report.results_embedded)).toBeHidden();
   await expect(page.locator('.task textarea')).toHaveCount(3);
   await page.locator('#questions summary').click();
   await page.locator('#questions textarea').last().fill('Last');
@@ -106,9 +107,12 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await expect(verdict(teacher)).toHaveText(texts.story_solved, { timeout: 30_000 });
   expect(await state(teacher)).toMatchObject({ w: 5, r: 1, lastRead: { stale: true } });
   await teacher.goto(new URL(`${RESULTS}#check`, url).href);
-  await teacher.getByLabel(site['check.paste']).fill(text);
+  await teacher.getByLabel(site['check.paste']).fill(text.replaceAll('\n', '   '));
   await button(teacher, site['check.button']).click();
   await expect(teacher.locator('#checked .solved a')).toHaveAttribute('href', `../quorum-calculator/main.html${new URL(url).hash}`);
+  await expect(teacher.locator('#checked bdi')).toHaveText('Ada <L>');
+  expect(await teacher.locator('#checked dd:not(.unanswered)').allInnerTexts()).toEqual([answer, 'Last']);
+  await expect(teacher.locator('#checked .unsaved')).toHaveCount(0);
   await teacher.goto(new URL(RESULTS, url).href);
   await expect(teacher.locator('#total'), 'watching and checking earn nothing').toHaveText(report.results_nothing);
   await teacher.close();
@@ -147,8 +151,9 @@ test("work in another site's frame is handed in from there, and the replay of a 
   await frame.getByRole('button', { name: texts.recap_results }).click();
   await frame.getByLabel(report.results_name).fill('Ada');
   await frame.getByLabel(report.results_written).fill('N = 2f + 1');
+  await expect(frame.getByText(report.results_embedded)).toBeVisible();
   const text = await copy(frame);
-  expect(text).toMatch(/Ada.*0 of 5 steps, 1 of 3 puzzles.*\n> N = 2f \+ 1\n/s);
+  expect(text).toMatch(/Ada.*0 of 5 steps, 1 of 3 puzzles.*\n> N = 2f \+ 1\n.*0MSEND$/s);
   expect((await new AxeBuilder({ page }).include(['iframe', '#help']).analyze()).violations).toEqual([]);
 
   const teacher = await browser.newPage();
@@ -207,6 +212,7 @@ test('in a frame that can store nothing, work survives the worksheet, Back and a
   await page.goto(host);
   const students = page.frame('course')!;
   const box = students.getByLabel(report.results_answer).first();
+  await expect(students.getByText(report.results_embedded)).toBeVisible();
   await box.fill('Seven');
   await untilReady(page.frame('sim')!);
   await page.frame('sim')!.locator('[data-task=resize]').dispatchEvent('click');

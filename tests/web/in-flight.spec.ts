@@ -1,6 +1,6 @@
 // The list of messages in flight, where each one can be dropped, delayed or duplicated while the sim is paused.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, openSim, openTab, pressAndAdvance, settle, tabTo } from './sim';
 import { sentence } from '../sentence.mjs';
 

@@ -1,6 +1,6 @@
 // Schedules two transactions on the Isolation Levels page, and copies the schedule as SQL.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { button, settle, simPage, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 
@@ -33,6 +33,6 @@ test('the schedule can be copied as SQL', async ({ page, context }) => {
   await page.evaluate(() => microsim.press('step-2'));
   await expect(page.locator('.listing pre')).toContainText('count(*)', { ignoreCase: true });
   await button(page, controlTexts.copy_code).click();
-  await expect(page.locator('.listing [role=status]')).toHaveText(controlTexts.code_copied);
+  await expect(page.locator('.listing [aria-live]')).toHaveText(controlTexts.code_copied);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/CREATE TABLE doctors.*\n-- Session 2.*SERIALIZABLE/s);
 });

@@ -1,4 +1,4 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, FRAME, frames, LAG, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -6,6 +6,12 @@ import controlTexts from '../../web/controls/texts.json';
 import manual from '../../web/page/help/manual.texts.json';
 
 const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
+
+/** Tabs to the next control, past the link that the status line may just have offered. */
+async function tabOn(page: Page): Promise<void> {
+  await page.keyboard.press('Tab');
+  if (await page.locator('.idea:focus, [data-invited]:focus').count()) await page.keyboard.press('Tab');
+}
 
 test('the specification can be played through by keyboard alone', async ({ page }) => {
   await openSim(page);
@@ -16,25 +22,25 @@ test('the specification can be played through by keyboard alone', async ({ page 
   await page.keyboard.press('ArrowLeft');
   expect((await state(page)).n).toBe(5);
 
-  await page.keyboard.press('Tab');
+  await tabOn(page);
   await expect(slider(page, texts.w)).toBeFocused();
   await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('Tab');
+  await tabOn(page);
   await expect(slider(page, texts.r)).toBeFocused();
   await page.keyboard.press('Home');
   expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 1, consistent: false });
 
-  await page.keyboard.press('Tab');
+  await tabOn(page);
   await expect(button(page, texts.simulate_write)).toBeFocused();
   await page.keyboard.press('Space');
   expect((await state(page)).nodes.filter(({ wrote }) => wrote)).toHaveLength(2);
 
-  await page.keyboard.press('Tab');
+  await tabOn(page);
   await expect(button(page, texts.simulate_read)).toBeFocused();
   await page.keyboard.press('Enter');
   expect((await state(page)).nodes.filter(({ read }) => read)).toHaveLength(1);
 
-  await page.keyboard.press('Tab');
+  await tabOn(page);
   await expect(button(page, texts.simulate_stale_read)).toBeFocused();
   await page.keyboard.press('Enter');
   expect((await state(page)).lastRead).toMatchObject({ stale: true });

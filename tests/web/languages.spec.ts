@@ -1,6 +1,6 @@
 // Which language a sim takes, what that costs, and that it is whole and fits.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openDialog, openHelp, openHost, openRecap, openSim, openStory, QUORUM, SIMS, slowFor, SITE, takeTurn, untilReady } from './sim';
@@ -63,7 +63,7 @@ test('the early words are in the language before the module has come', async ({ 
   await expect(page.locator('.loading')).toContainText(shown('de', 'shared', 'page.early_loading'));
 });
 
-test('English fetches no table, and no language fetches a font', async ({ page }) => {
+test('English fetches no table, and Chinese fetches no font of its own', async ({ page }) => {
   let asked: string[] = [];
   page.on('request', (request) => asked.push(request.url().replace(/.*\/shared\//, '')));
   await openSim(page);

@@ -1,6 +1,6 @@
 // The page fits narrow windows and large text, and the scene stays sharp. story.spec.ts checks that nothing moves.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { FRAME, frames, openHost, openSim, picture, settle, showTimeline, SIMS, widget } from './sim';
 import { complaints } from './site';
 import texts from '../../sims/quorum_calculator/texts.json';
@@ -160,7 +160,7 @@ test('in a page of another width everything is in its place at once, without an 
   await settle(page);
   const before = await frames(page);
   await resize(page, [640, 800]);
-  await settle(page);
+  await settle(page, { realTime: true });
   // The animation takes a quarter of a second: fifteen frames if nothing else uses the machine.
   expect((await frames(page)) - before).toBeLessThan(8);
 });

@@ -1,6 +1,6 @@
 // Leader Election: the main flows in a browser.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, described, middleOf, pressBy, settle, simPage } from './sim';
 import { sentence } from '../sentence.mjs';
 import texts from '../../sims/leader_election/texts.json';

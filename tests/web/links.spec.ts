@@ -1,6 +1,6 @@
 // Addresses that play a run: the same link gives the same state, whatever program wrote it.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repairedQuery } from '../../web/common/url';

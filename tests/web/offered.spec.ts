@@ -1,6 +1,6 @@
 // What a page suggests and offers to a person: the next step, and fewer controls.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, openHost, openSim, SITE, state, tab } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -34,7 +34,7 @@ test('only= shows a person a few controls; scripts and links can use all', async
 
 test('an unknown name in only= is reported, and all controls are shown', async ({ page }) => {
   await openSim(page, '?only=reset,launch');
-  await expect(page.getByRole('status').filter({ hasText: 'Ignored' })).toContainText('launch');
+  await expect(page.locator('[aria-live]').filter({ hasText: 'Ignored' })).toContainText('launch');
   await expect(sliderW(page)).toHaveCount(1);
 });
 
@@ -50,6 +50,7 @@ test('the attribute `only` of <micro-sim> changes the visible controls while the
   await sim.evaluate((sim) => sim.setAttribute('only', 'simulate-write,reset'));
   await expect(buttons).toHaveCount(2);
   await sim.evaluate((sim) => sim.removeAttribute('only'));
-  await expect(buttons).toHaveText([texts.simulate_write, texts.simulate_read, texts.simulate_stale_read, 'Reset']);
+  // Undo is in the header's menu.
+  await expect(buttons).toHaveText(['Undo', texts.simulate_write, texts.simulate_read, texts.simulate_stale_read, 'Reset']);
   expect((await state(frame)).nodes.some(({ wrote }) => wrote)).toBe(true); // the same run
 });

@@ -1,7 +1,7 @@
 // The same thing answers to the same gesture in every sim that is drawn on a board. These tests find the sims, their
 // solutions and the kinds of their targets by themselves, so a new sim needs no code here.
 
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from './shared-tab';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import stage from '../../sims/stage/texts.json';
@@ -13,6 +13,7 @@ import { commandsOf, pauseAndSettle, playStory, type Move, type Player } from '.
 const BOARDS = SIMS.filter((id) => / has-board\b/.test(readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8')));
 const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 700 };
+const DOUBLE_TAP = { pixels: 100, ms: 700 };
 const DIRECTIONS = [[1, 0], [-1, 0], [0, 1], [0, -1]] as const;
 
 const allOf = (page: Page, kind: string) => page.locator(`[data-kind=${kind}]:not([aria-disabled=true])`);
@@ -28,7 +29,8 @@ const strokesThrough = (at: Point, reach: number): [Point, Point][] =>
 function recordNotices() {
   const record = (selector: string) => {
     const said: string[] = [];
-    const note = (changes: MutationRecord[]) => said.push(...changes.flatMap(({ addedNodes }) => [...addedNodes].map((text) => text.textContent!)));
+    // A live region repeats itself by adding a space.
+    const note = (changes: MutationRecord[]) => said.push(...changes.flatMap(({ addedNodes }) => [...addedNodes].map((text) => text.textContent!.trim())));
     new MutationObserver(note).observe(document.querySelector(selector)!, { childList: true });
     return said;
   };
@@ -183,6 +185,14 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     for (let left = await page.locator('[data-target]').count(); left > 0 && !(await hasFocus(element)); --left)
       await page.keyboard.press('ArrowRight');
   };
+  let lastTap = { x: 0, y: 0, time: 0 };
+  /** Skipping the sim's time could make a double tap of two moves, such as Attack and Next, and the page would ignore it. */
+  const tap = async (x: number, y: number) => {
+    if (Math.hypot(x - lastTap.x, y - lastTap.y) < DOUBLE_TAP.pixels)
+      await page.waitForTimeout(Math.max(0, lastTap.time + DOUBLE_TAP.ms - Date.now()));
+    await page.touchscreen.tap(x, y);
+    lastTap = { x, y, time: Date.now() };
+  };
   const press = async (element: Locator) => {
     if (way === 'keyboard') {
       await focus(element);
@@ -192,7 +202,7 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     await expect(page.locator('.settling'), 'the page has stopped guarding against a double click').toHaveCount(0);
     await element.scrollIntoViewIfNeeded();
     const { x, y } = await centerOf(element);
-    await (way === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
+    await (way === 'mouse' ? page.mouse.click(x, y) : tap(x, y));
   };
   const settingOf = async (id: string) => (await controls(page)).find((control) => control.id === id)?.value;
   const findTarget = async ({ id, value }: Move) => {
@@ -281,6 +291,7 @@ function testBoard(sim: string, turn: number): void {
             }, [id, typeof value !== 'boolean'] as const);
             if (!isOffered && !(await widget(page, id).isVisible())) return false;
             await page.evaluate(([id, value]) => (value === undefined ? microsim.press(id) : microsim.set(id, value)), [id, value] as const);
+            await pauseAndSettle(page);
             return true;
           },
         });

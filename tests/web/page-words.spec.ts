@@ -1,6 +1,6 @@
 // The words around the scene: they come from tables, follow the language, and fit when they are longer.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { parseNumber } from '../../web/page/guide/guess';
 import { openDialog, openHelp, openSim, pressAndAdvance, state, untilReady } from './sim';
 

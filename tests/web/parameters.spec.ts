@@ -1,9 +1,9 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, controls, frames, openHelp, openLinks, openSim, settle, state } from './sim';
 import { complaints } from './site';
 import texts from '../../sims/quorum_calculator/texts.json';
 
-const notice = (page: Page) => page.getByRole('status').filter({ hasText: 'Ignored' });
+const notice = (page: Page) => page.locator('[aria-live]').filter({ hasText: 'Ignored' });
 
 test('controls are parameters, applied in their own order and not in that of the address', async ({ page }) => {
   await openSim(page, '?w=7&r=6&n=7');
@@ -139,7 +139,7 @@ test('a notice appears in a region that already existed, or no screen reader wou
     const seen: string[] = [];
     Object.assign(window, { seen });
     new MutationObserver(() => {
-      const region = document.querySelector('main .notices[role=status]');
+      const region = document.querySelector('main .notices[aria-live]');
       const text = region && (region.textContent ? 'told' : 'empty');
       if (text && text !== seen.at(-1)) seen.push(text);
     }).observe(document, { childList: true, subtree: true });

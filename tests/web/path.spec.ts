@@ -1,6 +1,6 @@
 // The learning path: its order, the progress that the front page shows along it, and Clear progress.
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page, test } from './shared-tab';
 import { advance, commands, openRecap, openStory, storyAction, takeTurn, target, untilReady } from './sim';
 import { fill } from '../sentence.mjs';
 import path from '../../shell-html/data/path.json';

@@ -1,6 +1,6 @@
 // Runs both proposers on the Paxos page, with and without the adoption rule.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, pressAndAdvance, simPage, toggleBy } from './sim';
 
 interface State {

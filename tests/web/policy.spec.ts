@@ -77,6 +77,8 @@ test('the page loads only its own files, and stores nothing', async ({ page, con
     QUORUM,
     '/sims/shared/around.HASH.js',
     '/sims/shared/begin.HASH.js',
+    '/sims/shared/inter-english-400.HASH.woff2',
+    '/sims/shared/inter-english-600.HASH.woff2',
     '/sims/shared/microsims.HASH.js',
     '/sims/shared/microsims.HASH.wasm',
     '/sims/shared/more.HASH.wasm',
@@ -137,7 +139,7 @@ test('the offline page runs from disk, alone, and looks the same', async ({ page
 });
 
 test('a saved copy of the offline page shows the sim, once', async ({ page }, info) => {
-  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [role=status])').evaluateAll((all) => all.map(({ tagName, className }) => tagName + className));
+  const parts = () => page.locator('main :is(h1, canvas, dialog, button, [aria-live])').evaluateAll((all) => all.map(({ tagName, className }) => tagName + className));
   await page.goto(`file://${offlineFile()}?w=2`);
   await untilReady(page);
   await settle(page);

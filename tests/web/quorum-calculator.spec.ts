@@ -1,8 +1,8 @@
 // The parts of the Quorum Calculator's specification. specified.spec.ts plays it from start to finish.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import {
-  advance, controls, described, middleOf, paint, pressAndAdvance, simPage,
+  advance, controls, described, middleOf, openPlain, paint, pressAndAdvance, simPage, widget,
   type Part, type QuorumState,
 } from './sim';
 import { sentence } from '../sentence.mjs';
@@ -94,4 +94,15 @@ test('a write goes to all nodes; the delayed writes arrive when they are deliver
   await page.evaluate(() => microsim.press('let-them-arrive'));
   await advance(page, 10);
   expect(await versions()).toEqual([2, 2, 2, 2, 2]);
+});
+
+test('the disabled Simulate Stale Read says what to lower, without covering the sliders', async ({ page }) => {
+  await openPlain(page);
+  for (const width of [688, 390]) {
+    await page.setViewportSize({ width, height: 642 });
+    await widget(page, 'simulate-stale-read').click({ force: true });
+    await expect(page.getByRole('tooltip')).toHaveText(texts.no_read_can_miss);
+    const tip = (await page.getByRole('tooltip').boundingBox())!;
+    for (const id of ['n', 'w', 'r']) expect(tip.y + tip.height).toBeLessThanOrEqual((await widget(page, id).boundingBox())!.y);
+  }
 });

@@ -1,6 +1,6 @@
 // Read Replicas in the browser. The native tests cover the model and the story's claims.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, described, pressAndAdvance, simPage, target } from './sim';
 import texts from '../../sims/read_replica_load/texts.json';
 

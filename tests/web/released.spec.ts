@@ -1,7 +1,7 @@
 // Names from a release stay valid: each release has a list in tests/released/VERSION/names.json; that of 0.3.0 has
 // only its additions. A list never changes.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { execSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -58,6 +58,9 @@ for (const release of RELEASES) {
     }
     for (const command of names.commands) execSync(command, { cwd: ROOT });
   });
+
+  // A release that added nothing to the page has nothing to look for in it.
+  if (![Object.keys(names.parameters), names.events, names.members, names.messages].flat().length) continue;
 
   test(`parameters of ${release} are read`, async ({ page }) => {
     const refused = refusals(page);

@@ -1,6 +1,6 @@
 // Replica Repair, played through on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, described, pressBy, settle, simPage, target } from './sim';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/replica_repair/texts.json';

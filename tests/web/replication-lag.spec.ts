@@ -1,6 +1,6 @@
 // Replication Lag: stale reads, replication modes and failover on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, described, LIGHT, paint, pressAndAdvance, settle, simPage, target, toggleBy } from './sim';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/replication_lag/texts.json';

@@ -1,7 +1,7 @@
 // The specification of Replication Topology Comparison, played through on its page.
 
-import { expect, test, type Page } from '@playwright/test';
-import { advance, button, described, openStory, paint, pressBy, settle, showChips, simPage, tabTo, target, type Part } from './sim';
+import { expect, test, type Page } from './shared-tab';
+import { advance, button, described, openStory, paint, pressBy, settle, simPage, tabTo, target, type Part } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/replication_topology_comparison/texts.json';
@@ -80,19 +80,19 @@ test('the arrows pulse on first view, and then rest without having written anyth
 
 test('concurrent writes conflict everywhere but in Single-Leader', async ({ page }) => {
   await open(page, '?paused=1');
-  await pressBy(page, 'mouse', 'concurrent-all');
+  await pressBy(page, 'mouse', 'test-conflicts');
+  await expect(target(page, 'on-conflict=merge')).toBeVisible();
   await advance(page, 30);
   const { panels } = await state(page);
   expect(ALL.map((id) => panels[id].nodes[0]?.value)).toEqual(['300', '200', '200']);
 });
 
-test('after Compare All, the status line offers Concurrent Writes', async ({ page }) => {
+test('Compare All appears only when a URL asks for it', async ({ page }) => {
   await open(page, '?paused=1');
+  await expect(button(page, texts.write_all)).toBeHidden();
+  await open(page, '?paused=1&only=write-all');
   await button(page, texts.write_all).click();
-  await advance(page, 30);
-  await page.getByText(texts.idea_concurrent).click();
-  await advance(page, 30);
-  await expect(page.locator('#sentence')).toContainText(texts.only_single_kept);
+  expect(Object.values((await state(page)).panels).map(({ writes }) => writes)).toEqual([1, 1, 1]);
 });
 
 test('Simulate Write animates only the selected panel', async ({ page }) => {
@@ -138,22 +138,29 @@ test('a replica turns a deposit down, and the leader takes it', async ({ page })
   expect(await page.evaluate(() => microsim.story().steps[0])).toMatchObject({ id: 'write', done: true });
 });
 
-test('a numbered chip crashes its node in all three panels', async ({ page }) => {
+test('a tap crashes a node in all three panels', async ({ page }) => {
   await open(page, '?paused=1');
-  await showChips(page);
   await target(page, 'node-3').click();
   await expect.poll(async () => Object.values((await state(page)).panels).map(({ nodes }) => nodes[2]?.up)).toEqual([false, false, false]);
 });
 
-test('a rating gives its reason', async ({ page }) => {
+test('by keyboard alone: a row, its switch and a node each run the test', async ({ page }) => {
   await open(page, '?paused=1');
-  // The board is centered in the canvas, and its panels start at its top.
-  const canvas = (await page.locator('#canvas').boundingBox())!;
-  const { x, y, width } = (await target(page, 'topology=leaderless').boundingBox())!;
-  const bottom = 2 * canvas.y + canvas.height - y;
-  // However tall it is, the third row of the scorecard is this far above the bottom, in panel widths.
-  await page.mouse.click(x + width / 2, bottom - 0.42 * width);
-  await expect(page.getByRole('tooltip')).toContainText(texts.about_leaderless_conflicts);
+  await tabTo(page, page.locator('.targets [tabindex="0"]'));
+  for (const [id, latencies] of [
+    ['test-geography', [180, 20, 28]],
+    ['ben-in=new-york', [20, 20, 180]],
+    ['node-1', [24, 24, 184]],
+  ] as const) {
+    await expect(target(page, id)).toBeVisible();
+    while (!(await target(page, id).evaluate((each) => each.matches(':focus')))) await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Enter');
+    const measured = async () => Object.values((await state(page)).panels).map((panel) => panel.measured.clientLatencyMs);
+    await expect.poll(measured).toEqual([null, null, null]);
+    await advance(page, 30);
+    expect(await measured()).toEqual(latencies);
+    await expect(target(page, id)).toBeFocused();
+  }
 });
 
 test.describe('on a phone', () => {

@@ -1,6 +1,6 @@
 // Loses a reply and crashes the server on the Retries and Idempotency page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, described, pressAndAdvance, simPage, toggleBy } from './sim';
 import texts from '../../sims/retries_and_idempotency/texts.json';
 

@@ -1,6 +1,6 @@
 // How large a sim is drawn: on a projector, in a slide, in a page with zoom.
 
-import { expect, test, type Frame, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Locator, type Page } from './shared-tab';
 import { FRAME, openHost, openSim, settle, showChips, state, target } from './sim';
 import controlTexts from '../../web/controls/texts.json';
 

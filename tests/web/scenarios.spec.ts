@@ -1,7 +1,7 @@
 // Each sim's scenarios, as the help lists them and the story column narrates them. tests/golden/runs/*.txt has the state
 // and the description at the end of each, which the native program, Node and the page must all reproduce.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { advance, button, openHelp, openSim, SIMS, slowFor, untilReady } from './sim';

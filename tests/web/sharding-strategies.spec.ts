@@ -1,6 +1,6 @@
 // Sharding Strategies in the browser.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, commands, described, openStory, picture, pressAndAdvance, pressBy, settle, simPage, target } from './sim';
 import { sentence } from '../sentence.mjs';
 import texts from '../../sims/sharding_strategies/texts.json';

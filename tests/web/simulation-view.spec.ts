@@ -1,6 +1,6 @@
 // What all Simulation views share: one run, and one place for each control.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import splitBrain from '../../sims/split_brain_scenario/texts.json';
 import stage from '../../sims/stage/texts.json';
 import texts from '../../web/controls/texts.json';
@@ -61,6 +61,35 @@ test('a setting says that it replayed the moves or started over, and Reset keeps
   await openSettings(page);
   await button(page, texts.restore_defaults).click();
   await expect(chosen).not.toHaveValue('key');
+});
+
+test('Undo and Ctrl+Z take back Reset, a replay and a move', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openSim(page, '', RETRIES);
+  const undo = button(page, texts.undo);
+  const chosen = widget(page, 'dedupe').locator(':checked');
+  await expect(undo).toBeDisabled();
+  await pressAndAdvance(page, 'pay', 60);
+  await chooseBy(page, 'mouse', 'dedupe', 'key');
+  await button(page, stage.reset).click();
+  await undo.click();
+  await expect(page.locator('#sentence')).toContainText(stage.undone);
+  expect(await commands(page)).toBe(1);
+  await expect(chosen).toHaveValue('key');
+  await page.keyboard.press('Control+z');
+  await expect(chosen).not.toHaveValue('key');
+  await page.keyboard.press('Control+z');
+  await expect(undo).toBeDisabled();
+  expect(await commands(page)).toBe(0);
+});
+
+test('a figure has Undo in its menu', async ({ page }) => {
+  await openSim(page, '', QUORUM);
+  await pressAndAdvance(page, 'simulate-write', 60);
+  await expect(button(page, texts.undo)).toBeHidden();
+  await page.locator('.dots').click();
+  await button(page, texts.undo).click();
+  expect(await commands(page)).toBe(0);
 });
 
 test('Messages stays on offer in a sim that leaves it out, once the URL has asked for it', async ({ page }) => {

@@ -1,6 +1,6 @@
 // The default tier's only browser test: every sim loads, draws, and responds to the story's button.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { openStory, pixels, SIMS, storyAction } from './sim';
 
 for (const id of SIMS) {

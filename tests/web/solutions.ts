@@ -25,7 +25,7 @@ export interface Solution {
 export interface Player {
   /** Presses one of the page's buttons. */
   press(element: Locator): Promise<void>;
-  /** Makes the move. Returns false if the page offers no way to. */
+  /** Makes the move, and waits for the paused sim to come to rest. Returns false if the page offers no way to. */
   make(move: Move): Promise<boolean>;
 }
 
@@ -47,7 +47,7 @@ function open(page: Page, sim: string): Promise<void> {
 }
 
 async function settleAfter(page: Page, seconds: number): Promise<void> {
-  if (seconds > 0) await advance(page, seconds);
+  await advance(page, seconds);
   await pauseAndSettle(page);
 }
 
@@ -89,7 +89,7 @@ export async function playStory(page: Page, sim: string, player: Player): Promis
   const attack = button(page, texts.story_attack);
   const makeMoves = async (moves: Move[]) => {
     for (const move of moves) {
-      await settleAfter(page, move.wait);
+      if (move.wait > 0) await settleAfter(page, move.wait);
       if (await nextButton(page).isVisible()) break;
       if (!(await player.make(move))) return false;
     }
@@ -98,14 +98,13 @@ export async function playStory(page: Page, sim: string, player: Player): Promis
   await open(page, sim);
   for (const { task, asks, moves } of solutionsOf(sim)) {
     await pauseAndSettle(page);
-    if (asks) await player.press(answers(page).first());
+    if (asks) {
+      await player.press(answers(page).first());
+      await pauseAndSettle(page);
+    }
     const isPlayed = await makeMoves(moves);
-    await pauseAndSettle(page);
-    if (await attack.isVisible()) {
-      await player.press(attack);
-      // Next appears in the same place, and skipping the attack would make the two taps a double tap, which is ignored.
-      await page.waitForTimeout(700);
-    } else if (!isPlayed) await makeMoves(await findWinningPresses(page, task));
+    if (await attack.isVisible()) await player.press(attack);
+    else if (!isPlayed) await makeMoves(await findWinningPresses(page, task));
     await settleAfter(page, LONG_ENOUGH);
     await expect(nextButton(page), `${task} is solved`).toBeVisible();
     await player.press(nextButton(page));

@@ -1,7 +1,7 @@
 // The five sims of the course chapter keep their specified controls at every size, and can be played with those alone.
 // tests/sims/tasks.cpp checks the scene's labels at the same sizes.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { commands, described, openHost, openPlain, reveal, SITE, SPECIFIED, target, widget, type QuorumState } from './sim';
 import { fill, sentence } from '../sentence.mjs';
 import ring from '../../sims/consistent_hash_ring/texts.json';
@@ -124,9 +124,11 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
         count ? sentence(ring.all_left, { count, node: left, heir: labelIn(state, moved[0]!.to) }) : sentence(ring.none_left, { node: left, all }),
       ];
     }
+    const busiest = nodes.reduce((a, b) => (b.share > a.share ? b : a)).label;
     return [
       sentence(ring.opening),
-      vnodes === 1 && sentence(ring.busiest_has),
+      vnodes === 1 && sentence(ring.busiest_is, { node: busiest }),
+      vnodes === 1 && sentence(ring.invite_drag, { node: 'F', busiest }),
       largestShare(state) < largestShare(earlier) && sentence(ring.busiest_fell),
     ];
   });
@@ -147,7 +149,7 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
 
 interface TopologyState {
   topology: 'single-leader' | 'multi-leader' | 'leaderless';
-  panels: Record<string, { nodes: { version: number; acked: boolean }[]; writes: number; measured: { clientLatencyMs: number | null } }>;
+  panels: Record<string, { nodes: { version: number; acked: boolean }[]; writes: number }>;
 }
 
 test('the topologies play as specified, and their status line stays true', async ({ page }) => {
@@ -157,13 +159,14 @@ test('the topologies play as specified, and their status line stays true', async
     leaderless: [topologies.topology_leaderless, topologies.idle_leaderless, topologies.flow_leaderless, topologies.quorum_then_synced],
   } as const;
   const sim = await openSpecified<TopologyState>(page, 'replication-topology-comparison', ({ topology, panels }, isSettled) => {
-    const { writes, measured } = panels[topology]!;
+    const { writes } = panels[topology]!;
     const [name, description, flow, waitedFor] = WORDS[topology];
     if (writes === 0) return [sentence(topologies.opening), sentence(topologies.status_idle, { topology: name, description })];
     return [
       !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
       !isSettled && topology === 'leaderless' && sentence(topologies.quorum_is_spreading),
-      sentence(waitedFor, { time: `${measured.clientLatencyMs} ms` }),
+      sentence(waitedFor),
+      sentence(topologies.invite_test),
     ];
   });
   for (const [i, [topology, [name]]] of Object.entries(WORDS).entries()) {
@@ -191,6 +194,7 @@ test('the Quorum Calculator plays as specified, and its status line stays true',
       latestVersion === 1 && sentence(quorum.new_store, { n, price }),
       sentence(quorum.next_write, { w }),
       w + r <= n && sentence(quorum.can_miss, { sum: w + r }),
+      w + r > n && sentence(quorum.must_overlap, { sum: w + r }),
       sentence(quorum.written_some, { w: acknowledged, price, late }),
       isFresh && sentence(quorum.fresh_by_rule, { price, count: both.length, numbers: new Intl.ListFormat('en-GB').format(both.map(String)) }),
       isFresh && acknowledged + r > n && sentence(quorum.fresh_among_confirmed, { price }),
@@ -234,12 +238,13 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
       !split && leaders.join() === 'node-1' && sentence(splitBrain.one_account, { balance: `$${nodes[0]!.balance}` }),
       split && timer < 10 && sentence(splitBrain.no_longer_hears, { first: 'Node 2' }),
       split && timer >= 10 && !isSettled && sentence(splitBrain.silent_too_long),
-      hasTwoLeaders && sentence(`${splitBrain.two_lead} ${splitBrain.wait_for_answers}`, { leader: 'Node 2' }),
+      hasTwoLeaders && sentence(splitBrain.two_lead, { leader: 'Node 2' }),
       hasTwoLeaders && writes.filter(({ fate }) => fate === 'confirmed').length === 2 && sentence(splitBrain.both_confirmed),
       hasTwoLeaders && !split && !isSettled && sentence(splitBrain.leaders_sync),
-      !!conflict && sentence(splitBrain.ben_wrote_last),
+      !!conflict && sentence(splitBrain.ben_wrote_last, { client: splitBrain.ben }),
       !!resolution && !isSettled && sentence(splitBrain.leaders_agreed),
       writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.ann }),
+      !!resolution && sentence(splitBrain.bank_is_out, { amount: `$${nodes[0]!.balance - 650}` }),
       nodes.every(({ balance }) => balance === 650) && sentence(splitBrain.added_by_hand),
     ];
   });
@@ -269,14 +274,13 @@ interface GossipState {
   nodes: { status: string }[];
   history: number[];
   messages: number;
-  toldNothingNew: number;
 }
 
 test('Gossip plays as specified, and its status line stays true', async ({ page }) => {
   const convergedIn = ({ history }: GossipState) => history.indexOf(11);
   let earlier: GossipState | undefined;
   const sim = await openSpecified<GossipState>(page, 'gossip-protocol-spread', (state) => {
-    const { round, informed, fanout, running, history, messages, toldNothingNew } = state;
+    const { round, informed, fanout, running, history, messages } = state;
     const senders = history[round - 1] ?? 0;
     const rounds = convergedIn(state);
     const isOver = informed === 11 && !running;
@@ -288,9 +292,13 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
       informed === 11 && sentence(gossip.crowded_last_round, { count: 11 - senders, messages: fanout * senders, live: 11 }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
-      isOver && sentence(gossip.converged, { live: 11, rounds }),
-      isOver && sentence(gossip.all_know, { live: 11, rounds, messages, vain: toldNothingNew }),
-      isOver && earlier && sentence(gossip.compared, { now: fanout, rounds, before: earlier.fanout, earlier: convergedIn(earlier) }),
+      isOver && sentence(gossip.converged, { live: 11, rounds, messages: messages - 11 * fanout }),
+      isOver && sentence(gossip.tree_note),
+      isOver && earlier && sentence(gossip.faster_but_busier, {
+        saved: Math.abs(rounds - convergedIn(earlier)),
+        more: 11 * Math.max(fanout, earlier.fanout),
+        fewer: 11 * Math.min(fanout, earlier.fanout),
+      }),
     ];
   });
   expect(sim.opening).toMatchObject({ informed: 0, fanout: 2 });

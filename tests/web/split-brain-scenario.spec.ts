@@ -1,6 +1,6 @@
 // Plays through the Split-Brain Scenario's specification on its page.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './shared-tab';
 import { advance, button, commands, paint, pressAndAdvance, settle, showChips, simPage, target } from './sim';
 import colors from '../../sims/colors.json';
 import { fill } from '../sentence.mjs';
@@ -52,6 +52,18 @@ test('tapping a cut link heals that link, and the leaders sync once both are hea
   await expect.poll(() => commands(page)).toBe(3);
   await advance(page, 5);
   expect((await state(page)).phase).toBe('conflict');
+});
+
+test('one cut starts a run of its own, and another policy replays it', async ({ page }) => {
+  await open(page, '?paused=1&replay-cuts=true');
+  const roles = async () => (await state(page)).nodes.map(({ role }) => role);
+  await target(page, 'cut-1-2').click();
+  await expect.poll(() => commands(page)).toBe(1);
+  await advance(page, 30);
+  expect(await roles()).toEqual(['leader', 'leader', 'replica']);
+  await page.getByRole('combobox', { name: texts.rule }).selectOption({ label: texts.promotion_fencing });
+  await advance(page, 30);
+  expect(await roles()).toEqual(['down', 'leader', 'replica']);
 });
 
 test('a red line cuts off Node 1, and Node 2 turns gold after 10 seconds', async ({ page }) => {

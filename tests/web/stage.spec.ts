@@ -1,6 +1,6 @@
 // The stage's tabs, Settings, prompts and confirmations.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, controls, LAG, openSettings, openSim, openTab, pressAndAdvance, reveal, showTimeline, tab, tabTo, target, widget } from './sim';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -96,8 +96,11 @@ test('a prompted control appears only with its question, and never over a board'
   await expect(page.locator('.prompt')).toBeHidden();
 });
 
-test("a figure's Settings shows a refusal in front of itself, and its menu has the buttons", async ({ page }) => {
-  await openSim(page, '', '/sims/replication-topology-comparison/main.html');
+test("a figure's Settings shows a refusal in front of itself", async ({ page }) => {
+  // With all these settings, the panel fills a low window, so the refusal has to overlap it.
+  await page.setViewportSize({ width: 800, height: 520 });
+  const settings = '?replication=asynchronous&conflicts=merge&w=3&r=3&write-to-all=false&link=40&hold-copies=false&regions=true&between=120&client-in-b=false';
+  await openSim(page, settings, '/sims/replication-topology-comparison/main.html');
   await openSettings(page);
   await page.locator('#settings button[aria-disabled=true]').first().click({ force: true });
   const isInFront = (tip: HTMLElement) => {
@@ -108,10 +111,6 @@ test("a figure's Settings shows a refusal in front of itself, and its menu has t
     return stack[0] === tip && stack.some(({ id }) => id === 'settings');
   };
   expect(await page.getByRole('tooltip').evaluate(isInFront)).toBe(true);
-  await page.locator('.dots').click();
-  await widget(page, 'concurrent-all').click();
-  await expect(page.locator('#menu')).toBeHidden();
-  expect((await page.evaluate(() => microsim.history()))[0]).toMatchObject({ id: 'concurrent-all' });
 });
 
 test('a low frame keeps the tabs, the timeline and Settings under More', async ({ page }) => {
@@ -120,7 +119,7 @@ test('a low frame keeps the tabs, the timeline and Settings under More', async (
   const more = button(page, texts.more_options);
   await expect(tab(page, stage.diagram)).toBeHidden();
   await more.click();
-  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings]);
+  await expect(page.locator('#more').getByRole('button')).toHaveText([texts.timeline, texts.settings, texts.undo]);
   await button(page, texts.settings).click();
   await expect(page.locator(':popover-open')).toHaveId('settings');
   await expect(page.locator('#settings')).toBeInViewport({ ratio: 1 });

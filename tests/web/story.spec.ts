@@ -1,7 +1,7 @@
 // Following a story. hands-on.spec.ts has the moves within a task, and the native
 // tests check what each story says (tests/sims).
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { button, followStory, FRAME, openHost, openStory, openTask, settle, SIMS, storyAction, switchTo, tabTo, takeTurn, untilReady } from './sim';
 import { complaints } from './site';
 import { fill, plain } from '../sentence.mjs';
@@ -123,7 +123,7 @@ for (const tag of Object.keys(languages).filter((tag) => tag !== 'en')) {
   });
 }
 
-test('a step goes from its setup through a prediction to its result, and the focus stays on the button', async ({ page }) => {
+test('a step goes from its setup through a prediction to its result, and Tab then reaches Next', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await openStory(page, '', WRITE_A_NODE);
   expect(await story(page)).toMatchObject({ current: 0, finished: false, puzzles: [] });
@@ -131,11 +131,12 @@ test('a step goes from its setup through a prediction to its result, and the foc
   await expect(storyAction(page)).toHaveText([node.restart_answer_1, node.restart_answer_2]);
   await button(page, node.restart_answer_2).press('Enter');
   await expect(sentence(page)).toContainText(plain(node.restart_task));
-  await expect(storyAction(page)).toBeFocused();
+  await expect(page.locator('.card h2')).toBeFocused();
   await storyAction(page).press('Enter');
   await skipToResult(page);
   await expect(sentence(page).locator('.verdict')).toHaveText(texts.story_correct);
   await expect(page.locator('#narration')).toContainText(plain(node.restart_result));
+  await page.keyboard.press('Tab');
   await expect(storyAction(page)).toBeFocused();
 });
 
@@ -190,7 +191,7 @@ test('the recap takes the whole stage, hides its answer, leads to the next sim a
   await page.setViewportSize(LAPTOP);
   await openStory(page, '?theme=dark');
   await followStory(page);
-  await expect(recap(page)).toBeFocused();
+  await expect(recap(page).locator('h2')).toBeFocused();
   await expect(recap(page)).toContainText(plain(quorum.recap_rule));
   await expect(page.locator('#canvas')).toBeHidden();
   expect((await recap(page).boundingBox())!.width).toBeGreaterThan(0.9 * LAPTOP.width);

@@ -1,6 +1,6 @@
 // How the page shows each state of a task, at the three sizes that it is designed for.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, LAG, openPlain, openRecap, openStory, openTask, settle, SIMS, storyAction, switchTo, takeTurn } from './sim';
 import { fill, plain } from '../sentence.mjs';
 import locks from '../../sims/coordination_service/texts.json';

@@ -1,6 +1,6 @@
 // The run by keyboard and for screen readers: the bar, its events, the other run, what happened.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { placeMarks } from '../../web/controls/marks';
 import { button, controls, openHelp, openSim, pressAndAdvance, settle, showTimeline, state, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';

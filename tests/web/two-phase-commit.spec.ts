@@ -1,6 +1,6 @@
 // Crashes and restarts the coordinator on the Two-Phase Commit page.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { advance, button, described, pressAndAdvance, settle, simPage, toggleBy } from './sim';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/two_phase_commit/texts.json';

@@ -1,6 +1,6 @@
 // Which view a URL opens, and what scripts, links and stored progress can rely on across the two views.
 
-import { expect, test, type Frame, type Page } from '@playwright/test';
+import { expect, test, type Frame, type Page } from './shared-tab';
 import type { View } from '../../web/module/engine';
 import { FRAME, openHost, openTask, QUORUM, SITE, state, storyAction, switchTo, takeTurn, untilReady } from './sim';
 // What release 0.6.1 returned on a plain load, which opened the story. A control is [kind, enabled, value].
@@ -84,7 +84,7 @@ for (const [query, view, task] of [
   });
 }
 
-test("the README's script gives its result, and finishes no step", async ({ page }) => {
+test("the manual's script gives its result, and finishes no step", async ({ page }) => {
   await open(page);
   const result = await page.evaluate(() => {
     microsim.set('w', 2);

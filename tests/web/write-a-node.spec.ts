@@ -1,7 +1,7 @@
 // Tests Write a Node through its UI. Verdicts are covered by tests/site/programs.test.mjs.
 
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from './shared-tab';
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { button, chooseBy, FRAME, openDialog, openHost, openPlain, openTask, QUORUM, simPage, untilReady } from './sim';

@@ -10,11 +10,12 @@ import type { Popups } from './popups';
 import { createTooltipNavigator, showTooltipOnFocus } from './details';
 import { Extras } from './extras';
 import { InFlightList } from './in-flight';
-import { ResetButtons } from './reset';
+import { ResetButtons, UNDO } from './reset';
 import { Stage } from './stage';
 import { Targets } from './targets';
 import { TextView } from './text-view';
 import { Timeline } from './timeline';
+import { onUndoKey } from './undo-key';
 import { Row, type Actions } from './widgets';
 import { say } from './say';
 
@@ -23,6 +24,8 @@ const CLOCK_CONTROLS = ['pause', 'speed', 'step'];
 
 export class ControlLayout {
   readonly timeline: Timeline;
+  /** For any widget that acts on the scene, so that Reset and the settings work the same everywhere. */
+  readonly sceneActions: Actions;
   private readonly stage: Stage;
   private readonly mainRow: Row;
   private readonly extras: Extras;
@@ -51,8 +54,12 @@ export class ControlLayout {
       if (document.querySelector('.in-experiment:not(.status-only)')) actions.set('explore', false);
       this.resetButtons.actions.press(id);
     };
-    const sceneActions = { ...this.resetButtons.actions, press };
-    this.mainRow = new Row(requireElement('.controls'), sceneActions);
+    this.sceneActions = { ...this.resetButtons.actions, press };
+    onUndoKey(
+      () => this.resetButtons.canUndo,
+      () => press(UNDO),
+    );
+    this.mainRow = new Row(requireElement('.controls'), this.sceneActions);
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(
       element('div', { className: 'spots', role: 'group', ariaLabel: say('in_picture') }),
@@ -61,7 +68,7 @@ export class ControlLayout {
     );
     this.timeline = new Timeline(engine, actions, popups);
     this.stage = new Stage(engine, screen, actions);
-    this.extras = new Extras(engine, sceneActions, this.stage.tabList, this.timeline.element);
+    this.extras = new Extras(engine, this.sceneActions, this.stage.tabList, this.timeline.element);
     this.prompt.setAttribute('aria-labelledby', this.promptText.id);
     this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);
@@ -108,7 +115,7 @@ export class ControlLayout {
       return taken;
     };
     const [resetControl] = take(({ id }) => id === 'reset');
-    const { reset, restore } = this.resetButtons.update(page, resetControl, needsTimeline);
+    const { undo = [], reset = [], restore = [] } = this.resetButtons.update(page, resetControl, needsTimeline);
     // The editor's row has no room.
     const isResetInMainRow = page.first.includes('reset') && !document.querySelector('.has-editor');
     // A board draws its own prompts, with targets for the answers.
@@ -138,6 +145,7 @@ export class ControlLayout {
       (place === 'panel' || isSetting(id)) && hasWidget(id) && id !== 'explore' && !(id in page.prompts);
     const buttons = [
       ...take((control) => page.isSpecified && !listsAll && control.kind === 'button' && isOffScreen(control)),
+      ...undo,
       ...(isResetInMainRow ? [] : reset),
     ];
     const settings = [

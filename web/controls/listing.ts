@@ -2,6 +2,7 @@
 
 import { copyFrom } from '../common/copy';
 import { contentChanged, element, setHidden, setText } from '../common/element';
+import { LIVE } from '../common/live';
 import { say } from './say';
 
 /** A sim marks a paragraph of its answer as code by including a line break. */
@@ -10,7 +11,7 @@ export const isListing = (paragraph: string): boolean => paragraph.includes('\n'
 export class Listing {
   private readonly code = element('pre', { tabIndex: 0, translate: false, dir: 'ltr' });
   private readonly copy = element('button', { type: 'button', className: 'plain' });
-  private readonly status = element('span', { role: 'status' });
+  private readonly status = element('span', { ...LIVE });
   readonly element = element('div', { className: 'listing', hidden: true });
 
   constructor() {

@@ -69,6 +69,14 @@ export class Popups {
     this.hideTooltipTimer = window.setTimeout(() => this.showTooltip(''), BRIEF_TOOLTIP_MS);
   }
 
+  /** Says why something is unavailable. In a figure, the tooltip stays clear of the controls, which it may refer to. */
+  explain(why: string, beside: Pick<Element, 'getBoundingClientRect'>): void {
+    const { x, width } = beside.getBoundingClientRect();
+    const panel = beside instanceof Element ? beside.closest('.as-figure .controls') : null;
+    const { y, height } = (panel ?? beside).getBoundingClientRect();
+    this.flashTooltip(why, new DOMRect(x, y, width, height));
+  }
+
   /** Asks for confirmation before a destructive command. `label` is the text of the confirm button. */
   confirm(question: string, label: string, onConfirm: () => void): void {
     const button = (text: string, value: string) =>

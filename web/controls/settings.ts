@@ -14,7 +14,6 @@ export class Settings {
     popover: 'auto',
     role: 'group',
     ariaLabel: say('settings'),
-    tabIndex: -1,
   });
   readonly groups = new Map<SettingEffect, Row>();
   private controls: Control[] = [];
@@ -31,8 +30,12 @@ export class Settings {
       }
       requireElement('.layout').classList.toggle('settings-open', opens);
     });
-    // The Settings button may disappear with its menu, so the popover takes the focus.
-    popover.addEventListener('toggle', () => this.isOpen && popover.focus({ preventScroll: true }));
+    // The Settings button may disappear with its menu, so the focus moves in. On the popover itself, it would have a
+    // screen reader read out every label.
+    popover.addEventListener(
+      'toggle',
+      () => this.isOpen && popover.querySelector('button')!.focus({ preventScroll: true }),
+    );
     addEventListener('resize', () => this.isOpen && this.measureStage());
   }
 

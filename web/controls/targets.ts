@@ -4,6 +4,7 @@
 import { element, setHidden } from '../common/element';
 import { Pane, type Engine, type Page, type Target } from '../module/engine';
 import type { Screen } from '../screen/screen';
+import { focusHeading } from './heading-focus';
 import { say } from './say';
 
 /** Targets whose centers are no farther apart vertically than this, in the scene's units, form a row. */
@@ -36,19 +37,27 @@ function nearestVertically(targets: Target[], from: Target, direction: number): 
   return least < Infinity ? costs.indexOf(least) : -1;
 }
 
-/** The target that takes the focus when this one is gone: the nearest of its kind, or else the nearest. */
+/** The next tab stop when this target is gone: the nearest enabled one, of the same kind if possible. */
 function successorOf(gone: Target, targets: Target[]): Target | undefined {
   const distance = (to: Target) => Math.hypot(centerOf(to).x - centerOf(gone).x, centerOf(to).y - centerOf(gone).y);
-  const byDistance = [...targets].sort((a, b) => distance(a) - distance(b));
-  return byDistance.find(({ kind }) => kind === gone.kind) ?? byDistance[0];
+  const byDistance = targets.filter(({ isRefused }) => !isRefused).sort((a, b) => distance(a) - distance(b));
+  // It may come back once its move is over, but the next decision is usually another one.
+  return byDistance.find(({ id, kind }) => kind === gone.kind && id !== gone.id) ?? byDistance[0];
 }
 
 export class Targets {
-  readonly element = element('div', { className: 'targets', role: 'toolbar', ariaLabel: say('in_picture') });
+  readonly element = element('div', {
+    className: 'targets',
+    role: 'toolbar',
+    tabIndex: -1,
+    ariaLabel: say('in_picture'),
+  });
   private readonly buttons = new Map<string, HTMLButtonElement>();
   private targets: Target[] = [];
   /** The object that is waiting for a spot, which gets the focus back afterward. */
   private picked = '';
+  /** The last target that disappeared while it had the focus. */
+  private gone: Target | undefined;
 
   constructor(
     engine: Engine,
@@ -60,17 +69,34 @@ export class Targets {
     });
     this.element.addEventListener('keydown', (event) => this.handleKey(event));
     this.element.addEventListener('focusin', ({ target }) => {
+      if (target === this.element) return;
       this.makeTabStop(target as HTMLElement);
       if ((target as Element).matches(':focus-visible')) engine.showChips(true);
     });
   }
 
-  show({ targets }: Page): void {
+  show({ targets, prompts, controls }: Page): void {
     const focused = this.targets.find(({ id }) => this.buttons.get(id) === document.activeElement);
+    const isWaiting = document.activeElement === this.element;
+    const hasAnswered = focused && document.activeElement!.matches('[data-answers]') && !prompts[focused.control];
+    const invited = targets.find(({ hasHand }) => hasHand);
+    const isNewInvitation = invited && invited.id !== this.targets.find(({ hasHand }) => hasHand)?.id;
+    // Screen readers may not say that Crash has become Restart, but they do announce a new button.
+    const hasFlipped = ({ id, label, control }: Target) =>
+      id === focused?.id &&
+      label !== focused.label &&
+      controls.find((each) => each.id === control)?.kind === 'toggle' &&
+      this.buttons.get(id)!.matches(':focus-visible');
+    // An answer that needs a value adds a stepper and becomes its Save button, which a second Enter must not press.
+    const asksForValue = targets.some(
+      ({ id, label, control }) => id === focused?.id && label !== focused.label && prompts[control],
+    );
+    const stepper =
+      asksForValue && targets.filter(({ id, control }) => !this.buttons.has(id) && prompts[control]).at(-1);
     this.targets = inReadingOrder(targets);
     setHidden(this.element, !targets.length);
     for (const [id, button] of this.buttons) {
-      if (targets.some((target) => target.id === id)) continue;
+      if (targets.some((target) => target.id === id && !hasFlipped(target))) continue;
       button.remove();
       this.buttons.delete(id);
     }
@@ -79,7 +105,10 @@ export class Targets {
       this.buttons.set(target.id, button);
       Object.assign(button.dataset, { target: target.id, kind: target.kind });
       button.ariaLabel = target.label;
+      button.ariaDescription = target.kind === 'drag' && !target.isRefused ? say('how_to_move') : null;
       button.ariaDisabled = target.isRefused ? 'true' : null;
+      button.toggleAttribute('data-invited', target === invited);
+      button.toggleAttribute('data-answers', !!prompts[target.control] && !target.isRefused);
       const [, , width = 0, height = 0] = target.rect;
       button.className = Math.abs(width - height) < 2 ? 'round' : '';
       // The sim decides which target the pointer is on. The top element decides only whether a swipe can scroll.
@@ -87,9 +116,12 @@ export class Targets {
     });
     this.arrange();
     this.position();
-    if (!this.element.querySelector('[tabindex="0"]'))
-      this.makeTabStop(this.buttons.get(targets.find(({ hasHand }) => hasHand)?.id ?? '') ?? this.buttonAt(0));
-    if (focused) this.keepFocus(focused);
+    if ((isNewInvitation && !focused) || !this.element.querySelector('[tabindex="0"]'))
+      this.makeTabStop(this.buttons.get(invited?.id ?? '') ?? this.buttonAt(0));
+    // The button that replaces an answer may take it back.
+    if (hasAnswered) focusHeading();
+    else if (focused) this.keepFocus(stepper || focused);
+    else if (isWaiting && this.gone) this.waitAfter(this.gone);
   }
 
   position(): void {
@@ -114,27 +146,32 @@ export class Targets {
       this.buttonAt(firstSpot)?.focus({ preventScroll: true });
       return;
     }
-    const next =
-      this.buttons.get(focused.id) ??
-      this.buttons.get(this.picked) ??
-      this.buttons.get(successorOf(focused, this.targets)?.id ?? '') ??
-      document.querySelector<HTMLElement>('.card .actions button');
+    const next = this.buttons.get(focused.id) ?? this.buttons.get(this.picked);
     if (firstSpot < 0) this.picked = '';
-    next?.focus({ preventScroll: true });
+    if (next) next.focus({ preventScroll: true });
+    else this.waitAfter(focused);
+  }
+
+  /** Rests the focus on the toolbar, where a second Enter does nothing. Tab or an arrow key goes on to the successor. */
+  private waitAfter(gone: Target): void {
+    this.gone = gone;
+    this.makeTabStop(this.buttons.get(successorOf(gone, this.targets)?.id ?? '') ?? this.buttonAt(0));
+    if (this.targets.length) this.element.focus({ preventScroll: true });
+    else focusHeading();
   }
 
   private handleKey(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const buttons = this.targets.map(({ id }) => this.buttons.get(id)!);
-    const index = buttons.indexOf(event.target as HTMLButtonElement);
+    const index = buttons.findIndex(({ tabIndex }) => tabIndex === 0);
     const step = ARROW_STEPS[event.key];
     const isVertical = event.key === 'ArrowDown' || event.key === 'ArrowUp';
     const inColumn = isVertical ? nearestVertically(this.targets, this.targets[index]!, step!) : -1;
     const next = inColumn >= 0 ? inColumn : step ? (index + step) % buttons.length : { Home: 0, End: -1 }[event.key];
-    if (event.repeat && event.key === 'Enter') event.preventDefault(); // the focus moves on as targets are used up
+    if (event.repeat && event.key === 'Enter') event.preventDefault(); // a held key would repeat or take back the move
     if (next === undefined) return;
     event.preventDefault();
-    buttons.at(next)!.focus({ preventScroll: true });
+    buttons.at(step && event.target === this.element ? index : next)!.focus({ preventScroll: true });
   }
 
   private buttonAt(index: number): HTMLElement | undefined {

@@ -35,6 +35,8 @@ export class Timeline {
   private trackLength = 0; // how far the thumb can travel, in pixels
   private fontSize = 0;
   private announceTimer = 0;
+  /** The time that the last key moved the bar to. */
+  private keyedTimeText: string | null = null;
 
   constructor(
     private readonly engine: Engine,
@@ -52,6 +54,7 @@ export class Timeline {
       if (event.ctrlKey || event.metaKey || event.altKey || !this.handleKey(event.key)) return;
       event.preventDefault();
       this.showValue(); // so that a screen reader announces the new time
+      this.keyedTimeText = event.key === ' ' ? null : bar.ariaValueText;
     });
     const markAt = ({ target }: Event) =>
       this.placedMarks[[...marks.children].indexOf((target as Element).closest('button')!)];
@@ -105,7 +108,9 @@ export class Timeline {
   /** Whether the focused bar already announces this text as its value, so that the live region needn't repeat it. */
   announces(text: string): boolean {
     const timeText = this.findControl('time')?.valueText;
-    return this.bar === document.activeElement && timeText !== undefined && text.startsWith(timeText);
+    if (this.bar !== document.activeElement || timeText === undefined) return false;
+    // At the end of the run, the announcement leaves out the time.
+    return text.startsWith(timeText) || timeText === this.keyedTimeText;
   }
 
   private findControl(id: string): Control | undefined {

@@ -53,6 +53,7 @@ export class Widget {
       else actions.set(id, value);
       this.showValue(); // reverts a value that the sim rejected
     });
+    this.input.addEventListener('blur', () => (this.input.title = this.control.why ?? ''));
   }
 
   show(control: Control): void {
@@ -67,7 +68,8 @@ export class Widget {
     const optionElements = this.input.querySelectorAll('option, input + span');
     optionLabels.forEach((text, i) => optionElements[i] && setText(optionElements[i], text));
     this.showValue();
-    this.input.title = why;
+    // A screen reader would speak the new reason, as if the press that disabled this button had failed.
+    if (!why || this.input !== document.activeElement) this.input.title = why;
   }
 
   private radios(): HTMLInputElement[] {

@@ -12,7 +12,7 @@
 import { addStyles, adoptFrame, probeFrames, frameOf, connectedFrames, navigate, sims, postToSim } from './frames';
 import { replayKey } from './keys';
 import { HOST_CSS, togglePrintImages } from './print';
-import { fitAll, resizeFrame } from './height';
+import { fitAll, resizeFrame, sendWindowHeight } from './height';
 import { syncTheme } from './theme';
 import { SimElement } from './micro-sim';
 import type { FrameMessage } from '../microsim';
@@ -24,7 +24,10 @@ function onMessage({ source, data }: MessageEvent<FrameMessage>): void {
   if (!sim) return;
   const frame = frameOf(sim);
   const isNew = !connectedFrames.has(frame);
-  if (eventName === 'loading' || isNew) postToSim(frame, { type: 'microsim-keys' });
+  if (eventName === 'loading' || isNew) {
+    postToSim(frame, { type: 'microsim-keys' });
+    sendWindowHeight(frame);
+  }
   connectedFrames.add(frame);
   if (data.type === 'microsim-key') return replayKey(frame, data);
   if (sim instanceof SimElement) sim.handleMessage(data);
@@ -52,6 +55,7 @@ if (globalThis.customElements && !customElements.get('micro-sim')) {
   customElements.define('micro-sim', SimElement);
   addEventListener('message', onMessage);
   addEventListener('click', onLinkClick);
+  addEventListener('resize', () => sims().map(frameOf).forEach(sendWindowHeight));
   addEventListener('beforeprint', togglePrintImages);
   addEventListener('afterprint', togglePrintImages);
   const syncThemesAndLanguages = () => {

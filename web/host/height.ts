@@ -1,7 +1,7 @@
 // Sizes a sim's iframe to the height that the sim requests. If an ancestor such as a slide would clip it, the iframe is
 // made shorter and the sim scrolls inside it.
 
-import { frameOf, sims } from './frames';
+import { frameOf, postToSim, sims } from './frames';
 import type { Room } from '../microsim';
 
 /**
@@ -36,6 +36,11 @@ export function resizeFrame(frame: HTMLIFrameElement, { height, paper }: Room): 
   frame.style.height = wantedHeight;
   if (style.position === 'absolute') frame.style.maxHeight = '100%';
   else limitToVisibleSpace(frame);
+}
+
+/** Lets a figure ask for a height that fits the window. A page that is itself in a frame may grow with its content. */
+export function sendWindowHeight(frame: HTMLIFrameElement): void {
+  if (window === window.top) postToSim(frame, { type: 'microsim-window', height: innerHeight });
 }
 
 /** Limits every sim's iframe to the space that its ancestors leave visible. Call this when the layout has changed. */

@@ -25,6 +25,7 @@
 #include "stage/session/link.hpp"
 #include "stage/session/session.hpp"
 #include "stage/story/story_json.hpp"
+#include "stage/text/sentences.hpp"
 #include "stage/text/text.hpp"
 #include "stage/text/wording.hpp"
 #include "stage/window/loop.hpp"
@@ -425,8 +426,23 @@ std::string screen_reader_status_json() {
 }
 
 /// What a screen reader should say about the events since the last call; may be empty.
-std::string speak() {
-  return announcer->speak();
+std::string speak(bool shows_idea) {
+  const std::string response = announcer->speak();
+  return joined(response, announcer->speak_offer(shows_idea));
+}
+
+/// The model's SceneSummary, as "items", "caption", "headings" and "rows".
+std::string scene_summary_json() {
+  SceneSummary summary = session->model().summary();
+  if (summary.items.empty()) summary.items = sentences_in(session->model().describe());
+  Json json;
+  json.object([&] {
+    json.member("items", summary.items);
+    json.member("caption", summary.table.caption);
+    json.member("headings", summary.table.headings);
+    json.member("rows", summary.table.rows);
+  });
+  return json.text();
 }
 
 /// Highlights the message with this id, such as "m17". An empty id removes the highlight.
@@ -465,6 +481,11 @@ void reset() {
 
 void clear_run() {
   session->clear_run();
+  wake_after_command();
+}
+
+void undo() {
+  session->undo();
   wake_after_command();
 }
 
@@ -630,7 +651,7 @@ val render_task_picture(const std::string& id, int width, int height, float pixe
   };
   if (!fits(width) || !fits(height)) return val::null();
   const auto still = render_solved_task(
-      session->sim(), session->story_seed(), id,
+      session->sim(), session->settings().story_seed(), id,
       {.width = width, .pixel_ratio = pixel_ratio, .dark = dark, .scene_height = height});
   if (!still) return val::null();
   return val::take_ownership(copy_pixels(still->pixels.data(), still->width, still->height));
@@ -719,11 +740,13 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("look", &hit_test);
   function("news", &screen_reader_status_json);
   function("speak", &speak);
+  function("summary", &scene_summary_json);
   function("facts", &run_metrics_json);
   function("leaveTimelineOut", &hide_timeline);
   function("reset", &reset);
   function("changeSetting", &change_setting);
   function("clearRun", &clear_run);
+  function("undo", &undo);
   function("pause", &pause);
   function("resume", &resume);
   function("goToMark", &go_to_mark);

@@ -87,7 +87,9 @@ export interface Engine {
    */
   news(): string;
   /** Returns the pending screen reader announcement, or ''. */
-  speak(): string;
+  speak(showsIdea: boolean): string;
+  /** The scene for screen readers, as JSON: a list of `items`, and a table's `caption`, `headings` and `rows`. */
+  summary(): string;
   /**
    * Shows the tooltip for a control or a numbered hotspot in a pane, and returns it as JSON (TooltipResult in
    * web/controls/details.ts).
@@ -106,6 +108,8 @@ export interface Engine {
   reset(): void;
   /** Clears the Simulation view's run, and keeps the learner's settings. */
   clearRun(): void;
+  /** Takes back the Simulation view's last move, change of a setting or clearRun(). */
+  undo(): void;
   pause(): void;
   resume(): void;
   /** Returns the story as JSON (StoryState), or `null` if the sim has none or it is hidden, as with `only`. */
@@ -335,6 +339,8 @@ export interface Page {
   /** The label of the link that a figure offers after the status line. Empty if there is none. */
   idea: string;
   ideaOpensStory: boolean;
+  /** Whether `words` invites a move in the scene, which ends a figure's tour. */
+  invitesMove?: boolean;
   /** The definition of each glossary term in the status line. */
   terms: Record<string, string>;
   /** The notice shown while the sim has paused itself at a key event. Otherwise empty. */
@@ -344,6 +350,7 @@ export interface Page {
   /** Whether the Reset button calls clearRun(), and leaves reset() to Restore Defaults. */
   keepsSettingsOnReset: boolean;
   hasRunToClear: boolean;
+  canUndo: boolean;
   /** Whether reset() would change anything. */
   touched: boolean;
   /** Whether time is passing, and whether it would if the sim weren't paused. */

@@ -6,6 +6,7 @@ import { text } from '../generator/common/files.mjs';
 import { html } from '../generator/common/markdown.mjs';
 import { withPolicy } from '../generator/common/policy.mjs';
 import { fill } from '../generator/common/template.mjs';
+import { linkedFontRules } from '../generator/common/typeface.mjs';
 import { hashesOf, RECORD, recordOf } from './npm/copy/record.mjs';
 import { chosenSims, readContents, selectFiles } from './npm/copy/select.mjs';
 
@@ -20,7 +21,8 @@ export async function authorsFiles({ name, version, source, choices }) {
   copy.set(RECORD, recordOf(choices, hashesOf(copy)));
   const files = new Map([...copy].map(([path, content]) => [`sims/${path}`, content]));
   files.set('LICENSE', text('LICENSE'));
-  files.set('docs/style.css', await bundle('shell-html/styles/reading.css', { minify: true }));
+  const style = await bundle('shell-html/styles/reading.css', { minify: true });
+  files.set('docs/style.css', style + (await linkedFontRules('../sims/shared/')));
   const sims = chosenSims(readContents(source), choices);
   const example = sims.find(({ id }) => id === 'quorum-calculator').iframe;
   const rows = sims.map((sim) => fill('book-sim.html', { ...sim, sentence: loadAbout(sim.id).sentence }));

@@ -8,8 +8,8 @@ import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early'
 import { embedded } from '../common/host-page';
 import type { Engine, Page, QuestionState, View } from '../module/engine';
 import { Help } from './help/help';
+import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
-import { simSummary } from './lesson';
 import type { Parameters } from './api/parameters';
 import { closePopoversOnOutsideTap } from '../controls/popovers';
 import { Popups } from '../controls/popups';
@@ -36,8 +36,8 @@ ignoreStrayRepeats();
 closePopoversOnOutsideTap();
 
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
+export { loadTypeface } from './typeface';
 export { showWarnings } from './api/warnings';
-export { showTranslationProblems } from './translation-problems';
 
 export class PageUi {
   readonly column: Column;
@@ -50,17 +50,22 @@ export class PageUi {
   private readonly actions: Actions;
   private readonly layout: ControlLayout;
   private readonly reader: ScreenReaderView;
+  private readonly nextDecision = new NextDecision();
   private page: Page | undefined;
   /** Why the HTML is out of date, if it is: 'commanded' after a command, or 'changed' after any other change. */
   private staleReason: 'changed' | 'commanded' | undefined;
   private inCommand = false;
 
-  /** `onCommand` tells the rest of the page about a command that bypassed `sim`. */
+  /**
+   * `onCommand` tells the rest of the page about a command that bypassed `sim`. The caller loads the sim's `summary`, so
+   * that this script needs no copy of the code that reads translation files.
+   */
   constructor(
     private readonly sim: MicroSimApi,
     private readonly engine: Engine,
     screen: Screen,
     private readonly parameters: Parameters,
+    summary: Promise<string>,
     onCommand: () => void,
   ) {
     // Runs a user's command and announces any error. The page can lag slightly behind the sim, so the sim may reject a
@@ -97,10 +102,9 @@ export class PageUi {
       refresh: () => this.show(),
       explainUnavailable: (why, beside) => {
         this.reader.announce(why);
-        popups.flashTooltip(why, beside.getBoundingClientRect());
+        popups.explain(why, beside);
       },
     };
-    const summary = simSummary();
     const popups = new Popups(engine, screen, this.actions);
     this.column = new Column(popups, this.actions.refresh, (color) => engine.spotlight(color));
     this.story = new StoryNarrator(engine, this.actions, parameters);
@@ -117,7 +121,6 @@ export class PageUi {
       trackSidewaysPhone();
     }
     if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
-    requireElement('#canvas').setAttribute('aria-describedby', 'words');
     // An opening animation is in the last part of the module.
     const watchScene = () => onFirstView(requireElement('#canvas'), () => engine.markSeen());
     if (!parameters.paused) sim.ready.then(watchScene, () => {});
@@ -149,7 +152,7 @@ export class PageUi {
       else if (id === STORY_TASK) this.story.open(value as string);
       else if (id === VIEW) this.story.setView(value as View);
       else if (value === undefined) this.actions.press(id);
-      else this.actions.set(id, value);
+      else this.layout.sceneActions.set(id, value);
     }
   }
 
@@ -171,7 +174,11 @@ export class PageUi {
     this.staleReason = undefined;
     const page = JSON.parse(this.engine.page()) as Page;
     this.page = page;
-    if (!this.isNarratorLoading) this.column.show(this.narrate(page));
+    if (!this.isNarratorLoading) {
+      const narration = this.narrate(page);
+      this.column.show(narration);
+      this.nextDecision.show(page, narration);
+    }
     const { classList } = requireElement('.page');
     classList.toggle('in-task', page.inTask && !this.narrator);
     classList.toggle('paused', page.paused);
@@ -189,7 +196,7 @@ export class PageUi {
     // With `only`, the author's prose is the story, so the page shows just the status line.
     const told = borrowed ?? this.story.narrate(page);
     requireElement('.page').classList.toggle('status-only', !!only && !told);
-    const narration = told ?? narrateStatusLine(page, only ? undefined : this.actions);
+    const narration = told ?? narrateStatusLine(page, only ? undefined : this.layout.sceneActions);
     // The status line and the suggestions are about the scene, which an experiment hides.
     const experiment =
       narration.kind === 'status' &&

@@ -25,6 +25,8 @@ import { listenToHost, notifyWatcher } from './api/messages';
 import { meta, instanceName } from '../module/meta';
 import { showNotice } from './notice';
 import { Parameters } from './api/parameters';
+import { simSummary } from './lesson';
+import { showTranslationProblems } from './translation-problems';
 import { say } from './say';
 import { followMinimumFontSize } from '../screen/scale';
 import { Screen } from '../screen/screen';
@@ -143,7 +145,7 @@ async function startSim(): Promise<void> {
     isSuspended = false;
     syncVisibility();
   }
-  const { PageUi, answerPrintRequests, measurePrintedHeight, printAsPicture, showTranslationProblems, showWarnings } =
+  const { PageUi, answerPrintRequests, loadTypeface, measurePrintedHeight, printAsPicture, showWarnings } =
     await import('./around');
   hideLoadingMessage();
 
@@ -152,7 +154,7 @@ async function startSim(): Promise<void> {
 
   workbench?.open(api, query, () => onCommand());
   noticeMissingFiles();
-  const ui = new PageUi(api, engine, screen, parameters, () => onCommand());
+  const ui = new PageUi(api, engine, screen, parameters, simSummary(), () => onCommand());
   const playsScenario = parameters.playsFromStart && !parameters.guide && !parameters.isScored;
   ui.isNarratorLoading = playsScenario;
   closeMenu = () => engine.closeMenu();
@@ -166,10 +168,11 @@ async function startSim(): Promise<void> {
   answerPrintRequests(engine, loadOtherSim, parseParameters);
 
   let isLoaded = !canMoveEarly;
+  let isTypeset = false;
   const update = () => {
     ui.update();
     workbench?.show();
-    if (!isLoaded) return;
+    if (!isLoaded || !isTypeset) return;
     if (engine.frames() > 0 || !visible || parameters.renderer === 'none') api.markReady();
     notifyWatcher(api);
   };
@@ -188,6 +191,10 @@ async function startSim(): Promise<void> {
     ui.invalidate(true);
     updateSoon();
   };
+  void loadTypeface().then(() => {
+    isTypeset = true;
+    update();
+  });
   if (!isLoaded) {
     await loadModule();
     isLoaded = true;

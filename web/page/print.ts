@@ -17,7 +17,7 @@ const TELLING_PRESSES: Record<string, string[]> = {
   'consistent-hash-ring': ['add-node'],
   'gossip-protocol-spread': ['start'],
   'quorum-calculator': ['simulate-write', 'simulate-read'],
-  'replication-topology-comparison': ['write-all'],
+  'replication-topology-comparison': ['test-conflicts'],
   'split-brain-scenario': ['partition'],
 };
 const SECONDS_PER_PRESS = 120; // the sim stops sooner, once it is idle

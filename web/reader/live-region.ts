@@ -2,13 +2,14 @@
 // debounced so that dragging a slider produces only one.
 
 import { element } from '../common/element';
+import { announceIn, LIVE } from '../common/live';
 import type { Engine } from '../module/engine';
 
 const DEBOUNCE_MS = 500;
 const MAX_WAIT_MS = 4000;
 
 export class LiveRegion {
-  readonly element = element('p', { id: 'news', className: 'unseen' });
+  readonly element = element('p', { id: 'news', className: 'unseen', ...LIVE });
   private announcementCount = 0;
   private timer = 0;
   private firstChangeAt = 0;
@@ -17,9 +18,7 @@ export class LiveRegion {
   constructor(
     private readonly engine: Engine,
     private readonly isAlreadySpoken: (text: string) => boolean,
-  ) {
-    this.element.setAttribute('role', 'status');
-  }
+  ) {}
 
   /**
    * Schedules an announcement if the engine's announcement count has changed. A change in the metrics alone neither
@@ -36,12 +35,12 @@ export class LiveRegion {
 
   /** Announces text immediately, for something the user asked for. */
   announce(text: string): void {
-    this.element.textContent = text;
+    announceIn(this.element, text);
   }
 
   private speak(): void {
     this.timer = 0;
-    const text = this.engine.speak();
+    const text = this.engine.speak(!!document.querySelector('.idea'));
     if (text && !this.isAlreadySpoken(text)) this.announce(text);
   }
 }

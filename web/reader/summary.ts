@@ -1,45 +1,64 @@
-// A text alternative to the scene for screen readers: what the sim is, what it currently shows, and a table of its
-// metrics. It is visually hidden while the canvas is available.
+// A text alternative to the scene for screen readers: what the sim is, a list of what it currently shows, and a table.
+// It is kept up to date but never announced, and is visually hidden while the canvas is available.
 
-import { element, setText } from '../common/element';
+import { element, setHidden, setText } from '../common/element';
+import { syncChildren } from '../controls/dom';
 import type { Engine } from '../module/engine';
-import { createTable } from './history';
 import { instanceName } from '../module/meta';
 import type { FactText } from './runs';
 import { say } from './say';
 
+interface Table {
+  caption: string;
+  headings: string[];
+  /** The first cell of each is its heading. */
+  rows: string[][];
+}
+
 export class Summary {
-  /** Describes the scene. It is kept up to date but never announced. */
-  private readonly description = element('p', { id: 'words' });
-  private readonly metrics = element('tbody');
+  private readonly list = element('ul', { id: 'words' });
+  private readonly caption = element('caption');
+  private readonly headings = element('tr');
+  private readonly rows = element('tbody');
+  private readonly table = element('table', {}, this.caption, element('thead', {}, this.headings), this.rows);
   readonly element: HTMLElement;
 
   constructor(
     about: Promise<string>,
     private readonly engine: Engine,
   ) {
+    // Include the name, since a host page may have several sims.
+    const heading = element('h2', { className: 'unseen' }, say('summary', { sim: instanceName() }));
     const introduction = element('p');
     void about.then((text) => setText(introduction, text));
-    this.element = element(
-      'section',
-      { className: 'summary' },
-      introduction,
-      this.description,
-      createTable(say('figures'), [say('figure'), say('now'), say('predicted')], this.metrics),
-    );
-    // Include the name, since a host page may have several sims.
-    this.element.setAttribute('aria-label', say('summary', { sim: instanceName() }));
+    this.element = element('section', { className: 'summary' }, introduction, heading, this.list, this.table);
     this.update();
   }
 
+  /** Changes the elements in place, because a screen reader may be reading them. */
   update(): void {
-    const { engine } = this;
-    const { now } = JSON.parse(engine.facts()) as { now: FactText[] };
-    setText(this.description, engine.describe());
-    while (this.metrics.rows.length > now.length) this.metrics.deleteRow(-1);
-    now.forEach(({ label, text, law: expected = '' }, i) => {
-      const row = this.metrics.rows[i] ?? this.metrics.insertRow();
-      [label, text, expected].forEach((cellText, j) => setText(row.cells[j] ?? row.insertCell(), cellText));
-    });
+    const scene = JSON.parse(this.engine.summary()) as Table & { items: string[] };
+    const { caption, headings, rows } = scene.rows.length ? scene : this.metrics();
+    const createCell = (column: number) => (column ? element('td') : element('th', { scope: 'row' }));
+    syncChildren(this.list, scene.items, () => element('li'), setText);
+    setHidden(this.table, !rows.length);
+    setText(this.caption, caption);
+    syncChildren(this.headings, headings, () => element('th', { scope: 'col' }), setText);
+    syncChildren(
+      this.rows,
+      rows,
+      () => element('tr'),
+      (row, cells) => syncChildren(row, cells, createCell, setText),
+    );
+  }
+
+  private metrics(): Table {
+    const { now } = JSON.parse(this.engine.facts()) as { now: FactText[] };
+    const columnCount = now.some(({ law }) => law) ? 3 : 2;
+    return {
+      caption: say('figures'),
+      headings: [say('figure'), say('now'), say('predicted')].slice(0, columnCount),
+      rows: now.map(({ label, text, law = '' }) => [label, text, law].slice(0, columnCount)),
+    };
   }
 }

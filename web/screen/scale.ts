@@ -8,6 +8,11 @@ const BASE_WINDOW = { width: 1360, height: 680 }; // a larger window scales the 
 const MIN_WIDTH = 320; // the minimum page width, before scaling
 // Round the scale down to a multiple of 1/8, because each new scale has to rasterize the glyphs again.
 const STEPS_PER_UNIT = 8;
+/** The wide board and the narrow one, with their smallest text at 12 px. */
+const SMALLEST_BOARDS = [
+  { width: 600, height: 336 },
+  { width: 335, height: 352 },
+];
 
 export function parseScale(text: string): number | undefined {
   const scale = /^\d([.,]\d{1,3})?$/.test(text) ? Number(text.replace(',', '.')) : 0;
@@ -31,6 +36,12 @@ export function followMinimumFontSize(): void {
   const rem = probe.offsetHeight;
   probe.remove();
   if (rem > 16) document.documentElement.style.setProperty('--least-rem', `${rem}px`);
+}
+
+/** The largest scale at which a canvas still holds one of the two boards at its smallest size, but at least 1. */
+export function scaleThatHoldsBoard(width: number, height: number): number {
+  const scale = Math.max(1, ...SMALLEST_BOARDS.map((board) => Math.min(width / board.width, height / board.height)));
+  return Math.floor(scale * STEPS_PER_UNIT) / STEPS_PER_UNIT;
 }
 
 /** The scale that applyScale() last set. */

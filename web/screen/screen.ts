@@ -6,7 +6,7 @@ import { element, requireElement } from '../common/element';
 import { Pane, type Engine } from '../module/engine';
 import type { DrawGlyph, Surface } from '../module/loading';
 import { glyphRenderer } from './letters';
-import { applyScale } from './scale';
+import { applyScale, scaleThatHoldsBoard } from './scale';
 import { AdaptiveResolution } from './adaptive-resolution';
 
 /**
@@ -165,7 +165,11 @@ export class Screen implements Surface {
 
   /** CSS pixels per unit of the coordinates that the sim draws in. */
   private scaleOf(pane: number): number {
-    return pane === Pane.scene ? Math.min(this.scale, this.panes[pane]!.height / MIN_SCENE_HEIGHT || 1) : this.scale;
+    if (pane !== Pane.scene) return this.scale;
+    const { canvas, width, height } = this.panes[pane]!;
+    // With large text, a figure's scene gives way to its controls (figure.css).
+    const limit = canvas.closest('.as-figure') ? scaleThatHoldsBoard(width, height) : Infinity;
+    return Math.min(this.scale, limit, height / MIN_SCENE_HEIGHT || 1);
   }
 
   /** Like scaleOf(), but also includes any CSS `zoom`. */

@@ -2,9 +2,9 @@
 
 import { element, requireElement, setHidden } from '../common/element';
 import { watchProgress } from '../common/played';
+import { copyAsText } from '../page/results/hand-in';
 import {
   answerList,
-  copyAsText,
   footnote,
   keepName,
   type Result,

@@ -6,11 +6,12 @@ import { watchProgress } from '../common/played';
 import { requireElement, setText } from '../common/element';
 import { requestResults } from '../common/results-request';
 import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
-import { keepAnswer } from '../page/results/report';
+import { isInForeignFrame, keepAnswer } from '../page/results/report';
 import { carryUnsavedWork } from './carry-work';
 import { say } from './say';
 
 carryUnsavedWork();
+requireElement('#embedded').hidden = !isInForeignFrame();
 
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-own-run]')) {
   link.search += `${link.search && '&'}seed=${crypto.getRandomValues(new Uint32Array(1))[0]}`;

@@ -26,6 +26,42 @@ bool suits_wide_board(const Box& area) {
   return text >= std::min(smallest_text - 0.1f, narrow_sizes[0] * scale_to_fit(narrow_board, area));
 }
 
+struct HandPose {
+  Point tip;
+  Point way;  // the diagonal from the fingertip to the wrist
+  float size;
+
+  Box bounds() const { return Box::around(tip + way * (22 * size), 44 * size, 44 * size); }
+};
+
+bool has_room_for(Board& board, const HandPose& pose) {
+  const Box bounds = pose.bounds();
+  const Box inside = board.kept_inside(bounds);
+  if (inside.x != bounds.x || inside.y != bounds.y) return false;
+  const Box placed = board.to_canvas(bounds);
+  const auto& taken = board.canvas().occupied_areas();
+  return std::none_of(taken.begin(), taken.end(), [&](const auto& area) {
+    return !area.words.empty() && area.box.overlaps(placed);
+  });
+}
+
+// The fingertip rests on the first corner of the target from which the hand covers no text. A figure is
+// more crowded than a step, so it also tries the middle of each edge, and then a smaller hand.
+std::optional<HandPose> find_hand_pose(Board& board, const Box& target) {
+  for (const float scale : {1.f, 0.75f}) {
+    const float size = scale * board.em() / 20;
+    const Point corner{target.width / 2 - 5 * size, target.height / 2 - 3 * size};
+    for (const Point offset : {corner, Point{0, corner.y}, Point{corner.x, 0}}) {
+      for (const Point way : {Point{1, 1}, Point{-1, 1}, Point{1, -1}, Point{-1, -1}}) {
+        const HandPose pose{Point{target.center()} + way.scaled(offset), way, size};
+        if (has_room_for(board, pose)) return pose;
+      }
+      if (!board.canvas().is_figure) return std::nullopt;
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Board::Board(Canvas& canvas, const Box& area, const Model& model)
@@ -197,29 +233,18 @@ void Board::invite(const Command& command, const Box& box) {
   if (!invited_ && canvas_.hand == command) invited_ = box;
 }
 
-// The fingertip rests on the first corner of the target from which the hand covers no text.
 [[gnu::noinline]] void Board::draw_hand(const Box& target) {
-  const float size = em() / 20;
-  for (const Point way : {Point{1, 1}, Point{-1, 1}, Point{1, -1}, Point{-1, -1}}) {
-    const Point tip = Point{target.center()} + Point{way.x * (target.width / 2 - 5 * size),
-                                                     way.y * (target.height / 2 - 3 * size)};
-    const Box reach = Box::around(tip + way * (22 * size), 44 * size, 44 * size);
-    const Box inside = kept_inside(reach), placed = to_canvas(reach);
-    const auto& taken = canvas_.occupied_areas();
-    const bool covers_text = std::any_of(taken.begin(), taken.end(), [&](const auto& area) {
-      return !area.words.empty() && area.box.overlaps(placed);
-    });
-    if (covers_text || inside.x != reach.x || inside.y != reach.y) continue;
-    const Scope solid = piece(reach, Color::idle);
-    const Scope turned =
-        place(tip, size, way.y > 0 ? -0.6f : 0.6f + full_turn / 2, way.x * way.y < 0);
-    path(
-        "M-4 5C-4 -1 4 -1 4 5L4 16C10 14 21 18 21 24C21 33 18 36 17 41L0 41C-4 35 -10 30 -13 25"
-        "C-14 20 -8 20 -4 26Z",
-        {theme().region, theme().text, 2.2f});
-    box({-2, 41, 21, 7}, 2, {theme().text});
-    return;
-  }
+  const std::optional<HandPose> pose = find_hand_pose(*this, target);
+  if (!pose) return;
+  const auto [tip, way, size] = *pose;
+  const Scope solid = piece(pose->bounds(), Color::idle, Canvas::Sign::hand);
+  const Scope turned =
+      place(tip, size, way.y > 0 ? -0.6f : 0.6f + full_turn / 2, way.x * way.y < 0);
+  path(
+      "M-4 5C-4 -1 4 -1 4 5L4 16C10 14 21 18 21 24C21 33 18 36 17 41L0 41C-4 35 -10 30 -13 25"
+      "C-14 20 -8 20 -4 26Z",
+      {theme().region, theme().text, 2.2f});
+  box({-2, 41, 21, 7}, 2, {theme().text});
 }
 
 }  // namespace microsims::cast

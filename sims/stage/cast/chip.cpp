@@ -80,7 +80,12 @@ float stagger(const Board& board, float pitch, int index) {
 }
 
 void hang_chips(Board& board, const Box& owner, const Chips& chips) {
-  if (board.canvas().hides_chips) return conceal_chips(board, owner, chips);
+  if (Canvas& canvas = board.canvas(); canvas.hides_chips) {
+    const auto is_invited = [&](const Chip& chip) { return canvas.hand == chip.action.command; };
+    if (std::none_of(chips.all.begin(), chips.all.end(), is_invited))
+      return conceal_chips(board, owner, chips);
+    canvas.wants_chips = true;
+  }
   const Point out = outward(chips.side);
   const Point along{out.y * out.y, out.x * out.x};
   const float gap = 0.5f * board.em();

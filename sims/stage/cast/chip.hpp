@@ -1,7 +1,8 @@
 #pragma once
 // The cast's buttons. A chip is one labeled action, and hangs on the thing that it affects. A chip is
 // left out if its control isn't offered, and is grayed out if the control is disabled. In a figure,
-// hanging chips stay hidden until the reader reaches into the scene (Canvas::hides_chips).
+// hanging chips stay hidden until the reader reaches into the scene, or the hand points at one of
+// them (Canvas::hides_chips).
 //
 //   hang_chips(board, client, {{{texts::write, {{"send-write"}}, Color::write}}, Side::right});
 

@@ -287,7 +287,7 @@ class Canvas {
   ControlBounds take_control_bounds() { return std::exchange(control_bounds_, {}); }
 
   /// The pieces that call for attention. Tests count them, because a picture may have only a few.
-  enum class Sign { none, stamp, bubble, label };
+  enum class Sign { none, stamp, bubble, label, hand };
   /// The space occupied by the text and messages drawn so far. Optional labels yield to it, and tests
   /// check it for overlaps.
   struct OccupiedArea {

@@ -325,6 +325,13 @@ std::optional<Error> Controls::set_text(std::string_view id, std::string_view te
   return std::nullopt;
 }
 
+std::optional<Error> Controls::preset(std::string_view id, std::string_view text) const {
+  const auto value = value_of(id, text);
+  if (!value || check_value(*find(id), *value)) return validate_text(id, text);
+  apply_value(*find(id), *value);
+  return std::nullopt;
+}
+
 std::optional<Error> Controls::press(std::string_view id) const {
   if (auto error = this->validate(id, std::nullopt)) return error;
   find(id)->press();

@@ -213,6 +213,9 @@ class Controls {
   /// Like set(), but parses a URL parameter value: "3", "true" or "1", "leaderless".
   std::optional<Error> set_text(std::string_view id, std::string_view text) const;
 
+  /// Like set_text(), but also works on a disabled control. The control must exist.
+  std::optional<Error> preset(std::string_view id, std::string_view text) const;
+
   /// The error that set_text() would return.
   std::optional<Error> validate_text(std::string_view id, std::string_view text) const;
 

@@ -30,6 +30,7 @@
 #include "stage/model/metric.hpp"
 #include "stage/model/record.hpp"
 #include "stage/model/status_line.hpp"
+#include "stage/model/summary.hpp"
 #include "stage/text/json.hpp"
 
 namespace microsims {
@@ -80,6 +81,14 @@ class Model {
   /// Describes the current state. After a change, screen readers announce only the new sentences,
   /// so each must make sense on its own and be at most 200 characters long.
   virtual std::string describe() const = 0;
+
+  /// The scene for screen readers. If it has no items, they get the sentences of describe().
+  virtual SceneSummary summary() const { return {}; }
+
+  /// What a screen reader says about the last action: the result first, in about 25 words at most.
+  /// It is empty while the result is pending. The Announcer adds the status line's idea or invitation.
+  /// If a model returns nullopt, the Announcer assembles a response from its events instead.
+  virtual std::optional<std::string> response() const { return std::nullopt; }
 
   /// The metrics in the Experiments panel, as text. Empty if describe() already covers them.
   virtual std::string describe_experiments() const { return {}; }

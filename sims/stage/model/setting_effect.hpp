@@ -11,6 +11,7 @@ enum class SettingEffect { applies_from_now_on, replays_moves, starts_over, chan
 /// The ids of a sim's settings, such as "lag,level", by their effect. A setting appears under the scene if it
 /// is a main control, and otherwise in Settings, whatever its ControlPlace.
 struct SettingLists {
+  /// Changing one of these is a move, which keeps its place in a replay.
   std::string_view apply_from_now_on{};
   /// Only for sims that go idle between moves, because each change simulates the whole run again.
   std::string_view replay_moves{};

@@ -82,6 +82,9 @@ struct Sim {
   bool is_specified = false;
   /// Returns what the Simulation view suggests trying. A figure has StatusLine::idea instead.
   std::array<Text, 3> (*things_to_try)() = nullptr;
+  /// The modes in which those things are possible, as in "by-hand=false&item=none,in-stock". They aren't
+  /// suggested while one of these controls has another value.
+  std::string_view things_to_try_need{};
 };
 
 /// Fills in a Sim's factories from its model and view classes:

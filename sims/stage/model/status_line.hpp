@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "stage/model/command.hpp"
 #include "stage/model/control.hpp"
 
 namespace microsims {
@@ -26,6 +27,8 @@ struct StatusLine {
   /// count as new when its wording changes.
   std::string_view id{};
   Idea idea{};
+  /// The move in the scene that `words` invites at the end of a figure's tour. The hand points at it.
+  std::optional<Command> invitation{};
 
   /// The whole status line: `news` followed by `words`.
   std::string text() const;

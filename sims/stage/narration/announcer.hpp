@@ -1,21 +1,25 @@
 #pragma once
-// Writes the announcements for screen readers: a few sentences after each command and each outcome
-// (a notable event, such as an election or a lost write). Everything else is available on demand,
-// through Model::describe().
+// Writes the announcements for screen readers: a response to each command and each outcome (a notable
+// event, such as an election or a lost write), and then whatever the page has begun to ask or offer.
+// Everything else is available on demand, in the scene's summary.
 //
 //   Announcer announcer{session};
-//   if (announcer.trigger_count() != before) ...   // poll whenever the sim may have changed
-//   announcer.speak();                         // once the count has briefly stopped changing
+//   if (announcer.trigger_count() != before) ...  // poll whenever the sim may have changed
+//   announcer.speak();                            // once the count has briefly stopped changing
+//   announcer.speak_offer();                      // "Which write wins?"
 //
-// An announcement says what happened and then gives the status line, if that is new:
+// A model can write its own response (Model::response()). Otherwise the announcer says what happened and
+// then gives the status line, if that is new:
 //
 //   "Node 2 was elected. Node 1 is cut off, so it still thinks it's the leader."
 //
-// If a command caused no notable event, the announcement has the sentences of describe() that changed:
+// If a command caused no notable event, it says the sentences of describe() that changed instead.
 //
-//   "W + R = 4, not more than N. Consistency guaranteed: NO."
+// The page announces a story's own sentences, so the announcer adds nothing to a new step or its result.
 
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -33,28 +37,42 @@ class Announcer {
   explicit Announcer(const Session& session);
 
   /// A counter that goes up if there is something to announce since the last call: a command, an
-  /// outcome, a jump in time, the model going idle, or a pause at a key moment (Model::moment()).
+  /// outcome, a new response or offer, a jump in time, the model going idle, or a pause at a key moment
+  /// (Model::moment()).
   std::uint32_t trigger_count();
 
-  /// The announcement for everything since the last call. May be empty.
+  /// The response to everything since the last call. May be empty.
   std::string speak();
 
+  /// The question, invitation or link that has appeared since the last call, unless speak() has just
+  /// said it. A page that leaves out the status line's link passes false.
+  std::string speak_offer(bool shows_idea = true);
+
  private:
+  /// The parts of the session whose changes are announced.
+  struct Snapshot {
+    std::size_t mark_count = 0;
+    std::uint32_t jump_count = 0;
+    bool is_moving = false, is_at_moment = false, shows_experiments = false;
+    std::string task{}, story_reply{}, offer{};
+    std::optional<std::string> response{};
+  };
+
+  Snapshot snapshot() const;
+  void note_commands(std::span<const Mark> marks);
+  bool story_says_it_all(const Snapshot& now) const;
+  bool uses_written_response(const Snapshot& now) const;
+  std::string written_response(const Snapshot& now);
+  std::string assembled_response(const Snapshot& now, std::span<const Mark> marks);
+  void add_changed_sentences(std::vector<std::string>& news, std::string_view status) const;
+
   const Session* session_;
   std::uint32_t trigger_count_ = 0;
+  Snapshot seen_, announced_;  // as of the last calls to trigger_count() and speak()
 
-  // The session as of the last call to trigger_count().
-  std::size_t seen_mark_count_ = 0;
-  std::uint32_t seen_jump_count_ = 0;
-  bool was_moving_ = false, was_at_moment_ = false, experiments_were_open_ = false;
-
-  // What speak() has already covered.
-  std::size_t announced_mark_count_ = 0;
-  std::uint32_t announced_jump_count_ = 0;
-  bool moment_announced_ = false;
   bool outcome_announced_ = false;  // an outcome has been announced since the last command or jump
   bool press_needs_announcement_ = false;  // a button was pressed, and nothing has been said since
-  std::string announced_status_;
+  std::string announced_status_, announced_offer_, last_response_;
   // The sentences of Model::describe() that the user already knows, which aren't announced again.
   std::vector<std::string> known_sentences_;
 };

@@ -9,19 +9,9 @@
 namespace microsims {
 namespace {
 
-std::string setting_notice(const SettingChange& change) {
-  switch (change.effect) {
-    case SettingEffect::applies_from_now_on:
-      return stage_texts::setting_applies;
-    case SettingEffect::starts_over:
-      return stage_texts::setting_started_over;
-    case SettingEffect::replays_moves:
-      return change.has_skipped_moves ? stage_texts::setting_replayed_some
-                                      : stage_texts::setting_replayed;
-    case SettingEffect::changes_view:
-      break;
-  }
-  return {};
+bool can_invite(const Session& session) {
+  return session.is_in_simulation() && session.page().offers_everything() &&
+         !session.model().moving();
 }
 
 }  // namespace
@@ -38,10 +28,14 @@ StatusLine Narrator::status_line() const {
             .control = "pause",
             .value = false};
   }
+  if (status.invitation && !can_invite(session_)) {
+    status.invitation.reset();
+    status.words.clear();
+  }
   status = with_usable_control(std::move(status));
-  if (const auto& change = session_.setting_change()) {
+  if (!session_.notice().empty()) {
     std::string& opening = status.news.empty() ? status.words : status.news;
-    opening = joined(setting_notice(*change), opening);
+    opening = joined(session_.notice(), opening);
   }
   return status;
 }
@@ -50,9 +44,15 @@ Idea Narrator::idea() const {
   if (!session_.page().offers_everything()) return {};
   Idea idea = session_.model().status_line().idea;
   if (idea.commands != story_command) return idea;
-  if (!session_.tasks().story()) return {};
+  // One offer at a time: the story waits until the reader has made the invited move.
+  if (!session_.tasks().story() || invitation()) return {};
   if (session_.tasks().index() > 0) idea.label = stage_texts::story_resume.view();
   return idea;
+}
+
+std::optional<Command> Narrator::invitation() const {
+  if (!can_invite(session_)) return std::nullopt;
+  return status_line().invitation;
 }
 
 std::string Narrator::story_sentence() const {
@@ -67,15 +67,22 @@ std::string Narrator::experiment_results() const {
 
 // The control that comes with the status line must be one that the user can operate.
 StatusLine Narrator::with_usable_control(StatusLine status) const {
-  if (should_suggest_play())
-    return {std::move(status.news), stage_texts::press_play, "pause", false};
   const auto is_usable = [this](const Control& control) {
     // A script that follows the status line can run a program whatever step is on screen.
     return control.is_enabled() && session_.page().offers(control) &&
            (session_.editor() || !session_.tasks().locks(control.id));
   };
   const Control* suggested = session_.find(status.control);
-  if (suggested && is_usable(*suggested)) return status;
+  const bool can_follow = suggested && is_usable(*suggested);
+  if (should_suggest_play()) {
+    // A model pauses so that the user can step in, and Play would let that chance pass.
+    const bool keeps_advice = can_follow && !status.words.empty() &&
+                              session_.playback().state() == Playback::State::at_moment;
+    std::string advice = stage_texts::press_play;
+    if (keeps_advice) advice = joined(as_sentence(stage_texts::time_waits), status.words);
+    return {std::move(status.news), std::move(advice), "pause", false};
+  }
+  if (can_follow) return status;
   // Advice that is about a control goes with it.
   if (suggested) status = {.news = std::move(status.news)};
   for (const bool needs_button : {true, false}) {

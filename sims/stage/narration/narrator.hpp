@@ -4,6 +4,7 @@
 //
 // A narrator is a read-only view with no state of its own: Narrator{session}.status_line()
 
+#include <optional>
 #include <string>
 
 #include "stage/session/session.hpp"
@@ -19,6 +20,9 @@ class Narrator {
 
   /// The status line's idea, unless the page doesn't offer every control.
   Idea idea() const;
+
+  /// The move that the status line invites, if the scene is at rest and the page offers every control.
+  std::optional<Command> invitation() const;
 
   /// The story's sentence and question as plain text. Empty while the page shows the status line instead.
   std::string story_sentence() const;

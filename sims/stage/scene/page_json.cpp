@@ -130,6 +130,9 @@ void write_task_controls(Json& json, const Session& session) {
   json.member("paused", session.playback().paused());
   json.key("wanted").array([&] {
     if (shows_hand && is_wanted(session, *pointed)) json.value(pointed->id);
+    const auto move = Narrator{session}.invitation();
+    const Control* invited = move ? session.find(move->id) : nullptr;
+    if (invited && invited->place <= ControlPlace::panel) json.value(move->id);
   });
   json.key("locked").object([&] {
     for (const Control& control : session.model().controls().all()) {
@@ -141,12 +144,21 @@ void write_task_controls(Json& json, const Session& session) {
   });
 }
 
+bool allows_things_to_try(const Session& session) {
+  for (std::string_view rest = session.sim().things_to_try_need; !rest.empty();) {
+    std::string_view values = take_until(rest, '&');
+    const Control& mode = *session.find(take_until(values, '='));
+    if (!is_listed(text_of(mode.value()), values)) return false;
+  }
+  // They may need controls that `only` hides.
+  return session.page().offers_everything();
+}
+
 void write_view(Json& json, const Session& session) {
   json.member("view", session.is_in_simulation() ? "simulation" : "story");
   json.member("hasSwitch", session.tasks().story() && session.page().offers_everything());
   json.key("thingsToTry").array([&] {
-    // They may need controls that `only` hides.
-    if (!session.sim().things_to_try || !session.page().offers_everything()) return;
+    if (!session.sim().things_to_try || !allows_things_to_try(session)) return;
     for (const Text thing : session.sim().things_to_try()) {
       if (!thing.empty()) json.value(thing.view());
     }
@@ -184,6 +196,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("words", status.words);
   json.member("control", status.control);
   if (status.value) write_value(json.key("value"), *status.value);
+  if (status.invitation) json.member("invitesMove", true);
   const Idea idea = Narrator{session}.idea();
   json.member("idea", idea.label);
   json.member("ideaOpensStory", idea.commands == story_command);
@@ -195,6 +208,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("touched", session.touched());
   json.member("keepsSettingsOnReset", session.keeps_settings_on_reset());
   json.member("hasRunToClear", session.has_run_to_clear());
+  json.member("canUndo", session.can_undo());
   json.member("running", session.running());
   json.member("canAdvance",
               (session.timeline().can_advance() && !session.is_held()) || session.is_performing());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "stage/narration/narrator.hpp"
 #include "stage/scene/space_time.hpp"
 #include "stage/text/glossary.hpp"
 #include "stage/text/text.hpp"
@@ -95,6 +96,8 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   canvas.staging = session_.sim().shows;
   if (session_.tasks().is_in_task()) stage_task(canvas, session_);
   canvas.is_figure = session_.sim().is_specified && !session_.tasks().is_in_task();
+  if (canvas.is_figure && pane == scene_pane && !options.for_print)
+    canvas.hand = Narrator{session_}.invitation();
   // An author who lists controls in `only` wants each of them seen.
   canvas.hides_chips = canvas.is_figure && !shows_chips && session_.page().offers_everything();
   std::vector<std::string_view> hidden_controls;

@@ -4,21 +4,46 @@
 
 namespace microsims {
 
+std::optional<std::string_view> InitialSettings::value_of(std::string_view id) const {
+  std::optional<std::string_view> text;
+  for (std::string_view rest = defaults; !rest.empty();) {
+    std::string_view parameter = take_until(rest, '&');
+    if (take_until(parameter, '=') == id) text = parameter;
+  }
+  for (const auto& [given_id, given_text] : values) {
+    if (given_id == id) text = given_text;
+  }
+  return text;
+}
+
+void InitialSettings::set(std::string_view id, std::string_view text) {
+  for (auto& [given_id, given_text] : values) {
+    if (given_id == id) given_text = text;
+  }
+  if (value_of(id) != text) values.emplace_back(id, text);
+}
+
+void InitialSettings::add(std::string_view query) {
+  while (!query.empty()) {
+    std::string_view parameter = take_until(query, '&');
+    const std::string_view id = take_until(parameter, '=');
+    values.emplace_back(id, parameter);
+  }
+}
+
 std::optional<Error> InitialSettings::apply_to(const Model& model, std::string* query) const {
+  for (std::string_view rest = disabled; !rest.empty();) {
+    const std::string_view id = take_until(rest, ',');
+    if (const auto text = value_of(id)) (void)model.controls().preset(id, *text);
+  }
   std::optional<Error> last_error;
   for (const ControlPlace place : control_order) {
     for (const Control& control : model.controls().all()) {
       if (control.place != place || control.kind == ControlKind::button) continue;
-      std::optional<std::string_view> text;
-      for (std::string_view rest = defaults; !rest.empty();) {
-        std::string_view parameter = take_until(rest, '&');
-        if (take_until(parameter, '=') == control.id) text = parameter;
-      }
-      for (const auto& [id, given_text] : values) {
-        if (id == control.id) text = given_text;
-      }
-      auto error = text ? model.controls().set_text(control.id, *text) : std::nullopt;
-      if (query && control.is_enabled()) {
+      const auto text = value_of(control.id);
+      const bool is_preset = text && is_listed(control.id, disabled);
+      auto error = text && !is_preset ? model.controls().set_text(control.id, *text) : std::nullopt;
+      if (query && (control.is_enabled() || is_preset)) {
         // Write the value that was requested rather than the control's current value, which the
         // model may have adjusted.
         const Value value =

@@ -26,6 +26,15 @@ struct InitialSettings {
   /// Control ids with their values as text. They override the defaults, and the last one for an id
   /// wins.
   std::vector<std::pair<std::string, std::string>> values{};
+  /// The ids of the settings that the others disable, such as "shard-key,". They are applied first, so
+  /// each has its value when it is enabled again.
+  std::string disabled{};
+
+  /// The control's entry in `values`, or else in `defaults`.
+  std::optional<std::string_view> value_of(std::string_view id) const;
+  void set(std::string_view id, std::string_view text);
+  /// Appends the values of a query string, such as "n=5&w=2".
+  void add(std::string_view query);
 
   /// Sets the controls of a new model. One setting can limit or change another, so they are always
   /// applied in control_order. Returns the error for the last entry of `values`, if it was rejected.

@@ -138,9 +138,9 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
     return Error{Error::Kind::range,
                  fill(stage_texts::beginning_gone, {{"most", Timeline::max_commands}})};
   }
-  const auto past_commands = timeline.commands().first(timeline.position().applied);
+  const auto past_commands = timeline.past();
   std::vector<TimedCommand> commands{past_commands.begin(), past_commands.end()};
-  for (auto& [at, command] : commands) {
+  for (auto& [at, command, gesture] : commands) {
     if (command.value) command.value = session.find(command.id)->to_link_value(*command.value);
   }
   const std::string do_parameter = write_commands(commands);

@@ -111,7 +111,7 @@ std::string query_parameter(const Control& control, const Value& value) {
 
 std::string write_commands(const std::vector<TimedCommand>& commands) {
   std::string text;
-  for (const auto& [at, command] : commands) {
+  for (const auto& [at, command, gesture] : commands) {
     append(text, {text.empty() ? "" : ",", command.id});
     if (command.value) append(text, {"=", encoded(text_of(*command.value))});
     append(text, {"@", format_link_time(at)});

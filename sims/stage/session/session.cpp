@@ -11,9 +11,9 @@ namespace microsims {
 
 Session::Session(const Sim& sim, std::uint32_t seed)
     : sim_(&sim),
-      initial_{seed, sim.defaults},
+      settings_(sim, seed, builtin_controls_),
       editor_(sim.make_editor ? sim.make_editor() : nullptr),
-      timeline_(new_model()),
+      timeline_(new_model(initial())),
       tasks_(sim.tasks ? &sim.tasks() : nullptr, timeline_, playback_, record_),
       page_(sim) {
   timeline_.on_jump = [this] {
@@ -28,15 +28,14 @@ Session::Session(const Sim& sim, std::uint32_t seed)
 
 void Session::ignore_defaults() {
   is_from_generated_link_ = true;
-  if (original_settings_) original_settings_->defaults = {};
-  if (!std::exchange(initial_.defaults, {}).empty()) reset();
+  if (settings_.drop_defaults()) reset();
 }
 
 void Session::use_default_seed() {
   if (sim_->default_seed == 1) return;
   drop_opening_settings();
-  story_seed_ = std::exchange(initial_.seed, sim_->default_seed);
-  restart();
+  settings_.set_simulation_seed(sim_->default_seed);
+  start_run({initial()});
   add_opening_settings();
 }
 
@@ -55,15 +54,22 @@ std::optional<Error> Session::add_initial(std::string_view id, std::string_view 
   // Sim::defaults has already been applied, and its side effects can't be undone. So overriding a
   // default means building a new model.
   const Control* control = model().controls().find(id);
-  const bool needs_new_model =
-      !initial_.defaults.empty() && control && control->kind != ControlKind::button;
+  bool needs_new_model =
+      !initial().defaults.empty() && control && control->kind != ControlKind::button;
+  // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
+  if (is_from_generated_link_ && control && !control->is_enabled() &&
+      sim_->settings.effect_of(id)) {
+    if (auto error = sim_->make_model(initial().seed)->controls().preset(id, text)) return error;
+    append(settings_.edit().disabled, {id, ","});
+    needs_new_model = true;
+  }
   // A generated link spells out every setting, so there only a changed value asks for its control.
   const bool is_asked_for = control && control->kind != ControlKind::button &&
                             (!is_from_generated_link_ || text_of(control->value()) != text);
-  initial_.values.emplace_back(id, text);
-  if (auto error = needs_new_model ? initial_.apply_to(*sim_->make_model(initial_.seed))
+  settings_.edit().values.emplace_back(id, text);
+  if (auto error = needs_new_model ? initial().apply_to(*sim_->make_model(initial().seed))
                                    : control_set_for(id).set_text(id, text)) {
-    initial_.values.pop_back();
+    settings_.edit().values.pop_back();
     return error;
   }
   if (needs_new_model) {
@@ -147,7 +153,7 @@ std::optional<Error> Session::perform_gesture(std::span<const Command> commands)
   for (const Command& command : commands) {
     auto error = tasks_.is_unaffordable(command.id)
                      ? Error{Error::Kind::range, stage_texts::task_budget_spent}
-                 : command.value ? set(command.id, *command.value)
+                 : command.value ? change_setting(command.id, *command.value)
                                  : press(command.id);
     // The index is only known afterward, because a move first takes back any attack.
     const std::size_t applied = timeline_.position().applied;
@@ -156,29 +162,8 @@ std::optional<Error> Session::perform_gesture(std::span<const Command> commands)
     if (is_logged && !first_move) first_move = applied - 1;
     if (!first_error) first_error = std::move(error);
   }
-  if (first_move) tasks_.end_gesture(*first_move);
+  if (first_move) timeline_.mark_gesture(*first_move);
   return first_error;
-}
-
-std::optional<Error> Session::follow(const Idea& idea) {
-  for (std::string_view rest = idea.commands; !rest.empty();) {
-    std::string_view value = take_until(rest, ',');
-    const std::string_view id = take_until(value, '=');
-    if (auto error = follow_command(id, value)) return error;
-  }
-  return std::nullopt;
-}
-
-std::optional<Error> Session::follow_command(std::string_view id, std::string_view value) {
-  if (id == story_command) {
-    show_story();
-    return std::nullopt;
-  }
-  if (id == clear_run_command) {
-    clear_run();
-    return std::nullopt;
-  }
-  return value.empty() ? press(id) : set_text(id, value);
 }
 
 bool Session::tick(double wall_seconds) {
@@ -237,28 +222,22 @@ std::optional<Error> Session::seek(double seconds) {
 void Session::reset() {
   // Behind the recap is the Simulation view's run, which resetting the story must not touch.
   if (tasks_.story() && tasks_.screen() == TaskPlayer::Screen::finished) set_run_aside();
-  if (original_settings_ || has_loaded_task_settings_) use_settings(settings_after_reset());
   if (editor_) editor_->reset();
-  restart();
+  start_run({settings_after_reset()});
+  replaced_runs_ = {};
   reset_playback();
   reset_story();
   add_opening_settings();
 }
 
 InitialSettings Session::settings_after_reset() const {
-  return is_in_simulation() ? simulation_settings() : loaded_settings();
-}
-
-void Session::use_settings(InitialSettings settings) {
-  if (!original_settings_) original_settings_ = initial_;
-  initial_ = std::move(settings);
-  if (initial_ == *original_settings_) original_settings_.reset();
+  return is_in_simulation() ? settings_.for_simulation() : settings_.loaded();
 }
 
 void Session::reset_playback() {
   playback_.reset();
   // Reapply initial values of built-in controls, such as the speed, but leave the panels as they are.
-  for (const auto& [id, text] : initial_.values) {
+  for (const auto& [id, text] : initial().values) {
     if (is_builtin(id) && !is_listed(id, "explore,question,diagram"))
       (void)builtin_controls_.set_text(id, text);
   }
@@ -266,36 +245,27 @@ void Session::reset_playback() {
 
 bool Session::touched() const {
   return timeline_.end() != Timeline::Position{} || playback_.speed() != 1 ||
-         ((original_settings_ || has_loaded_task_settings_) && initial_ != settings_after_reset());
+         (settings_.may_differ() && initial() != settings_after_reset());
 }
 
-void Session::start_over(std::uint32_t seed, std::string_view overrides, bool permanent) {
-  if (permanent && !tasks_.is_in_task()) {
-    original_settings_.reset();
-  } else if (!original_settings_) {
-    original_settings_ = initial_;
-  }
-  initial_.seed = seed;
-  auto& values = initial_.values;
-  std::erase_if(values, [this](const auto& value) { return !is_builtin(value.first); });
+void Session::start_editor_run(std::uint32_t seed, std::string_view overrides, bool permanent) {
+  RunRecipe run{settings_.without_model_values(initial())};
+  run.settings.seed = seed;
   for (const Control& control : model().controls().all()) {
-    if (control.kind == ControlKind::button) continue;
-    values.emplace_back(control.id, text_of(control.value()));
+    if (control.kind != ControlKind::button)
+      run.settings.values.emplace_back(control.id, text_of(control.value()));
   }
-  while (!overrides.empty()) {
-    std::string_view parameter = take_until(overrides, '&');
-    const std::string_view id = take_until(parameter, '=');
-    values.emplace_back(id, parameter);
-  }
-  restart();
+  run.settings.add(overrides);
+  start_run(run);
+  if (permanent && !tasks_.is_in_task()) settings_.adopt_current();
   if (!tasks_.is_in_task()) return tasks_.leave(false);
   tasks_.follow_restart();
   check_story();
 }
 
 void Session::retranslate() {
-  timeline_.rebuild(new_model());
-  for (const std::unique_ptr<SavedRun>& saved : saved_runs_) {
+  timeline_.rebuild(new_model(initial()));
+  for (const std::unique_ptr<SavedRun>& saved : saved_runs_.slots()) {
     if (!saved) continue;
     saved->timeline.rebuild(new_model(saved->settings));
     saved->attempt.forget_wording(saved->timeline);
@@ -321,8 +291,14 @@ void Session::skip(double milliseconds) {
   check_story();
 }
 
-void Session::restart() {
-  timeline_.restart(new_model());
+void Session::start_run(const RunRecipe& run) {
+  settings_.use(run.settings);
+  timeline_.restart(new_model(initial()));
+  for (const TimedCommand& move : run.moves) {
+    timeline_.wait_until(move.at);
+    timeline_.append(move.command, move.gesture);
+  }
+  if (run.end > 0ms) timeline_.wait_until(run.end);
   playback_.after_restart();
   rebuild_control_list();
   count_jump();
@@ -347,7 +323,7 @@ void Session::rebuild_control_list() {
 }
 
 void Session::count_jump() {
-  setting_change_.reset();
+  notice_.clear();
   ++counters_.changes;
   ++counters_.jumps;
 }
@@ -382,7 +358,8 @@ std::optional<Error> Session::execute(Command command) {
   if (auto error = tasks_.is_in_task() ? validate_command(model(), command) : std::nullopt)
     return error;
   const ControlKind kind = find(command.id)->kind;
-  setting_change_.reset();
+  notice_.clear();
+  replaced_runs_.before_move(timeline_.position());
   playback_.execute(std::move(command), kind);
   check_story();
   return std::nullopt;

@@ -7,9 +7,9 @@
 //   TaskPlayer    the task on screen and its goal
 //   StoryRecord   finished steps, first answers and solved puzzles
 //   PageState     open panels and offered controls
-//
-// The Simulation view and each task have a run of their own. The timeline holds the
-// one on screen, and the others are set aside (session_views.cpp).
+//   PageSettings  the author's settings, and those of the run on screen
+//   SavedRuns     the runs of the views and tasks that aren't on screen
+//   ReplacedRuns  the runs that Undo can bring back
 //
 //   Session session{*find_sim("quorum-calculator"), seed};
 //   session.set_initial("n", "5");     // a URL parameter
@@ -18,6 +18,7 @@
 //   session.seek(0.5);                // rewinds; the rest of the run is kept
 //   session.press("simulate-write");  // forks the run
 //   session.clear_run();              // a new run with the same settings
+//   session.undo();                   // back to the run before it
 //   session.press("reset");           // back to the state after loading
 //
 // link.hpp converts sessions to and from URLs, and stage/narration describes them to the user.
@@ -30,8 +31,9 @@
 #include <vector>
 
 #include "stage/session/editor_state.hpp"
-#include "stage/session/initial_settings.hpp"
+#include "stage/session/page_settings.hpp"
 #include "stage/session/page_state.hpp"
+#include "stage/session/saved_runs.hpp"
 #include "stage/story/task_player.hpp"
 #include "stage/timeline/playback.hpp"
 
@@ -40,14 +42,6 @@ namespace microsims {
 /// Besides controls, an Idea's commands can name Session::clear_run() and Session::show_story().
 inline constexpr std::string_view clear_run_command = "clear-run";
 inline constexpr std::string_view story_command = "story";
-
-/// A setting that the learner has changed in the middle of a run.
-struct SettingChange {
-  SettingEffect effect;
-  std::vector<TimedCommand> commands{};  // the run before the change
-  Milliseconds end = 0ms;
-  bool has_skipped_moves = false;  // whether a replay had to leave any out
-};
 
 class Session {
  public:
@@ -58,13 +52,8 @@ class Session {
 
   const Sim& sim() const { return *sim_; }
   const Model& model() const { return timeline_.model(); }
-  const InitialSettings& initial() const { return initial_; }
-  /// The settings that the page loaded with. A task's run starts from other ones.
-  const InitialSettings& loaded_settings() const {
-    return original_settings_ ? *original_settings_ : initial_;
-  }
-  /// The seed of a task that has none of its own.
-  std::uint32_t story_seed() const { return story_seed_.value_or(loaded_settings().seed); }
+  const PageSettings& settings() const { return settings_; }
+  const InitialSettings& initial() const { return settings_.current(); }
   /// The timeline, for seeking. Send commands through the session instead, which validates them.
   Timeline& timeline() { return timeline_; }
   const Timeline& timeline() const { return timeline_; }
@@ -106,19 +95,31 @@ class Session {
   std::optional<Error> set(std::string_view id, const Value& value);
   /// Like set(), but parses the value from text as it appears in a URL.
   std::optional<Error> set_text(std::string_view id, std::string_view text);
-  /// Like set(), for a widget that the learner uses. In the Simulation view, a control in Sim::settings
-  /// then has its declared effect on the run.
-  std::optional<Error> change_setting(std::string_view id, const Value& value);
-  /// The latest such change, until the next command or jump.
-  const std::optional<SettingChange>& setting_change() const { return setting_change_; }
   /// Cuts short the animation that a control of the model is waiting for, so that a press isn't lost.
   /// Returns whether the control can now be used.
   bool skip_until_enabled(std::string_view id);
-  /// Executes the commands of one finished gesture, which a task's Undo then takes back together. It skips
+  /// Executes the commands of one finished gesture, which Undo then takes back together. It skips
   /// any that are invalid or over the puzzle's budget, and returns the first error.
   std::optional<Error> perform_gesture(std::span<const Command> commands);
+
+  // The Simulation view (session_simulation.cpp).
+
+  /// Like set(), for a widget or a gesture. In the Simulation view, a control in Sim::settings then has its
+  /// declared effect on the run.
+  std::optional<Error> change_setting(std::string_view id, const Value& value);
   /// Executes an idea's commands, up to the first that fails.
   std::optional<Error> follow(const Idea& idea);
+  /// Whether the page has Undo, and its Reset button calls clear_run() and leaves reset() to Restore Defaults.
+  bool keeps_settings_on_reset() const;
+  /// Clears the run, and keeps the learner's settings. A model that keeps results for comparison declares a
+  /// "clear-run" button, which is pressed instead, so that links reproduce them.
+  void clear_run();
+  bool has_run_to_clear() const;
+  /// Takes back the last move, change of a setting or clear_run(). A task has TaskPlayer::undo() instead.
+  void undo();
+  bool can_undo() const;
+  /// What a setting or Undo has just done to the run. It opens the status line until the next command or jump.
+  const std::string& notice() const { return notice_; }
 
   // The two views (session_views.cpp).
 
@@ -185,17 +186,10 @@ class Session {
   void reset();
   /// Whether reset() would change anything.
   bool touched() const;
-  /// Whether the page's Reset button calls clear_run(), and leaves reset() to Restore Defaults.
-  bool keeps_settings_on_reset() const;
-  /// Clears the Simulation view's run, and keeps the learner's settings. A model that keeps results for
-  /// comparison declares a "clear-run" button, which is pressed instead, so that links reproduce them.
-  void clear_run();
-  /// Whether clear_run() would change anything.
-  bool has_run_to_clear() const;
-  /// Starts a new run from this seed, the current settings and `overrides` ("cut=true&lose=true").
+  /// For an editor: starts a new run from this seed, the current settings and `overrides` ("cut=true&lose=true").
   /// Unless it is `permanent`, reset() undoes it. A task stays on screen, and reset() undoes it there
   /// in any case.
-  void start_over(std::uint32_t seed, std::string_view overrides, bool permanent);
+  void start_editor_run(std::uint32_t seed, std::string_view overrides, bool permanent);
   /// Call this after set_string_table(). It replays the run to put its history into the new language.
   void retranslate();
 
@@ -207,33 +201,27 @@ class Session {
   const Counters& counters() const { return counters_; }
 
  private:
-  /// A run that isn't on screen.
-  struct SavedRun {
-    InitialSettings settings;
-    Timeline timeline;
-    Playback::Clock clock;
-    TaskPlayer::State attempt;
-  };
-
-  std::unique_ptr<Model> new_model() const { return new_model(initial_); }
+  /// Puts a run on screen. Every run after the first begins here.
+  void start_run(const RunRecipe& run);
   std::unique_ptr<Model> new_model(const InitialSettings& settings) const;
+
+  // Replacing the Simulation view's run. `chosen` is a model that has the learner's settings.
+  std::unique_ptr<Replacement> begin_replacement() const;
+  void start_over_with(const Model& chosen, std::unique_ptr<Replacement> replacement);
+  void replay_with(const Model& chosen, std::unique_ptr<Replacement> replacement);
+  void replace_run(RunRecipe& next, std::unique_ptr<Replacement> replacement);
+
   std::size_t task_index(std::string_view id) const;
-  InitialSettings simulation_settings() const;
   InitialSettings settings_after_reset() const;
-  InitialSettings learner_settings() const;
-  void replay_moves(SettingChange& change);
   bool would_skip_own_run(std::string_view id, Milliseconds wait) const;
-  std::optional<Error> follow_command(std::string_view id, std::string_view value);
-  void use_settings(InitialSettings settings);
   void set_run_aside();
-  void bring_back_run(std::size_t slot);
+  void bring_back_run(SavedRun& saved);
   void bring_back_simulation();
   bool has_unfinished_attempt(std::size_t index) const;
   void switch_to_task(std::size_t index, std::string_view start, bool continues);
   void reset_playback();
   void hide_story(bool is_hidden);
   bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
-  InitialSettings settings_for(std::string_view task_settings, std::uint32_t seed) const;
   bool is_at_opening_with_settings() const;
   void add_opening_settings();
   void drop_opening_settings();
@@ -242,7 +230,6 @@ class Session {
   void join_task(std::size_t index);
   void check_story();
   void reset_story();
-  void restart();
   void declare_controls();
   void rebuild_control_list();
   void count_jump();
@@ -252,10 +239,8 @@ class Session {
   std::optional<Error> execute(Command command);
 
   const Sim* sim_;
-  InitialSettings initial_;
-  // The settings that the page loaded with, once a task or start_over() has replaced them.
-  std::optional<InitialSettings> original_settings_;
-  std::optional<std::uint32_t> story_seed_;  // only if it differs from the Simulation view's
+  Controls builtin_controls_;
+  PageSettings settings_;
   std::unique_ptr<EditorState> editor_;
   Timeline timeline_;
   Playback playback_{timeline_};
@@ -263,13 +248,11 @@ class Session {
   TaskPlayer tasks_;
   bool is_story_pinned_ = false, is_replaying_ = false;
   bool is_from_generated_link_ = false;
-  std::optional<SettingChange> setting_change_;
-  std::string loaded_task_;                // the task in the URL
-  bool has_loaded_task_settings_ = false;  // whether the URL's settings are that task's own
-  // One slot for each task, then one for the Simulation view. Empty until it is needed.
-  std::vector<std::unique_ptr<SavedRun>> saved_runs_;
+  std::string notice_;
+  std::string loaded_task_;  // the task in the URL
+  SavedRuns saved_runs_;
+  ReplacedRuns replaced_runs_;
   PageState page_;
-  Controls builtin_controls_;
   std::vector<const Control*> controls_;
   Counters counters_;
 };

@@ -6,17 +6,6 @@
 #include "stage/texts.hpp"
 
 namespace microsims {
-namespace {
-
-void add_values(InitialSettings& settings, std::string_view query) {
-  while (!query.empty()) {
-    std::string_view parameter = take_until(query, '&');
-    const std::string_view id = take_until(parameter, '=');
-    settings.values.emplace_back(id, parameter);
-  }
-}
-
-}  // namespace
 
 std::vector<std::string_view> Session::task_ids() const {
   std::vector<std::string_view> ids;
@@ -68,21 +57,21 @@ std::optional<Error> Session::load_task(std::string_view id) {
   drop_opening_settings();
   join_task(index);
   add_opening_settings();
-  has_loaded_task_settings_ = tasks_.is_in_task() && (index > 0 || !tasks_.task().settings.empty());
+  settings_.set_are_of_task(tasks_.is_in_task() && (index > 0 || !tasks_.task().settings.empty()));
   ++counters_.changes;
   return std::nullopt;
 }
 
 void Session::join_task(std::size_t index) {
   const tasks::Task& task = (*tasks_.story())[index];
-  const auto initial_model = sim_->make_model(initial_.seed);
+  const auto initial_model = sim_->make_model(initial().seed);
   std::string given;
-  (void)initial_.apply_to(*initial_model, &given);
+  (void)initial().apply_to(*initial_model, &given);
   const auto was_given = [&](std::string_view task_settings) {
-    const InitialSettings settings = settings_for(task_settings, task.seed);
+    const InitialSettings settings = settings_.for_task(task_settings, task.seed);
     std::string wanted;
     (void)settings.apply_to(*sim_->make_model(settings.seed), &wanted);
-    return given == wanted && settings.seed == initial_.seed;
+    return given == wanted && settings.seed == initial().seed;
   };
   const bool has_run = timeline_.end() != Timeline::Position{};
   // The first step starts from whatever the page has loaded. So does a step in which the learner edits
@@ -99,7 +88,7 @@ void Session::join_task(std::size_t index) {
   }
   if (tasks_.is_in_task() || has_run) return;
   // The URL has no run. Start the task, and make the URL's settings its first moves.
-  const auto values = initial_.values;
+  const auto values = initial().values;
   begin_task(index, task.start);
   for (const auto& [id, text] : values) {
     const Control* control = model().controls().find(id);
@@ -184,9 +173,9 @@ void Session::end_replay() {
 }
 
 bool Session::has_default_settings(const Model& initial_model, std::string_view unrelated) const {
-  if (initial_.values.empty() && initial_.defaults == sim_->defaults) return true;
-  const auto default_model = sim_->make_model(initial_.seed);
-  (void)InitialSettings{initial_.seed, sim_->defaults}.apply_to(*default_model);
+  if (initial().values.empty() && initial().defaults == sim_->defaults) return true;
+  const auto default_model = sim_->make_model(initial().seed);
+  (void)InitialSettings{initial().seed, sim_->defaults}.apply_to(*default_model);
   for (const Control& control : default_model->controls().all()) {
     if (control.kind == ControlKind::button || is_listed(control.id, unrelated)) continue;
     if (initial_model.controls().find(control.id)->value() != control.value()) return false;
@@ -194,19 +183,10 @@ bool Session::has_default_settings(const Model& initial_model, std::string_view 
   return true;
 }
 
-InitialSettings Session::settings_for(std::string_view task_settings, std::uint32_t seed) const {
-  InitialSettings settings = loaded_settings();
-  settings.seed = seed ? seed : story_seed();
-  settings.defaults = sim_->defaults;
-  std::erase_if(settings.values, [this](const auto& value) { return !is_builtin(value.first); });
-  add_values(settings, task_settings);
-  return settings;
-}
-
 // Whether the first step is on screen, has settings or a seed of its own, and has no run yet.
 bool Session::is_at_opening_with_settings() const {
   return tasks_.is_in_task() && tasks_.index() == 0 &&
-         (!tasks_.task().settings.empty() || story_seed_) &&
+         (!tasks_.task().settings.empty() || settings_.has_story_seed()) &&
          timeline_.end() == Timeline::Position{};
 }
 
@@ -214,31 +194,28 @@ bool Session::is_at_opening_with_settings() const {
 // settings are dropped whenever the URL changes something, and added again if the step remains.
 void Session::add_opening_settings() {
   if (!is_at_opening_with_settings()) return;
-  InitialSettings settings = loaded_settings();
-  settings.seed = story_seed();
+  InitialSettings settings = settings_.loaded();
+  settings.seed = settings_.story_seed();
   // A value in the URL wins over the step's, so that a link opens with the settings that it lists.
   InitialSettings own;
-  add_values(own, tasks_.task().settings);
+  own.add(tasks_.task().settings);
   for (auto& value : own.values) {
     const auto has_id = [&](const auto& given) { return given.first == value.first; };
     if (std::none_of(settings.values.begin(), settings.values.end(), has_id))
       settings.values.push_back(std::move(value));
   }
-  use_settings(std::move(settings));
-  restart();
+  start_run({std::move(settings)});
 }
 
 void Session::drop_opening_settings() {
   if (!is_at_opening_with_settings()) return;
-  use_settings(loaded_settings());
-  restart();
+  start_run({settings_.loaded()});
 }
 
 // Gives the task a run of its own. reset() returns to the settings of the URL.
 void Session::begin_task(std::size_t index, std::string_view start) {
   const tasks::Task& task = (*tasks_.story())[index];
-  use_settings(settings_for(task.settings, task.seed));
-  restart();
+  start_run({settings_.for_task(task.settings, task.seed)});
   playback_.continue_story();
   tasks_.begin(index, start);
 }
@@ -251,8 +228,7 @@ void Session::check_story() {
 void Session::reset_story() {
   const bool was_in_story = tasks_.story() && !is_in_simulation();
   tasks_.leave(false);
-  // The last slot is the Simulation view's.
-  for (std::size_t i = 0; was_in_story && i + 1 < saved_runs_.size(); ++i) saved_runs_[i].reset();
+  if (was_in_story) saved_runs_.discard_tasks();
   if (!loaded_task_.empty() && was_in_story) {
     (void)load_task(std::string{loaded_task_});
   } else if (was_in_story && has_default_settings(model(), sim_->tasks().unrelated_controls)) {

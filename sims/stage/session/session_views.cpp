@@ -35,7 +35,8 @@ void Session::show_story() {
   const std::size_t index = tasks_.index();
   if (index == tasks_.story()->size()) return show_recap();
   if (tasks_.resume()) return add_opening_settings();
-  switch_to_task(index, (*tasks_.story())[index].start, !saved_runs_.empty() && saved_runs_[index]);
+  switch_to_task(index, (*tasks_.story())[index].start,
+                 saved_runs_.find(SavedRuns::task(index)) != nullptr);
 }
 
 void Session::show_recap() {
@@ -52,37 +53,32 @@ void Session::play_freely() {
   ++counters_.changes;
 }
 
-// A link to a task spells out that task's settings, which the Simulation view must not inherit.
-InitialSettings Session::simulation_settings() const {
-  return has_loaded_task_settings_ ? settings_for("", loaded_settings().seed) : loaded_settings();
-}
-
-// This leaves the timeline without a model, so the caller must restart it or bring back another run.
+// This leaves the timeline without a model, so the caller must start or bring back another run.
 void Session::set_run_aside() {
   if (editor_) editor_->stop();
-  saved_runs_.resize(tasks_.story()->size() + 1);
-  auto& saved = tasks_.is_in_task() ? saved_runs_[tasks_.index()] : saved_runs_.back();
-  saved = std::make_unique<SavedRun>(
-      SavedRun{initial_, Timeline{nullptr}, playback_.clock(), tasks_.state()});
+  auto saved =
+      std::make_unique<SavedRun>(SavedRun{initial(), Timeline{nullptr}, playback_.clock(),
+                                          tasks_.state(), std::exchange(replaced_runs_, {})});
   timeline_.exchange(saved->timeline);
+  saved_runs_.put(tasks_.is_in_task() ? SavedRuns::task(tasks_.index()) : SavedRuns::simulation,
+                  std::move(saved));
 }
 
-void Session::bring_back_run(std::size_t slot) {
-  const std::unique_ptr<SavedRun> saved = std::move(saved_runs_[slot]);
-  use_settings(std::move(saved->settings));
-  timeline_.exchange(saved->timeline);
-  playback_.restore(std::move(saved->clock));
+void Session::bring_back_run(SavedRun& saved) {
+  settings_.use(std::move(saved.settings));
+  timeline_.exchange(saved.timeline);
+  playback_.restore(std::move(saved.clock));
+  replaced_runs_ = std::move(saved.replaced);
   rebuild_control_list();
   count_jump();
-  if (slot + 1 < saved_runs_.size()) tasks_.restore(slot, std::move(saved->attempt));
 }
 
 void Session::bring_back_simulation() {
   set_run_aside();
   tasks_.leave(false);
-  if (saved_runs_.back()) return bring_back_run(saved_runs_.size() - 1);
-  use_settings(simulation_settings());
-  restart();
+  if (saved_runs_.find(SavedRuns::simulation))
+    return bring_back_run(*saved_runs_.take(SavedRuns::simulation));
+  start_run({settings_.for_simulation()});
   reset_playback();
 }
 
@@ -94,8 +90,8 @@ bool Session::has_unfinished_attempt(std::size_t index) const {
   };
   if (tasks_.is_in_task() && tasks_.index() == index)
     return is_unfinished(tasks_.state(), timeline_);
-  return !saved_runs_.empty() && saved_runs_[index] &&
-         is_unfinished(saved_runs_[index]->attempt, saved_runs_[index]->timeline);
+  const SavedRun* saved = saved_runs_.find(SavedRuns::task(index));
+  return saved && is_unfinished(saved->attempt, saved->timeline);
 }
 
 // If it `continues`, the task must have an attempt to return to. Otherwise it begins with `start`.
@@ -103,11 +99,15 @@ void Session::switch_to_task(std::size_t index, std::string_view start, bool con
   const bool was_in_task = tasks_.is_in_task();
   page_.stow_panel();
   set_run_aside();
-  if (continues) return bring_back_run(index);
-  saved_runs_[index].reset();
+  if (continues) {
+    const auto saved = saved_runs_.take(SavedRuns::task(index));
+    bring_back_run(*saved);
+    return tasks_.restore(index, std::move(saved->attempt));
+  }
+  saved_runs_.put(SavedRuns::task(index), nullptr);
   // The story has no speed control, so it doesn't take over the Simulation view's speed.
   if (!was_in_task) {
-    restart();
+    start_run({initial()});
     reset_playback();
   }
   begin_task(index, start);

@@ -143,7 +143,7 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
     // The start may have been carried over, in which case it carries over to itself.
     const auto commands = timeline_.commands().first(start->position().applied);
     Timeline prefix{initial.copy()};
-    for (const auto& [at, command] : commands) {
+    for (const auto& [at, command, gesture] : commands) {
       prefix.wait_until(at);
       if (!validate_command(prefix.model(), command)) prefix.append(command);
     }
@@ -165,7 +165,7 @@ void TaskPlayer::find_first_verdict(const Model& initial) {
   TaskPlayer author{story_, run, playback_, record_};
   author.index_ = index_;
   author.state_ = {.start = state_.start, .is_answered = true, .is_own = false};
-  for (const auto& [at, command] : timeline_.commands().first(timeline_.position().applied)) {
+  for (const auto& [at, command, gesture] : timeline_.past()) {
     run.wait_until(at);
     if (run.position().applied > state_.start.applied) author.check();
     author.intercept(command);
@@ -188,7 +188,7 @@ bool TaskPlayer::continues(const Timeline& other) const {
 // A link doesn't say where its attack starts, so this looks for the point at which one leads to the
 // rest of the run. Returns false if the run has locked moves that aren't a finished attack.
 bool TaskPlayer::find_attack(const Model& initial) {
-  const auto commands = timeline_.commands().first(timeline_.position().applied);
+  const auto commands = timeline_.past();
   Timeline design{initial.copy()};
   for (std::size_t i = 0; i < commands.size(); ++i) {
     design.wait_until(commands[i].at);
@@ -332,36 +332,9 @@ void TaskPlayer::attack() {
   perform(task().attack(timeline_.model()));
 }
 
-void TaskPlayer::end_gesture(std::size_t first) {
-  const std::size_t end = timeline_.position().applied;
-  if (is_in_task() && first < end) state_.gestures.push_back({first, end});
-}
-
 // Forgets what came after this position, since other commands will take its place.
 void TaskPlayer::prepare_to_fork() {
   if (state_.lost_at && is_before(timeline_.position(), *state_.lost_at)) state_.lost_at.reset();
-  const std::size_t applied = timeline_.position().applied;
-  while (!state_.gestures.empty() && state_.gestures.back().first >= applied)
-    state_.gestures.pop_back();
-  if (!state_.gestures.empty())
-    state_.gestures.back().end = std::min(state_.gestures.back().end, applied);
-}
-
-std::size_t TaskPlayer::start_of_last_move() const {
-  const std::size_t last = timeline_.position().applied - 1;
-  std::size_t earliest = state_.start.applied;
-  for (const Gesture& gesture : state_.gestures) {
-    if (gesture.first > last) break;
-    if (last < gesture.end) return gesture.first;
-    earliest = gesture.end;
-  }
-  // Dragging a slider of the page sends a command for each value that it passes, but is one move.
-  const auto commands = timeline_.commands();
-  const Control* control = timeline_.model().controls().find(commands[last].command.id);
-  if (!control || control->kind != ControlKind::slider) return last;
-  std::size_t first = last;
-  while (first > earliest && commands[first - 1].command.id == control->id) --first;
-  return first;
 }
 
 void TaskPlayer::undo() {
@@ -371,9 +344,7 @@ void TaskPlayer::undo() {
     return open(index_, state_.start);
   }
   if (state_.attack_start) return rewind(*state_.attack_start);
-  const auto commands = timeline_.commands();
-  const std::size_t first = start_of_last_move();
-  rewind({commands[first].at, first});
+  rewind(timeline_.before_last_move(state_.start.applied));
   if (has_moves()) return;
   state_.is_own = true;
   state_.is_shown = false;

@@ -36,10 +36,6 @@ class TaskPlayer {
   struct MarkedPosition : Timeline::Position {
     std::size_t marks = 0;
   };
-  /// The commands that one gesture gave, as indices into the log.
-  struct Gesture {
-    std::size_t first, end;
-  };
   /// Everything about an attempt that isn't in its run.
   struct State {
     MarkedPosition start{};
@@ -50,7 +46,6 @@ class TaskPlayer {
     std::optional<std::size_t> first_free_move{};  // its index in the log
     std::optional<Timeline::Position>
         lost_at{};  // kept until the run forks, so a seek can't skip it
-    std::vector<Gesture> gestures{};
 
     std::optional<TaskScript> script{};
     double leftover_ms = 0;
@@ -124,8 +119,6 @@ class TaskPlayer {
 
   /// Call this before each command. Returns true if the command only answered a question.
   bool intercept(const Command& command);
-  /// Makes the commands from this index on a single move for undo().
-  void end_gesture(std::size_t first);
   /// Checks the goal. Call this after each command and jump, and after time has passed.
   void check();
   /// Call this when the language has changed.
@@ -174,7 +167,6 @@ class TaskPlayer {
   bool continues(const Timeline& other) const;
   bool find_attack(const Model& initial);
   bool is_only_watched() const { return task().asks() && task().controls.empty(); }
-  std::size_t start_of_last_move() const;
   void prepare_to_fork();
   void rewind(Timeline::Position position);
   void perform(std::string_view script);

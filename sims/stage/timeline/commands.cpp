@@ -23,6 +23,8 @@ std::optional<MessageNumber> parse_message_id(std::string_view text) {
   return number;
 }
 
+}  // namespace
+
 const Message& targeted_message(const Model& model, const Command& fault_command) {
   return *model.record().find(*parse_message_id(text_of(*fault_command.value)));
 }
@@ -34,8 +36,6 @@ std::string history_label(const Model& model, const Command& command) {
   }
   return command_label(*model.controls().find(command.id), command.value);
 }
-
-}  // namespace
 
 std::string text_of(const Value& value) {
   if (const double* number = std::get_if<double>(&value)) return number_text(*number, 9);

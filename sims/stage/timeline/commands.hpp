@@ -9,9 +9,13 @@
 
 namespace microsims {
 
+/// A command's part in a gesture, whose commands Undo takes back together.
+enum class GesturePart { none, first, later };
+
 struct TimedCommand {
   Milliseconds at = 0ms;
   Command command;
+  GesturePart gesture = GesturePart::none;
 };
 
 /// Formats a value as plain text: "9", "true", "leaderless".
@@ -19,11 +23,15 @@ std::string text_of(const Value& value);
 
 /// How the history lists a command: "Simulate Write", "W (write quorum): 3".
 std::string command_label(const Control& control, const std::optional<Value>& value);
+/// The same for any valid command, including a fault.
+std::string history_label(const Model& model, const Command& command);
 
 /// The command id of a fault: "drop", "delay" or "duplicate".
 const char* id_of(Fault fault);
 /// The fault with that command id, if there is one.
 std::optional<Fault> fault_of(std::string_view id);
+/// The message that a valid fault command names.
+const Message& targeted_message(const Model& model, const Command& fault_command);
 
 /// Explains why the fault can't be injected into that message. Empty if it can.
 std::optional<std::string> why_fault_not_allowed(const Model& model, MessageNumber number,

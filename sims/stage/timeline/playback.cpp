@@ -103,8 +103,18 @@ void Playback::after_restart() {
   replay_end_.reset();
 }
 
+void Playback::after_undo() {
+  after_restart();
+  moments_shown_.clear();
+  stop_at_new_moment();
+}
+
 void Playback::reset() {
   speed_ = 1;
+  clear_stops();
+}
+
+void Playback::clear_stops() {
   if (requested_pause_ == State::paused_by_user) requested_pause_ = State::playing;
   automatic_stop_ = State::playing;
   moments_shown_.clear();

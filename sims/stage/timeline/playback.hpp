@@ -78,7 +78,11 @@ class Playback {
   void after_restart();
   /// Call this after Timeline::rebuild().
   void after_rebuild() { pacer_ = {}; }
-  /// Restores the default speed, lifts a user's pause, and lets each moment stop the clock again.
+  /// Call this after Undo. If it has returned to a moment, the clock stops there again.
+  void after_undo();
+  /// Lifts a user's pause, and lets each moment stop the clock again.
+  void clear_stops();
+  /// Like clear_stops(), but also restores the default speed.
   void reset();
 
   /// The speed and the reasons to stop, which stay with a run while another one is on screen.

@@ -48,6 +48,7 @@ class Timeline {
   const Model& latest_model() const { return end_model_ ? *end_model_ : *model_; }
   /// The whole command log. The first position().applied commands are in the past.
   std::span<const TimedCommand> commands() const { return commands_; }
+  std::span<const TimedCommand> past() const { return commands().first(applied_count_); }
 
   Milliseconds now() const { return model_->now(); }
   Position position() const { return {now(), applied_count_}; }
@@ -61,6 +62,9 @@ class Timeline {
   /// is one stop just before it and one just after it.
   Position previous_stop() const;
   Position next_stop() const;
+  /// Where Undo goes: to just before the last command, gesture or drag of a slider. It keeps the first
+  /// `kept` commands, and there must be more than that in the past.
+  Position before_last_move(std::size_t kept) const;
 
   bool at_end() const { return applied_count_ == commands_.size() && now() >= end_; }
   /// Whether advance() would do anything.
@@ -69,7 +73,9 @@ class Timeline {
   bool truncated() const { return truncated_; }
 
   /// Applies a valid command at the current position and logs it. Forks unless at_end().
-  void append(Command command);
+  void append(Command command, GesturePart gesture = GesturePart::none);
+  /// Makes the past commands from this index on a single move.
+  void mark_gesture(std::size_t first);
   /// Moves forward, replaying logged commands and then extending the run. Time in which the model
   /// is idle is skipped and not counted. Returns false if the run ended, with the model idle,
   /// before the time was used up.

@@ -97,6 +97,7 @@ void draw_page_widgets(Session& session, const Stage& stage, TextureScreen& text
       return control.place == place && !fault_of(control.id);
     });
   }
+  draw_undo_widgets(session);
   draw_pane_widgets(messages_pane);
   for (Pane pane = first_question_pane; pane < stage.scene().panes(); ++pane) {
     const Question& question = session.page().questions()[pane - first_question_pane];

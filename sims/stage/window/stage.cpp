@@ -40,6 +40,8 @@ void Stage::frame() {
   drawn_changes_ = session_.counters().changes;
   drawn_with_chips_ = scene_.shows_chips;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
+  // An invitation can reveal the chips in the last frame of an animation.
+  if (scene_.shows_chips != drawn_with_chips_) frames_to_draw_ = std::max(frames_to_draw_, 1);
   // A tween needs one frame with the old value to start from.
   scene_.has_been_seen = has_been_seen_;
   ++frame_count_;

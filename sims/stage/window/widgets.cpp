@@ -53,7 +53,7 @@ std::optional<Command> draw_control_widget(const Control& control) {
     value = control.kind == ControlKind::slider ? draw_slider_widget(control)
                                                 : draw_choice_widget(control);
   }
-  if (!value) return std::nullopt;
+  if (!value || *value == control.value()) return std::nullopt;
   return Command{control.id, value};
 }
 
@@ -84,7 +84,25 @@ void draw_control_widgets(Session& session, const Callback<bool(const Control&)>
   }
   // Run the command after the loop, because it may replace the model and invalidate its controls.
   if (!command) return;
-  (void)(command->value ? session.set(command->id, *command->value) : session.press(command->id));
+  if (command->value) {
+    (void)session.change_setting(command->id, *command->value);
+  } else if (command->id == "reset" && session.keeps_settings_on_reset()) {
+    session.clear_run();
+  } else {
+    (void)session.press(command->id);
+  }
+}
+
+void draw_undo_widgets(Session& session) {
+  if (!session.keeps_settings_on_reset()) return;
+  const bool has_shortcut = ImGui::GetIO().KeyCtrl && ImGui::IsKeyPressed(ImGuiKey_Z);
+  ImGui::BeginDisabled(!session.can_undo());
+  if (ImGui::Button("Undo") || has_shortcut) session.undo();
+  ImGui::EndDisabled();
+  ImGui::SameLine(0, 16);
+  ImGui::BeginDisabled(!session.touched());
+  if (ImGui::Button("Restore Defaults")) session.reset();
+  ImGui::EndDisabled();
 }
 
 void draw_answer_widgets(const Answer& answer) {

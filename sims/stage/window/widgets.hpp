@@ -9,6 +9,9 @@ namespace microsims {
 /// the session.
 void draw_control_widgets(Session& session, const Callback<bool(const Control&)>& should_show);
 
+/// Draws Undo and Restore Defaults, and handles Ctrl+Z.
+void draw_undo_widgets(Session& session);
+
 /// Draws the text and the table that accompany a chart.
 void draw_answer_widgets(const Answer& answer);
 

@@ -20,10 +20,13 @@ TEST_CASE("Two stretches of time add up to one", "[queueing]") {
   second.writes = 5;
   second.microseconds = 300000;
   for (int i = 0; i < 30; ++i) second.latencies.add(10);
+  first.read_retries = 3;
+  second.read_retries = 4;
   Tally both;
   both.add(first);
   both.add(second);
   CHECK(both.answered() == 40);
+  CHECK(both.read_retries == 7);
   CHECK_THAT(both.throughput(), WithinRel(10.0, 1e-12));
   CHECK_THAT(both.read_throughput(), WithinRel(35.0 / 4, 1e-12));
   CHECK_THAT(both.mean_ms(), WithinRel(8.0, 1e-12));

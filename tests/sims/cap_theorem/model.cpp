@@ -241,8 +241,9 @@ TEST_CASE("The status line describes only the request that ended last", "[cap]")
   CapTheorem cap{1};
   press_and_wait(cap, "write-b", 2);
   press_and_wait(cap, "write-a", long_enough);
-  CHECK(cap.status_line().news ==
-        fill(sentence::written, {{"client", "B"}, {"amount", dollars(50)}}));
+  CHECK(
+      cap.status_line().news ==
+      fill(sentence::written, {{"client", "B"}, {"amount", dollars(50)}, {"value", cap.money(1)}}));
 
   play::set(cap, "choice", "ap");
   prove(cap);

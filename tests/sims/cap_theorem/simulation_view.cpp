@@ -4,6 +4,7 @@
 #include <set>
 
 #include "../figure_play.hpp"
+#include "../has_sentence.hpp"
 #include "../sanitized.hpp"
 #include "cap_theorem/model.hpp"
 #include "cap_theorem/texts.hpp"
@@ -81,4 +82,53 @@ TEST_CASE("A quick read waits until the story's withdrawal has been paid", "[cap
   figure.use("write-a-and-pause,read-b");
   figure.settle();
   CHECK(figure.shows(cap_theorem_texts::old_value));
+}
+
+TEST_CASE("Every move around a split account gets a true answer", "[cap]") {
+  namespace key = cap_theorem_texts;
+  using play::HasSentence;
+  play::Figure figure{"cap-theorem", "?choice=ap"};
+  const auto said_after = [&](const char* moves) {
+    figure.use(moves);
+    figure.settle();
+    return figure.said();
+  };
+  CHECK_THAT(said_after("cut,heal"), HasSentence(key::healed_head));
+  CHECK_THAT(said_after("node-1=false,node-1=true"), HasSentence(key::node_restarted));
+  CHECK_THAT(said_after("cut,write-a"), HasSentence(key::written, {{"value", "$400"}}));
+  CHECK_THAT(said_after("write-b"), HasSentence(key::written, {{"value", "$450"}}));
+  CHECK_THAT(said_after("read-a"),
+             HasSentence(key::old_answer, {{"old", "$400"}, {"new", "$350"}}));
+  CHECK_THAT(figure.session().model().describe(), HasSentence(key::read_old, {{"newer", "$350"}}));
+  CHECK_THAT(said_after("read-b"), HasSentence(key::did_read, {{"value", "$450"}}));
+  said_after("heal");
+  CHECK_THAT(said_after("read-a"),
+             HasSentence(key::books_differ, {{"cash", "$150"}, {"amount", "$50"}}));
+}
+
+TEST_CASE("Falling back to AP can split the account, and the meter says so", "[cap]") {
+  const play::Figure figure{"cap-theorem", "?otherwise=site&do=cut@0,write-a@0,write-b@9&at=30"};
+  CHECK(figure.shows(cap_theorem_texts::why_conflict));
+}
+
+TEST_CASE("A withdrawal that failed halfway isn't said to have been paid", "[cap]") {
+  const play::Figure figure{"cap-theorem", "?do=write-b@0,cut@2,write-a@12&at=30"};
+  const auto& bank = play::model_of<CapTheorem>(figure.session());
+  REQUIRE(bank.diverged());
+  REQUIRE(bank.cash_paid() == 100);
+  CHECK_FALSE(play::HasSentence(cap_theorem_texts::two_values).match(figure.said()));
+}
+
+TEST_CASE("The summary says why a conflict passes the linearizability check", "[cap]") {
+  const play::Figure figure{"cap-theorem", "?choice=ap&do=cut@0,write-a@0,write-b@9&at=30"};
+  CHECK_THAT(figure.session().model().describe(),
+             play::HasSentence(cap_theorem_texts::conflict_unread));
+}
+
+TEST_CASE("A read after a heal doesn't hide what became of a withdrawal", "[cap]") {
+  const play::Figure waited{"cap-theorem",
+                            "?do=cut@0,write-a@2,read-b@4,write-b@6,heal@8,read-a@10&at=40"};
+  CHECK_THAT(waited.said(), play::HasSentence(cap_theorem_texts::healed_in_time));
+  const play::Figure refused{"cap-theorem", "?do=cut@0,write-b@0,heal@20,read-a@30&at=40"};
+  CHECK_THAT(refused.said(), play::HasSentence(cap_theorem_texts::refused_earlier));
 }

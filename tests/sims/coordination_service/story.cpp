@@ -3,6 +3,7 @@
 #include "../set_up.hpp"
 #include "../task_walk.hpp"
 #include "coordination_service/model.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 namespace texts = coordination_service_texts;
@@ -49,7 +50,7 @@ TEST_CASE("Distributed Locks: each task describes what the learner did", "[coord
        {"unfenced",
         "lock-a ... lock-b ... pause-a ... resume-a ... write-b ...",
         texts::unfenced_result,
-        {"$150", texts::verdict_lost}}});
+        {"$150", fill(texts::verdict_wrote_late, {{"letter", "A"}})}}});
   CHECK(play::correct_answer(sim, "pause") == texts::pause_answer_3);
   CHECK(play::correct_answer(sim, "fence") == texts::fence_answer_3);
 }
@@ -87,13 +88,17 @@ TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a
   CHECK(play::scene_shows(session, texts::label_acquire));
   play::moves(session, "check-token=true server-3=false lock-a ...");
   CHECK(play::scene_shows(session, texts::move_write));
-  play::moves(session, "pause-a ... lock-b ... resume-a ... write-b ...");
+  play::moves(session, "pause-a ... lock-b ... resume-a ...");
   const auto& model = play::model_of<CoordinationService>(session);
+  CHECK(model.write_outcome().head == texts::verdict_late.view());
+  CHECK(model.write_outcome().tone == Tone::plain);
+  play::moves(session, "write-b ...");
   CHECK(model.write_outcome().tone == Tone::bad);
-  CHECK(play::scene_shows(session, fill(texts::verdict_erased, {{"letter", "B"}})));
+  CHECK(play::scene_shows(session, fill(texts::verdict_wrote_late, {{"letter", "A"}})));
   CHECK(model.describe().find(texts::verdict_lost.view()) != std::string::npos);
   CHECK(model.status_line().news ==
-        fill(texts::old_over_new, {{"worker", model.name(1)}, {"other", model.name(0)}}));
+        joined(fill(texts::late_write_lost, {{"worker", model.name(0)}, {"other", model.name(1)}}),
+               texts::fence_needs_newer));
 }
 
 TEST_CASE("Distributed Locks: the lease experiment leaves the scene alone",
@@ -112,7 +117,8 @@ TEST_CASE("Distributed Locks: the hint explains a missing leader while the clock
   const NodeId leader = sim.service().servers().leader().value_or(0);
   play::set(sim, phrase({"server-", leader + 1}), "false");
   sim.advance(5);
-  CHECK(sim.status_line().news == texts::leader_down.view());
+  CHECK(sim.status_line().news ==
+        joined(fill(texts::server_down, {{"server", leader + 1}}), texts::leader_down));
   play::press_and_wait(sim, "take-lock", 5);
   CHECK(sim.service().servers().leader());
 }

@@ -83,3 +83,13 @@ TEST_CASE("Trials finish at the same times however the run is divided into steps
   CHECK(coarse.runs() == coarse.trials().wanted());
   CHECK_FALSE(coarse.moving());
 }
+
+TEST_CASE("With fanout 2, 100 nodes take about 7 rounds and 1,000 about 11, as the lesson says",
+          "[gossip-protocol-spread]") {
+  for (const auto& [nodes, rounds] : {std::pair{"100", 7}, {"1000", 11}}) {
+    Gossip sim{1};
+    set(sim, "nodes", nodes);
+    press_and_wait(sim, "run-many", 10);
+    CHECK_THAT(mean_rounds(sim, Exchange::push), WithinAbs(rounds, 0.5));
+  }
+}

@@ -23,6 +23,7 @@ struct PencilTally {
   int round = 0;
   int senders = 0;
   int messages = 0;
+  int messages_to_converge = 0;
   int final_round = 0;  // 0 until every node knows
   std::set<int> fanouts_used;
   std::map<int, std::set<int>> rounds_by_fanout;
@@ -34,6 +35,7 @@ struct PencilTally {
     fanouts_used.clear();
     round = 0;
     final_round = 0;
+    messages_to_converge = 0;
   }
 
   void add_round(const std::vector<GossipRun::Contact>& contacts) {
@@ -46,6 +48,7 @@ struct PencilTally {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
     }
     if (final_round > 0) return;
+    messages_to_converge += messages;
     fanouts_used.insert(fanout);
     if (count() < live) return;
     final_round = round;
@@ -140,13 +143,33 @@ class GossipReader {
     if_said(texts::crowded_last_round,
             {{"count", gain}, {"messages", tally_.messages}, {"live", tally_.count()}});
     if_said(texts::newest_tell, {{"live", tally_.count()}});
-    for (const Text result : {texts::converged, texts::multiplied, texts::scaled})
-      if_said(result, {{"live", tally_.count()}, {"rounds", tally_.final_round}});
-    for (const Text result : {texts::compared, texts::compared_by_chance})
-      if_said(result, {{"now", tally_.fanout}, {"rounds", tally_.final_round}});
-    for (const Text comparison : {texts::compared, texts::compared_by_chance, texts::try_fanout}) {
+    if_said(texts::converged, {{"live", tally_.count()},
+                               {"rounds", tally_.final_round},
+                               {"messages", tally_.messages_to_converge}});
+    for (const Text result : {texts::sizes_compared, texts::sizes_show_log})
+      if_said(result, {{"many", tally_.count() + 1}, {"rounds", tally_.final_round}});
+    if_said(texts::compared_by_chance, {{"now", tally_.fanout}, {"rounds", tally_.final_round}});
+    if (HasSentence(texts::faster_but_busier).match(said)) CHECK(weighs_two_real_runs(said));
+    for (const Text comparison : {texts::compared_by_chance, texts::try_fanout}) {
       if (HasSentence(comparison).match(said)) CHECK(cites_a_real_run(comparison, said));
     }
+  }
+
+  bool weighs_two_real_runs(const std::string& said) const {
+    for (const auto& [other, results] : tally_.rounds_by_fanout) {
+      const auto [lower, higher] = std::minmax(other, tally_.fanout);
+      for (const int rounds : results) {
+        const int saved = (rounds - tally_.final_round) * (other == lower ? 1 : -1);
+        const HasSentence claim{texts::faster_but_busier,
+                                {{"higher", higher},
+                                 {"lower", lower},
+                                 {"saved", saved},
+                                 {"more", higher * tally_.live},
+                                 {"fewer", lower * tally_.live}}};
+        if (claim.match(said)) return true;
+      }
+    }
+    return false;
   }
 
   bool cites_a_real_run(Text comparison, const std::string& said) const {

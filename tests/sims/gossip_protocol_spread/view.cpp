@@ -80,7 +80,8 @@ TEST_CASE("The specified labels and the chart are in the scene at every size",
   for (const ImVec2 size : play::scene_sizes) {
     const std::string text = play::scene_text(*session, size);
     CHECK(std::count(text.begin(), text.end(), '?') == 11);
-    CHECK(play::scene_shows(*session, texts::down, size));
+    for (const Text label : {texts::down, texts::key_fresh, texts::key_spread, texts::key_first})
+      CHECK(play::scene_shows(*session, label, size));
     CHECK(play::scene_shows(
         *session, fill(texts::counter, {{"round", 0}, {"informed", 0}, {"live", 11}}), size));
     CHECK_FALSE(play::scene_shows(*session, texts::predicted, size));
@@ -97,7 +98,9 @@ TEST_CASE("The chart and the counter end in the round in which every node knew",
   const Gossip::Curve run = model_in(*session).curves().at(0);
   CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11});
   CHECK(run.converged_in == 4U);
-  CHECK(model_in(*session).status() == fill(texts::converged, {{"live", 11}, {"rounds", 4}}));
+  CHECK_THAT(model_in(*session).status(),
+             HasSentence(texts::converged,
+                         {{"live", 11}, {"rounds", 4}, {"messages", 2 * (1 + 3 + 6 + 10)}}));
   for (const ImVec2 size : book_sizes) {
     CHECK(play::scene_shows(*session, fill(texts::final_counter, {{"rounds", 4}, {"live", 11}}),
                             size));
@@ -139,14 +142,14 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
         const std::string text = play::scene_text(*session, size);
         INFO(play::link_to(*session) << " at " << size.x << ": " << text);
         for (const auto& curve : curves) CHECK(text.find(curve.name) != text.npos);
-        for (const Text entry : {texts::key_fresh, texts::key_spread, texts::key_first})
+        for (const Text entry : {texts::key_round, texts::key_first})
           CHECK(text.find(entry.view()) != text.npos);
       }
     }
   }
 }
 
-TEST_CASE("The tour leads to another fanout, to 1,000 nodes and then to the story",
+TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace and to the story",
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   const auto follow = [&](const std::string& label, Text outcome) {
@@ -157,11 +160,39 @@ TEST_CASE("The tour leads to another fanout, to 1,000 nodes and then to the stor
     play::moves(*session, "...");
     CHECK_THAT(model_in(*session).status(), HasSentence(outcome));
   };
+  // Every height of both boards, at the narrowest and the widest.
+  const auto check_every_frame = [&](const std::string& proof) {
+    for (const float width : {335.f, 430.f, 600.f, 960.f}) {
+      for (int height = 352; height <= 730; height += 42) {
+        INFO(proof << " at " << width << " × " << height);
+        CHECK(play::scene_shows(*session, proof, {width, static_cast<float>(height)}));
+      }
+    }
+  };
+  const auto fanout_bar = [](int fanout) {
+    return phrase({" ", fill(texts::with_fanout, {{"fanout", fanout}}), " ", 11 * fanout});
+  };
+  std::string size_bars = texts::bars_rounds;
+  const auto add_size_bar = [&](int nodes) {
+    append(size_bars, {" ", fill(texts::with_nodes, {{"nodes", nodes}}), " ",
+                       model_in(*session).converged_in().value_or(0)});
+  };
   play::moves(*session, "start ...");
-  follow(fill(texts::idea_fanout, {{"fanout", 4}}), texts::compared);
-  follow(texts::idea_scale, texts::scaled);
+  follow(fill(texts::idea_fanout, {{"fanout", 4}}), texts::faster_but_busier);
+  check_every_frame(phrase({texts::bars_messages, fanout_bar(2), fanout_bar(4)}));
+  add_size_bar(12);
+  follow(texts::idea_hundred, texts::sizes_compared);
+  add_size_bar(100);
+  follow(texts::idea_scale, texts::sizes_show_log);
+  add_size_bar(1000);
+  check_every_frame(size_bars);
+  check_every_frame(texts::last_to_hear);
   CHECK_THAT(model_in(*session).status(),
-             HasSentence(texts::scaled, {{"live", 999}, {"earlier", 2}}));
+             HasSentence(texts::sizes_show_log, {{"many", 1000}, {"few", 12}, {"earlier", 2}}));
+  Watched watched{*session};
+  REQUIRE(watched.scene.targets().at(0).has_hand);
+  activate(*session, watched, std::string{watched.scene.targets().at(0).id});
+  CHECK_THAT(model_in(*session).status(), HasSentence(texts::trace_hops));
   CHECK(Narrator{*session}.idea().commands == story_command);
   session->pin_story(false);
   CHECK(Narrator{*session}.idea().label.empty());
@@ -294,7 +325,7 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
   play::moves(*session, "fanout=4 start");
   CHECK(model_in(*session).spread().round() == 0);
   play::moves(*session, "...");
-  CHECK_THAT(model_in(*session).status(), HasSentence(texts::compared, {{"before", 2}}));
+  CHECK_THAT(model_in(*session).status(), HasSentence(texts::faster_but_busier, {{"lower", 2}}));
 }
 
 TEST_CASE("Links to tasks from before start-restarts still open them", "[gossip-protocol-spread]") {

@@ -43,10 +43,14 @@ TEST_CASE("The status line compares runs that differ only in their fanout",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "start", 60);
-  CHECK(sim.status() == fill(texts::converged, {{"live", 11}, {"rounds", 5}}));
+  CHECK_THAT(sim.status(), HasSentence(texts::converged, {{"live", 11}, {"rounds", 5}}));
   set(sim, "fanout", "4");
   press_and_wait(sim, "start", 60);
-  CHECK_THAT(sim.status(), HasSentence(texts::compared, {{"earlier", 5}, {"before", 2}}));
+  CHECK_THAT(sim.status(),
+             HasSentence(texts::faster_but_busier, {{"lower", 2},
+                                                    {"saved", 5 - sim.converged_in().value_or(0)},
+                                                    {"more", 44},
+                                                    {"fewer", 22}}));
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press_and_wait(sim, "start", 60);
@@ -107,4 +111,47 @@ TEST_CASE("A count of messages says when it leaves out replies", "[gossip-protoc
     press_and_wait(sim, "start", 60);
     CHECK(HasSentence(texts::replies_uncounted).match(sim.describe()) == (exchange != "push"));
   }
+}
+
+TEST_CASE("A curve flattens after its last steep round, if it does at all",
+          "[gossip-protocol-spread]") {
+  CHECK(Gossip::flattens_after({1, 3, 6, 10, 11}) == 3U);
+  CHECK(Gossip::flattens_after({1, 3, 9, 27, 78, 211, 483, 803, 961, 994, 999}) == 7U);
+  CHECK_FALSE(Gossip::flattens_after({1, 5, 11}));
+  CHECK_FALSE(Gossip::flattens_after({1, 3, 4, 5, 6, 7, 8, 9, 10, 11}));
+}
+
+TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-protocol-spread]") {
+  const auto session = play::open(*find_sim("gossip-protocol-spread"), "");
+  const auto response = [&] { return session->model().response().value_or(""); };
+  press(*session, "start");
+  CHECK(response() == fill(texts::tell, {{"count", 2}}));
+  REQUIRE_FALSE(session->advance(60));
+  const HasSentence curve{texts::curve_values_and_bend,
+                          {{"values", "1, 3, 6, 10 and 11"}, {"round", 3}}};
+  CHECK_THAT(response(), curve);
+  CHECK_THAT(session->model().describe(), curve);
+
+  set(*session, "fanout", "4");
+  CHECK_THAT(response(), HasSentence(texts::try_fanout, {{"now", 4}}));
+  press(*session, "start");
+  REQUIRE_FALSE(session->advance(60));
+  // The round, fanout 2, fanout 4 and the theory.
+  CHECK(session->model().summary().table.rows ==
+        std::vector<std::vector<std::string>>{{"0", "1", "1", "1"},
+                                              {"1", "3", "5", "5"},
+                                              {"2", "6", "11", "11"},
+                                              {"3", "10", "11", "11"},
+                                              {"4", "11", "11", "11"}});
+}
+
+TEST_CASE("Pull's traffic is quoted at its peak, since it stops once all know",
+          "[gossip-protocol-spread]") {
+  Gossip sim{1};
+  set(sim, "exchange", "pull");
+  for (const char* fanout : {"1", "4"}) {
+    set(sim, "fanout", fanout);
+    press_and_wait(sim, "start", 60);
+  }
+  CHECK_THAT(sim.status(), HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
 }

@@ -74,6 +74,63 @@ TEST_CASE("Grow a Database: a lost quorum is named, and left out of a comparison
   figure.settle();
   CHECK_THAT(figure.said(), play::HasSentence{texts::quorum_lost});
   const auto& model = play::model_of<GrowADatabase>(figure.session());
+  CHECK_FALSE(model.database().is_leader(1));
+  CHECK(model.database().is_leader(2));
   CHECK(model.comparable().gauges.answered_share > 0.999);
   CHECK(model.server_load(2) == model.load().busy());
+}
+
+TEST_CASE("Grow a Database: a region outage takes the cache down, and fills no queue",
+          "[grow-a-database]") {
+  play::Figure figure{"grow-a-database"};
+  figure.use("toggle-cache,event=region,happen");
+  figure.settle();
+  const auto& model = play::model_of<GrowADatabase>(figure.session());
+  CHECK(model.present().gauges.answered_share == 0);
+  CHECK(figure.shows(fill(texts::cache_hits, {{"share", "0%"}})));
+  CHECK_FALSE(figure.shows(texts::queue_full));
+  figure.use("repair,grow,grow,grow");
+  figure.settle();
+  CHECK(model.database().cache_up());
+  CHECK(figure.shows(texts::queue_full));
+}
+
+TEST_CASE("Grow a Database: the status line answers the last move", "[grow-a-database]") {
+  using play::HasSentence;
+  play::Figure figure{"grow-a-database"};
+  const auto said_after = [&](const char* moves) {
+    figure.use(moves);
+    figure.settle();
+    return figure.said();
+  };
+  CHECK_THAT(said_after("write-share=0.9"), HasSentence(texts::cpu_demand));
+  CHECK_THAT(said_after("happen,repair"), HasSentence(texts::all_served));
+  CHECK_THAT(said_after("happen,toggle-quorum,add-cores"),
+             HasSentence(texts::crash_without_replica));
+  CHECK_THAT(said_after("show-hint"), HasSentence(texts::reason_replica));
+  CHECK_THAT(said_after("challenge=startup,toggle-index,write-share=0"),
+             HasSentence(texts::all_kept));
+  CHECK_THAT(said_after("add-replica"),
+             HasSentence(texts::budget_is, {{"cost", hourly_cost_text(8 * 0.0408)}}));
+  CHECK_THAT(said_after("happen"), HasSentence(texts::happened_machine));
+}
+
+TEST_CASE("Grow a Database: labels and refusals fit the design", "[grow-a-database]") {
+  GrowADatabase model{1};
+  for (const char* id : {"add-replica", "toggle-quorum", "toggle-region"})
+    play::press_and_wait(model, id, 0);
+  CHECK(model.cause_of(GrowADatabase::Work::lookup).empty());
+  CHECK(model.controls().find("remove-replica")->reason() == texts::needs_replica.view());
+  CHECK(model.controls().find("apply")->reason() == texts::exhausted.view());
+  play::set(model, "challenge", "celebrity");
+  CHECK_THAT(model.cpu_demand_text(), play::HasSentence(texts::cpu_demand));
+}
+
+TEST_CASE("Grow a Database explains high latency below full CPU demand", "[grow-a-database]") {
+  play::Figure figure{"grow-a-database"};
+  for (const char* move : {"grow", "grow", "add-cores", "grow", "add-cores", "add-cores"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  CHECK_THAT(figure.session().model().describe(), play::HasSentence(texts::slow_below_capacity));
 }

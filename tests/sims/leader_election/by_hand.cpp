@@ -1,6 +1,7 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
 #include <catch2/catch_test_macros.hpp>
+#include <catch2/generators/catch_generators.hpp>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -28,10 +29,14 @@ void cut_off_the_leader(play::Figure& figure) {
 }  // namespace
 
 TEST_CASE("Leader Election: the things to try work in order", "[leader-election]") {
-  play::Figure figure{"leader-election"};
-  figure.tap("node-2");
+  play::Figure figure{"leader-election", GENERATE("", "?nodes=3", "?nodes=4", "?pre-vote=true")};
+  const std::string first_leader =
+      phrase({"node-", election_in(figure).nodes().leader().value_or(0) + 1});
+  figure.tap(first_leader);
   figure.settle();
   CHECK_THAT(figure.said(), play::HasSentence{texts::won});
+  figure.tap(first_leader);
+  figure.settle();
   cut_off_the_leader(figure);
   figure.tap("write");
   figure.settle();

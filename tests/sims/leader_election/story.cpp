@@ -7,6 +7,7 @@
 #include "leader_election/prospects.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 namespace texts = leader_election_texts;
@@ -102,7 +103,8 @@ TEST_CASE("A leader that was cut off isn't called healthy, and all its lost writ
     play::press_and_wait(model, "heal", 100);
     CHECK(model.unseated() == 0);
     if (wait == 100)
-      CHECK(model.status_line().news == fill(texts::writes_are_gone, {{"count", 2}}));
+      CHECK(model.status_line().news ==
+            joined(texts::all_healed, fill(texts::writes_are_gone, {{"count", 2}})));
   }
 }
 

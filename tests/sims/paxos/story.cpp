@@ -5,6 +5,7 @@
 #include "../task_walk.hpp"
 #include "paxos/model.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -174,8 +175,8 @@ TEST_CASE("Paxos: the status line says that a choice is final while requests sti
   Session session{*find_sim("paxos"), 1};
   play::open_task(session, "convert");
   play::moves(session, "deliver-a2 ... deliver-b1 ...");
-  CHECK(session.model().status_line().news.starts_with(
-      fill(paxos_texts::news_chosen, {{"value", paxos_texts::ann}})));
+  CHECK(session.model().status_line().news.ends_with(joined(
+      fill(paxos_texts::news_chosen, {{"value", paxos_texts::ann}}), paxos_texts::news_final)));
 }
 
 TEST_CASE("Paxos: the Simulation view has the story's chips", "[paxos]") {

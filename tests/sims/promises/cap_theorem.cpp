@@ -30,9 +30,11 @@ std::string broken(const CapTheorem& sim) {
                       request.outcome == distributed::replication::SiteRequest::ok;
   }
   for (const std::uint32_t client : {0u, 1u}) {
-    const std::string violation =
+    std::string violation =
         fill(key::written, {{"client", client == 0 ? "A" : "B"},
-                            {"amount", sim.dollars(Account::withdrawal[client])}});
+                            {"amount", sim.dollars(Account::withdrawal[client])},
+                            {"value", "#"}});
+    violation.resize(violation.find('#'));  // whatever the balance
     if (news.find(violation) != news.npos && !written[client])
       return "an ATM reports a withdrawal that it never made";
   }

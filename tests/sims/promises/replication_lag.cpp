@@ -70,7 +70,7 @@ std::string broken(const ReplicationLag& sim) {
     return phrase({"the clock shows ", shown, " ms, not ", sim.ms(set.now())});
   }
   if (sim.moment().empty()) return {};
-  const bool reads = sim.moment() == "written-not-copied";
+  const bool reads = sim.moment().starts_with("written-not-copied");
   const auto copy = sim.copy();
   (void)copy->controls().press(reads ? "read" : "crash-leader");
   copy->advance(0.6);

@@ -38,7 +38,9 @@ std::string untrue(const SplitBrainScenario& sim) {
     return "Node 1 reaches others";
   }
   if (says(news, key::one_is_gone) && gone != 1) return "lost writes are miscounted";
-  if (says(news, key::added_by_hand) && cluster.value(leaders.front()) != 650) {
+  const bool counts_both =
+      says(news, key::added_by_hand) || says(news, key::retried) || says(news, key::both_retried);
+  if (counts_both && cluster.value(leaders.front()) != 650) {
     return "not both writes are in the balance";
   }
   if ((says(news, key::turned_away) || says(news, key::only_one_told)) &&

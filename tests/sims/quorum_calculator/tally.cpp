@@ -68,6 +68,10 @@ class QuorumTally {
     if (command.id.ends_with("-down")) {
       down_.erase(command.id);
       if (std::get<bool>(*command.value)) down_.insert(command.id);
+      CHECK(says(down_.contains(command.id) ? quorum_words::node_crashed
+                                            : quorum_words::node_restarted));
+      CHECK(play::whole_numbers_in(figure_.said()).at(0) ==
+            play::whole_numbers_in(command.id).at(0));
     }
     // A stale read may write first, but only if it says so.
     if (command.id == "simulate-write" ||
@@ -142,11 +146,34 @@ class QuorumTally {
            figure_.shows(fill(quorum_words::acknowledged_earlier, {{"needed", written_w_}}));
   }
 
+  // If the status line has this sentence, its condition must hold and its numbers must be these.
+  void check_claim(Text sentence, bool condition, NamedValues values) const {
+    if (!says(sentence)) return;
+    CHECK(condition);
+    CHECK_THAT(figure_.said(), play::HasSentence(sentence, values));
+  }
+
+  void check_crashes() const {
+    const int down = static_cast<int>(down_.size());
+    const int up = n_ - down;
+    check_claim(quorum_words::enough_up, up >= w_ && up >= r_, {{"up", up}, {"w", w_}});
+    check_claim(quorum_words::too_few_to_write, up < w_, {{"up", up}, {"w", w_}});
+    check_claim(quorum_words::too_few_to_read, up < r_, {{"up", up}, {"r", r_}});
+    check_claim(quorum_words::none_up, up == 0, {});
+    check_claim(quorum_words::write_survived, is_acknowledged(), {{"down", down}});
+    check_claim(quorum_words::too_many_crashes, up < w_ && !is_acknowledged(),
+                {{"tolerance", n_ - w_}});
+    check_claim(quorum_words::needs_every_replica, down > 0 && w_ == n_, {});
+  }
+
   void check() {
     check_readouts();
+    check_crashes();
+    check_claim(quorum_words::must_overlap, w_ + r_ > n_, {{"sum", w_ + r_}});
     if (says(quorum_words::fresh_by_luck)) CHECK(w_ + r_ <= n_);
     if (says(quorum_words::written_some))
-      CHECK(play::whole_numbers_in(figure_.said()) == std::vector{w_, price_, n_ - w_});
+      CHECK(play::whole_numbers_in(figure_.said()) ==
+            std::vector{written_w_, price_, n_ - written_w_});
     CHECK(price_at(quorum_words::writer) == (price_ == first_price ? 0 : price_));
     const std::vector<DrawnReplica> replicas = drawn_replicas(figure_);
     REQUIRE(std::ssize(replicas) + std::ssize(down_) == n_);
@@ -185,7 +212,7 @@ TEST_CASE("The quorums' colors, prices and sums agree with a tally in random pla
   CHECK(reads > 0);
 }
 
-TEST_CASE("With any W and R, the tour changes only R, ends on a fresh read and offers the story",
+TEST_CASE("With any W and R, the tour changes only R, ends on a fresh read and invites a crash",
           "[quorum-calculator]") {
   for (int w = 1; w <= 5; ++w) {
     for (int r = 1; r <= 5; ++r) {
@@ -193,11 +220,55 @@ TEST_CASE("With any W and R, the tour changes only R, ends on a fresh read and o
       QuorumTally tally{figure};
       figure.use(phrase({"w=", w, ",r=", r, ",simulate-write"}));
       figure.follow_tour();
-      CHECK(figure.offers_story());
+      CHECK(figure.invitation().has_value());
       CHECK(figure.session().find("w")->number() == w);
       CHECK(play::count_events(figure.session().model(), "stale-read") == (w < 5 ? 1U : 0U));
-      CHECK_THAT(figure.said(), play::HasSentence(w < 5 ? quorum_words::fresh_again
-                                                        : quorum_words::fresh_everywhere));
+      CHECK_THAT(figure.said(), play::HasSentence(quorum_words::fresh_again));
+    }
+  }
+}
+
+TEST_CASE("The invitations lead to a failed write after N - W + 1 crashes, and then to the story",
+          "[quorum-calculator]") {
+  const auto is_hand = [](const auto& area) { return area.sign == Canvas::Sign::hand; };
+  for (int n = 3; n <= 7; ++n) {
+    for (int w = 1; w <= n; ++w) {
+      CAPTURE(n, w);
+      play::Figure figure{"quorum-calculator", "",
+                          w % 2 == 0 ? ImVec2{600, 336} : ImVec2{335, 352}};
+      figure.use(phrase({"n=", n, ",w=", w, ",simulate-write"}));
+      figure.follow_tour();
+      int crashes = 0;
+      while (figure.invitation()) {
+        CHECK(std::any_of(figure.drawn().begin(), figure.drawn().end(), is_hand));
+        CHECK(figure.shows(quorum_words::acknowledged));
+        figure.accept_invitation();
+        ++crashes;
+        figure.follow_link();
+        figure.settle();
+      }
+      CHECK(crashes == n - w + 1);
+      CHECK(figure.shows(fill(quorum_words::count_acks, {{"count", w - 1}, {"needed", w}})));
+      CHECK(figure.offers_story());
+    }
+  }
+}
+
+TEST_CASE("Every board shows the bars and each replica's version", "[quorum-calculator]") {
+  for (const ImVec2 size : {ImVec2{335, 352}, {430, 410}, {390, 560}, {600, 336}, {1000, 760}}) {
+    for (int n = 3; n <= 7; ++n) {
+      CAPTURE(size.x, size.y, n);
+      play::Figure figure{"quorum-calculator", phrase({"?n=", n}), size};
+      figure.use("simulate-write");
+      figure.settle();
+      const std::vector<std::string> labels = figure.labels();
+      const auto count = [&](int version) {
+        return std::count(labels.begin(), labels.end(),
+                          fill(quorum_words::version, {{"version", version}}));
+      };
+      CHECK(count(2) == 3);
+      CHECK(count(1) == n - 3);
+      CHECK(figure.shows(phrase({"W = 3 N = ", n, " R = 3 ", quorum_words::write})));
     }
   }
 }
@@ -208,7 +279,8 @@ TEST_CASE("Reading a failed write leaves the figure's bars in agreement with its
   QuorumTally tally{figure};
   figure.use("w=5,r=1,node-1-down=true,simulate-write");
   figure.settle();
-  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::write_failed, {{"answers", 4}}));
+  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::needs_every_replica));
+  CHECK(figure.shows(fill(quorum_words::count_acks, {{"count", 4}, {"needed", 5}})));
   figure.use("simulate-read");
   figure.settle();
   CHECK(figure.shows(quorum_words::failed));
@@ -241,4 +313,14 @@ TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum
     const ImVec2 gap{(left.right() + replicas.at(1).face.x) / 2, left.y + 0.56f * left.height};
     CHECK(figure.color_at(gap) == light_theme().board);
   }
+}
+
+TEST_CASE("A phone says that the bars are the worst case, and why a failed write is still stored",
+          "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "", play::phone_figure};
+  figure.use("w=4,r=2");
+  CHECK(figure.shows(fill(quorum_words::worst_overlap, {{"count", 1}})));
+  figure.use("node-1-down=true,node-2-down=true,simulate-write");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::too_many_crashes));
 }

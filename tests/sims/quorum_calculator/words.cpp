@@ -23,11 +23,12 @@ std::string dollars(int price) {
 
 }  // namespace
 
-TEST_CASE("The description counts the replicas that are down", "[quorum-calculator]") {
+TEST_CASE("The description names the replicas that are down", "[quorum-calculator]") {
   QuorumCalculator model{1};
   for (const int down : {1, 2}) {
     play::set(model, phrase({"node-", down, "-down"}), "true");
-    CHECK_THAT(model.describe(), HasSentence(texts::replicas_down, {{"down", down}}));
+    CHECK_THAT(model.describe(),
+               HasSentence(texts::told_down, {{"numbers", down == 1 ? "1" : "1 and 2"}}));
   }
 }
 
@@ -197,4 +198,42 @@ TEST_CASE("A raised W gets no credit for an earlier write", "[quorum-calculator]
   for (const char* move : {"simulate-worst-read", "deliver-1", "ask-1", "ask-2", "ask-3"})
     play::press_and_wait(model, move, 10);
   CHECK_THAT(model.status_line().news, HasSentence(texts::fresh_by_rule));
+}
+
+TEST_CASE("A response answers the last move, and names the nodes", "[quorum-calculator]") {
+  const auto response = [](const char* moves) {
+    const auto session = play::open(sim, phrase({"?write-anyway=true&do=", moves, "&at=20"}));
+    return session->model().response().value_or("");
+  };
+  // With this seed, the write reaches nodes 1, 2 and 4.
+  CHECK_THAT(response("simulate-write@0"),
+             HasSentence(texts::write_acknowledged, {{"numbers", "1, 2 and 4"}}) &&
+                 HasSentence(texts::told_delayed, {{"numbers", "3 and 5"}}));
+  CHECK_THAT(response("simulate-write@0,r=2@3"),
+             HasSentence(texts::can_miss, {{"sum", 5}}) &&
+                 HasSentence(texts::told_tolerances, {{"writes", 2}, {"reads", 3}}));
+  CHECK_THAT(response("simulate-write@0,r=2@3,simulate-stale-read@3"),
+             HasSentence(texts::stale) && HasSentence(texts::told_asked, {{"numbers", "3 and 5"}}));
+  CHECK_THAT(response("simulate-write@0,simulate-worst-read@3"),
+             HasSentence(texts::fresh_by_rule, {{"numbers", "4"}}));
+  CHECK_THAT(response("simulate-write@0,simulate-read@3,node-2-down=true@6"),
+             HasSentence(texts::node_crashed, {{"number", 2}}));
+  CHECK_THAT(response("simulate-write@0,simulate-read@3,drop=m5@6"),
+             HasSentence(texts::write_dropped));
+  CHECK_THAT(response("simulate-write@0,node-3-down=true@3,deliver-3@3"),
+             HasSentence(texts::delivered_to_crashed, {{"number", 3}}));
+  CHECK_THAT(response("w=4@0,node-1-down=true@0,node-2-down=true@0,simulate-write@0"),
+             HasSentence(texts::too_many_crashes, {{"tolerance", 1}}) &&
+                 HasSentence(texts::told_kept, {{"numbers", "3, 4 and 5"}}));
+}
+
+TEST_CASE("The summary goes from the read back to the write, and says who has which price",
+          "[quorum-calculator]") {
+  const auto session = play::open(sim, "?r=2&do=simulate-write@0,simulate-stale-read@3&at=6");
+  const std::vector<std::string> items = session->model().summary().items;
+  REQUIRE(items.size() == 5);
+  CHECK_THAT(items[0], HasSentence(texts::told_read_stale));
+  CHECK_THAT(items[1], HasSentence(texts::told_write));
+  CHECK_THAT(items[2],
+             HasSentence(texts::told_holders, {{"numbers", "3 and 5"}, {"price", dollars(4)}}));
 }

@@ -3,9 +3,11 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../figure_play.hpp"
+#include "../has_sentence.hpp"
 #include "read_replica_load/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -18,7 +20,9 @@ TEST_CASE("Read Replicas' three things to try work in order", "[read-replica-loa
   CHECK(figure.said() == key::refused.view());
   figure.use("replicas=5");
   figure.wait(6);
-  CHECK(figure.said() == key::keeps_up.view());
+  const double capacity = play::model_of<ReadReplicaLoad>(figure.session()).capacity();
+  CHECK(figure.said() == joined(key::keeps_up, fill(key::expected_capacity,
+                                                    {{"capacity", number_text(capacity, 0)}})));
   figure.change("read-share=50");
   figure.use("replicas=6");
   figure.wait(4);
@@ -65,4 +69,40 @@ TEST_CASE("With a slow replica, the demand and the capacity predict the errors",
       CHECK((model.options().traffic.mean_rate > model.capacity()) == has_errors);
     }
   }
+}
+
+TEST_CASE("Retried writes are counted as writes, at the leader", "[read-replica-load]") {
+  namespace key = read_replica_load_texts;
+  play::Figure figure{"read-replica-load", "?retries=true&read-share=9"};
+  figure.tap("measure");
+  figure.wait(3);
+  const auto& model = play::model_of<ReadReplicaLoad>(figure.session());
+  const auto retries = model.retry_rates();
+  // Each of 720 reads and 7280 writes is retried at most three times, give or take some noise.
+  CHECK(retries.reads < 3.3 * 720);
+  CHECK(retries.writes > 2.7 * 7280);
+  CHECK(model.busiest_node().retries == retries.writes);
+  CHECK(figure.shows(
+      fill(key::reads_and_retries, {{"rate", number_text(7280 + retries.writes, 0)}})));
+}
+
+TEST_CASE("The status line gives the load's result in every layout", "[read-replica-load]") {
+  namespace key = read_replica_load_texts;
+  using play::HasSentence;
+  for (const auto& [layout, remark] : {std::pair{"?replicas=0", key::alone},
+                                       {"?replicas=1", key::scaling_first},
+                                       {"?reads-go-to=leader", key::only_leader_reads}}) {
+    play::Figure figure{"read-replica-load", layout};
+    CHECK_THAT(figure.said(), HasSentence(key::begin, {{"capacity", 4000}}));
+    figure.tap("measure");
+    figure.wait(2);
+    CHECK_THAT(figure.said(), HasSentence(key::refused) && HasSentence(remark));
+  }
+  play::Figure figure{"read-replica-load", "?rate=500&retries=true"};
+  figure.use("measure");
+  figure.wait(62);
+  CHECK_THAT(figure.said(), HasSentence(key::kept_up));
+  figure.use("burst");
+  figure.wait(5);
+  CHECK_THAT(figure.said(), HasSentence(key::spike_recovered));
 }

@@ -12,6 +12,7 @@
 #include "stage/model/words.hpp"
 #include "stage/narration/narrator.hpp"
 #include "stage/session/session.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -137,7 +138,8 @@ TEST_CASE("Replica Repair: the user is told when a stored hint expires", "[repli
   press(sim, "days-later");
   CHECK(sim.hints_of(3) == 0);
   CHECK(sim.status_line().news ==
-        fill(replica_repair_texts::hints_expired, {{"node", node_name(1)}, {"count", 1}}));
+        joined(as_sentence(replica_repair_texts::days_skipped),
+               fill(replica_repair_texts::hints_expired, {{"node", node_name(1)}, {"count", 1}})));
 }
 
 TEST_CASE("Replica Repair: a write that came too late for a hint has none to expire",
@@ -147,10 +149,11 @@ TEST_CASE("Replica Repair: a write that came too late for a hint has none to exp
   for (const char* id : {"days-later", "write"}) press(sim, id);
   const std::string late =
       fill(replica_repair_texts::missed_late, {{"node", node_name(2)}, {"count", 1}});
-  CHECK(sim.status_line().news == late);
+  CHECK(sim.status_line().news ==
+        joined(fill(replica_repair_texts::you_edited, {{"row", sim.current_row() + 1}}), late));
   CHECK(sim.has_new_messages());
   press(sim, "days-later");
-  CHECK(sim.status_line().news == late);
+  CHECK(sim.status_line().news == joined(as_sentence(replica_repair_texts::days_skipped), late));
   CHECK_FALSE(sim.has_new_messages());
 }
 

@@ -8,6 +8,7 @@
 #include "random/distributions.hpp"
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -41,14 +42,15 @@ TEST_CASE("An edit that only hints had is reported lost when they expire", "[rep
   play::Figure figure{"replica-repair"};
   figure.use("node-1-down=true,node-2-down=true,node-3-down=true,write,days-later");
   figure.use("node-1-down=false,node-2-down=false,node-3-down=false");
-  CHECK(figure.said().starts_with(fill(key::writes_lost, {{"count", 1}})));
+  CHECK(figure.said().starts_with(joined(fill(key::restarted, {{"node", node_name(2)}}),
+                                         fill(key::writes_lost, {{"count", 1}}))));
   CHECK_FALSE(figure.shows(key::up_to_date));
   figure.use("read");
   figure.settle();
   CHECK(figure.said() == key::read_stale.view());
   figure.use("write");
   figure.settle();
-  CHECK(figure.said() == key::all_agree.view());
+  CHECK(figure.said() == joined(fill(key::you_edited, {{"row", 16}}), key::all_agree));
 }
 
 TEST_CASE("Each replica is behind by the photos whose edits it missed", "[replica-repair]") {
@@ -70,7 +72,8 @@ TEST_CASE("Each replica is behind by the photos whose edits it missed", "[replic
       figure.use("node-2-down=false");
       const NamedValues count = {{"count", missed.size()}};
       CHECK(figure.shows(fill(key::has_old, count)) == !missed.empty());
-      CHECK((figure.said() == fill(key::still_old, count)) == !missed.empty());
+      CHECK((figure.said() == joined(fill(key::restarted, {{"node", node_name(1)}}),
+                                     fill(key::still_old, count))) == !missed.empty());
     }
   }
 }

@@ -5,6 +5,7 @@
 #include "replica_repair/texts.hpp"
 #include "replica_repair/view_shelves.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -145,14 +146,16 @@ TEST_CASE("Replica Repair: the status line names every hint, and what a read got
     return fill(key::keeps_for, {{"keeper", node_name(keeper)}, {"owner", node_name(owner)}});
   };
   CHECK(status_after("node-1-down=true node-2-down=true write ...") ==
-        phrase({holds(3, 0), " ", holds(4, 1)}));
+        phrase({fill(key::you_edited, {{"row", 9}}), " ", holds(3, 0), " ", holds(4, 1)}));
   CHECK(status_after("read ...") == key::read_latest.view());
   CHECK(status_after("days-later node-3-down=true node-1-down=false read ...") ==
         key::read_stale.view());
-  CHECK(status_after("node-1-down=true") == key::all_homes_down.view());
-  CHECK(status_after("delete ...").starts_with(holds(3, 0)));
+  CHECK(status_after("node-1-down=true") ==
+        joined(fill(key::crashed, {{"node", node_name(0)}}), key::all_homes_down));
+  CHECK(status_after("delete ...")
+            .starts_with(joined(fill(key::you_deleted, {{"row", 9}}), holds(3, 0))));
   CHECK(status_after("node-4-down=true node-5-down=true node-6-down=true") ==
-        key::all_homes_down.view());
+        joined(fill(key::crashed, {{"node", node_name(5)}}), key::all_homes_down));
   CHECK(status_after("write ...") == key::write_failed.view());
   CHECK(status_after("node-6-down=false") != key::write_failed.view());
 }

@@ -7,6 +7,7 @@
 #include "../task_walk.hpp"
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -83,7 +84,7 @@ TEST_CASE("A write that was sent to a crashed leader isn't shown going to the ne
   for (const double seconds : {0.05, 10.0}) {
     REQUIRE_FALSE(session.advance(seconds));
     CHECK(play::model_of<ReplicationLag>(session).status_line().news ==
-          std::string{texts::write_vanished});
+          joined(fill(texts::crashed, {{"node", texts::the_first_leader}}), texts::write_vanished));
     for (const ImVec2 size : play::scene_sizes) {
       CHECK_FALSE(play::scene_shows(session, texts::group_write, size));
       CHECK(play::scene_shows(session, texts::phone_unsaved, size));

@@ -26,10 +26,14 @@ TEST_CASE("Replication Lag's three things to try work in order", "[replication-l
   post_and_then("leader-1");
   CHECK(figure.shows(key::phone_lost));
   figure.change("mode=synchronous");
+  figure.settle();
+  CHECK_FALSE(figure.shows(key::say_promised));  // no acknowledged write is lost
+  figure.use("clear-run");
   post_and_then("read-2");
   CHECK(figure.said() == key::is_there.view());
   post_and_then("leader-1");
-  CHECK(figure.said() == key::outlived.view());
+  CHECK(figure.said() ==
+        joined(fill(key::crashed, {{"node", key::the_first_leader}}), key::outlived));
 }
 
 TEST_CASE("A new read strategy replays a stale read, and says what it did", "[replication-lag]") {
@@ -71,10 +75,12 @@ TEST_CASE("What is said about a comment matches the nodes' logs", "[replication-
         for (const auto& entry : set.cluster().log(node))
           copies += entry.write == set.last_own()->number;
       }
-      const std::string said = figure.said();
-      if (said == key::only_leader_has.view()) CHECK((on_leader == 1 && on_replicas == 0));
-      if (said == key::another_has.view()) CHECK(on_replicas > 0);
-      if (said == key::outlived.view() || said == key::is_saved.view()) CHECK(on_leader == 1);
+      const auto says = [&](Text words) {
+        return figure.said().find(words.view()) != std::string::npos;
+      };
+      if (says(key::only_leader_has)) CHECK((on_leader == 1 && on_replicas == 0));
+      if (says(key::another_has)) CHECK(on_replicas > 0);
+      if (says(key::outlived) || says(key::is_saved)) CHECK(on_leader == 1);
       if (figure.shows(key::phone_lost)) CHECK(on_leader == 0);
     };
     figure.play_at_random(seed, 20);

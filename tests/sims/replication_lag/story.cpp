@@ -3,6 +3,7 @@
 #include "../task_walk.hpp"
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -86,9 +87,11 @@ TEST_CASE("Replication Lag: the status line explains the picture", "[replication
   CHECK(status_after("mode=synchronous crash-leader ... write ...") ==
         texts::no_write_without_old_leader.view());
   CHECK(status_after("mode=synchronous write +2500 replica-1=false +100") ==
-        fill(texts::write_waits, {{"count", 3}}));
+        joined(fill(texts::crashed, {{"node", texts::replica_1}}),
+               fill(texts::write_waits, {{"count", 3}})));
   CHECK(status_after("write +1000 crash-leader +1400") ==
-        fill(texts::lost_with_copy, {{"node", replica_2}}));
+        joined(fill(texts::crashed, {{"node", texts::the_first_leader}}),
+               fill(texts::lost_with_copy, {{"node", replica_2}})));
 }
 
 TEST_CASE("Replication Lag: the leader is labeled with its mode", "[replication-lag]") {

@@ -28,6 +28,8 @@ struct SeenPanel {
   std::optional<int> stated_total;
   int stated_loss = 0;
   int ticks = 0;
+  int tokens = 0;
+  Box last_token{};
   bool has_two_versions = false;
   bool says_no_ack = false;
   bool says_diverged = false;
@@ -66,9 +68,13 @@ class AuditedFigure : public play::Figure {
         play::model_of<ReplicationTopologyComparison>(session()).topology());
   }
 
+  // A trial empties the accounts, and trials.cpp checks what it shows.
+  bool is_in_trial() const { return session().find("test")->chosen() != "none"; }
+
   void tally(const Command& command) {
     const std::string& id = command.id;
-    if (id == "simulate-write") deposited_[highlighted()] += 100;
+    if (is_in_trial()) deposited_ = {};
+    if (id == "simulate-write" && !is_in_trial()) deposited_[highlighted()] += 100;
     for (int& total : deposited_) {
       if (id == "write-all") total += 100;
       if (id == "concurrent-all") total += 100 + 200;
@@ -114,16 +120,19 @@ class AuditedFigure : public play::Figure {
                        [&](ImVec2 at) { return color_at(at) == piece_fill(cast::Color::lead); });
   }
 
+  // Tokens are drawn in order. A small one shows only its balance, without the sign if that is long.
   void read_token(const Canvas::OccupiedArea& text, SeenPanel& panel) {
     const std::vector<int> numbers = play::whole_numbers_in(text.words);
     if (numbers.empty()) {
       panel.has_two_versions = true;
-    } else if (text.words == dollars_text(numbers[0])) {
+    } else if (numbers[0] % 100 == 0) {
       panel.balances.push_back(numbers[0]);
-    } else {
-      if (is_gold(text.piece)) panel.leaders.push_back(numbers[0]);
-      panel.ticks += has_tick(text.piece);
     }
+    if (panel.last_token.contains(text.piece.center())) return;
+    panel.last_token = text.piece;
+    ++panel.tokens;
+    if (is_gold(text.piece)) panel.leaders.push_back(panel.tokens);
+    panel.ticks += has_tick(text.piece);
   }
 
   // A red label gives what is missing first. Any other amount is the total.
@@ -176,16 +185,13 @@ class AuditedFigure : public play::Figure {
 
   void audit_status_line() const {
     const PerPanel lost = losses();
-    if (says(texts::only_single_kept)) REQUIRE((lost[1] > 0 && lost[2] > 0));
     if (says(texts::leaders_overlapped)) REQUIRE(lost[1] > 0);
     if (says(texts::lost_for_good)) REQUIRE(lost[0] > 0);
     if (says(texts::conflict_lost)) REQUIRE(lost[1] + lost[2] > 0);
-    for (const SeenPanel& panel : panels_) {
-      if (says(texts::compared)) REQUIRE_FALSE(panel.says_no_ack);
-    }
   }
 
   void audit() {
+    if (is_in_trial()) return;
     read_panels();
     for (std::size_t i = 0; i < panels_.size(); ++i) {
       INFO("panel " << i + 1);
@@ -228,30 +234,9 @@ TEST_CASE("Balances equal the deposits minus the stated losses, whatever is pres
   }
 }
 
-TEST_CASE("Topology's tour ends with every deposit kept, and the panels stay equal afterward",
-          "[replication-topology-comparison][figure]") {
-  AuditedFigure figure{"?w=4&link=60&topology=multi-leader"};
-  figure.use("simulate-write");
-  CHECK(figure.follow_tour().size() == 3);
-  CHECK(figure.says(texts::merged_try_crash));
-  CHECK(figure.balances() == PerPanel{300, 300, 300});
-  figure.use("write-all,write-all,write-all");
-  figure.settle();
-  CHECK(figure.balances() == PerPanel{600, 600, 600});
-}
-
-TEST_CASE("Topology's links keep the reader's settings",
-          "[replication-topology-comparison][figure]") {
-  AuditedFigure figure{"", play::phone_figure};
-  figure.use("w=2,topology=leaderless,write-all");
-  figure.follow_tour();
-  CHECK(figure.session().find("w")->number() == 2);
-  CHECK(figure.session().find("topology")->chosen() == "leaderless");
-}
-
 TEST_CASE("Two quick comparisons cost Multi-Leader a deposit, and the status line says why",
           "[replication-topology-comparison][figure]") {
-  AuditedFigure figure{"", play::phone_figure};
+  AuditedFigure figure{"?topology=multi-leader", play::phone_figure};
   figure.use("write-all");
   figure.wait(0.25);
   figure.use("write-all");

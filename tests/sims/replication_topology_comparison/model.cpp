@@ -507,11 +507,12 @@ TEST_CASE("The charted latency is the mean of the measured ones",
   }
 }
 
-TEST_CASE("The description gives the measurements", "[replication-topology-comparison]") {
+TEST_CASE("The description gives the outcomes", "[replication-topology-comparison]") {
   Comparison sim{14};
-  CHECK_THAT(sim.describe(), !HasSentence(texts::told_waited));
+  CHECK_THAT(sim.describe(), !HasSentence(texts::told_outcome));
   press_and_wait(sim, "write-all", long_enough);
-  CHECK_THAT(sim.describe(), HasSentence(texts::told_waited, {{"ms", 10}}));
+  CHECK_THAT(sim.describe(),
+             HasSentence(texts::told_outcome, {{"headline", texts::fate_replicated}}));
   CHECK_THAT(sim.describe_experiments(), HasSentence(texts::explain_overlap, {{"sum", 6}}));
   set(sim, "w", "1");
   CHECK_THAT(sim.describe_experiments(), HasSentence(texts::explain_no_overlap, {{"sum", 4}}));

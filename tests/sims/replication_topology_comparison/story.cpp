@@ -283,16 +283,11 @@ TEST_CASE("The Simulation view shows all that is specified, whichever panel is h
         for (const Text rating : score.ratings) CHECK(play::scene_shows(session, rating, size));
       }
     }
-    for (const ImVec2 size : topology_boards) {
-      CHECK(play::scene_shows(session, texts::condition_medium, size));
-      CHECK(play::scene_shows(session, texts::condition_quorum, size));
-    }
     for (const NodeId node : World::all) check_labels(session, phrase({node + 1}), 3);
     check_labels(session, fill(texts::badge_w, {{"w", 3}}), 1);
     check_labels(session, texts::client, 3);
   }
   play::moves(session, "write-all ...");
-  // The smallest boards have check marks instead.
   for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}, ImVec2{960, 540}}) {
     const auto areas = taken_in_scene(session, size);
     CHECK(std::count_if(areas.begin(), areas.end(),
@@ -311,7 +306,7 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   session.play_freely();
   CHECK(session.model().status_line().news == texts::opening.view());
   status_after("simulate-write", texts::flow_single);
-  status_after("...", texts::waited_for_none, {{"time", ms_text(10)}});
+  status_after("...", texts::waited_for_none);
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
   status_after("topology=leaderless simulate-write ...", texts::quorum_then_synced, {{"w", 3}});
   status_after("node-1=false ...", texts::quorum_left);
@@ -319,37 +314,12 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   session.reset();
   status_after("topology=single-leader node-1=false", texts::leader_missing);
   status_after("...", texts::leaders_up, {{"node", 2}});
-  status_after("simulate-write ...", texts::leader_is_farther);
+  status_after("simulate-write ...", texts::one_answered);
   status_after("topology=multi-leader", texts::leaders_up, {{"count", 1}});
   status_after("node-3=false", texts::leaders_up, {{"count", 0}});
   status_after("topology=leaderless", texts::quorum_left);
   status_after("topology=single-leader node-4=false", texts::quorum_lost, {{"w", 3}, {"count", 2}});
   status_after("node-2=false node-5=false", texts::all_down);
-}
-
-TEST_CASE("A comparison gives Multi-Leader the wait that its rating counts",
-          "[replication-topology-comparison]") {
-  for (std::uint32_t seed = 1; seed <= 20; ++seed) {
-    Session session{topology_sim(), seed};
-    session.play_freely();
-    play::moves(session, "write-all ...");
-    const Time link = banks_in(session.model()).world().link(0, 2);
-    const double both = World::beside_ms + distributed::simulation::to_milliseconds(link);
-    CHECK_THAT(
-        session.model().status_line().news,
-        play::HasSentence(texts::compared, {{"single", ms_text(10)}, {"both", ms_text(both)}}));
-  }
-}
-
-TEST_CASE("A comparison gives each leader topology its own latency if they differ",
-          "[replication-topology-comparison]") {
-  for (const char* settings : {"regions=true client-in-b=true", "replication=synchronous"}) {
-    Session session{topology_sim(), 1};
-    session.play_freely();
-    play::moves(session, phrase({settings, " write-all ..."}));
-    CHECK_THAT(session.model().status_line().news,
-               play::HasSentence(texts::compared_each, {{"multi", ms_text(10)}}));
-  }
 }
 
 TEST_CASE("A client whose leader is down pays for the round trip to the other region",
@@ -361,8 +331,8 @@ TEST_CASE("A client whose leader is down pays for the round trip to the other re
                 phrase({"topology=multi-leader regions=true ", outage, " ... simulate-write ..."}));
     const Time link = banks_in(session.model()).world().link(0, 2);
     const double round_trip = 2 * distributed::simulation::to_milliseconds(link);
-    CHECK_THAT(session.model().status_line().news,
-               play::HasSentence(texts::answered_with_orphans, {{"time", ms_text(round_trip)}}));
+    CHECK_THAT(session.model().status_line().news, play::HasSentence(texts::answered_with_orphans));
+    CHECK(play::figure(session.model(), "clientLatencyMs") == round_trip);
   }
 }
 
@@ -384,14 +354,16 @@ TEST_CASE("A write to a leader that has just crashed can be sent again, to its s
   CHECK_THAT(session.model().status_line().news, !play::HasSentence(texts::leader_crashed));
 }
 
-TEST_CASE("The status line explains a comparison during an outage, and a reset by a setting",
+TEST_CASE("The status line explains a write during an outage, and a reset by a setting",
           "[replication-topology-comparison]") {
   for (const auto& [moves, sentence] :
-       {std::pair{"node-4=false write-all ...", texts::all_despite_crash},
-        {"node-1=false ... write-all ...", texts::all_with_orphans},
-        {"node-1=false write-all ...", texts::crashed_with_orphans},
-        {"node-1=false node-3=false ... write-all ...", texts::reached_no_leader},
-        {"node-2=false node-4=false node-5=false write-all ...", texts::too_few_up},
+       {std::pair{"node-4=false write-all ...", texts::one_answered},
+        {"topology=multi-leader node-1=false ... write-all ...", texts::answered_with_orphans},
+        {"node-1=false write-all ...", texts::leader_crashed},
+        {"topology=multi-leader node-1=false node-3=false ... write-all ...",
+         texts::reached_no_leader},
+        {"topology=leaderless node-2=false node-4=false node-5=false write-all ...",
+         texts::too_few_up},
         {"replication=synchronous node-2=false write-all ...", texts::waits_for_crashed},
         {"write-all ... w=2", texts::started_over}}) {
     Session session{topology_sim(), 1};
@@ -422,23 +394,7 @@ TEST_CASE("The arrows pulse once when the figure comes into view, unless motion 
   }
 }
 
-TEST_CASE("Showing the chips moves no node and doesn't shrink the scorecard",
-          "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.play_freely();
-  const auto measure = [&](ImVec2 size, bool shows_chips) {
-    std::map<std::string, float> tops;  // of the last text with these words
-    for (const auto& area : drawn_in_scene(session, size, shows_chips))
-      tops[area.words] = area.box.y;
-    const float scorecard =
-        tops.at(texts::score_single_regions) - tops.at(texts::score_single_latency);
-    return std::pair{std::lround(tops.at("4")), std::lround(scorecard)};
-  };
-  for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}})
-    CHECK(measure(size, true) == measure(size, false));
-}
-
-TEST_CASE("A tap on any node only reveals the chips, and a tap beside one highlights its panel",
+TEST_CASE("A tap on any node tests its crash, and a tap beside one highlights its panel",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.play_freely();
@@ -452,8 +408,8 @@ TEST_CASE("A tap on any node only reveals the chips, and a tap beside one highli
     for (const ImVec2 at : {area.piece.center(), area.piece.inset_by(3).top_middle(),
                             area.piece.inset_by(3).bottom_middle()}) {
       Watched watched{session};
-      CHECK(watched.click(at).empty());
-      CHECK(watched.scene.shows_chips);
+      CHECK(watched.click(at) ==
+            std::vector<Command>{{"node-" + area.words, false}, {"test-latency", {}}});
     }
   }
   CHECK(nodes == 15);

@@ -80,4 +80,13 @@ TEST_CASE("Retries: without keys, the card shows every request that arrived",
   }
 }
 
+TEST_CASE("Retries: a crashed server shows no key lock", "[retries-and-idempotency]") {
+  play::Figure figure{"retries-and-idempotency"};
+  change_and_settle(figure, "dedupe=key-in-transaction");
+  CHECK(figure.shows(texts::key_lock));
+  figure.use("server=false");
+  figure.wait(0.1);
+  CHECK_FALSE(figure.shows(texts::key_lock));
+}
+
 }  // namespace microsims::retries_by_hand

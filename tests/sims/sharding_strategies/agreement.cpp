@@ -4,6 +4,8 @@
 
 #include "../wander.hpp"
 #include "sharding_strategies/model.hpp"
+#include "sharding_strategies/texts.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -15,8 +17,13 @@ TEST_CASE("A hot spot in the scene is explained, and is a shard with extra rows"
     const auto hot = sim.hot_spot(side);
     if (!hot) return;
     ++explained;
+    if (sim.table().change().kind == ShardingStrategies::Kind::inserted) {
+      const std::string size =
+          fill(sharding_strategies_texts::table_grew, {{"rows", sim.table().users().size()}});
+      CHECK(sim.status_line().news == joined(size, hot->news));
+      return;
+    }
     CHECK(sim.status_line().news == hot->news);
-    if (sim.table().change().kind == ShardingStrategies::Kind::inserted) return;
     CHECK(sim.row_counts(side)[hot->shard] * sim.shards() > sim.table().users().size());
   });
   CHECK(explained > 0);

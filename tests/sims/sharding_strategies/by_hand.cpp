@@ -91,3 +91,43 @@ TEST_CASE("Sharding Strategies: each side gets its own verdict", "[sharding-stra
     CHECK_THAT(figure.said(), play::HasSentence{sentence});
   }
 }
+
+TEST_CASE("Sharding Strategies: a query for two countries goes only to their shards",
+          "[sharding-strategies]") {
+  play::Figure figure{"sharding-strategies", "?strategy=geographic&beside=hash&query=range"};
+  figure.use("strategy=range,shard-key=country,strategy=geographic");
+  for (int i = 0; i < 6; ++i) {
+    figure.use("run-query");
+    const auto& model = play::model_of<ShardingStrategies>(figure.session());
+    const std::uint32_t first = model.asked()->query.low;
+    for (int side = 0; side < 2; ++side) {
+      const auto& placement = model.table(side).placement();
+      CHECK(model.shards_contacted(side) ==
+            (placement.owner(first) == placement.owner(first + 1) ? 1 : 2));
+    }
+  }
+}
+
+TEST_CASE("Sharding Strategies: the status line answers the last move", "[sharding-strategies]") {
+  using play::HasSentence;
+  const auto said_after = [](const char* settings, const std::string& moves) {
+    play::Figure figure{"sharding-strategies", settings};
+    figure.use(moves);
+    figure.settle();
+    return figure.said();
+  };
+  const char* directory = "?strategy=directory&beside=hash";
+  CHECK_THAT(said_after(directory, "directory-down=true"), HasSentence(texts::lookup_down));
+  CHECK_THAT(said_after(directory, "directory-down=true,directory-down=false"),
+             HasSentence(texts::directory_is_back));
+  CHECK_THAT(said_after(directory, "directory-down=true,query=range,run-query"),
+             HasSentence(texts::no_lookup));
+  CHECK_THAT(
+      said_after(directory, "shard-key=country,cache=100,look-up,directory-down=true,run-query"),
+      HasSentence(texts::used_cache));
+  CHECK_THAT(said_after(directory, "insert"), HasSentence(texts::new_rows, {{"asked", 4}}));
+  CHECK_THAT(said_after("?strategy=geographic", "insert"),
+             HasSentence(texts::table_grew, {{"rows", 70}}));
+  CHECK_THAT(said_after("?strategy=geographic", "move-1-to-3"), HasSentence(texts::counter));
+  CHECK_THAT(said_after("", "add-shard,run-query"), HasSentence(texts::answered_both_places));
+}

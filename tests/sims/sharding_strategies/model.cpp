@@ -220,8 +220,9 @@ TEST_CASE("The counter includes only rows that have arrived", "[sharding-strateg
   CHECK(sim.record().marks().back().id == "moved");
 }
 
-TEST_CASE("A key lookup visits one shard, and a range query visits all unless sharded by range",
-          "[sharding-strategies]") {
+TEST_CASE(
+    "A key lookup visits one shard, and a range query visits all unless neighbors stay together",
+    "[sharding-strategies]") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     ShardingStrategies sim{seed};
     for (const char* strategy : strategies) {
@@ -232,6 +233,8 @@ TEST_CASE("A key lookup visits one shard, and a range query visits all unless sh
       CHECK(sim.asked()->found > 0);
       if (strategy == strategies[1]) {
         CHECK(shards <= 2);  // the query covers a sixth of the keys, and each shard a quarter
+      } else if (strategy == strategies[3]) {
+        CHECK(shards <= 2);  // the query names two countries
       } else {
         CHECK(shards == 4);
       }

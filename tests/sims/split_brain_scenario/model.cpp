@@ -266,12 +266,12 @@ TEST_CASE("With a majority rule, Bully or fencing the same split ends as their r
     HasSentence answers;
   };
   const HasSentence refused{texts::without_majority,
-                            {{"node", "Node 1"}, {"write", texts::write_a}}};
+                            {{"node", "Node 1"}, {"write", texts::withdrawal}}};
   const HasSentence off{texts::was_off,
-                        {{"nodes", "Node 1"}, {"count", 1}, {"write", texts::write_a}}};
+                        {{"nodes", "Node 1"}, {"count", 1}, {"write", texts::withdrawal}}};
   for (const Expected& expected :
        {Expected{"majority", 1, 1, Fate::refused, Fate::confirmed, false, refused},
-        {"bully", 2, 2, Fate::confirmed, Fate::confirmed, true, HasSentence{texts::both_confirmed}},
+        {"bully", 2, 2, Fate::confirmed, Fate::confirmed, true, HasSentence{texts::bully_elected}},
         {"fencing", 1, 1, Fate::unanswered, Fate::confirmed, false, off}}) {
     SplitBrainScenario sim{1};
     set(sim, "promotion", expected.rule);
@@ -435,7 +435,7 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the network 
 TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brain-scenario]") {
   const auto session = play::open(played_split_brain, "?seed=1&do=partition@0,drop=m3@12&at=30");
   CHECK_THAT(session->model().prompt(),
-             HasSentence(texts::not_answered, {{"write", texts::write_a}}));
+             HasSentence(texts::not_answered, {{"write", texts::withdrawal}}));
   press(*session, "heal");
   REQUIRE_FALSE(session->advance(30));
   CHECK_THAT(session->model().describe(),
@@ -483,6 +483,7 @@ TEST_CASE("An episode ends and its hints stay true under any message faults",
     set(sim, "promotion", texts::promotions[run % 4].id);
     if (run % 8 > 3) set(sim, "nodes", "5");
     if (run % 3 == 0) set(sim, "beside-3", "true");
+    if (run % 5 < 2) set(sim, "retry-writes", "true");
     INFO("run " << run);
     // Drop, delay or duplicate up to this many messages.
     int faults = 12;

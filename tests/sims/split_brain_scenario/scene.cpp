@@ -86,9 +86,10 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
   CHECK(SceneAfter{"", "partition +10000"}.boards_with(tenths_text(10)) == 1);
   SceneAfter{"", "partition ..."}.shows(
       {log_line(texts::write_a, 500, texts::write_request),
-       log_line(texts::write_b, 750, texts::write_request), texts::screen_confirmed,
-       fill(texts::log_of, {{"node", "Node 1"}}), brief_entry(texts::write_a, 500),
-       fill(texts::log_of, {{"node", "Node 2"}}), brief_entry(texts::write_b, 750)});
+       log_line(texts::write_b, 750, texts::write_request), texts::ann_withdrew,
+       texts::ben_deposited, fill(texts::log_of, {{"node", "Node 1"}}),
+       brief_entry(texts::write_a, 500), fill(texts::log_of, {{"node", "Node 2"}}),
+       brief_entry(texts::write_b, 750)});
   SceneAfter{"", "partition ... heal ..."}.shows(
       {texts::conflict_detected, texts::which_wins, texts::last_write_wins,
        texts::manual_resolution, brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750),
@@ -180,10 +181,9 @@ TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
       {texts::why_rolled_back, fill(texts::should_be, {{"balance", money(balance_a)}})});
 }
 
-TEST_CASE("In the story, only the client who was wronged speaks", "[split-brain-scenario]") {
+TEST_CASE("In the story, only the client whose write was lost speaks", "[split-brain-scenario]") {
   const SceneAfter resolved{"resolve", "heal ... resolve-lww ..."};
-  CHECK(resolved.model().is_first_victim(0));
-  resolved.shows({texts::ann_claims});
+  resolved.shows({fill(texts::ann_gains, {{"amount", money(100)}})});
   CHECK(resolved.boards_with(texts::ben_claims) == 0);
 }
 

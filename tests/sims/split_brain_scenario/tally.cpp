@@ -1,10 +1,13 @@
 // Checks what the figure draws and says against a tally that a reader could keep with a pencil.
 
 #include <algorithm>
+#include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
 #include "../figure_play.hpp"
+#include "../scene_text.hpp"
 #include "played.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 using play::HasSentence;
@@ -16,6 +19,7 @@ struct BankTally {
   std::string policy = "timeout";
   std::set<char> beside_node_1{'1'};
   std::set<std::string> cuts;  // "1-2"
+  bool is_by_hand = false;     // a new policy keeps the cuts that the reader chose
   int stepper = 625;
   int chosen = 0;  // the balance that resolved the conflict, if any
 
@@ -24,6 +28,7 @@ struct BankTally {
     if (command.value) return count_setting(id, text_of(*command.value));
     if (id == "reset") *this = {};
     if (id == "partition") partition();
+    if (id.starts_with("cut-") || id.starts_with("heal-")) is_by_hand = true;
     if (id == "heal") cuts.clear();
     if (id.starts_with("heal-")) cuts.erase(id.substr(5));
     if (id.starts_with("cut-")) cuts.insert(id.substr(4));
@@ -37,19 +42,22 @@ struct BankTally {
       stepper = std::stoi(value);
       return;
     }
+    bool may_keep_cuts = false;
     if (id == "promotion") {
       if (value == policy) return;
       policy = value;
+      may_keep_cuts = is_by_hand;
     } else if (value == "true") {
       beside_node_1.insert(id.back());
     } else {
       beside_node_1.erase(id.back());
     }
-    cuts.clear();
+    if (!may_keep_cuts) cuts.clear();
     chosen = 0;
   }
 
   void partition() {
+    is_by_hand = false;
     cuts.clear();
     for (const std::string link : {"1-2", "1-3", "2-3"}) {
       if (beside_node_1.contains(link.front()) != beside_node_1.contains(link.back()))
@@ -78,19 +86,16 @@ std::vector<int> drawn_balances(const play::Figure& figure, Text role) {
   return balances;
 }
 
-// Ann stands on the left, and Ben on the right.
-int sum_of_acknowledged(const play::Figure& figure, float width) {
+int sum_of_acknowledged(const play::Figure& figure) {
   int balance = 600;
-  // On a phone, the statement takes the place of the replies.
+  // The statement takes the place of the replies.
   if (figure.shows(texts::statement)) {
     if (figure.shows(texts::ann_amount)) balance -= 100;
     if (figure.shows(texts::ben_amount)) balance += 150;
     return balance;
   }
-  for (const auto& area : figure.drawn()) {
-    if (area.words == texts::screen_confirmed.view())
-      balance += area.box.x < width / 2 ? -100 : 150;
-  }
+  if (figure.shows(texts::ann_withdrew)) balance -= 100;
+  if (figure.shows(texts::ben_deposited)) balance += 150;
   return balance;
 }
 
@@ -99,7 +104,14 @@ void check_agreement(const play::Figure& figure, int balance) {
   CHECK(drawn_balances(figure, texts::role_replica) == std::vector{balance, balance});
 }
 
-std::string finding_for(int balance) {
+std::string cost_of(int balance) {
+  if (balance == 650) return "";
+  return fill(balance > 650 ? texts::bank_is_out : texts::account_is_short,
+              {{"amount", money(std::abs(balance - 650))}});
+}
+
+std::string finding_for(int balance, const std::string& policy) {
+  if (policy == "bully" && (balance == 500 || balance == 750)) return texts::bully_failed;
   switch (balance) {
     case 600 - 100 + 150:
       return texts::added_by_hand;
@@ -112,21 +124,24 @@ std::string finding_for(int balance) {
   }
 }
 
-void check_resolved(const play::Figure& figure, int chosen) {
+void check_resolved(const play::Figure& figure, int chosen, const std::string& policy) {
   CHECK(figure.shows(phrase({texts::ben_amount, " ", money(chosen)})));  // the statement's total
   CHECK(figure.shows(texts::is_correct) == (chosen == 650));
   if (figure.session().model().moving()) return;
   check_agreement(figure, chosen);
-  CHECK(figure.said() == finding_for(chosen));
+  CHECK(figure.said() == joined(finding_for(chosen, policy), cost_of(chosen)));
 }
 
-void check_bank(const play::Figure& figure, const BankTally& tally, float width) {
+void check_bank(const play::Figure& figure, const BankTally& tally) {
   CHECK(drawn_cuts(figure) == tally.cuts);
   CHECK(figure.shows(texts::choose_again) == (tally.chosen != 0));
-  if (tally.chosen != 0) return check_resolved(figure, tally.chosen);
+  if (tally.chosen != 0) return check_resolved(figure, tally.chosen, tally.policy);
 
-  const std::vector<int> leaders = drawn_balances(figure, texts::role_leader);
-  for (const int balance : leaders) CHECK(std::set{500, 600, 750}.contains(balance));
+  std::vector<int> leaders = drawn_balances(figure, texts::role_leader);
+  // Only a retry, after the partition has healed, can count both writes.
+  for (const int balance : leaders)
+    CHECK((std::set{500, 600, 750}.contains(balance) || (balance == 650 && tally.cuts.empty())));
+  if (leaders.size() == 3) std::erase(leaders, 600);  // nobody writes to a third leader
   const bool is_conflict = figure.shows(texts::conflict_detected);
   if (is_conflict || figure.said() == texts::both_confirmed.view()) {
     CHECK((tally.policy == "timeout" || tally.policy == "bully"));
@@ -135,7 +150,7 @@ void check_bank(const play::Figure& figure, const BankTally& tally, float width)
     CHECK(figure.shows(brief_entry(texts::write_a, 500)));
     CHECK(figure.shows(brief_entry(texts::write_b, 750)));
   } else if (tally.cuts.empty() && !figure.session().model().moving()) {
-    check_agreement(figure, sum_of_acknowledged(figure, width));
+    check_agreement(figure, sum_of_acknowledged(figure));
   }
 }
 
@@ -155,7 +170,7 @@ TEST_CASE("Split-Brain's links, balances and losses match the reader's tally",
     play::Figure figure{"split-brain-scenario", phrase({"?seed=", seed}), size};
     BankTally tally;
     figure.after_command = [&](const Command& command) { tally.count(command); };
-    figure.check = [&] { check_bank(figure, tally, size.x); };
+    figure.check = [&] { check_bank(figure, tally); };
     // Random moves seldom get as far as a conflict.
     if (seed % 4 < 2) {
       play_bank_to_conflict(figure);
@@ -167,7 +182,7 @@ TEST_CASE("Split-Brain's links, balances and losses match the reader's tally",
   }
 }
 
-TEST_CASE("Split-Brain's tour ends with one leader and nothing lost, and then offers the story",
+TEST_CASE("Split-Brain's tour ends at $650, and invites a cut that only a quorum survives",
           "[split-brain-scenario]") {
   for (const char* answer : {"resolve-lww", "resolve-manual"}) {
     play::Figure figure{"split-brain-scenario"};
@@ -182,11 +197,18 @@ TEST_CASE("Split-Brain's tour ends with one leader and nothing lost, and then of
     figure.use(answer);
     follow(texts::idea_majority);
     follow(texts::idea_heal);
-    check_agreement(figure, 750);
+    check_agreement(figure, 650);
     CHECK(figure.shows(texts::is_correct));
     CHECK_FALSE(figure.shows(texts::screen_refused));
-    CHECK_THAT(figure.said(), HasSentence(texts::turned_away));
-    CHECK(figure.link().commands == "story");
+    CHECK_THAT(figure.said(), HasSentence(texts::retried, {{"client", texts::ann}}));
+    CHECK_THAT(figure.said(), HasSentence(texts::invite_cuts));
+    figure.accept_invitation();
+    figure.settle();
+    CHECK_THAT(figure.said(), HasSentence(texts::kept_majority, {{"reached", 2}}));
+    follow(texts::idea_timeout);
+    CHECK(drawn_balances(figure, texts::role_leader) == std::vector{500, 750});
+    CHECK_THAT(figure.said(), HasSentence(texts::one_cut_is_enough));
+    CHECK(figure.offers_story());
   }
 }
 
@@ -203,6 +225,36 @@ TEST_CASE("Choose Again returns to the conflict at once", "[split-brain-scenario
       figure.use("manual-balance=650,resolve-manual");
       figure.settle();
       CHECK_THAT(figure.said(), HasSentence(texts::added_by_hand));
+    }
+  }
+}
+
+TEST_CASE("Split-Brain's proof is in the picture at every width and height",
+          "[split-brain-scenario]") {
+  const std::pair<const char*, std::vector<std::string>> tour[] = {
+      {"partition",
+       {texts::ann_withdrew, texts::ben_deposited, texts::why_still_leads,
+        texts::elected_new_leader}},
+      {"heal",
+       {texts::which_wins, brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750)}},
+      {"resolve-lww", {texts::ann_amount, fill(texts::should_be, {{"balance", money(650)}})}},
+      {"promotion=majority,partition",
+       {texts::screen_refused, fill(texts::why_minority, {{"count", 1}, {"nodes", 3}})}},
+      {"heal",
+       {texts::why_stepped_down, texts::why_won_vote, brief_entry(texts::retry_a, 650),
+        texts::is_correct}}};
+  const auto session = play::open(*find_sim("split-brain-scenario"), "");
+  for (const auto& [commands, proof] : tour) {
+    REQUIRE_FALSE(session->follow({.commands = commands}));
+    REQUIRE_FALSE(session->advance(30));
+    for (int width = 320; width <= 1000; width += 40) {
+      for (const float height : {352.f, 450.f, 730.f}) {
+        std::string text = play::scene_text(*session, {static_cast<float>(width), height});
+        std::replace(text.begin(), text.end(), '\n', ' ');
+        INFO(commands << " at " << width << " x " << height);
+        for (const std::string& words : proof)
+          CHECK_THAT(text, Catch::Matchers::ContainsSubstring(words));
+      }
     }
   }
 }

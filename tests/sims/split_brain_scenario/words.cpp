@@ -14,7 +14,8 @@ TEST_CASE("The status line follows an episode, and names a useful control",
   follow("partition", texts::one_account);
   follow("heal", texts::both_confirmed);
   follow("resolve-lww", texts::ben_wrote_last);
-  CHECK(sim.status_line().news == fill(texts::one_is_gone, {{"client", texts::ann}}));
+  CHECK_THAT(sim.status(), HasSentence(texts::one_is_gone, {{"client", texts::ann}}));
+  CHECK_THAT(sim.status(), HasSentence(texts::bank_is_out, {{"amount", money(100)}}));
 }
 
 TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
@@ -87,7 +88,7 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   press_and_wait(sim, "partition", 30);
   CHECK(sim.status_line().news ==
         fill(texts::was_off,
-             {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::write_a}}));
+             {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::withdrawal}}));
 }
 
 TEST_CASE("The model says who was wronged, and whether the stored balance is correct",
@@ -95,14 +96,16 @@ TEST_CASE("The model says who was wronged, and whether the stored balance is cor
   const auto resolved = [](const char* answer, const char* balance) {
     auto sim = std::make_unique<SplitBrainScenario>(1);
     play_to_conflict(*sim);
-    CHECK((sim->is_wronged(0) && sim->is_wronged(1) && !sim->has_changed_history()));
+    CHECK((!sim->is_wronged(0) && !sim->is_wronged(1) && !sim->has_changed_history()));
     play::set(*sim, "manual-balance", balance);
     press_and_wait(*sim, answer, 5);
     CHECK(sim->has_changed_history());
     return sim;
   };
   const auto newest = resolved("resolve-lww", "625"), merged = resolved("resolve-manual", "650");
-  CHECK((newest->is_wronged(0) && !newest->is_wronged(1)));
+  CHECK((newest->surplus() == 100 && !newest->is_wronged(0) && !newest->is_wronged(1)));
+  const auto oldest = resolved("resolve-manual", "500");
+  CHECK((oldest->surplus() == -150 && !oldest->is_wronged(0) && oldest->is_wronged(1)));
   CHECK(newest->audit().words == fill(texts::should_be, {{"balance", money(650)}}));
   CHECK((!merged->is_wronged(0) && !merged->is_wronged(1) && merged->audit().tone == Tone::good));
   CHECK(resolved("resolve-manual", "625")->audit().words == texts::is_wrong.view());
@@ -148,4 +151,35 @@ TEST_CASE("Catching up after a heal isn't mistaken for Ann's withdrawal",
   press(sim, "heal-1-2");
   REQUIRE(sim.moving());
   CHECK_THAT(sim.status_line().news, HasSentence(texts::cut_waiting));
+}
+
+TEST_CASE("A listener hears both balances, the chosen amount and which write was lost",
+          "[split-brain-scenario]") {
+  const auto session = play::open(*find_sim("split-brain-scenario"), "");
+  const auto response_to = [&](const char* commands) {
+    REQUIRE_FALSE(session->follow({.commands = commands}));
+    REQUIRE_FALSE(session->advance(30));
+    return session->model().response().value_or("");
+  };
+  CHECK_THAT(response_to("partition"), HasSentence(texts::both_confirmed));
+  CHECK_THAT(response_to("heal"),
+             HasSentence(texts::heard_conflict,
+                         {{"first", "$500"}, {"second", "$750"}, {"client", texts::ben}}));
+  CHECK_THAT(session->model().summary().items.front(), HasSentence(texts::which_wins_in_words));
+  CHECK_THAT(
+      response_to("resolve-lww"),
+      HasSentence(texts::heard_loss,
+                  {{"purpose", texts::withdrawal}, {"balance", "$750"}, {"correct", "$650"}}));
+  CHECK(response_to("choose-again,manual-balance=500").find("$500") != std::string::npos);
+  CHECK_THAT(response_to("resolve-manual"),
+             HasSentence(texts::heard_loss, {{"purpose", texts::deposit}, {"balance", "$500"}}));
+}
+
+TEST_CASE("If Ann's write is delayed, hers has the later timestamp", "[split-brain-scenario]") {
+  const auto session =
+      play::open(played_split_brain, "?seed=1&do=partition@0,delay=m3@12,heal@20&at=25");
+  CHECK_THAT(session->model().prompt(),
+             HasSentence(texts::ben_wrote_last, {{"client", texts::ann}}));
+  press(*session, "resolve-lww");
+  CHECK(play::model_of<SplitBrainScenario>(*session).stored_balance() == 500);
 }

@@ -44,10 +44,24 @@ TEST_CASE("Two-phase commit: each pause that the status line announces is a new 
   while (bank.status_line().words == two_phase_commit_texts::advise_transfer.view()) {
     play::press_and_wait(bank, "begin", 2.5);
     REQUIRE_FALSE(bank.moment().empty());
+    CHECK(bank.status_line().words == two_phase_commit_texts::advise_crash.view());
     REQUIRE(pauses.insert(bank.moment()).second);
     bank.advance(play::long_enough);
   }
   CHECK(pauses.size() > 1);
+}
+
+TEST_CASE("Two-phase commit: the second transfer pauses again after Reset", "[two-phase-commit]") {
+  const auto session = play::open(*find_sim("two-phase-commit"), "");
+  session->show_simulation();
+  for (int run = 0; run < 2; ++run) {
+    for (const int transfer : {1, 2}) {
+      play::press(*session, "begin");
+      for (int frame = 0; frame < 600; ++frame) session->tick(0.1);
+      CHECK(session->playback().paused() == (transfer == 2));
+    }
+    REQUIRE_FALSE(session->follow({.commands = "clear-run"}));
+  }
 }
 
 TEST_CASE("Two-phase commit: Messages names each move at one instant", "[two-phase-commit]") {

@@ -4,6 +4,7 @@
 #include "../puzzle_search.hpp"
 #include "../sanitized.hpp"
 #include "../task_walk.hpp"
+#include "stage/text/sentences.hpp"
 #include "two_phase_commit/model.hpp"
 
 using namespace microsims;
@@ -120,7 +121,9 @@ TEST_CASE("Two-phase commit: the status line says when a crashed shard holds up 
   play::moves(session, "node-2=false begin ...");
   CHECK(session.model().status_line().news.ends_with(commit_texts::awaits_restart.view()));
   play::moves(session, "node-2=true ...");
-  CHECK(session.model().status_line().news == commit_texts::yes_was_missing.view());
+  CHECK(session.model().status_line().news ==
+        joined(fill(commit_texts::shard_is_back, {{"shard", session.model().lanes()[2].name}}),
+               commit_texts::yes_was_missing));
 }
 
 TEST_CASE("Two-phase commit: the scene and a screen reader get the same diagnosis",
@@ -150,7 +153,14 @@ TEST_CASE("Two-phase commit: a restart recovers a logged commit", "[two-phase-co
   play::moves(session, "coordinator=false time-out coordinator=true");
   CHECK(session.tasks().offers_in_scene("deliver-1"));
   play::moves(session, "deliver-1 deliver-2 deliver-3 ...");
-  CHECK(session.model().status_line().news == commit_texts::waiting_paid.view());
+  const std::string last_shard =
+      session.model()
+          .lanes()[static_cast<std::size_t>(session.model().record().messages().back().from)]
+          .name;
+  CHECK(session.model().status_line().news ==
+        joined(fill(commit_texts::shard_replied,
+                    {{"shard", last_shard}, {"kind", commit_texts::done}}),
+               commit_texts::waiting_paid));
 }
 
 TEST_CASE("Two-phase commit: aborting alone loses a transfer only after the commit point",
@@ -160,5 +170,7 @@ TEST_CASE("Two-phase commit: aborting alone loses a transfer only after the comm
   CHECK_THAT(late.model().status_line().news, play::HasSentence(commit_texts::commit_lost));
   CHECK(play::scene_shows(late, commit_texts::stamp_lost));
   play::moves(early, "abort-alone=true deliver-1 ... time-out");
-  CHECK(early.model().status_line().news == commit_texts::yes_was_missing.view());
+  CHECK(early.model().status_line().news ==
+        joined(joined(commit_texts::timers_expired, commit_texts::yes_was_missing),
+               commit_texts::awaits_delivery));
 }

@@ -10,6 +10,7 @@
 #include "stage/model/words.hpp"
 #include "stage/narration/announcer.hpp"
 #include "workload/examples.hpp"
+#include "write_a_node/recorded_run.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;
@@ -42,6 +43,7 @@ TEST_CASE("A verdict names the answers that contradict each other", "[write-a-no
   run.operations[1].node = 2;
   CHECK_THAT(judgment_of(run).words,
              play::HasSentence(texts::id_at_two_nodes, {{"other_node", 3}}));
+  CHECK_THAT(cause_of(run), play::HasSentence(texts::cause_duplicate_id));
 
   run.operations = {answered(Operation::write, 0, 1, 40), answered(Operation::read, 1, 2, 90)};
   run.operations[0].argument = "3";
@@ -150,4 +152,13 @@ TEST_CASE("A run that passes tells its first remark, and the screens mark it", "
 TEST_CASE("A long value is cut between characters", "[write-a-node]") {
   CHECK(clipped("äöü", 3) == "äöü");
   CHECK(clipped("äöü", 1) == "ä…");
+}
+
+TEST_CASE("The history doesn't call an undecided run a bug", "[write-a-node]") {
+  Run run;
+  run.verdict.kind = Verdict::undecided;
+  const RecordedRun recorded{run, {}};
+  Record record;
+  recorded.note(recorded.events.back(), record, 0ms, 0, {});
+  CHECK(record.marks().back().words == texts::title_undecided.view());
 }

@@ -7,10 +7,10 @@ import { withPolicy } from '../../../web/generator/common/policy.mjs';
 const page = (rest) => `<head>\n    <meta charset="utf-8">\n    ${rest}`;
 const policyOf = (rest) => /Content-Security-Policy" content="([^"]*)"/.exec(withPolicy(page(rest)))[1];
 
-test('a page of text may load its styles and pictures', () => {
+test('a page of text may load its styles, fonts and pictures', () => {
   assert.equal(
     policyOf('<link rel="stylesheet" href="a.css">'),
-    "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'",
+    "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'",
   );
 });
 

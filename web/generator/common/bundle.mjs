@@ -34,7 +34,7 @@ export async function bundle(path, { minify, format = 'iife', define = {}, exter
     plugins: [externalModulesPlugin(external), colorsPlugin],
   });
   // web/page/failure.ts defines this function, so that no script that loads on demand can fail silently.
-  return outputFiles[0].text.replace(/import\("\.\/([\w.]+)"\)/g, 'microsimImport("$1")');
+  return outputFiles[0].text.replace(/import\("\.\/([\w.-]+)"\)/g, 'microsimImport("$1")');
 }
 
 /** Keeps the lazily imported modules in `external` out of the bundle, and points their imports at their own files. */

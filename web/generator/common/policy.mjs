@@ -10,13 +10,18 @@ export function withPolicy(html) {
   // A formatter would change the inline code, which then wouldn't match its hash.
   const page = scripts.length || styles.length ? html.replace('<html', '<!-- prettier-ignore -->\n$&') : html;
   if (/<script src/.test(html)) scripts.push("'self'");
-  if (/<link rel="stylesheet"/.test(html)) styles.push("'self'");
+  const fonts = html.includes('url(data:font/') ? ['data:'] : [];
+  if (/<link rel="stylesheet"/.test(html)) {
+    styles.push("'self'");
+    fonts.push("'self'");
+  }
   const isSim = html.includes('<meta name="microsim"');
   const directives = {
     'default-src': ["'none'"],
     'script-src': isSim ? [...scripts, "'wasm-unsafe-eval'"] : scripts,
     'connect-src': isSim || html.includes('src="scorm.js"') ? ["'self'"] : [],
     'style-src': styles,
+    'font-src': fonts,
     'img-src': ["'self'", 'data:'],
     'frame-src': /<iframe|<micro-sim/.test(html) ? ["'self'"] : [],
     'base-uri': ["'none'"],

@@ -24,6 +24,7 @@ const COMPONENTS = [
     licence: 'MIT License',
     files: [join(emscripten, 'system/lib/libc/musl/COPYRIGHT')],
   },
+  { name: 'fflate', licence: 'MIT License', files: ['node_modules/fflate/LICENSE'] },
   { name: 'Emscripten', licence: 'MIT License', files: [] },
   { name: 'libc++', licence: 'Apache License 2.0 with LLVM exceptions', files: [] },
 ];
@@ -32,7 +33,6 @@ const COMPONENTS = [
 const EDITOR_COMPONENTS = [
   ['QuickJS-ng and quickjs-emscripten', '@jitl/quickjs-ng-wasmfile-release-sync'],
   ['quickjs-wasi', 'quickjs-wasi'],
-  ['fflate', 'fflate'],
   ['CodeMirror', '@codemirror/view'],
   ['Lezer, the parser of CodeMirror', '@lezer/lr'],
   ...['@marijn/find-cluster-break', 'crelt', 'style-mod', 'w3c-keyname'].map((name) => [

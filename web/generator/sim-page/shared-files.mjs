@@ -1,4 +1,4 @@
-// The files in sims/shared/: the module's parts, and the scripts and styles of every sim page.
+// The files in sims/shared/: the module's parts, and the scripts, styles and fonts of every sim page.
 
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, parse } from 'node:path';
@@ -6,6 +6,7 @@ import { bundle, HOST_BROWSERS } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName, stampBuildId, hashedName, withHashedNames } from '../common/hashed-names.mjs';
 import { fill } from '../common/template.mjs';
+import { linkedFontRules, webFonts } from '../common/typeface.mjs';
 import { SIM_IDS } from '../i18n/tables.mjs';
 import { FIRST_PART, MOVES_PART, DEFERRED_PART, offlinePartOf, ownPartsOf } from '../splitter/split.mjs';
 import { conformance } from './conformance.mjs';
@@ -21,6 +22,7 @@ import { workbenchFiles } from './workbench.mjs';
 /** Scripts that a page loads on demand. Each one comes after those that it imports, to learn their hashed names. */
 const LAZY_SCRIPTS = {
   guide: 'web/page/guide/guide.ts',
+  'hand-in': 'web/page/results/hand-in.ts',
   manual: 'web/page/help/manual.ts',
   around: 'web/page/around.ts',
   scenario: 'web/page/guide/scenario.ts',
@@ -33,6 +35,19 @@ const LAZY_SCRIPTS = {
  * @param {string} script
  */
 const compiledEagerly = (script) => `//# allFunctionsCalledOnLoad\n${script}`;
+
+/**
+ * Bundles a script that a page needs before its first move. Terser is too slow for the others, but after Brotli its
+ * output is about 4% smaller than esbuild's.
+ * @type {typeof bundle}
+ */
+async function bundleStartupScript(path, options) {
+  const script = await bundle(path, options);
+  if (!options.minify) return compiledEagerly(script);
+  const terser = await import('terser');
+  const { code } = await terser.minify(script, { module: options.format === 'esm', ecma: 2020 });
+  return compiledEagerly(code);
+}
 
 /**
  * The module that CMake has built, with its parts.
@@ -73,23 +88,23 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
   for (const id of SIM_IDS) delete files[`${offlinePartOf(id)}.wasm`]; // only offline.html has it
   const lazyUrls = { workbench: `./${hashedName('workbench.js', files['workbench.js'])}` };
   for (const [name, path] of Object.entries(LAZY_SCRIPTS)) {
-    const script = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });
-    files[`${name}.js`] = name === 'around' ? compiledEagerly(script) : script;
+    const bundleScript = name === 'around' ? bundleStartupScript : bundle;
+    files[`${name}.js`] = await bundleScript(path, { minify, format: 'esm', define, external: lazyUrls });
     lazyUrls[name] = `./${hashedName(`${name}.js`, files[`${name}.js`])}`;
   }
+  for (const { name, bytes } of await webFonts()) files[name] = bytes;
+  const fontRules = await linkedFontRules('');
   const bundles = Object.entries({
-    'begin.js': bundle('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }).then(
-      compiledEagerly,
-    ),
-    'page.js': bundle('web/page/page.ts', { minify, define, external: lazyUrls }).then(compiledEagerly),
-    'page.css': bundle('web/page/page.css', { minify }),
+    'begin.js': bundleStartupScript('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }),
+    'page.js': bundleStartupScript('web/page/page.ts', { minify, define, external: lazyUrls }),
+    'page.css': bundle('web/page/page.css', { minify }).then((css) => css + fontRules),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),
     'students.js': bundle('web/site/students.ts', { minify }),
     'results.js': bundle('web/site/results.ts', { minify }),
     'check-worker.js': bundle('web/site/check/worker.ts', { minify }),
     'quickjs-check.js': bundle('web/site/check/interpreter.ts', { minify, define: workbench.define }),
     'sheet.js': bundle('web/site/sheet.ts', { minify }),
-    'reading.css': bundle('shell-html/styles/reading.css', { minify }),
+    'reading.css': bundle('shell-html/styles/reading.css', { minify }).then((css) => css + fontRules),
   });
   await Promise.all(bundles.map(async ([name, content]) => (files[name] = await content)));
 

@@ -7,6 +7,7 @@ import { json, put } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
 import { withProgress } from '../common/progress.mjs';
 import { fill } from '../common/template.mjs';
+import { inlineFontRules } from '../common/typeface.mjs';
 import { openLink, expandLink } from '../engine/engine.mjs';
 import { offlineTables } from '../i18n/languages.mjs';
 import { englishTable } from '../i18n/tables.mjs';
@@ -78,14 +79,15 @@ export function writeMainPage({ dist }, { names }, sim, next) {
 export async function writeOfflinePages({ buildFolder, dist, minify }, { files, define, workbench }, module, sims) {
   const bundlePageScript = async (extraDefines) =>
     inlineScript(await bundle('web/page/page.ts', { minify, define: { ...define, ...extraDefines } }));
+  const style = (await bundle('web/page/page.css', { minify })) + (await inlineFontRules());
   const withoutEditor = {
-    style: files['page.css'],
+    style,
     licences: licences(buildFolder),
     ownModule: '',
     script: await bundlePageScript({ MAY_EDIT: false }),
   };
   const withEditor = {
-    style: files['page.css'] + files['workbench.css'],
+    style: style + files['workbench.css'],
     licences: licences(buildFolder, { withEditor: true }),
     ownModule: workbench.inlineModule,
     script: await bundlePageScript(workbench.define),

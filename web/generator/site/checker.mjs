@@ -4,7 +4,9 @@
 import { completeTable, LANGUAGES } from '../i18n/tables.mjs';
 import { homework, outlineOf } from './homework.mjs';
 
-const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_no_replay', '_shown', '_practice'].map((end) => `results${end}`);
+const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_no_replay', '_shown', '_practice', '_code'].map(
+  (end) => `results${end}`,
+);
 
 /** @param {string} table */
 const inEveryLanguage = (table) => Object.keys(LANGUAGES).map((tag) => completeTable(table, tag));

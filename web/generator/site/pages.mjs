@@ -6,6 +6,7 @@ import { bundle } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
 import { withProgress } from '../common/progress.mjs';
+import { linkedFontRules } from '../common/typeface.mjs';
 import { loadBuiltEngine, openLink } from '../engine/engine.mjs';
 import { useLanguage } from '../i18n/languages.mjs';
 import { ENGLISH, Locale } from '../i18n/locale.mjs';
@@ -62,7 +63,8 @@ export async function prepareSite(sims, settings) {
   if (site.copy) return site;
   put(`${dist}/.nojekyll`, ''); // keeps GitHub Pages from running Jekyll on the files
   for (const name of ['gallery', 'chapter']) {
-    put(`${dist}/${name}.css`, await bundle(`shell-html/styles/${name}.css`, { minify }));
+    const fontRules = name === 'gallery' ? await linkedFontRules('sims/shared/') : ''; // the chapter has reading.css
+    put(`${dist}/${name}.css`, (await bundle(`shell-html/styles/${name}.css`, { minify })) + fontRules);
     put(`${dist}/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
   }
   put(LAST_BUILD, JSON.stringify(site));

@@ -52,6 +52,7 @@ export function studentsHtml(sim, about, locale) {
     explained: about.explanation?.puzzle ?? '',
     tasks: tasks.map(taskHtml).join('\n'),
     unsaved: locale.shared['page.results_unsaved'],
+    embedded: locale.shared['page.results_embedded'],
     handIn: locale.html('students.hand_in_text', {}, { sheet: 'sheet.html' }),
     results: RESULTS_URL,
     questions: `<ol>${about.assessment.map(reviewItem).join('')}</ol>`,

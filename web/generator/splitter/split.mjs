@@ -143,7 +143,8 @@ export function assignParts(
       if (first.length) return [FIRST_PART];
       return [moving.length ? MOVES_PART : DEFERRED_PART];
     }
-    if (areMostSims(moving)) return [...first, MOVES_PART];
+    // A sim that needs it for its first frame would download it twice before its first move.
+    if (areMostSims(moving) && !first.length) return [MOVES_PART];
     const later = others.filter((id) => !moving.includes(id));
     return [
       ...first,
@@ -284,6 +285,7 @@ export function splitModule(wat, objects, parts) {
     if (!slots.has(name)) slots.set(name, tableEntries.push(name) - 1);
     return slots.get(name);
   };
+  if (parts.size > 1) for (const { name } of calledAcrossParts(functions, parts)) slotOf(name);
 
   // `own` is the original text of a part's functions, and `text` is the same with guarded calls.
   const rewritten = [...parts].map(([part, indices]) => {
@@ -349,6 +351,21 @@ export function splitModule(wat, objects, parts) {
       return [part, moduleLines.join('\n')];
     }),
   );
+}
+
+/**
+ * The functions that a part calls but doesn't have. Those that are in the same parts come together, so that a part fills
+ * a few long runs of table slots, which compress better than many short ones.
+ * @type {(functions: import('./wat.mjs').Func[], parts: Map<string, Set<number>>) => import('./wat.mjs').Func[]}
+ */
+function calledAcrossParts(functions, parts) {
+  const calls = callGraph(functions);
+  const contents = [...parts.values()];
+  const called = new Set(
+    contents.flatMap((own) => [...own].flatMap((from) => calls[from].filter((to) => !own.has(to)))),
+  );
+  const owners = new Map([...called].map((index) => [functions[index], contents.map((own) => !own.has(index)).join()]));
+  return sortBy(sortByShape([...owners.keys()]), (each) => owners.get(each));
 }
 
 /** The parts that are loaded whenever this one is, other than the first. */

@@ -206,9 +206,10 @@ function showPage(engine, runFrame) {
     'explored',
     'history',
     'news',
-    'speak',
+    'summary',
   ])
     engine[query]();
+  engine.speak(true);
 }
 
 /** Tries the gestures and main controls of a newly opened page, and lets each play out. `open` reopens the page. */
@@ -412,11 +413,17 @@ export function play(engine, runFrame, width) {
   const link = new URLSearchParams(JSON.parse(engine.link('moment')).query);
   const { controls: changeable, settings } = JSON.parse(engine.page());
   for (const control of changeable.filter(({ id }) => id in settings)) {
-    engine.changeSetting(control.id, control.value);
+    engine.changeSetting(
+      control.id,
+      sampleValues(control).find((value) => value !== control.value),
+    );
     engine.page();
+    engine.undo();
   }
+  engine.undo();
   engine.clearRun();
   queryAll();
+  engine.undo();
   engine.reset();
   queryAll();
   // In some sims, no hint leads to a message in flight, so try every button.

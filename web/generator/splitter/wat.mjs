@@ -50,7 +50,8 @@ export function disassemble(file) {
 /** Assembles the text format into a .wasm file, using the smallest encoding that leaves the functions unchanged. */
 export function assemble(file, text) {
   const watFile = `${file}.wat`;
-  writeFileSync(watFile, text);
+  // Alignment is only a hint, which engines don't rely on, and code compresses better when it's always the default.
+  writeFileSync(watFile, text.replace(/^( +\(\w+\.(?:load|store)\w*(?: offset=\d+)?) align=\d+/gm, '$1'));
   runBinaryen('wasm-opt', watFile, '--shrink-level=2', '--generate-stack-ir', '--optimize-stack-ir', '-o', file);
   rmSync(watFile);
 }

@@ -1,6 +1,7 @@
 // The dialog that lists a challenge's drafts and lets the learner open or delete them.
 
 import { element, setHidden } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { locale } from '../../common/words';
 import type { Draft, Drafts } from './drafts';
 import { code } from '../editor/highlight';
@@ -96,7 +97,7 @@ export function showDraftsDialog(parent: HTMLElement, { drafts, current, starter
   );
   const list = element('ul', { role: 'list' }, ...all.map(draftRow));
   const empty = element('p', { className: 'empty', hidden: all.length > 0 }, say('noDrafts'));
-  const announcement = element('p', { className: 'unseen', role: 'status' });
+  const announcement = element('p', { className: 'unseen', ...LIVE });
   const dialog = element(
     'dialog',
     { className: 'drafts', ariaLabel: say('drafts') },

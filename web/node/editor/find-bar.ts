@@ -3,6 +3,7 @@
 import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import { element, setHidden, setText } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { say } from '../words';
 import { iconButton } from './markup';
 
@@ -41,7 +42,7 @@ export class FindBar {
     spellcheck: false,
     autocapitalize: 'off',
   });
-  private readonly count = element('span', { role: 'status' });
+  private readonly count = element('span', { ...LIVE });
   readonly element = element(
     'div',
     { className: 'find-bar', role: 'search', hidden: true },

@@ -5,6 +5,7 @@
 
 import { pageQuery } from '../../common/url';
 import { element, requireElement, setHidden, setText } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { loadTable, createTranslator } from '../../common/words';
 import type { Control, MicroSim } from '../../microsim';
 import type { Engine, StoryState } from '../../module/engine';
@@ -94,7 +95,7 @@ export class Workbench implements ProgramEditor {
   private markedErrorLine = 0;
   /** Stays true until the learner has looked at the drafts. */
   private hasDraftFromOtherTab = false;
-  private readonly status = element('p', { className: 'status', role: 'status' });
+  private readonly status = element('p', { className: 'status', ...LIVE });
   private readonly saveWarning = element('p', { className: 'save-warning', role: 'alert' });
   private readonly undo = iconButton(say('undo'), 'undo', () => this.editor.undo());
   private readonly redo = iconButton(say('redo'), 'redo', () => this.editor.redo());

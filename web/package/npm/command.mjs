@@ -1,11 +1,12 @@
 #!/usr/bin/env node
 // The npm package's CLI. It copies the sims into a site's static files folder, and judges programs for Write a Node.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { copy, HELP as COPY_HELP, readRequest } from './copy/command.mjs';
 import { readContents } from './copy/select.mjs';
+import { VERSION } from './copy/version.mjs';
 import { HELP as JUDGE_HELP, judge } from './judge/command.mjs';
 
 const packageRoot = fileURLToPath(new URL('../../../', import.meta.url));
@@ -15,7 +16,7 @@ const [command, ...args] = process.argv.slice(2);
 if (command === undefined || ['--help', '-h', 'help'].includes(command)) {
   console.log(`${COPY_HELP}\n\n${JUDGE_HELP}`);
 } else if (command === '--version') {
-  console.log(JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')).version);
+  console.log(VERSION);
 } else if (command === 'judge') {
   process.exitCode = await judge(args);
 } else if (command !== 'copy') {

@@ -9,9 +9,28 @@ import type { MicroSim, Room } from '../../microsim';
 const PAGE_SHARE_OF_SCREEN = 0.78;
 /** The height of a header that stays at the top of the host page, such as that of Material for MkDocs. */
 const HOST_HEADER = 48;
+/** The height of a figure at its tightest (figure.css), in rem. */
+const LOWEST_FIGURE = 31.25;
 
 const root = document.documentElement;
 let lastNeededSize: Room = { height: 0, paper: 0 };
+let hostWindowHeight = Infinity;
+let onHostResized = () => {};
+
+// embed.js sends this, because a frame on another origin can't see its host's window.
+addEventListener('message', ({ source, data }) => {
+  if (source !== parent || data?.type !== 'microsim-window' || !(data.height > 0)) return;
+  hostWindowHeight = data.height;
+  onHostResized();
+});
+
+/** A frame that is any taller would never show its scene and its controls together. */
+function roomOnScreen(rem: number): number {
+  // A phone's window changes its height as the reader scrolls, so go by its screen.
+  if (matchMedia('(pointer: coarse)').matches) return PAGE_SHARE_OF_SCREEN * screen.height - HOST_HEADER;
+  const isFigure = document.querySelector(':root:not(.bare, .guided) .specified');
+  return isFigure ? Math.max(hostWindowHeight - HOST_HEADER, LOWEST_FIGURE * rem) : Infinity;
+}
 
 /** The size that the page needs. While the page is hidden, this is the last known size. */
 export const neededSize = (): Room => lastNeededSize;
@@ -21,12 +40,11 @@ function wantedHeight(layout: HTMLElement, stage: HTMLElement): number {
   const numberIn = (element: Element, property: string) =>
     parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0;
   const { height } = layout.getBoundingClientRect();
-  const designed = numberIn(layout, '--tall') * numberIn(root, 'font-size');
+  const rem = numberIn(root, 'font-size');
+  const designed = numberIn(layout, '--tall') * rem;
   if (!designed || !height) return height;
-  // A frame that is taller than a phone's screen would never show the words and the scene together.
-  const limit = matchMedia('(pointer: coarse)').matches ? PAGE_SHARE_OF_SCREEN * screen.height - HOST_HEADER : Infinity;
   const slack = stage.getBoundingClientRect().height - numberIn(stage, 'min-height');
-  return Math.max(Math.min(designed, limit), height - slack);
+  return Math.max(Math.min(designed, roomOnScreen(rem)), height - slack);
 }
 
 /** Sends the host page the height on screen and in print, now and whenever it changes. */
@@ -42,6 +60,7 @@ export function reportHeight(sim: MicroSim, getPrintHeight: () => number): void 
     lastNeededSize = { height, paper };
     postToHost({ type: 'microsim-resize', id: sim.id, ...lastNeededSize });
   };
+  onHostResized = measure;
   const observer = new ResizeObserver(measure);
   for (const each of [layout, stage]) observer.observe(each);
   // Another tab leaves the height alone, but changes the printed picture.

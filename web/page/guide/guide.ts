@@ -3,6 +3,7 @@
 
 import { equals, isSatisfied, read } from './conditions';
 import { element } from '../../common/element';
+import { LIVE } from '../../common/live';
 import type { Engine } from '../../module/engine';
 import { fill, formatNumber } from '../../common/fill.mjs';
 import { isCloseEnough, parseNumber } from './guess';
@@ -92,7 +93,7 @@ class Guide implements Narrator {
   /** What the card shows below its sentence. It is kept, because it holds the user's prediction. */
   private detail: HTMLElement | undefined;
   /** Says why the step's button did nothing. */
-  private readonly status = element('p', { className: 'guide-status', role: 'status' });
+  private readonly status = element('p', { className: 'guide-status', ...LIVE });
   private isClosed = false;
 
   constructor(

@@ -2,6 +2,7 @@
 
 import { copyFrom } from '../../common/copy';
 import { element } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { embedded } from '../../common/host-page';
 import type { MicroSim } from '../../microsim';
 import english from './manual.texts.json';
@@ -23,7 +24,7 @@ export function copyableLink(sim: MicroSim, what: 'settings' | 'moment'): HTMLEl
   const copy = element('button', { type: 'button', className: 'plain', textContent: say('copy') });
   copy.setAttribute('aria-label', say(`copy_${what}`));
   const copyStatus = element('p', { className: 'quiet' });
-  copyStatus.setAttribute('role', 'status');
+  Object.assign(copyStatus, LIVE);
   copy.addEventListener('click', async () => {
     const copied = await copyFrom(field);
     copyStatus.textContent = say(copied ? 'copied' : 'copy_by_key');

@@ -1,6 +1,7 @@
 // The content of the dialogs that the header's menu opens: Help, Share and Language.
 
 import { element, setHidden, withElement } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { createHistoryTable } from '../../reader/history';
 import type { HelpContent } from './content';
 import { scenarios, type Scenario } from '../lesson';
@@ -99,7 +100,7 @@ function section(heading: string, ...content: (HTMLElement | undefined)[]): HTML
 function savePictureButton({ sim, engine }: HelpContent): HTMLElement {
   const save = element('button', { type: 'button', className: 'plain' }, say('save'));
   const saveStatus = element('p', { className: 'quiet' });
-  saveStatus.setAttribute('role', 'status');
+  Object.assign(saveStatus, LIVE);
   save.addEventListener('click', async () =>
     saveStatus.replaceChildren(say('saved'), await savePicture(engine, sim.id, isDark())),
   );
@@ -130,6 +131,7 @@ const pageKeys = (): Keys => [
   [[say('key_space'), say('key_enter')], say('does_enter')],
   [['←', '→'], say('does_arrows')],
   [['?'], say('does_help')],
+  [[say('key_undo')], say('does_undo')],
   [[say('key_escape')], say('does_escape')],
 ];
 

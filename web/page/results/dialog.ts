@@ -2,13 +2,24 @@
 // work has to be handed in from here.
 
 import { element } from '../../common/element';
+import { LIVE } from '../../common/live';
 import { clearPlayed } from '../../common/played';
 import { hasUnsavedWork } from '../../common/storage';
 import type { StoryState, TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { reportsScore } from '../help/reopen';
-import { answerList, copyAsText, footnote, keepAnswer, keepName, resultOf, say, solutionLink, summary } from './report';
+import {
+  answerList,
+  footnote,
+  isInForeignFrame,
+  keepAnswer,
+  keepName,
+  resultOf,
+  say,
+  solutionLink,
+  summary,
+} from './report';
 
 /** The id of the dialog's own answer box. The student page's boxes have numbers. */
 const WRITTEN = 'written';
@@ -29,6 +40,7 @@ function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
 
 /** The dialog's title and content. `onClose` closes it. */
 export async function resultsContent(content: HelpContent, onClose: () => void): Promise<[string, HTMLElement]> {
+  const { copyAsText } = await import('./hand-in');
   await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
   const outline = outlineOf(content);
   const read = () => resultOf(outline, location.href.split(/[?#]/)[0]!, progressOf(outline, scoredTasks(content)));
@@ -51,7 +63,7 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
   const pageAnswers = result.answers.filter(({ id }) => id !== WRITTEN);
   const boxLabel = say(pageAnswers.length ? 'results_other' : 'results_written');
 
-  const [text, status] = [element('pre', { hidden: true }), element('span', { role: 'status' })];
+  const [text, status] = [element('pre', { hidden: true }), element('span', { ...LIVE })];
   const warning = element('p', { className: 'unsaved', role: 'alert' });
   const oninput = () => {
     status.textContent = ''; // the copy is out of date
@@ -66,6 +78,7 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
     if (reportsScore(content.parameters)) onClose();
     else location.reload();
   };
+  const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
   const body = element(
     'div',
     { className: 'report', oninput },
@@ -76,6 +89,7 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
     answerList(pageAnswers),
     element('label', {}, say('results_name'), name),
     needsBox ? element('label', {}, boxLabel, written) : '',
+    element('p', { className: 'quiet' }, say('results_finish'), ' ', mayBeErased ? say('results_embedded') : ''),
     element(
       'p',
       { className: 'copy' },

@@ -1,7 +1,6 @@
 // What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
 
-import { copyFrom } from '../../common/copy';
-import { element, setHidden } from '../../common/element';
+import { element } from '../../common/element';
 import { readName, readResult, saveName, saveResult } from '../../common/replays';
 import { createTranslator, language, locale } from '../../common/words';
 import { type Outline, progressOf } from '../../site/progress-of';
@@ -24,6 +23,7 @@ export function replayUrl(pageUrl: string, query: string): string {
 /** `pageUrl` is the sim's page, which plays the replays. */
 export function resultOf(outline: Outline, pageUrl: string, { finished, solved, answers } = progressOf(outline)) {
   return {
+    id: outline.id,
     title: outline.title,
     isStarted: finished.length + solved.length + answers.length > 0,
     steps: say('results_share', { part: finished.length, whole: outline.steps.length }),
@@ -31,6 +31,7 @@ export function resultOf(outline: Outline, pageUrl: string, { finished, solved, 
     finished,
     solved: solved.map(({ id, title, replay, wasShown }) => ({
       id,
+      replay,
       wasShown,
       title: wasShown ? `${title}*` : title,
       url: replay && replayUrl(pageUrl, replay),
@@ -68,26 +69,13 @@ export const answerList = (answers: Result['answers']): HTMLElement =>
     ]),
   );
 
-/** web/site/check reads this format, and has to go on reading that of earlier releases. */
-function asText(results: Result[]): string {
-  const sims = results.flatMap((result) => [
-    [
-      summary(result),
-      ...result.solved.map(({ title, url }) => `- ${url ? `${title}: ${url}` : say('results_no_replay', { title })}`),
-    ].join('\n'),
-    // Quoting keeps a line of an answer from passing for a result, or for a formula in a spreadsheet.
-    ...result.answers.map(({ question, answer }) => `${question}\n${answer.replace(/^/gm, '> ')}`),
-  ]);
-  const heading = [say('results'), readName().trim(), today()].filter(Boolean).join(' · ');
-  return [heading, total(results), ...sims, footnote(results), say('results_practice')].filter(Boolean).join('\n\n');
-}
-
-/** Copies the results and reports to `status`. If the browser refuses, `text` shows them, selected. */
-export async function copyAsText(results: Result[], text: HTMLElement, status: HTMLElement): Promise<void> {
-  setHidden(text, false);
-  text.textContent = asText(results);
-  setHidden(text, await copyFrom(text));
-  status.textContent = say(text.hidden ? 'results_copied' : 'results_selected');
+/** Safari keeps the storage of a frame on another site only until it quits, and a page can't test for that. */
+export function isInForeignFrame(): boolean {
+  try {
+    return top!.origin !== origin;
+  } catch {
+    return true;
+  }
 }
 
 export function keepName(field: HTMLInputElement): void {

@@ -1,13 +1,16 @@
 // Renders a Narration: one step at a time. The HTML already contains the first (shell-html/first-screen.html).
 
 import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
+import { announceIn, LIVE } from '../../common/live';
 import { createElement, syncChildren } from '../../controls/dom';
+import { focusHeading } from '../../controls/heading-focus';
 import type { Popups } from '../../controls/popups';
 import { say as sayControlText } from '../../controls/say';
 import { glossaryTerms } from '../help/terms';
+import { announcement } from './announcement';
 import { HintList } from './hint-list';
-import { richText, sentenceMarkup, withoutMarkup } from './markup';
-import type { Action, Narration } from './narration';
+import { richText, sentenceMarkup } from './markup';
+import { isResult, isSameStep, type Action, type Narration } from './narration';
 import { RecapView } from './recap';
 import { Rules } from './rules';
 import { say } from './say';
@@ -17,13 +20,13 @@ import { SuggestionList } from './suggestions';
 
 /** How long a puzzle's buttons ignore the pointer after they appear, so that a double tap on Next can't land on one. */
 const SETTLE_MS = 450;
+/** How long a browser may take to tell a screen reader that the focus has moved. */
+const AFTER_FOCUS_MS = 400;
 
 /** The room that a button needs for its label, in ems per character. It allows for the padding and the arrow. */
 const EMS_PER_CHARACTER = 0.66;
 /** No shorter label counts, so that a narrow button has the short label for every step, not just for some. */
 const TYPICAL_LABEL_LENGTH = 25;
-
-const isResult = (narration?: Narration): boolean => narration?.state === 'won' || narration?.state === 'solved';
 
 export class Column {
   private readonly element = requireElement('.story');
@@ -34,7 +37,7 @@ export class Column {
   private readonly why = element('details', { className: 'why', hidden: true });
   private readonly history = element('div', { className: 'history' });
   private readonly dismiss = element('button', { type: 'button', className: 'round dismiss', hidden: true }, '×');
-  private readonly liveRegion = element('p', { id: 'narration', className: 'unseen', role: 'status' });
+  private readonly liveRegion = element('p', { id: 'narration', className: 'unseen', ...LIVE });
   private readonly stops = new Stops();
   // A figure never needs these, so addPartsFor() builds them on first use.
   private hints?: HintList;
@@ -44,7 +47,11 @@ export class Column {
   private narration: Narration | undefined;
   private hasNewSentence = false;
   private needsFit = false;
+  private readonly waitingNews: string[] = [];
+  private hadFocus = false;
   private needsFocus = false;
+  /** The label of the status line's link, which keeps its element from one offer to the next. */
+  private detailText: string | null | undefined;
   private nounColor = '';
 
   /**
@@ -59,7 +66,8 @@ export class Column {
     this.buttons.before(this.why, this.history);
     this.card.append(this.dismiss);
     this.card.tabIndex = -1;
-    this.element.after(this.liveRegion);
+    // Right after the column, its text would be read a second time.
+    requireElement('.layout').append(this.liveRegion);
     this.history.addEventListener('click', ({ target }) =>
       this.narration?.history?.[[...this.history.children].indexOf((target as Element).closest('button')!)]?.run?.(),
     );
@@ -125,7 +133,9 @@ export class Column {
     const before = this.narration;
     this.narration = narration;
     const { kind, state, title, eyebrow, recap, detail, dismiss, lang } = narration;
-    const focused = document.activeElement;
+    this.hadFocus = this.element.contains(document.activeElement);
+    this.needsFocus = !!before && document.hasFocus() && this.outdatesFocus(narration, before);
+    this.detailText = detail?.textContent;
     this.addPartsFor(narration);
     this.stops.show(narration.stops ?? []);
     this.rules?.show(narration.isPuzzle && narration.note ? narration.sentence : '');
@@ -135,10 +145,6 @@ export class Column {
     const content = JSON.stringify(narration, (_, value) => (typeof value === 'function' ? true : value));
     if (!contentChanged(this.element, content) && detail === before?.detail) return;
 
-    // Once the goal is met, someone who uses the keyboard in the scene needs the story's button next.
-    const hasJustWon = isResult(narration) && !isResult(before) && focused?.matches('[data-target]:focus-visible');
-    const hasOpenedRecap = recap && before && !before.recap && document.hasFocus();
-    this.needsFocus = !!(hasJustWon || hasOpenedRecap) || this.element.contains(focused);
     this.element.dataset.kind = kind;
     this.element.classList.toggle('in-puzzle', !!narration.isPuzzle);
     this.element.ariaLabel = say(kind === 'status' ? 'early_simulation' : 'early_story');
@@ -150,7 +156,8 @@ export class Column {
     const where = requireElement('.where');
     for (const part of [this.element, where]) part.classList.remove('pending');
     setText(where, kind === 'status' ? '' : title);
-    setText(this.card.querySelector('.eyebrow')!, eyebrow);
+    // Without the space, Chromium runs the two together for a screen reader.
+    setText(this.card.querySelector('.eyebrow')!, eyebrow && `${eyebrow}\u00a0`);
     setText(this.card.querySelector('.title')!, title);
     this.showSentence(narration, before);
     if (detail !== before?.detail) {
@@ -171,10 +178,22 @@ export class Column {
   /** Completes show(). It forces a layout, so call it after the rest of the page has been updated. */
   finishShowing(): void {
     if (this.needsFit) this.fit();
-    if (!this.needsFocus) return;
-    this.needsFocus = false;
     const focused = document.activeElement!;
-    if (!this.element.contains(focused) || !focused.checkVisibility({ visibilityProperty: true })) this.focusCard();
+    const hasLostFocus =
+      this.hadFocus && !(this.element.contains(focused) && focused.checkVisibility({ visibilityProperty: true }));
+    if (this.needsFocus || hasLostFocus) this.focusCard();
+    this.needsFocus = this.hadFocus = false;
+  }
+
+  /** Whether a new step begins, or the focused button is about to turn into another one. */
+  private outdatesFocus(narration: Narration, before: Narration): boolean {
+    const focused = document.activeElement!;
+    if (narration.recap) return !before.recap;
+    if (narration.kind !== 'status' && !isSameStep(narration, before))
+      return !!focused.closest('.story, .stops, .route, .views, .targets');
+    if (focused === narration.detail) return focused.textContent !== this.detailText;
+    const index = [...this.buttons.children].indexOf(focused);
+    return narration.actions[index]?.label !== before.actions[index]?.label;
   }
 
   private addPartsFor({ isPuzzle, hints, suggestions, recap }: Narration): void {
@@ -193,12 +212,22 @@ export class Column {
 
   private showSentence(narration: Narration, before: Narration | undefined): void {
     const { state, verdict, stars, sentence, question, note, latest, budget } = narration;
-    if (before) setText(this.liveRegion, narration.isAnnounced ? announcement(narration, before) : '');
+    const news = before && announcement(narration, before);
+    if (!narration.isAnnounced) this.liveRegion.replaceChildren();
+    else if (news) this.announce(news);
     const content = JSON.stringify([state, verdict, stars, sentence, question, note, latest, budget]);
     if (!contentChanged(this.sentence, content)) return;
     this.sentence.replaceChildren(...sentenceMarkup(createElement, narration));
     this.hasNewSentence = true;
     this.pointAt(null);
+  }
+
+  /** If the focus is about to move to the heading, the news waits, so that it is spoken second and isn't cut off. */
+  private announce(news: string): void {
+    if (this.waitingNews.push(news) > 1) return;
+    const speak = () => announceIn(this.liveRegion, this.waitingNews.splice(0).join(' '));
+    if (this.needsFocus) setTimeout(speak, AFTER_FOCUS_MS);
+    else speak();
   }
 
   private pointAt(noun: HTMLElement | null | undefined): void {
@@ -236,7 +265,6 @@ export class Column {
     );
   }
 
-  /** Reuses the buttons, so that the focus stays on the story's button from one screen to the next. */
   private showActions(actions: Action[]): void {
     syncChildren(
       this.buttons,
@@ -301,8 +329,8 @@ export class Column {
   }
 
   private focusCard(): void {
-    const target = this.narration?.recap ? this.recap?.element : this.buttons.querySelector('button');
-    (target?.checkVisibility() ? target : this.card).focus({ preventScroll: true });
+    if (this.narration?.recap) this.recap?.focus();
+    else focusHeading();
   }
 
   private define(term: string): string {
@@ -311,12 +339,4 @@ export class Column {
     const { english = '' } = glossaryTerms().find((each) => each.means === means) ?? {};
     return english ? sayControlText('term_english', { term, english, means }) : means;
   }
-}
-
-/** What a screen reader says when the narration changes: only the news. */
-function announcement(narration: Narration, before: Narration): string {
-  const { title, verdict, sentence, question, note, latest, hints } = narration;
-  const newHint = title === before.title && before.hints && hints?.shown[before.hints.shown.length];
-  const text = [verdict && `${verdict.text}.`, verdict?.explanation, sentence, !isResult(narration) && question];
-  return withoutMarkup(newHint || latest || note?.text || text.filter(Boolean).join(' '));
 }

@@ -113,6 +113,12 @@ export interface Narration {
   isAnnounced: boolean;
 }
 
+export const isResult = (narration?: Narration): boolean => narration?.state === 'won' || narration?.state === 'solved';
+
+/** A story numbers its steps in the eyebrow, and a guide in the title. */
+export const isSameStep = (one: Narration, other: Narration): boolean =>
+  one.eyebrow === other.eyebrow && (one.kind === 'story' || one.title === other.title);
+
 /** A guide or a scenario, which takes the place of the story until it returns undefined. */
 export interface Narrator {
   narrate(page: Page): Narration | undefined;

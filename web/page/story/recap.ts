@@ -13,14 +13,13 @@ const rich = (text: string) => richText(createElement, text);
 const MAX_HEADLINE = 60;
 
 export class RecapView {
-  readonly element = element('div', { className: 'recap', role: 'group', tabIndex: -1 });
+  readonly element = element('div', { className: 'recap' });
   private readonly text = element('div', { className: 'recap-text' });
   private viewer: StillViewer | undefined;
   private recap: Recap | undefined;
 
   constructor(private readonly column: HTMLElement) {
     this.element.dataset.storyRecap = '';
-    this.element.setAttribute('aria-labelledby', 'recap-title');
     this.element.addEventListener(
       'toggle',
       ({ target }) => (target as HTMLDetailsElement).open && (target as Element).scrollIntoView({ block: 'nearest' }),
@@ -41,8 +40,12 @@ export class RecapView {
     this.fit();
   }
 
+  focus(): void {
+    this.element.querySelector('h2')!.focus({ preventScroll: true });
+  }
+
   private render({ eyebrow, title, stills = [], topics, quiz, more = [], links, problem, actions }: Recap): void {
-    const heading = element('h2', { id: 'recap-title' }, element('span', { className: 'eyebrow' }, eyebrow), ' ');
+    const heading = element('h2', { tabIndex: -1 }, element('span', { className: 'eyebrow' }, eyebrow), ' ');
     heading.append(...rich(title));
     heading.classList.toggle('long', withoutMarkup(title).length > MAX_HEADLINE);
     const linkLines = links.map(({ label, href }) =>

@@ -109,8 +109,8 @@ export class StoryNarrator {
       eyebrow: say('early_simulation'),
       title: document.title,
       sentence: statusOf(page),
-      // A sim that has paused itself says what it is waiting for.
-      question: page.waits && page.news && page.words,
+      // A sim that has paused itself says what it is waiting for, and a tour ends by inviting a move.
+      question: page.waits || page.invitesMove ? page.news && page.words : '',
       suggestions:
         this.isFigure || page.isSpecified
           ? undefined

@@ -1,14 +1,15 @@
 // The teacher's side of the results page, which checks pasted hand-ins:
 //
-//   split.ts ──► parse.ts ──► compare.ts ──► judge.ts, in a worker ──► view.ts
+//   read.ts ─┬─► codes.ts ───────────────────────────┬─► compare.ts ──► judge.ts, in a worker ──► view.ts
+//            └─► split.ts ──► parse.ts ──► audit.ts ─┘
 
 import { requireElement } from '../../common/element';
 import { locale } from '../../common/language';
 import { say } from '../say';
-import { compareWithLesson, type Lesson } from './compare';
-import { STATUS_OF } from './outcome';
-import { type HandIn, parseHandIns } from './parse';
+import type { Lesson } from './compare';
+import { statusOf } from './outcome';
 import type { Phrases } from './phrases';
+import { type HandIn, readHandIns } from './read';
 import { hasProgram, Replayer } from './replayer';
 import { handInView, WorkView } from './view';
 
@@ -26,12 +27,16 @@ const replayers = Array.from(
   () => new Replayer(),
 );
 
+/** Unlike a replay, reading can't be stopped, so a second press has to wait for it. */
+let isReading = false;
+
 const formatted = (count: number): string => count.toLocaleString(locale());
 
 export function startChecker(): void {
   const box = requireElement<HTMLTextAreaElement>('#hand-ins');
   requireElement('#check-limit').textContent = say('check.script.limit', { most: formatted(MAX_CHARACTERS) });
   requireElement('#check button').addEventListener('click', async () => {
+    if (isReading) return;
     for (const replayer of replayers) replayer.stop();
     list.replaceChildren();
     status.textContent = say('check.script.waiting');
@@ -43,27 +48,39 @@ export function startChecker(): void {
 
 const countEntries = (handIns: HandIn[]): number =>
   handIns
-    .flatMap(({ sections }) => sections)
-    .reduce((sum, { claims, answers }) => sum + 1 + claims.length + answers.length, handIns.length);
+    .flatMap(({ works }) => works)
+    .reduce((sum, { puzzles, answers }) => sum + 1 + puzzles.length + answers.length, handIns.length);
 
 /** Lists the hand-ins in the text, and returns a sentence that sums them up or says why there are none. */
 async function check(text: string): Promise<string> {
   if (text.length > MAX_CHARACTERS)
     return say('check.script.too_long', { count: formatted(text.length), most: formatted(MAX_CHARACTERS) });
-  const handIns = parseHandIns(text, phrases);
+  isReading = true;
+  const handIns = await readHandIns(text, phrases, lessons).finally(() => {
+    isReading = false;
+  });
   if (!handIns.length) return say('check.script.none');
   if (countEntries(handIns) > MAX_ENTRIES) return say('check.script.too_many', { most: formatted(MAX_ENTRIES) });
 
   const views: WorkView[] = [];
   for (const handIn of handIns) {
-    const works = handIn.sections.map((section) => new WorkView(compareWithLesson(section, lessons)));
+    const works = handIn.works.map((work) => new WorkView(work, handIn.source));
     list.append(handInView(handIn, works));
     views.push(...works);
   }
   await replayAll(views);
+  return sumUp(handIns);
+}
+
+const statusesOf = ({ works, source }: HandIn) =>
+  works.flatMap(({ puzzles }) => puzzles).map(({ outcome }) => statusOf(outcome!, source));
+
+function sumUp(handIns: HandIn[]): string {
   const counts = { count: handIns.length, solved: 0, unsolved: 0, damaged: 0, unchecked: 0 };
-  for (const { outcome } of views.flatMap(({ work }) => work.puzzles)) counts[STATUS_OF[outcome!]]++;
-  return say('check.script.done', counts);
+  for (const each of handIns.flatMap(statusesOf)) if (each !== 'by_hand') counts[each]++;
+  const done = say('check.script.done', counts);
+  const flagged = handIns.filter((handIn) => handIn.problem || statusesOf(handIn).includes('by_hand'));
+  return flagged.length ? `${done} ${say('check.script.flagged', { count: flagged.length })}` : done;
 }
 
 async function replayAll(views: WorkView[]): Promise<void> {

@@ -1,6 +1,6 @@
 // Compares a hand-in with the lesson: which puzzles need a replay, and which puzzles and questions it leaves out.
 
-import type { Link } from './links';
+import { type Link, readLink, splitAtUrls } from './links';
 import type { Outcome } from './outcome';
 import type { Answer, Claim, Section } from './parse';
 
@@ -50,14 +50,20 @@ function findByTitle<Item extends Titled>(items: Item[], title: string): Item | 
   return items.find(({ titles }) => titles.some((each) => lettersOf(each) === wanted));
 }
 
-export function compareWithLesson({ title, summary, claimedCount, claims, answers }: Section, lessons: Lesson[]): Work {
-  const folder = claims.find(({ link }) => link)?.link?.folder ?? '';
+function findLesson({ id, title, claims }: Section, lessons: Lesson[]): Lesson | undefined {
+  if (id) return lessons.find((lesson) => lesson.id === id);
+  const folder = claims.find(({ link }) => link)?.link?.folder;
   // A title may have been reworded since the student saw it, so the link's ids are the fallback, here and for puzzles.
-  const lesson = findByTitle(lessons, title) ?? lessons.find(({ id }) => id === folder);
+  return findByTitle(lessons, title) ?? lessons.find((lesson) => lesson.id === folder);
+}
+
+export function compareWithLesson(section: Section, lessons: Lesson[]): Work {
+  const { title, summary, claimedCount, claims, answers } = section;
+  const lesson = findLesson(section, lessons);
   const common = { summary, claimedCount, lesson };
   if (!lesson) {
     const puzzles = claims.map(({ title, wasShown }): Puzzle => ({ title, wasShown, outcome: 'no_sim' }));
-    return { ...common, title: title || folder, puzzles, answers };
+    return { ...common, title, puzzles, answers };
   }
   const listed = claims.map((claim) => puzzleOf(claim, lesson, lessons));
   const unlisted = lesson.puzzles
@@ -71,25 +77,39 @@ export function compareWithLesson({ title, summary, claimedCount, claims, answer
   };
 }
 
-function puzzleOf({ title, wasShown, link }: Claim, lesson: Lesson, lessons: Lesson[]): Puzzle {
+/** The replays in a text whose structure is lost, by sim. It says nothing about what is missing. */
+export function looseReplays(text: string, lessons: Lesson[]): Work[] {
+  const links = splitAtUrls(text.replace(/^[ \t>]+/gm, '')).map(({ url }) => readLink(url));
+  return lessons.flatMap((lesson) => {
+    const puzzles = links
+      .filter(({ folder, task }) => task && folder === lesson.id)
+      .map((link) => puzzleOf({ title: '', wasShown: false, link }, lesson, lessons));
+    return puzzles.length ? { title: lesson.title, summary: '', claimedCount: 0, lesson, puzzles, answers: [] } : [];
+  });
+}
+
+function puzzleOf({ id: claimedId, title, wasShown, link }: Claim, lesson: Lesson, lessons: Lesson[]): Puzzle {
   const linked = lesson.puzzles.find(({ id }) => id === link?.task);
-  const claimed = findByTitle(lesson.puzzles, title) ?? linked;
+  const claimed = claimedId
+    ? lesson.puzzles.find(({ id }) => id === claimedId)
+    : (findByTitle(lesson.puzzles, title) ?? linked);
   const puzzle = { title: claimed?.title ?? title, wasShown };
+  if (claimedId && !claimed) return { ...puzzle, outcome: 'no_puzzle' };
   if (!link) return { ...puzzle, outcome: 'no_replay' };
   const isOtherSim = link.folder !== lesson.id && lessons.some(({ id }) => id === link.folder);
   if (isOtherSim || (linked && linked !== claimed)) return { ...puzzle, outcome: 'other_puzzle' };
   return { ...puzzle, replay: { sim: lesson.id, link } };
 }
 
-/** A task's question starts with its number in every language. If mail has removed the ">", it is part of the answer. */
-const numberOf = ({ question, answer }: Answer): number =>
-  Number(/^(\d+)\.\s/.exec(question || answer)?.[1] ?? Number.POSITIVE_INFINITY);
+/** A task's question starts with its number in every language. */
+export const numberOf = ({ question }: Answer): number =>
+  Number(/^(\d+)\.\s/.exec(question)?.[1] ?? Number.POSITIVE_INFINITY);
 
 function withUnanswered(given: Answer[], { questions }: Lesson): Answer[] {
   const answers = [...given];
   for (const { number, title } of questions) {
     if (given.some((answer) => numberOf(answer) === number)) continue;
-    const next = answers.findIndex((answer) => answer.question && numberOf(answer) > number);
+    const next = answers.findIndex((answer) => numberOf(answer) > number);
     answers.splice(next < 0 ? answers.length : next, 0, { question: `${number}. ${title}`, answer: '' });
   }
   return answers;

@@ -36,7 +36,10 @@ function endOfUrl(text: string, start: number): number {
     const isAnotherUrl = word.search(SCHEME) === 0 && !'=<(_'.includes(text[end - 1]!);
     const isBullet = /^[-*]$/.test(word);
     const looksLikeUrl = /[=&@%/]|.{30}/.test(word) || lineEnd !== undefined;
-    if (space && (isAnotherUrl || isBullet || !looksLikeUrl)) break;
+    // A link from Share has no closing mark, but its last value can't go on with a word such as "Thanks,".
+    const isAfterLastValue = /&(?:at=[\d.]+|lang=\w\w)$/.test(text.slice(Math.max(start, end - 20), end));
+    const isProse = isAfterLastValue ? /^[a-z-]/i.test(word) : /^[A-Z][a-z]+[,.!]?$/.test(word);
+    if (space && (isAnotherUrl || isBullet || isProse || !looksLikeUrl)) break;
     end = nextWord.lastIndex;
   }
   return end;

@@ -1,6 +1,6 @@
 // What checking a puzzle can find. Each outcome has a status, and all but the first have a sentence that explains it.
 
-export const STATUS_OF = {
+const STATUS_OF = {
   solved: 'solved',
   built_in: 'unsolved',
   falls_short: 'unsolved',
@@ -10,6 +10,7 @@ export const STATUS_OF = {
   not_listed: 'unsolved',
   no_replay: 'unchecked',
   no_sim: 'unchecked',
+  no_puzzle: 'unchecked',
   too_slow: 'unchecked',
   cannot_run: 'unchecked',
   cut_short: 'damaged',
@@ -17,3 +18,13 @@ export const STATUS_OF = {
 } as const;
 
 export type Outcome = keyof typeof STATUS_OF;
+
+/** What a hand-in was read from: its code, a text that adds up, or only the links in one that can't be trusted. */
+export type Source = 'code' | 'text' | 'fragments';
+
+export function statusOf(outcome: Outcome, source: Source): (typeof STATUS_OF)[Outcome] | 'by_hand' {
+  if (source === 'fragments') return 'by_hand';
+  // A hand-in lists only solved puzzles. Without a checksum, a link that lost a move looks just like a false claim.
+  const contradictsClaim = STATUS_OF[outcome] === 'unsolved' && outcome !== 'not_listed' && outcome !== 'built_in';
+  return source === 'text' && contradictsClaim ? 'by_hand' : STATUS_OF[outcome];
+}

@@ -1,4 +1,4 @@
-// Reads what hand-ins claim, from the text that web/page/results/report.ts writes:
+// Reads what hand-ins without a code claim, from the text that web/page/results/hand-in.ts writes:
 //
 //   Quorum Calculator: 5 of 5 steps, 1 of 3 puzzles          a summary, which starts a section
 //   - Survive three crashes*: https://…/main.html#…          a claim
@@ -8,23 +8,26 @@
 
 import { type Link, readLink, splitAtUrls } from './links';
 import { quoteDepth, unquote } from './mail';
-import { type Patterns, type Phrases, patternsFor } from './phrases';
+import type { Patterns } from './phrases';
 import { type HandInText, splitHandIns } from './split';
 
 export interface Claim {
+  /** Only a code has ids. */
+  id?: string;
   title: string;
   wasShown: boolean;
-  link?: Link;
+  link?: Link | undefined;
 }
 
 export interface Answer {
-  /** Empty for text that fits nowhere else, which is kept so that nothing a student wrote is lost. */
+  /** Empty for text that fits nowhere else. */
   question: string;
   answer: string;
 }
 
-/** The work in one sim. Without a summary, only its links say which sim that is. */
+/** The work in one sim. */
 export interface Section {
+  id?: string;
   title: string;
   summary: string;
   claimedCount: number;
@@ -32,19 +35,18 @@ export interface Section {
   answers: Answer[];
 }
 
-export type HandIn = Omit<HandInText, 'body'> & { sections: Section[] };
+export type ParsedText = HandInText & { sections: Section[] };
 
 const BULLET = /^[-*•–·]\s+/;
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
-export function parseHandIns(pasted: string, languages: Phrases[]): HandIn[] {
-  const patterns = patternsFor(languages);
-  return splitHandIns(pasted, patterns).map(({ body, ...heading }) => {
+export function parseTexts(pasted: string, patterns: Patterns): ParsedText[] {
+  return splitHandIns(pasted, patterns).map((handIn) => {
     const reader = new SectionReader(patterns);
-    for (const { prose, answer } of splitAtAnswers(body))
+    for (const { prose, answer } of splitAtAnswers(handIn.body))
       reader.read(prose.join('\n').replace(patterns.footnote, ''), answer.join('\n').trim());
-    return { ...heading, sections: reader.sections };
+    return { ...handIn, sections: reader.sections };
   });
 }
 
@@ -110,9 +112,6 @@ class SectionReader {
       this.addItem(`${label} ${url}`.trim());
       return;
     }
-    const { summary, claims } = this.section();
-    const previous = claims.at(-1)?.link;
-    if (!summary && previous && previous.folder !== link.folder) this.startSection();
     this.section().claims.push({ ...this.claimOf(label), link });
   }
 

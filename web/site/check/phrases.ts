@@ -1,11 +1,11 @@
-// Patterns for the fixed sentences of a hand-in (web/page/results/report.ts), in every language and wrapped anywhere.
+// Patterns for the fixed sentences of a hand-in (web/page/results/hand-in.ts), in every language and wrapped anywhere.
 
 import type english from '../../page/results/results.texts.json';
 
 /** One language's sentences, as the generator embeds them in the results page. */
 export type Phrases = Pick<
   typeof english,
-  'results' | `results_${'total' | 'share' | 'sim' | 'no_replay' | 'shown' | 'practice'}`
+  'results' | `results_${'total' | 'share' | 'sim' | 'no_replay' | 'shown' | 'practice' | 'code'}`
 >;
 
 export type Patterns = ReturnType<typeof patternsFor>;
@@ -43,12 +43,21 @@ export function patternsFor(languages: Phrases[]) {
   // A wrong character set turns the "·" into something else.
   const dot = '(?:Â?·|[?\ufffd]{1,2}|[*•])';
   const title = anyLanguage('results');
+  // A mail's subject may repeat the title, so the match starts at the last one.
+  const afterTitle = `${title}${GAP}${dot}((?:(?!${title})[^]){0,300}?)`;
+  const afterRewordedTitle = `·((?:(?!${title}).){1,120}?(?:\\n.{1,40}?)??)${GAP}`;
+  const counts = languages.map(({ results_sim, results_share }) =>
+    patternOf(results_sim, { title: '', steps: patternOf(results_share), puzzles: patternOf(results_share) }),
+  );
   return {
-    /** Captures the name and the date. A mail's subject may repeat the title, so the match starts at the last one. */
-    heading: new RegExp(`${title}${GAP}${dot}((?:(?!${title})[^]){0,300}?)${anyLanguage('results_total')}`, 'g'),
+    /** Captures the name and the date, if they are there, in one of two groups. The third has the totals. */
+    heading: new RegExp(`(?:${afterTitle}|${afterRewordedTitle})?(${anyLanguage('results_total')})`, 'g'),
     dot: new RegExp(dot),
     /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language. */
     summary: new RegExp(`^${either(summaries)}`, 'gm'),
+    /** A summary without its title, anywhere in a line. */
+    counts: new RegExp(either(counts)),
+    codeNote: new RegExp(anyLanguage('results_code')),
     noReplay: new RegExp(anyLanguage('results_no_replay')),
     footnote: new RegExp(`[*•]?${GAP}${anyLanguage('results_shown')}`),
     footer: new RegExp(anyLanguage('results_practice'), 'g'),

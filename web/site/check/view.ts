@@ -4,12 +4,27 @@ import { element } from '../../common/element';
 import { replayUrl, say as sayResult } from '../../page/results/report';
 import { say } from '../say';
 import type { Puzzle, Work } from './compare';
-import { STATUS_OF } from './outcome';
-import type { Answer, HandIn } from './parse';
+import { type Source, statusOf } from './outcome';
+import type { Answer } from './parse';
+import type { HandIn } from './read';
 
-const warning = (text: string) => element('p', { className: 'unsaved' }, text);
+const warning = (...content: (string | HTMLElement)[]) => element('p', { className: 'unsaved' }, ...content);
 
-export function handInView({ name, date, isCutShort }: HandIn, works: WorkView[]): HTMLElement {
+function problemView(problem: NonNullable<HandIn['problem']>): HTMLElement {
+  const verdict = say(problem === 'damaged_code' ? 'check.script.damaged' : 'check.script.by_hand');
+  return warning(element('strong', {}, verdict), element('br', {}), say(`check.script.${problem}`));
+}
+
+const textView = ({ text, source, problem }: HandIn): HTMLElement =>
+  element(
+    'details',
+    { open: !!problem },
+    element('summary', {}, say(source === 'text' ? 'check.script.no_code' : 'check.script.pasted')),
+    element('pre', { translate: false, dir: 'auto', tabIndex: 0 }, text),
+  );
+
+export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
+  const { name, date, text, problem } = handIn;
   return element(
     'article',
     {},
@@ -20,8 +35,9 @@ export function handInView({ name, date, isCutShort }: HandIn, works: WorkView[]
       ' ',
       element('small', {}, date),
     ),
-    isCutShort ? warning(say('check.script.incomplete')) : '',
-    works.length ? '' : element('p', {}, say('check.script.no_work')),
+    problem ? problemView(problem) : '',
+    text && textView(handIn),
+    works.length || problem ? '' : element('p', {}, say('check.script.no_work')),
     ...works.map((work) => work.element),
   );
 }
@@ -33,9 +49,12 @@ export class WorkView {
   private readonly rows: Map<Puzzle, HTMLElement>;
   private unchecked: number;
 
-  constructor(readonly work: Work) {
+  constructor(
+    readonly work: Work,
+    private readonly source: Source,
+  ) {
     const { title, summary, lesson, puzzles, answers } = work;
-    this.rows = new Map(puzzles.map((puzzle) => [puzzle, puzzleRow(puzzle)]));
+    this.rows = new Map(puzzles.map((puzzle) => [puzzle, puzzleRow(puzzle, source)]));
     this.unchecked = puzzles.filter(({ outcome }) => !outcome).length;
     this.element = element(
       'div',
@@ -48,21 +67,21 @@ export class WorkView {
         element('ul', {}, ...this.rows.values()),
         summary && element('small', {}, say('check.script.summary', { summary })),
       ),
-      element('dl', { className: 'answers' }, ...answers.flatMap(answerItem)),
+      element('dl', { className: 'answers' }, ...answers.flatMap((answer) => answerItem(answer, source))),
     );
     this.showTally();
   }
 
   /** Call this once for each puzzle that had no outcome, as soon as it has one. */
   showOutcome(puzzle: Puzzle): void {
-    this.rows.get(puzzle)!.replaceWith(puzzleRow(puzzle));
+    this.rows.get(puzzle)!.replaceWith(puzzleRow(puzzle, this.source));
     this.unchecked--;
     this.showTally();
   }
 
   private showTally(): void {
     const { lesson, puzzles, claimedCount } = this.work;
-    if (!lesson?.puzzles.length || this.unchecked) return;
+    if (!lesson?.puzzles.length || this.unchecked || this.source === 'fragments') return;
     // A puzzle that is listed twice counts once.
     const solved = new Set(puzzles.filter(({ outcome }) => outcome === 'solved').map(({ title }) => title)).size;
     const counts = { solved, puzzles: lesson.puzzles.length, claimed: claimedCount };
@@ -71,12 +90,13 @@ export class WorkView {
   }
 }
 
-function puzzleRow({ title, wasShown, replay, outcome }: Puzzle): HTMLElement {
-  const status = outcome ? STATUS_OF[outcome] : 'waiting';
+function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source): HTMLElement {
+  const status = outcome ? statusOf(outcome, source) : 'waiting';
   const label = title || say('check.script.no_title');
   const href = replay && status !== 'damaged' && replayUrl(`../${replay.sim}/main.html`, replay.link.query);
   let note = '';
   if (outcome && outcome !== 'solved') note = say(`check.script.${outcome}`);
+  else if (status === 'by_hand') note = say('check.script.replay_solves');
   else if (outcome && wasShown) note = sayResult('results_shown');
   return element(
     'li',
@@ -91,9 +111,13 @@ function puzzleRow({ title, wasShown, replay, outcome }: Puzzle): HTMLElement {
   );
 }
 
-const answerItem = ({ question, answer }: Answer): HTMLElement[] => [
-  element('dt', {}, question || say('check.script.other_text')),
-  answer
-    ? element('dd', { translate: false, dir: 'auto' }, answer)
-    : element('dd', { className: 'unanswered' }, say('check.script.unanswered')),
-];
+function answerItem({ question, answer }: Answer, source: Source): HTMLElement[] {
+  // No total counts the answers, so only a code shows that there never was one.
+  const missing = say(source === 'code' ? 'check.script.unanswered' : 'check.script.no_answer_found');
+  return [
+    element('dt', {}, question),
+    answer
+      ? element('dd', { translate: false, dir: 'auto' }, answer)
+      : element('dd', { className: 'unanswered' }, missing),
+  ];
+}

@@ -61,6 +61,43 @@ class Lamp : public ModelOf<Lamp> {
 
 const Sim lamp = play::sim_of_model<Lamp>("lamp");
 
+// Writes its own responses. Once it has boiled, it asks a question, and then it offers a link.
+class Kettle : public ModelOf<Kettle> {
+ public:
+  explicit Kettle(std::uint64_t) { declare(); }
+  Milliseconds busy_for() const override { return left_; }
+  void state(Json&) const override {}
+  std::string describe() const override { return "A kettle."; }
+  std::optional<std::string> response() const override { return moving() ? "" : result_; }
+  StatusLine status_line() const override {
+    if (!is_poured_) return {.news = "The cup is empty."};
+    return {.news = "The cup is full.", .idea = {"Boil more", "boil"}};
+  }
+
+ protected:
+  void declare() override {
+    controls_.button("boil", "Boil", [this] { left_ = 2000ms; });
+    Control& tea = controls_.button("tea", "Tea", [this] {
+      is_poured_ = true;
+      result_ = "You poured tea.";
+    });
+    tea.prompt = [this] { return Text{result_.empty() || is_poured_ ? "" : "Tea or coffee?"}; };
+  }
+  void simulate(Milliseconds time) override {
+    left_ -= time;
+    if (left_ > 0ms) return;
+    record_.mark(now() + time, MarkKind::settled, "clicked", "The switch clicked");
+    result_ = "The water boiled.";
+  }
+
+ private:
+  Milliseconds left_ = 0ms;
+  std::string result_;
+  bool is_poured_ = false;
+};
+
+const Sim kettle = play::sim_of_model<Kettle>("kettle");
+
 using Heard = std::vector<std::string>;
 
 }  // namespace
@@ -142,8 +179,7 @@ TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what
   play::press(session, "on");
   listener.wait(10);
   CHECK(session.timeline().now() < 1100ms);
-  CHECK(listener.heard ==
-        Heard{"It warms up.", "It is warm enough. Time is paused. Use the play button to go on."});
+  CHECK(listener.heard == Heard{"It warms up.", "It is warm enough. Paused. Press Tap."});
   play::set(session, "pause", "false");
   listener.wait(10);
   REQUIRE(listener.heard.size() == 4);
@@ -212,4 +248,33 @@ TEST_CASE("When much has changed, the first three changes are told", "[announcer
   play::set(session, "n", "2");
   listener.wait(5);
   CHECK(listener.heard == Heard{"One: 2. Two: 2. Three: 2."});
+}
+
+TEST_CASE("Each action gets the model's response, and each offer is spoken once", "[announcer]") {
+  Session session{kettle, 1};
+  play::Listener listener{session};
+  for (const char* button : {"boil", "tea", "tea"}) {
+    play::press(session, button);
+    listener.wait(10);
+  }
+  CHECK(listener.heard == Heard{"The water boiled.", "You poured tea.", "You poured tea."});
+  CHECK(listener.offers == Heard{"Tea or coffee?", "Next: Boil more"});
+}
+
+TEST_CASE("A link that the page leaves out isn't spoken", "[announcer]") {
+  Session session{kettle, 1};
+  Announcer announcer{session};
+  play::press(session, "tea");
+  CHECK(announcer.speak() == "You poured tea.");
+  CHECK(announcer.speak_offer(false).empty());
+}
+
+TEST_CASE("Reset is answered with the status line, and without the time", "[announcer]") {
+  Session session{kettle, 1};
+  play::Listener listener{session};
+  play::press(session, "boil");
+  listener.wait(10);
+  session.clear_run();
+  listener.wait(2);
+  CHECK(listener.heard == Heard{"The water boiled.", "The cup is empty."});
 }

@@ -16,6 +16,7 @@ import { EXTRAS } from './select.mjs';
  * @property {string[]} add  sims, languages and extras
  * @property {string[]} remove  likewise
  * @property {boolean} [keepEdits]
+ * @property {boolean} [mayDowngrade]
  * @property {boolean} isDryRun
  *
  * @typedef {'sims' | 'languages' | 'add' | 'remove'} ListOption
@@ -29,6 +30,7 @@ const OPTIONS = [
   '--remove=NAME,NAME',
   '--keep-edits',
   '--no-keep-edits',
+  '--downgrade',
   '--dry-run',
 ];
 
@@ -44,6 +46,7 @@ export function parseArguments(args, known) {
     else if (EXTRAS.some((extra) => argument === `--${extra}`)) options.extras.push(argument.slice(2));
     else if (argument === '--keep-edits') options.keepEdits = true;
     else if (argument === '--no-keep-edits') options.keepEdits = false;
+    else if (argument === '--downgrade') options.mayDowngrade = true;
     else if (argument === '--dry-run') options.isDryRun = true;
     else if (argument.startsWith('-')) throw unknownName('option', argument, OPTIONS);
     else folders.push(argument);
@@ -56,19 +59,19 @@ export function parseArguments(args, known) {
   }
   const sims = ['specified', 'all', ...[...known.sims].sort()];
   const anything = [...sims, ...known.languages, ...EXTRAS];
-  /** @type {(kind: string, allowed: string[]) => (typed: string) => string} */
+  /** @type {(kind: string, allowed: string[]) => (typed: string) => string[]} */
   const resolve = (kind, allowed) => (typed) => {
-    const name = findName(typed, allowed, known.titles);
-    if (!name) throw unknownName(kind, typed, allowed);
-    return name;
+    const names = findNames(typed.split(/\s+/), allowed, known.titles);
+    if (!names) throw unknownName(kind, typed, allowed);
+    return names;
   };
   return {
     ...options,
     folder: folders[0],
-    sims: options.sims.map(resolve('sim', sims)),
-    languages: options.languages.map(resolve('language', ['all', ...known.languages])),
-    add: options.add.map(resolve('sim, language or extra', anything)),
-    remove: options.remove.map(resolve('sim, language or extra', anything)),
+    sims: options.sims.flatMap(resolve('sim', sims)),
+    languages: options.languages.flatMap(resolve('language', ['all', ...known.languages])),
+    add: options.add.flatMap(resolve('sim, language or extra', anything)),
+    remove: options.remove.flatMap(resolve('sim, language or extra', anything)),
   };
 }
 
@@ -83,6 +86,20 @@ function takeList(start, rest) {
   while (rest.length && continuesWith(rest[0])) list += rest.shift();
   const names = list.split(',').flatMap((name) => name.trim() || []);
   return names.length ? names : [''];
+}
+
+/**
+ * Reads words as one or more names, because PowerShell turns "a,b" into "a b". A title takes several words.
+ * @type {(words: string[], allowed: string[], titles?: Record<string, string>) => string[] | undefined}
+ */
+function findNames(words, allowed, titles) {
+  if (!words.length) return [];
+  for (let count = 1; count <= words.length; ++count) {
+    const name = findName(words.slice(0, count).join(' '), allowed, titles);
+    const rest = name && findNames(words.slice(count), allowed, titles);
+    if (rest) return [name, ...rest];
+  }
+  return undefined;
 }
 
 /** A name without its case, spaces and punctuation. @param {string} name */

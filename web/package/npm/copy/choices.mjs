@@ -10,11 +10,14 @@ import { EVERYTHING, EXTRAS, hasSim, SPECIFIED } from './select.mjs';
 
 const NOTHING = { sims: [], languages: [], extras: [] };
 
+/** @param {string[]} names */
+const withoutRepeats = (names) => (names.includes('all') ? ['all'] : [...new Set(names)]);
+
 /** @type {(namesOf: (kind: keyof Selection) => string[]) => Selection} */
 const selection = (namesOf) => ({
-  sims: [...new Set(namesOf('sims'))],
-  languages: [...new Set(namesOf('languages'))],
-  extras: [...new Set(namesOf('extras'))],
+  sims: withoutRepeats(namesOf('sims')),
+  languages: withoutRepeats(namesOf('languages')),
+  extras: withoutRepeats(namesOf('extras')),
 });
 
 /** @type {(options: Options, earlier: Selection | undefined, known: Known) => Selection} */
@@ -79,4 +82,30 @@ export function difference(one, other, known) {
   /** @param {Selection} chosen */
   const namesIn = (chosen) => Object.values(expanded(chosen, known)).flat();
   return namesIn(one).filter((name) => !namesIn(other).includes(name));
+}
+
+/** The options that make these choices from scratch. @param {Selection} chosen */
+export const optionsFor = ({ sims, languages, extras }) => [
+  `--sims=${sims}`,
+  ...(languages.length ? [`--languages=${languages}`] : []),
+  ...extras.map((extra) => `--${extra}`),
+];
+
+/**
+ * The options that bring back what `after` lacks. "all" has to come back as "all", which also covers the types and
+ * whatever a later release adds.
+ * @type {(before: Selection, after: Selection, known: Known) => string[]}
+ */
+export function optionsToRestore(before, after, known) {
+  const lost = byKind(difference(before, after, known), known);
+  /** @param {'sims' | 'languages'} kind */
+  const lostAll = (kind) => before[kind].includes('all') && !after[kind].includes('all');
+  const options = [];
+  if (lostAll('sims')) lost.sims = ['all'];
+  if (lostAll('languages')) {
+    lost.languages = [];
+    options.push('--languages=all');
+  }
+  const names = Object.values(lost).flat();
+  return names.length ? [`--add=${names}`, ...options] : options;
 }

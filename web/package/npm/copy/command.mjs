@@ -3,13 +3,14 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArguments } from './arguments.mjs';
-import { choose, difference } from './choices.mjs';
+import { choose, difference, optionsToRestore } from './choices.mjs';
 import { findEarlierCopy } from './earlier.mjs';
 import { planCopy } from './plan.mjs';
 import { RECORD } from './record.mjs';
 import { report } from './report.mjs';
 import { chosenSims, readContents, selectFiles } from './select.mjs';
 import { describeSite } from './site.mjs';
+import { isNewer, VERSION } from './version.mjs';
 import { readWording } from './wording-file.mjs';
 import { applyWording } from './wording.mjs';
 import { backupFolderFor, saveFiles, writeCopy } from './write.mjs';
@@ -27,6 +28,7 @@ Copies sims to FOLDER/sims, and prints an iframe for each. FOLDER has your site'
   --add=NAME,NAME     adds sims, languages, "lessons", "answers" or "offline", and keeps the rest
   --remove=NAME,NAME  removes any of those, and keeps the rest
   --keep-edits        leaves the lessons that you edited in place, from now until --no-keep-edits
+  --downgrade         replaces a copy from a newer release, which is otherwise an error
   --dry-run           says what would change, and changes nothing in FOLDER
 
 Without options, it upgrades an earlier copy, or copies everything if there is none. --sims starts over, so it removes
@@ -41,6 +43,7 @@ saves the file in .microsims-backup, outside FOLDER. It also applies your FOLDER
  * @property {import('./record.mjs').Copy} [earlier]
  * @property {string[]} added  the sims, languages and extras that the earlier copy lacks
  * @property {string[]} removed  the ones that only the earlier copy has
+ * @property {string[]} undo  the options that bring those back
  * @property {import('./wording-file.mjs').Section[]} sections  the author's wording
  * @property {boolean} isDryRun
  * @property {string[]} warnings
@@ -55,6 +58,10 @@ export function readRequest(args, known) {
   const { folder, isDryRun } = options;
   const site = describeSite(folder);
   const earlier = findEarlierCopy(join(folder, 'sims'), known, site);
+  if (earlier?.version && isNewer(earlier.version, VERSION) && !options.mayDowngrade)
+    throw new Error(
+      `${join(folder, 'sims')} is from version ${earlier.version}, which is newer than this one (${VERSION}). Update your package or clone, or add --downgrade`,
+    );
   const startsOver = !earlier || options.sims.length > 0;
   const choices = {
     ...choose(options, earlier?.choices, known),
@@ -76,7 +83,8 @@ export function readRequest(args, known) {
   const before = earlier?.choices ?? choices;
   const added = difference(choices, before, known);
   const removed = difference(before, choices, known);
-  return { folder, site, choices, earlier, added, removed, sections, isDryRun, warnings };
+  const undo = optionsToRestore(before, choices, known);
+  return { folder, site, choices, earlier, added, removed, undo, sections, isDryRun, warnings };
 }
 
 /**

@@ -2,10 +2,13 @@
 
 import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { optionsFor } from './choices.mjs';
+import { isLesson, looksUnedited } from './lessons.mjs';
 import { hashesOf, hashOf } from './record.mjs';
 
 /**
  * @typedef {import('./record.mjs').Copy} Copy
+ * @typedef {{ earlier?: Copy, choices: Copy['choices'] }} Request
  * @typedef {Map<string, Buffer | string>} Files
  *
  * @typedef {object} Plan  Paths are relative to the sims folder.
@@ -17,18 +20,15 @@ import { hashesOf, hashOf } from './record.mjs';
  * @property {Record<string, string | undefined>} hashes  for the new record
  */
 
-/** @param {string} path */
-export const isLesson = (path) =>
-  /^[^/]+\/(index\.md|metadata\.json|(index|answers|students|sheet|lab)(\.[\w-]+)?\.html)$/.test(path);
-
 /** The folders that lead to a path: ['a', 'a/b'] for "a/b/c". @param {string} path */
 export const parentFolders = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 
 /**
  * Throws if the copy would overwrite a file that no earlier copy wrote.
- * @type {(target: string, files: Files, request: { earlier?: Copy, choices: Copy['choices'] }) => Plan}
+ * @type {(target: string, files: Files, request: Request) => Plan}
  */
-export function planCopy(target, files, { earlier, choices }) {
+export function planCopy(target, files, request) {
+  const { earlier, choices } = request;
   const hashes = hashesOf(files);
   const ours = new Set(earlier?.files);
   /** @param {string} path */
@@ -37,7 +37,7 @@ export function planCopy(target, files, { earlier, choices }) {
   const stat = (path) => statSync(join(target, path), { throwIfNoEntry: false });
   // In this order, a file is reported before the paths below it are looked up.
   for (const folder of new Set(['', ...[...files.keys()].flatMap(parentFolders)]))
-    if (exists(folder) && !stat(folder)?.isDirectory()) throw clashError(target, [folder]);
+    if (exists(folder) && !stat(folder)?.isDirectory()) throw clashError(target, [folder], files, request);
   const present = new Map(
     [...new Set([...ours, ...files.keys()])]
       .filter((path) => stat(path)?.isFile())
@@ -48,7 +48,7 @@ export function planCopy(target, files, { earlier, choices }) {
   const differs = (path) => presentHashes[path] !== hashes[path];
   const outdated = [...ours].filter((path) => present.has(path) && differs(path));
   const clashes = [...files.keys()].filter((path) => exists(path) && differs(path) && !outdated.includes(path));
-  if (clashes.length) throw clashError(target, clashes);
+  if (clashes.length) throw clashError(target, clashes, files, request);
 
   if (!earlier) {
     const writes = new Map([...files].filter(([path]) => differs(path)));
@@ -57,7 +57,9 @@ export function planCopy(target, files, { earlier, choices }) {
 
   /** @param {string} path  an outdated file */
   const contentOf = (path) => /** @type {Buffer} */ (present.get(path));
-  const states = Object.fromEntries(outdated.map((path) => [path, stateOf(path, contentOf(path), earlier)]));
+  const states = Object.fromEntries(
+    outdated.map((path) => [path, stateOf(path, contentOf(path), files.get(path), earlier)]),
+  );
   /** @param {string} path */
   const mayBeEdited = (path) => ['edited', 'unknown'].includes(states[path]);
   const kept = outdated.filter((path) => choices.keepEdits && isLesson(path) && files.has(path) && mayBeEdited(path));
@@ -74,39 +76,33 @@ export function planCopy(target, files, { earlier, choices }) {
     writes,
     removals: leaving.filter((path) => !files.has(path)),
     edited: leaving.filter((path) => states[path] === 'edited'),
-    unverified: leaving.filter((path) => ['unknown', 'original text'].includes(states[path])),
+    unverified: leaving.filter((path) => ['unknown', 'looks unedited'].includes(states[path])),
     kept,
     hashes,
   };
 }
 
-/** @type {(target: string, paths: string[]) => Error} */
-function clashError(target, paths) {
+/** @type {(target: string, paths: string[], files: Files, request: Request) => Error} */
+function clashError(target, paths, files, { earlier, choices }) {
   const others = paths.length > 1 ? ` and ${paths.length - 1} more` : '';
-  return new Error(
-    `the copy would overwrite what it didn't write: ${join(target, paths[0])}${others}. Rename what is yours, or leave that sim out with --remove`,
-  );
+  const message = `the copy would overwrite what it didn't write: ${join(target, paths[0])}${others}. Rename what is yours`;
+  const sims = [...files.keys()].filter((path) => path.endsWith('/main.html')).map(posix.dirname);
+  const folders = [...new Set(paths.map((path) => path.split('/')[0]))];
+  const canLeaveOut = folders.length < sims.length && folders.every((folder) => sims.includes(folder));
+  if (!canLeaveOut) return new Error(message);
+  // A first copy has nothing to remove a sim from, unless the command also says what to copy.
+  const options = [...(earlier ? [] : optionsFor(choices)), `--remove=${folders}`];
+  return new Error(`${message}, or leave out ${folders.join(' and ')} by adding ${options.join(' ')}`);
 }
 
-/** The lessonTextHash() of each lesson in 0.8.0, whose records have no hashes. */
-const LESSONS_OF_0_8 = readFileSync(new URL('lessons-0.8.0.txt', import.meta.url), 'utf8').split(/\s+/);
-
-/** Hashes a lesson of 0.8.0 without the parts that depend on the build or the copy's choices. @param {string} lesson */
-export const lessonTextHash = (lesson) =>
-  hashOf(
-    lesson
-      .replaceAll('\r\n', '\n')
-      .replace(/^(?:#.*\n\n)?.*<a href="answers\.html#.*\n\n/gm, '')
-      .replace(/<head>[\s\S]*?<\/head>|<nav class="(top|neighbors)".*?<\/nav>|<a [^>]*>|<\/a>/g, '')
-      .replace(/<details class="languages".*?<\/details>|<picture>[\s\S]*?<\/picture>\s*/g, '')
-      .replace(/https?:\/\/\S*?\/sims\//g, ''),
-  ).slice(0, 8);
-
-/** @type {(path: string, content: Buffer, earlier: Copy) => 'original' | 'original text' | 'edited' | 'unknown'} */
-function stateOf(path, content, { hashes, isInferred }) {
+/**
+ * @type {(path: string, content: Buffer, successor: Buffer | string | undefined, earlier: Copy) =>
+ *   'original' | 'looks unedited' | 'edited' | 'unknown'}
+ */
+function stateOf(path, content, successor, { hashes, isInferred }) {
   if (path in hashes) return hashes[path].includes(hashOf(content)) ? 'original' : 'edited';
   if (!isLesson(path)) return 'unknown';
-  if (LESSONS_OF_0_8.includes(lessonTextHash(`${content}`))) return 'original text';
+  if (looksUnedited(content, successor)) return 'looks unedited';
   return isInferred ? 'unknown' : 'edited';
 }
 

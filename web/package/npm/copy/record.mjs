@@ -4,9 +4,11 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../../../common/decode.mjs';
 import { EXTRAS } from './select.mjs';
+import { isNewer, VERSION } from './version.mjs';
 
 /**
  * @typedef {object} Copy
+ * @property {string} [version]  the release that wrote it. A record from 0.9.0 or earlier has none.
  * @property {import('./select.mjs').Choices} choices
  * @property {string[]} files
  * @property {Record<string, string>} hashes  The hash of each file as the command wrote it. During a run, it has the old
@@ -30,20 +32,32 @@ export const hashesOf = (files) => Object.fromEntries([...files].map(([path, con
 export function recordOf(choices, hashes) {
   const files = Object.keys(hashes).sort();
   const sorted = Object.fromEntries(files.map((path) => [path, hashes[path]]));
-  return `${JSON.stringify({ choices, files, hashes: sorted }, null, 1)}\n`;
+  return `${JSON.stringify({ version: VERSION, choices, files, hashes: sorted }, null, 1)}\n`;
 }
 
 /** @type {(file: string, known: import('./arguments.mjs').Known) => Copy} */
 export function readRecord(file, known) {
   try {
-    const { choices, files, hashes = {} } = JSON.parse(decodeText(readFileSync(file)).text) ?? {};
-    checkList('sims', choices?.sims, (name) => ['all', 'specified', ...known.sims].includes(name));
-    checkList('languages', choices.languages, (tag) => ['all', ...known.languages].includes(tag));
-    checkList('extras', choices.extras, (extra) => EXTRAS.includes(extra));
+    const { version, choices, files, hashes = {} } = JSON.parse(decodeText(readFileSync(file)).text) ?? {};
+    if (version !== undefined && !/^\d+\.\d+\.\d+/.test(version))
+      throw new Error(`${JSON.stringify(version)} can't be its version`);
+    const isFromNewerRelease = version && isNewer(version, VERSION);
+    const allowed = {
+      sims: ['all', 'specified', ...known.sims],
+      languages: ['all', ...known.languages],
+      extras: EXTRAS,
+    };
+    for (const [kind, names] of Object.entries(allowed)) {
+      /** @param {string} name */
+      const isKnown = (name) => names.includes(name);
+      // A newer release may have sims or languages that this one lacks.
+      checkList(kind, choices?.[kind], (name) => isFromNewerRelease || isKnown(name));
+      choices[kind] = choices[kind].filter(isKnown);
+    }
     checkList('files', files, (path) => !path.split(/[/\\]/).some((part) => /^\.{0,2}$/.test(part)));
     checkList('hashes', hashes && Object.values(hashes), () => true);
-    if (!choices.sims.length) throw new Error('it lists no sims');
-    return { choices, files, hashes };
+    if (!choices.sims.length && !isFromNewerRelease) throw new Error('it lists no sims');
+    return { version, choices, files, hashes };
   } catch (error) {
     throw new Error(
       `${file} is damaged (${error.message}). Restore or delete it, and try again. Without it, the command goes by the sims that are there, and saves every file that it changes`,

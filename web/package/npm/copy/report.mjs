@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { isLesson } from './plan.mjs';
+import { optionsFor } from './choices.mjs';
+import { isLesson } from './lessons.mjs';
 import { WORDING } from './wording-file.mjs';
 
 /**
@@ -33,6 +34,7 @@ export function report(request, outcome) {
     summary(request, outcome),
     ...changedChoices(request),
     ...savedFiles(request, outcome),
+    ...lessonsTakenForOurs(request, outcome),
     ...keptLessons(request, outcome),
     ...wordingNotes(outcome),
     ...request.warnings,
@@ -48,9 +50,7 @@ function iframes({ site, isDryRun }, { sims }) {
 /** @type {(request: Request, outcome: Outcome) => string} */
 function summary({ choices, isDryRun }, { target, files, plan }) {
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0);
-  const options = [`--sims=${choices.sims}`];
-  if (choices.languages.length) options.push(`--languages=${choices.languages}`);
-  options.push(...choices.extras.map((extra) => `--${extra}`));
+  const options = optionsFor(choices);
   if (choices.keepEdits) options.push('--keep-edits');
   const contents = `${files.size + 1} files, ${(bytes / 1e6).toFixed(1)} MB (${options.join(' ')})`;
   if (!isDryRun) return `The sims are in ${target}: ${contents}.`;
@@ -59,12 +59,12 @@ ${target} would have ${contents}.`;
 }
 
 /** @type {(request: Request) => string[]} */
-function changedChoices({ added, removed, isDryRun }) {
+function changedChoices({ added, removed, undo, isDryRun }) {
   const paragraphs = [];
   if (added.length) paragraphs.push(`${isDryRun ? 'Would add' : 'Added'}: ${added.join(', ')}`);
   if (!removed.length) return paragraphs;
   if (isDryRun) return [...paragraphs, `Would remove: ${removed.join(', ')}`];
-  return [...paragraphs, `Removed: ${removed.join(', ')}\nTo undo that, run the command with only --add=${removed}`];
+  return [...paragraphs, `Removed: ${removed.join(', ')}\nTo undo that, run the command with only ${undo.join(' ')}`];
 }
 
 /** @type {(request: Request, outcome: Outcome) => string[]} */
@@ -93,7 +93,20 @@ function savedFiles({ isDryRun }, { target, backup, plan: { edited, unverified, 
 }
 
 /** @type {(request: Request, outcome: Outcome) => string[]} */
-function keptLessons({ isDryRun }, { target, plan: { kept, removals } }) {
+function lessonsTakenForOurs({ choices, isDryRun }, { target, plan: { unverified, writes } }) {
+  const lessons = unverified.filter((path) => isLesson(path) && writes.has(path));
+  if (!choices.keepEdits || !lessons.length) return [];
+  const lines = [...new Set(lessons.map(posix.dirname))].map((id) => {
+    const names = lessons.filter((path) => posix.dirname(path) === id).map((path) => posix.basename(path));
+    return `${join(target, id)}: ${names.join(', ')}`;
+  });
+  return [
+    `${isDryRun ? 'Would replace' : 'Replaced'} these lessons, which look unedited. If you changed only a page's <head>, pictures or navigation, copy it back from the backup:${indented(lines)}`,
+  ];
+}
+
+/** @type {(request: Request, outcome: Outcome) => string[]} */
+function keptLessons({ earlier, isDryRun }, { target, plan: { kept, removals } }) {
   if (!kept.length) return [];
   const lines = kept.map((path) => {
     const file = join(target, path);
@@ -103,7 +116,12 @@ function keptLessons({ isDryRun }, { target, plan: { kept, removals } }) {
       .filter((url) => lesson.includes(`href="${url}`));
     return deadLinks.length ? `${file} (remove its dead links: ${deadLinks.join(', ')})` : file;
   });
-  return [`${isDryRun ? 'Would keep' : 'Kept'} your version of these lessons:${indented(lines)}`];
+  const verb = isDryRun ? 'Would keep' : 'Kept';
+  if (earlier?.isInferred)
+    return [
+      `${verb} these lessons, which match no release since 0.8.0. If you didn't edit one, delete it and run the command again:${indented(lines)}`,
+    ];
+  return [`${verb} your version of these lessons:${indented(lines)}`];
 }
 
 /** @type {(outcome: Outcome) => string[]} */

@@ -1,13 +1,14 @@
 // Builds the files that one copy of the sims needs. They go to build/copy/, because tools/serve may be showing dist/.
+// tools/copy holds the build's lock meanwhile.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { put, root, text } from '../generator/common/files.mjs';
-import { publicUrl } from '../generator/common/public-url.mjs';
-import { LANGUAGES, SIM_IDS } from '../generator/i18n/tables.mjs';
-import { hashOf, readFiles } from '../generator/images/source-hashes.mjs';
-import { chosenSims } from './npm/copy/select.mjs';
+import { put, root, text } from '../web/generator/common/files.mjs';
+import { publicUrl } from '../web/generator/common/public-url.mjs';
+import { LANGUAGES, SIM_IDS } from '../web/generator/i18n/tables.mjs';
+import { hashOf, readFiles } from '../web/generator/images/source-hashes.mjs';
+import { chosenSims } from '../web/package/npm/copy/select.mjs';
 
 const DIST = 'build/copy/dist';
 /** Holds the hash of the inputs, but only while DIST is complete. */
@@ -26,7 +27,7 @@ const SOURCES = [
 
 /**
  * Returns the sims folder to copy from. Throws if the build fails.
- * @param {import('./npm/copy/select.mjs').Choices} choices
+ * @param {import('../web/package/npm/copy/select.mjs').Choices} choices
  */
 export function buildForCopy(choices) {
   const ids = chosenSims({ sims: SIM_IDS.map((id) => ({ id })) }, choices).map(({ id }) => id);
@@ -47,7 +48,7 @@ export function buildForCopy(choices) {
   return join(root, DIST, 'sims');
 }
 
-/** @type {(choices: import('./npm/copy/select.mjs').Choices) => import('../generator/site/pages.mjs').CopyPlan} */
+/** @type {(choices: import('../web/package/npm/copy/select.mjs').Choices) => import('../web/generator/site/pages.mjs').CopyPlan} */
 export function copyPlan({ languages, extras }) {
   const tags = new Set(['en', ...(languages.includes('all') ? Object.keys(LANGUAGES) : languages)]);
   for (const tag of tags) tags.add(LANGUAGES[tag].fallback ?? 'en');

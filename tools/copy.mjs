@@ -1,8 +1,8 @@
 // The `copy` command in a clone. It checks its arguments before it spends minutes on a build. Called by tools/copy.
 
-import { englishTable, LANGUAGES, SIM_IDS } from '../generator/i18n/tables.mjs';
+import { englishTable, LANGUAGES, SIM_IDS } from '../web/generator/i18n/tables.mjs';
 import { buildForCopy } from './build-for-copy.mjs';
-import { copy, readRequest } from './npm/copy/command.mjs';
+import { copy, readRequest } from '../web/package/npm/copy/command.mjs';
 
 try {
   const titles = Object.fromEntries(SIM_IDS.map((id) => [id, englishTable(id).title]));

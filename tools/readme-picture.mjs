@@ -1,6 +1,6 @@
 // Takes the README's screenshot of the five specified sims, each in the iframe that a book gives it:
 //
-//   tools/build && node docs/specified.mjs
+//   tools/build && node tools/readme-picture.mjs
 
 import { chromium } from '@playwright/test';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ const GAP = 24;
 const MOVES = {
   'consistent-hash-ring': { 'add-node': 10 },
   'quorum-calculator': { 'simulate-write': 2, 'simulate-read': 2 },
-  'replication-topology-comparison': { 'simulate-write': 10 },
+  'replication-topology-comparison': { 'test-conflicts': 10 },
   'split-brain-scenario': { partition: 30 },
   'gossip-protocol-spread': { start: 30 },
 };

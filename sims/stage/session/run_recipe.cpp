@@ -1,0 +1,94 @@
+#include "stage/session/run_recipe.hpp"
+
+namespace microsims {
+namespace {
+
+bool is_replaying_setting(const Sim& sim, std::string_view id) {
+  return is_listed(id, sim.settings.replay_moves);
+}
+
+// Empty if nobody has chosen a value for the control.
+std::string last_chosen_value(const RunRecipe& run, std::string_view id) {
+  std::string text{run.settings.value_of(id).value_or("")};
+  for (const TimedCommand& move : run.moves) {
+    if (move.command.id == id && move.command.value) text = text_of(*move.command.value);
+  }
+  return text;
+}
+
+// An idle model's clock stands still, so the log doesn't show that the learner waited. Without the extra
+// wait, moves that followed each other would overlap under a slower setting.
+void run_both_until(Milliseconds at, Model& original, Model& replayed) {
+  constexpr Milliseconds longest_wait = 30s;
+  replayed.run(original.run(at - original.now()));
+  if (at > 0ms && !original.moving()) replayed.run(longest_wait);
+  // A link can have idle time.
+  const Milliseconds idle = at - original.now();
+  original.wait(idle);
+  replayed.wait(idle);
+}
+
+// Under other settings, the same message may have another number. Returns 0 if it isn't in flight.
+MessageNumber counterpart_of(const Message& wanted, const Model& replayed) {
+  MessageNumber found = 0;
+  for (const Message& message : replayed.record().messages()) {
+    const bool is_alike = message.is_in_flight() && message.kind == wanted.kind &&
+                          message.from == wanted.from && message.to == wanted.to;
+    if (is_alike && (found == 0 || message.number == wanted.number)) found = message.number;
+  }
+  return found;
+}
+
+}  // namespace
+
+// What the learner does in the scene, or answers to a prompt, belongs to the run instead.
+bool survives_reset(const Sim& sim, const Control& control) {
+  if (sim.settings.effect_of(control.id)) return true;
+  if (control.kind == ControlKind::button || control.prompt) return false;
+  return control.place == ControlPlace::explore && !is_listed(control.id, sim.unlisted);
+}
+
+void carry_settings(const Sim& sim, const RunRecipe& run, const Model& model, Carry which,
+                    InitialSettings& next) {
+  next.disabled.clear();
+  for (const Control& control : model.controls().all()) {
+    if (!survives_reset(sim, control)) continue;
+    if (!control.is_enabled() && sim.settings.effect_of(control.id))
+      append(next.disabled, {control.id, ","});
+    if (which == Carry::replaying_settings && !is_replaying_setting(sim, control.id)) continue;
+    // One setting can adjust another, so the model knows best. But a disabled one may show a stand-in.
+    const std::string text =
+        control.is_enabled() ? text_of(control.value()) : last_chosen_value(run, control.id);
+    if (!text.empty()) next.set(control.id, text);
+  }
+}
+
+SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, RunRecipe& replay) {
+  const auto before = sim.make_model(original.settings.seed);
+  const auto after = sim.make_model(replay.settings.seed);
+  (void)original.settings.apply_to(*before);
+  (void)replay.settings.apply_to(*after);
+  SkippedMoves skipped;
+  for (const TimedCommand& move : original.moves) {
+    run_both_until(move.at, *before, *after);
+    // A script may have changed such a setting midway. The replay has one value throughout.
+    if (!is_replaying_setting(sim, move.command.id)) {
+      Command command = move.command;
+      if (fault_of(command.id))
+        command.value = phrase({"m", counterpart_of(targeted_message(*before, command), *after)});
+      after->run(time_until_enabled(*after, command.id).value_or(0ms));
+      if (!validate_command(*after, command)) {
+        apply_command(*after, command);
+        replay.moves.push_back({after->now(), std::move(command), move.gesture});
+      } else if (skipped.count++ == 0) {
+        skipped.first = history_label(*before, move.command);
+      }
+    }
+    apply_command(*before, move.command);
+  }
+  run_both_until(original.end, *before, *after);
+  replay.end = after->now();
+  return skipped;
+}
+
+}  // namespace microsims

@@ -1,0 +1,51 @@
+// The status line must answer the last move, and be true after unusual ones.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../status_after.hpp"
+#include "clocks_and_order/texts.hpp"
+
+namespace microsims::clocks_and_order_status {
+namespace {
+
+namespace texts = clocks_and_order_texts;
+using play::HasSentence;
+
+std::string after(std::string_view script) {
+  return play::status_after("clocks-and-order", script);
+}
+
+}  // namespace
+
+TEST_CASE("Clocks: TrueTime is said to postpone the next editor's save", "[clocks-and-order]") {
+  CHECK_THAT(after("stamp=truetime save-1 ... save-2 ..."), HasSentence(texts::postponed));
+  CHECK_THAT(after("stamp=truetime save-1 ... save-2 ... send-1-2 ..."),
+             HasSentence(texts::postponed));
+  CHECK_THAT(after("stamp=truetime save-1 ... save-2 ... send-2-1 ... send-2-3 ..."),
+             HasSentence(texts::postponed));
+}
+
+TEST_CASE("Clocks: each save and message is answered", "[clocks-and-order]") {
+  CHECK_THAT(after("save-1 ... save-2 ..."), HasSentence(texts::has_saved));
+  CHECK_THAT(after("save-1 ... send-1-3 ..."), HasSentence(texts::message_arrived));
+  CHECK_THAT(after("save-1 ... send-1-3 ... send-3-1 ..."), HasSentence(texts::nothing_new));
+}
+
+TEST_CASE("Clocks: only the write that replaces siblings is said to", "[clocks-and-order]") {
+  CHECK_THAT(after("stamp=vector save-1 ... save-2 ... send-1-2 ... save-2 ... save-2 ..."),
+             !HasSentence(texts::merged));
+}
+
+TEST_CASE("Clocks: a lead that a hybrid clock inherited isn't reported as skew",
+          "[clocks-and-order]") {
+  CHECK_THAT(
+      after("stamp=hybrid skew=100 save-1 ... send-1-2 ... save-1 ... save-2 ... send-1-2 ..."),
+      HasSentence(texts::kept_earlier));
+}
+
+TEST_CASE("Clocks: with vectors, a write wins because it saw the other", "[clocks-and-order]") {
+  CHECK_THAT(after("stamp=vector save-1 ... send-1-2 ... save-2 ..."),
+             HasSentence(texts::kept_successor));
+}
+
+}  // namespace microsims::clocks_and_order_status

@@ -1,0 +1,38 @@
+// The status line must answer the last move, and be true after unusual ones.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../figure_play.hpp"
+#include "../status_after.hpp"
+#include "isolation_levels/texts.hpp"
+
+namespace microsims::isolation_levels_status {
+namespace {
+
+namespace texts = isolation_levels_texts;
+using play::HasSentence;
+
+std::string after(std::string_view script) {
+  return play::status_after("isolation-levels", script);
+}
+
+}  // namespace
+
+TEST_CASE("Isolation Levels: a commit reports the write that was waiting for it",
+          "[isolation-levels]") {
+  CHECK_THAT(after("step-1 step-2 step-1 step-2 step-1"),
+             HasSentence(texts::event_committed) && HasSentence(texts::event_wrote));
+}
+
+TEST_CASE("Isolation Levels: the level is PostgreSQL's, and its abort is no anomaly",
+          "[isolation-levels]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{"isolation-levels", "?level=repeatable-read", size};
+    CHECK(figure.shows(fill(texts::level_of_postgresql, {{"level", texts::repeatable_read}})));
+    figure.use("step-1,step-2,step-1,step-2,step-1");
+    CHECK(figure.shows(texts::tile_aborted));
+    CHECK(figure.shows(texts::verdict_fine));
+  }
+}
+
+}  // namespace microsims::isolation_levels_status

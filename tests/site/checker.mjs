@@ -1,0 +1,29 @@
+// The results page's checker under Node.
+
+import { readFileSync } from 'node:fs';
+import { load, newEngine } from './play.mjs';
+
+const { readHandIns } = await load('web/site/check/read.ts');
+const { judge } = await load('web/site/check/judge.ts');
+
+export const engine = await newEngine();
+
+const page = readFileSync('dist/sims/shared/results.html', 'utf8');
+export const [lessons, phrases] = ['outlines', 'phrases'].map((id) =>
+  JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(page)[1]),
+);
+
+/** @param {string} text */
+export const read = (text) => readHandIns(text, phrases, lessons);
+
+const outcomes = new Map();
+
+/** @param {object} replay */
+function judgeOnce(replay) {
+  const key = JSON.stringify(replay);
+  if (!outcomes.has(key)) outcomes.set(key, judge(engine, replay));
+  return outcomes.get(key);
+}
+
+/** @type {(work: { puzzles: { outcome?: string, replay?: object }[] }) => string[]} */
+export const outcomesOf = ({ puzzles }) => puzzles.map(({ outcome, replay }) => outcome ?? judgeOnce(replay));

@@ -1,0 +1,230 @@
+// Whatever happens to a hand-in on its way, its result is either right or flagged. SEEDS=5000 tries more combinations.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { completeTable } from '../../web/generator/i18n/tables.mjs';
+import { lessons, outcomesOf, read } from './checker.mjs';
+import { EXPORTS, MANGLERS, recorded, wrap } from './mail.mjs';
+import { load } from './play.mjs';
+
+const words = { all: {}, tables: {}, problems: [] };
+Object.assign(globalThis, {
+  window: globalThis,
+  microsimWords: words,
+  document: { documentElement: { lang: 'en', dataset: {} } },
+});
+const { writeHandIn } = await load('web/page/results/hand-in.ts');
+const { resultOf } = await load('web/page/results/report.ts');
+const { writeCode } = await load('web/page/results/code.ts');
+const { statusOf } = await load('web/site/check/outcome.ts');
+
+const SEEDS = Number(process.env.SEEDS ?? 300);
+const HANDLING = Object.entries({ ...MANGLERS, ...EXPORTS });
+
+/** Hands in the same work again, with today's writer. */
+function withCode({ name, date, works }, tag = 'en') {
+  Object.assign(words.all, completeTable('shared', tag));
+  const results = works.map(({ lesson, puzzles, answers }) =>
+    resultOf(lesson, `https://school.example/sims/${lesson.id}/main.html`, {
+      finished: [],
+      answers: answers.filter(({ answer }) => answer),
+      solved: puzzles
+        .filter(({ replay }) => replay)
+        .map(({ title, wasShown, replay: { link } }) => ({ id: link.task, title, wasShown, replay: link.query })),
+    }),
+  );
+  return writeHandIn(results, name, date);
+}
+
+// The students' answers differ, and two leave out a puzzle, so that getting another's work shows.
+const students = [];
+for (const [i, tag] of ['en', 'de', 'es', 'zh'].entries()) {
+  const [released] = await read(recorded(tag));
+  const [current] = await read(recorded(tag));
+  const puzzle = current.works[0].puzzles[i - 1];
+  if (puzzle) Object.assign(puzzle, { replay: undefined, outcome: 'not_listed' });
+  const text = withCode(current, tag);
+  students.push({
+    coded: { truth: current, text },
+    codeLost: { truth: current, text: text.split('MSHANDIN')[0] },
+    released: { truth: released, text: recorded(tag) },
+  });
+}
+const ada = students[0].coded;
+const [adasText, adasCode] = ada.text.split(/(?=MSHANDIN)/);
+
+const statusesOf = ({ works, source }) =>
+  works
+    .flatMap((work) => outcomesOf(work).map((outcome, i) => `${work.puzzles[i].title}: ${statusOf(outcome, source)}`))
+    .sort();
+const answersOf = ({ works }) => works.flatMap(({ answers }) => answers.map(({ answer }) => answer));
+const gradeOf = (handIn) => ({ name: handIn.name, statuses: statusesOf(handIn), answers: answersOf(handIn) });
+const problemsIn = async (text) => (await read(text)).map(({ problem }) => problem);
+
+/** Returns a function that picks an item. @param {number} seed */
+function picker(seed) {
+  let state = Math.imul(seed, 0x9e3779b1);
+  return (items) => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return items[Math.floor((state / 2 ** 32) * items.length)];
+  };
+}
+
+test('a recorded code of version 01 still opens', async () => {
+  const [handIn] = await read(readFileSync('tests/site/hand-in-code-01.txt', 'utf8'));
+  assert.deepEqual([handIn.source, gradeOf(handIn)], ['code', gradeOf(ada.truth)]);
+});
+
+test('no mail program or export changes a result, or gets a hand-in with a code flagged', async () => {
+  for (const [how, handle] of HANDLING) {
+    const handIns = await read(students.map(({ coded }) => handle(coded.text)).join(''));
+    assert.deepEqual(
+      { [how]: handIns.map((each) => [each.source, each.problem, gradeOf(each)]) },
+      { [how]: students.map(({ coded }) => ['code', undefined, gradeOf(coded.truth)]) },
+    );
+  }
+});
+
+test("a whole course's code is less than half as long as its text, and is enough by itself", async () => {
+  const [truth] = await read(recorded('every-puzzle'));
+  const [text, code] = withCode(truth).split(/(?=MSHANDIN)/);
+  assert.ok(code.length < text.length / 2, `${code.length} of ${text.length}`);
+  assert.deepEqual((await read(code))[0].works, truth.works);
+});
+
+test('a hand-in that lost its code is graded from its text', async () => {
+  const handIns = await read(students.map(({ codeLost }) => codeLost.text).join('') + ada.text);
+  assert.deepEqual(
+    handIns.map(gradeOf),
+    [...students, students[0]].map(({ coded }) => gradeOf(coded.truth)),
+  );
+});
+
+test("no lesson's questions get an intact hand-in flagged, with or without its code", async () => {
+  for (const lesson of lessons) {
+    const page = readFileSync(`dist/sims/${lesson.id}/students.html`, 'utf8');
+    const answers = page
+      .match(/(?<=data-question=")[^"]*/g)
+      .map((question) => ({ question: question.replaceAll('&gt;', '>'), answer: 'W + R > N.\n1. First: a majority' }));
+    const text = withCode({ ...ada.truth, works: [{ lesson, puzzles: [], answers }] });
+    assert.deepEqual(
+      [lesson.id, ...(await problemsIn(text + text.split('MSHANDIN')[0]))],
+      [lesson.id, undefined, undefined],
+    );
+  }
+});
+
+test('an edit after copying is pointed out, and changes no result', async () => {
+  const edits = [
+    ['seven', 'nine'],
+    ['N=50', 'N=5'],
+    ['- a list', '- a list, and more'],
+    ['\n\nThese', '\nMy answer to 4\n\nThese'],
+  ];
+  for (const [before, after] of edits) {
+    const [handIn, ...others] = await read(ada.text.replace(before, after));
+    assert.deepEqual([handIn.problem, gradeOf(handIn), others], ['edited', gradeOf(ada.truth), []]);
+    assert.ok(handIn.text.includes(after));
+  }
+});
+
+test('a code with a wrong or missing character, or without an end, is damaged', async () => {
+  const code = adasCode.replaceAll('\n', '');
+  // The checksum doesn't cover gzip's header, which has nothing of the student's.
+  for (let i = 30; i < code.length - 8; i += 149) {
+    const replaced = ['', '8', code[i] === 'A' ? 'Z' : 'A'].map(
+      (digit) => code.slice(0, i) + digit + code.slice(i + 1),
+    );
+    for (const damaged of [...replaced, code.slice(0, i), code.slice(i)])
+      assert.deepEqual({ [i]: await problemsIn(adasText + damaged + ada.text) }, { [i]: ['damaged_code', undefined] });
+  }
+});
+
+test('a code that is too new, too large or of the wrong shape is not read', async () => {
+  const codeWith = (fields) => writeCode({ name: '', date: '', sims: [], passages: [], ...fields });
+  assert.deepEqual(await problemsIn(ada.text.replace('MSHANDIN01', 'MSHANDIN02')), ['newer_code']);
+  assert.deepEqual(await problemsIn(codeWith({ name: 'a'.repeat(1_000_000) }) + ada.text), ['large_code', undefined]);
+  assert.equal((await problemsIn(codeWith({ name: 'a'.repeat(990_000) }).repeat(11))).indexOf('large_code'), 10);
+  for (const fields of [{ name: 1 }, { sims: {} }, { sims: [null] }])
+    assert.deepEqual(await problemsIn(codeWith(fields)), ['damaged_code']);
+});
+
+test('a claim in an intact code still has to pass its replay', async () => {
+  const [forged] = await read(recorded('en').replace('n=7@', 'n=5@').replace('task=resize', 'task=future'));
+  const [{ works, source }] = await read(withCode(forged));
+  assert.deepEqual(
+    outcomesOf(works[0])
+      .slice(0, 2)
+      .map((each) => statusOf(each, source)),
+    ['unsolved', 'unchecked'],
+  );
+});
+
+/** @type {(text: string, pattern: RegExp, pick: Function) => string} */
+function withoutOne(text, pattern, pick) {
+  const match = pick([...text.matchAll(pattern)]);
+  return text.slice(0, match.index) + text.slice(match.index + match[0].length);
+}
+
+/** Nothing counts the lines of an answer, so without a code their loss can't be noticed, and isn't among these. */
+const LOSSES = Object.entries({
+  'the heading': (text) => text.replace(/.*/, ''),
+  'the heading and the totals': (text) => text.replace(/.*\n\n.*/, ''),
+  'the last line': (text) => text.replace(/.+\s*$/, ''),
+  'the end': (text, pick) => text.slice(0, text.length * pick([0.3, 0.5, 0.7, 0.9])),
+  'a line': (text, pick) => withoutOne(text, /^(?!>).*\n/gm, pick),
+  'a line break': (text, pick) => withoutOne(text, /\n+/g, pick),
+  'a move': (text, pick) => withoutOne(text, /,[\w=-]+@[\d.]+/g, pick),
+  'a line of a link': (text, pick) => withoutOne(wrap(text, 72), /^\S*[&@]\S*\n/gm, pick),
+});
+
+test('a code survives combinations of mail programs and exports', async () => {
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const pick = picker(seed);
+    const { text, truth } = pick(students).coded;
+    const steps = [MANGLERS, MANGLERS, EXPORTS].map((kind) => pick(Object.entries(kind)));
+    const handIns = await read(steps.reduce((result, [, handle]) => handle(result), text));
+    const how = `seed ${seed}: ${steps.map(([name]) => name).join(', ')}`;
+    assert.deepEqual(
+      { [how]: handIns.filter(({ source }) => source === 'code').map(gradeOf) },
+      { [how]: [gradeOf(truth)] },
+    );
+  }
+});
+
+test("in a class's damaged hand-ins, every result is right or flagged, and nobody goes missing", async (t) => {
+  const lettersOf = (text) => text.replace(/[^\p{L}\p{N}]/gu, '');
+  const counts = { code: 0, text: 0, fragments: 0 };
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const pick = picker(seed);
+    const sent = students.map((student) => {
+      const [kind, { text, truth }] = pick(Object.entries(student));
+      const steps = [pick(LOSSES), pick(HANDLING), pick(HANDLING)].filter(() => pick([true, false]));
+      const how = `seed ${seed}, ${truth.name}, ${kind}: ${steps.map(([name]) => name).join(', ')}`;
+      return { truth, how, text: steps.reduce((result, [, damage]) => damage(result, pick), text) };
+    });
+    const handIns = await read(sent.map(({ text }) => text).join(pick(['', '\n', '\n\n'])));
+    const missing = new Set(sent);
+    for (const handIn of handIns) {
+      counts[handIn.source]++;
+      if (handIn.source === 'fragments') continue;
+      const sender = sent.find(({ truth }) => lettersOf(truth.name) === lettersOf(handIn.name));
+      assert.ok(sender, `nobody is called "${handIn.name}": ${sent.map(({ how }) => how).join('; ')}`);
+      missing.delete(sender);
+      const { truth, how } = sender;
+      const expected = statusesOf(truth);
+      const isFlagged = (status) => handIn.source === 'text' && /: (by_hand|damaged)$/.test(status);
+      const statuses = statusesOf(handIn).map((status, i) => (isFlagged(status) ? expected[i] : status));
+      assert.deepEqual(
+        [how, statuses, answersOf(handIn).map(lettersOf)],
+        [how, expected, answersOf(truth).map(lettersOf)],
+      );
+    }
+    const flagged = handIns.flatMap(({ problem, text }) => (problem ? text : [])).join();
+    for (const { truth, how, text } of missing)
+      assert.ok(text.includes(truth.name) ? flagged.includes(truth.name) : flagged, how);
+  }
+  t.diagnostic(JSON.stringify(counts));
+  assert.ok(counts.code > SEEDS && counts.text > SEEDS / 2, 'flagging everything is no solution');
+});

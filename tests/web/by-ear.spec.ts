@@ -1,0 +1,152 @@
+// Where the focus goes, and what is spoken on the way. tests/golden/announcements has each figure's exact words.
+
+import { expect, test, type Page } from './shared-tab';
+import { advance, button, commands, openPlain, openStory, settle, storyAction, target } from './sim';
+import { plain } from '../sentence.mjs';
+import quorum from '../../sims/quorum_calculator/texts.json';
+import controls from '../../web/controls/texts.json';
+import split from '../../sims/split_brain_scenario/texts.json';
+
+const RING = '/sims/consistent-hash-ring/main.html';
+
+const heading = (page: Page) => page.locator('.card h2');
+const control = (page: Page, id: string) => page.locator(`.controls [data-id="${id}"] button`);
+
+async function finishAnimation(page: Page): Promise<void> {
+  await advance(page, 60);
+  await settle(page);
+}
+
+test('Enter twice never answers a question unheard, and a result does not repeat the instruction', async ({ page }) => {
+  await openStory(page, '?task=shrink');
+  const spoken = page.locator('#narration');
+  await storyAction(page).press('Enter');
+  await expect(heading(page)).toBeFocused();
+  await expect(spoken).not.toBeEmpty();
+  expect(await spoken.textContent()).not.toContain(plain(quorum.shrink_task));
+  await finishAnimation(page);
+  await page.keyboard.press('Tab');
+  await expect(storyAction(page)).toBeFocused();
+
+  for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
+  await expect(heading(page)).toBeFocused();
+  await expect(page.locator('.story')).toHaveAttribute('data-state', 'predict');
+  await expect(spoken).toContainText((await page.locator('#sentence .question').textContent())!);
+  await page.keyboard.press('Tab');
+  await expect(storyAction(page).first()).toBeFocused();
+  await expect(page.getByRole('status')).toHaveCount(0);
+});
+
+test('a question is spoken, and Tab visits its answers and then goes on from where it was', async ({ page }) => {
+  await openPlain(page, '', '/sims/split-brain-scenario/main.html');
+  await control(page, 'partition').press('Enter');
+  await expect(control(page, 'partition')).toBeDisabled();
+  await expect(control(page, 'partition'), 'a successful press sounds like a refusal').toHaveAccessibleDescription('');
+  await finishAnimation(page);
+  await control(page, 'heal').press('Enter');
+  await finishAnimation(page);
+  await expect(control(page, 'partition')).toHaveAccessibleDescription(/./);
+  await expect(page.locator('#news')).toContainText(split.which_wins);
+  for (const answer of ['resolve-lww', 'resolve-manual']) {
+    await page.keyboard.press('Tab');
+    await expect(target(page, answer)).toBeFocused();
+  }
+  await page.keyboard.press('Tab');
+  await expect(page.locator('.controls [data-id=heal] + .control :focus')).toHaveCount(1);
+
+  await target(page, 'resolve-manual').press('Enter');
+  await expect(target(page, 'manual-balance+')).toBeFocused();
+  await target(page, 'resolve-lww').press('Enter');
+  await expect(heading(page)).toBeFocused();
+});
+
+test('a tour can be followed to its invitation with Tab and Enter, and each offer is spoken', async ({ page }) => {
+  await openPlain(page);
+  const [link, spoken] = [page.locator('.idea'), page.locator('#news')];
+  await button(page, quorum.simulate_write).press('Enter');
+  await finishAnimation(page);
+  do {
+    await expect(spoken).toContainText((await link.textContent())!);
+    await page.keyboard.press('Tab');
+    await expect(link).toBeFocused();
+    await page.keyboard.press('Enter');
+    await finishAnimation(page);
+    await expect(heading(page)).toBeFocused();
+  } while (await link.count());
+  await expect(spoken).toContainText((await page.locator('#sentence .question').textContent())!);
+  await page.keyboard.press('Tab');
+  await expect(page.locator('[data-invited]')).toBeFocused();
+
+  const crash = await page.evaluateHandle(() => document.activeElement!);
+  await page.keyboard.press('Enter');
+  await expect.poll(() => crash.evaluate(({ isConnected }) => isConnected), 'Restart is a new button').toBe(false);
+  await expect(page.locator('[data-target]:focus')).toHaveCount(1);
+});
+
+test('a used-up target hands the focus to no other, and Tab or an arrow key reaches the next', async ({ page }) => {
+  await openStory(page);
+  await target(page, 'deliver-1').focus();
+  for (const key of ['Tab', 'ArrowDown']) {
+    const before = await commands(page);
+    await page.keyboard.press('Enter');
+    await finishAnimation(page);
+    await expect(page.locator('.targets')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await settle(page);
+    expect(await commands(page)).toBe(before + 1);
+    await page.keyboard.press(key);
+    await expect(page.locator('[data-target^=deliver]:focus')).toBeEnabled();
+  }
+});
+
+test('after a write, Tab reaches a read that was disabled while the write ran', async ({ page }) => {
+  await openStory(page, '?task=failed');
+  await storyAction(page).nth(1).press('Enter');
+  await target(page, 'simulate-write').press('Enter');
+  await expect(page.locator('.targets')).toBeFocused();
+  await finishAnimation(page);
+  await page.keyboard.press('Tab');
+  await expect(page.locator('[data-target^=ask]:focus')).toBeEnabled();
+});
+
+test('Tab reaches each row and node that the scorecard names, and Shift+Tab finds the scene', async ({ page }) => {
+  await openPlain(page, '', '/sims/replication-topology-comparison/main.html');
+  await control(page, 'simulate-write').focus();
+  for (const next of ['test-latency', 'test-reads', 'test-conflicts', 'node-1', 'test-geography']) {
+    await page.keyboard.press('Enter');
+    await expect(page.locator('#sentence .question')).toBeHidden();
+    await finishAnimation(page);
+    await page.keyboard.press('Tab');
+    await expect(target(page, next)).toBeFocused();
+  }
+  await page.keyboard.press('Enter');
+  await finishAnimation(page);
+  await page.evaluate(() => document.body.appendChild(document.createElement('button')).focus());
+  const inScene = page.locator('[data-target]:focus');
+  for (let left = 5; left > 0 && !(await inScene.count()); --left) await page.keyboard.press('Shift+Tab');
+  await expect(target(page, 'test-geography')).toBeFocused();
+});
+
+test('Shift+Tab retraces the way through an offered link', async ({ page }) => {
+  await openPlain(page, '', RING);
+  const [add, link, remove] = [control(page, 'add-node'), page.locator('.idea'), control(page, 'remove-node')];
+  await add.press('Enter');
+  await finishAnimation(page);
+  for (const [key, stop] of [
+    ['Tab', link],
+    ['Tab', remove],
+    ['Shift+Tab', link],
+    ['Shift+Tab', add],
+    ['Tab', link],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(stop).toBeFocused();
+  }
+});
+
+test('an object to drag says which keys move it', async ({ page }) => {
+  await openPlain(page, '?seed=1&do=add-node@0,vnodes=50@5,vnodes=1@5&at=5', RING);
+  await expect(target(page, 'place-7')).toHaveAccessibleDescription(controls.how_to_move);
+  await target(page, 'place-7').press('Enter');
+  await expect(page.locator('[data-kind=spot]:focus')).toHaveCount(1);
+});

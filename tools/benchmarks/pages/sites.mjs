@@ -1,0 +1,61 @@
+// Serves a build or the p5.js ports, each with a chapter page that embeds the five specified sims.
+
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { basename, dirname, extname, join } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
+import { text } from '../../../web/generator/common/files.mjs';
+import { SPECIFIED } from '../../../web/package/npm/copy/select.mjs';
+
+/** @typedef {{ url: string, isP5: boolean }} Site */
+
+/** Stands for the ports, in place of a build's folder. */
+export const P5 = 'p5.js';
+const PORTS = 'tools/benchmarks/pages/p5';
+
+/** @type {Record<string, string>} */
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
+
+const iframes = SPECIFIED.map(
+  (id) => `<iframe src="sims/${id}/main.html" width="100%" height="642" frameborder="0"></iframe>`,
+);
+/** @type {Record<string, string>} */
+const PAGES = {
+  // The gaps stand for a chapter's text, and leave only the first sim in view.
+  '/chapter.html': `<!doctype html><style>iframe { margin-bottom: 300px }</style>${iframes.join('')}`,
+  '/other.html': '<!doctype html><p>Another page</p><canvas></canvas>',
+};
+
+/** @type {(folder: string, path: string) => Buffer | string} */
+function contentOf(folder, path) {
+  if (path in PAGES) return PAGES[path];
+  if (folder !== P5) return readFileSync(join(folder, path));
+  if (path === '/p5.min.js') return text('build/bench/peers/node_modules/p5/lib/p5.min.js');
+  return text(`${PORTS}/${basename(path)}`).replaceAll('{{id}}', basename(dirname(path)));
+}
+
+/**
+ * Compresses each file on its first request, and lets the browser cache everything but pages.
+ * @type {(folder: string) => Promise<Site>}
+ */
+export async function serve(folder) {
+  const compressed = new Map();
+  const server = createServer(({ url = '/' }, response) => {
+    const { pathname } = new URL(url, 'http://host');
+    try {
+      if (!compressed.has(pathname)) compressed.set(pathname, brotliCompressSync(contentOf(folder, pathname)));
+      response.writeHead(200, {
+        'Content-Type': TYPES[extname(pathname)] ?? 'application/octet-stream',
+        'Content-Encoding': 'br',
+        'Cache-Control': pathname.endsWith('.html') ? 'no-cache' : 'max-age=31536000, immutable',
+      });
+      response.end(compressed.get(pathname));
+    } catch {
+      response.writeHead(404).end();
+    }
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return { url: `http://127.0.0.1:${port}`, isP5: folder === P5 };
+}
