@@ -85,7 +85,10 @@ void draw_panel(Board& board, const QuorumCalculator& model, const CalculatorPla
     draw_quorums(board, model, cut_left(top, plan.bars_width), true);
     cut_left(top, 0.7f * board.em());
     draw_sum(board, model, cut_top(top, 0.42f * top.height));
-    draw_note(board, inside(top, Side::left, 0), caption_of_bars(model), Align::left, top.width);
+    // A third line would cover the fault tolerances, and the bars make the same point.
+    const std::string caption = caption_of_bars(model);
+    if (board.measure(caption, {.width = top.width, .is_bold = false}).y < 3 * board.em())
+      draw_note(board, inside(top, Side::left, 0), caption, Align::left, top.width);
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
