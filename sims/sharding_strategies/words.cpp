@@ -136,6 +136,22 @@ std::string ShardingStrategies::rule(int side) const {
               {{"key", texts::key_names[static_cast<int>(scheme.column())]}, {"shards", shards()}});
 }
 
+namespace {
+
+// Enough letters of a name to tell it from the start of every other range, and at least two.
+std::string distinct_prefix(const std::string& name, const std::vector<NodeId>& owners) {
+  std::size_t letters = 2;
+  for (std::uint32_t key = 0; key < owners.size(); ++key) {
+    if (key > 0 && owners[key] == owners[key - 1]) continue;
+    const std::string start = Users::text(Column::name, key);
+    if (start == name) continue;
+    while (letters < name.size() && start.starts_with(name.substr(0, letters))) ++letters;
+  }
+  return name.substr(0, letters);
+}
+
+}  // namespace
+
 std::string ShardingStrategies::contents(int shard, int side, bool brief) const {
   const auto id = static_cast<NodeId>(shard);
   if (shard > shards()) return texts::is_leaving;
@@ -158,7 +174,7 @@ std::string ShardingStrategies::contents(int shard, int side, bool brief) const 
       const auto text = [&](auto place) {
         std::string value =
             Users::text(scheme.key, static_cast<std::uint32_t>(place - owners.begin()));
-        if (brief && scheme.key == Column::name) return value.substr(0, 2);
+        if (brief && scheme.key == Column::name) return distinct_prefix(value, owners);
         if (scheme.key != Column::signup) return value;
         return brief ? value.substr(0, value.rfind('-')) : value.substr(value.find('-') + 1);
       };

@@ -11,6 +11,15 @@
 using namespace microsims;
 namespace texts = sharding_strategies_texts;
 
+TEST_CASE("Sharding Strategies: no two ranges of names share a label", "[sharding-strategies]") {
+  play::Figure figure{"sharding-strategies", "?shard-key=name"};
+  figure.use("add-shard");
+  figure.settle();
+  const auto& model = play::model_of<ShardingStrategies>(figure.session());
+  for (int shard = 1; shard < 5; ++shard)
+    CHECK(model.contents(shard, 1, true) != model.contents(5, 1, true));
+}
+
 TEST_CASE("Sharding Strategies: the things to try work in order", "[sharding-strategies]") {
   play::Figure figure{"sharding-strategies"};
   figure.use("add-shard");
