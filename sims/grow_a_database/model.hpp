@@ -188,6 +188,8 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   const Named& most_urgent_miss() const;
   Advice advice() const;
   std::string while_measuring() const;
+  /// Whether the latest remedy trimmed other work while scans overload the server.
+  bool remedy_left_scans() const;
   StatusLine off_target_status() const;
   StatusLine on_target_status() const;
 

@@ -90,6 +90,15 @@ std::string GrowADatabase::while_measuring() const {
                        : fill(texts::watch, {{"requests", demand_.requests}});
 }
 
+bool GrowADatabase::remedy_left_scans() const {
+  if (!has_tried_remedy_ || event_ || setup_.index || load_.busy() <= 1) return false;
+  const bool is_tuning =
+      remedy_ == Remedy::cache || remedy_ == Remedy::pool || remedy_ == Remedy::column;
+  const double searches = load_.shares[static_cast<std::size_t>(Work::search)];
+  return is_tuning && is_in_use(setup_, remedy_) &&
+         searches >= *std::max_element(load_.shares.begin(), load_.shares.end());
+}
+
 StatusLine GrowADatabase::off_target_status() const {
   const std::string symptom = event_        ? event_words()
                               : is_rising() ? texts::not_for_long
@@ -108,6 +117,8 @@ StatusLine GrowADatabase::off_target_status() const {
   } else if (is_over_budget && (!event_ || has_tried_remedy_)) {
     detail = fill(texts::budget_is, {{"cost", hourly_cost_text(present_.gauges.cost_per_hour)},
                                      {"budget", hourly_cost_text(budget())}});
+  } else if (remedy_left_scans()) {
+    detail = fill(texts::still_scans, {{"share", percent_text(load_.busy(), 0)}});
   }
   const std::string words = two_sentences(now.head, detail);
   const bool explains_incident = event_ && has_seen_event_ && has_random_events_;

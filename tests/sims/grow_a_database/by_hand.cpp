@@ -11,6 +11,15 @@
 using namespace microsims;
 namespace texts = grow_a_database_texts;
 
+TEST_CASE("Grow a Database: the status says why a cache falls short", "[grow-a-database]") {
+  play::Figure figure{"grow-a-database"};
+  for (const char* chip : {"grow", "grow", "toggle-cache"}) {
+    figure.tap(chip);
+    figure.settle();
+  }
+  CHECK_THAT(figure.said(), play::HasSentence{texts::still_scans});
+}
+
 TEST_CASE("Grow a Database: the things to try work in order, and so does an incident",
           "[grow-a-database]") {
   play::Figure figure{"grow-a-database"};
