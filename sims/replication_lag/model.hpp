@@ -177,6 +177,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   std::string status_without_write() const;
   std::string status_before_ack(const distributed::replication::WriteRecord& own) const;
   std::string status_after_loss(const distributed::replication::WriteRecord& own) const;
+  bool page_predates_earlier_ack(const distributed::replication::WriteRecord& own) const;
   std::string status_after_write(const distributed::replication::WriteRecord& own) const;
   std::string status_after_read(const distributed::replication::WriteRecord& own) const;
   /// Whether a read sent now would return a stale page within 10 ms.

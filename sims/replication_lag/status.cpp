@@ -185,10 +185,23 @@ std::string ReplicationLag::status_before_ack(const WriteRecord& own) const {
               {{"count", acks_needed()}});
 }
 
+// A replay in a slower mode keeps the time of a read, which may now come before the acknowledgment.
+bool ReplicationLag::page_predates_earlier_ack(const WriteRecord& own) const {
+  if (loaded_ == 0) return false;
+  const ReplicaSet::Outcome outcome = protocol_.outcome(protocol_.cluster().reads()[loaded_ - 1]);
+  if (!outcome.early || outcome.stale || outcome.sent == own.number) return false;
+  const WriteRecord& earlier = protocol_.cluster().writes()[outcome.sent - 1];
+  return !earlier.lost && earlier.acknowledged_at != never;
+}
+
 std::string ReplicationLag::status_after_loss(const WriteRecord& own) const {
   if (!is_lost(own))
     return joined(as_sentence(texts::write_returned), as_sentence(texts::returned_because));
-  if (!own.confirmed) return texts::lost_untold;
+  if (!own.confirmed) {
+    if (page_predates_earlier_ack(own))
+      return joined(texts::lost_untold, texts::earlier_read_too_soon);
+    return texts::lost_untold;
+  }
   // A replica may have been down for the failover, or may have got the old leader's log after it.
   const SingleLeader& cluster = protocol_.cluster();
   for (NodeId node = 1; node < nodes; ++node) {

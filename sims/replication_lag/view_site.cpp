@@ -122,7 +122,9 @@ struct SiteScene {
     if (own ? own->lost || model.survived_failover(*own) || model.never_reached_leader(*own)
             : !model.shows_visitors())
       return;
-    if (own && own->confirmed) return draw_request(leader, true, texts::phone_saved, Color::good);
+    if (own && own->acknowledged_at != never)
+      return draw_request(leader, true, texts::phone_saved, Color::good);
+    if (own && own->confirmed) return draw_request(leader, true, texts::group_write, Color::write);
     draw_request(leader, false, texts::group_write, Color::write);
   }
 

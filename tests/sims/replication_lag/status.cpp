@@ -20,6 +20,29 @@ std::string after(std::string_view script) {
 
 }  // namespace
 
+TEST_CASE("Replication Lag: nothing says Saved before the phone does", "[replication-lag]") {
+  play::Figure figure{"replication-lag"};
+  figure.use("write");
+  for (int i = 0; i < 50; ++i) {
+    figure.wait(0.1);
+    if (figure.shows(texts::phone_saving)) CHECK_FALSE(figure.shows(texts::phone_saved));
+  }
+}
+
+TEST_CASE("Replication Lag: a loss also explains an earlier missing comment", "[replication-lag]") {
+  play::Figure figure{"replication-lag", "?mode=synchronous"};
+  figure.use("write,read-3");
+  figure.settle();
+  figure.use("write");
+  const auto is_logged = [&] {
+    return play::model_of<ReplicationLag>(figure.session()).set().last_own()->had(0);
+  };
+  for (int i = 0; i < 50 && !is_logged(); ++i) figure.wait(0.1);
+  figure.use("crash-leader");
+  figure.settle();
+  CHECK_THAT(figure.said(), HasSentence(texts::earlier_read_too_soon));
+}
+
 TEST_CASE("Replication Lag: a new leader doesn't answer a request that it never got",
           "[replication-lag]") {
   for (const char* mode : {"?mode=synchronous", "?mode=semi-synchronous&acks=3"}) {
