@@ -79,6 +79,7 @@ std::string ConsistencyLevels::describe_rest() const {
       return fill(t::hides_reply, {{"node", node + 1}});
   }
   if (cut_ && !moving() && !waits_for_delivery()) return t::unreachable;
+  if (cut_ && !answered_client_ && move_news_ == t::is_cut.view()) return t::heal_cue;
   const StoreCall& last = protocol_.calls().back();
   const bool has_just_replied = answered_client_ && last.kind == Operation::write && last.key == 1;
   Text news = cut_ && answered_client_ ? t::is_cut : t::some_lack_it;

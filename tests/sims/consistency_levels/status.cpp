@@ -58,4 +58,10 @@ TEST_CASE("Consistency Levels: Ben isn't said to have ignored a post that doesn'
   CHECK_THAT(after("reply-to-post ..."), HasSentence(texts::replied_first));
 }
 
+TEST_CASE("Consistency Levels: a cut that strands an update says how to heal it",
+          "[consistency-levels]") {
+  CHECK_THAT(after("post ... read-a-3 ... cut=true"), HasSentence(texts::heal_cue));
+  CHECK_THAT(after("post ... cut=true cut=false ..."), !HasSentence(texts::heal_cue));
+}
+
 }  // namespace microsims::consistency_levels_status
