@@ -48,6 +48,8 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   /// How many rows that is true of. After the next write, the loss is old news and this returns 0.
   std::uint32_t newly_lost() const;
   bool is_repaired(NodeId node, RowId row) const;
+  /// Whether the latest command is a read that returns a deleted row.
+  bool is_reading_revived() const;
   bool is_healthy(NodeId node) const {
     return protocol_.up(node) && missed_writes(node) == 0 && !has_revived(node) &&
            newly_lost() == 0;

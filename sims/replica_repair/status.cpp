@@ -57,6 +57,9 @@ std::string ReplicaRepair::status_while_up() const {
                                                 : fill(texts::still_old, {{"count", differing}});
   }
   if (missed_writes(0) > 0) return about_hint(protocol_.hints().back());
+  if (mechanism_ == Mechanism::read_repair && !repairs_.empty() &&
+      newest_copy(repairs_.back().row).deleted)
+    return texts::tombstone_won;
   // In the order of Mechanism.
   const Text synced[] = {written_ ? texts::all_agree : texts::three_copies, texts::hint_helped,
                          texts::read_helped, texts::comparison_helped};
@@ -86,6 +89,10 @@ Text ReplicaRepair::status_after_read(RowId row) const {
   if (stale > 0 && !read_repair_) return texts::read_without_repair;
   const distributed::RowCopy found = protocol_.copy(newest.value_or(0), row);
   return found.deleted || found.version == 0 ? texts::read_deleted : texts::read_latest;
+}
+
+bool ReplicaRepair::is_reading_revived() const {
+  return read_row_ && status_after_read(*read_row_).view() == texts::read_revived.view();
 }
 
 bool ReplicaRepair::has_dropped_message() const {

@@ -21,7 +21,8 @@ using RowId = ReplicaRepair::RowId;
 using Kind = RowMessage::Kind;
 using Mechanism = ReplicaRepair::Mechanism;
 
-Color color_of(Kind kind) {
+Color color_of(const ReplicaRepair& album, Kind kind) {
+  if (kind == Kind::repair && album.is_reading_revived()) return Color::bad;
   // Indexed by Kind.
   constexpr Color colors[] = {Color::write, Color::write, Color::good, Color::read,
                               Color::read,  Color::good,  Color::peer, Color::peer};
@@ -78,7 +79,7 @@ struct AlbumScene : Shelves {
       if (message->fate != Delivery::arrived || !is_shown(message->from) || !is_shown(message->to))
         continue;
       draw_wire(board, route_of(message->from, message->to),
-                color_of(static_cast<Kind>(message->kind)), board.is_past(message->sent));
+                color_of(album, static_cast<Kind>(message->kind)), board.is_past(message->sent));
     }
   }
 
@@ -227,7 +228,7 @@ struct AlbumScene : Shelves {
     draw_traffic(board, [this](const Message& message) -> std::optional<Flight> {
       if (!is_shown(message.from) || !is_shown(message.to)) return std::nullopt;
       return Flight{route_of(message.from, message.to), album.label_of(message),
-                    color_of(static_cast<Kind>(message.kind))};
+                    color_of(album, static_cast<Kind>(message.kind))};
     });
   }
 };

@@ -24,7 +24,7 @@ std::string broken(const ReplicaRepair& sim) {
     has_newer_hint |= hint.copy.version > replicas.copy(0, hint.row).version;
   const std::string news = sim.status_line().news;
   for (const Text healed : {key::all_agree, key::has_spread, key::hint_helped, key::read_helped,
-                            key::comparison_helped}) {
+                            key::tombstone_won, key::comparison_helped}) {
     if (differ && says(news, healed)) return "replicas that differ are called in sync";
   }
   if (!differ &&

@@ -4,6 +4,7 @@
 
 #include "../figure_play.hpp"
 #include "../status_after.hpp"
+#include "replica_repair/model.hpp"
 #include "replica_repair/texts.hpp"
 
 namespace microsims::replica_repair_status {
@@ -75,6 +76,16 @@ TEST_CASE("Replica Repair: copying a stale or deleted photo isn't called a fix",
     CHECK_THAT(session.model().describe(),
                HasSentence(texts::repaired) && !HasSentence(texts::callout_read_repair));
   }
+}
+
+TEST_CASE("Replica Repair: read repair spreads a tombstone, or the photo once that is purged",
+          "[replica-repair]") {
+  CHECK_THAT(after("node-3-down=true days-later delete ... node-3-down=false read ..."),
+             HasSentence(texts::tombstone_won));
+  Session session{*find_sim("replica-repair"), 1};
+  session.play_freely();
+  play::moves(session, "node-3-down=true delete ... days-later node-3-down=false read ...");
+  CHECK(static_cast<const ReplicaRepair&>(session.model()).is_reading_revived());
 }
 
 }  // namespace microsims::replica_repair_status
