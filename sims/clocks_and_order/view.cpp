@@ -278,6 +278,8 @@ struct TracksScene {
         for (const Flush flush : {Flush::center, Flush::start, Flush::end}) {
           const Box box = board.box_at(
               beside(bounds_of(event), plan.track_sides[side], usual_gap, flush), size);
+          // The board's edge can push a long label back onto its event.
+          if (box.contains(position(event))) continue;
           if (board.is_free(box) && (may_cover || !covers_message(box))) return box.center();
         }
       }
@@ -292,7 +294,14 @@ struct TracksScene {
     for (std::size_t i = events.size(); i-- > 0;) {
       if (is_write(i) || !is_visible(i)) continue;
       const std::string stamp = model.timestamp(i);
-      if (const auto at = free_place_by(i, board.measure(stamp))) draw_note(board, *at, stamp);
+      const Point size = board.measure(stamp);
+      const auto at = free_place_by(i, size);
+      if (!at) continue;
+      const Box box = Box::around(*at, size.x, 0.86f * size.y);
+      // A hybrid timestamp is long enough to hide a whole arrow.
+      if (model.stamp() == Stamp::hybrid && covers_message(box)) continue;
+      board.box(box, 3, {board.theme().region});
+      draw_note(board, *at, stamp);
     }
   }
 
