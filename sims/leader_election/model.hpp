@@ -182,6 +182,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   std::string progress_without_leader() const;
   std::string candidate_status(NodeId candidate) const;
   std::string answer() const;
+  std::string link_news(int number) const;
   std::string finding() const;
   std::string describe_leader(NodeId leader) const;
   void begin(Situation situation);

@@ -119,9 +119,7 @@ StatusLine LeaderElection::cluster_status() const {
 [[gnu::noinline]] std::string LeaderElection::answer() const {
   if (const auto node = episode_.toggled_node)
     return with_node(protocol_.up(*node) ? texts::node_is_back : texts::node_crashed, *node);
-  if (const int number = episode_.toggled_link; number != 0)
-    return fill(is_cut(number) ? texts::link_is_cut : texts::link_is_healed,
-                {{"link", link_words(number)}});
+  if (episode_.toggled_link != 0) return link_news(episode_.toggled_link);
   if (episode_.healed && protocol_.is_whole()) return texts::all_healed;
   if (episode_.write == 0 || !discarded().empty()) return {};
   bool is_committed = false;
@@ -129,6 +127,15 @@ StatusLine LeaderElection::cluster_status() const {
     is_committed |= entry.write == episode_.write;
   return fill(is_committed ? texts::write_committed : texts::write_uncommitted,
               {{"write", episode_.write}});
+}
+
+// With several links cut, naming only the last would blame it for the whole partition.
+std::string LeaderElection::link_news(int number) const {
+  if (!is_cut(number)) return fill(texts::link_is_healed, {{"link", link_words(number)}});
+  int count = 0;
+  for (int each = 1; each <= links(); ++each) count += is_cut(each);
+  if (count > 1) return fill(texts::links_are_cut, {{"count", count}});
+  return fill(texts::link_is_cut, {{"link", link_words(number)}});
 }
 
 // Why a node leads, when the last move didn't change that.
