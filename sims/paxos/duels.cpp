@@ -20,9 +20,9 @@ const std::vector<double>& duels_decided(int max_backoff_ms, int jitter_ms) {
 }
 
 std::string duel_finding(const Paxos& model) {
-  return fill(
-      texts::duels_finding,
-      {{"with", percent_text(duels_decided(model.max_backoff(), model.jitter()).back(), 0)}});
+  return fill(texts::duels_finding,
+              {{"with", percent_text(duels_decided(model.max_backoff(), model.jitter()).back(), 0)},
+               {"count", duel_count}});
 }
 
 }  // namespace microsims::paxos_sim
