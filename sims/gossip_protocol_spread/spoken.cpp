@@ -59,7 +59,7 @@ std::optional<std::string> GossipProtocolSpread::response() const {
     return joined(rule(), fill(texts::loss_rule, {{"loss", loss_percent_}}));
   }
   if (!started_) return status();
-  if (ticking()) return rule();
+  if (ticking()) return joined(cluster_in_words(), rule());
   if (!is_between_rounds()) return "";
   if (is_over()) return joined(outcome(), curve_in_words());
   return spread_.round() == 0 ? status() : round_in_words();

@@ -152,9 +152,13 @@ double ReplicationTopologyComparison::trial_time_scale() const {
     if (status.control.empty() && !tested_rows_[static_cast<std::size_t>(kind)])
       status.control = trial_button(kind);
   }
+  const TrialSetup& setup = trial_->setup;
+  if (tested_rows_.all() && !setup.only && setup.position == SwitchPosition::first) {
+    status.control = texts::switch_of(setup.kind).id;
+    status.value = std::string{texts::switch_of(setup.kind).positions[1].id};
+  }
   // The rows and their switches look like buttons, but nothing shows that a node is one. These
   // two results agree with their ratings, which leaves the status line room to say so.
-  const TrialSetup& setup = trial_->setup;
   const bool has_room =
       setup.kind >= TrialKind::conflicts && setup.position == SwitchPosition::first;
   if (has_room && !has_tested_crash_) {

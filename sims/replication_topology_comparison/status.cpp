@@ -39,13 +39,14 @@ std::string news_of_crashes(const Clusters& clusters, std::size_t w) {
       fill(live < w ? texts::quorum_lost : texts::quorum_left, {{"w", w}, {"count", live}}));
 }
 
-// A row's finding refers to its ratings and its setup, so they are spoken while its test runs.
+// A row's finding refers to its ratings, its setup and the crashes, so they are spoken while its test runs.
 [[gnu::noinline]] std::string spoken_setup_of(const Trial& trial, const Record& record) {
-  if (last_command(record) != trial_button(trial.setup.kind)) return {};
+  std::string crashes = crashes_in_words(trial.setup.down);
+  if (last_command(record) != trial_button(trial.setup.kind)) return crashes;
   const auto& ratings = texts::scores[static_cast<std::size_t>(trial.setup.kind)].ratings;
   return joined(fill(texts::spoken_ratings,
                      {{"single", ratings[0]}, {"multi", ratings[1]}, {"leaderless", ratings[2]}}),
-                task_of(trial));
+                joined(task_of(trial), crashes));
 }
 
 }  // namespace
@@ -77,7 +78,10 @@ std::optional<std::string> ReplicationTopologyComparison::response() const {
         spoken_results_of(*trial_),
         fill(texts::spoken_next, {{"row", texts::scores[static_cast<std::size_t>(kind)].label}}));
   }
-  return spoken_results_of(*trial_);
+  const texts::RowSwitch& row = texts::switch_of(trial_->setup.kind);
+  if (status.invitation || status.control != row.id) return spoken_results_of(*trial_);
+  return joined(spoken_results_of(*trial_),
+                fill(texts::spoken_switch, {{"position", row.positions[1].label}}));
 }
 
 bool ReplicationTopologyComparison::is_healthy() const {

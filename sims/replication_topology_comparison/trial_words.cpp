@@ -172,6 +172,14 @@ std::string finding_of(const Trial& trial) {
                 finding_after_crash(trial));
 }
 
+std::string crashes_in_words(std::bitset<World::nodes> down) {
+  std::string text;
+  for (const NodeId node : World::all) {
+    if (down[node]) text = joined(text, fill(texts::is_down, {{"node", node_name(node)}}));
+  }
+  return text;
+}
+
 std::string spoken_results_of(const Trial& trial) {
   if (trial.setup.only || !trial.of(Topology::multi_leader).is_answered()) return finding_of(trial);
   const auto value = [&](Topology topology) { return result_of(trial, topology, never).value; };

@@ -30,6 +30,8 @@ TrialResult result_of(const Trial& trial, Topology topology, Time now);
 std::string task_of(const Trial& trial);
 /// The status line afterward: why the results differ, and why any of them contradicts its rating.
 std::string finding_of(const Trial& trial);
+/// Empty if no node is down.
+std::string crashes_in_words(std::bitset<World::nodes> down);
 /// The three results in one sentence, and then the finding.
 std::string spoken_results_of(const Trial& trial);
 

@@ -205,10 +205,7 @@ SceneSummary ReplicationTopologyComparison::summary() const {
     if (!moving()) summary.items.push_back(spoken_results_of(*trial_));
     if (!trial_->setup.only) summary.items.push_back(task_of(*trial_));
   }
-  std::string crashes;
-  for (const NodeId node : World::all) {
-    if (!is_up(node)) crashes = joined(crashes, fill(texts::is_down, {{"node", node_name(node)}}));
-  }
+  const std::string crashes = crashes_in_words(down_nodes());
   if (!crashes.empty()) summary.items.push_back(crashes);
   for (const Topology topology : all_topologies)
     summary.items.push_back(panel_summary(*this, topology));

@@ -125,7 +125,8 @@ TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-
   const auto session = play::open(*find_sim("gossip-protocol-spread"), "");
   const auto response = [&] { return session->model().response().value_or(""); };
   press(*session, "start");
-  CHECK(response() == fill(texts::tell, {{"count", 2}}));
+  CHECK(response() ==
+        fill(texts::group, {{"nodes", 12}, {"down", 4}}) + " " + fill(texts::tell, {{"count", 2}}));
   REQUIRE_FALSE(session->advance(60));
   const HasSentence curve{texts::curve_values_and_bend,
                           {{"values", "1, 3, 6, 10 and 11"}, {"round", 3}}};

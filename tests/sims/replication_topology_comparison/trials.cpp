@@ -277,7 +277,7 @@ TEST_CASE("All 256 results of the scorecard match a tally, and their sentences a
   CHECK(used.size() == claims_about(situations[0]).size());
 }
 
-TEST_CASE("A row's ratings and setup are spoken when it is chosen, but not for a rerun",
+TEST_CASE("A row's ratings and setup are spoken when it is chosen, and a rerun names the crashes",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim};
   figure.use("test-conflicts");
@@ -286,7 +286,21 @@ TEST_CASE("A row's ratings and setup are spoken when it is chosen, but not for a
   CHECK(heard.ends_with(texts::testing_conflicts.view()));
   figure.wait(play::long_enough);
   figure.use("node-1=false");
-  CHECK(comparison_in(figure).response().value_or("no response").empty());
+  CHECK(comparison_in(figure).response() == "Node 1 is down.");
+}
+
+TEST_CASE("After the last row, a listener is offered its switch once",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  const auto response_to = [&](const char* command) {
+    figure.use(command);
+    figure.wait(play::long_enough);
+    return comparison_in(figure).response().value_or("");
+  };
+  const play::HasSentence offer{texts::spoken_switch, {{"position", "Wait for 3"}}};
+  for (const char* row : {"test-geography", "test-conflicts", "test-reads"}) response_to(row);
+  CHECK(offer.match(response_to("test-latency")));
+  CHECK_FALSE(offer.match(response_to("leader-waits=yes")));
 }
 
 TEST_CASE("A trial's times are those of core's databases on the same links",
