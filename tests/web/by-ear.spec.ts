@@ -112,7 +112,7 @@ test('after a write, Tab reaches a read that was disabled while the write ran', 
 test('Tab reaches each row and node that the scorecard names, and Shift+Tab finds the scene', async ({ page }) => {
   await openPlain(page, '', '/sims/replication-topology-comparison/main.html');
   await control(page, 'simulate-write').focus();
-  for (const next of ['test-latency', 'test-reads', 'test-conflicts', 'node-1', 'test-geography']) {
+  for (const next of ['test-latency', 'test-reads', 'test-conflicts', 'node-1', 'test-geography', 'ben-in=new-york']) {
     await page.keyboard.press('Enter');
     await expect(page.locator('#sentence .question')).toBeHidden();
     await finishAnimation(page);
@@ -124,7 +124,36 @@ test('Tab reaches each row and node that the scorecard names, and Shift+Tab find
   await page.evaluate(() => document.body.appendChild(document.createElement('button')).focus());
   const inScene = page.locator('[data-target]:focus');
   for (let left = 5; left > 0 && !(await inScene.count()); --left) await page.keyboard.press('Shift+Tab');
-  await expect(target(page, 'test-geography')).toBeFocused();
+  await expect(target(page, 'ben-in=new-york')).toBeFocused();
+});
+
+for (const [view, open] of [
+  ['story', openStory],
+  ['figure', openPlain],
+] as const) {
+  test(`a ${view} speaks its opening when Tab first reaches it`, async ({ page }) => {
+    await open(page);
+    await expect(page.locator('#narration')).toBeEmpty();
+    await page.keyboard.press('Tab');
+    await expect(page.locator('#narration')).toContainText(
+      view === 'story' ? 'Deliver the new price' : 'will a read see it?',
+    );
+  });
+}
+
+test('the arrow keys visit only the places where a node that was picked up can go', async ({ page }) => {
+  await openPlain(page, '', RING);
+  await control(page, 'add-node').press('Enter');
+  await finishAnimation(page);
+  await page.locator('[data-kind=drag]:not([aria-disabled])').first().press('Enter');
+  const spots = page.locator('[data-kind=spot]');
+  await expect(spots.first()).toBeFocused();
+  for (const spot of [...(await spots.all()).slice(1), spots.first()]) {
+    await page.keyboard.press('ArrowRight');
+    await expect(spot).toBeFocused();
+  }
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-kind=drag]:focus')).toHaveCount(1);
 });
 
 test('Shift+Tab retraces the way through an offered link', async ({ page }) => {

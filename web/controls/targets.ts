@@ -162,11 +162,14 @@ export class Targets {
 
   private handleKey(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const buttons = this.targets.map(({ id }) => this.buttons.get(id)!);
+    // An object that was picked up needs a spot next, so the keys skip everything else.
+    const isPlacing = this.picked && (event.target as HTMLElement).dataset.kind === 'spot';
+    const targets = this.targets.filter(({ kind }) => !isPlacing || kind === 'spot');
+    const buttons = targets.map(({ id }) => this.buttons.get(id)!);
     const index = buttons.findIndex(({ tabIndex }) => tabIndex === 0);
     const step = ARROW_STEPS[event.key];
     const isVertical = event.key === 'ArrowDown' || event.key === 'ArrowUp';
-    const inColumn = isVertical ? nearestVertically(this.targets, this.targets[index]!, step!) : -1;
+    const inColumn = isVertical ? nearestVertically(targets, targets[index]!, step!) : -1;
     const next = inColumn >= 0 ? inColumn : step ? (index + step) % buttons.length : { Home: 0, End: -1 }[event.key];
     if (event.repeat && event.key === 'Enter') event.preventDefault(); // a held key would repeat or take back the move
     if (next === undefined) return;

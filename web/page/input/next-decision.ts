@@ -24,7 +24,9 @@ function decisionOf(page: Page, { kind, state, eyebrow, actions }: Narration): D
     return { name: '', selector: '.wanted :is(button, input, select), .page:not(.has-editor) .targets [tabindex="0"]' };
   if (page.invitesMove) return { name: page.words, selector: '[data-invited], .wanted input' };
   // A figure may name a target in place of a link, such as the next row of a scorecard.
-  if (page.isSpecified && !page.idea) return { name: page.control, selector: `[data-target="${page.control}"]` };
+  const { control, value } = page;
+  if (page.isSpecified && !page.idea)
+    return { name: control, selector: `[data-target="${control}"], [data-target="${control}=${value}"]` };
   return { name: page.idea, selector: '.idea' };
 }
 

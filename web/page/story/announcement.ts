@@ -15,9 +15,10 @@ function partsOf(narration: Narration): Part[] {
   return [sentence, question, guideQuestion, ...remark, hints?.shown.at(-1), offer];
 }
 
-export function announcement(narration: Narration, before: Narration): string {
+/** Without `before`, everything is news. */
+export function announcement(narration: Narration, before?: Narration): string {
   const parts = partsOf(narration);
-  const known = isSameStep(narration, before) ? partsOf(before) : [];
+  const known = before && isSameStep(narration, before) ? partsOf(before) : [];
   if (!known.length) parts.push(narration.budget?.text);
   return withoutMarkup(parts.filter((part) => part && !known.includes(part)).join(' '));
 }

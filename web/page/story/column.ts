@@ -46,6 +46,7 @@ export class Column {
   private recap?: RecapView;
   private narration: Narration | undefined;
   private hasNewSentence = false;
+  private owesOpening = true;
   private needsFit = false;
   private readonly waitingNews: string[] = [];
   private hadFocus = false;
@@ -98,6 +99,7 @@ export class Column {
     this.why.addEventListener('keydown', ({ key }) => key === 'Escape' && (this.why.open = false));
     for (const part of [this.why, this.words]) part.addEventListener('toggle', () => this.fit(), true);
     addEventListener('resize', () => this.fit());
+    addEventListener('keyup', ({ key }) => key === 'Tab' && setTimeout(() => this.announceOpening(), AFTER_FOCUS_MS));
   }
 
   /** Presses the card's button with this index. */
@@ -213,6 +215,7 @@ export class Column {
   private showSentence(narration: Narration, before: Narration | undefined): void {
     const { state, verdict, stars, sentence, question, note, latest, budget } = narration;
     const news = before && announcement(narration, before);
+    if (news) this.owesOpening = false;
     if (!narration.isAnnounced) this.liveRegion.replaceChildren();
     else if (news) this.announce(news);
     const content = JSON.stringify([state, verdict, stars, sentence, question, note, latest, budget]);
@@ -220,6 +223,12 @@ export class Column {
     this.sentence.replaceChildren(...sentenceMarkup(createElement, narration));
     this.hasNewSentence = true;
     this.pointAt(null);
+  }
+
+  /** Tab skips the first task or question, and a sim in a book mustn't speak before the reader gets to it. */
+  private announceOpening(): void {
+    if (this.owesOpening && this.narration) this.announce(announcement(this.narration));
+    this.owesOpening = false;
   }
 
   /** If the focus is about to move to the heading, the news waits, so that it is spoken second and isn't cut off. */
