@@ -148,8 +148,6 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .questions = questions,
      .tasks = leader_election_story,
      .moments = moments,
-     // With seed 1, cutting the leader off splits the vote twice, which is rare.
-     .default_seed = 6,
      .has_board = true,
      .shows = show(election_scene::Layout::with_logs),
      .things_to_try = things_to_try,

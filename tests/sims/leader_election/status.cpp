@@ -3,7 +3,6 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../status_after.hpp"
-#include "leader_election/model.hpp"
 #include "leader_election/texts.hpp"
 
 namespace microsims::leader_election_status {
@@ -56,19 +55,6 @@ TEST_CASE("Leader Election: a cut-off leader invites one write", "[leader-electi
 TEST_CASE("Leader Election: several cut links are counted", "[leader-election]") {
   CHECK_THAT(after("algorithm=bully cut-1-5=true cut-2-5=true cut-3-5=true cut-4-5=true ..."),
              HasSentence(key::links_are_cut, {{"count", 4}}) && !HasSentence(key::link_is_cut));
-}
-
-TEST_CASE("Leader Election: from a plain URL, one election replaces the leader",
-          "[leader-election]") {
-  for (const char* script :
-       {"node-2=false ...", "cut-1-2=true cut-2-3=true cut-2-4=true cut-2-5=true write ..."}) {
-    const auto session = play::open(*find_sim("leader-election"), "");
-    session->show_simulation();
-    play::moves(*session, script);
-    const auto& nodes = play::model_of<LeaderElection>(*session).nodes();
-    REQUIRE(nodes.leader());
-    CHECK(nodes.raft().term(nodes.leader().value_or(0)) == 2);
-  }
 }
 
 }  // namespace microsims::leader_election_status
