@@ -117,7 +117,9 @@ Time ReplicationTopologyComparison::next_event_time() const {
       track_message(is_sent ? Happening::sent : Happening::arrived, now, flight,
                     static_cast<std::uint8_t>(hop.kind));
     }
-    if (run.ended_at != now || !trial_->setup.includes(topology)) continue;
+    const bool is_timed = trial_->setup.is_timed() && run.is_answered();
+    if ((is_timed ? run.answered_at : run.ended_at) != now || !trial_->setup.includes(topology))
+      continue;
     record_.mark(at, MarkKind::settled, "tested",
                  labeled(title_of(topology), result_of(*trial_, topology, now).headline.in_full));
   }

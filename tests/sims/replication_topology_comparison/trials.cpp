@@ -289,6 +289,18 @@ TEST_CASE("A row's ratings and setup are spoken when it is chosen, and a rerun n
   CHECK(comparison_in(figure).response() == "Node 1 is down.");
 }
 
+TEST_CASE("The history lists a test's replies in the order of their arrival",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  figure.use("test-latency");
+  figure.wait(play::long_enough);
+  std::vector<std::string> replies;
+  for (const auto& mark : comparison_in(figure).record().marks()) {
+    if (mark.id == "tested") replies.push_back(mark.words.substr(0, mark.words.find(':')));
+  }
+  CHECK(replies == std::vector<std::string>{"Single-Leader", "Multi-Leader", "Leaderless"});
+}
+
 TEST_CASE("After the last row, a listener is offered its switch once",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim};
