@@ -141,17 +141,19 @@ for (const [view, open] of [
   });
 }
 
-test('the arrow keys visit only the places where a node that was picked up can go', async ({ page }) => {
+test('the arrow keys visit only a node that was picked up and the places where it can go', async ({ page }) => {
   await openPlain(page, '', RING);
   await control(page, 'add-node').press('Enter');
   await finishAnimation(page);
-  await page.locator('[data-kind=drag]:not([aria-disabled])').first().press('Enter');
+  const node = page.locator('[data-kind=drag]:not([aria-disabled])').first();
+  await node.press('Enter');
   const spots = page.locator('[data-kind=spot]');
   await expect(spots.first()).toBeFocused();
-  for (const spot of [...(await spots.all()).slice(1), spots.first()]) {
+  for (let left = (await spots.count()) + 1; left > 0; --left) {
     await page.keyboard.press('ArrowRight');
-    await expect(spot).toBeFocused();
+    await expect(spots.or(node).and(page.locator(':focus'))).toHaveCount(1);
   }
+  await expect(spots.first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-kind=drag]:focus')).toHaveCount(1);
 });

@@ -162,9 +162,11 @@ export class Targets {
 
   private handleKey(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    // An object that was picked up needs a spot next, so the keys skip everything else.
-    const isPlacing = this.picked && (event.target as HTMLElement).dataset.kind === 'spot';
-    const targets = this.targets.filter(({ kind }) => !isPlacing || kind === 'spot');
+    // An object that was picked up goes to a spot or back down, so the keys skip everything else.
+    const isChoice = ({ id, kind }: Target) => kind === 'spot' || id === this.picked;
+    const isPlacing =
+      this.picked && this.targets.some((each) => isChoice(each) && this.buttons.get(each.id) === event.target);
+    const targets = isPlacing ? this.targets.filter(isChoice) : this.targets;
     const buttons = targets.map(({ id }) => this.buttons.get(id)!);
     const index = buttons.findIndex(({ tabIndex }) => tabIndex === 0);
     const step = ARROW_STEPS[event.key];
