@@ -1,6 +1,7 @@
 import { expect, test, type Page } from './shared-tab';
 import { button, controls, FRAME, frames, LAG, middleOf, openHost, openSim, settle, state, tab, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
+import lag from '../../sims/replication_lag/texts.json';
 import stage from '../../sims/stage/texts.json';
 import controlTexts from '../../web/controls/texts.json';
 import manual from '../../web/page/help/manual.texts.json';
@@ -97,7 +98,7 @@ test('at a decisive moment the clock waits for a person who uses the keyboard, h
   await expect(page.locator('.waits')).toHaveText(stage.time_waits, { timeout: 30_000 });
   await settle(page);
   const [still, now] = [await frames(page), await page.evaluate(() => microsim.now)];
-  await expect(page.locator('#news')).toContainText(stage.press_play);
+  await expect(page.locator('#news')).toContainText(`${stage.time_waits}. ${lag.step_in}`);
   expect(await frames(page)).toBe(still);
   await tabTo(page, button(page, controlTexts.play));
   await page.keyboard.press('Space');
