@@ -160,7 +160,7 @@ test('in a page of another width everything is in its place at once, without an 
   await settle(page);
   const before = await frames(page);
   await resize(page, [640, 800]);
-  await settle(page, { realTime: true });
+  await settle(page);
   // The animation takes a quarter of a second: fifteen frames if nothing else uses the machine.
   expect((await frames(page)) - before).toBeLessThan(8);
 });

@@ -163,7 +163,7 @@ test('people who prefer less motion see the result of a change at once', async (
   await settle(page);
   const drawn = await frames(page);
   await page.evaluate(() => microsim.set('n', 7));
-  await settle(page, { realTime: true });
+  await settle(page);
   // Otherwise the nodes glide to their places, in fifteen frames or more.
   expect((await frames(page)) - drawn).toBeGreaterThan(0);
   expect((await frames(page)) - drawn).toBeLessThan(6);

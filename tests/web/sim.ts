@@ -196,34 +196,20 @@ export async function followStory(page: Page | Frame, turns = 50): Promise<void>
   for (let i = 0; i < turns && !(await page.evaluate(() => microsim.story().finished)); ++i) await takeTurn(page);
 }
 
-/** The most time that one frame can account for (sims/stage/window/stage.cpp). */
-const LONGEST_FRAME_MS = 100;
-
-/**
- * Waits until the page could have drawn twelve frames, in a fifth of a second, and drew none. While the scene moves, this
- * sets the sim's clock ahead, so that it takes a sixth of the frames. A test that counts frames must ask for `realTime`.
- */
-export async function settle(page: Page | Frame, { realTime = false } = {}): Promise<void> {
-  await page.evaluate(async (frameMs) => {
-    const clock: DateConstructor & { aheadMs?: number } = Date;
-    if (clock.aheadMs === undefined) {
-      const { now } = Date;
-      clock.aheadMs = 0;
-      clock.now = () => now() + clock.aheadMs!;
-    }
-    const end = clock.now() + 20_000;
-    for (let still = 0; still < 12; ++still) {
-      const [before, start] = [microsim.frames, clock.now()];
+/** Waits until the page could have drawn twelve frames, in a fifth of a second, and drew none. */
+export async function settle(page: Page | Frame): Promise<void> {
+  await page.evaluate(async () => {
+    const end = performance.now() + 20_000;
+    for (let still = 0, before = microsim.frames; still < 12; ++still) {
       await new Promise((next) => {
         requestAnimationFrame(next);
         setTimeout(next, 100); // a frame out of sight gets no others
       });
-      if (microsim.frames === before) continue;
-      still = 0;
-      clock.aheadMs += Math.max(0, start + frameMs - clock.now());
-      if (clock.now() > end) throw new Error('the sim does not come to rest');
+      if (microsim.frames !== before) still = 0;
+      before = microsim.frames;
+      if (performance.now() > end) throw new Error('the sim does not come to rest');
     }
-  }, realTime ? 0 : LONGEST_FRAME_MS);
+  });
 }
 
 /** The widget of a control that is not a part of the scene. */
