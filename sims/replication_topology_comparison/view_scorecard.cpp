@@ -83,10 +83,14 @@ void draw_score_row(Board& board, const PanelPlan& panels, TrialKind kind, const
   draw_note(board, line.left_middle(),
             board.fitting({score.label, ""}, button.right() - line.x, {.is_bold = false}),
             Align::left);
+  float free_from = row.x;  // a long rating pushes the next one aside
   for (const Topology topology : all_topologies) {
-    const Point start{third_of(row, topology, panels.gap).x + panels.margin, ratings.center().y};
-    board.text(right_of(box_around(start), 0), score.ratings[static_cast<std::size_t>(topology)],
-               {.align = Align::left});
+    const float column = third_of(row, topology, panels.gap).x + panels.margin;
+    const Point start{std::max(column, free_from), ratings.center().y};
+    const Box rating =
+        board.text(right_of(box_around(start), 0),
+                   score.ratings[static_cast<std::size_t>(topology)], {.align = Align::left});
+    free_from = rating.right() + em / 4;
   }
 }
 

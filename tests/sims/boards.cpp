@@ -21,8 +21,8 @@ namespace {
 // Each board at its own size, and at the smallest that a page gives it.
 constexpr ImVec2 board_sizes[] = {{1000, 560}, {600, 336}, {390, 410}, {335, 352}};
 
-// A figure's boards at their tallest, and as a book's column has them on a laptop and on a phone.
-constexpr ImVec2 figure_sizes[] = {{1000, 760}, {688, 490}, {390, 560}, {358, 450}};
+// A figure's boards at their tallest, as a book's column has them on a laptop and on a phone, and at their narrowest.
+constexpr ImVec2 figure_sizes[] = {{1000, 760}, {688, 490}, {390, 560}, {358, 450}, {320, 352}};
 
 // A scene without a board lays itself out, on pages from 320 to 1,400 px wide.
 constexpr ImVec2 free_sizes[] = {{296, 220}, {366, 290}, {560, 400}, {736, 270}, {1000, 545}};

@@ -44,7 +44,7 @@ DrawnFrame draw_frame(const Session& session, int width, int height) {
 std::vector<DrawnFrame> draw_every_frame(const Session& session) {
   constexpr int step = MICROSIMS_SANITIZED ? 125 : 25;
   std::vector<DrawnFrame> frames;
-  for (int width = 335; width <= 960; width += step) {
+  for (int width = 320; width <= 970; width += step) {
     for (int height = width < 600 ? 352 : 336; height <= 730; height += 2 * step)
       frames.push_back(draw_frame(session, width, height));
   }

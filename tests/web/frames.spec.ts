@@ -30,8 +30,9 @@ function sweep(specified: string[]): string[] {
     if (find('.words').scrollHeight > find('.words').clientHeight + 1 || sim.querySelector('.tight'))
       yield 'the status line overflows';
     const scene = boxOf(find('#canvas'));
-    if (Math.round(scene.width) < 335 || scene.height < (scene.width < 595 ? 352 : 336))
-      yield 'the scene’s text is under 12 px';
+    if (Math.round(scene.width) < 320 || scene.height < (scene.width < 595 ? 352 : 336))
+      yield 'the scene is too small for its text';
+    if (Math.round(scene.width) > width) yield 'the scene is cut off';
     for (const id of specified) {
       if (!sim.querySelector(`.controls > [data-id="${id}"]`)?.checkVisibility({ visibilityProperty: true }))
         yield `${id} is missing`;

@@ -68,9 +68,9 @@ for (const id of SIMS) {
   });
 }
 
-test('at 320 px a board keeps its smallest size, and only the board scrolls sideways', async ({ page }) => {
+test("at 320 px a story's board keeps its smallest size, and only the board scrolls sideways", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await openSim(page);
+  await openSim(page, '?story=1');
   await settle(page);
   const overflow = (selector: string) => page.locator(selector).evaluate((each) => each.scrollWidth - each.clientWidth);
   expect((await page.locator('#canvas').boundingBox())!.width).toBe(335);
