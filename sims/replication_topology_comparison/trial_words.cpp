@@ -70,9 +70,10 @@ Text failure_of(const Trial& trial, Topology topology) {
 
 Text finding_without_majority(const Trial& trial) {
   if (trial.setup.waits_for_replicas()) return texts::found_all_blocked;
+  if (!trial.of(Topology::multi_leader).is_answered()) return texts::found_no_majority;
+  if (trial.setup.kind == TrialKind::reads) return texts::found_lone_reader;
   if (trial.of(Topology::single_leader).is_answered()) return texts::found_lone_leader;
-  if (trial.of(Topology::multi_leader).is_answered()) return texts::found_only_multi;
-  return texts::found_no_majority;
+  return texts::found_only_multi;
 }
 
 Text finding_about_distance(const Trial& trial) {

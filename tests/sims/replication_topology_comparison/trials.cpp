@@ -181,6 +181,7 @@ std::vector<std::pair<Text, bool>> claims_about(const Situation& given) {
   const bool two_conflict = !single.has_conflict && multi.has_conflict && peers.has_conflict;
   const bool only_single_far = single.is_far() && !multi.is_far() && !peers.is_far();
   const bool has_first_leaders = given.is_up(1) && given.is_up(3);
+  const bool is_read = given.row == TrialKind::reads;
   return {{texts::all_down, given.live.empty()},
           {texts::found_async, leaders_tie && single.latency == 2 * given.from_client(1)},
           {texts::found_sync, quorum_wins},
@@ -207,9 +208,10 @@ std::vector<std::pair<Text, bool>> claims_about(const Situation& given) {
           {texts::found_all_near, given.is_client_in_tokyo() && !single.is_far()},
           {texts::found_all_far, single.is_far() && multi.is_far() && peers.is_far()},
           {texts::found_stale_tie, reads_tie && peers.answers},
-          {texts::found_lone_leader, given.is_up(1) && multi.answers && !peers.answers},
+          {texts::found_lone_leader, !is_read && given.is_up(1) && multi.answers && !peers.answers},
+          {texts::found_lone_reader, is_read && multi.answers && !peers.answers},
           {texts::found_only_multi,
-           !single.answers && multi.leaders == std::vector{3} && !peers.answers},
+           !is_read && !single.answers && multi.leaders == std::vector{3} && !peers.answers},
           {texts::found_no_majority, !given.is_up(1) && !given.is_up(3) && !single.answers &&
                                          !multi.answers && !peers.answers}};
 }
