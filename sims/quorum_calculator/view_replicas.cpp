@@ -132,8 +132,10 @@ struct Replicas {
         crash_chip({phrase({node_id(node), "-down"}), is_up}, is_up, node_name(node));
     if (board.offers(crash.action.command))
       return {{crash}, Side::below, stagger(board, pitch, node)};
-    const std::string label = fill(
-        texts::ask_which_has, {{"number", node + 1}, {"price", price_of(store.version(node))}});
+    const std::string label =
+        is_up ? fill(texts::ask_which_has,
+                     {{"number", node + 1}, {"price", price_of(store.version(node))}})
+              : fill(texts::ask_which_is_down, {{"number", node + 1}});
     const Command read{phrase({"ask-", node + 1}), {}};
     return {.all = {{texts::read, {read, label}, Color::read}},
             .is_owner_tappable = board.offers(read) || !board.allows(deliver_to(node))};

@@ -145,6 +145,20 @@ TEST_CASE("A failed write stays on the live replicas, where every read finds it"
   }
 }
 
+TEST_CASE("A replica's Read chip says when the replica is down", "[quorum-calculator][tasks]") {
+  Session session{quorum_sim(), 1};
+  play::open_task(session, "failed");
+  play::moves(session, "simulate-write ...");
+  Watched watched{session};
+  watched.frame();
+  std::vector<std::string> labels;
+  for (const auto& target : watched.scene.targets()) {
+    if (target.id == "ask-2" || target.id == "ask-3") labels.push_back(target.label);
+  }
+  CHECK(labels == std::vector{fill(texts::ask_which_is_down, {{"number", 2}}),
+                              fill(texts::ask_which_has, {{"number", 3}, {"price", "$5"}})});
+}
+
 TEST_CASE("The attack beats every design that can be beaten", "[quorum-calculator][puzzles]") {
   const play::Proof proof = play::search_puzzle(quorum_sim(), "survive", [](const auto& ending) {
     const distributed::Quorum& quorum = shop_in(ending.model).quorum();
