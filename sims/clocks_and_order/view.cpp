@@ -192,10 +192,11 @@ struct TracksScene {
   // The band reaches past the events that happened during the wait, and stops short of the others.
   void draw_commit_wait(std::size_t write) const {
     float until = distances[write] + 2 * half_length(true);
-    for (std::size_t i = write; i < events.size(); ++i) {
-      until = events[i].at <= model.copies().events().done(Stamp::bounded, write)
-                  ? std::max(until, distances[i] + plan.dot_length / 4)
-                  : std::min(until, distances[i] - plan.dot_length / 4);
+    const Time done = model.copies().events().done(Stamp::bounded, write);
+    for (std::size_t i = write + 1; i < events.size(); ++i) {
+      // A save that was postponed comes exactly when the wait ends.
+      until = events[i].at < done ? std::max(until, distances[i] + plan.dot_length / 4)
+                                  : std::min(until, distances[i] - plan.dot_length / 4);
     }
     if (until > 0)
       board.line({position(write), along(seat(events[write].node), until)},
