@@ -105,6 +105,8 @@ StatusLine ConsistencyLevels::status_line() const {
   }
   const auto& calls = protocol_.calls();
   StatusLine status;
+  // The clock soon stops for the learner anyway, so don't make them wait for their envelopes.
+  if (is_holding()) status.id = "holding";
   if (waiting_.empty()) {
     status.news = describe_rest();
     status.control = !calls.empty() && calls.back().kind == Operation::write ? "read" : "write";

@@ -53,6 +53,16 @@ TEST_CASE("Consistency Levels: the three things to try work in order", "[consist
 }
 
 TEST_CASE(
+    "Consistency Levels: a post's envelopes can be delivered within three seconds of playback",
+    "[consistency-levels]") {
+  const auto session = play::open(*find_sim("consistency-levels"), "");
+  session->show_simulation();
+  REQUIRE_FALSE(session->press("post"));
+  for (int frame = 0; frame < 60; ++frame) session->tick(0.05);
+  CHECK_THAT(session->model().status_line().news, HasSentence(texts::deliver_cue));
+}
+
+TEST_CASE(
     "Consistency Levels: a strong read waits to store its value, and updates keep their names",
     "[consistency-levels]") {
   play::Figure figure{"consistency-levels", "?level=strong"};
