@@ -216,9 +216,8 @@ struct CheckoutScene {
     board.box({face.x, face.y, 1.1f * em, 0.75f * em}, 3, {rgb(0xd9b876)});
     board.text(inside(card, Side::below, 0.2f), texts::card, {.color = white});
     const bool has_lock = model.has_unique_key();
-    // The story introduces the lock along with the transaction.
-    const bool knows_lock =
-        model.dedupe() == Dedupe::key_in_transaction || board.offers({"unique-key", {}});
+    // Without the transaction, a closed lock would seem to promise more than it can keep.
+    const bool knows_lock = model.dedupe() == Dedupe::key_in_transaction;
     // A crash releases the server's locks.
     const bool shows_lock = knows_lock && model.checkout().up(retries::payment_server);
     if (has_keys && (shows_lock || !has_lock)) {

@@ -80,8 +80,11 @@ TEST_CASE("Retries: without keys, the card shows every request that arrived",
   }
 }
 
-TEST_CASE("Retries: a crashed server shows no key lock", "[retries-and-idempotency]") {
+TEST_CASE("Retries: only a live server with a transaction shows its key lock",
+          "[retries-and-idempotency]") {
   play::Figure figure{"retries-and-idempotency"};
+  change_and_settle(figure, "dedupe=key");
+  CHECK_FALSE(figure.shows(texts::key_lock));
   change_and_settle(figure, "dedupe=key-in-transaction");
   CHECK(figure.shows(texts::key_lock));
   figure.use("server=false");
