@@ -64,14 +64,17 @@ std::string CoordinationService::describe_last_write() const {
     return fill(texts::told_to_the_end,
                 {{"worker", worker}, {"old", last.token}, {"newer", protocol_.largest_token()}});
   }
-  const Text caveat = is_fencing_ ? texts::fence_needs_newer : Text{};
-  if (const auto* late = lost_late_write())
+  if (const auto* late = lost_late_write()) {
+    const Text remedy = is_fencing_ ? texts::fence_reads_too : Text{};
     return joined(fill(texts::late_write_lost, {{"worker", name(late->worker)}, {"other", worker}}),
-                  caveat);
+                  remedy);
+  }
   if (const auto* replaced = just_erased())
     return fill(texts::old_over_new, {{"worker", worker}, {"other", name(replaced->worker)}});
-  if (last.token == late_token_)
+  if (last.token == late_token_) {
+    const Text caveat = is_fencing_ ? texts::fence_needs_newer : Text{};
     return joined(fill(texts::wrote_late, {{"worker", worker}}), caveat);
+  }
   if (!has_retried()) return fill(texts::wrote, {{"worker", worker}, {"total", invoice()}});
   return fill(texts::retried,
               {{"worker", worker}, {"old", writes.end()[-2].token}, {"newer", last.token}});

@@ -98,7 +98,7 @@ TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a
   CHECK(model.describe().find(texts::verdict_lost.view()) != std::string::npos);
   CHECK(model.status_line().news ==
         joined(fill(texts::late_write_lost, {{"worker", model.name(0)}, {"other", model.name(1)}}),
-               texts::fence_needs_newer));
+               texts::fence_reads_too));
 }
 
 TEST_CASE("Distributed Locks: the lease experiment leaves the scene alone",
