@@ -149,11 +149,13 @@ test('the arrow keys visit only a node that was picked up and the places where i
   await node.press('Enter');
   const spots = page.locator('[data-kind=spot]');
   await expect(spots.first()).toBeFocused();
-  for (let left = (await spots.count()) + 1; left > 0; --left) {
+  const names = await spots.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel!));
+  const angles = names.map((name) => Number(/(\d+)°/.exec(name)![1]) || 360);
+  expect(angles, 'clockwise').toEqual([...angles].sort((a, b) => a - b));
+  for (const stop of [...(await spots.all()).slice(1), node, spots.first()]) {
     await page.keyboard.press('ArrowRight');
-    await expect(spots.or(node).and(page.locator(':focus'))).toHaveCount(1);
+    await expect(stop).toBeFocused();
   }
-  await expect(spots.first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-kind=drag]:focus')).toHaveCount(1);
 });

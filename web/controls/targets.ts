@@ -27,6 +27,12 @@ function inReadingOrder(targets: Target[]): Target[] {
   return rows.flatMap((row) => row.sort((a, b) => centerOf(a).x - centerOf(b).x));
 }
 
+/** Spots come last and keep the sim's order, which on a ring is clockwise. */
+function inKeyboardOrder(targets: Target[]): Target[] {
+  const isSpot = ({ kind }: Target) => kind === 'spot';
+  return [...inReadingOrder(targets.filter((target) => !isSpot(target))), ...targets.filter(isSpot)];
+}
+
 /** The index of the nearest target below (1) or above (-1) this one, preferring its column. -1 if there is none. */
 function nearestVertically(targets: Target[], from: Target, direction: number): number {
   const costs = targets.map((target) => {
@@ -93,7 +99,7 @@ export class Targets {
     );
     const stepper =
       asksForValue && targets.filter(({ id, control }) => !this.buttons.has(id) && prompts[control]).at(-1);
-    this.targets = inReadingOrder(targets);
+    this.targets = inKeyboardOrder(targets);
     setHidden(this.element, !targets.length);
     for (const [id, button] of this.buttons) {
       if (targets.some((target) => target.id === id && !hasFlipped(target))) continue;
@@ -128,7 +134,7 @@ export class Targets {
     for (const { id, rect } of this.targets) this.screen.positionOver(this.buttons.get(id)!, Pane.scene, rect);
   }
 
-  /** Puts the buttons in reading order. It moves the others around the focused one, which a move would blur. */
+  /** Puts the buttons in keyboard order. It moves the others around the focused one, which a move would blur. */
   private arrange(): void {
     let next: Element | null = null;
     for (let i = this.targets.length - 1; i >= 0; --i) {
