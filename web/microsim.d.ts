@@ -96,9 +96,9 @@ export interface Entry {
 
 export interface MicroSim {
   /**
-   * Resolves after the first frame or, if the page is hidden, as soon as the sim is usable. Rejects with a readable
-   * Error. If only the canvas is unavailable, the rest of this API still works. If the sim failed to load, none of it
-   * does.
+   * Resolves once the scene has been drawn in its place among the controls or, if the page is hidden, as soon as the sim
+   * is usable. Rejects with a readable Error. If only the canvas is unavailable, the rest of this API still works. If
+   * the sim failed to load, none of it does.
    */
   readonly ready: Promise<void>;
   /** The sim's id, such as "quorum-calculator". */

@@ -177,3 +177,21 @@ test.describe('window.microsim', () => {
     expect(await page.evaluate(() => microsim.id)).toBe('quorum-calculator');
   });
 });
+
+test('once a sim is ready, the parts of its scene are in their final places, even if frames are slow', async ({ page }) => {
+  await page.addInitScript(() => {
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (draw) => window.setTimeout(() => request(draw), 500);
+  });
+  // A pause opens the timeline, which takes its room from the scene after the first frame.
+  await page.goto('/sims/leader-election/main.html?story=0&paused=1');
+  const [whenReady, later] = await page.evaluate(async () => {
+    const place = () => microsim.controls().find(({ id }) => id === 'cut-3-4')!.rect;
+    await microsim.ready;
+    const first = place();
+    for (let frame = 0; frame < 3; ++frame) await new Promise(requestAnimationFrame);
+    return [first, place()];
+  });
+  expect(whenReady).toHaveLength(4);
+  expect(whenReady).toEqual(later);
+});

@@ -122,9 +122,14 @@ export async function showTimeline(page: Page | Frame): Promise<void> {
   const toggle = page.locator('.timeline-toggle[aria-expanded=false]:not([hidden])');
   if (!(await toggle.count())) return;
   await toggle.dispatchEvent('click');
+  await untilSceneFits(page);
+}
+
+/** If the scene's canvas has just been resized, waits for the frame that moves its parts to their new places. */
+async function untilSceneFits(page: Page | Frame): Promise<void> {
   await page.waitForFunction(() => {
     const canvas = document.querySelector<HTMLCanvasElement>('#canvas')!;
-    const isDrawn = canvas.checkVisibility({ visibilityProperty: true });
+    const isDrawn = canvas.clientWidth && canvas.clientHeight && canvas.checkVisibility({ visibilityProperty: true });
     return !isDrawn || Math.abs(canvas.height / canvas.width - canvas.clientHeight / canvas.clientWidth) < 0.01;
   });
 }
@@ -251,6 +256,7 @@ export async function reveal(page: Page | Frame, id: string): Promise<void> {
 /** Where a control's widget or its part of the scene is in the window, after it was brought into sight. */
 export async function boxOf(page: Page, id: string): Promise<{ x: number; y: number; width: number; height: number }> {
   await reveal(page, id);
+  await untilSceneFits(page);
   return page.evaluate((id) => {
     const inWindow = () => {
       const { x, y } = document.getElementById('canvas')!.getBoundingClientRect();

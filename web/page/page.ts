@@ -169,11 +169,18 @@ async function startSim(): Promise<void> {
 
   let isLoaded = !canMoveEarly;
   let isTypeset = false;
+  let isReady = false;
+  // The controls and the typeface may resize the scene, whose parts reach their new places only in the next frame.
+  const markReadyOnceDrawn = () => {
+    if (visible && screen.awaitsFrame()) return void requestAnimationFrame(markReadyOnceDrawn);
+    isReady = true;
+    api.markReady();
+  };
   const update = () => {
     ui.update();
     workbench?.show();
     if (!isLoaded || !isTypeset) return;
-    if (engine.frames() > 0 || !visible || parameters.renderer === 'none') api.markReady();
+    if (!isReady && (engine.frames() > 0 || !visible || parameters.renderer === 'none')) markReadyOnceDrawn();
     notifyWatcher(api);
   };
   const isGuided = root.classList.contains('guided');

@@ -125,6 +125,14 @@ export class Screen implements Surface {
     if (pane === Pane.scene) this.resolution.end(width * height);
   }
 
+  /** Whether the scene is showing, and its canvas has been resized since the last frame. */
+  awaitsFrame(): boolean {
+    const target = this.panes[Pane.scene];
+    if (!target || this.isSceneCovered) return false;
+    const { clientWidth, clientHeight } = target.canvas;
+    return clientWidth > 0 && clientHeight > 0 && !target.drawnAs?.startsWith(`${clientWidth} ${clientHeight} `);
+  }
+
   /** Draws a glyph that the module's font lacks. See DrawGlyph. */
   letter(...args: Parameters<DrawGlyph>): number {
     return this.glyphs()?.(...args) ?? -1;
