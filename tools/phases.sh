@@ -21,7 +21,7 @@ skip() {
 # Shows the compiler warnings in a log. In CI they are a failure, even in a library, which -Werror doesn't cover.
 check_warnings() { ! grep -aE '(^em\+\+|^emcc|^cc1plus|:[0-9]+): warning: ' "$1" || [[ ! ${CI:-} ]]; }
 
-# phase NAME COMMAND...: logs the command's output. Shows all of it on failure, and only its closing lines otherwise.
+# phase NAME COMMAND...: logs the command's output. Shows it on failure, and only its closing lines otherwise.
 phase() {
   local name=$1 start=$SECONDS log
   shift
@@ -29,7 +29,7 @@ phase() {
   log=$logs/$(tr '[:upper:]' '[:lower:]' <<<"$name" | tr -cs '[:alnum:]\n' -).txt
   say "$name ($log)"
   if ! with_progress "$name" logged "$log" in_subshell "$@" || ! check_warnings "$log"; then
-    cat "$log"
+    without_browser_progress "$log"
     [[ ${KEEP_GOING:-} ]] || fail "test: '$name' failed after $((SECONDS - start)) s"
     say "$name: FAILED after $((SECONDS - start)) s"
     printf '%5d s  %s (%s)\n' $((SECONDS - start)) "$name" "$log" >>"$logs/failed"
@@ -41,6 +41,9 @@ phase() {
 
 # A function that calls `fail` ends only its own phase, whose log is then shown.
 in_subshell() { ("$@"); }
+
+# Playwright prints a line for every test, which would leave a failure's details hundreds of lines from the end.
+without_browser_progress() { grep -avE '\[[0-9]+/[0-9]+\] [^ ]+\.spec\.ts:' "$1" || true; }
 
 # A test runner's summary, without the lines for each test or compiled file.
 closing_lines() {
