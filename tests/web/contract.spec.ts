@@ -183,7 +183,7 @@ test('once a sim is ready, the parts of its scene are in their final places, eve
     const request = requestAnimationFrame;
     window.requestAnimationFrame = (draw) => window.setTimeout(() => request(draw), 500);
   });
-  // A pause opens the timeline, which takes its room from the scene after the first frame.
+  // Pausing opens the timeline, which shrinks the scene after the first frame.
   await page.goto('/sims/leader-election/main.html?story=0&paused=1');
   const [whenReady, later] = await page.evaluate(async () => {
     const place = () => microsim.controls().find(({ id }) => id === 'cut-3-4')!.rect;
