@@ -93,5 +93,6 @@ if(NOT MICROSIMS_SANITIZE)  # the sims' own tests play at random there
   add_subdirectory(transcripts)
   if(NOT EMSCRIPTEN)
     add_subdirectory(announcements)
+    add_subdirectory(recording)
   endif()
 endif()
