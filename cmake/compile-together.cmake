@@ -2,18 +2,20 @@ option(MICROSIMS_FILE_BY_FILE "Compile each file by itself, for tools that look 
 
 # compile_together(TARGET [LINE]) makes a unity build: it compiles up to eight files of a folder as one, after LINE,
 # because most of a small file's compile time goes into headers that its neighbors include too. File-local names must
-# therefore be unique in their folder. Files with their own options are compiled separately. CMake's UNITY_BUILD would
-# include each file by its absolute path, and ccache would then miss in a copy of the tree.
+# therefore be unique in their folder. Files with their own options or SKIP_UNITY_BUILD_INCLUSION are compiled
+# separately. CMake's UNITY_BUILD would include each file by its absolute path, and ccache would then miss in a copy
+# of the tree.
 function(compile_together target)
   set(pieces)
   set(files)
   get_target_property(sources ${target} SOURCES)
   foreach(source IN LISTS sources)
     get_source_file_property(options "${source}" COMPILE_OPTIONS)
+    get_source_file_property(is_separate "${source}" SKIP_UNITY_BUILD_INCLUSION)
     if(options)
       set_source_files_properties("${source}" PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
       continue()
-    elseif(MICROSIMS_FILE_BY_FILE)
+    elseif(MICROSIMS_FILE_BY_FILE OR is_separate)
       continue()
     endif()
     set_source_files_properties("${source}" PROPERTIES HEADER_FILE_ONLY ON)

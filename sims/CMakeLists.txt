@@ -1,5 +1,5 @@
-# add_sim(NAME) builds the folder NAME as two object libraries: its model, which knows core, and its
-# view (view*.cpp, sim.cpp), which also knows how to draw. `sim-models` is all that tests need,
+# add_sim(NAME) builds the folder NAME as two object libraries: its model, narrator and story, which know
+# core, and its view, experiments and sim.cpp, which also know how to draw. `sim-models` is all that tests need,
 # `sims` is all that a page needs; both list the sims in the order of the calls below.
 add_library(sim-models INTERFACE)
 add_library(sims INTERFACE)
@@ -37,9 +37,12 @@ function(add_sim name)
   if(MICROSIMS_ONLY_SIMS AND NOT name IN_LIST MICROSIMS_ONLY_SIMS)
     return()
   endif()
-  file(GLOB sources CONFIGURE_DEPENDS "${name}/*.cpp")
-  file(GLOB views CONFIGURE_DEPENDS "${name}/view*.cpp" "${name}/sim.cpp")
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${name}/*.cpp")
+  set(views ${sources})
+  list(FILTER views INCLUDE REGEX "/${name}/(view[^/]*|view/.*|experiments|experiments/.*|sim)\\.cpp$")
   list(REMOVE_ITEM sources ${views})
+  # Words change most often, so a narrator never shares a translation unit with another part.
+  set_source_files_properties("${name}/narrator.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   add_library(${name}-model OBJECT ${sources})
   target_link_libraries(${name}-model PUBLIC stage-model core PRIVATE own-code)
   if(sources)  # a short model is all in its header

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "caption_routes.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/raster/still.hpp"
 #include "stage/story/task_words.hpp"
 #include "stage/text/wording.hpp"
@@ -41,7 +41,7 @@ inline Bitmap draw_storyboard(Session& session, Still still) {
   const TaskPlayer& player = session.tasks();
   std::vector<Bitmap> frames;
   const auto add_frame = [&] {
-    const std::string caption = Narrator{session}.story_sentence();
+    const std::string caption = Presenter{session}.story_sentence();
     still.caption = caption;
     frames.push_back(render_still(session, still));
   };

@@ -13,6 +13,7 @@
 #include "cap_theorem/account.hpp"
 #include "replication/pacelc.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/protocol_model.hpp"
@@ -26,7 +27,7 @@ using distributed::replication::TwoSites;
 
 inline constexpr const char* site_letters[] = {"A", "B"};
 
-class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
+class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarrating {
  public:
   explicit CapTheorem(std::uint64_t seed);
 

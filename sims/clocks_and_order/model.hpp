@@ -10,6 +10,7 @@
 
 #include "clocks/stamp_study.hpp"
 #include "clocks/stamped_copies.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
@@ -19,7 +20,7 @@ namespace microsims {
 
 using distributed::Stamp, distributed::StampedCopies, distributed::StampedEvents;
 
-class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
+class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies>, public SelfNarrating {
  public:
   static constexpr NodeId nodes = 3;
   static constexpr std::size_t max_writes = 30;

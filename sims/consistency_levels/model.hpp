@@ -16,6 +16,7 @@
 #include "replication/baseball.hpp"
 #include "replication/tunable_store.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/holding_model.hpp"
@@ -54,7 +55,8 @@ struct CheckedHistory {
   std::string describe_witness(std::size_t level, const std::vector<std::size_t>& by) const;
 };
 
-class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore> {
+class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>,
+                          public SelfNarrating {
  public:
   static constexpr NodeId nodes = 3, clients = 3;
 

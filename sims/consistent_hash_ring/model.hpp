@@ -26,6 +26,7 @@
 #include "partition/membership_change.hpp"
 #include "random/generator.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 
 namespace microsims {
 
@@ -39,7 +40,7 @@ struct Pile {
   double stored() const { return kept + gained + copies; }
 };
 
-class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
+class ConsistentHashRing : public ModelOf<ConsistentHashRing>, public SelfNarrating {
  public:
   using Node = distributed::Node;
   using NodeId = distributed::NodeId;

@@ -18,6 +18,7 @@
 #include "coordination/lock_service.hpp"
 #include "coordination_service/texts.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
@@ -28,7 +29,8 @@ namespace microsims {
 using distributed::coordination::LockMessage;
 using distributed::coordination::LockService;
 
-class CoordinationService : public ProtocolModelOf<CoordinationService, LockService> {
+class CoordinationService : public ProtocolModelOf<CoordinationService, LockService>,
+                            public SelfNarrating {
  public:
   static constexpr NodeId workers = 3, most_servers = 7;
 

@@ -21,10 +21,11 @@
 #include "gossip_protocol_spread/run.hpp"
 #include "gossip_protocol_spread/texts.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 
 namespace microsims {
 
-class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
+class GossipProtocolSpread : public ModelOf<GossipProtocolSpread>, public SelfNarrating {
  public:
   using Status = distributed::gossip::Status;
   using Exchange = distributed::gossip::Exchange;

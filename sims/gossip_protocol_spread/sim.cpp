@@ -35,7 +35,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .first = "start,fanout,reset,down-node,trace",
      .first_screen_override = "fanout,start,next-round,reset",
      .moved_from_experiments = "exchange,nodes,loss",
-     .settings = {.apply_from_now_on = "fanout,auto,loss", .start_over = "exchange,nodes,rumor"},
+     .settings = {.apply_from_now_on = "fanout,auto,loss", .reset_scene = "exchange,nodes,rumor"},
      .unlisted = "diagram",
      .questions = questions,
      .tasks = gossip_protocol_spread_story,

@@ -16,6 +16,7 @@
 #include "growth/grown_database.hpp"
 #include "stage/model/model.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 
 namespace microsims {
@@ -25,7 +26,7 @@ std::string duration_text(double seconds);
 /// "$0.70/h"
 std::string hourly_cost_text(double dollars);
 
-class GrowADatabase : public ModelOf<GrowADatabase> {
+class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
  public:
   using Demand = distributed::growth::Demand;
   using Setup = distributed::growth::Setup;

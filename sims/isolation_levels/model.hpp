@@ -11,6 +11,7 @@
 #include "internal/transactions/serializability.hpp"
 #include "isolation_levels/cases.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 
 namespace microsims::isolation_levels_sim {
@@ -26,7 +27,7 @@ enum class VersionState {
   rolled_back
 };
 
-class IsolationLevels : public ModelOf<IsolationLevels> {
+class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
  public:
   explicit IsolationLevels(std::uint64_t seed);
 

@@ -12,6 +12,7 @@
 #include "internal/raft_turns/raft_turns.hpp"
 #include "leader_election/vote_history.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
@@ -37,7 +38,7 @@ struct LogsByHand {
   std::string news{};
 };
 
-class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
+class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, public SelfNarrating {
  public:
   static constexpr NodeId most_nodes = 7;
   static constexpr std::size_t crashes = 1000;

@@ -10,6 +10,7 @@
 
 #include "internal/paxos/cluster.hpp"
 #include "paxos/texts.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
@@ -72,7 +73,7 @@ struct Seat {
   bool violation = false;                              // a ballot broke the adoption rule
 };
 
-class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
+class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster>, public SelfNarrating {
  public:
   explicit Paxos(std::uint64_t seed);
 

@@ -16,6 +16,7 @@
 #include "quorum/rules.hpp"
 #include "quorum_calculator/store.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/messages.hpp"
 
@@ -39,7 +40,7 @@ struct Sale {
   bool went_back;  // the customer before saw a newer version
 };
 
-class QuorumCalculator : public ModelOf<QuorumCalculator> {
+class QuorumCalculator : public ModelOf<QuorumCalculator>, public SelfNarrating {
  public:
   /// A request that was rejected without being sent, because too few replicas were up.
   struct Refused {

@@ -35,7 +35,7 @@ const Sim quorum_calculator = sim_of<QuorumCalculator, QuorumCalculatorView>(
      .step = 0.5,
      .first = "simulate-write,simulate-read,r",
      .first_screen_override = "n,w,r,simulate-write,simulate-read,simulate-stale-read",
-     .settings = {.apply_from_now_on = "w,r,write-anyway", .start_over = "n"},
+     .settings = {.apply_from_now_on = "w,r,write-anyway", .reset_scene = "n"},
      .unlisted = "preset-one,preset-quorum,preset-all,preset-dynamo",
      .questions = questions,
      .tasks = quorum_calculator_story,

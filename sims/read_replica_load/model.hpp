@@ -10,11 +10,12 @@
 
 #include "queueing/load_test.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 
 namespace microsims {
 
-class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
+class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
  public:
   using Trouble = distributed::queueing::LoadTest::Trouble;
 

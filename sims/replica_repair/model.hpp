@@ -9,6 +9,7 @@
 
 #include "repair/replicated_rows.hpp"
 #include "replica_repair/tree_diff.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
@@ -16,7 +17,7 @@ namespace microsims {
 
 using distributed::ReplicatedRows, distributed::RowMessage;
 
-class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
+class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, public SelfNarrating {
  public:
   static constexpr NodeId nodes = 6, replica_count = 3;
   static constexpr std::uint32_t rows = 16;

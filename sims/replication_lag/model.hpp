@@ -15,6 +15,7 @@
 #include "replication/lag_study.hpp"
 #include "replication/replica_set.hpp"
 #include "stage/model/news.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/holding_model.hpp"
@@ -26,7 +27,7 @@ using distributed::replication::NodeId;
 using distributed::replication::ReplicaSet;
 using distributed::simulation::Time;
 
-class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
+class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public SelfNarrating {
  public:
   static constexpr NodeId nodes = ReplicaSet::Settings::nodes;
 

@@ -12,6 +12,7 @@
 #include "replication_topology_comparison/clusters.hpp"
 #include "replication_topology_comparison/outcome.hpp"
 #include "replication_topology_comparison/text_lists.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
@@ -41,7 +42,8 @@ std::string carry_id(std::size_t client, NodeId node);
 std::string trial_button(TrialKind kind);
 
 class ReplicationTopologyComparison
-    : public ProtocolModelOf<ReplicationTopologyComparison, Clusters> {
+    : public ProtocolModelOf<ReplicationTopologyComparison, Clusters>,
+      public SelfNarrating {
  public:
   explicit ReplicationTopologyComparison(std::uint64_t seed);
 

@@ -124,7 +124,7 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .first = "topology,simulate-write,reset",
      .moved_from_experiments = "replication,conflicts,keep-first,keep-second,w,r,write-to-all,link",
      .settings =
-         {.start_over =
+         {.reset_scene =
               "replication,conflicts,w,r,write-to-all,link,hold-copies,regions,between,client-in-b",
           .change_view = "topology"},
      .unlisted = "write-all,concurrent-all,replication,conflicts,keep-first,keep-second,w,r,"

@@ -4,6 +4,7 @@
 
 #include "internal/retries/checkout.hpp"
 #include "retries_and_idempotency/texts.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
@@ -36,7 +37,7 @@ enum class Outcome : std::uint8_t {
   paid
 };
 
-class Retries : public ProtocolModelOf<Retries, Checkout> {
+class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating {
  public:
   static constexpr int price = 20;
 

@@ -20,6 +20,7 @@
 #include "sharding/router.hpp"
 #include "sharding/sharded_table.hpp"
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 
 namespace microsims {
@@ -42,7 +43,7 @@ struct Departures {
   Milliseconds end() const { return count > 0 ? departs(count - 1) + travel_time : 0ms; }
 };
 
-class ShardingStrategies : public ModelOf<ShardingStrategies> {
+class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrating {
  public:
   using NodeId = distributed::NodeId;
   using Kind = distributed::ShardedTable::Change::Kind;

@@ -26,6 +26,7 @@
 
 #include "replication/log_cluster.hpp"
 #include "split_brain_scenario/text_lists.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
@@ -124,7 +125,8 @@ struct Reason {
 /// How much room there is for a log entry's text.
 enum class Length : std::uint8_t { full, brief };
 
-class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster> {
+class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster>,
+                           public SelfNarrating {
  public:
   explicit SplitBrainScenario(std::uint64_t seed);
 

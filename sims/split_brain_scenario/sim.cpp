@@ -78,7 +78,7 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, split_brain::SceneVi
      .first = "partition,heal,reset",
      .first_screen_override =
          "partition,heal,resolve-lww,resolve-manual,manual-balance,promotion,reset",
-     .settings = {.start_over = "promotion,nodes,by-hand"},
+     .settings = {.reset_scene = "promotion,nodes,by-hand"},
      .unlisted = "compare-rules",
      .questions = questions,
      .tasks = split_brain_scenario_story,

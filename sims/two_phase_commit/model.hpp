@@ -14,6 +14,7 @@
 #include <map>
 #include <set>
 
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/task.hpp"
 #include "stage/protocol/nodes_model.hpp"
 #include "two_phase_commit/texts.hpp"
@@ -57,7 +58,8 @@ struct CommitNode {
   bool is_partial = false;     // some shards committed, and others aborted on their own
 };
 
-class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMessage> {
+class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMessage>,
+                       public SelfNarrating {
   using Kind = CommitMessage::Kind;
   using Phase = CommitNode::Phase;
   static constexpr NodeId coordinator = 0;  // shards are numbered from 1

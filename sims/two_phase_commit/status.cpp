@@ -91,7 +91,7 @@ TwoPhaseCommit::Remark TwoPhaseCommit::shard_status(NodeId shard) const {
 }
 
 std::string TwoPhaseCommit::describe() const {
-  return phrase({NodesModelBase::describe(), " ", as_sentence(tally(is_decided() ? 2 : 1)), " ",
+  return phrase({describe_nodes(), " ", as_sentence(tally(is_decided() ? 2 : 1)), " ",
                  fill(texts::sum_is, {{"sum", dollars(money().sum)}}),
                  discrepancy().empty() ? "" : " " + as_sentence(discrepancy())});
 }

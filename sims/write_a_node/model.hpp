@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "write_a_node/recorded_run.hpp"
 #include "write_a_node/story.hpp"
 #include "write_a_node/workspace.hpp"
@@ -25,7 +26,7 @@ struct Headline {
   Tone tone = Tone::plain;
 };
 
-class WriteANode : public ModelOf<WriteANode> {
+class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
  public:
   explicit WriteANode(std::uint64_t seed) : seed_(seed) { declare(); }
 

@@ -68,7 +68,7 @@ void open_url(Bytes bytes) {
   const auto linked = open_link(sim, link, warnings);
   expect(warnings.empty(), link + ": " + (warnings.empty() ? "" : warnings.front()));
   expect(!moment_query(*linked, again) && again == link, link + " leads to " + again);
-  expect(play::all_of(linked->model()) == play::all_of(session->model()),
+  expect(play::all_of(play::narrated(*linked)) == play::all_of(play::narrated(*session)),
          link + " leads elsewhere");
 }
 

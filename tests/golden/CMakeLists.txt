@@ -94,5 +94,6 @@ if(NOT MICROSIMS_SANITIZE)  # the sims' own tests play at random there
   if(NOT EMSCRIPTEN)
     add_subdirectory(announcements)
     add_subdirectory(recording)
+    add_subdirectory(situations)
   endif()
 endif()

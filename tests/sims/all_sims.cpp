@@ -11,7 +11,7 @@
 #include "play.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/draw/watched.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/story/task_words.hpp"
 #include "stage/text/text.hpp"
 #include "tested_sims.hpp"
@@ -43,7 +43,7 @@ void use(Session& session, const Control& control) {
 std::unique_ptr<Session> opened(const Sim& sim, bool later) {
   auto session = std::make_unique<Session>(sim, 1);
   if (!sim.questions.empty()) play::set(*session, "explore", "true");
-  const StatusLine status = Narrator{*session}.status_line();
+  const StatusLine status = Presenter{*session}.status_line();
   if (later && !status.value) {
     play::press(*session, status.control);
     REQUIRE_FALSE(session->advance(20));
@@ -54,7 +54,7 @@ std::unique_ptr<Session> opened(const Sim& sim, bool later) {
 // What must not change in silence: all that is told, and what a button does. A slider says its own
 // value.
 std::string spoken_text(const Session& session, const Control& control) {
-  return session.model().describe() + Narrator{session}.experiment_results() +
+  return play::narrated(session).describe() + Presenter{session}.experiment_results() +
          (control.kind == ControlKind::button ? play::state(session.model()) : "");
 }
 
@@ -105,7 +105,12 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
     check_names(sim->settings.apply_from_now_on);
     check_names(sim->settings.replay_moves);
     check_names(sim->settings.start_over);
+    check_names(sim->settings.reset_scene);
     check_names(sim->settings.change_view);
+    if (sim->released) {
+      check_names(sim->released().only_first);
+      check_names(sim->released().only_explore);
+    }
     for (std::string_view rest = sim->things_to_try_need; !rest.empty();) {
       std::string_view values = take_until(rest, '&');
       const std::string_view mode = take_until(values, '=');
@@ -117,13 +122,13 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
       INFO(sim->id << ", " << question.id);
       CHECK(ids.insert(question.id).second);
       CHECK((question.answer || question.chart_height == 0));
-      check_names(question.controls);
+      check_names(session->page().controls_of(question));
     }
     for (const Control* control : session->controls()) {
       if (control->place != ControlPlace::explore || control->id == "question") continue;
       INFO(sim->id << ", " << control->id);
       const auto has_it = [&](const Question& each) {
-        return is_listed(control->id, each.controls);
+        return is_listed(control->id, session->page().controls_of(each));
       };
       CHECK(std::count_if(session->page().questions().begin(), session->page().questions().end(),
                           has_it) == 1);
@@ -169,9 +174,9 @@ TEST_CASE("Nouns and verbs go with their numbers, and no sentence is too long to
       for (int i = 0; i < 12; ++i) {
         play::use_any(session, rng);
         REQUIRE_FALSE(session.advance(0.7 * (i % 3)));
-        const Model& model = session.model();
+        const play::Narrated run = play::narrated(session);
         for (const std::string& words :
-             {model.describe(), model.describe_experiments(), model.prompt()}) {
+             {run.describe(), run.describe_experiments(), run.prompt()}) {
           INFO(sim->id << ": " << words);
           CHECK(play::misnumbered(words) == "");
           CHECK(play::badly_begun(words) == "");

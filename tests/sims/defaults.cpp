@@ -33,7 +33,8 @@ TEST_CASE("A default acts like a parameter, and a link keeps it", "[defaults][cr
     CHECK(query.find(setting) != query.npos);
   CHECK(query.find("&is=eventual&is-not=linearizable&") != query.npos);
   CHECK(query.find("&link-version=2&seed=1&do=write@0,is-not=causal@0&") != query.npos);
-  CHECK(play::all_of(play::open(after, query)->model()) == play::all_of(session->model()));
+  CHECK(play::all_of(play::narrated(*play::open(after, query))) ==
+        play::all_of(play::narrated(*session)));
   CHECK(play::open(after, "?at=0")->find("lag")->number() == 100);
   CHECK(play::open(after, "?node=2")->find("lag")->number() == 300);
 }

@@ -5,7 +5,7 @@
 
 #include "random/distributions.hpp"
 #include "random_input.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/link_format.hpp"
 
 using namespace microsims;
@@ -183,15 +183,15 @@ void Figure::look() {
 }
 
 std::string Figure::said() const {
-  return Narrator{*session_}.status_line().text();
+  return Presenter{*session_}.status_line().text();
 }
 
 Idea Figure::link() const {
-  return Narrator{*session_}.idea();
+  return Presenter{*session_}.idea();
 }
 
 std::optional<Command> Figure::invitation() const {
-  return Narrator{*session_}.invitation();
+  return Presenter{*session_}.invitation();
 }
 
 const std::vector<Canvas::OccupiedArea>& Figure::drawn() const {

@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "figure_play.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "tested_sims.hpp"
 
 using namespace microsims;
@@ -22,7 +22,7 @@ bool has_tour(const Sim& sim) {
 
 // On its way, a tour may also invite the reader to move one of the page's sliders.
 bool invites_move_in_scene(const Session& session) {
-  const auto move = Narrator{session}.invitation();
+  const auto move = Presenter{session}.invitation();
   if (!move) return false;
   const Control& control = *session.find(move->id);
   return control.kind != ControlKind::slider || control.place > ControlPlace::panel;
@@ -31,15 +31,15 @@ bool invites_move_in_scene(const Session& session) {
 // Follows each link. Where there is none, it uses the control that the status line suggests.
 std::unique_ptr<Session> at_end_of_tour(const Sim& sim) {
   auto session = play::open(sim, "");
-  const Narrator narrator{*session};
+  const Presenter presenter{*session};
   int links = 0;
   for (int move = 0; !invites_move_in_scene(*session); ++move) {
-    INFO(narrator.status_line().text());
+    INFO(presenter.status_line().text());
     REQUIRE(move < 8);
-    const Idea idea = narrator.idea();
+    const Idea idea = presenter.idea();
     REQUIRE(idea.commands != story_command);
     if (idea.commands.empty()) {
-      play::follow(*session, narrator.status_line());
+      play::follow(*session, presenter.status_line());
     } else {
       REQUIRE_FALSE(session->follow(idea));
       ++links;
@@ -74,7 +74,7 @@ TEST_CASE("A tour ends with the hand on something that answers the first tap, on
     if (!has_tour(*sim)) continue;
     INFO(sim->id);
     const auto session = at_end_of_tour(*sim);
-    const Command move = *Narrator{*session}.invitation();
+    const Command move = *Presenter{*session}.invitation();
     for (const ImVec2 size : sizes) {
       INFO(size.x << " x " << size.y);
       Watched watched{*session};
@@ -105,16 +105,16 @@ TEST_CASE("An invitation takes the place of the link, and the status line answer
     if (!has_tour(*sim)) continue;
     INFO(sim->id);
     const auto session = at_end_of_tour(*sim);
-    const Narrator narrator{*session};
-    const StatusLine before = narrator.status_line();
+    const Presenter presenter{*session};
+    const StatusLine before = presenter.status_line();
     CHECK_FALSE(before.words.empty());
-    CHECK(narrator.idea().label.empty());
+    CHECK(presenter.idea().label.empty());
 
     const Command move = *before.invitation;
     const auto error = move.value ? session->set(move.id, *move.value) : session->press(move.id);
     REQUIRE_FALSE(error);
     REQUIRE_FALSE(session->advance(play::long_enough));
-    CHECK(narrator.status_line().news != before.news);
-    CHECK((narrator.invitation() != move));
+    CHECK(presenter.status_line().news != before.news);
+    CHECK((presenter.invitation() != move));
   }
 }

@@ -8,7 +8,7 @@
 #include "play.hpp"
 #include "sanitized.hpp"
 #include "stage/narration/announcer.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/scene/scene.hpp"
 #include "stage/scene/space_time.hpp"
 #include "stage/session/link.hpp"
@@ -104,7 +104,7 @@ void play_in_any_language(const Sim& sim, std::uint32_t seed, Observer observe) 
   Session session{sim, seed};
   observe(session);
   for (int step = 0; step < (MICROSIMS_SANITIZED ? 6 : 24); ++step) {
-    const StatusLine status = Narrator{session}.status_line();
+    const StatusLine status = Presenter{session}.status_line();
     const Control* next = session.find(status.control);
     const bool follows =
         next && next->is_enabled() && (status.value || next->kind == ControlKind::button);
@@ -127,8 +127,9 @@ class Prose {
 
   void read(Session& session) {
     const Model& model = session.model();
-    texts.insert({model.describe(), model.describe_experiments(),
-                  Narrator{session}.status_line().text(), metrics_as_sentences(model.metrics())});
+    texts.insert({play::narrated(session).describe(),
+                  play::narrated(session).describe_experiments(),
+                  Presenter{session}.status_line().text(), metrics_as_sentences(model.metrics())});
     for (const Mark& mark : session.timeline().record().marks()) texts.insert(mark.words);
     for (const Lane& lane : model.lanes()) texts.insert(lane.name);
     for (const Control* control : session.controls()) read(*control);

@@ -7,7 +7,7 @@
 #include "random/distributions.hpp"
 #include "random_input.hpp"
 #include "stage/narration/history.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
 
 using namespace microsims;

@@ -24,6 +24,11 @@ microsims::Sim sim_of_model(std::string_view id) {
   sim.make_model = [](std::uint64_t seed) -> std::unique_ptr<microsims::Model> {
     return std::make_unique<M>(seed);
   };
+  if constexpr (std::is_base_of_v<microsims::SelfNarrating, M>) {
+    sim.narrator = microsims::narrator_in_model<M>;
+  } else {
+    sim.narrator = microsims::find_sim(id)->narrator;
+  }
   return sim;
 }
 

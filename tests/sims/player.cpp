@@ -7,7 +7,7 @@
 #include "promises.hpp"
 #include "random_input.hpp"
 #include "snapshot.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/raster/still.hpp"
 #include "stage/scene/scene.hpp"
 #include "stage/session/link.hpp"
@@ -61,8 +61,8 @@ void Player::act() {
 }
 
 void Player::observe() {
-  std::string output = all_of(session_.model());
-  const std::string explored = session_.model().describe_experiments();
+  std::string output = all_of(play::narrated(session_));
+  const std::string explored = play::narrated(session_).describe_experiments();
   expect(!has_no_number(output + explored + metrics_as_sentences(session_.model().metrics())),
          "tells what is no number");
   const std::string broken = broken_promise(session_.sim(), session_.model());
@@ -123,7 +123,7 @@ void Player::go_back(Session& session) {
   if (seen_.empty()) return;
   const auto& [at, was] = seen_[below(seen_.size())];
   expect(!session.seek(seconds_of(at)), "a place of the run cannot be sought");
-  const std::string is = all_of(session.model());
+  const std::string is = all_of(play::narrated(session));
   expect(session.timeline().now() == at && is == was,
          phrase({"at ", at.count(), " ms it is not as it was", difference(was, is)}));
 }
@@ -131,7 +131,7 @@ void Player::go_back(Session& session) {
 void Player::talk_nonsense() {
   const auto& controls = session_.controls();
   const Control& control = *controls[below(controls.size())];
-  const std::string before = all_of(session_.model());
+  const std::string before = all_of(play::narrated(session_));
   const std::uint64_t changes = session_.counters().changes;
   constexpr double numbers[] = {-1, 1e300, 0.12345678, std::numeric_limits<double>::quiet_NaN()};
   const double number = numbers[below(4)];
@@ -158,7 +158,7 @@ void Player::talk_nonsense() {
       error = session_.press("nonsense");
   }
   expect(error.has_value(), phrase({"takes nonsense for '", control.id, "'"}));
-  expect(changes == session_.counters().changes && before == all_of(session_.model()),
+  expect(changes == session_.counters().changes && before == all_of(play::narrated(session_)),
          "changes by what it refused");
 }
 
@@ -201,7 +201,7 @@ void Player::check() {
   const auto linked = open_link(session_.sim(), query, warnings);
   expect(warnings.empty(), warnings.empty() ? "" : warnings.front());
   expect(!moment_query(*linked, again) && again == query, "its link leads to " + again);
-  const std::string is = all_of(linked->model()), &was = seen_.back().second;
+  const std::string is = all_of(play::narrated(*linked)), &was = seen_.back().second;
   expect(is == was, "its link leads elsewhere" + difference(was, is));
   for (int i = 0; i < 6; ++i) {
     go_back(session_);

@@ -4,6 +4,7 @@
 #include <functional>
 #include <string>
 
+#include "narrated.hpp"
 #include "stage/model/sim.hpp"
 
 namespace play {

@@ -10,7 +10,7 @@
 #include "random/distributions.hpp"
 #include "random_input.hpp"
 #include "sanitized.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "tested_sims.hpp"
 
 using namespace microsims;
@@ -36,9 +36,8 @@ class RandomLearner {
   RandomLearner(const Sim& sim, std::uint32_t seed) : session_(play::open(sim, "")), rng_(seed) {
     session_->show_simulation();
     for (const Control& control : session_->model().controls().all()) {
-      const auto effect = sim.settings.effect_of(control.id);
-      if (effect && effect != SettingEffect::changes_view)
-        chosen_[control.id] = text_of(control.value());
+      const auto effect = sim.effect_of(control);
+      if (effect && effect != Effect::changes_view) chosen_[control.id] = text_of(control.value());
     }
   }
 
@@ -47,7 +46,8 @@ class RandomLearner {
     append(moves_, {" ", command.id, "=", command.value ? text_of(*command.value) : ""});
     INFO(session_->sim().id << moves_);
     const std::string before = snapshot();
-    if (is_listed(command.id, session_->sim().settings.replay_moves)) check_round_trip(command);
+    if (session_->sim().effect_of(*session_->find(command.id)) == Effect::replays_moves)
+      check_round_trip(command);
     if (!perform(command)) return;
     check_settings(command);
     // The values that a slider passes in a row are one drag, and so one Undo.
@@ -60,8 +60,8 @@ class RandomLearner {
 
   void check_link() const {
     INFO(session_->sim().id << moves_);
-    CHECK(play::all_of(play::open(session_->sim(), play::link_to(*session_))->model()) ==
-          play::all_of(session_->model()));
+    CHECK(play::all_of(play::narrated(*play::open(session_->sim(), play::link_to(*session_)))) ==
+          play::all_of(play::narrated(*session_)));
   }
 
   void undo_everything() {
@@ -79,7 +79,7 @@ class RandomLearner {
   }
 
   std::string snapshot() const {
-    return play::link_to(*session_) + play::all_of(session_->model());
+    return play::link_to(*session_) + play::all_of(play::narrated(*session_));
   }
 
   // Settings get a fixed share of the turns, since a scene may have a hundred other controls.
@@ -108,12 +108,12 @@ class RandomLearner {
 
   void check_round_trip(const Command& change) {
     const std::string before = snapshot();
-    const std::string run = play::all_of(session_->model());
+    const std::string run = play::all_of(play::narrated(*session_));
     const Command back{change.id, session_->find(change.id)->value()};
     const bool is_slider = std::holds_alternative<double>(*back.value);
     REQUIRE(perform(change));
     REQUIRE(perform(back));
-    CHECK(play::all_of(session_->model()) == run);
+    CHECK(play::all_of(play::narrated(*session_)) == run);
     if (is_slider) return;  // the turn continues this drag
     session_->undo();
     session_->undo();
@@ -128,8 +128,8 @@ class RandomLearner {
           is_move ? matches_any(command.id, controls) : is_listed(command.id, controls);
       if (matches && sim == session_->sim().id && is_listed(setting.id, settings)) return true;
     }
-    return Narrator{*session_}.status_line().text().find(command_label(setting, setting.value())) !=
-           std::string::npos;
+    return Presenter{*session_}.status_line().text().find(
+               command_label(setting, setting.value())) != std::string::npos;
   }
 
   // A disabled setting may show a stand-in, but must have its value again once it is enabled.

@@ -16,7 +16,7 @@ namespace {
 std::map<std::string, std::string> setting_values(const Session& session) {
   std::map<std::string, std::string> values;
   for (const Control& control : session.model().controls().all()) {
-    if (session.sim().settings.effect_of(control.id)) values[control.id] = text_of(control.value());
+    if (session.sim().effect_of(control)) values[control.id] = text_of(control.value());
   }
   return values;
 }
@@ -37,7 +37,7 @@ TEST_CASE("Settings holds only settings, and each declares its effect", "[all-si
     const auto session = play::open(*sim, "");
     for (const Control& control : session->model().controls().all()) {
       INFO(sim->id << ", " << control.id);
-      const bool is_setting = sim->settings.effect_of(control.id).has_value();
+      const bool is_setting = sim->effect_of(control).has_value();
       if (control.place != ControlPlace::panel || control.prompt ||
           !session->page().lists(control.id))
         continue;
@@ -56,7 +56,7 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
     if (sim->is_specified || sim->make_editor) continue;
     const auto declared = sim->make_model(1);
     for (const Control& control : declared->controls().all()) {
-      const auto effect = sim->settings.effect_of(control.id);
+      const auto effect = sim->effect_of(control);
       if (!effect) continue;
       const auto session = play::open(*sim, "");
       session->show_simulation();
@@ -73,11 +73,11 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
 
       REQUIRE_FALSE(session->change_setting(control.id, *value));
       CHECK(text_of(session->find(control.id)->value()) == text_of(*value));
-      CHECK(play::open(*sim, play::link_to(*session))->model().describe() ==
-            session->model().describe());
-      if (*effect == SettingEffect::starts_over) {
+      CHECK(play::narrated(*play::open(*sim, play::link_to(*session))).describe() ==
+            play::narrated(*session).describe());
+      if (*effect == Effect::starts_over) {
         CHECK_FALSE(session->has_run_to_clear());
-      } else if (*effect != SettingEffect::replays_moves) {
+      } else if (*effect != Effect::replays_moves) {
         CHECK(session->timeline().position().applied == commands + 1);
         CHECK(session->model().record().last_hidden_message() == hidden);
       }
@@ -125,8 +125,8 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
       CHECK(setting_values(*session) == settings);
       CHECK(session->playback().speed() == 2);
       CHECK_FALSE(session->has_run_to_clear());
-      CHECK(play::open(*sim, play::link_to(*session))->model().describe() ==
-            session->model().describe());
+      CHECK(play::narrated(*play::open(*sim, play::link_to(*session))).describe() ==
+            play::narrated(*session).describe());
 
       REQUIRE_FALSE(session->follow({.commands = std::string{story_command}}));
       CHECK(session->current_task() == session->task_ids().front());

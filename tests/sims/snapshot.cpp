@@ -32,14 +32,15 @@ std::string history_of(const Model& model) {
   return text;
 }
 
-std::string words_of(const Model& model) {
-  std::string text = phrase({model.describe(), "\n", model.prompt(), "\n"});
-  for (const Mark& mark : model.record().marks()) append(text, {mark.id, ": ", mark.words, "\n"});
+std::string words_of(const Narrated& run) {
+  std::string text = phrase({run.describe(), "\n", run.prompt(), "\n"});
+  for (const Mark& mark : run.model.record().marks())
+    append(text, {mark.id, ": ", mark.words, "\n"});
   return text;
 }
 
-std::string all_of(const Model& model) {
-  return history_of(model) + words_of(model);
+std::string all_of(const Narrated& run) {
+  return history_of(run.model) + words_of(run);
 }
 
 KeysAsWords::KeysAsWords(const Sim& sim)

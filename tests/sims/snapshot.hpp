@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "narrated.hpp"
 #include "stage/model/sim.hpp"
 #include "stage/text/wording.hpp"
 
@@ -15,10 +16,10 @@ std::string state(const microsims::Model& model);
 std::string history_of(const microsims::Model& model);
 
 /// The description, the status line and the sentence of each command and event.
-std::string words_of(const microsims::Model& model);
+std::string words_of(const Narrated& run);
 
 /// Both of the above.
-std::string all_of(const microsims::Model& model);
+std::string all_of(const Narrated& run);
 
 /// While this exists, each of the sim's strings reads as its key, such as "<write_result>". That makes a
 /// result independent of the wording, even where state() contains a sentence.

@@ -12,7 +12,7 @@ inline std::string status_after(std::string_view sim, std::string_view script) {
   microsims::Session session{*microsims::find_sim(sim), 1};
   session.play_freely();
   moves(session, script);
-  return session.model().status_line().text();
+  return play::narrated(session).status_line().text();
 }
 
 }  // namespace play

@@ -11,7 +11,7 @@
 #include "sanitized.hpp"
 #include "scene_text.hpp"
 #include "stage/draw/watched.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/text/wording.hpp"
 #include "tested_sims.hpp"
 #include "unfounded.hpp"
@@ -31,7 +31,7 @@ void play_at_random(const Sim& sim, const std::function<void(const Session&)>& o
     distributed::Generator rng{seed};
     for (int step = 0; step < 20; ++step) {
       // Chance alone seldom gets far into a story.
-      const StatusLine status = Narrator{session}.status_line();
+      const StatusLine status = Presenter{session}.status_line();
       const bool follows = session.model().controls().find(status.control) &&
                            distributed::uniform_below(rng, 2) == 0;
       const bool is_clear = follows && play::can_follow(session, status);
@@ -77,7 +77,7 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
     std::set<std::string> found;
     int ideas = 0;
     const auto observe = [&](const Session& session) {
-      const StatusLine status = session.model().status_line();
+      const StatusLine status = play::narrated(session).status_line();
       if (!found.insert(status.text() + status.idea.label).second) return;
       INFO(sim->id << ": " << status.text() << " " << status.idea.label << " at "
                    << play::link_to(session));
@@ -104,7 +104,7 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
     // A reader who presses what the figure suggests, and follows every link.
     const auto session = play::open(*sim, "");
     for (int step = 0; step < 12; ++step) {
-      const StatusLine status = Narrator{*session}.status_line();
+      const StatusLine status = Presenter{*session}.status_line();
       if (status.invitation || status.idea.commands == story_command) break;
       if (!status.idea.label.empty()) {
         REQUIRE_FALSE(session->follow(status.idea));

@@ -10,7 +10,7 @@
 #include "puzzle_search.hpp"
 #include "random/distributions.hpp"
 #include "stage/narration/announcer.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/raster/task_still.hpp"
 #include "stage/story/task_words.hpp"
 #include "stage/text/glossary.hpp"
@@ -266,7 +266,7 @@ TEST_CASE("No control throws the learner out of a task, and Undo leads back to i
           REQUIRE_FALSE(session.advance(distributed::uniform_below(rng, 2500) / 1000.0));
           REQUIRE(session.current_task() == id);
           check_words_on_screen(session);
-          const StatusLine status = Narrator{session}.status_line();
+          const StatusLine status = Presenter{session}.status_line();
           if (!status.control.empty()) CHECK(session.find(status.control)->is_enabled());
         }
         for (int i = 0; i < 100 && session.tasks().has_moves(); ++i)
@@ -315,7 +315,7 @@ TEST_CASE("The learner can play on from a win or a loss, and the verdict stands"
           REQUIRE(move_at_random());
           const TaskWords words = task_words(player);
           const std::string& shown = words.note.empty() ? words.sentence : words.note;
-          CHECK((!shown.empty() && session.model().prompt().starts_with(shown)));
+          CHECK((!shown.empty() && play::narrated(session).prompt().starts_with(shown)));
           CHECK(player.status().kind == verdict);
         }
         INFO(sim->id << ", " << play::link_to(session));

@@ -115,18 +115,18 @@ std::string part_above_whole(const std::string& sentence) {
 
 std::string stray_number(const Session& session, const std::string& state, std::string_view scene) {
   const Model& model = session.model();
-  std::string shown =
-      phrase({scene, " ", model.describe(), " ", metrics_as_sentences(model.metrics())});
+  std::string shown = phrase(
+      {scene, " ", narrated(session).describe(), " ", metrics_as_sentences(model.metrics())});
   for (const Control& control : model.controls().all()) {
     if (control.kind != ControlKind::button) append(shown, {" ", text_of(control.value())});
   }
   for (const Mark& mark : model.record().marks()) append(shown, {" ", mark.words});
   // Numbers that stand in the table are no values.
-  const std::string news = model.status_line().news;
+  const std::string news = narrated(session).status_line().news;
   std::string keyed;
   {
     const ShowKeys keys{session.sim()};
-    keyed = model.status_line().news;
+    keyed = narrated(session).status_line().news;
   }
   for (const auto& [key, english] : session.sim().texts()) {
     if (keyed.find(phrase({"«", key, "»"})) == keyed.npos) continue;
@@ -153,7 +153,7 @@ std::string stray_number(const Session& session, const std::string& state, std::
 
 std::string unfounded(const Session& session, std::string_view scene) {
   const Model& model = session.model();
-  const StatusLine status = model.status_line();
+  const StatusLine status = narrated(session).status_line();
   const std::string sentence = status.text(), json = state(model);
   for (const std::string& fault :
        {absent_node(model, sentence), wrong_role(json, status.news), wrong_click(status),

@@ -12,7 +12,7 @@ namespace play {
 
 template <typename M, typename Observer>
 void observe_model(const microsims::Session& session, Observer& observe) {
-  INFO(link_to(session) << "\n" << session.model().status_line().text());
+  INFO(link_to(session) << "\n" << play::narrated(session).status_line().text());
   observe(model_of<M>(session));
 }
 
@@ -39,7 +39,7 @@ void wander(std::string_view id, std::uint32_t seeds, Observer observe) {
     microsims::Session session{*microsims::find_sim(id), seed};
     distributed::Generator rng{seed};
     for (int step = 0; step < 14; ++step) {
-      const microsims::StatusLine status = session.model().status_line();
+      const microsims::StatusLine status = play::narrated(session).status_line();
       const bool follows = can_follow(session, status) && distributed::uniform_below(rng, 3) > 0;
       follows ? follow(session, status) : use_any(session, rng);
       observe_model<M>(session, observe);

@@ -18,7 +18,7 @@
 #include "stage/model/controls_json.hpp"
 #include "stage/narration/announcer.hpp"
 #include "stage/narration/history.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/raster/still.hpp"
 #include "stage/raster/task_still.hpp"
 #include "stage/scene/page_json.hpp"
@@ -433,8 +433,9 @@ std::string speak(bool shows_idea) {
 
 /// The model's SceneSummary, as "items", "caption", "headings" and "rows".
 std::string scene_summary_json() {
-  SceneSummary summary = session->model().summary();
-  if (summary.items.empty()) summary.items = sentences_in(session->model().describe());
+  SceneSummary summary = session->narrator().summary(session->model());
+  if (summary.items.empty())
+    summary.items = sentences_in(session->narrator().describe(session->model()));
   Json json;
   json.object([&] {
     json.member("items", summary.items);
@@ -582,7 +583,7 @@ void show_chips(bool is_shown) {
 }
 
 std::string follow_idea() {
-  return command_result(session->follow(Narrator{*session}.idea()));
+  return command_result(session->follow(Presenter{*session}.idea()));
 }
 
 void add_caption(double seconds, const std::string& sentence) {
@@ -611,14 +612,14 @@ std::string model_state_json() {
 }
 
 std::string describe() {
-  return session->model().describe();
+  return session->narrator().describe(session->model());
 }
 std::string experiment_results() {
-  return Narrator{*session}.experiment_results();
+  return Presenter{*session}.experiment_results();
 }
 /// Returns the status line's text as "words", plus "control" and "value" if it suggests using a control.
 std::string status_line_json() {
-  const StatusLine status = Narrator{*session}.status_line();
+  const StatusLine status = Presenter{*session}.status_line();
   Json json;
   json.object([&] {
     json.member("words", status.text());

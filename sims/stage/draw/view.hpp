@@ -34,7 +34,7 @@ const M& model_for(void (*)(C&, const Box&, const M&), const Model& model) {
 }
 
 /// Adapts a function that takes the sim's concrete model type for use as a Question::answer:
-///   {"losses", texts::ask_losses, "rate,apply", draw_with_model<draw_losses>, 220}
+///   {.id = "losses", .words = texts::ask_losses, .answer = draw_with_model<draw_losses>}
 template <auto function>
 void draw_with_model(Canvas& canvas, const Box& box, const Model& model) {
   function(canvas, box, model_for(function, model));

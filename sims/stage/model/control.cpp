@@ -88,22 +88,6 @@ std::optional<Error> check_value(const Control& control, const Value& value) {
   return std::nullopt;
 }
 
-// Applies a value that has already been validated.
-void apply_value(const Control& control, Value value) {
-  // Round to what a link would store. 0.30000000000000004 would give a different run than 0.3.
-  if (double* number = std::get_if<double>(&value)) *number = std::round(*number * 1e6) / 1e6;
-  const Value before = control.value();
-  if (value == before) return;  // e.g., don't restart a node that is already up
-  if (const double* number = std::get_if<double>(&value)) {
-    control.set_number(*number);
-  } else if (const bool* flag = std::get_if<bool>(&value)) {
-    control.set_flag(*flag);
-  } else {
-    control.choose(*std::get_if<std::string>(&value));
-  }
-  if (control.changed && control.value() != before) control.changed();
-}
-
 // Parses plain decimals such as "3" and "-0.5". strtod accepts more formats than our links use, and
 // would add 5 KB to the module.
 std::optional<double> parse_decimal(std::string_view text) {
@@ -157,6 +141,14 @@ Value Control::value() const {
 
 Value Control::to_link_value(const Value& value) const {
   return id_for_value ? std::string{id_for_value(*std::get_if<double>(&value))} : value;
+}
+
+Control& Control::shown(Shown where) {
+  is_main = where == Shown::main;
+  place = ControlPlace::panel;
+  if (where == Shown::in_scene) place = ControlPlace::picture;
+  if (where == Shown::never) place = ControlPlace::parameter;
+  return *this;
 }
 
 void Controls::group(std::string_view heading) {
@@ -294,6 +286,25 @@ std::optional<Error> Controls::validate(std::string_view id,
         control->reason().empty() ? stage_texts::is_disabled : stage_texts::is_disabled_because);
   }
   return std::nullopt;
+}
+
+void Controls::apply_value(const Control& control, Value value) const {
+  // Round to what a link would store. 0.30000000000000004 would give a different run than 0.3.
+  if (double* number = std::get_if<double>(&value)) *number = std::round(*number * 1e6) / 1e6;
+  const Value before = control.value();
+  if (value == before) return;  // e.g., don't restart a node that is already up
+  if (const double* number = std::get_if<double>(&value)) {
+    control.set_number(*number);
+  } else if (const bool* flag = std::get_if<bool>(&value)) {
+    control.set_flag(*flag);
+  } else {
+    control.choose(*std::get_if<std::string>(&value));
+  }
+  if (control.value() == before) return;
+  if (control.changed) control.changed();
+  const std::optional<Effect> effect = control.declared_effect;
+  if (reset_scene_ && (effect == Effect::resets_scene || effect == Effect::starts_over))
+    reset_scene_();
 }
 
 std::optional<Error> Controls::set(std::string_view id, const Value& value) const {

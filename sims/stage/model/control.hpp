@@ -6,11 +6,12 @@
 //   constexpr Named rules[] = {{"timeout", "Timeout"}, {"majority", "Raft"}};   // in enum order
 //
 //   Controls controls;
-//   controls.slider("w", "W: write quorum", w, {1, 5, 1}).changed = [this] { start_over(); };
-//   controls.choice("rule", "Rule", rule, rules);
-//   controls.button("simulate-write", "Simulate Write", [this] { write(); });
+//   controls.slider("n", texts::n, n, {3, 7, 1}).shown(Shown::main).effect(Effect::starts_over);
+//   controls.choice("rule", texts::rule, rule, rules).effect(Effect::replays_moves);
+//   controls.button("simulate-write", texts::simulate_write, [this] { write(); }).shown(Shown::main);
+//   controls.slider("uptime", texts::uptime, uptime, {50, 99, 1}).in_experiment(texts::ask_uptime);
 //
-//   controls.set("w", 2.0);       // nullopt on success; on an Error, nothing changes
+//   controls.set("n", 5.0);       // nullopt on success; on an Error, nothing changes
 //   controls.press("simulate-write");
 
 #include <concepts>
@@ -25,6 +26,7 @@
 
 #include "stage/model/callback.hpp"
 #include "stage/model/mark_kind.hpp"
+#include "stage/model/setting_effect.hpp"
 #include "stage/text/error.hpp"
 #include "stage/text/text.hpp"
 
@@ -32,7 +34,16 @@ namespace microsims {
 
 enum class ControlKind { button, slider, toggle, choice };
 
-/// Where a control appears.
+/// Where the reader finds a control. See also Control::in_experiment().
+enum class Shown : std::uint8_t {
+  in_settings,  ///< the default; a figure has it in its menu
+  main,         ///< on the first screen
+  in_scene,     ///< only where the view draws it, such as on a chip
+  never         ///< only scripts, links and the story use it
+};
+
+/// The `place` that microsim.controls() reports. It also decides when a link applies the control's value
+/// (see control_order), so a released control must keep its place.
 enum class ControlPlace {
   picture,   ///< as a clickable part of the scene, such as a node
   panel,     ///< among the controls that are visible from the start, or under Settings
@@ -74,6 +85,12 @@ struct Control {
   ControlPlace place = ControlPlace::panel;
   std::string section;          // the group of related controls, if any
   std::vector<Option> options;  // a choice's fixed options; see also dynamic_options
+
+  // The methods below set these.
+  bool is_main = false;
+  bool is_on_request = false;
+  std::optional<Effect> declared_effect;  // nullopt unless it is a setting
+  Text experiment;                        // the question that it appears under, if any
 
   MarkKind mark = MarkKind::act;      // its marker on the timeline
   MarkKind mark_off = MarkKind::act;  // the marker for turning a toggle off
@@ -127,6 +144,29 @@ struct Control {
   /// otherwise the value itself.
   Value to_link_value(const Value& value) const;
 
+  Control& shown(Shown where);
+  /// Makes the control a setting, whose value Reset keeps.
+  Control& effect(Effect effect_on_run) {
+    declared_effect = effect_on_run;
+    return *this;
+  }
+  /// Puts the control in Experiments, under the entry of Sim::questions that asks `question`.
+  Control& in_experiment(Text question) {
+    place = ControlPlace::explore;
+    experiment = question;
+    return *this;
+  }
+  /// Gives the control a widget only if a task, a guide or a URL asks for it.
+  Control& on_request() {
+    is_on_request = true;
+    return *this;
+  }
+  /// Calls `adjust` after the value has changed, before its effect.
+  Control& on_change(Callback<void()> adjust) {
+    changed = adjust;
+    return *this;
+  }
+
   /// Places a toggle in the scene, with the timeline markers for turning it on and off.
   Control& in_scene(MarkKind on, MarkKind off) {
     place = ControlPlace::picture;
@@ -148,6 +188,10 @@ struct Control {
 
 class Controls {
  public:
+  Controls() = default;
+  /// `reset_scene` is called after a setting has changed whose effect discards the scene.
+  explicit Controls(Callback<void()> reset_scene) : reset_scene_(reset_scene) {}
+
   // Each of these returns the new control for further setup. The reference stays valid until the
   // next control is added.
   Control& button(std::string_view id, std::string_view label, Callback<void()> press);
@@ -245,7 +289,10 @@ class Controls {
   Control& choice(std::string_view id, std::string_view label, BoundVariable value,
                   const Named* table, std::size_t count);
   Error unknown_control_error(std::string_view id) const;
+  /// Applies a value that has already been validated.
+  void apply_value(const Control& control, Value value) const;
 
+  Callback<void()> reset_scene_;
   std::vector<Control> controls_;
   // The place and section for the controls that are declared next.
   ControlPlace place_ = ControlPlace::panel;

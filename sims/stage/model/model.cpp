@@ -9,10 +9,6 @@
 
 namespace microsims {
 
-std::string StatusLine::text() const {
-  return joined(news, words);
-}
-
 Milliseconds Model::run(Milliseconds max_time) {
   Milliseconds left = max_time;
   while (left > 0ms) {

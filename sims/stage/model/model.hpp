@@ -1,12 +1,13 @@
 #pragma once
 // The model behind every MicroSim: a deterministic state machine with declared controls.
 //
-//   run(milliseconds) ─►┌───────┐──► state(), metrics(), describe(), describe_experiments()
+//   run(milliseconds) ─►┌───────┐──► state(), metrics()
 //   controls().set  ───►│ Model │──► record(): what happened, and the messages
 //   controls().press ──►└───────┘──► busy_for(): how long until it may be idle
 //
-// A model never reads a clock or draws anything. The same seed and the same commands at the same times give
-// the same states, however time is divided into steps, and a copy behaves just like the original.
+// A model records what happened as plain values, which its narrator, view and story read. It never reads a
+// clock or draws anything. The same seed and the same commands at the same times give the same states,
+// however time is divided into steps, and a copy behaves just like the original.
 //
 //   class Countdown : public ModelOf<Countdown> {
 //    public:
@@ -29,8 +30,6 @@
 #include "stage/model/control.hpp"
 #include "stage/model/metric.hpp"
 #include "stage/model/record.hpp"
-#include "stage/model/status_line.hpp"
-#include "stage/model/summary.hpp"
 #include "stage/text/json.hpp"
 
 namespace microsims {
@@ -78,29 +77,9 @@ class Model {
   /// The sim's metrics, which are also used to compare runs.
   virtual std::vector<Metric> metrics() const { return {}; }
 
-  /// Describes the current state. After a change, screen readers announce only the new sentences,
-  /// so each must make sense on its own and be at most 200 characters long.
-  virtual std::string describe() const = 0;
-
-  /// The scene for screen readers. If it has no items, they get the sentences of describe().
-  virtual SceneSummary summary() const { return {}; }
-
-  /// What a screen reader says about the last action: the result first, in about 25 words at most.
-  /// It is empty while the result is pending. The Announcer adds the status line's idea or invitation.
-  /// If a model returns nullopt, the Announcer assembles a response from its events instead.
-  virtual std::optional<std::string> response() const { return std::nullopt; }
-
-  /// The metrics in the Experiments panel, as text. Empty if describe() already covers them.
-  virtual std::string describe_experiments() const { return {}; }
-
-  /// The status line of the Simulation view.
-  virtual StatusLine status_line() const = 0;
-  /// The status line as a single string.
-  std::string prompt() const { return status_line().text(); }
-
   /// If the user should get a chance to step in right now, returns an id for the situation, such as
   /// "written-not-copied". Otherwise empty. The first time an id occurs, playback pauses until the
-  /// user acts (merely choosing an option doesn't count), and status_line() says what to do. The pause
+  /// user acts (merely choosing an option doesn't count), and the status line says what to do. The pause
   /// isn't part of the run. The situation must last at least 20 ms.
   virtual std::string_view moment() const { return {}; }
 
@@ -145,7 +124,11 @@ class Model {
   /// large step must give exactly the same state as many small ones, so keep clocks in integers.
   virtual void simulate(Milliseconds time) = 0;
 
-  Controls controls_;
+  /// Called after a setting with Effect::resets_scene or Effect::starts_over has changed, by any route: a
+  /// widget, a script or a URL. Discard whatever depended on the old value.
+  virtual void reset_scene() {}
+
+  Controls controls_{[this] { reset_scene(); }};
   Record record_;
 
  private:

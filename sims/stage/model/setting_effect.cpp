@@ -4,11 +4,12 @@
 
 namespace microsims {
 
-std::optional<SettingEffect> SettingLists::effect_of(std::string_view control) const {
-  if (is_listed(control, apply_from_now_on)) return SettingEffect::applies_from_now_on;
-  if (is_listed(control, replay_moves)) return SettingEffect::replays_moves;
-  if (is_listed(control, start_over)) return SettingEffect::starts_over;
-  if (is_listed(control, change_view)) return SettingEffect::changes_view;
+std::optional<Effect> SettingLists::effect_of(std::string_view control) const {
+  if (is_listed(control, apply_from_now_on)) return Effect::applies_from_now_on;
+  if (is_listed(control, replay_moves)) return Effect::replays_moves;
+  if (is_listed(control, start_over)) return Effect::starts_over;
+  if (is_listed(control, reset_scene)) return Effect::resets_scene;
+  if (is_listed(control, change_view)) return Effect::changes_view;
   return std::nullopt;
 }
 

@@ -1,25 +1,37 @@
 #pragma once
-// What changing a setting by hand does to the Simulation view's run. Session::change_setting() carries it out.
+// What changing a setting does to the Simulation view's run. Session::change_setting() carries it out.
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
 namespace microsims {
 
-enum class SettingEffect { applies_from_now_on, replays_moves, starts_over, changes_view };
+enum class Effect : std::uint8_t {
+  /// The run goes on. The change is a move, which keeps its place in a replay.
+  applies_from_now_on,
+  /// The learner's moves are made again under the new value. Use it only in a sim that goes idle between
+  /// moves, because each change simulates the whole run again.
+  replays_moves,
+  /// A new run begins. A script can't replace the run, so its change has the effect of `resets_scene`.
+  starts_over,
+  /// The change is a move, after which Model::reset_scene() is called. The run goes on, so the model can
+  /// keep earlier results for comparison.
+  resets_scene,
+  /// Only the picture changes.
+  changes_view
+};
 
-/// The ids of a sim's settings, such as "lag,level", by their effect. A setting appears under the scene if it
-/// is a main control, and otherwise in Settings, whatever its ControlPlace.
+/// The ids of a sim's settings, such as "lag,level", for a sim that doesn't use Control::effect().
 struct SettingLists {
-  /// Changing one of these is a move, which keeps its place in a replay.
   std::string_view apply_from_now_on{};
-  /// Only for sims that go idle between moves, because each change simulates the whole run again.
   std::string_view replay_moves{};
   std::string_view start_over{};
+  std::string_view reset_scene{};
   std::string_view change_view{};
 
-  /// Returns nullopt if the control isn't a setting.
-  std::optional<SettingEffect> effect_of(std::string_view control) const;
+  /// Returns nullopt if the control isn't listed.
+  std::optional<Effect> effect_of(std::string_view control) const;
 };
 
 }  // namespace microsims

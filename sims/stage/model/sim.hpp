@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "stage/model/model.hpp"
+#include "stage/model/narrator.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/model/setting_effect.hpp"
 #include "stage/model/staging.hpp"
 
@@ -22,18 +24,25 @@ namespace tasks {
 struct Story;
 }
 
-/// An entry under Experiments: a question, its controls and its answer.
+/// An entry under Experiments: a question and its answer. Controls join it with Control::in_experiment().
 struct Question {
   const char* id;  // kebab-case; the value of the `question` URL parameter
   Text words;      // "How often is a read stale?"
-  /// The ids of its controls, such as "rate,burst". Each control in Experiments belongs to one
-  /// question. A listed question leaves out those in Sim::settings and Sim::unlisted.
+  /// The ids of its controls, such as "rate,burst", in a sim that lists them instead.
   std::string_view controls{};
   /// Fills in Canvas::answer() and draws the chart in the box. See `draw_with_model` in draw/view.hpp.
   void (*answer)(Canvas&, const Box&, const Model&) = nullptr;
   int chart_height = 0;  // in CSS pixels; 0 for no chart
   /// An unlisted question appears only if a URL or a script asks for it by id.
   bool is_listed = true;
+};
+
+/// What the URL parameter `only` meant in earlier releases. Embeds depend on it, so it never changes.
+struct Released {
+  /// The controls that `only=first` offers, such as "add-node,reset". If empty, it offers the main controls.
+  std::string_view only_first{};
+  /// Controls that used to be in Experiments, which `only=explore` still offers.
+  std::string_view only_explore{};
 };
 
 struct Sim {
@@ -43,19 +52,24 @@ struct Sim {
   double step = 0.5;                                // simulated seconds per press of Step
   std::unique_ptr<Model> (*make_model)(std::uint64_t seed) = nullptr;
   std::unique_ptr<View> (*make_view)() = nullptr;
-  /// The ids of the main controls, such as "add-node,reset". Empty means all. They are visible before
-  /// the user opens Settings, and the URL parameter `only=first` shows only them. Don't change this
-  /// after a release, since embeds depend on it.
+  const Narrator& (*narrator)() = nullptr;
+  /// Null in a sim that has never been released.
+  Released (*released)() = nullptr;
+
+  // A sim that doesn't declare its controls with Control::shown() and Control::effect() lists their ids here.
+
+  /// The main controls, and those that `only=first` offers. Don't change this after a release.
   std::string_view first{};
-  /// If not empty, these controls are visible before the user opens Settings, instead of `first`.
-  /// This can change after a release, because it doesn't affect `only=first`.
+  /// If not empty, these are the main controls instead.
   std::string_view first_screen_override{};
-  /// Controls that an earlier release had in Experiments. Embeds with `only=explore` still offer them.
+  /// See Released::only_explore.
   std::string_view moved_from_experiments{};
   SettingLists settings{};
-  /// Controls that have a widget only if a task, a guide or a URL asks for it, such as a button whose
-  /// action is in the scene. "diagram" stands for the Messages tab. The scene and scripts can still use them.
+  /// See Control::on_request().
   std::string_view unlisted{};
+
+  /// If false, the Messages tab appears only if a task, a guide or a URL asks for it.
+  bool has_messages_tab = true;
   /// Puts the main controls above the stage instead of below it.
   bool has_controls_on_top = false;
   std::span<const Question> questions{};  // empty if the sim has no Experiments
@@ -85,6 +99,14 @@ struct Sim {
   /// The modes in which those things are possible, as in "by-hand=false&item=none,in-stock". They aren't
   /// suggested while one of these controls has another value.
   std::string_view things_to_try_need{};
+
+  /// Returns nullopt if the control isn't a setting.
+  std::optional<Effect> effect_of(const Control& control) const {
+    return control.declared_effect ? control.declared_effect : settings.effect_of(control.id);
+  }
+  bool is_on_request(const Control& control) const {
+    return control.is_on_request || is_listed(control.id, unlisted);
+  }
 };
 
 /// Fills in a Sim's factories from its model and view classes:
@@ -95,6 +117,7 @@ constexpr Sim sim_of(Sim sim) {
     return std::make_unique<M>(seed);
   };
   sim.make_view = []() -> std::unique_ptr<View> { return std::make_unique<V>(); };
+  if constexpr (std::is_base_of_v<SelfNarrating, M>) sim.narrator = narrator_in_model<M>;
   return sim;
 }
 

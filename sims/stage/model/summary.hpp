@@ -16,6 +16,9 @@ struct SummaryTable {
 struct SceneSummary {
   std::vector<std::string> items{};  // a short list, newest first
   SummaryTable table{};              // for a comparison or a curve; left out if it has no rows
+
+  /// The items as one paragraph.
+  std::string text() const;
 };
 
 }  // namespace microsims

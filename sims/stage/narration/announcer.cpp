@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/story/task_words.hpp"
 #include "stage/text/figures.hpp"
 #include "stage/text/markup.hpp"
@@ -33,8 +33,8 @@ void add_sentences(Sentences& sentences, std::string_view text) {
 
 Sentences description_sentences(const Session& session) {
   Sentences sentences;
-  add_sentences(sentences, session.model().describe());
-  add_sentences(sentences, Narrator{session}.experiment_results());
+  add_sentences(sentences, session.narrator().describe(session.model()));
+  add_sentences(sentences, Presenter{session}.experiment_results());
   return sentences;
 }
 
@@ -74,8 +74,8 @@ std::string story_reply(const TaskPlayer& player) {
 
 // A task shows its own sentences instead of the status line.
 StatusLine shown_status(const Session& session) {
-  const Narrator narrator{session};
-  return narrator.story_sentence().empty() ? narrator.status_line() : StatusLine{};
+  const Presenter presenter{session};
+  return presenter.story_sentence().empty() ? presenter.status_line() : StatusLine{};
 }
 
 // Whether a jump was a move along the timeline. After Reset, Undo or a replay, the time is of no interest.
@@ -92,9 +92,9 @@ std::string current_offer(const Session& session, bool shows_idea) {
     const Text question = control.prompt ? control.prompt() : Text{};
     if (!question.empty() && session.page().offers(control)) return std::string{question.view()};
   }
-  const Narrator narrator{session};
-  if (narrator.invitation()) return session.model().status_line().words;
-  const Idea idea = narrator.idea();
+  const Presenter presenter{session};
+  if (presenter.invitation()) return session.narrator().status_line(session.model()).words;
+  const Idea idea = presenter.idea();
   if (!shows_idea || idea.label.empty()) return {};
   return fill(stage_texts::story_next, {{"title", idea.label}});
 }
@@ -117,7 +117,7 @@ Announcer::Snapshot Announcer::snapshot() const {
           .task = session_->current_task(),
           .story_reply = story_reply(session_->tasks()),
           .offer = current_offer(*session_, true),
-          .response = model.response()};
+          .response = session_->narrator().response(model)};
 }
 
 std::uint32_t Announcer::trigger_count() {
@@ -133,7 +133,7 @@ std::uint32_t Announcer::trigger_count() {
   }
   // Opening Experiments reveals many results at once. Treat them as known rather than reading them out.
   if (now.shows_experiments && !seen_.shows_experiments)
-    add_sentences(known_sentences_, Narrator{*session_}.experiment_results());
+    add_sentences(known_sentences_, Presenter{*session_}.experiment_results());
   seen_ = std::move(now);
   return trigger_count_ += triggered;
 }

@@ -8,7 +8,7 @@
 //   announcer.speak();                            // once the count has briefly stopped changing
 //   announcer.speak_offer();                      // "Which write wins?"
 //
-// A model can write its own response (Model::response()). Otherwise the announcer says what happened and
+// A narrator can write the response (Narration::spoken). Otherwise the announcer says what happened and
 // then gives the status line, if that is new:
 //
 //   "Node 2 was elected. Node 1 is cut off, so it still thinks it's the leader."
@@ -73,7 +73,7 @@ class Announcer {
   bool outcome_announced_ = false;  // an outcome has been announced since the last command or jump
   bool press_needs_announcement_ = false;  // a button was pressed, and nothing has been said since
   std::string announced_status_, announced_offer_, last_response_;
-  // The sentences of Model::describe() that the user already knows, which aren't announced again.
+  // The sentences of Narrator::describe() that the user already knows, which aren't announced again.
   std::vector<std::string> known_sentences_;
 };
 

@@ -71,7 +71,7 @@ void NodesModelBase::state(Json& json) const {
   write_metrics(json, metrics());
 }
 
-std::string NodesModelBase::describe() const {
+std::string NodesModelBase::describe_nodes() const {
   std::string text = fill(setup_.count, {{"count", setup_.nodes}});
   for (NodeId node = 0; node < size(); ++node) {
     std::string words = appearance(node).words;

@@ -125,9 +125,11 @@ class NodesModelBase : public ProtocolModelBase {
   /// Writes "nodes" (each with its id, whether it is up, and its caption), the number of messages
   /// in flight as "underWay", and the metrics.
   void state(Json& json) const override;
-  std::string describe() const override;
   std::vector<Metric> metrics() const override;
   std::vector<Lane> lanes() const override;
+
+  /// One sentence for each node and each metric, for a narrator's summary.
+  std::string describe_nodes() const;
 
  protected:
   explicit NodesModelBase(const NodesSetup& setup)

@@ -48,7 +48,7 @@ std::string settings_summary(const Session& session, const Still& still) {
   std::string text;
   for (const Control* control : session.controls()) {
     const bool shown =
-        control->place == ControlPlace::panel || session.sim().settings.effect_of(control->id) ||
+        control->place == ControlPlace::panel || session.sim().effect_of(*control) ||
         (control->place == ControlPlace::explore && session.page().panel() == Panel::experiments);
     if (!shown || !session.page().lists(control->id) || control->kind == ControlKind::button)
       continue;
@@ -121,7 +121,7 @@ RenderOptions draw_still(DrawContext& context, const Session& session, const Sti
   canvas.muted_text({column.x, 16}, session.sim().title);
   // A figure says what is happening, but gives no instructions.
   std::string sentence{still.caption};
-  if (sentence.empty()) sentence = session.model().status_line().news;
+  if (sentence.empty()) sentence = session.narrator().status_line(session.model()).news;
   const bool fits = canvas.wrap_lines(sentence, column.width, TextSize::strong).size() <=
                     (width < three_column_width ? 3U : 2U);
   canvas.paragraph({column.x, 28}, column.width, sentence,

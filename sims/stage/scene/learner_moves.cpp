@@ -8,9 +8,8 @@ namespace microsims {
 namespace {
 
 bool affects_scene(const Sim& sim, const Control& control) {
-  if (const auto effect = sim.settings.effect_of(control.id))
-    return *effect != SettingEffect::changes_view;
-  return control.place != ControlPlace::explore || is_listed(control.id, sim.unlisted);
+  if (const auto effect = sim.effect_of(control)) return *effect != Effect::changes_view;
+  return control.place != ControlPlace::explore || sim.is_on_request(control);
 }
 
 std::string fault_name(const Model& model, const Mark& move, Fault fault) {

@@ -4,7 +4,7 @@
 
 #include "stage/model/controls_json.hpp"
 #include "stage/model/words.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/text/figures.hpp"
 #include "stage/text/glossary.hpp"
 
@@ -61,7 +61,7 @@ void write_pane(Json& json, const Session& session, Pane pane) {
   const bool is_shown = &question == shown_question(session.page());
   json.member("id", question.id);
   json.member("words", question.words.view());
-  json.member("controls", question.controls);
+  json.member("controls", session.page().controls_of(question));
   json.member("listed", question.is_listed);
   json.member("open", is_shown);
   if (is_shown) write_answer(json, answer_of(session, pane));
@@ -130,7 +130,7 @@ void write_task_controls(Json& json, const Session& session) {
   json.member("paused", session.playback().paused());
   json.key("wanted").array([&] {
     if (shows_hand && is_wanted(session, *pointed)) json.value(pointed->id);
-    const auto move = Narrator{session}.invitation();
+    const auto move = Presenter{session}.invitation();
     const Control* invited = move ? session.find(move->id) : nullptr;
     if (invited && invited->place <= ControlPlace::panel) json.value(move->id);
   });
@@ -166,11 +166,11 @@ void write_view(Json& json, const Session& session) {
 }
 
 void write_settings(Json& json, const Session& session) {
-  // Indexed by SettingEffect.
-  constexpr const char* effects[] = {"applies", "replays", "restarts", "view"};
+  // Indexed by Effect.
+  constexpr const char* effects[] = {"applies", "replays", "restarts", "restarts", "view"};
   json.key("settings").object([&] {
     for (const Control* control : session.controls()) {
-      if (const auto effect = session.sim().settings.effect_of(control->id))
+      if (const auto effect = session.sim().effect_of(*control))
         json.member(control->id, effects[static_cast<int>(*effect)]);
     }
   });
@@ -191,13 +191,13 @@ void write_settings(Json& json, const Session& session) {
 }  // namespace
 
 void write_page_state(Json& json, const Session& session) {
-  const StatusLine status = Narrator{session}.status_line();
+  const StatusLine status = Presenter{session}.status_line();
   json.member("news", status.news);
   json.member("words", status.words);
   json.member("control", status.control);
   if (status.value) write_value(json.key("value"), *status.value);
   if (status.invitation) json.member("invitesMove", true);
-  const Idea idea = Narrator{session}.idea();
+  const Idea idea = Presenter{session}.idea();
   json.member("idea", idea.label);
   json.member("ideaOpensStory", idea.commands == story_command);
   write_term_definitions(json.key("terms"), status.text());

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/scene/space_time.hpp"
 #include "stage/text/glossary.hpp"
 #include "stage/text/text.hpp"
@@ -97,7 +97,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   if (session_.tasks().is_in_task()) stage_task(canvas, session_);
   canvas.is_figure = session_.sim().is_specified && !session_.tasks().is_in_task();
   if (canvas.is_figure && pane == scene_pane && !options.for_print)
-    canvas.hand = Narrator{session_}.invitation();
+    canvas.hand = Presenter{session_}.invitation();
   // An author who lists controls in `only` wants each of them seen.
   canvas.hides_chips = canvas.is_figure && !shows_chips && session_.page().offers_everything();
   std::vector<std::string_view> hidden_controls;

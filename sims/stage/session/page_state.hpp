@@ -17,7 +17,8 @@ enum class Panel { none, experiments, messages };
 
 class PageState {
  public:
-  explicit PageState(const Sim& sim);
+  /// `controls` are those of any of the sim's models.
+  PageState(const Sim& sim, const Controls& controls);
 
   Panel panel() const { return panel_; }
   /// Opens or closes a panel. Opening one closes the other.
@@ -29,6 +30,8 @@ class PageState {
   /// The entries of Experiments: the sim's questions, then a built-in one with the clock controls.
   /// Empty if the sim has no questions.
   const std::vector<Question>& questions() const { return questions_; }
+  /// The ids of the controls under one of questions(), such as "rate,burst".
+  std::string_view controls_of(const Question& question) const;
   /// The id of the expanded question, or "all" or "none".
   std::string_view question() const { return question_; }
   /// Expands the question with this id, or "all" or "none". Selecting a single question also opens
@@ -42,13 +45,13 @@ class PageState {
   void hide_timeline() { shows_timeline_ = false; }
 
   /// Implements the `only` URL parameter: lets the user operate just the listed controls
-  /// ("add-node,reset"), or those in Sim::first ("first"). Scripts and links can still use the
+  /// ("add-node,reset"), or the main ones ("first"). Scripts and links can still use the
   /// others. Fails if an id isn't in `controls`.
   std::optional<Error> offer_only(std::string_view ids, std::span<const Control* const> controls);
   /// Whether the page lets the user operate this control. See offer_only().
   bool offers(const Control& control) const;
   bool offers_everything() const { return offered_ids_.empty(); }
-  /// Gives a control in Sim::unlisted its widget.
+  /// Gives a control its widget, if it has one only on request.
   void ask_for(std::string_view control);
   /// Whether an offered control has a widget. With `only`, each one does.
   bool lists(std::string_view control) const;
@@ -59,6 +62,10 @@ class PageState {
   const Sim* sim_;
   Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
   std::vector<Question> questions_;
+  std::vector<std::string> question_controls_;  // for each of questions_
+  // Comma-separated ids. If there are no main controls, every control is one.
+  std::string main_ids_, on_request_ids_, only_first_ids_;
+  std::string_view only_explore_ids_;
   std::string question_ = "all", stowed_question_;
   std::string offered_ids_;    // comma-separated ids; empty means that all controls are offered
   std::string requested_ids_;  // see ask_for()

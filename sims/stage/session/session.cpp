@@ -14,8 +14,8 @@ Session::Session(const Sim& sim, std::uint32_t seed)
       settings_(sim, seed, builtin_controls_),
       editor_(sim.make_editor ? sim.make_editor() : nullptr),
       timeline_(new_model(initial())),
-      tasks_(sim.tasks ? &sim.tasks() : nullptr, timeline_, playback_, record_),
-      page_(sim) {
+      tasks_(sim.tasks ? &sim.tasks() : nullptr, sim.narrator(), timeline_, playback_, record_),
+      page_(sim, model().controls()) {
   timeline_.on_jump = [this] {
     playback_.after_jump();
     tasks_.check();
@@ -57,8 +57,7 @@ std::optional<Error> Session::add_initial(std::string_view id, std::string_view 
   bool needs_new_model =
       !initial().defaults.empty() && control && control->kind != ControlKind::button;
   // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
-  if (is_from_generated_link_ && control && !control->is_enabled() &&
-      sim_->settings.effect_of(id)) {
+  if (is_from_generated_link_ && control && !control->is_enabled() && sim_->effect_of(*control)) {
     if (auto error = sim_->make_model(initial().seed)->controls().preset(id, text)) return error;
     append(settings_.edit().disabled, {id, ","});
     needs_new_model = true;

@@ -52,6 +52,7 @@ class Session {
 
   const Sim& sim() const { return *sim_; }
   const Model& model() const { return timeline_.model(); }
+  const Narrator& narrator() const { return sim_->narrator(); }
   const PageSettings& settings() const { return settings_; }
   const InitialSettings& initial() const { return settings_.current(); }
   /// The timeline, for seeking. Send commands through the session instead, which validates them.
@@ -104,8 +105,8 @@ class Session {
 
   // The Simulation view (session_simulation.cpp).
 
-  /// Like set(), for a widget or a gesture. In the Simulation view, a control in Sim::settings then has its
-  /// declared effect on the run.
+  /// Like set(), for a widget or a gesture. In the Simulation view, a setting then has its declared
+  /// effect on the run.
   std::optional<Error> change_setting(std::string_view id, const Value& value);
   /// Executes an idea's commands, up to the first that fails.
   std::optional<Error> follow(const Idea& idea);
@@ -243,7 +244,7 @@ class Session {
   PageSettings settings_;
   std::unique_ptr<EditorState> editor_;
   Timeline timeline_;
-  Playback playback_{timeline_};
+  Playback playback_{timeline_, narrator()};
   StoryRecord record_;
   TaskPlayer tasks_;
   bool is_story_pinned_ = false, is_replaying_ = false;

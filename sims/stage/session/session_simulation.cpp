@@ -28,7 +28,7 @@ std::string replay_notice(const SkippedMoves& skipped) {
 std::string adjustment_notice(const Sim& sim, std::string_view id, const Model& before,
                               const Model& after) {
   for (const Control& control : after.controls().all()) {
-    if (control.id == id || !sim.settings.effect_of(control.id)) continue;
+    if (control.id == id || !sim.effect_of(control)) continue;
     const Control& earlier = *before.controls().find(control.id);
     if (control.is_enabled() && earlier.is_enabled() && control.value() != earlier.value())
       return as_sentence(command_label(control, control.value()));
@@ -45,17 +45,17 @@ std::string spelled_out(const Sim& sim, const InitialSettings& settings) {
 }  // namespace
 
 std::optional<Error> Session::change_setting(std::string_view id, const Value& value) {
-  const auto effect = sim_->settings.effect_of(id);
-  // A figure's model restarts itself and says so, since it may keep earlier results for comparison.
-  if (!effect || effect == SettingEffect::changes_view || !keeps_settings_on_reset() ||
-      sim_->is_specified)
-    return set(id, value);
+  const Control* control = find(id);
+  const auto effect = control ? sim_->effect_of(*control) : std::nullopt;
+  if (!effect || !keeps_settings_on_reset()) return set(id, value);
 
   const bool had_run = timeline_.now() > 0ms || has_actions(*sim_, model(), timeline_.past());
-  if (effect == SettingEffect::applies_from_now_on) {
+  if (effect != Effect::replays_moves && effect != Effect::starts_over) {
     auto error = set(id, value);
-    // A stepper in the scene shows its effect by itself.
-    if (!error && had_run && page_.lists(id)) notice_ = stage_texts::setting_applies.view();
+    // A stepper in the scene shows its effect by itself, and a figure's narrator words it.
+    const bool needs_notice = had_run && page_.lists(id) && !sim_->is_specified;
+    if (!error && needs_notice && effect == Effect::applies_from_now_on)
+      notice_ = stage_texts::setting_applies.view();
     return error;
   }
 
@@ -64,7 +64,7 @@ std::optional<Error> Session::change_setting(std::string_view id, const Value& v
   const std::string adjustment = adjustment_notice(*sim_, id, model(), *changed);
   auto replacement = begin_replacement();
   if (find(id)->kind == ControlKind::slider) replacement->slider = id;
-  if (effect == SettingEffect::replays_moves && !timeline_.truncated()) {
+  if (effect == Effect::replays_moves && !timeline_.truncated()) {
     replay_with(*changed, std::move(replacement));
   } else {
     start_over_with(*changed, std::move(replacement));

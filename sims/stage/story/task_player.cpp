@@ -162,7 +162,7 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
 void TaskPlayer::find_first_verdict(const Model& initial) {
   if (!is_in_task() || task().attack || is_only_watched() || !has_moves()) return;
   Timeline run{initial.copy()};
-  TaskPlayer author{story_, run, playback_, record_};
+  TaskPlayer author{story_, narrator_, run, playback_, record_};
   author.index_ = index_;
   author.state_ = {.start = state_.start, .is_answered = true, .is_own = false};
   for (const auto& [at, command, gesture] : timeline_.past()) {

@@ -59,14 +59,20 @@ class TaskPlayer {
     }
   };
 
-  /// `story` may be null. All four must outlive the player.
-  TaskPlayer(const tasks::Story* story, Timeline& timeline, Playback& playback, StoryRecord& record)
-      : story_(story), timeline_(timeline), playback_(playback), record_(record) {}
+  /// `story` may be null. Every argument must outlive the player.
+  TaskPlayer(const tasks::Story* story, const Narrator& narrator, Timeline& timeline,
+             Playback& playback, StoryRecord& record)
+      : story_(story),
+        narrator_(narrator),
+        timeline_(timeline),
+        playback_(playback),
+        record_(record) {}
 
   /// The story, or null if the sim has none or it is hidden.
   const tasks::Story* story() const { return is_hidden_ ? nullptr : story_; }
   void set_hidden(bool hidden);
   const Model& model() const { return timeline_.model(); }
+  const Narrator& narrator() const { return narrator_; }
   const StoryRecord& record() const { return record_; }
   bool is_paused() const { return playback_.paused(); }
   /// Whether a task is on screen. The methods from task() on need one.
@@ -173,6 +179,7 @@ class TaskPlayer {
   void record_win();
 
   const tasks::Story* story_;
+  const Narrator& narrator_;
   Timeline& timeline_;
   Playback& playback_;
   StoryRecord& record_;

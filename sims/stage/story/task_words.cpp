@@ -10,7 +10,7 @@ std::string with_placeholders_filled(const TaskPlayer& player, Text text) {
 
 // Unlike the story's sentences, the model's status line is true on every route.
 std::string model_status(const TaskPlayer& player) {
-  const StatusLine status = player.model().status_line();
+  const StatusLine status = player.narrator().status_line(player.model());
   return status.news.empty() ? status.words : status.news;
 }
 

@@ -26,13 +26,13 @@ StatusId id_of(const StatusLine& status) {
 }
 
 void Pacer::mark_as_read(const Model& model) {
-  status_id_ = id_of(model.status_line());
+  status_id_ = id_of(narrator_->status_line(model));
   reading_seconds_left_ = 0;
 }
 
 double Pacer::allow(const Model& model, double wall_seconds, double unpaced_ms,
                     Milliseconds next_command_at) {
-  const StatusLine status = model.status_line();
+  const StatusLine status = narrator_->status_line(model);
   if (const StatusId id = id_of(status); id != status_id_) {
     status_id_ = id;
     const std::string text = status.text();
@@ -65,8 +65,8 @@ double Pacer::allow(const Model& model, double wall_seconds, double unpaced_ms,
       break;
     }
     lookahead_->run(std::min(step, next_command_at - lookahead_->now()));
-    status_end_found_ =
-        lookahead_->now() >= next_command_at || id_of(lookahead_->status_line()) != status_id_;
+    status_end_found_ = lookahead_->now() >= next_command_at ||
+                        id_of(narrator_->status_line(*lookahead_)) != status_id_;
     if (!status_end_found_) status_lasts_until_ = lookahead_->now();
   }
   const double share_of_reading_time = std::min(1.0, wall_seconds / reading_seconds_left_);

@@ -12,7 +12,7 @@
 #include <optional>
 #include <string_view>
 
-#include "stage/model/model.hpp"
+#include "stage/model/narrator.hpp"
 
 namespace microsims {
 
@@ -28,6 +28,8 @@ StatusId id_of(const StatusLine& status);
 
 class Pacer {
  public:
+  explicit Pacer(const Narrator& narrator) : narrator_(&narrator) {}
+
   /// How many simulated milliseconds may pass in the next `wall_seconds`. At most `unpaced_ms`, the
   /// amount that would pass without pacing.
   /// `next_command_at` is the time of the next logged command, or Milliseconds::max() if there is none.
@@ -41,7 +43,11 @@ class Pacer {
   /// user time to read it anyway.
   void mark_as_read(const Model& model);
 
+  /// Forgets the status line and the lookahead.
+  void reset() { *this = Pacer{*narrator_}; }
+
  private:
+  const Narrator* narrator_;
   std::optional<StatusId> status_id_;
   double reading_seconds_left_ =
       0;  // how much longer the current status line needs to stay on screen

@@ -79,7 +79,7 @@ void Playback::add_caption(Milliseconds at, std::string_view sentence) {
 
 void Playback::execute(Command command, ControlKind kind) {
   // If the model is idle, the status line that the pacer was slowing down for is gone, so reset the pacer.
-  if (!timeline_.model().moving()) pacer_ = {};
+  if (!timeline_.model().moving()) pacer_.reset();
   timeline_.append(std::move(command));
   pacer_.discard_lookahead();
   // Stay paused at a moment if the user only picked an option, which often just prepares the next
@@ -93,7 +93,7 @@ void Playback::execute(Command command, ControlKind kind) {
 
 void Playback::after_jump() {
   automatic_stop_ = timeline_.at_end() ? State::playing : State::reviewing;
-  pacer_ = {};
+  pacer_.reset();
   leftover_ms_ = 0;
   show_due_caption();
 }

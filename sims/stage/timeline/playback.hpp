@@ -31,7 +31,7 @@ class Playback {
 
   /// `timeline` must outlive the playback. The owner must forward
   /// Timeline::on_jump to after_jump().
-  explicit Playback(Timeline& timeline) : timeline_(timeline) {}
+  Playback(Timeline& timeline, const Narrator& narrator) : timeline_(timeline), pacer_(narrator) {}
 
   State state() const;
   bool paused() const { return state() != State::playing; }
@@ -77,7 +77,7 @@ class Playback {
   /// moments already shown.
   void after_restart();
   /// Call this after Timeline::rebuild().
-  void after_rebuild() { pacer_ = {}; }
+  void after_rebuild() { pacer_.reset(); }
   /// Call this after Undo. If it has returned to a moment, the clock stops there again.
   void after_undo();
   /// Lifts a user's pause, and lets each moment stop the clock again.

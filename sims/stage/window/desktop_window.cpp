@@ -3,7 +3,7 @@
 #include <backends/imgui_impl_sdl2.h>
 #include <backends/imgui_impl_sdlrenderer2.h>
 
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/raster/rasterizer.hpp"
 #include "stage/window/stage.hpp"
 #include "stage/window/widgets.hpp"
@@ -89,7 +89,7 @@ void draw_page_widgets(Session& session, const Stage& stage, TextureScreen& text
     ImGui::PopID();
   };
   ImGui::BeginChild("sentence", {0, 2 * ImGui::GetTextLineHeightWithSpacing()});
-  ImGui::TextWrapped("%s", Narrator{session}.status_line().text().c_str());
+  ImGui::TextWrapped("%s", Presenter{session}.status_line().text().c_str());
   ImGui::EndChild();
   draw_pane_widgets(scene_pane);
   for (const ControlPlace place : {ControlPlace::panel, ControlPlace::timeline}) {
@@ -103,8 +103,9 @@ void draw_page_widgets(Session& session, const Stage& stage, TextureScreen& text
     const Question& question = session.page().questions()[pane - first_question_pane];
     if (!session.page().is_open(question)) continue;
     ImGui::SeparatorText(std::string{question.words}.c_str());
-    draw_control_widgets(session, [&question](const Control& control) {
-      return control.place == ControlPlace::explore && is_listed(control.id, question.controls);
+    const std::string_view ids = session.page().controls_of(question);
+    draw_control_widgets(session, [&ids](const Control& control) {
+      return control.place == ControlPlace::explore && is_listed(control.id, ids);
     });
     draw_pane_widgets(pane);
   }

@@ -1,5 +1,5 @@
 #include "stage/window/widgets.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -60,7 +60,7 @@ std::optional<Command> draw_control_widget(const Control& control) {
 }  // namespace
 
 void draw_control_widgets(Session& session, const Callback<bool(const Control&)>& should_show) {
-  const std::string suggested_id = Narrator{session}.status_line().control;
+  const std::string suggested_id = Presenter{session}.status_line().control;
   std::optional<Command> command;
   bool first = true;
   for (const Control* control : session.controls()) {

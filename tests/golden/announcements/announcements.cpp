@@ -11,7 +11,8 @@
 #include <vector>
 
 #include "listener.hpp"
-#include "stage/narration/narrator.hpp"
+#include "narrated.hpp"
+#include "stage/narration/presenter.hpp"
 
 using namespace microsims;
 
@@ -34,12 +35,12 @@ std::string next_move(const Session& session) {
     const bool is_answer = control.prompt && !control.prompt().empty();
     if (is_answer && control.kind == ControlKind::button) return std::string{control.id};
   }
-  const Narrator narrator{session};
-  if (const auto invitation = narrator.invitation()) return command_text(*invitation);
-  const Idea idea = narrator.idea();
+  const Presenter presenter{session};
+  if (const auto invitation = presenter.invitation()) return command_text(*invitation);
+  const Idea idea = presenter.idea();
   if (idea.commands == story_command) return {};
   if (!idea.commands.empty()) return idea.commands;
-  const StatusLine status = session.model().status_line();
+  const StatusLine status = play::narrated(session).status_line();
   return command_text({status.control, status.value});
 }
 
@@ -95,6 +96,6 @@ int main(int count, char** arguments) {
     }
     print_line("");
   }
-  print_summary(session.model().summary());
+  print_summary(play::narrated(session).summary());
   return 0;
 }

@@ -14,7 +14,7 @@
 #include "snapshot.hpp"
 #include "stage/model/controls_json.hpp"
 #include "stage/model/sim.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/scene/page_json.hpp"
 #include "stage/story/story_json.hpp"
 #include "stage/text/text.hpp"
@@ -42,7 +42,7 @@ std::string page_of(const Session& session) {
 std::string states_in(const Session& session) {
   const Model& model = session.model();
   std::string text = phrase({play::history_of(model), "speed ", number_text(model.time_scale(), 3),
-                             " hint ", model.status_line().control, " tones "});
+                             " hint ", play::narrated(session).status_line().control, " tones "});
   for (const Metric& metric : model.metrics()) append(text, {static_cast<int>(metric.tone)});
   return text + "\n" + page_of(session);
 }
@@ -50,8 +50,8 @@ std::string states_in(const Session& session) {
 std::string words_in(const Session& session) {
   Json controls;
   write_controls(controls, session.controls());
-  return phrase({play::words_of(session.model()), Narrator{session}.experiment_results(), "\n",
-                 controls.text(), "\n", page_of(session)});
+  return phrase({play::words_of(play::narrated(session)), Presenter{session}.experiment_results(),
+                 "\n", controls.text(), "\n", page_of(session)});
 }
 
 class Player {
@@ -59,7 +59,7 @@ class Player {
   Player(const Sim& sim, std::uint32_t seed, Snapshot snapshot)
       : session_(sim, seed), rng_(seed), snapshot_(snapshot) {}
 
-  const Model& model() const { return session_.model(); }
+  const Session& session() const { return session_; }
 
   std::string play_freely() {
     for (int act = 0; act < free_acts; ++act) act_at_random(play::usable_in_run(session_));
@@ -128,7 +128,7 @@ std::string words_played(const Sim& sim, std::uint32_t seed) {
   Player player{sim, seed, words_in};
   if (seed >= free_seeds) return player.play_story();
   const std::string text = player.play_freely();
-  return text + player.model().describe_experiments();  // slow, so only once
+  return text + play::narrated(player.session()).describe_experiments();  // slow, so only once
 }
 
 unsigned long long hash_of(const std::string& text) {

@@ -17,7 +17,7 @@
 #include "stage/model/controls_json.hpp"
 #include "stage/narration/announcer.hpp"
 #include "stage/narration/history.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/scene/page_json.hpp"
 #include "stage/scene/scene.hpp"
 #include "stage/session/link.hpp"
@@ -99,7 +99,7 @@ class Recorder {
 
   void play_a_move() {
     const std::uint32_t kind = draw(20);
-    const Idea idea = Narrator{*session_}.idea();
+    const Idea idea = Presenter{*session_}.idea();
     if (kind < 5 && !idea.label.empty() && idea.commands != story_command) {
       (void)session_->follow(idea);
       observe("follow " + idea.commands);
@@ -148,8 +148,8 @@ class Recorder {
   void use_one_of(const std::vector<const Control*>& controls, bool is_script) {
     if (controls.empty()) return;
     const Control& control = *controls[draw(controls.size())];
-    const Command command{
-        control.id, play::random_value(control, [this](std::uint32_t n) { return draw(n); })};
+    const Command command{control.id,
+                          play::random_value(control, [this](std::uint32_t n) { return draw(n); })};
     const auto error = is_script && command.value ? session_->set(command.id, *command.value)
                                                   : session_->perform_gesture({&command, 1});
     observe(phrase({is_script ? "script " : "use ", command.id, "=",
@@ -188,7 +188,7 @@ class Recorder {
   }
 
   void observe_words() {
-    const Model& narrator = session_->model();
+    const play::Narrated narrator = play::narrated(*session_);
     note("description", narrator.describe());
     note("response", narrator.response().value_or("(assembled)"));
     const SceneSummary summary = narrator.summary();
@@ -223,7 +223,7 @@ class Recorder {
   void observe_rarely() {
     note("history",
          object_of([&](Json& json) { write_history(json.key("all"), session_->timeline()); }));
-    note("experiments", session_->model().describe_experiments());
+    note("experiments", play::narrated(*session_).describe_experiments());
     if (seed_ >= 8) return;
     Scene scene{*session_};
     for (Pane pane = messages_pane; pane < scene.panes(); ++pane) {
@@ -239,6 +239,7 @@ class Recorder {
   // A hash of the triangles' corners and colors.
   static std::string picture_of(Scene& scene, Pane pane, ImVec2 size) {
     static DrawContext context;
+    context.set_pixel_ratio(1);
     context.begin(size);
     scene.draw(pane, {0, 0, size.x, size.y}, {.size = size, .reduced_motion = true}, context);
     std::string bytes;

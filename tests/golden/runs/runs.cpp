@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "narrated.hpp"
 #include "stage/session/link.hpp"
 
 namespace {
@@ -33,7 +34,7 @@ int main(int count, char** arguments) {
     wrong += static_cast<int>(warnings.size());
     microsims::Json state;
     state.object([&] { session->model().state(state); });
-    std::printf("%s\n%s\n\n", state.text().c_str(), session->model().describe().c_str());
+    std::printf("%s\n%s\n\n", state.text().c_str(), play::narrated(*session).describe().c_str());
   }
   return wrong == 0 ? 0 : 1;
 }

@@ -10,7 +10,7 @@
 #include "../wander.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/model/words.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 
 using namespace microsims;
 using namespace play;

@@ -99,7 +99,8 @@ TEST_CASE("Every move around a split account gets a true answer", "[cap]") {
   CHECK_THAT(said_after("write-b"), HasSentence(key::written, {{"value", "$450"}}));
   CHECK_THAT(said_after("read-a"),
              HasSentence(key::old_answer, {{"old", "$400"}, {"new", "$350"}}));
-  CHECK_THAT(figure.session().model().describe(), HasSentence(key::read_old, {{"newer", "$350"}}));
+  CHECK_THAT(play::narrated(figure.session()).describe(),
+             HasSentence(key::read_old, {{"newer", "$350"}}));
   CHECK_THAT(said_after("read-b"), HasSentence(key::did_read, {{"value", "$450"}}));
   said_after("heal");
   CHECK_THAT(said_after("read-a"),
@@ -121,7 +122,7 @@ TEST_CASE("A withdrawal that failed halfway isn't said to have been paid", "[cap
 
 TEST_CASE("The summary says why a conflict passes the linearizability check", "[cap]") {
   const play::Figure figure{"cap-theorem", "?choice=ap&do=cut@0,write-a@0,write-b@9&at=30"};
-  CHECK_THAT(figure.session().model().describe(),
+  CHECK_THAT(play::narrated(figure.session()).describe(),
              play::HasSentence(cap_theorem_texts::conflict_unread));
 }
 

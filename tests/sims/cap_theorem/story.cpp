@@ -173,7 +173,7 @@ TEST_CASE("A violation stays on the meter until the mode changes", "[cap]") {
   check_bank_shows(session, {texts::not_consistent});
   play::set(session, "choice", "cp");
   check_bank_shows(session, {phrase({texts::consistency, "\n", texts::not_measured})});
-  CHECK(session.model().status_line().news == texts::mode_changed.view());
+  CHECK(play::narrated(session).status_line().news == texts::mode_changed.view());
 }
 
 TEST_CASE("The partition experiment reports CP reads even in AP mode", "[cap]") {

@@ -6,7 +6,7 @@
 #include "../set_up.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "stage/model/words.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/session.hpp"
 
 using namespace microsims;

@@ -17,7 +17,7 @@ namespace clock_texts = clocks_and_order_texts;
 // The label with which a node explains its choice.
 void check_choice(const Session& session, Text words, std::string_view comparison,
                   Text winner = {}) {
-  CHECK(session.model().describe().find(comparison) != std::string::npos);
+  CHECK(play::narrated(session).describe().find(comparison) != std::string::npos);
   for (const ImVec2 size : play::scene_sizes) {
     INFO(play::scene_text(session, size));
     CHECK(play::scene_shows(session, fill(words, {{"comparison", comparison}, {"winner", winner}}),
@@ -117,7 +117,7 @@ TEST_CASE("The status line names the commit wait that let an earlier write win",
           "[clocks-and-order]") {
   const auto session = play::open(*find_sim("clocks-and-order"),
                                   "?stamp=truetime&do=write@0,node=2@0.4,write@0.4,write@0.8&at=9");
-  CHECK_THAT(session->model().status_line().news, HasSentence(clock_texts::within_wait));
+  CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(clock_texts::within_wait));
 }
 
 TEST_CASE("TrueTime timestamps that differ by microseconds look different", "[clocks-and-order]") {
@@ -149,11 +149,11 @@ TEST_CASE("The status line explains a new skew and unreplicated siblings", "[clo
   Session session{*find_sim("clocks-and-order"), 1};
   session.play_freely();
   play::moves(session, "save-1 ... skew=100");
-  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::skew_changed));
+  CHECK_THAT(play::narrated(session).status_line().news, HasSentence(clock_texts::skew_changed));
   play::moves(session, "save-2 ...");
-  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::copies_differ));
+  CHECK_THAT(play::narrated(session).status_line().news, HasSentence(clock_texts::copies_differ));
   play::moves(session, "stamp=vector");
-  CHECK_THAT(session.model().status_line().news,
+  CHECK_THAT(play::narrated(session).status_line().news,
              HasSentence(clock_texts::some_kept, {{"count", 2}}));
 }
 
@@ -163,7 +163,7 @@ TEST_CASE("With wall clocks, the only times in the diagram are the writes' times
   play::open_task(session, "skew");
   play::moves(session, "save-1 ... send-1-2 ... send-2-1 ...");
   for (const int time : {60, 80, 140, 180}) CHECK_FALSE(play::scene_shows(session, ms_text(time)));
-  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::two_agree));
+  CHECK_THAT(play::narrated(session).status_line().news, HasSentence(clock_texts::two_agree));
 }
 
 TEST_CASE("A write that loses on its own node is reported before any message is sent",
@@ -171,8 +171,8 @@ TEST_CASE("A write that loses on its own node is reported before any message is 
   Session session{*find_sim("clocks-and-order"), 1};
   session.play_freely();
   play::moves(session, "skew=100 save-1 ... skew=0 save-1 ...");
-  CHECK_THAT(session.model().status_line().news, HasSentence(clock_texts::clock_set_back));
-  CHECK_THAT(session.model().describe(), HasSentence(clock_texts::describe_lost));
+  CHECK_THAT(play::narrated(session).status_line().news, HasSentence(clock_texts::clock_set_back));
+  CHECK_THAT(play::narrated(session).describe(), HasSentence(clock_texts::describe_lost));
 }
 
 TEST_CASE("A counter accounts for the events that have scrolled off", "[clocks-and-order]") {

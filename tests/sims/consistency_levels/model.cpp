@@ -8,7 +8,7 @@
 #include "../keys.hpp"
 #include "../wander.hpp"
 #include "consistency_levels/texts.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 
 using namespace microsims;
 using namespace play;

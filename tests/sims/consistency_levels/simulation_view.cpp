@@ -59,7 +59,7 @@ TEST_CASE(
   session->show_simulation();
   REQUIRE_FALSE(session->press("post"));
   for (int frame = 0; frame < 60; ++frame) session->tick(0.05);
-  CHECK_THAT(session->model().status_line().news, HasSentence(texts::deliver_cue));
+  CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(texts::deliver_cue));
 }
 
 TEST_CASE(

@@ -123,7 +123,7 @@ TEST_CASE("A read after a change of level says that nothing has been written",
   Session session{*find_sim("consistency-levels"), 1};
   session.play_freely();
   play::moves(session, "write ... level=causal read ...");
-  CHECK(session.model().status_line().news == texts::nothing_written.view());
+  CHECK(play::narrated(session).status_line().news == texts::nothing_written.view());
 }
 
 TEST_CASE("The scoreboard names a guarantee once the story has", "[consistency-levels]") {
@@ -242,7 +242,7 @@ TEST_CASE("The story's moves work in the Simulation view, and screen readers get
   play::moves(session, "post ... read-b-1 ... reply ... deliver-2-3 ... read-c-3 ...");
   for (const Text words : {texts::stamp_reply, texts::reason_overtook}) {
     CHECK(play::scene_shows(session, words));
-    CHECK(session.model().describe().find(words.view()) != std::string::npos);
+    CHECK(play::narrated(session).describe().find(words.view()) != std::string::npos);
   }
   CHECK_FALSE(play::scene_shows(session, texts::wire_earlier));
   play::moves(session, "deliver-1-3 ...");

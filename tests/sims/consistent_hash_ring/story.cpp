@@ -76,7 +76,7 @@ TEST_CASE("The specified controls get the status line in the first step",
   for (const char* move : {"add-node +500", "add-node ...", "remove-node ...", "vnodes=50"}) {
     Session session{ring_sim(), 1};
     play::moves(session, move);
-    CHECK(task_words(session.tasks()).note == session.model().status_line().news);
+    CHECK(task_words(session.tasks()).note == play::narrated(session).status_line().news);
   }
 }
 
@@ -308,6 +308,6 @@ TEST_CASE("In the figure, the comparison with hash % N stays until the ring chan
                                   "?seed=1&do=add-node@0,compare-hash-mod@20&at=60");
   const std::string heading = fill(ring_texts::hash_mod, {{"count", 6}});
   CHECK(play::scene_shows(*session, heading));
-  REQUIRE_FALSE(session->follow(session->model().status_line().idea));
+  REQUIRE_FALSE(session->follow(play::narrated(*session).status_line().idea));
   CHECK_FALSE(play::scene_shows(*session, heading));
 }

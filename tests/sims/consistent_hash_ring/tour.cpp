@@ -16,7 +16,7 @@ namespace {
 namespace tour_words = consistent_hash_ring_texts;
 
 std::string heard_from_ring(const play::Figure& figure) {
-  return figure.session().model().response().value_or("no response");
+  return play::narrated(figure.session()).response().value_or("no response");
 }
 
 // Lifts a node as the keyboard does.

@@ -70,7 +70,7 @@ TEST_CASE("Distributed Locks: the status line says when a pause came before the 
           "[coordination-service]") {
   Session session{*find_sim("coordination-service"), 1};
   play::moves(session, "take-lock +400 pause-worker ...");
-  CHECK(session.model().status_line().news ==
+  CHECK(play::narrated(session).status_line().news ==
         fill(texts::sleeps_waiting, {{"worker", CoordinationService::name(0)}}));
 }
 

@@ -68,7 +68,7 @@ TEST_CASE("The scenarios show what their summaries claim", "[gossip-protocol-spr
     return HasSentence(texts::counter, {{"round", round}, {"informed", informed}, {"live", 11}});
   };
   const auto nine = at("?fanout=1&seed=85&do=start@0&at=14.8");
-  CHECK_THAT(nine->model().describe(), counter(9, 11));
+  CHECK_THAT(play::narrated(*nine).describe(), counter(9, 11));
   CHECK(spread_of(*nine).history()[8] < 11);
   const auto lossy = at("?loss=50&seed=9&do=start@0&at=10.3");
   CHECK(spread_of(*lossy).history()[5] < 11);
@@ -79,11 +79,11 @@ TEST_CASE("The scenarios show what their summaries claim", "[gossip-protocol-spr
   const auto many = at("?fanout=1&explore=true&seed=3&do=run-many@0&at=2");
   for (const auto& [exchange, rounds] :
        {std::pair{texts::push, "6.4\u00a0rounds"}, {texts::push_pull, "3.6\u00a0rounds"}}) {
-    CHECK_THAT(many->model().describe_experiments(),
+    CHECK_THAT(play::narrated(*many).describe_experiments(),
                HasSentence(texts::told_cost, {{"exchange", exchange}, {"rounds", rounds}}));
   }
   const auto dropped = at("?fanout=1&seed=85&do=start@0,drop=m2@1.7&at=2.7");
-  CHECK_THAT(dropped->model().describe(), counter(1, 1));
+  CHECK_THAT(play::narrated(*dropped).describe(), counter(1, 1));
   CHECK(dropped->model().record().find(2)->fate == Delivery::dropped);
   const auto large = at("?nodes=1200&seed=4&do=start@0&at=16.2");
   CHECK(spread_of(*large).history()[9] < 1199);

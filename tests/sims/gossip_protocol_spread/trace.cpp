@@ -112,9 +112,9 @@ TEST_CASE("In a crowd, a touch selects the dot that is drawn there", "[gossip-pr
 TEST_CASE("Any move ends the invitation", "[gossip-protocol-spread]") {
   for (const char* move : {"trace=7", "start", "fanout=3", "clear-run"}) {
     play::Figure figure{"gossip-protocol-spread", "?nodes=1000&do=start@0&at=30"};
-    REQUIRE(figure.session().model().status_line().invitation);
+    REQUIRE(play::narrated(figure.session()).status_line().invitation);
     figure.use(move);
     figure.wait(30);
-    CHECK_FALSE(figure.session().model().status_line().invitation);
+    CHECK_FALSE(play::narrated(figure.session()).status_line().invitation);
   }
 }

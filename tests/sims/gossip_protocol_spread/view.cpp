@@ -7,7 +7,7 @@
 #include "../task_walk.hpp"
 #include "gossip_protocol_spread/view_grid.hpp"
 #include "played.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/texts.hpp"
 
 using namespace microsims;
@@ -193,9 +193,9 @@ TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace 
   REQUIRE(watched.scene.targets().at(0).has_hand);
   activate(*session, watched, std::string{watched.scene.targets().at(0).id});
   CHECK_THAT(model_in(*session).status(), HasSentence(texts::trace_hops));
-  CHECK(Narrator{*session}.idea().commands == story_command);
+  CHECK(Presenter{*session}.idea().commands == story_command);
   session->pin_story(false);
-  CHECK(Narrator{*session}.idea().label.empty());
+  CHECK(Presenter{*session}.idea().label.empty());
   session->clear_run();
   follow(texts::idea_back, texts::nobody_knows);
 }

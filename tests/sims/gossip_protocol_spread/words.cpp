@@ -4,7 +4,7 @@
 
 #include "../listener.hpp"
 #include "played.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/text/sentences.hpp"
 
 using namespace microsims;
@@ -96,9 +96,9 @@ TEST_CASE("Outside the story, a screen reader hears the outcome once", "[gossip-
   std::string heard;
   for (const std::string& words : listener.heard) append(heard, {words, "\n"});
   INFO(heard);
-  REQUIRE_THAT(Narrator{*session}.status_line().news,
+  REQUIRE_THAT(Presenter{*session}.status_line().news,
                HasSentence(texts::converged, {{"live", 11}}));
-  const std::string result = sentences_in(Narrator{*session}.status_line().news).front();
+  const std::string result = sentences_in(Presenter{*session}.status_line().news).front();
   REQUIRE(heard.find(result) != heard.npos);
   CHECK(heard.find(result) == heard.rfind(result));
   CHECK_THAT(heard, !HasSentence(texts::newest_tell));
@@ -123,7 +123,7 @@ TEST_CASE("A curve flattens after its last steep round, if it does at all",
 
 TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-protocol-spread]") {
   const auto session = play::open(*find_sim("gossip-protocol-spread"), "");
-  const auto response = [&] { return session->model().response().value_or(""); };
+  const auto response = [&] { return play::narrated(*session).response().value_or(""); };
   press(*session, "start");
   CHECK(response() ==
         fill(texts::group, {{"nodes", 12}, {"down", 4}}) + " " + fill(texts::tell, {{"count", 2}}));
@@ -131,14 +131,14 @@ TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-
   const HasSentence curve{texts::curve_values_and_bend,
                           {{"values", "1, 3, 6, 10 and 11"}, {"round", 3}}};
   CHECK_THAT(response(), curve);
-  CHECK_THAT(session->model().describe(), curve);
+  CHECK_THAT(play::narrated(*session).describe(), curve);
 
   set(*session, "fanout", "4");
   CHECK_THAT(response(), HasSentence(texts::try_fanout, {{"now", 4}}));
   press(*session, "start");
   REQUIRE_FALSE(session->advance(60));
   // The round, fanout 2, fanout 4 and the theory.
-  CHECK(session->model().summary().table.rows ==
+  CHECK(play::narrated(*session).summary().table.rows ==
         std::vector<std::vector<std::string>>{{"0", "1", "1", "1"},
                                               {"1", "3", "5", "5"},
                                               {"2", "6", "11", "11"},

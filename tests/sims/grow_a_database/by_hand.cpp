@@ -141,5 +141,6 @@ TEST_CASE("Grow a Database explains high latency below full CPU demand", "[grow-
     figure.use(move);
     figure.settle();
   }
-  CHECK_THAT(figure.session().model().describe(), play::HasSentence(texts::slow_below_capacity));
+  CHECK_THAT(play::narrated(figure.session()).describe(),
+             play::HasSentence(texts::slow_below_capacity));
 }

@@ -143,7 +143,7 @@ TEST_CASE("A replica that is added after the last copy went down comes from the 
     Session session{*find_sim("grow-a-database"), 1};
     session.play_freely();
     play::moves(session, script);
-    const std::string status = session.model().status_line().news;
+    const std::string status = play::narrated(session).status_line().news;
     CHECK((status.find(texts::restored.view()) != std::string::npos) == is_restored);
     if (!is_restored) CHECK(play::model_of<GrowADatabase>(session).lost_seconds() < 1);
   }
@@ -153,9 +153,9 @@ TEST_CASE("Quorums without a replica are said to change nothing", "[grow-a-datab
   Session session{*find_sim("grow-a-database"), 1};
   session.play_freely();
   play::moves(session, "grow grow toggle-quorum ...");
-  CHECK(session.model().status_line().news.ends_with(texts::lone_quorum.view()));
+  CHECK(play::narrated(session).status_line().news.ends_with(texts::lone_quorum.view()));
   play::moves(session, "add-replica ...");
-  CHECK_FALSE(session.model().status_line().news.ends_with(texts::lone_quorum.view()));
+  CHECK_FALSE(play::narrated(session).status_line().news.ends_with(texts::lone_quorum.view()));
 }
 
 TEST_CASE("A design that serves its traffic has the capacity for it, whatever else it misses",

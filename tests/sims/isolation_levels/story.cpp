@@ -100,7 +100,7 @@ TEST_CASE("Isolation Levels: statements don't pile up in flight while the clock 
 TEST_CASE("Isolation Levels: the rows have the cast's names", "[isolation-levels]") {
   Session session{*find_sim("isolation-levels"), 1};
   play::moves(session, "scenario=phantom step-1 step-2 step-1 step-2 step-1 step-2");
-  const std::string description = session.model().describe();
+  const std::string description = play::narrated(session).describe();
   for (const char* name : {"Ann: ", "Ben: ", "Cleo: "})
     CHECK(description.find(name) != std::string::npos);
 }
@@ -122,8 +122,8 @@ TEST_CASE("Isolation Levels: changing the level lists the steps that it cleared"
           "[isolation-levels]") {
   Session session{*find_sim("isolation-levels"), 1};
   play::moves(session, "step-1 step-2 step-1 level=repeatable-read level=serializable step-1");
-  CHECK(session.model().status_line().news.ends_with(
+  CHECK(play::narrated(session).status_line().news.ends_with(
       fill(isolation_texts::cleared_order, {{"order", "T1 T2 T1"}})));
   play::moves(session, "start-over");
-  CHECK(session.model().status_line().news == isolation_texts::intro_deposits.view());
+  CHECK(play::narrated(session).status_line().news == isolation_texts::intro_deposits.view());
 }

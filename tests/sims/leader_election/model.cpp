@@ -136,11 +136,11 @@ TEST_CASE("An election that nobody can win says why", "[leader-election]") {
 
 TEST_CASE("One cut link deposes healthy leaders, unless pre-vote is on", "[leader-election]") {
   const StatusLine without =
-      play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")->model().status_line();
+      play::narrated(*play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")).status_line();
   CHECK_THAT(without.news, HasSentence(texts::leaders_fell, {{"count", 2}}));
   const auto with =
       play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-link=true@0,go-on@4.5&at=8");
-  CHECK_THAT(with->model().prompt(), HasSentence(texts::leader_stayed));
+  CHECK_THAT(play::narrated(*with).prompt(), HasSentence(texts::leader_stayed));
 }
 
 TEST_CASE("The hint says that a restarted node still has its log", "[leader-election][hints]") {

@@ -53,7 +53,7 @@ TEST_CASE("Paxos: a conflict is reported before the last messages arrive", "[pax
   play::moves(session, "adopt=false propose-b ... propose-a");
   std::string last_in_flight;
   while (session.model().moving()) {
-    last_in_flight = session.model().status_line().news;
+    last_in_flight = play::narrated(session).status_line().news;
     REQUIRE_FALSE(session.advance(0.01));
   }
   CHECK_THAT(last_in_flight, HasSentence(key::news_conflict));

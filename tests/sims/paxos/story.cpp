@@ -144,7 +144,7 @@ TEST_CASE("Paxos: the status line names the winner of a duel while the loser is 
   REQUIRE_FALSE(session.advance(20));
   play::set(session, "proposer-b", "true");
   play::press(session, "propose-b");
-  CHECK(session.model().status_line().news ==
+  CHECK(play::narrated(session).status_line().news ==
         fill(paxos_texts::news_already_chosen, {{"value", paxos_texts::ann}}));
 }
 
@@ -155,7 +155,7 @@ TEST_CASE("Paxos: the Simulation view has envelopes, and says why a ballot's are
   play::moves(session, "deliver-a1 deliver-a2 ... deliver-b1 ... deliver-a1 ...");
   const std::string reason = fill(paxos_texts::history_rejected, {{"ballot", 1}});
   CHECK(play::scene_shows(session, reason));
-  CHECK(session.model().describe().find(reason) != std::string::npos);
+  CHECK(play::narrated(session).describe().find(reason) != std::string::npos);
 }
 
 TEST_CASE("Paxos: a rejection stays in view until the next reply", "[paxos]") {
@@ -175,7 +175,7 @@ TEST_CASE("Paxos: the status line says that a choice is final while requests sti
   Session session{*find_sim("paxos"), 1};
   play::open_task(session, "convert");
   play::moves(session, "deliver-a2 ... deliver-b1 ...");
-  CHECK(session.model().status_line().news.ends_with(joined(
+  CHECK(play::narrated(session).status_line().news.ends_with(joined(
       fill(paxos_texts::news_chosen, {{"value", paxos_texts::ann}}), paxos_texts::news_final)));
 }
 

@@ -255,7 +255,7 @@ TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll
 TEST_CASE("Playing on accounts for a late delivery", "[quorum-calculator][tasks]") {
   Session session{quorum_sim(), 1};
   play::moves(session, "deliver-1 deliver-3 deliver-5 ... deliver-2 ...");
-  CHECK(session.model().status_line().news ==
+  CHECK(play::narrated(session).status_line().news ==
         fill(texts::written_not_all, {{"price", price_of(2)}, {"missed", 1}}));
 
   play::open_task(session, "rewind");

@@ -27,7 +27,7 @@ TEST_CASE("The description names the replicas that are down", "[quorum-calculato
   QuorumCalculator model{1};
   for (const int down : {1, 2}) {
     play::set(model, phrase({"node-", down, "-down"}), "true");
-    CHECK_THAT(model.describe(),
+    CHECK_THAT(play::narrated(model).describe(),
                HasSentence(texts::told_down, {{"numbers", down == 1 ? "1" : "1 and 2"}}));
   }
 }
@@ -48,8 +48,8 @@ TEST_CASE("A write without enough acknowledgements is reported as failed", "[quo
   const auto one_of_two = [](Text failed) {
     return HasSentence(failed, {{"answers", 1}, {"needed", 2}, {"price", dollars(5)}});
   };
-  CHECK_THAT(model.describe(), one_of_two(texts::told_write_failed));
-  CHECK_THAT(model.prompt(), HasSentence(texts::write_timed_out));
+  CHECK_THAT(play::narrated(model).describe(), one_of_two(texts::told_write_failed));
+  CHECK_THAT(play::narrated(model).prompt(), HasSentence(texts::write_timed_out));
   CHECK_THAT(play::history(*session), one_of_two(texts::write_failed_mark));
 }
 
@@ -58,7 +58,7 @@ TEST_CASE("A read without enough responses is reported as failed", "[quorum-calc
       sim, "?n=3&w=2&r=2&do=simulate-write@0,simulate-read@2,drop=m6@2.1,drop=m7@2.1&at=4");
   const Model& model = session->model();
   CHECK_THAT(play::state(model), ContainsSubstring(R"("outcome":"read-failed","lastRead":null)"));
-  CHECK_THAT(model.describe(),
+  CHECK_THAT(play::narrated(model).describe(),
              HasSentence(texts::told_read_failed, {{"answers", 0}, {"needed", 2}}));
   CHECK_THAT(play::history(*session),
              HasSentence(texts::read_failed_mark, {{"answers", 0}, {"needed", 2}}));
@@ -116,7 +116,7 @@ TEST_CASE("Each message has its kind and its lanes", "[quorum-calculator]") {
 TEST_CASE("A hint says that every replica has a price only if that is true",
           "[quorum-calculator][hints]") {
   const auto news = [](const char* query) {
-    return play::open(sim, query)->model().status_line().news;
+    return play::narrated(*play::open(sim, query)).status_line().news;
   };
   CHECK(news("?n=3&w=2&r=2&seed=1&do=simulate-write@0,drop=m4@1,simulate-read@2&at=4") ==
         fill(texts::failed_but_read, {{"price", dollars(5)}}));
@@ -203,7 +203,7 @@ TEST_CASE("A raised W gets no credit for an earlier write", "[quorum-calculator]
 TEST_CASE("A response answers the last move, and names the nodes", "[quorum-calculator]") {
   const auto response = [](const char* moves) {
     const auto session = play::open(sim, phrase({"?write-anyway=true&do=", moves, "&at=20"}));
-    return session->model().response().value_or("");
+    return play::narrated(*session).response().value_or("");
   };
   // With this seed, the write reaches nodes 1, 2 and 4.
   CHECK_THAT(response("simulate-write@0"),
@@ -230,7 +230,7 @@ TEST_CASE("A response answers the last move, and names the nodes", "[quorum-calc
 TEST_CASE("The summary goes from the read back to the write, and says who has which price",
           "[quorum-calculator]") {
   const auto session = play::open(sim, "?r=2&do=simulate-write@0,simulate-stale-read@3&at=6");
-  const std::vector<std::string> items = session->model().summary().items;
+  const std::vector<std::string> items = play::narrated(*session).summary().items;
   REQUIRE(items.size() == 5);
   CHECK_THAT(items[0], HasSentence(texts::told_read_stale));
   CHECK_THAT(items[1], HasSentence(texts::told_write));

@@ -10,7 +10,7 @@
 #include "replica_repair/findings.hpp"
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/session.hpp"
 #include "stage/text/sentences.hpp"
 

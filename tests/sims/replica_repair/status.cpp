@@ -73,7 +73,7 @@ TEST_CASE("Replica Repair: copying a stale or deleted photo isn't called a fix",
     session.play_freely();
     play::moves(session, script);
     play::moves(session, "node-2-down=false read ...");
-    CHECK_THAT(session.model().describe(),
+    CHECK_THAT(play::narrated(session).describe(),
                HasSentence(texts::repaired) && !HasSentence(texts::callout_read_repair));
   }
 }

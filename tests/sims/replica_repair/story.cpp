@@ -140,7 +140,7 @@ TEST_CASE("Replica Repair: the status line names every hint, and what a read got
   Session session{*find_sim("replica-repair"), 1};
   const auto status_after = [&](std::string_view script) {
     play::moves(session, script);
-    return session.model().status_line().news;
+    return play::narrated(session).status_line().news;
   };
   const auto holds = [](int keeper, int owner) {
     return fill(key::keeps_for, {{"keeper", node_name(keeper)}, {"owner", node_name(owner)}});
@@ -167,7 +167,7 @@ TEST_CASE("Replica Repair: the description has the scene's diagnosis and count",
   play::open_task(session, "tombstone");
   const auto both_say = [&](std::string_view words) {
     return play::scene_shows(session, words) &&
-           session.model().describe().find(words) != std::string::npos;
+           play::narrated(session).describe().find(words) != std::string::npos;
   };
   CHECK(both_say(key::callout_missed_delete));
   CHECK_FALSE(play::model_of<ReplicaRepair>(session).diagnose(0));
@@ -211,7 +211,7 @@ TEST_CASE("A replica is behind if only a hint has the latest write", "[replica-r
               "node-4-down=true node-1-down=false read ...");
   CHECK(play::model_of<ReplicaRepair>(session).node_status(0) ==
         fill(key::has_old, {{"count", 1}}));
-  CHECK(session.model().status_line().news == key::read_stale.view());
+  CHECK(play::narrated(session).status_line().news == key::read_stale.view());
   play::moves(session, "node-4-down=false +100");
   CHECK_FALSE(play::scene_shows(session, key::up_to_date));
 }

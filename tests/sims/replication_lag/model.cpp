@@ -8,7 +8,7 @@
 #include "../set_up.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/model/words.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -290,13 +290,13 @@ TEST_CASE("Playback pauses when a read would be stale, and when a crash would lo
   CHECK(session.playback().state() == Playback::State::at_moment);
   CHECK(session.timeline().now() == 500ms);
   CHECK(session.model().moment() == "written-not-copied");
-  CHECK(session.model().status_line().control == "read");
+  CHECK(play::narrated(session).status_line().control == "read");
   press_and_watch(session, "read");
   CHECK(news_in(session).head == texts::stale_read.view());
   press_and_watch(session, "write");
   CHECK(session.playback().state() == Playback::State::at_moment);
   CHECK(session.model().moment() == "only-leader-has-it");
-  CHECK(session.model().status_line().control == "crash-leader");
+  CHECK(play::narrated(session).status_line().control == "crash-leader");
   press(session, "crash-leader");
   CHECK(news_in(session).head == texts::write_is_lost.view());
 }

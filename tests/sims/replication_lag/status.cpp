@@ -6,7 +6,7 @@
 #include "../status_after.hpp"
 #include "replication_lag/model.hpp"
 #include "replication_lag/texts.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 
 namespace microsims::replication_lag_status {
 namespace {
@@ -74,7 +74,7 @@ TEST_CASE("Replication Lag: the pause asks for a read or a crash, in either orde
     play::press(session, "write");
     watch();
     REQUIRE(session.playback().state() == Playback::State::at_moment);
-    CHECK_THAT(Narrator{session}.status_line().text(),
+    CHECK_THAT(Presenter{session}.status_line().text(),
                HasSentence(texts::step_in) && !HasSentence(stage_texts::press_play));
     play::press(session, move);
     watch();
@@ -110,7 +110,7 @@ TEST_CASE("Replication Lag: a lost comment returns if the old leader takes over 
   figure.use("leader-1=false,replica-1=false,replica-2=false,replica-3=false,leader-1=true");
   CHECK_THAT(figure.said(), HasSentence(texts::write_returned));
   CHECK_FALSE(figure.shows(texts::phone_lost));
-  CHECK_THAT(figure.session().model().describe(), !HasSentence(texts::confirmed_but_lost));
+  CHECK_THAT(play::narrated(figure.session()).describe(), !HasSentence(texts::confirmed_but_lost));
 }
 
 }  // namespace microsims::replication_lag_status

@@ -80,7 +80,7 @@ TEST_CASE("Replication Lag: the status line explains the picture", "[replication
     Session session{*find_sim("replication-lag"), 1};
     session.play_freely();
     play::moves(session, script);
-    return session.model().status_line().news;
+    return play::narrated(session).status_line().news;
   };
   const std::string replica_2 = texts::replica_2;
   CHECK(status_after("write read ...") == fill(texts::read_too_soon, {{"node", replica_2}}));

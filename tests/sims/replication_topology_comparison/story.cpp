@@ -217,7 +217,7 @@ TEST_CASE("The status line says when a lost deposit was never acknowledged",
     Session session{topology_sim(), 1};
     play::open_task(session, task);
     play::moves(session, moves);
-    CHECK(session.model().status_line().news == news.view());
+    CHECK(play::narrated(session).status_line().news == news.view());
   }
 }
 
@@ -300,11 +300,11 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   Session session{topology_sim(), 1};
   const auto status_after = [&](std::string_view moves, Text sentence, NamedValues values = {}) {
     play::moves(session, moves);
-    INFO(moves << ": " << session.model().status_line().news);
-    CHECK_THAT(session.model().status_line().news, play::HasSentence(sentence, values));
+    INFO(moves << ": " << play::narrated(session).status_line().news);
+    CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(sentence, values));
   };
   session.play_freely();
-  CHECK(session.model().status_line().news == texts::opening.view());
+  CHECK(play::narrated(session).status_line().news == texts::opening.view());
   status_after("simulate-write", texts::flow_single);
   status_after("...", texts::waited_for_none);
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
@@ -331,7 +331,8 @@ TEST_CASE("A client whose leader is down pays for the round trip to the other re
                 phrase({"topology=multi-leader regions=true ", outage, " ... simulate-write ..."}));
     const Time link = banks_in(session.model()).world().link(0, 2);
     const double round_trip = 2 * distributed::simulation::to_milliseconds(link);
-    CHECK_THAT(session.model().status_line().news, play::HasSentence(texts::answered_with_orphans));
+    CHECK_THAT(play::narrated(session).status_line().news,
+               play::HasSentence(texts::answered_with_orphans));
     CHECK(play::figure(session.model(), "clientLatencyMs") == round_trip);
   }
 }
@@ -341,7 +342,7 @@ TEST_CASE("Anti-entropy isn't said to have updated a node that is down",
   Session session{topology_sim(), 1};
   session.play_freely();
   play::moves(session, "skip-down-nodes=true node-5=false topology=leaderless simulate-write ...");
-  CHECK_THAT(session.model().status_line().news, play::HasSentence(texts::waited_for_w));
+  CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(texts::waited_for_w));
 }
 
 TEST_CASE("A write to a leader that has just crashed can be sent again, to its successor",
@@ -349,9 +350,9 @@ TEST_CASE("A write to a leader that has just crashed can be sent again, to its s
   Session session{topology_sim(), 1};
   session.play_freely();
   play::moves(session, "node-1=false simulate-write ...");
-  CHECK(session.model().status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
+  CHECK(play::narrated(session).status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
   play::moves(session, "simulate-write ...");
-  CHECK_THAT(session.model().status_line().news, !play::HasSentence(texts::leader_crashed));
+  CHECK_THAT(play::narrated(session).status_line().news, !play::HasSentence(texts::leader_crashed));
 }
 
 TEST_CASE("The status line explains a write during an outage, and a reset by a setting",
@@ -369,7 +370,7 @@ TEST_CASE("The status line explains a write during an outage, and a reset by a s
     Session session{topology_sim(), 1};
     session.play_freely();
     play::moves(session, moves);
-    CHECK_THAT(session.model().status_line().news, play::HasSentence(sentence));
+    CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(sentence));
   }
 }
 

@@ -434,11 +434,11 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the network 
 
 TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brain-scenario]") {
   const auto session = play::open(played_split_brain, "?seed=1&do=partition@0,drop=m3@12&at=30");
-  CHECK_THAT(session->model().prompt(),
+  CHECK_THAT(play::narrated(*session).prompt(),
              HasSentence(texts::not_answered, {{"write", texts::withdrawal}}));
   press(*session, "heal");
   REQUIRE_FALSE(session->advance(30));
-  CHECK_THAT(session->model().describe(),
+  CHECK_THAT(play::narrated(*session).describe(),
              HasSentence(texts::no_conflict_unanswered, {{"other", texts::write_a}}));
   CHECK(session->model().record().find(3)->fate == Delivery::dropped);
 }

@@ -159,13 +159,14 @@ TEST_CASE("A listener hears both balances, the chosen amount and which write was
   const auto response_to = [&](const char* commands) {
     REQUIRE_FALSE(session->follow({.commands = commands}));
     REQUIRE_FALSE(session->advance(30));
-    return session->model().response().value_or("");
+    return play::narrated(*session).response().value_or("");
   };
   CHECK_THAT(response_to("partition"), HasSentence(texts::both_confirmed));
   CHECK_THAT(response_to("heal"),
              HasSentence(texts::heard_conflict,
                          {{"first", "$500"}, {"second", "$750"}, {"client", texts::ben}}));
-  CHECK_THAT(session->model().summary().items.front(), HasSentence(texts::which_wins_in_words));
+  CHECK_THAT(play::narrated(*session).summary().items.front(),
+             HasSentence(texts::which_wins_in_words));
   CHECK_THAT(
       response_to("resolve-lww"),
       HasSentence(texts::heard_loss,
@@ -178,7 +179,7 @@ TEST_CASE("A listener hears both balances, the chosen amount and which write was
 TEST_CASE("If Ann's write is delayed, hers has the later timestamp", "[split-brain-scenario]") {
   const auto session =
       play::open(played_split_brain, "?seed=1&do=partition@0,delay=m3@12,heal@20&at=25");
-  CHECK_THAT(session->model().prompt(),
+  CHECK_THAT(play::narrated(*session).prompt(),
              HasSentence(texts::ben_wrote_last, {{"client", texts::ann}}));
   press(*session, "resolve-lww");
   CHECK(play::model_of<SplitBrainScenario>(*session).stored_balance() == 500);

@@ -211,7 +211,9 @@ TEST_CASE("Two-phase commit: the status line says what came of asking the other 
           "[two-phase-commit]") {
   Session session{*find_sim("two-phase-commit"), 1};
   play::moves(session, "ask-peers=true deliver-1 deliver-2 deliver-3 ... time-out");
-  CHECK_THAT(session.model().prompt(), play::HasSentence(two_phase_commit_texts::asked_in_vain));
+  CHECK_THAT(play::narrated(session).prompt(),
+             play::HasSentence(two_phase_commit_texts::asked_in_vain));
   play::moves(session, "deliver-1 ... time-out");
-  CHECK_THAT(session.model().prompt(), play::HasSentence(two_phase_commit_texts::asking_paid));
+  CHECK_THAT(play::narrated(session).prompt(),
+             play::HasSentence(two_phase_commit_texts::asking_paid));
 }

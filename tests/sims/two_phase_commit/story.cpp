@@ -119,9 +119,9 @@ TEST_CASE("Two-phase commit: the status line says when a crashed shard holds up 
           "[two-phase-commit]") {
   Session session{*find_sim("two-phase-commit"), 1};
   play::moves(session, "node-2=false begin ...");
-  CHECK(session.model().status_line().news.ends_with(commit_texts::awaits_restart.view()));
+  CHECK(play::narrated(session).status_line().news.ends_with(commit_texts::awaits_restart.view()));
   play::moves(session, "node-2=true ...");
-  CHECK(session.model().status_line().news ==
+  CHECK(play::narrated(session).status_line().news ==
         joined(fill(commit_texts::shard_is_back, {{"shard", session.model().lanes()[2].name}}),
                commit_texts::yes_was_missing));
 }
@@ -157,7 +157,7 @@ TEST_CASE("Two-phase commit: a restart recovers a logged commit", "[two-phase-co
       session.model()
           .lanes()[static_cast<std::size_t>(session.model().record().messages().back().from)]
           .name;
-  CHECK(session.model().status_line().news ==
+  CHECK(play::narrated(session).status_line().news ==
         joined(fill(commit_texts::shard_replied,
                     {{"shard", last_shard}, {"kind", commit_texts::done}}),
                commit_texts::waiting_paid));
@@ -167,10 +167,10 @@ TEST_CASE("Two-phase commit: aborting alone loses a transfer only after the comm
           "[two-phase-commit]") {
   Session late{*find_sim("two-phase-commit"), 1}, early{*find_sim("two-phase-commit"), 1};
   play::moves(late, "abort-alone=true deliver-1 deliver-2 deliver-3 ... time-out");
-  CHECK_THAT(late.model().status_line().news, play::HasSentence(commit_texts::commit_lost));
+  CHECK_THAT(play::narrated(late).status_line().news, play::HasSentence(commit_texts::commit_lost));
   CHECK(play::scene_shows(late, commit_texts::stamp_lost));
   play::moves(early, "abort-alone=true deliver-1 ... time-out");
-  CHECK(early.model().status_line().news ==
+  CHECK(play::narrated(early).status_line().news ==
         joined(joined(commit_texts::timers_expired, commit_texts::yes_was_missing),
                commit_texts::awaits_delivery));
 }

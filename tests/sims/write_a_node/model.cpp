@@ -9,7 +9,7 @@
 #include "../keys.hpp"
 #include "../play.hpp"
 #include "stage/narration/announcer.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
 
 using namespace microsims;
@@ -55,7 +55,7 @@ TEST_CASE("Run has its verdict at once, and messages come as time passes", "[wri
   const auto shown = std::ranges::count_if(run.messages, [](const auto& m) { return !m.setup; });
   CHECK(early < 5);
   CHECK(std::ssize(session->timeline().record().messages()) == shown);
-  CHECK(Narrator{*session}.status_line().control == "find");
+  CHECK(Presenter{*session}.status_line().control == "find");
 }
 
 TEST_CASE("Each starting program passes its first run", "[write-a-node]") {
@@ -86,7 +86,7 @@ TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-no
     // A link has the run that was found, but not the search's statistics.
     const auto linked = open_node(play::link_to(*session));
     CHECK(play::model_of<WriteANode>(*linked).recorded()->scenario == model.recorded()->scenario);
-    CHECK(linked->model().describe() == model.describe());
+    CHECK(play::narrated(*linked).describe() == model.describe());
     CHECK(linked->timeline().now() == session->timeline().now());
     CHECK(play::link_to(*session).find("find") == std::string::npos);
   }
@@ -100,8 +100,8 @@ TEST_CASE("A search that finds nothing leads to the next challenge", "[write-a-n
     REQUIRE(play::model_of<WriteANode>(*session).solved());
     CHECK(play::model_of<WriteANode>(*session).solved()->runs > 200);
     if (i + 1 == std::size(challenges)) break;
-    CHECK(Narrator{*session}.status_line().value == Value{challenges[i + 1].id});
-    play::follow(*session, Narrator{*session}.status_line());
+    CHECK(Presenter{*session}.status_line().value == Value{challenges[i + 1].id});
+    play::follow(*session, Presenter{*session}.status_line());
     CHECK_FALSE(play::model_of<WriteANode>(*session).solved());
     CHECK(play::model_of<WriteANode>(*session).source().kind == Source::Kind::start);
   }
@@ -211,7 +211,7 @@ TEST_CASE("A screen reader hears the verdict once", "[write-a-node]") {
         heard += announcer.speak() + "|";
       }
       INFO(heard);
-      const std::string verdict = Narrator{*session}.status_line().news.substr(0, 15);
+      const std::string verdict = Presenter{*session}.status_line().news.substr(0, 15);
       CHECK(heard.find(verdict) != std::string::npos);
       CHECK(heard.find(verdict) == heard.rfind(verdict));
       CHECK(heard.find(texts::mark_passed.view()) == heard.rfind(texts::mark_passed.view()));
@@ -277,7 +277,7 @@ TEST_CASE("A program from a link waits for Run, and its moment comes then", "[wr
   const play::ShowKeys keys{session->sim()};
   REQUIRE_FALSE(session->advance(1));
   CHECK_FALSE(play::model_of<WriteANode>(*session).run_shown());
-  CHECK(play::says(Narrator{*session}.status_line().news, texts::came_with_link));
+  CHECK(play::says(Presenter{*session}.status_line().news, texts::came_with_link));
   CHECK(session->press("find"));
   play::press(*session, "run");
   CHECK(play::model_of<WriteANode>(*session).run_shown()->settings.nodes == 5);

@@ -42,7 +42,7 @@ TEST_CASE("Each step of Write a Node shows the failure that it describes", "[wri
   const auto finding = play::model_of<WriteANode>(session).finding();
   REQUIRE(finding);
   CHECK(play::scene_shows(session, finding->title));
-  CHECK(session.model().describe().find(finding->title) != std::string::npos);
+  CHECK(play::narrated(session).describe().find(finding->title) != std::string::npos);
 
   const Operation* read = culprit_of(run_after(session, "stale-read"));
   REQUIRE(read);

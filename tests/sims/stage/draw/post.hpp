@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "stage/draw/view.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/session/session.hpp"
 
 namespace microsims {
 
-class Post : public ModelOf<Post> {
+class Post : public ModelOf<Post>, public SelfNarrating {
  public:
   /// With this seed a millisecond of the post takes 50 ms of the run.
   static constexpr std::uint32_t slow = 50;

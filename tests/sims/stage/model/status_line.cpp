@@ -1,9 +1,10 @@
 #include "stage/model/status_line.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "stage/model/words.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/session.hpp"
 
 using namespace microsims;
@@ -11,7 +12,7 @@ using namespace microsims;
 namespace {
 
 // A letter that is under way for two seconds; half-way there is a decisive moment.
-class Letter : public ModelOf<Letter> {
+class Letter : public ModelOf<Letter>, public SelfNarrating {
  public:
   explicit Letter(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return left_; }
@@ -53,6 +54,7 @@ const Sim letter{.id = "letter",
                  .make_model = [](std::uint64_t seed) -> std::unique_ptr<Model> {
                    return std::make_unique<Letter>(seed);
                  },
+                 .narrator = narrator_in_model<Letter>,
                  .first = "send",
                  .questions = letter_questions};
 
@@ -99,10 +101,10 @@ TEST_CASE("While time is paused the next step is to let it pass", "[hints]") {
   Session session{letter, 1};
   REQUIRE_FALSE(session.set("stamp", true));
   REQUIRE_FALSE(session.press("send"));
-  CHECK(Narrator{session}.status_line().control != "pause");
+  CHECK(Presenter{session}.status_line().control != "pause");
   REQUIRE_FALSE(session.set("pause", true));
-  CHECK(Narrator{session}.status_line().control == "pause");
-  CHECK(Narrator{session}.status_line().news == "The letter is under way.");
+  CHECK(Presenter{session}.status_line().control == "pause");
+  CHECK(Presenter{session}.status_line().news == "The letter is under way.");
 }
 
 TEST_CASE("An author can have fewer controls offered, and hints name no others", "[hints]") {
@@ -110,9 +112,9 @@ TEST_CASE("An author can have fewer controls offered, and hints name no others",
   REQUIRE_FALSE(session.offer_only("send,reset"));
   CHECK(session.page().offers(*session.find("send")));
   CHECK_FALSE(session.page().offers(*session.find("explore")));
-  CHECK(Narrator{session}.status_line().control != "stamp");
+  CHECK(Presenter{session}.status_line().control != "stamp");
   REQUIRE_FALSE(session.set("stamp", true));  // a program reaches all
-  CHECK(Narrator{session}.status_line().control == "send");
+  CHECK(Presenter{session}.status_line().control == "send");
   REQUIRE_FALSE(session.offer_only("first"));
   CHECK_FALSE(session.page().offers(*session.find("reset")));
   const auto error = session.offer_only("send,post");

@@ -1,4 +1,5 @@
 #include "stage/narration/announcer.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -12,7 +13,7 @@ namespace {
 
 // A lamp that warms up for three seconds; its temperature changes with every tick. That of seed 2 has
 // a decisive moment after one second.
-class Lamp : public ModelOf<Lamp> {
+class Lamp : public ModelOf<Lamp>, public SelfNarrating {
  public:
   explicit Lamp(std::uint64_t seed) : decisive_(seed == 2) { declare(); }
   Milliseconds busy_for() const override {
@@ -62,7 +63,7 @@ class Lamp : public ModelOf<Lamp> {
 const Sim lamp = play::sim_of_model<Lamp>("lamp");
 
 // Writes its own responses. Once it has boiled, it asks a question, and then it offers a link.
-class Kettle : public ModelOf<Kettle> {
+class Kettle : public ModelOf<Kettle>, public SelfNarrating {
  public:
   explicit Kettle(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return left_; }
@@ -187,7 +188,7 @@ TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what
 }
 
 TEST_CASE("An event that the hint describes isn't announced twice", "[announcer]") {
-  class Move : public ModelOf<Move> {
+  class Move : public ModelOf<Move>, public SelfNarrating {
    public:
     explicit Move(std::uint64_t) { declare(); }
     Milliseconds busy_for() const override { return left_; }
@@ -225,7 +226,7 @@ TEST_CASE("Where nothing was done there is nothing to say", "[announcer]") {
 }
 
 TEST_CASE("When much has changed, the first three changes are told", "[announcer]") {
-  class Row : public ModelOf<Row> {
+  class Row : public ModelOf<Row>, public SelfNarrating {
    public:
     explicit Row(std::uint64_t) { declare(); }
     Milliseconds busy_for() const override { return 0ms; }

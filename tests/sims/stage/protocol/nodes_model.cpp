@@ -1,4 +1,5 @@
 #include "stage/protocol/nodes_model.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -15,7 +16,7 @@ struct Player {
 };
 
 // Node 0 serves to all others, and whoever gets a ball plays it back once. Each way takes 10 ms.
-class Tennis : public NodesModelOf<Tennis, Player, TennisMessage> {
+class Tennis : public NodesModelOf<Tennis, Player, TennisMessage>, public SelfNarrating {
  public:
   explicit Tennis(const Named& above = {})
       : NodesModelOf({.nodes = 3,
@@ -37,6 +38,7 @@ class Tennis : public NodesModelOf<Tennis, Player, TennisMessage> {
   NodeAppearance appearance(NodeId id) const override {
     return {fill("{n} {n|ball|balls}", {{"n", node(id).balls}})};
   }
+  std::string describe() const override { return describe_nodes(); }
   StatusLine status_line() const override { return {}; }
 
  protected:

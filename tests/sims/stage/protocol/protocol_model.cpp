@@ -1,4 +1,5 @@
 #include "stage/protocol/protocol_model.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -30,7 +31,7 @@ class PingPong : public Cluster<Ball> {
 };
 
 // 10 ms of the protocol take 200 ms of the run.
-class Game : public ProtocolModelOf<Game, PingPong> {
+class Game : public ProtocolModelOf<Game, PingPong>, public SelfNarrating {
  public:
   Game() : ProtocolModelOf({20}, {}) { declare(); }
 

@@ -1,11 +1,12 @@
 #pragma once
 
 #include "stage/model/model.hpp"
+#include "stage/model/self_narrating.hpp"
 
 namespace microsims {
 
 /// Keeps moving while it is on, and records an event at every whole second.
-class Counter : public ModelOf<Counter> {
+class Counter : public ModelOf<Counter>, public SelfNarrating {
  public:
   explicit Counter(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return on_ ? 1000ms - time_ % 1000 : 0ms; }

@@ -1,11 +1,12 @@
 #pragma once
 // A hands-on story about a safe whose door opens a second after the right number is dialed.
 
+#include "stage/model/self_narrating.hpp"
 #include "task_walk.hpp"
 
 namespace microsims {
 
-class Safe : public ModelOf<Safe> {
+class Safe : public ModelOf<Safe>, public SelfNarrating {
  public:
   explicit Safe(std::uint64_t /*seed*/) { declare(); }
 

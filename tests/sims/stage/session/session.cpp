@@ -1,4 +1,5 @@
 #include "stage/session/session.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <array>
 #include <catch2/catch_test_macros.hpp>
@@ -14,7 +15,7 @@ using namespace microsims;
 namespace {
 
 // Counts down from a number that can be set.
-class Countdown : public ModelOf<Countdown> {
+class Countdown : public ModelOf<Countdown>, public SelfNarrating {
  public:
   explicit Countdown(std::uint64_t seed) : seed_(seed) { declare(); }
   Milliseconds busy_for() const override { return left_; }
@@ -46,7 +47,7 @@ class Countdown : public ModelOf<Countdown> {
 const Sim countdown = play::sim_of_model<Countdown>("countdown");
 
 std::string left(const Session& session) {
-  return session.model().describe();
+  return play::narrated(session).describe();
 }
 
 // What is open below the scene: "messages", or the questions.

@@ -8,7 +8,7 @@
 #include "counter.hpp"
 #include "quorum_calculator/model.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
 
@@ -28,7 +28,7 @@ void advance(Session& session, double seconds) {
 }
 
 std::string words(const Session& session) {
-  return session.model().describe();
+  return play::narrated(session).describe();
 }
 
 }  // namespace
@@ -37,20 +37,21 @@ TEST_CASE("Every place of a run can be gone back to, and on from there", "[sessi
   Session session{counter, 1};
   std::vector<std::string> seen;
   for (int i = 0; i < 100; ++i) {
-    seen.push_back(all_of(session.model()));
+    seen.push_back(all_of(play::narrated(session)));
     advance(session, 0.05);
     if (i % 10 == 9) press(session, "double");
   }
-  const std::string end = all_of(session.model());
+  const std::string end = all_of(play::narrated(session));
   for (const int i : {99, 0, 50, 51, 49, 98, 1}) {
     REQUIRE_FALSE(session.seek(0.05 * i));
     // A command of the same instant has been applied.
-    if (i % 10 != 0 || i == 0) CHECK(all_of(session.model()) == seen[static_cast<std::size_t>(i)]);
+    if (i % 10 != 0 || i == 0)
+      CHECK(all_of(play::narrated(session)) == seen[static_cast<std::size_t>(i)]);
     CHECK(session.timeline().end().at == 5000ms);
     CHECK_FALSE(session.tick(1));
   }
   session.timeline().go_to(session.timeline().end());
-  CHECK(all_of(session.model()) == end);
+  CHECK(all_of(play::narrated(session)) == end);
   CHECK(session.timeline().at_end());
 }
 
@@ -90,31 +91,31 @@ TEST_CASE("Going back and doing something else forks, and the other run can be r
   advance(session, 1);
   press(session, "double");
   advance(session, 1);
-  const std::string first = all_of(session.model());
+  const std::string first = all_of(play::narrated(session));
   REQUIRE_FALSE(session.seek(0.5));
   set(session, "add", "7");
   CHECK(session.timeline().other_run() != nullptr);
   CHECK(session.timeline().at_end());
   CHECK(session.timeline().end().at == 500ms);
-  CHECK(all_of(*session.timeline().other_run()) == first);
+  CHECK(all_of({session.narrator(), *session.timeline().other_run()}) == first);
   advance(session, 0.25);
-  const std::string second = all_of(session.model());
+  const std::string second = all_of(play::narrated(session));
 
   press(session, "other-run");
-  CHECK(all_of(session.model()) == first);
+  CHECK(all_of(play::narrated(session)) == first);
   CHECK(session.timeline().end().at == 2000ms);
-  CHECK(all_of(*session.timeline().other_run()) == second);
+  CHECK(all_of({session.narrator(), *session.timeline().other_run()}) == second);
   REQUIRE_FALSE(session.seek(1.2));
   CHECK(words(session) == "1200 ms, sum 2");
 
   press(session, "other-run");
-  CHECK(all_of(session.model()) == second);
+  CHECK(all_of(play::narrated(session)) == second);
   REQUIRE_FALSE(session.seek(0.4));
   CHECK(words(session) == "400 ms, sum 1");
 
   // Another fork lets the older one go.
   press(session, "double");
-  CHECK(all_of(*session.timeline().other_run()) == second);
+  CHECK(all_of({session.narrator(), *session.timeline().other_run()}) == second);
   session.reset();
   CHECK_FALSE(session.timeline().other_run() != nullptr);
   CHECK_FALSE(session.press("other-run") == std::nullopt);
@@ -343,7 +344,7 @@ TEST_CASE("A story plays from its beginning, stands still at its end, and Play t
           "[session]") {
   Session session{counter, 1};
   CHECK(play_link(session, "double@1,double@30", "60").empty());
-  const std::string end = all_of(session.model());
+  const std::string end = all_of(play::narrated(session));
   session.playback().replay();
   CHECK(session.timeline().now() == 0ms);
   CHECK(session.running());
@@ -354,7 +355,7 @@ TEST_CASE("A story plays from its beginning, stands still at its end, and Play t
   CHECK_THAT(words(session), ContainsSubstring("sum 2"));
   session.tick(20);
   CHECK(session.timeline().now() == 60'000ms);
-  CHECK(all_of(session.model()) == end);
+  CHECK(all_of(play::narrated(session)) == end);
   CHECK_FALSE(session.running());
 
   set(session, "pause", "false");
@@ -368,7 +369,7 @@ TEST_CASE("A story plays from its beginning, stands still at its end, and Play t
   CHECK(session.timeline().now() == 120'000ms);
   session.playback().replay();
   session.tick(15);
-  CHECK(Narrator{session}.status_line().control == "pause");
+  CHECK(Presenter{session}.status_line().control == "pause");
   press(session, "double");
   CHECK(session.running());
   session.tick(1);

@@ -54,7 +54,7 @@ TEST_CASE("A change from now on keeps its place in a replay", "[session][cross-s
   const auto direct =
       simulation_after("sharding-strategies", "strategy=directory run-query query=range");
   CHECK(logged_ids(*replayed) == play::Ids{"run-query", "query"});
-  CHECK(replayed->model().describe() == direct->model().describe());
+  CHECK(play::narrated(*replayed).describe() == play::narrated(*direct).describe());
   CHECK(replayed->notice() == stage_texts::setting_replayed.view());
 }
 

@@ -16,7 +16,7 @@ TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budg
   play::moves(session, "node-4=false");
   REQUIRE(player.status().kind == tasks::Status::Kind::lost);
   CHECK(player.hides_loss());
-  CHECK(task_words(player).note == session.model().status_line().news);
+  CHECK(task_words(player).note == play::narrated(session).status_line().news);
 
   SECTION("A hint") {
     session.act_in_task(&TaskPlayer::open_hint);

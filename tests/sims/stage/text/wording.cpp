@@ -81,7 +81,8 @@ TEST_CASE("Other words in the middle of a run change nothing else", "[all-sims][
     }
     const auto all_text = [&] {
       const Model* other = session.timeline().other_run();
-      return phrase({play::all_of(session.model()), other ? play::all_of(*other) : "",
+      return phrase({play::all_of(play::narrated(session)),
+                     other ? play::all_of({session.narrator(), *other}) : "",
                      session.timeline().end().at.count(),
                      session.playback().paused() ? " paused" : ""});
     };

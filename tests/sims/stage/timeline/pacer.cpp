@@ -1,6 +1,7 @@
 // How the wall clock drives a run: reading time and time scale.
 
 #include "stage/timeline/pacer.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
@@ -8,7 +9,7 @@
 #include <map>
 
 #include "../../play.hpp"
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/scene/page_json.hpp"
 #include "stage/session/link.hpp"
 
@@ -19,7 +20,7 @@ using Catch::Matchers::ContainsSubstring;
 namespace {
 
 // A parcel is packed for 0.2 s, travels for 10 s, and is then weighed.
-class Parcel : public ModelOf<Parcel> {
+class Parcel : public ModelOf<Parcel>, public SelfNarrating {
  public:
   explicit Parcel(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return left_; }
@@ -53,7 +54,7 @@ const Sim parcel = play::sim_of_model<Parcel>("parcel");
 std::map<std::string, double> seconds_by_sentence(Session& session, double frame) {
   std::map<std::string, double> seconds;
   while (session.running()) {
-    seconds[play::without_numbers(Narrator{session}.status_line().text())] += frame;
+    seconds[play::without_numbers(Presenter{session}.status_line().text())] += frame;
     session.tick(frame);
   }
   return seconds;

@@ -1,4 +1,5 @@
 #include "stage/timeline/playback.hpp"
+#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -7,7 +8,7 @@ using namespace microsims;
 namespace {
 
 // Has a moment from 1.0 s to 1.1 s.
-class ClockWithMoment : public ModelOf<ClockWithMoment> {
+class ClockWithMoment : public ModelOf<ClockWithMoment>, public SelfNarrating {
  public:
   ClockWithMoment() { declare(); }
   Milliseconds busy_for() const override { return 1s; }
@@ -39,7 +40,7 @@ struct PlaybackFixture {
   }
 
   Timeline timeline{std::make_unique<ClockWithMoment>()};
-  Playback playback{timeline};
+  Playback playback{timeline, narrator_in_model<ClockWithMoment>()};
 };
 
 }  // namespace

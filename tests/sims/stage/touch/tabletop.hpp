@@ -8,12 +8,13 @@
 #include <functional>
 
 #include "../draw/paper.hpp"
+#include "stage/model/self_narrating.hpp"
 #include "stage/touch/touch.hpp"
 
 namespace microsims {
 
 /// The buttons "a" to "d", a toggle "cut", a slider "place", and two disabled buttons.
-class Switchboard : public ModelOf<Switchboard> {
+class Switchboard : public ModelOf<Switchboard>, public SelfNarrating {
  public:
   static constexpr const char* reason = "It is locked.";
   Switchboard() { declare(); }

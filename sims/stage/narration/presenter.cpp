@@ -1,4 +1,4 @@
-#include "stage/narration/narrator.hpp"
+#include "stage/narration/presenter.hpp"
 
 #include <utility>
 
@@ -16,9 +16,9 @@ bool can_invite(const Session& session) {
 
 }  // namespace
 
-StatusLine Narrator::status_line() const {
+StatusLine Presenter::status_line() const {
   const Playback::State state = session_.playback().state();
-  StatusLine status = session_.model().status_line();
+  StatusLine status = session_.narrator().status_line(session_.model());
   if (state == Playback::State::replay_finished) {
     // The model's status line would suggest an action that isn't part of the replay. Keep its account of what
     // happened (`news`), but suggest watching again instead.
@@ -40,9 +40,9 @@ StatusLine Narrator::status_line() const {
   return status;
 }
 
-Idea Narrator::idea() const {
+Idea Presenter::idea() const {
   if (!session_.page().offers_everything()) return {};
-  Idea idea = session_.model().status_line().idea;
+  Idea idea = session_.narrator().status_line(session_.model()).idea;
   if (idea.commands != story_command) return idea;
   // One offer at a time: the story waits until the reader has made the invited move.
   if (!session_.tasks().story() || invitation()) return {};
@@ -50,23 +50,24 @@ Idea Narrator::idea() const {
   return idea;
 }
 
-std::optional<Command> Narrator::invitation() const {
+std::optional<Command> Presenter::invitation() const {
   if (!can_invite(session_)) return std::nullopt;
   return status_line().invitation;
 }
 
-std::string Narrator::story_sentence() const {
+std::string Presenter::story_sentence() const {
   const TaskWords words = task_words(session_.tasks());
   return without_markup(joined(words.sentence, words.task));
 }
 
-std::string Narrator::experiment_results() const {
-  return session_.page().panel() == Panel::experiments ? session_.model().describe_experiments()
-                                                       : std::string{};
+std::string Presenter::experiment_results() const {
+  return session_.page().panel() == Panel::experiments
+             ? session_.narrator().describe_experiments(session_.model())
+             : std::string{};
 }
 
 // The control that comes with the status line must be one that the user can operate.
-StatusLine Narrator::with_usable_control(StatusLine status) const {
+StatusLine Presenter::with_usable_control(StatusLine status) const {
   const auto is_usable = [this](const Control& control) {
     // A script that follows the status line can run a program whatever step is on screen.
     return control.is_enabled() && session_.page().offers(control) &&
@@ -97,7 +98,7 @@ StatusLine Narrator::with_usable_control(StatusLine status) const {
 }
 
 // Whether the status line should tell the user to press Play.
-bool Narrator::should_suggest_play() const {
+bool Presenter::should_suggest_play() const {
   const Model& model = session_.model();
   if (!session_.playback().paused() || !model.moving() || !session_.page().shows_timeline())
     return false;

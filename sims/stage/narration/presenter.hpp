@@ -1,8 +1,8 @@
 #pragma once
-// Decides what the page tells the user about a session. A model proposes a status line, but it doesn't know
-// whether the clock is paused or the suggested control is hidden. The narrator does, and adjusts it.
+// Decides what the page tells the user about a session. The sim's narrator proposes a status line, but it doesn't
+// know whether the clock is paused or the suggested control is hidden. The presenter does, and adjusts it.
 //
-// A narrator is a read-only view with no state of its own: Narrator{session}.status_line()
+// A presenter is a read-only view with no state of its own: Presenter{session}.status_line()
 
 #include <optional>
 #include <string>
@@ -11,9 +11,9 @@
 
 namespace microsims {
 
-class Narrator {
+class Presenter {
  public:
-  explicit Narrator(const Session& session) : session_(session) {}
+  explicit Presenter(const Session& session) : session_(session) {}
 
   /// The sentence above the scene. It only suggests a step that the user can take right now.
   StatusLine status_line() const;
