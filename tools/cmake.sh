@@ -17,6 +17,9 @@ is_sim() { [[ $1 =~ ^[a-z0-9_-]+$ && -e sims/${1//-/_}/about.json ]]; }
 
 sim_ids() { printf '%s\n' sims/*/about.json | cut -d/ -f2 | tr _ - | paste -sd ' ' -; }
 
+# pictures_of SIM...: the lines of these sims in the list of golden pictures.
+pictures_of() { awk -v "sims= $* " 'index(sims, " " $5 " ")' tests/golden/pictures/pictures.txt; }
+
 # Puts the Emscripten of tools/newest-emscripten first on the PATH.
 use_newest_emscripten() {
   tools/newest-emscripten
@@ -36,6 +39,12 @@ configure() {
   with_progress CMake logged "$folder/configure.log" cmake --preset "$preset" "$@" || fail "CMake could not configure $preset:
 $(cat "$folder/configure.log")"
   echo "$choices" >"$record"
+}
+
+# configure_sims SIM...: configures the preset `sim` with only these sims.
+configure_sims() {
+  local folders=("${@//-/_}")
+  configure sim "-DMICROSIMS_ONLY_SIMS=$(IFS=';' && echo "${folders[*]}")"
 }
 
 # A build folder keeps its path and its first compiler forever, and a first run of CMake that was interrupted can leave
