@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/session/session.hpp"
+#include "stage/session/session_builder.hpp"
 #include "write_a_node/model.hpp"
 
 namespace microsims::write_a_node_sim {
@@ -212,7 +212,7 @@ class NodeEditorState : public EditorState {
     if (node_sim(session.model()).needs_review()) workspace_->needs_review = false;
     workspace_->finished.clear();
     if (held) {
-      (void)play_link(session, held->commands, held->at);
+      (void)SessionBuilder{session}.play(held->commands, held->at);
       if (node_sim(session.model()).run_shown()) return true;
     }
     // Each run begins at 0 ms, so that the times in its verdict are those of the timeline.

@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "stage/model/controls_json.hpp"
 #include "stage/narration/announcer.hpp"
@@ -24,6 +25,7 @@
 #include "stage/scene/page_json.hpp"
 #include "stage/session/link.hpp"
 #include "stage/session/session.hpp"
+#include "stage/session/session_builder.hpp"
 #include "stage/story/story_json.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/text/text.hpp"
@@ -37,8 +39,10 @@ namespace {
 
 // The state of the running sim. There is one per document, because SDL has only one event queue.
 std::unique_ptr<Session> session;
-// The page's own session, set aside between visit() and end_visit().
+std::optional<SessionBuilder> builder;
+// The page's own session and its builder, set aside between visit() and end_visit().
 std::unique_ptr<Session> suspended_session;
+std::optional<SessionBuilder> suspended_builder;
 std::unique_ptr<Stage> stage;
 std::optional<Announcer> announcer;
 std::unique_ptr<StringTable> string_table;
@@ -104,7 +108,25 @@ std::string start(const std::string& sim_id, double seed) {
   stage.reset();
   announcer.reset();
   session = std::make_unique<Session>(*sim, static_cast<std::uint32_t>(seed));
+  builder.emplace(*session);
   return {};
+}
+
+std::string warnings_json(const std::vector<std::string>& warnings) {
+  Json json;
+  json.array([&] {
+    for (const std::string& warning : warnings) json.value(warning);
+  });
+  return json.text();
+}
+
+/// Starts a sim and opens a whole query in it. Returns an array of warnings.
+std::string open_query(const std::string& sim_id, const std::string& query) {
+  const std::string error = start(sim_id, SessionBuilder::seed_of(query));
+  if (!error.empty()) return warnings_json({error});
+  std::vector<std::string> warnings;
+  builder->open(query, warnings);
+  return warnings_json(warnings);
 }
 
 /// Redirects all calls to a temporary session of another sim, until end_visit(). The page uses this
@@ -114,20 +136,22 @@ bool visit(const std::string& sim_id, double seed) {
   if (!sim) return false;
   suspended_session =
       std::exchange(session, std::make_unique<Session>(*sim, static_cast<std::uint32_t>(seed)));
+  suspended_builder = std::exchange(builder, SessionBuilder{*session});
   return true;
 }
 
 void end_visit() {
   session = std::move(suspended_session);
+  builder = suspended_builder;
 }
 
 std::string set_initial(const std::string& id, const std::string& text) {
-  const auto error = session->set_initial(id, text);
+  const auto error = builder->set_initial(id, text);
   return error ? error->reason : std::string{};
 }
 
 void apply_parameter_names(const std::string& names) {
-  choose_defaults(*session, names);
+  builder->choose_defaults(names);
 }
 
 /// Switches to a translation. `table` alternates keys and sentences, each terminated by a zero byte.
@@ -333,13 +357,8 @@ std::string run_history_json() {
 
 /// Plays a link's `do` and `at` parameters, where "" means absent. Returns an array of warnings.
 std::string play(const std::string& commands, const std::string& at) {
-  Json json;
-  json.array([&] {
-    const auto target_time = at.empty() ? std::nullopt : std::optional<std::string_view>{at};
-    for (const std::string& warning : play_link(*session, commands, target_time))
-      json.value(warning);
-  });
-  return json.text();
+  const auto target_time = at.empty() ? std::nullopt : std::optional<std::string_view>{at};
+  return warnings_json(builder->play(commands, target_time));
 }
 
 void replay() {
@@ -472,7 +491,7 @@ std::string run_metrics_json() {
 }
 
 void hide_timeline() {
-  session->hide_timeline();
+  builder->hide_timeline();
 }
 
 void reset() {
@@ -711,6 +730,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   using emscripten::function;
   function("simIds", &sim_ids_json);
   function("start", &start);
+  function("openLink", &open_query);
   function("visit", &visit);
   function("comeBack", &end_visit);
   function("beginWith", &set_initial);

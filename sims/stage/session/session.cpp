@@ -26,64 +26,6 @@ Session::Session(const Sim& sim, std::uint32_t seed)
   add_opening_settings();
 }
 
-void Session::ignore_defaults() {
-  is_from_generated_link_ = true;
-  if (settings_.drop_defaults()) reset();
-}
-
-void Session::use_default_seed() {
-  if (sim_->default_seed == 1) return;
-  drop_opening_settings();
-  settings_.set_simulation_seed(sim_->default_seed);
-  start_run({initial()});
-  add_opening_settings();
-}
-
-std::optional<Error> Session::set_initial(std::string_view id, std::string_view text) {
-  drop_opening_settings();
-  auto error = add_initial(id, text);
-  add_opening_settings();
-  return error;
-}
-
-std::optional<Error> Session::add_initial(std::string_view id, std::string_view text) {
-  if (editor_ && id == "program") return editor_->set_program(*this, text, true);
-  // If a URL opens both panels, Experiments wins.
-  if (id == "diagram" && page_.panel() == Panel::experiments)
-    return control_set_for(id).validate_text(id, text);
-  // Sim::defaults has already been applied, and its side effects can't be undone. So overriding a
-  // default means building a new model.
-  const Control* control = model().controls().find(id);
-  bool needs_new_model =
-      !initial().defaults.empty() && control && control->kind != ControlKind::button;
-  // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
-  if (is_from_generated_link_ && control && !control->is_enabled() && sim_->effect_of(*control)) {
-    if (auto error = sim_->make_model(initial().seed)->controls().preset(id, text)) return error;
-    append(settings_.edit().disabled, {id, ","});
-    needs_new_model = true;
-  }
-  // A generated link spells out every setting, so there only a changed value asks for its control.
-  const bool is_asked_for = control && control->kind != ControlKind::button &&
-                            (!is_from_generated_link_ || text_of(control->value()) != text);
-  settings_.edit().values.emplace_back(id, text);
-  if (auto error = needs_new_model ? initial().apply_to(*sim_->make_model(initial().seed))
-                                   : control_set_for(id).set_text(id, text)) {
-    settings_.edit().values.pop_back();
-    return error;
-  }
-  if (needs_new_model) {
-    reset();
-    drop_opening_settings();
-  }
-  timeline_.discard_checkpoints();
-  if (is_asked_for) page_.ask_for(id);
-  if (sim_->tasks && (page_.panel() != Panel::none ||
-                      !has_default_settings(model(), sim_->tasks().unrelated_controls)))
-    tasks_.leave(false);
-  ++counters_.changes;
-  return std::nullopt;
-}
-
 std::optional<Error> Session::offer_only(std::string_view ids) {
   auto error = page_.offer_only(ids, controls_);
   if (error) return error;
@@ -104,11 +46,6 @@ void Session::hide_story(bool is_hidden) {
   drop_opening_settings();
   tasks_.set_hidden(is_hidden);
   add_opening_settings();
-}
-
-void Session::hide_timeline() {
-  page_.hide_timeline();
-  declare_controls();
 }
 
 std::optional<Error> Session::press(std::string_view id) {

@@ -12,7 +12,6 @@
 //   ReplacedRuns  the runs that Undo can bring back
 //
 //   Session session{*find_sim("quorum-calculator"), seed};
-//   session.set_initial("n", "5");     // a URL parameter
 //   session.press("simulate-write");
 //   session.tick(wall_seconds);       // simulated time passes unless paused
 //   session.seek(0.5);                // rewinds; the rest of the run is kept
@@ -21,7 +20,8 @@
 //   session.undo();                   // back to the run before it
 //   session.press("reset");           // back to the state after loading
 //
-// link.hpp converts sessions to and from URLs, and stage/narration describes them to the user.
+// SessionBuilder opens a URL in a session, link.hpp writes one, and stage/narration describes a
+// session to the user.
 
 #include <cstdint>
 #include <memory>
@@ -71,21 +71,10 @@ class Session {
   const std::vector<const Control*>& controls() const { return controls_; }
   const Control* find(std::string_view id) const { return control_set_for(id).find(id); }
 
-  // Setup, before the first command.
+  // What the page offers.
 
-  /// Starts from the model as it is constructed, without Sim::defaults.
-  void ignore_defaults();
-  /// Gives the Simulation view Sim::default_seed. Tasks keep the seed that the session was created with.
-  void use_default_seed();
-  /// Opens the Simulation view if the sim starts there, unless one of these URL parameters, such as
-  /// "seed,story", asks for the story.
-  void choose_view(std::string_view parameter_names);
-  /// Sets a control's initial value, which reset() returns to.
-  std::optional<Error> set_initial(std::string_view id, std::string_view text);
   /// See PageState::offer_only().
   std::optional<Error> offer_only(std::string_view ids);
-  /// Takes the timeline's controls off the page, and moves Pause into Experiments.
-  void hide_timeline();
   /// Shows or hides the story for good, whichever controls are offered. A scored story stays, and an
   /// author's own guide replaces it.
   void pin_story(bool is_shown);
@@ -153,9 +142,6 @@ class Session {
   std::string progress() const;
   /// Adds to the record. If it `moves`, it also goes to the text's place. False if the text is malformed.
   bool restore_progress(std::string_view text, bool moves);
-  /// Call these around the commands of a link, which earn no credit and open in the Simulation view.
-  void begin_replay();
-  void end_replay();
 
   // Time.
 
@@ -202,9 +188,18 @@ class Session {
   const Counters& counters() const { return counters_; }
 
  private:
+  // SessionBuilder calls the private functions of this first group, and no others. It also changes
+  // settings_, page_, tasks_, counters_ and is_replaying_.
+  friend class SessionBuilder;
   /// Puts a run on screen. Every run after the first begins here.
   void start_run(const RunRecipe& run);
-  std::unique_ptr<Model> new_model(const InitialSettings& settings) const;
+  void add_opening_settings();
+  void drop_opening_settings();
+  void check_story();
+  void declare_controls();
+  bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
+  bool is_builtin(std::string_view id) const { return builtin_controls_.find(id) != nullptr; }
+  const Controls& control_set_for(std::string_view id) const;
 
   // Replacing the Simulation view's run. `chosen` is a model that has the learner's settings.
   std::unique_ptr<Replacement> begin_replacement() const;
@@ -212,6 +207,7 @@ class Session {
   void replay_with(const Model& chosen, std::unique_ptr<Replacement> replacement);
   void replace_run(RunRecipe& next, std::unique_ptr<Replacement> replacement);
 
+  std::unique_ptr<Model> new_model(const InitialSettings& settings) const;
   std::size_t task_index(std::string_view id) const;
   InitialSettings settings_after_reset() const;
   bool would_skip_own_run(std::string_view id, Milliseconds wait) const;
@@ -222,21 +218,13 @@ class Session {
   void switch_to_task(std::size_t index, std::string_view start, bool continues);
   void reset_playback();
   void hide_story(bool is_hidden);
-  bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
   bool is_at_opening_with_settings() const;
-  void add_opening_settings();
-  void drop_opening_settings();
-  std::optional<Error> add_initial(std::string_view id, std::string_view text);
   void begin_task(std::size_t index, std::string_view start);
   void join_task(std::size_t index);
-  void check_story();
   void reset_story();
-  void declare_controls();
   void rebuild_control_list();
   void count_jump();
   void skip(double milliseconds);
-  bool is_builtin(std::string_view id) const { return builtin_controls_.find(id) != nullptr; }
-  const Controls& control_set_for(std::string_view id) const;
   std::optional<Error> execute(Command command);
 
   const Sim* sim_;
@@ -247,8 +235,8 @@ class Session {
   Playback playback_{timeline_, narrator()};
   StoryRecord record_;
   TaskPlayer tasks_;
-  bool is_story_pinned_ = false, is_replaying_ = false;
-  bool is_from_generated_link_ = false;
+  bool is_story_pinned_ = false;
+  bool is_replaying_ = false;  // a link's commands are running, so no goal is checked
   std::string notice_;
   std::string loaded_task_;  // the task in the URL
   SavedRuns saved_runs_;

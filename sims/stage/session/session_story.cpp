@@ -161,17 +161,6 @@ bool Session::restore_progress(std::string_view text, bool moves) {
   return true;
 }
 
-void Session::begin_replay() {
-  is_replaying_ = true;
-  drop_opening_settings();
-  tasks_.leave(false);
-}
-
-void Session::end_replay() {
-  is_replaying_ = false;
-  check_story();
-}
-
 bool Session::has_default_settings(const Model& initial_model, std::string_view unrelated) const {
   if (initial().values.empty() && initial().defaults == sim_->defaults) return true;
   const auto default_model = sim_->make_model(initial().seed);

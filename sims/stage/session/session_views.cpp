@@ -7,15 +7,6 @@
 
 namespace microsims {
 
-void Session::choose_view(std::string_view parameter_names) {
-  if (!sim_->is_specified) return;
-  for (const char* name : {"story", "task", "figure", "score", "guide", "progress"}) {
-    if (is_listed(name, parameter_names)) return;
-  }
-  drop_opening_settings();
-  tasks_.leave(false);
-}
-
 bool Session::is_in_simulation() const {
   return !tasks_.story() || tasks_.screen() == TaskPlayer::Screen::free;
 }

@@ -13,6 +13,7 @@
 #include "listener.hpp"
 #include "narrated.hpp"
 #include "stage/narration/presenter.hpp"
+#include "stage/session/session_builder.hpp"
 
 using namespace microsims;
 
@@ -83,8 +84,7 @@ int main(int count, char** arguments) {
   const Sim* sim = count == 2 ? find_sim(arguments[1]) : nullptr;
   if (!sim) return 2;
   Session session{*sim, 1};
-  session.use_default_seed();
-  session.choose_view("");
+  SessionBuilder{session}.choose_defaults("");
   play::Listener listener{session};
   for (int move = 0; move < max_moves; ++move) {
     const std::string commands = next_move(session);

@@ -8,6 +8,7 @@
 #include "snapshot.hpp"
 #include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
+#include "stage/session/session_builder.hpp"
 #include "stage/text/text.hpp"
 
 using namespace microsims;
@@ -100,7 +101,7 @@ std::string moment_link(const Sim& sim, const play::Draw& draw) {
       const Control& control = *author.find(id);
       if (draw(static_cast<std::uint32_t>(ids.size())) > 1 || !control.is_enabled()) continue;
       use(author, control, draw);
-      (void)session.set_initial(id, text_of(author.find(id)->value()));
+      (void)SessionBuilder{session}.set_initial(id, text_of(author.find(id)->value()));
     }
   }
   for (std::uint32_t i = draw(9) + 2; i > 0; --i) {

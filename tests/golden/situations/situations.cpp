@@ -17,6 +17,7 @@
 #include "random_input.hpp"
 #include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
+#include "stage/session/session_builder.hpp"
 
 using namespace microsims;
 
@@ -97,7 +98,7 @@ class Examples {
 
   void play(std::uint32_t seed) {
     Session session{sim_, seed % 8 + 1};
-    if (seed % 4 == 3) session.ignore_defaults();
+    if (seed % 4 == 3) SessionBuilder{session}.choose_defaults("link-version,story");
     session.show_simulation();
     distributed::Generator rng{seed};
     const auto draw = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n); };

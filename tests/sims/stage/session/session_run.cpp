@@ -11,6 +11,7 @@
 #include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
+#include "stage/session/session_builder.hpp"
 
 using namespace microsims;
 using Catch::Matchers::ContainsSubstring;
@@ -234,7 +235,7 @@ TEST_CASE("A link can be played from a place in the middle of a run", "[session]
   Session session{counter, 1};
   advance(session, 3);
   REQUIRE_FALSE(session.seek(1));
-  CHECK(play_link(session, "double@2", "2.5").empty());
+  CHECK(SessionBuilder{session}.play("double@2", "2.5").empty());
   CHECK(words(session) == "2500 ms, sum 2");
   CHECK(session.timeline().end().at == 2500ms);
   CHECK(session.timeline().at_end());
@@ -332,7 +333,7 @@ TEST_CASE("A fault that cannot be says why", "[session]") {
 
 TEST_CASE("An author may leave the timeline out", "[session]") {
   Session session{counter, 1};
-  session.hide_timeline();
+  SessionBuilder{session}.hide_timeline();
   for (const Control* control : session.controls()) CHECK(control->place != ControlPlace::timeline);
   CHECK(session.find("pause")->place == ControlPlace::explore);
   CHECK(session.find("time")->place == ControlPlace::parameter);
@@ -343,7 +344,7 @@ TEST_CASE("An author may leave the timeline out", "[session]") {
 TEST_CASE("A story plays from its beginning, stands still at its end, and Play tells it again",
           "[session]") {
   Session session{counter, 1};
-  CHECK(play_link(session, "double@1,double@30", "60").empty());
+  CHECK(SessionBuilder{session}.play("double@1,double@30", "60").empty());
   const std::string end = all_of(play::narrated(session));
   session.playback().replay();
   CHECK(session.timeline().now() == 0ms);
@@ -382,7 +383,7 @@ TEST_CASE("A short run is told slowly enough to be followed, and no run is no st
   session.tick(1);
   CHECK(session.timeline().now() == 1000ms);
 
-  CHECK(play_link(session, "double@1.5", "2").empty());
+  CHECK(SessionBuilder{session}.play("double@1.5", "2").empty());
   session.playback().replay();
   session.tick(2);
   CHECK(session.timeline().now() == 1000ms);

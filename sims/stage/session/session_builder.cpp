@@ -1,0 +1,210 @@
+#include "stage/session/session_builder.hpp"
+
+#include <cstdlib>
+#include <utility>
+
+#include "stage/text/figures.hpp"
+#include "stage/text/sentences.hpp"
+#include "stage/texts.hpp"
+
+namespace microsims {
+namespace {
+
+// The decoded value of the first parameter with this name.
+std::optional<std::string> find_parameter(std::string_view query, std::string_view name) {
+  if (query.starts_with('?')) query.remove_prefix(1);
+  while (!query.empty()) {
+    std::string_view parameter = take_until(query, '&');
+    if (take_until(parameter, '=') == name) return decoded(parameter);
+  }
+  return std::nullopt;
+}
+
+std::string parameter_names_of(std::string_view query) {
+  if (query.starts_with('?')) query.remove_prefix(1);
+  std::string names;
+  while (!query.empty()) {
+    std::string_view parameter = take_until(query, '&');
+    append(names, {take_until(parameter, '='), ","});
+  }
+  return names;
+}
+
+bool is_generated_link(std::string_view parameter_names) {
+  const auto has = [parameter_names](const char* name) { return is_listed(name, parameter_names); };
+  // Up to 0.3.0, a link to settings had no link-version, but it always had both a speed and a seed.
+  return has("link-version") || has("do") || has("at") || (has("speed") && has("seed"));
+}
+
+bool asks_for_story(std::string_view parameter_names) {
+  for (const char* name : {"story", "task", "figure", "score", "guide", "progress"}) {
+    if (is_listed(name, parameter_names)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+std::uint32_t SessionBuilder::seed_of(std::string_view query) {
+  const auto seed = find_parameter(query, "seed");
+  return seed ? static_cast<std::uint32_t>(std::strtoul(seed->c_str(), nullptr, 10)) : 1;
+}
+
+void SessionBuilder::open(std::string_view query, std::vector<std::string>& warnings) {
+  choose_defaults(parameter_names_of(query));
+
+  // Copy the ids, because set_initial() may replace the model and its controls.
+  std::vector<std::string> ids;
+  for (const Control* control : session_->controls()) ids.push_back(control->id);
+  if (session_->editor()) ids.emplace_back("program");
+  for (const std::string& id : ids) {
+    const auto text = find_parameter(query, id);
+    if (!text) continue;
+    if (const auto error = set_initial(id, *text)) warnings.push_back(error->reason);
+  }
+
+  const auto commands = find_parameter(query, "do");
+  const auto at = find_parameter(query, "at");
+  if (commands || at) {
+    for (std::string& warning : play(commands.value_or(""), at))
+      warnings.push_back(std::move(warning));
+  }
+  if (const auto task = find_parameter(query, "task")) {
+    if (const auto error = session_->load_task(*task)) warnings.push_back(error->reason);
+  }
+  if (find_parameter(query, "story") == "0") session_->play_freely();
+}
+
+void SessionBuilder::choose_defaults(std::string_view parameter_names) {
+  if (is_generated_link(parameter_names)) {
+    is_generated_link_ = true;
+    // Sim::defaults can change between releases, and a saved link must keep opening the same state.
+    if (session_->settings_.drop_defaults()) session_->reset();
+  } else if (!is_listed("seed", parameter_names)) {
+    use_default_seed();
+  }
+  if (session_->sim().is_specified && !asks_for_story(parameter_names)) leave_story();
+}
+
+// Only for the Simulation view. Tasks keep the seed that the session was created with.
+void SessionBuilder::use_default_seed() {
+  const std::uint32_t seed = session_->sim().default_seed;
+  if (seed == 1) return;
+  session_->drop_opening_settings();
+  session_->settings_.set_simulation_seed(seed);
+  session_->start_run({session_->initial()});
+  session_->add_opening_settings();
+}
+
+void SessionBuilder::leave_story() {
+  session_->drop_opening_settings();
+  session_->tasks_.leave(false);
+}
+
+void SessionBuilder::hide_timeline() {
+  session_->page_.hide_timeline();
+  session_->declare_controls();
+}
+
+std::optional<Error> SessionBuilder::set_initial(std::string_view id, std::string_view text) {
+  session_->drop_opening_settings();
+  auto error = add_initial(id, text);
+  session_->add_opening_settings();
+  return error;
+}
+
+std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::string_view text) {
+  Session& session = *session_;
+  const Sim& sim = session.sim();
+  PageSettings& settings = session.settings_;
+  if (session.editor() && id == "program")
+    return session.editor()->set_program(session, text, true);
+  // If a URL opens both panels, Experiments wins.
+  if (id == "diagram" && session.page().panel() == Panel::experiments)
+    return session.control_set_for(id).validate_text(id, text);
+  // Sim::defaults has already been applied, and its side effects can't be undone. So overriding a
+  // default means building a new model.
+  const Control* control = session.model().controls().find(id);
+  const bool is_setting = control && control->kind != ControlKind::button;
+  const std::uint32_t seed = settings.current().seed;
+  bool needs_new_model = is_setting && !settings.current().defaults.empty();
+  // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
+  if (is_generated_link_ && control && !control->is_enabled() && sim.effect_of(*control)) {
+    if (auto error = sim.make_model(seed)->controls().preset(id, text)) return error;
+    append(settings.edit().disabled, {id, ","});
+    needs_new_model = true;
+  }
+  // A generated link spells out every setting, so there only a changed value asks for its control.
+  const bool is_asked_for =
+      is_setting && (!is_generated_link_ || text_of(control->value()) != text);
+  settings.edit().values.emplace_back(id, text);
+  if (auto error = needs_new_model ? settings.current().apply_to(*sim.make_model(seed))
+                                   : session.control_set_for(id).set_text(id, text)) {
+    settings.edit().values.pop_back();
+    return error;
+  }
+  if (needs_new_model) {
+    session.reset();
+    session.drop_opening_settings();
+  }
+  session.timeline().discard_checkpoints();
+  if (is_asked_for) session.page_.ask_for(id);
+  if (sim.tasks && (session.page().panel() != Panel::none ||
+                    !session.has_default_settings(session.model(), sim.tasks().unrelated_controls)))
+    session.tasks_.leave(false);
+  ++session.counters_.changes;
+  return std::nullopt;
+}
+
+std::vector<std::string> SessionBuilder::play(std::string_view commands,
+                                              std::optional<std::string_view> at) {
+  std::vector<std::string> warnings;
+  const std::vector<LinkEntry> entries = read_commands(commands, warnings);
+  if (session_->editor() && session_->editor()->defer_link(commands, at)) return warnings;
+
+  session_->is_replaying_ = true;
+  leave_story();
+  Timeline& timeline = session_->timeline();
+  timeline.wait_until(timeline.now());  // if rewound, fork the run even if the link has no commands
+  for (const LinkEntry& entry : entries) {
+    timeline.wait_until(entry.at);
+    if (const auto error = play_entry(entry)) {
+      warnings.push_back(
+          fill_verbatim(stage_texts::entry_left_out,
+                        {{"entry", entry.source_text}, {"why", as_sentence(error->reason)}}));
+    }
+  }
+  if (at) stop_at(*at, warnings);
+  session_->is_replaying_ = false;
+  session_->check_story();
+  return warnings;
+}
+
+// Rejects controls that are never part of a run, such as Pause and the editor's buttons.
+std::optional<Error> SessionBuilder::play_entry(const LinkEntry& entry) {
+  Session& session = *session_;
+  const bool is_fault = fault_of(entry.id).has_value();
+  if ((session.is_builtin(entry.id) && !is_fault) ||
+      (session.editor() && session.editor()->owns(entry.id))) {
+    return Error{Error::Kind::range, fill(stage_texts::no_part_of_run, {{"id", entry.id}})};
+  }
+  if (!entry.value) return session.press(entry.id);
+  return is_fault ? session.set(entry.id, *entry.value) : session.set_text(entry.id, *entry.value);
+}
+
+void SessionBuilder::stop_at(std::string_view at, std::vector<std::string>& warnings) {
+  const auto target_time = parse_link_time(at);
+  if (!target_time) {
+    warnings.push_back(fill_verbatim(stage_texts::instant_left_out, {{"given", shortened(at)}}));
+    return;
+  }
+  Timeline& timeline = session_->timeline();
+  if (*target_time >= timeline.now()) {
+    timeline.wait_until(*target_time);
+  } else {
+    timeline.go_to(timeline.position_at(*target_time));
+  }
+  session_->playback().review();
+}
+
+}  // namespace microsims
