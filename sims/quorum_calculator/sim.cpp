@@ -1,23 +1,36 @@
+// The Quorum Calculator: with N replicas, when do a write to W and a read from R have to overlap?
+
+#include "quorum_calculator/experiments/experiments.hpp"
+#include "quorum_calculator/narrator/narrator.hpp"
+#include "quorum_calculator/released.hpp"
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/story.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "quorum_calculator/view.hpp"
-#include "quorum_calculator/view_experiments.hpp"
+#include "quorum_calculator/view/view.hpp"
 
 namespace microsims {
 namespace {
 
 namespace texts = quorum_calculator_texts;
+using namespace quorum_sim;
 
-constexpr Question questions[] = {
-    {"stale", texts::ask_stale, "preset-one,preset-quorum,preset-all,preset-dynamo",
-     draw_with_model<quorum_experiments::draw_staleness>, 200},
-    {"fresh", texts::ask_fresh, "latency", draw_with_model<quorum_experiments::draw_freshness>, 220,
-     false},
-    {"availability", texts::ask_availability, "node-availability",
-     draw_with_model<quorum_experiments::draw_availability>, 220},
-    {"sloppy", texts::ask_sloppy, "quorum-kind", draw_with_model<quorum_experiments::draw_outage>,
-     230}};
+constexpr Question questions[] = {{.id = "stale",
+                                   .words = texts::ask_stale,
+                                   .answer = draw_with_model<draw_staleness>,
+                                   .chart_height = 200},
+                                  {.id = "fresh",
+                                   .words = texts::ask_fresh,
+                                   .answer = draw_with_model<draw_freshness>,
+                                   .chart_height = 220,
+                                   .is_listed = false},
+                                  {.id = "availability",
+                                   .words = texts::ask_availability,
+                                   .answer = draw_with_model<draw_availability>,
+                                   .chart_height = 220},
+                                  {.id = "sloppy",
+                                   .words = texts::ask_sloppy,
+                                   .answer = draw_with_model<draw_outage>,
+                                   .chart_height = 230}};
 
 constexpr Named moments[] = {
     {"write-acknowledged", texts::moment_written}, {"fresh-read", texts::moment_fresh},
@@ -28,21 +41,19 @@ constexpr Named moments[] = {
 }  // namespace
 
 extern const Sim quorum_calculator;
-const Sim quorum_calculator = sim_of<QuorumCalculator, QuorumCalculatorView>(
-    {.id = "quorum-calculator",
-     .title = quorum_calculator_texts::title,
-     .texts = quorum_calculator_texts::all_texts,
-     .step = 0.5,
-     .first = "simulate-write,simulate-read,r",
-     .first_screen_override = "n,w,r,simulate-write,simulate-read,simulate-stale-read",
-     .settings = {.apply_from_now_on = "w,r,write-anyway", .reset_scene = "n"},
-     .unlisted = "preset-one,preset-quorum,preset-all,preset-dynamo",
-     .questions = questions,
-     .tasks = quorum_calculator_story,
-     .moments = moments,
-     .defaults = "write-anyway=true",
-     .has_board = true,
-     .shows = show(quorum_scene::Layout::calculator, quorum_scene::Part::prices),
-     .is_specified = true});
+const Sim quorum_calculator =
+    sim_of<QuorumCalculator, QuorumCalculatorView>({.id = "quorum-calculator",
+                                                    .title = texts::title,
+                                                    .texts = texts::all_texts,
+                                                    .step = 0.5,
+                                                    .narrator = narrator,
+                                                    .released = released,
+                                                    .questions = questions,
+                                                    .tasks = story,
+                                                    .moments = moments,
+                                                    .defaults = "write-anyway=true",
+                                                    .has_board = true,
+                                                    .shows = show(Layout::calculator, Part::prices),
+                                                    .is_specified = true});
 
 }  // namespace microsims

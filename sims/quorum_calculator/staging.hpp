@@ -3,7 +3,7 @@
 
 #include "stage/model/staging.hpp"
 
-namespace microsims::quorum_scene {
+namespace microsims::quorum_sim {
 
 enum class Layout {
   calculator,  ///< the specified sim: two clients, and the figures that follow from N, W and R
@@ -20,4 +20,4 @@ enum class Part {
   two_receipts
 };
 
-}  // namespace microsims::quorum_scene
+}  // namespace microsims::quorum_sim

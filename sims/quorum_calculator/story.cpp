@@ -4,17 +4,15 @@
 
 #include <algorithm>
 
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
 
-namespace microsims {
+namespace microsims::quorum_sim {
 namespace {
 
 namespace texts = quorum_calculator_texts;
 using namespace tasks;
-using quorum_scene::Layout;
-using quorum_scene::Part;
 
 constexpr std::string_view written_to_three = "deliver-1 deliver-2 deliver-4 ...";
 // Nothing crashes in the tasks that use this, and their stored links have the setting turned off.
@@ -32,18 +30,17 @@ std::string same_write_quorum(const QuorumCalculator& model) {
   return script + "...";
 }
 
-// The replicas in the last read that had the latest price.
-std::vector<int> fresh_replicas(const QuorumCalculator& model) {
-  std::vector<int> fresh = model.store().last_read()->answered;
-  std::erase_if(fresh,
-                [&](int node) { return model.store().version(node) < model.store().latest(); });
-  return fresh;
-}
-
 // Whether the scene shows a finished read of an acknowledged write.
 bool has_read(const QuorumCalculator& model) {
-  const auto &read = model.store().last_read(), &write = model.store().last_write();
-  return read && read->succeeded && write && write->succeeded;
+  const auto& write = model.store().last_write();
+  return model.outcome().verdict != Verdict::none && write && write->succeeded;
+}
+
+// The replicas in the last read that had the latest price.
+std::vector<int> fresh_replicas(const QuorumCalculator& model) {
+  return model.outcome().replicas_where([&](const Replica& replica) {
+    return replica.has_answered && replica.version == model.store().latest();
+  });
 }
 
 Status asked_fresh_replica(const QuorumCalculator& model) {
@@ -65,7 +62,7 @@ Status read_goal(const Attempt& attempt, const QuorumCalculator& model) {
   const Request& read = *model.store().last_read();
   const int n = model.quorum().n, w = read.waited_for, r = read.needed;
   if (w + r <= n) return miss(texts::read_changed, {{"sum", w + r}, {"n", n}});
-  const bool is_worst_case = static_cast<int>(fresh_replicas(model).size()) == w + r - n;
+  const bool is_worst_case = std::ssize(fresh_replicas(model)) == least_overlap({n, w, r});
   if (!is_worst_case && attempt.count("fresh-read") < 3) return asked_fresh_replica(model);
   return won(texts::read_result, {{"w", w}, {"r", r}, {"n", n}});
 }
@@ -75,9 +72,10 @@ Status shrink_goal(const Attempt&, const QuorumCalculator& model) {
   const Request& read = *model.store().last_read();
   const int sum = read.waited_for + read.needed;
   if (read.stale()) {
-    return won(texts::shrink_result, {{"name", customer_name(model.sales().back().customer)},
-                                      {"old", price_of(read.version)},
-                                      {"sum", sum}});
+    return won(texts::shrink_result,
+               {{"name", customer_name(model.journal().sales.back().customer)},
+                {"old", price_of(read.version)},
+                {"sum", sum}});
   }
   return sum > model.quorum().n ? miss(texts::shrink_overlaps, {{"sum", sum}})
                                 : asked_fresh_replica(model);
@@ -85,7 +83,7 @@ Status shrink_goal(const Attempt&, const QuorumCalculator& model) {
 
 Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
   const auto& write = model.store().last_write();
-  const int down = model.down(), tolerance = model.quorum().write_tolerance();
+  const int down = model.outcome().down, tolerance = model.quorum().write_tolerance();
   if (write && !write->over) return {};
   const std::string_view last =
       attempt.marks.empty() ? "" : std::string_view{attempt.marks.back().id};
@@ -105,7 +103,7 @@ Status failed_goal(const Attempt&, const QuorumCalculator& model) {
   if (write->succeeded) return lost(texts::failed_succeeded);
   if (!read || !read->succeeded) return note(texts::failed_now_read);
   if (read->version != write->version) return {};
-  return won(texts::failed_result, {{"name", customer_name(model.sales().back().customer)},
+  return won(texts::failed_result, {{"name", customer_name(model.journal().sales.back().customer)},
                                     {"price", price_of(read->version)}});
 }
 
@@ -126,7 +124,7 @@ std::string attack_design(const QuorumCalculator& model) {
 
 Status survive_goal(const Attempt& attempt, const QuorumCalculator& model) {
   const auto& [n, w, r] = model.quorum();
-  const int up = n - model.down();
+  const int up = model.outcome().up;
   if (attempt.count("stale-read") > 0)
     return lost(texts::survive_stale, {{"sum", w + r}, {"n", n}});
   if (attempt.count("write-failed") > 0)
@@ -148,7 +146,7 @@ Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
 }
 
 Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
-  const std::vector<Sale>& sales = model.sales();
+  const std::vector<Sale>& sales = model.journal().sales;
   if (sales.size() == 2 && sales[1].went_back) return won(texts::rewind_result);
   if (model.store().last_write()->succeeded) return doomed(texts::rewind_finished);
   if (sales.empty()) return {};
@@ -158,8 +156,8 @@ Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
 
 }  // namespace
 
-const tasks::Story& quorum_calculator_story() {
-  static const tasks::Story story{
+const tasks::Story& story() {
+  static const tasks::Story all{
       .steps = {{.texts = texts::tasks::write(),
                  .controls = "deliver-*",
                  .shows = show(Layout::office, Part::prices, Part::draft),
@@ -237,7 +235,7 @@ const tasks::Story& quorum_calculator_story() {
           },
       .unrelated_controls = "latency,node-availability,quorum-kind",
       .drawn_controls = "n,w,r,simulate-write"};
-  return story;
+  return all;
 }
 
-}  // namespace microsims
+}  // namespace microsims::quorum_sim

@@ -2,8 +2,8 @@
 
 #include "stage/model/task.hpp"
 
-namespace microsims {
+namespace microsims::quorum_sim {
 
-const tasks::Story& quorum_calculator_story();
+const tasks::Story& story();
 
-}  // namespace microsims
+}  // namespace microsims::quorum_sim

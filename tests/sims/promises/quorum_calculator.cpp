@@ -1,9 +1,10 @@
 #include "keys.hpp"
 #include "promises.hpp"
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 
 using namespace microsims;
+using quorum_sim::QuorumCalculator;
 
 namespace play {
 namespace {
@@ -16,7 +17,8 @@ std::string broken(const QuorumCalculator& sim) {
   if (read && read->stale() && read->waited_for + read->needed > n) {
     return "a read is stale though it must meet the write";
   }
-  if (read && read->stale() && sim.must_meet()) return "a stale read stands beside a guarantee";
+  if (read && read->stale() && sim.outcome().must_overlap)
+    return "a stale read stands beside a guarantee";
   int with_latest = 0;
   for (int replica = 0; replica < n; ++replica) {
     if (store.version(replica) > store.latest()) return "a replica has what nobody wrote";
@@ -28,7 +30,7 @@ std::string broken(const QuorumCalculator& sim) {
   if (write && static_cast<int>(write->answered.size()) > write->needed)
     return "too many are orange";
   if (store.late() > 0 && with_latest == n) return "a write is in flight to a replica that has it";
-  const StatusLine status = sim.status_line();
+  const StatusLine status = play::narrated(sim).status_line();
   namespace key = quorum_calculator_texts;
   if (says(status.news, key::stale) && !(read && read->stale())) return "the read is not stale";
   if (says(status.news, key::written_all) && !store.missed().empty())

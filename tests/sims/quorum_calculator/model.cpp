@@ -1,4 +1,4 @@
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -11,6 +11,7 @@
 #include "quorum_calculator/texts.hpp"
 
 using namespace microsims;
+using namespace microsims::quorum_sim;
 using namespace play;
 namespace texts = quorum_calculator_texts;
 using Catch::Matchers::ContainsSubstring;
@@ -25,29 +26,29 @@ void set(QuorumCalculator& sim, int n, int w, int r) {
 }
 
 // The outcome if nobody interferes.
-struct Replica {
+struct ReplicaRole {
   int version;
   bool wrote, read;
 
   bool overlap() const { return wrote && read; }
 };
 
-std::vector<Replica> replicas(const QuorumCalculator& sim) {
+std::vector<ReplicaRole> replicas(const QuorumCalculator& sim) {
   const Store last = sim.store().decided();
   const auto is_in = [](const std::optional<Request>& request, int node) {
     return request && std::count(request->answered.begin(), request->answered.end(), node) > 0;
   };
-  std::vector<Replica> all;
+  std::vector<ReplicaRole> all;
   for (int i = 0; i < sim.quorum().n; ++i) {
     all.push_back({last.version(i), is_in(last.last_write(), i), is_in(last.last_read(), i)});
   }
   return all;
 }
 
-int count(const QuorumCalculator& sim, bool Replica::*in) {
+int count(const QuorumCalculator& sim, bool ReplicaRole::*in) {
   const auto all = replicas(sim);
-  return static_cast<int>(
-      std::count_if(all.begin(), all.end(), [&](const Replica& replica) { return replica.*in; }));
+  return static_cast<int>(std::count_if(all.begin(), all.end(),
+                                        [&](const ReplicaRole& replica) { return replica.*in; }));
 }
 
 // Empty unless a read has succeeded.
@@ -88,8 +89,8 @@ TEST_CASE("When a write is simulated, W of the nodes acknowledge it", "[quorum-c
   for (int w = 1; w <= 5; ++w) {
     set(sim, 5, w, 1);
     press_and_wait(sim, "simulate-write", long_enough);
-    CHECK(count(sim, &Replica::wrote) == w);
-    for (const Replica& replica : replicas(sim)) {
+    CHECK(count(sim, &ReplicaRole::wrote) == w);
+    for (const ReplicaRole& replica : replicas(sim)) {
       CHECK(replica.version == sim.store().latest() - !replica.wrote);
     }
   }
@@ -100,7 +101,7 @@ TEST_CASE("When a read is simulated, R of the nodes are consulted", "[quorum-cal
   for (int r = 1; r <= 5; ++r) {
     set(sim, 5, 3, r);
     press(sim, "simulate-read");
-    CHECK(count(sim, &Replica::read) == r);
+    CHECK(count(sim, &ReplicaRole::read) == r);
   }
 }
 
@@ -111,7 +112,7 @@ TEST_CASE("The nodes in both sets are the overlap", "[quorum-calculator]") {
   press(sim, "simulate-read");
   int both = 0, node = 0;
   const auto flag = [](bool is) { return is ? "true" : "false"; };
-  for (const Replica& replica : replicas(sim)) {
+  for (const ReplicaRole& replica : replicas(sim)) {
     CHECK_THAT(state(sim),
                ContainsSubstring(
                    phrase({"node-", ++node, R"(","wrote":)", flag(replica.wrote), R"(,"read":)",
@@ -136,7 +137,7 @@ TEST_CASE("W + R, the tolerances, the guarantee and Simulate Stale Read follow f
         CHECK_THAT(state(sim),
                    ContainsSubstring(guaranteed ? "\"consistent\":true" : "\"consistent\":false"));
         const auto describes = [&](Text sentence, NamedValues values) {
-          CHECK_THAT(sim.describe(), HasSentence(sentence, values));
+          CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence, values));
         };
         describes(guaranteed ? texts::told_more : texts::told_not_more, {{"sum", w + r}});
         describes(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", n - w}});
@@ -154,9 +155,9 @@ TEST_CASE("A stale read misses every written node and returns old data", "[quoru
     set(sim, 6, 2, 4);
     press(sim, "simulate-stale-read");
     CHECK(sim.moving());
-    CHECK(count(sim, &Replica::wrote) == 2);
-    CHECK(count(sim, &Replica::read) == 4);
-    for (const Replica& replica : replicas(sim)) CHECK_FALSE(replica.overlap());
+    CHECK(count(sim, &ReplicaRole::wrote) == 2);
+    CHECK(count(sim, &ReplicaRole::read) == 4);
+    for (const ReplicaRole& replica : replicas(sim)) CHECK_FALSE(replica.overlap());
     REQUIRE(last_read(sim));
     CHECK(last_read(sim)->stale());
     CHECK(last_read(sim)->version < sim.store().latest());
@@ -209,9 +210,9 @@ TEST_CASE("Changing N resets the cluster", "[quorum-calculator]") {
   press(sim, "simulate-write");
   press(sim, "simulate-read");
   REQUIRE_FALSE(sim.controls().set("n", 4.0));
-  CHECK(count(sim, &Replica::wrote) == 0);
-  CHECK(count(sim, &Replica::read) == 0);
-  for (const Replica& replica : replicas(sim)) CHECK(replica.version == 1);
+  CHECK(count(sim, &ReplicaRole::wrote) == 0);
+  CHECK(count(sim, &ReplicaRole::read) == 0);
+  for (const ReplicaRole& replica : replicas(sim)) CHECK(replica.version == 1);
   CHECK_FALSE(last_read(sim));
   CHECK_FALSE(sim.moving());
   for (const Message& message : sim.record().messages()) CHECK_FALSE(message.is_in_flight());
@@ -224,7 +225,7 @@ TEST_CASE("Changing W or R keeps the data", "[quorum-calculator]") {
     REQUIRE_FALSE(sim.controls().set("r", r));
     CHECK_FALSE(last_read(sim));
     press_and_wait(sim, "simulate-read", long_enough);
-    CHECK(count(sim, &Replica::read) == static_cast<int>(r));
+    CHECK(count(sim, &ReplicaRole::read) == static_cast<int>(r));
     CHECK(sim.store().latest() == 2);
     CHECK(sim.store().late() == 2);
   }
@@ -250,7 +251,7 @@ TEST_CASE("A write goes to all nodes and waits for W, and then the model goes id
   CHECK(sim.store().late() == 0);
   sim.advance(long_enough);
   CHECK(sim.store().all_have_latest());
-  CHECK(count(sim, &Replica::wrote) == 3);
+  CHECK(count(sim, &ReplicaRole::wrote) == 3);
   CHECK_FALSE(enabled(sim, "let-them-arrive"));
 }
 
@@ -259,7 +260,8 @@ TEST_CASE("The next write delivers the delayed writes first", "[quorum-calculato
   set(sim, 5, 1, 1);
   press(sim, "simulate-write");
   press(sim, "simulate-write");
-  for (const Replica& replica : replicas(sim)) CHECK(replica.version == (replica.wrote ? 3 : 2));
+  for (const ReplicaRole& replica : replicas(sim))
+    CHECK(replica.version == (replica.wrote ? 3 : 2));
 }
 
 TEST_CASE("The messages of an action take a second or two, then nothing moves",
@@ -291,18 +293,20 @@ TEST_CASE("The description follows a write and a stale read", "[quorum-calculato
   set(sim, 3, 1, 1);
   for (const Text read :
        {texts::told_read_fresh, texts::told_read_stale, texts::told_read_failed}) {
-    CHECK_THAT(sim.describe(), !HasSentence(read));
+    CHECK_THAT(play::narrated(sim).describe(), !HasSentence(read));
   }
   press(sim, "simulate-stale-read");
   const std::string old = fill(texts::price, {{"dollars", 4}}),
                     price = fill(texts::price, {{"dollars", 5}});
-  CHECK_THAT(sim.describe(), HasSentence(texts::told_write_goes, {{"price", price}, {"n", 3}}));
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(texts::told_write_goes, {{"price", price}, {"n", 3}}));
   sim.advance(long_enough);
-  CHECK_THAT(sim.describe(), HasSentence(texts::told_write, {{"price", price}, {"count", 1}}));
-  CHECK_THAT(sim.describe(), HasSentence(texts::told_read_stale, {{"price", old}}));
-  const std::string before = sim.prompt();
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(texts::told_write, {{"price", price}, {"count", 1}}));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::told_read_stale, {{"price", old}}));
+  const std::string before = play::narrated(sim).prompt();
   set(sim, 3, 2, 2);
-  CHECK(sim.prompt() != before);
+  CHECK(play::narrated(sim).prompt() != before);
 }
 
 TEST_CASE("A node that is down takes no part in writes and reads", "[quorum-calculator]") {
@@ -324,19 +328,19 @@ TEST_CASE("As many nodes may be down as the tolerances say, and one more is too 
   set(sim, 5, 4, 2);
   REQUIRE_FALSE(sim.controls().set("node-1-down", true));
   press(sim, "simulate-write");
-  CHECK_FALSE(sim.refused());
+  CHECK_FALSE(sim.journal().rejection);
   CHECK(sim.store().latest() == 2);
   REQUIRE_FALSE(sim.controls().set("node-2-down", true));
   press(sim, "simulate-write");
-  CHECK(sim.refused());
+  CHECK(sim.journal().rejection);
   CHECK(sim.store().latest() == 2);
-  CHECK_THAT(sim.describe(), HasSentence(texts::write_refused));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::write_refused));
   press(sim, "simulate-read");
-  CHECK_FALSE(sim.refused());
+  CHECK_FALSE(sim.journal().rejection);
   REQUIRE_FALSE(sim.controls().set("node-3-down", true));
   REQUIRE_FALSE(sim.controls().set("node-4-down", true));
   press(sim, "simulate-read");
-  CHECK(sim.refused());
+  CHECK(sim.journal().rejection);
   CHECK_FALSE(sim.moving());
 }
 
@@ -384,27 +388,30 @@ TEST_CASE("The experiments are described in words", "[quorum-calculator]") {
   set(sim, 3, 1, 1);
   play::set(sim, "node-availability", "90");
   // C(2, 1) / C(3, 1); 1 - 0.1^3
-  CHECK_THAT(sim.describe_experiments(), ContainsSubstring(phrase({texts::miss, ": 66.67%"})));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             ContainsSubstring(phrase({texts::miss, ": 66.67%"})));
   for (const Text succeed : {texts::writes_succeed, texts::reads_succeed}) {
-    CHECK_THAT(sim.describe_experiments(), ContainsSubstring(phrase({succeed, ": 99.9%"})));
+    CHECK_THAT(play::narrated(sim).describe_experiments(),
+               ContainsSubstring(phrase({succeed, ": 99.9%"})));
   }
   set(sim, 3, 2, 2);
-  CHECK_THAT(sim.describe_experiments(), ContainsSubstring(phrase({texts::miss, ": 0%"})));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::fresh_by_counting));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             ContainsSubstring(phrase({texts::miss, ": 0%"})));
+  CHECK_THAT(play::narrated(sim).describe_experiments(), HasSentence(texts::fresh_by_counting));
 }
 
 TEST_CASE("The guarantee applies only to writes that used the new W", "[quorum-calculator]") {
   QuorumCalculator sim{1};
   set(sim, 5, 1, 3);
   press_and_wait(sim, "simulate-write", long_enough);
-  CHECK_FALSE(sim.must_meet());
+  CHECK_FALSE(sim.outcome().must_overlap);
   REQUIRE_FALSE(sim.controls().set("w", 3.0));
   CHECK(sim.quorum().consistent());
-  CHECK_FALSE(sim.must_meet());
-  CHECK_THAT(sim.describe(), HasSentence(texts::verdict_from_next_write));
+  CHECK_FALSE(sim.outcome().must_overlap);
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::verdict_from_next_write));
   press_and_wait(sim, "simulate-write", long_enough);
-  CHECK(sim.must_meet());
-  CHECK_THAT(sim.describe(), !HasSentence(texts::verdict_from_next_write));
+  CHECK(sim.outcome().must_overlap);
+  CHECK_THAT(play::narrated(sim).describe(), !HasSentence(texts::verdict_from_next_write));
 }
 
 TEST_CASE("Tolerances turn red when they are exceeded", "[quorum-calculator]") {
@@ -419,7 +426,7 @@ TEST_CASE("Tolerances turn red when they are exceeded", "[quorum-calculator]") {
 
 TEST_CASE("Latencies have at most two decimal places", "[quorum-calculator]") {
   QuorumCalculator sim{1};
-  const std::string words = sim.describe_experiments();
+  const std::string words = play::narrated(sim).describe_experiments();
   int with_decimals = 0;
   for (std::size_t at = 0; (at = words.find("\u00a0ms", at)) != words.npos; ++at) {
     const std::size_t point = words.rfind('.', at);

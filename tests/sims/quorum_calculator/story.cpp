@@ -5,17 +5,18 @@
 
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
-#include "quorum_calculator/model.hpp"
-#include "quorum_calculator/sloppy_quorum.hpp"
+#include "quorum_calculator/experiments/sloppy_quorum.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/story/task_words.hpp"
 
 using namespace microsims;
+using namespace microsims::quorum_sim;
 namespace texts = quorum_calculator_texts;
 
 namespace {
 
-const Sim& quorum_sim() {
+const Sim& calculator_sim() {
   return *find_sim("quorum-calculator");
 }
 
@@ -40,12 +41,12 @@ bool survives_three_crashes(const distributed::Quorum& quorum) {
 
 TEST_CASE("The learner's write quorum carries over to the next two steps",
           "[quorum-calculator][tasks]") {
-  Session session{quorum_sim(), 1};
+  Session session{calculator_sim(), 1};
   CHECK(play::moves(session, "deliver-5 ... deliver-3 ...") == texts::write_waiting);
   CHECK(play::moves(session, "deliver-2 ...") == texts::write_result);
   session.advance_story();
   CHECK(shop_in(session.model()).store().missed() == std::vector{0, 3});
-  CHECK(play::open(quorum_sim(), play::link_to(session))->current_task() == "read");
+  CHECK(play::open(calculator_sim(), play::link_to(session))->current_task() == "read");
   CHECK(play::moves(session, "ask-2 ask-3 ask-4 ...") == texts::asked_fresh);
   CHECK(task_words(session.tasks()).note ==
         fill(texts::asked_fresh, {{"count", 2}, {"numbers", node_numbers({1, 2})}}));
@@ -62,7 +63,7 @@ TEST_CASE("The learner's write quorum carries over to the next two steps",
 
 TEST_CASE("The specified buttons are a route through the steps too", "[quorum-calculator][tasks]") {
   for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    Session session{quorum_sim(), seed};
+    Session session{calculator_sim(), seed};
     CHECK(play::moves(session, "simulate-write ...") == texts::write_result);
     session.advance_story();
     CHECK(play::moves(session, "simulate-read ... simulate-read ... simulate-read ...") ==
@@ -75,7 +76,7 @@ TEST_CASE("The specified buttons are a route through the steps too", "[quorum-ca
 TEST_CASE("No task shows an answer before the learner has found it", "[quorum-calculator][tasks]") {
   for (const char* id : {"write", "read", "crash", "survive"}) {
     INFO(id);
-    Session session{quorum_sim(), 1};
+    Session session{calculator_sim(), 1};
     play::open_task(session, id);
     for (const std::string& answer :
          {std::string{"W + R"}, std::string{texts::consistent.view()},
@@ -94,7 +95,7 @@ TEST_CASE("The second receipt leaves the overlap on screen", "[quorum-calculator
 }
 
 TEST_CASE("After playing on, the next customer steps up for a third read", "[quorum-calculator]") {
-  Session session{quorum_sim(), 1};
+  Session session{calculator_sim(), 1};
   play::open_task(session, "rewind");
   play::moves(session, "deliver-1 ... ask-1 ask-2 ... ask-2 ask-3 ... ask-1");
   CHECK(play::scene_shows(session, fill(texts::pays, {{"name", texts::cleo}})));
@@ -102,22 +103,22 @@ TEST_CASE("After playing on, the next customer steps up for a third read", "[quo
 }
 
 TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum-calculator]") {
-  const auto session = play::open(quorum_sim(), "?story=0");
+  const auto session = play::open(calculator_sim(), "?story=0");
   play::moves(*session, "node-1-down=true node-2-down=true node-3-down=true simulate-write ...");
   const QuorumCalculator& shop = shop_in(session->model());
-  CHECK((shop.has_failed(true) && !shop.refused()));
+  CHECK((shop.outcome().has_write_failed() && !shop.journal().rejection));
   CHECK(shop.store().version(4) == 2);
 }
 
 TEST_CASE("A link from before that default still opens its task", "[quorum-calculator][tasks]") {
-  const auto session =
-      play::open(quorum_sim(), "?n=5&w=3&r=3&write-anyway=false&task=shrink&link-version=2&seed=1");
+  const auto session = play::open(
+      calculator_sim(), "?n=5&w=3&r=3&write-anyway=false&task=shrink&link-version=2&seed=1");
   CHECK(session->current_task() == "shrink");
   CHECK_FALSE(session->tasks().has_moves());
 }
 
 TEST_CASE("It takes exactly two crashes to fail a write", "[quorum-calculator][tasks]") {
-  Session session{quorum_sim(), 1};
+  Session session{calculator_sim(), 1};
   play::open_task(session, "crash");
   CHECK_FALSE(play::scene_shows(
       session, fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 1}})));
@@ -134,19 +135,19 @@ TEST_CASE("It takes exactly two crashes to fail a write", "[quorum-calculator][t
 TEST_CASE("A failed write stays on the live replicas, where every read finds it",
           "[quorum-calculator][tasks]") {
   for (const char* read : {"ask-1 ask-3", "ask-1 ask-5", "ask-3 ask-5"}) {
-    Session session{quorum_sim(), 1};
+    Session session{calculator_sim(), 1};
     play::open_task(session, "failed");
     CHECK(play::moves(session, "simulate-write ...") == texts::failed_now_read);
     CHECK(play::scene_shows(session, texts::failed));
     CHECK(play::moves(session, phrase({read, " ..."})) == texts::failed_result);
-    CHECK(shop_in(session.model()).sales().back().version == 2);
+    CHECK(shop_in(session.model()).journal().sales.back().version == 2);
     CHECK(play::scene_shows(session, texts::not_rolled_back));
     CHECK_FALSE(play::scene_shows(session, texts::in_both));
   }
 }
 
 TEST_CASE("A replica's Read chip says when the replica is down", "[quorum-calculator][tasks]") {
-  Session session{quorum_sim(), 1};
+  Session session{calculator_sim(), 1};
   play::open_task(session, "failed");
   play::moves(session, "simulate-write ...");
   Watched watched{session};
@@ -160,17 +161,18 @@ TEST_CASE("A replica's Read chip says when the replica is down", "[quorum-calcul
 }
 
 TEST_CASE("The attack beats every design that can be beaten", "[quorum-calculator][puzzles]") {
-  const play::Proof proof = play::search_puzzle(quorum_sim(), "survive", [](const auto& ending) {
-    const distributed::Quorum& quorum = shop_in(ending.model).quorum();
-    CHECK(ending.is_won() == survives_three_crashes(quorum));
-    if (ending.is_won()) CHECK(quorum == distributed::Quorum{7, 4, 4});
-  });
+  const play::Proof proof =
+      play::search_puzzle(calculator_sim(), "survive", [](const auto& ending) {
+        const distributed::Quorum& quorum = shop_in(ending.model).quorum();
+        CHECK(ending.is_won() == survives_three_crashes(quorum));
+        if (ending.is_won()) CHECK(quorum == distributed::Quorum{7, 4, 4});
+      });
   if (!MICROSIMS_SANITIZED) CHECK(proof.solutions + proof.failures == 9 + 16 + 25 + 36 + 49);
 }
 
 TEST_CASE("Every way to fool the guarantee raises W after the write",
           "[quorum-calculator][puzzles]") {
-  play::search_puzzle(quorum_sim(), "resize", [](const auto& ending) {
+  play::search_puzzle(calculator_sim(), "resize", [](const auto& ending) {
     if (!ending.is_won()) return;
     const QuorumCalculator& shop = shop_in(ending.model);
     CHECK(shop.quorum().consistent());
@@ -181,17 +183,17 @@ TEST_CASE("Every way to fool the guarantee raises W after the write",
 
 TEST_CASE("Time turns back only while the write is unacknowledged",
           "[quorum-calculator][puzzles]") {
-  play::search_puzzle(quorum_sim(), "rewind", [](const auto& ending) {
+  play::search_puzzle(calculator_sim(), "rewind", [](const auto& ending) {
     const QuorumCalculator& shop = shop_in(ending.model);
     CHECK(ending.attempt.count("stale-read") == 0);
     if (!ending.is_won()) return;
     CHECK_FALSE(shop.store().last_write()->over);
-    CHECK((shop.sales()[0].version == 2 && shop.sales()[1].version == 1));
+    CHECK((shop.journal().sales[0].version == 2 && shop.journal().sales[1].version == 1));
   });
 }
 
 TEST_CASE("A waiting write is drawn above its own replica", "[quorum-calculator]") {
-  const auto session = play::open(quorum_sim(), "?n=7&w=1&do=simulate-write@0&at=5");
+  const auto session = play::open(calculator_sim(), "?n=7&w=1&do=simulate-write@0&at=5");
   for (const ImVec2 size : play::scene_sizes) {
     Watched watched{*session};
     watched.options.size = size;
@@ -210,7 +212,7 @@ TEST_CASE("A waiting write is drawn above its own replica", "[quorum-calculator]
 
 TEST_CASE("Every replica in both quorums says so", "[quorum-calculator]") {
   const auto session =
-      play::open(quorum_sim(), "?w=4&r=4&seed=1&do=simulate-write@0,simulate-read@3&at=6");
+      play::open(calculator_sim(), "?w=4&r=4&seed=1&do=simulate-write@0,simulate-read@3&at=6");
   const auto areas = taken_in_scene(*session, {688, 465});
   const auto labels = std::count_if(areas.begin(), areas.end(), [](const auto& area) {
     return area.words == texts::in_both.view();
@@ -221,8 +223,9 @@ TEST_CASE("Every replica in both quorums says so", "[quorum-calculator]") {
 
 TEST_CASE("The bar for W is never longer than W", "[quorum-calculator]") {
   for (const auto& [w, cells] : {std::pair{2, 2}, {4, 3}}) {
-    const auto session = play::open(
-        quorum_sim(), phrase({"?r=2&seed=1&do=simulate-write@0,w=", w, "@3,simulate-read@3&at=6"}));
+    const auto session =
+        play::open(calculator_sim(),
+                   phrase({"?r=2&seed=1&do=simulate-write@0,w=", w, "@3,simulate-read@3&at=6"}));
     CHECK(play::model_of<QuorumCalculator>(*session).write_quorum_met() == cells);
   }
 }
@@ -253,7 +256,7 @@ TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll
 }
 
 TEST_CASE("Playing on accounts for a late delivery", "[quorum-calculator][tasks]") {
-  Session session{quorum_sim(), 1};
+  Session session{calculator_sim(), 1};
   play::moves(session, "deliver-1 deliver-3 deliver-5 ... deliver-2 ...");
   CHECK(play::narrated(session).status_line().news ==
         fill(texts::written_not_all, {{"price", price_of(2)}, {"missed", 1}}));

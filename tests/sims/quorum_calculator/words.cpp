@@ -5,10 +5,11 @@
 
 #include "../has_sentence.hpp"
 #include "../play.hpp"
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 
 using namespace microsims;
+using namespace microsims::quorum_sim;
 namespace texts = quorum_calculator_texts;
 using Catch::Matchers::ContainsSubstring;
 using play::HasSentence;
@@ -132,10 +133,12 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
   play::set(model, "r", "1");
   play::set(model, "w", "2");
   play::press(model, "simulate-stale-read");
-  CHECK(model.status_line().news == fill(texts::new_write_first, {{"price", dollars(5)}}));
+  CHECK(play::narrated(model).status_line().news ==
+        fill(texts::new_write_first, {{"price", dollars(5)}}));
   model.advance(10);
   play::press(model, "simulate-write");
-  CHECK(model.status_line().news == fill(texts::write_goes, {{"price", dollars(6)}, {"w", 2}}));
+  CHECK(play::narrated(model).status_line().news ==
+        fill(texts::write_goes, {{"price", dollars(6)}, {"w", 2}}));
 }
 
 TEST_CASE("Nodes keep their lanes after N is lowered", "[quorum-calculator]") {
@@ -152,8 +155,10 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
   const auto needs_luck = [](const char* query) {
     const auto session = play::open(sim, query);
     const auto& model = play::model_of<QuorumCalculator>(*session);
-    CHECK(HasSentence(texts::fresh_by_luck).match(model.status_line().news) == model.needs_luck());
-    return model.needs_luck();
+    const bool is_lucky = model.outcome().verdict == Verdict::lucky;
+    CHECK(HasSentence(texts::fresh_by_luck).match(play::narrated(model).status_line().news) ==
+          is_lucky);
+    return is_lucky;
   };
   CHECK(needs_luck("?w=3&r=2&seed=1&do=simulate-write@0,simulate-read@3&at=6"));
   CHECK_FALSE(needs_luck("?w=3&r=2&do=simulate-write@0,let-them-arrive@3,simulate-read@6&at=9"));
@@ -163,18 +168,19 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
   play::press_and_wait(model, "simulate-write", 3);
   play::set(model, phrase({"node-", model.store().missed().front() + 1, "-down"}), "true");
   play::press_and_wait(model, "simulate-read", 3);
-  CHECK_FALSE(model.needs_luck());
+  CHECK(model.outcome().verdict == Verdict::overlap);
 }
 
 TEST_CASE("Changing N resets the cluster, and the hint says so", "[quorum-calculator]") {
   const auto session = play::open(
       sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,preset-dynamo@4&at=4");
   const auto& model = play::model_of<QuorumCalculator>(*session);
-  CHECK(model.down() == 0);
-  CHECK(model.status_line().news == fill(texts::new_store, {{"price", dollars(4)}, {"n", 3}}));
+  CHECK(model.outcome().down == 0);
+  CHECK(play::narrated(model).status_line().news ==
+        fill(texts::new_store, {{"price", dollars(4)}, {"n", 3}}));
   CHECK(model.record().last_hidden_message() == model.record().messages().back().number);
   const auto begun = play::open(sim, "?node-1-down=true&n=4");
-  CHECK(play::model_of<QuorumCalculator>(*begun).down() == 1);
+  CHECK(play::model_of<QuorumCalculator>(*begun).outcome().down == 1);
 }
 
 TEST_CASE("A stale read under an earlier W says so", "[quorum-calculator][hints]") {
@@ -183,10 +189,11 @@ TEST_CASE("A stale read under an earlier W says so", "[quorum-calculator][hints]
   play::set(model, "r", "1");
   play::press(model, "simulate-write");
   play::set(model, "w", "5");
-  for (int i = 0; i < 20 && (model.sales().empty() || !model.sales().back().is_stale); ++i) {
+  for (int i = 0;
+       i < 20 && (model.journal().sales.empty() || !model.journal().sales.back().is_stale); ++i) {
     play::press_and_wait(model, "simulate-read", 5);
   }
-  CHECK_THAT(model.status_line().news,
+  CHECK_THAT(play::narrated(model).status_line().news,
              HasSentence(texts::stale_earlier_w, {{"old", dollars(4)}, {"w", 1}}));
 }
 
@@ -197,7 +204,7 @@ TEST_CASE("A raised W gets no credit for an earlier write", "[quorum-calculator]
   play::set(model, "w", "3");
   for (const char* move : {"simulate-worst-read", "deliver-1", "ask-1", "ask-2", "ask-3"})
     play::press_and_wait(model, move, 10);
-  CHECK_THAT(model.status_line().news, HasSentence(texts::fresh_by_rule));
+  CHECK_THAT(play::narrated(model).status_line().news, HasSentence(texts::fresh_by_rule));
 }
 
 TEST_CASE("A response answers the last move, and names the nodes", "[quorum-calculator]") {

@@ -6,7 +6,7 @@
 #include "../../has_sentence.hpp"
 #include "../../play.hpp"
 #include "counter.hpp"
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
@@ -18,6 +18,7 @@ using Catch::Matchers::ContainsSubstring;
 using play::all_of;
 using play::press;
 using play::set;
+using quorum_sim::QuorumCalculator;
 
 namespace {
 

@@ -19,7 +19,7 @@
 
 #include "quorum/coordinator.hpp"
 
-namespace microsims {
+namespace microsims::quorum_sim {
 
 /// What the sim shows of a request.
 struct Request {
@@ -32,9 +32,12 @@ struct Request {
   bool is_held = false;  // for a write, whether it waits for its delayed messages
   bool by_luck = false;  // whether enough replicas lacked that version for a read to miss it
   std::vector<int> asked{}, answered{};  // `answered` has those that counted, in order
+  std::vector<int> received{};           // for a write, the replicas that it has reached
 
   /// Whether this read missed a write that was acknowledged before it started.
   bool stale() const { return !is_write && succeeded && version < confirmed; }
+  /// Whether this read found a write that hadn't been acknowledged when it started.
+  bool unacknowledged() const { return !is_write && succeeded && version > confirmed; }
 };
 
 class Store {
@@ -153,4 +156,4 @@ class Store {
   std::vector<News> news_;
 };
 
-}  // namespace microsims
+}  // namespace microsims::quorum_sim

@@ -2,11 +2,11 @@
 
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "quorum_calculator/view_parts.hpp"
+#include "quorum_calculator/view/parts.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/texts.hpp"
 
-namespace microsims::quorum_scene {
+namespace microsims::quorum_sim {
 namespace {
 
 using namespace cast;
@@ -15,6 +15,7 @@ namespace texts = quorum_calculator_texts;
 struct Replicas {
   Board& board;
   const QuorumCalculator& model;
+  const Outcome& outcome;
   const Shelf& shelf;
 
   const Store& store = model.store();
@@ -27,7 +28,7 @@ struct Replicas {
   float envelopes_y = shelf.y - radius - 1.6f * board.em();
   // A crash or a restart puts the requests before it in the past.
   bool are_requests_past = board.has_layout(Layout::calculator) && !store.busy() &&
-                           model.last_event() == QuorumCalculator::Event::crash_or_restart;
+                           model.journal().last_event == Event::crash_or_restart;
 
   // The wires leave side by side, and the outer ones turn first, so that none cross.
   Route write_route(int node) const {
@@ -42,21 +43,25 @@ struct Replicas {
                       shelf.reader.y - 1.4f * board.em());
   }
 
-  Color color_of(int node) const {
-    const bool wrote = model.has_acknowledged(node), was_read = model.is_asked(node);
-    // A write has a quorum to overlap with only once it has succeeded.
-    if (wrote && was_read && store.last_write()->succeeded) return Color::good;
-    return was_read ? Color::read : wrote ? Color::write : Color::idle;
-  }
+  // A rejected request takes the place of the one before it, which is then no longer drawn.
+  bool shows_write = outcome.write != Progress::rejected;
+  bool shows_read = outcome.read != Progress::rejected;
 
-  bool has_write(int node) const {
-    return store.last_write() && store.version(node) == store.latest();
+  const Replica& replica(int node) const { return outcome.replicas[node]; }
+  bool is_asked(int node) const { return shows_read && replica(node).is_asked; }
+  bool has_answered(int node) const { return shows_read && replica(node).has_answered; }
+  bool has_write(int node) const { return replica(node).has_received_write; }
+
+  Color color_of(int node) const {
+    if (shows_write && shows_read && replica(node).is_in_overlap) return Color::good;
+    if (is_asked(node)) return Color::read;
+    return shows_write && replica(node).has_acknowledged ? Color::write : Color::idle;
   }
 
   // Whether the write reached this replica, but ended without its acknowledgment.
   bool got_write_late(int node) const {
-    return has_write(node) && store.last_write()->over && !model.has_acknowledged(node) &&
-           !model.is_write_rejected();
+    return shows_write && has_write(node) && outcome.write != Progress::waiting &&
+           !replica(node).has_acknowledged;
   }
 
   Hue hue_of(int node) const {
@@ -70,24 +75,27 @@ struct Replicas {
   // The cast's own glow is too wide for a row this tight.
   void draw_halo(int node) const {
     // It appears at once, like the color. Growing it would repaint the whole node on every frame.
-    if (!store.up(node) || color_of(node) == Color::idle) return;
+    if (!replica(node).is_up || color_of(node) == Color::idle) return;
     const float width = std::min(0.26f * radius, 0.48f * pitch - radius);
     board.disc(seats[node] + Point{0, 0.12f * radius}, radius + width,
                {mixed(board.theme().region, hue_of(node).fill, 0.28f)});
   }
 
-  // Labels the replicas that explain what the last read returned.
-  void draw_reason() const {
-    const Sale* sale = model.current_sale();
-    const bool is_from_failed_write = sale && sale->is_unacknowledged && model.has_failed(true);
+  // This replica's part in what the last read returned, if it had one.
+  Text reason_at(int node, const Sale& sale) const {
+    if (color_of(node) == Color::good) return texts::in_both;
+    if (!has_write(node)) return {};
+    if (sale.is_unacknowledged && outcome.has_write_failed() && is_asked(node))
+      return texts::not_rolled_back;
+    return sale.went_back && !sale.is_stale ? texts::not_read : Text{};
+  }
+
+  void draw_reasons() const {
+    const std::optional<Sale>& sale = outcome.sale;
     int labels_left = board.has_layout(Layout::calculator) ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const bool is_shared = color_of(node) == Color::good;
-      const Text reason = is_shared ? texts::in_both
-                          : is_from_failed_write && model.is_asked(node) && has_write(node)
-                              ? texts::not_rolled_back
-                          : sale->went_back && !sale->is_stale && has_write(node) ? texts::not_read
-                                                                                  : Text{};
+      const Text reason = reason_at(node, *sale);
       if (reason.empty()) continue;
       // A check mark stands in for a label that has no room, or that the story has shown already.
       const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
@@ -110,16 +118,15 @@ struct Replicas {
     const bool is_write_past =
         are_requests_past || (board.has_layout(Layout::cafe) && store.last_read());
     for (int node = 0; node < count; ++node) {
-      const bool is_held_up = !store.up(node) || store.waiting_for(node);
+      const bool is_held_up = !replica(node).is_up || replica(node).is_awaiting_write;
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
       // Until there is a read, the figure shows that its reader could ask any replica.
-      if (model.is_asked(node) ? !model.has_answered(node) : is_unread_figure)
+      if (is_asked(node) ? !has_answered(node) : is_unread_figure)
         draw_idle_wire(board, read_route(node));
     }
     for (int node = 0; node < count; ++node) {
       if (has_write(node)) draw_wire(board, write_route(node), Color::write, is_write_past);
-      if (model.has_answered(node))
-        draw_wire(board, read_route(node), Color::read, are_requests_past);
+      if (has_answered(node)) draw_wire(board, read_route(node), Color::read, are_requests_past);
     }
   }
 
@@ -127,14 +134,14 @@ struct Replicas {
 
   // A replica can be crashed where that is offered, and otherwise read.
   Chips chips_of(int node) const {
-    const bool is_up = store.up(node);
+    const bool is_up = replica(node).is_up;
     const Chip crash =
         crash_chip({phrase({node_id(node), "-down"}), is_up}, is_up, node_name(node));
     if (board.offers(crash.action.command))
       return {{crash}, Side::below, stagger(board, pitch, node)};
     const std::string label =
         is_up ? fill(texts::ask_which_has,
-                     {{"number", node + 1}, {"price", price_of(store.version(node))}})
+                     {{"number", node + 1}, {"price", price_of(replica(node).version)}})
               : fill(texts::ask_which_is_down, {{"number", node + 1}});
     const Command read{phrase({"ask-", node + 1}), {}};
     return {.all = {{texts::read, {read, label}, Color::read}},
@@ -142,10 +149,11 @@ struct Replicas {
   }
 
   Health health_of(int node) const {
-    if (!store.up(node)) return Health::down;
+    if (!replica(node).is_up) return Health::down;
     if (board.has_layout(Layout::office)) return Health::up;
     const auto& write = store.last_write();
-    return write && write->succeeded && !has_write(node) ? Health::behind : Health::up;
+    const bool is_behind = write && write->succeeded && replica(node).version < write->version;
+    return is_behind ? Health::behind : Health::up;
   }
 
   // The narrow board's tokens are too small for a third line, so the version goes on the rim.
@@ -158,7 +166,7 @@ struct Replicas {
   }
 
   void draw_replica(int node) const {
-    const std::string version = fill(texts::version, {{"version", store.version(node)}});
+    const std::string version = fill(texts::version, {{"version", replica(node).version}});
     const bool is_compact = board.has_layout(Layout::calculator) && board.pick(false, true);
     const bool has_price = board.shows(Part::prices);
     const Chips chips = chips_of(node);
@@ -168,13 +176,13 @@ struct Replicas {
                                           .radius = radius,
                                           .number = number_text(node + 1),
                                           .name = is_compact ? "" : node_name(node),
-                                          .value = has_price ? price_of(store.version(node)) : "",
+                                          .value = has_price ? price_of(replica(node).version) : "",
                                           .detail = version,
                                           .color = color_of(node),
                                           .health = health_of(node),
                                           .chips = chips,
                                           .hue = &hue});
-    if (is_compact && store.up(node)) draw_version_on_rim(node, version);
+    if (is_compact && replica(node).is_up) draw_version_on_rim(node, version);
     // A replica without an action of its own takes the envelope that waits for it.
     if (!chips.is_owner_tappable)
       touch::tap_also(board.canvas(), model, board.to_canvas(token), deliver_to(node));
@@ -244,7 +252,7 @@ struct Replicas {
       case Store::Kind::read:
         return Flight{read_route(node).reversed(), "", Color::read};
       default:
-        return Flight{read_route(node), price_of(store.version(node)), Color::read};
+        return Flight{read_route(node), price_of(replica(node).version), Color::read};
     }
   }
 
@@ -257,7 +265,7 @@ struct Replicas {
         height / 2);
     draw_wires();
     for (int node = 0; node < count; ++node) draw_replica(node);
-    if (!are_requests_past) draw_reason();
+    if (!are_requests_past) draw_reasons();
     draw_delayed_writes();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
@@ -265,8 +273,9 @@ struct Replicas {
 
 }  // namespace
 
-void draw_replicas(Board& board, const QuorumCalculator& model, const Shelf& shelf) {
-  Replicas{board, model, shelf}.draw();
+void draw_replicas(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                   const Shelf& shelf) {
+  Replicas{board, model, outcome, shelf}.draw();
 }
 
-}  // namespace microsims::quorum_scene
+}  // namespace microsims::quorum_sim

@@ -1,10 +1,10 @@
 #pragma once
 // The figures under Experiments.
 
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
-namespace microsims::quorum_experiments {
+namespace microsims::quorum_sim {
 
 /// The chance of a stale read for each R.
 void draw_staleness(const Canvas& canvas, const Box& box, const QuorumCalculator& model);
@@ -14,4 +14,4 @@ void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalcula
 /// The three stages of sloppy_quorum.hpp.
 void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model);
 
-}  // namespace microsims::quorum_experiments
+}  // namespace microsims::quorum_sim

@@ -1,8 +1,8 @@
-#include "quorum_calculator/sloppy_quorum.hpp"
+#include "quorum_calculator/experiments/sloppy_quorum.hpp"
 
 #include <algorithm>
 
-namespace microsims {
+namespace microsims::quorum_sim {
 namespace {
 
 using distributed::ReplicaGroup;
@@ -50,4 +50,4 @@ std::array<OutageStage, 3> play_outage(distributed::QuorumKind kind) {
   return {during, after, unlucky_read(write.succeeded ? group : retried)};
 }
 
-}  // namespace microsims
+}  // namespace microsims::quorum_sim

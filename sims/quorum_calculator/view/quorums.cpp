@@ -2,9 +2,9 @@
 
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "quorum_calculator/view_parts.hpp"
+#include "quorum_calculator/view/parts.hpp"
 
-namespace microsims::quorum_scene {
+namespace microsims::quorum_sim {
 namespace {
 
 using namespace cast;
@@ -29,10 +29,10 @@ void draw_bar(Board& board, const Box& bar, Color color, std::string_view words,
 }
 
 // A quorum's bar over the replicas that are up, and an empty outline for each one that it lacks.
-void draw_needed(Board& board, const QuorumCalculator& model, const Box& row, int needed,
-                 Color color, Text name, Text short_name) {
+void draw_needed(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                 const Box& row, int needed, Color color, Text name, Text short_name) {
   const int n = model.quorum().n;
-  const int found = std::min(needed, model.up());
+  const int found = std::min(needed, outcome.up);
   for (int i = n - needed; i < n - found; ++i) {
     board.dashed_box(cells_of(row, n, static_cast<float>(i), 1).inset_by(1),
                      board.hue(Color::bad).text, 0.12f * board.em());
@@ -43,9 +43,10 @@ void draw_needed(Board& board, const QuorumCalculator& model, const Box& row, in
   draw_bar(board, bar, color, fill(texts::count_only, {{"count", found}, {"needed", needed}}), {});
 }
 
-void draw_survivors(Board& board, const QuorumCalculator& model, const Box& row) {
+void draw_survivors(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                    const Box& row) {
   for (int i = 0; i < model.quorum().n; ++i) {
-    const bool is_down = i < model.down();
+    const bool is_down = i < outcome.down;
     const Box cell = cells_of(row, model.quorum().n, static_cast<float>(i), 1);
     draw_bar(board, cell, is_down ? Color::down : Color::idle, {}, {});
     if (is_down)
@@ -55,7 +56,8 @@ void draw_survivors(Board& board, const QuorumCalculator& model, const Box& row)
 
 }  // namespace
 
-void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has_bars) {
+void draw_quorums(Board& board, const QuorumCalculator& model, const Outcome& outcome, Box box,
+                  bool has_bars) {
   const auto [n, w, r] = model.quorum();
   const float em = board.em(), height = box.height / 3;
   const bool has_steppers = board.shows(Part::steppers) && board.canvas().offers("r");
@@ -71,15 +73,19 @@ void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has
   const Box replicas = start_row("n", "N", n, Color::idle);
   const Box reads = start_row("r", "R", r, Color::read);
   if (!has_bars) return;
-  if (board.has_layout(Layout::calculator) && model.down() > 0) {
-    draw_needed(board, model, writes, w, Color::write, texts::write_quorum, texts::write);
-    draw_survivors(board, model, replicas);
-    draw_needed(board, model, reads, r, Color::read, texts::read_quorum, texts::read);
+  if (board.has_layout(Layout::calculator) && outcome.down > 0) {
+    draw_needed(board, model, outcome, writes, w, Color::write, texts::write_quorum, texts::write);
+    draw_survivors(board, model, outcome, replicas);
+    draw_needed(board, model, outcome, reads, r, Color::read, texts::read_quorum, texts::read);
     return;
   }
 
   // The figure's bars explain the verdict beside them, so they too follow from the settings alone.
-  const int written = board.has_layout(Layout::calculator) ? w : model.write_quorum_met();
+  // The café's show how much of a write quorum the last read could count on.
+  const auto& write = model.store().last_write();
+  int written = w;
+  if (!board.has_layout(Layout::calculator) && write && outcome.sale)
+    written = std::min(w, static_cast<int>(write->answered.size()));
   const auto eased = [&](const char* key, int cells) {
     return board.canvas().tween(key, static_cast<float>(cells));
   };
@@ -108,4 +114,4 @@ void draw_quorums(Board& board, const QuorumCalculator& model, Box box, bool has
                0.25f * em, 0.35f * em);
 }
 
-}  // namespace microsims::quorum_scene
+}  // namespace microsims::quorum_sim

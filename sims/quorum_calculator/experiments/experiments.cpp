@@ -1,16 +1,17 @@
-#include "quorum_calculator/view_experiments.hpp"
+#include "quorum_calculator/experiments/experiments.hpp"
 
 #include <algorithm>
 
 #include "quorum/availability.hpp"
 #include "quorum/staleness.hpp"
-#include "quorum_calculator/sloppy_quorum.hpp"
+#include "quorum_calculator/experiments/sloppy_quorum.hpp"
+#include "quorum_calculator/narrator/narrator.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/diagrams/colors.hpp"
 
-namespace microsims::quorum_experiments {
+namespace microsims::quorum_sim {
 
 namespace texts = quorum_calculator_texts;
 
@@ -39,7 +40,7 @@ void draw_staleness(const Canvas& canvas, const Box& box, const QuorumCalculator
 
 void draw_freshness(const Canvas& canvas, const Box& box, const QuorumCalculator& model) {
   const std::vector<Metric> waits = model.waits();
-  canvas.answer().lines = {fill(texts::trials, {{"sentence", model.freshness()}}),
+  canvas.answer().lines = {fill(texts::trials, {{"sentence", freshness_finding(model)}}),
                            metrics_as_sentences(pick(waits, {"slowReads", "slowWrites"})),
                            metrics_as_sentences(pick(waits, {"halfOfReads", "halfOfWrites"}))};
   const double end = std::max(1.0, *find_metric(waits, "freshAfter").value * 1.1);
@@ -56,7 +57,7 @@ void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalcula
   const auto metrics = model.metrics();
   const Metric& writes = find_metric(metrics, "writeAvailability");
   const Metric& reads = find_metric(metrics, "readAvailability");
-  const double up = model.node_availability();
+  const double up = model.settings().uptime();
   canvas.answer().lines = {fill(
       texts::availability_finding,
       {{"share", percent_text(up)}, {"writes", value_text(writes)}, {"reads", value_text(reads)}})};
@@ -87,7 +88,7 @@ void draw_availability(const Canvas& canvas, const Box& box, const QuorumCalcula
 
 namespace {
 
-cast::Tile outcome_of(const OutageStage& stage, bool is_write) {
+cast::Tile result_tile(const OutageStage& stage, bool is_write) {
   const Text words = !stage.succeeded ? texts::office_failed
                      : is_write       ? texts::acknowledged
                      : stage.is_stale ? texts::outcome_stale
@@ -103,7 +104,7 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
   using cast::Color;
   cast::Board board{canvas, model};
   const Theme& theme = canvas.theme();
-  const bool is_sloppy = model.quorum_kind() == distributed::QuorumKind::sloppy;
+  const bool is_sloppy = model.settings().quorum_kind == distributed::QuorumKind::sloppy;
   canvas.answer().lines = {is_sloppy ? texts::sloppy_finding : texts::strict_finding};
   const Text titles[] = {texts::sloppy_write, texts::sloppy_read,
                          is_sloppy ? texts::sloppy_handoff : texts::strict_handoff};
@@ -128,7 +129,7 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
   canvas.muted_text({column_x(1), figure.y + 8}, texts::home_replicas, Align::center);
   canvas.muted_text({column_x(3.5f), figure.y + 8}, texts::stand_ins, Align::center);
 
-  const auto stages = play_outage(model.quorum_kind());
+  const auto stages = play_outage(model.settings().quorum_kind);
   for (std::size_t row = 0; row < stages.size(); ++row) {
     const float top = figure.y + heading_height + row_height * static_cast<float>(row),
                 y = top + row_height / 2;
@@ -144,7 +145,7 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
                           .health = node.is_up ? cast::Health::up : cast::Health::down,
                           .group = phrase({row, " ", i, " "})});
     }
-    const cast::Tile outcome = outcome_of(stages[row], row == 0);
+    const cast::Tile outcome = result_tile(stages[row], row == 0);
     if (has_outcome_column) {
       canvas.text({figure.x, y}, titles[row],
                   {TextSize::medium_strong, 0, Align::left, titles_width});
@@ -161,4 +162,4 @@ void draw_outage(Canvas& canvas, const Box& box, const QuorumCalculator& model) 
   }
 }
 
-}  // namespace microsims::quorum_experiments
+}  // namespace microsims::quorum_sim

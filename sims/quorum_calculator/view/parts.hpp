@@ -1,10 +1,10 @@
 #pragma once
-// What the figure (view.cpp) and the story's café (view_cafe.cpp) are made of.
+// What the figure (view.cpp) and the story's café (cafe.cpp) are made of.
 
-#include "quorum_calculator/model.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "stage/cast/cast.hpp"
 
-namespace microsims::quorum_scene {
+namespace microsims::quorum_sim {
 
 /// A row of replicas, and the points that their wires lead to.
 struct Shelf {
@@ -13,11 +13,13 @@ struct Shelf {
 };
 
 /// The replicas, their wires and the messages on them.
-void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Shelf& shelf);
+void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                   const Shelf& shelf);
 
 /// A row each for W, N and R. Their bars show the least that the two quorums can overlap. While
 /// replicas are down, the figure's show instead whether each quorum fits among the rest.
-void draw_quorums(cast::Board& board, const QuorumCalculator& model, Box box, bool has_bars);
+void draw_quorums(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                  Box box, bool has_bars);
 
 inline cast::Color verdict_color(const QuorumCalculator& model) {
   return model.quorum().consistent() ? cast::Color::good : cast::Color::bad;
@@ -28,6 +30,6 @@ inline bool is_inviting(const cast::Board& board) {
   return board.canvas().is_figure && board.canvas().hand;
 }
 
-void draw_cafe(cast::Board& board, const QuorumCalculator& model);
+void draw_cafe(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome);
 
-}  // namespace microsims::quorum_scene
+}  // namespace microsims::quorum_sim

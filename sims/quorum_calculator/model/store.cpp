@@ -1,10 +1,10 @@
-#include "quorum_calculator/store.hpp"
+#include "quorum_calculator/model/store.hpp"
 
 #include <algorithm>
 
 #include "order/stable_sort.hpp"
 
-namespace microsims {
+namespace microsims::quorum_sim {
 
 using distributed::Trip;
 using distributed::simulation::seconds;
@@ -163,7 +163,9 @@ void Store::run(Time until) {
     }
     if (next.arrives_at > until) break;
     if (next.id != 0) {
-      client_.deliver(next.id, way_back_[client_.find(next.id)->node]);
+      const int node = client_.find(next.id)->node;
+      if (next.kind == Kind::write && up(node)) write_->received.push_back(node);
+      client_.deliver(next.id, way_back_[node]);
     } else {
       client_.run(next.arrives_at);
       send_read(std::exchange(planned_, {}));
@@ -260,4 +262,4 @@ void Store::drop(distributed::simulation::MessageId message) {
   observe();
 }
 
-}  // namespace microsims
+}  // namespace microsims::quorum_sim

@@ -2,9 +2,9 @@
 
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
-#include "quorum_calculator/view_parts.hpp"
+#include "quorum_calculator/view/parts.hpp"
 
-namespace microsims::quorum_scene {
+namespace microsims::quorum_sim {
 namespace {
 
 using namespace cast;
@@ -61,23 +61,23 @@ constexpr CafePlan narrow_cafe{
     .two_receipts = {.quorums_width = 155, .first_x = 222, .second_x = 334}};
 
 // How far Dev's write has come, beside his ticket.
-void draw_progress(Board& board, const QuorumCalculator& model, const Box& ticket) {
+void draw_progress(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                   const Box& ticket) {
   const auto& write = model.store().last_write();
-  const bool has_failed = model.has_failed(true),
-             is_saved = write && write->succeeded && !has_failed;
-  const float em = board.em(), room = board.bounds().width - ticket.right() - 1.3f * em;
+  const bool is_saved = outcome.write == Progress::succeeded;
+  const float em = board.em();
+  const float room = board.bounds().width - ticket.right() - 1.3f * em;
   const bool has_room = board.fits(texts::acknowledged, room);
-  const Text state = !write      ? Text{}
-                     : !is_saved ? texts::waiting
-                     : has_room  ? texts::acknowledged
-                                 : Text{};
-  const Anchor corner = right_of(ticket, 0.9f, Flush::start);
-  const Box headline = has_failed ? draw_stamp(board, corner, texts::failed)
-                                  : board.text(corner + Point{0, 0.5f * em}, state);
   const int needed = write ? write->needed : model.quorum().w;
-  const Text count = !is_saved ? (has_room ? texts::count_acknowledged : texts::count_only)
-                     : needed == model.quorum().w ? texts::by_replicas
-                                                  : texts::with_earlier_w;
+  Text state = outcome.write == Progress::waiting ? texts::waiting : Text{};
+  Text count = has_room ? texts::count_acknowledged : texts::count_only;
+  if (is_saved) {
+    state = has_room ? texts::acknowledged : Text{};
+    count = needed == model.quorum().w ? texts::by_replicas : texts::with_earlier_w;
+  }
+  const Anchor corner = right_of(ticket, 0.9f, Flush::start);
+  const Box headline = outcome.has_write_failed() ? draw_stamp(board, corner, texts::failed)
+                                                  : board.text(corner + Point{0, 0.5f * em}, state);
   draw_note(board, below(headline, 0.1f, Flush::start),
             fill(count, {{"count", write ? write->answered.size() : 0},
                          {"needed", needed},
@@ -88,8 +88,20 @@ void draw_progress(Board& board, const QuorumCalculator& model, const Box& ticke
                Color::good);
 }
 
+Text complaint_of_dev(const Outcome& outcome) {
+  if (!outcome.sale) return {};
+  if (outcome.sale->is_stale) return texts::dev_raised;
+  return outcome.has_write_failed() ? texts::dev_failed : Text{};
+}
+
+Mood mood_of_dev(const Outcome& outcome) {
+  if (outcome.has_write_failed() || !complaint_of_dev(outcome).empty()) return Mood::wronged;
+  return outcome.write == Progress::waiting ? Mood::waiting : Mood::calm;
+}
+
 // Dev and the price that he writes. Returns the bounds of his ticket.
-Box draw_office(Board& board, const QuorumCalculator& model, const CafePlan& plan, float top) {
+Box draw_office(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                const CafePlan& plan, float top) {
   const auto& write = model.store().last_write();
   const int next = model.store().latest() + 1;
   const std::string price = price_of(write ? write->version : next);
@@ -99,14 +111,9 @@ Box draw_office(Board& board, const QuorumCalculator& model, const CafePlan& pla
                                         .title = texts::new_price,
                                         .value = price,
                                         .color = Color::write});
-  draw_progress(board, model, ticket);
+  draw_progress(board, model, outcome, ticket);
 
-  const Sale* sale = model.current_sale();
-  const bool has_failed = model.has_failed(true);
-  const Text complaint = !sale            ? Text{}
-                         : sale->is_stale ? texts::dev_raised
-                         : has_failed     ? texts::dev_failed
-                                          : Text{};
+  const Text complaint = complaint_of_dev(outcome);
   const Chip send{fill(texts::write_price, {{"price", price_of(next)}}),
                   {{"simulate-write", {}}},
                   Color::write};
@@ -115,9 +122,7 @@ Box draw_office(Board& board, const QuorumCalculator& model, const CafePlan& pla
       board, {.who = Who::dev,
               .feet = {ticket.x - 0.43f * plan.dev_height, top + plan.dev_height},
               .height = plan.dev_height,
-              .mood = has_failed || !complaint.empty() ? Mood::wronged
-                      : write && !write->succeeded     ? Mood::waiting
-                                                       : Mood::calm,
+              .mood = mood_of_dev(outcome),
               .is_bust = true,
               .chips = {can_send ? std::vector{send} : std::vector<Chip>{}, Side::left}});
   if (!complaint.empty()) {
@@ -134,28 +139,38 @@ void draw_coffee(Board& board, Point at, float scale) {
   board.box({-14, -32, 28, 7}, 3, {rgb(0x54413f)});
 }
 
+// How a receipt and its customer look.
+struct Receipt {
+  Color color = Color::idle;
+  Text stamp{};
+  Mood mood = Mood::calm;
+};
+
+Receipt receipt_for(const Sale* sale, const Outcome& outcome) {
+  if (!sale && outcome.has_read_failed()) return {Color::idle, texts::failed, Mood::wronged};
+  if (!sale) return {};
+  if (sale->is_stale) return {Color::bad, texts::stale_stamp, Mood::pleased};
+  if (sale->went_back) return {Color::bad, texts::older_stamp, Mood::pleased};
+  return {Color::read, {}, Mood::pleased};
+}
+
 // A customer and their receipt, which is blank until `sale` has happened.
-void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& plan,
-                   const CheckoutPlan& checkout, float x, const Sale* sale) {
-  const std::size_t customer = (sale ? sale->customer : model.customers()) % 3;
-  const bool is_wrong = sale && (sale->is_stale || sale->went_back);
+void draw_checkout(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                   const CafePlan& plan, const CheckoutPlan& checkout, float x, const Sale* sale) {
+  const std::size_t customer = (sale ? sale->customer : model.journal().customers) % 3;
+  const Receipt look = receipt_for(sale, outcome);
   const Box receipt = draw_paper(
       board, {.top = {x, plan.receipts_top},
               .width = plan.receipt_width,
               .title = fill(sale ? texts::paid : texts::pays, {{"name", customer_name(customer)}}),
               .value = sale ? price_of(sale->version) : "?",
-              .color = is_wrong ? Color::bad
-                       : sale   ? Color::read
-                                : Color::idle,
+              .color = look.color,
               .footer = checkout.footer_ems * board.em()});
-  const Text verdict = !sale            ? (model.has_failed(false) ? texts::failed : Text{})
-                       : sale->is_stale ? texts::stale_stamp
-                       : is_wrong       ? texts::older_stamp
-                                        : Text{};
-  if (!verdict.empty()) draw_stamp(board, checkout.stamp(receipt), verdict);
-  if (!sale && !model.picked().empty()) {
+  if (!look.stamp.empty()) draw_stamp(board, checkout.stamp(receipt), look.stamp);
+  if (!sale && !model.journal().picked.empty()) {
     draw_tag(board, below(receipt, -0.6f),
-             fill(texts::count_picked, {{"count", model.picked().size()}, {"r", model.quorum().r}}),
+             fill(texts::count_picked,
+                  {{"count", model.journal().picked.size()}, {"r", model.quorum().r}}),
              Color::read);
   }
 
@@ -165,74 +180,72 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const CafePlan& 
                           .feet = {x + plan.receipt_width / 2 + 0.325f * checkout.customer_height,
                                    plan.receipts_top + 6 * board.em()},
                           .height = checkout.customer_height,
-                          .mood = sale                      ? Mood::pleased
-                                  : model.has_failed(false) ? Mood::wronged
-                                                            : Mood::calm,
+                          .mood = look.mood,
                           .faces_left = true});
   if (sale) draw_coffee(board, person.hand, checkout.customer_height / 230);
 }
 
 // The receipts. Returns the x of the one that the next read is for, or the last read was.
-float draw_checkouts(Board& board, const QuorumCalculator& model, const CafePlan& plan,
-                     const CheckoutPlan& checkout) {
+float draw_checkouts(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+                     const CafePlan& plan, const CheckoutPlan& checkout) {
   if (!board.shows(Part::two_receipts)) {
-    draw_checkout(board, model, plan, checkout, checkout.first_x, model.current_sale());
+    draw_checkout(board, model, outcome, plan, checkout, checkout.first_x,
+                  outcome.sale ? &*outcome.sale : nullptr);
     return checkout.first_x;
   }
   // The last two receipts stay until the next read begins.
-  const std::vector<Sale>& sales = model.sales();
+  const std::vector<Sale>& sales = model.journal().sales;
   const bool is_reading =
-      !model.current_sale() && (!model.picked().empty() || model.store().last_read());
+      !outcome.sale && (!model.journal().picked.empty() || model.store().last_read());
   const std::size_t current = sales.size() - (is_reading || sales.empty() ? 0 : 1);
   const std::size_t second = std::max<std::size_t>(current, 1);
   const auto sale = [&](std::size_t i) { return i < sales.size() ? &sales[i] : nullptr; };
-  draw_checkout(board, model, plan, checkout, checkout.first_x, sale(second - 1));
-  if (!sales.empty()) draw_checkout(board, model, plan, checkout, checkout.second_x, sale(second));
+  draw_checkout(board, model, outcome, plan, checkout, checkout.first_x, sale(second - 1));
+  if (!sales.empty())
+    draw_checkout(board, model, outcome, plan, checkout, checkout.second_x, sale(second));
   return current == 0 ? checkout.first_x : checkout.second_x;
 }
 
 // W, N and R, and what they guarantee.
-void draw_rule(Board& board, const QuorumCalculator& model, const CafePlan& plan,
-               const CheckoutPlan& checkout) {
+void draw_rule(Board& board, const QuorumCalculator& model, const Outcome& outcome,
+               const CafePlan& plan, const CheckoutPlan& checkout) {
   Box area{0.4f * board.em(), plan.quorums_top, checkout.quorums_width,
            board.bounds().height - plan.quorums_top};
   const Box caption = cut_bottom(area, plan.caption_ems * board.em());
-  draw_quorums(board, model, area, board.shows(Part::bars));
+  draw_quorums(board, model, outcome, area, board.shows(Part::bars));
   if (!board.shows(Part::bars)) return;
 
-  const auto& [n, w, r] = model.quorum();
+  const distributed::Quorum& quorum = model.quorum();
   const auto& write = model.store().last_write();
   const bool is_unfinished = write && !write->succeeded;
   const Color color = is_unfinished ? Color::write : verdict_color(model);
-  const std::string words =
-      board.shows(Part::guarantee)
-          ? QuorumCalculator::label_for(find_metric(model.metrics(), "consistent"))
-      : is_unfinished
-          ? texts::no_write_quorum
-          : fill(w + r > n ? texts::least_overlap : texts::no_overlap, {{"sum", w + r}});
+  std::string words = fill(quorum.consistent() ? texts::least_overlap : texts::no_overlap,
+                           {{"sum", quorum.w + quorum.r}});
+  if (is_unfinished) words = texts::no_write_quorum.view();
+  if (board.shows(Part::guarantee)) words = label_for(find_metric(model.metrics(), "consistent"));
   draw_text(board, inside(caption, Side::below, 0.2f, Flush::start), words, color,
             {checkout.caption});
 }
 
 }  // namespace
 
-void draw_cafe(Board& board, const QuorumCalculator& model) {
+void draw_cafe(Board& board, const QuorumCalculator& model, const Outcome& outcome) {
   const CafePlan& plan = board.pick(wide_cafe, narrow_cafe);
   const CheckoutPlan& checkout =
       board.shows(Part::two_receipts) ? plan.two_receipts : plan.one_receipt;
   const bool has_customers = board.has_layout(Layout::cafe);
   const CafePlan::Office& office = has_customers ? plan.above_customers : plan.alone;
   if (board.shows(Part::bars) || board.shows(Part::steppers))
-    draw_rule(board, model, plan, checkout);
-  const Point reader =
-      has_customers ? Point{draw_checkouts(board, model, plan, checkout), plan.receipts_top - 2}
-                    : Point{board.bounds().bottom_middle()};
-  const Box ticket = draw_office(board, model, plan, office.ticket_top);
-  draw_replicas(board, model,
+    draw_rule(board, model, outcome, plan, checkout);
+  const Point reader = has_customers ? Point{draw_checkouts(board, model, outcome, plan, checkout),
+                                             plan.receipts_top - 2}
+                                     : Point{board.bounds().bottom_middle()};
+  const Box ticket = draw_office(board, model, outcome, plan, office.ticket_top);
+  draw_replicas(board, model, outcome,
                 {.writer = ticket.bottom_middle(),
                  .reader = reader,
                  .y = office.shelf_y,
                  .radius = office.radius});
 }
 
-}  // namespace microsims::quorum_scene
+}  // namespace microsims::quorum_sim

@@ -6,7 +6,7 @@
 
 #include "quorum/replica_group.hpp"
 
-namespace microsims {
+namespace microsims::quorum_sim {
 
 /// The cluster right after one operation.
 struct OutageStage {
@@ -23,4 +23,4 @@ struct OutageStage {
 /// The write during the outage, a read after it, and a read after the replicas have caught up.
 std::array<OutageStage, 3> play_outage(distributed::QuorumKind kind);
 
-}  // namespace microsims
+}  // namespace microsims::quorum_sim

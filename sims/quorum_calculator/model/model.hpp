@@ -1,0 +1,112 @@
+#pragma once
+// A price stored on N replicas. A write goes to all of them and waits for W acknowledgments. A read
+// asks R of them and takes the newest version.
+//
+// Once a write has its quorum, the model goes idle with the remaining messages still in flight, so
+// that reads can miss them. They arrive when the user delivers them or writes again. state() reports
+// the outcome that a request will have if nobody interferes with its messages, and starting a new
+// request first completes the previous one.
+//
+// model.cpp has the controls and what they do, store.hpp the requests and their messages, outcome.hpp what
+// happened, and report.cpp the metrics and state().
+
+#include <optional>
+#include <vector>
+
+#include "quorum/measured_wars.hpp"
+#include "quorum/replica_group.hpp"
+#include "quorum_calculator/model/names.hpp"
+#include "quorum_calculator/model/outcome.hpp"
+#include "stage/model/model.hpp"
+#include "stage/protocol/messages.hpp"
+
+namespace microsims::quorum_sim {
+
+/// Saved links start from these values. Sim::defaults has the newer ones.
+struct Settings {
+  distributed::Quorum quorum{5, 3, 3};
+  bool writes_anyway = false;  // whether a write is sent even if too few replicas are up
+
+  // These affect only the experiments.
+  distributed::LatencyProfile latency = distributed::LatencyProfile::lnkd_ssd;
+  double uptime_percent = 99;
+  distributed::QuorumKind quorum_kind = distributed::QuorumKind::sloppy;
+
+  double uptime() const { return uptime_percent / 100; }
+};
+
+class QuorumCalculator : public ModelOf<QuorumCalculator> {
+ public:
+  explicit QuorumCalculator(std::uint64_t seed);
+
+  const Settings& settings() const { return settings_; }
+  const distributed::Quorum& quorum() const { return settings_.quorum; }
+  const Store& store() const { return store_; }
+  const Journal& journal() const { return journal_; }
+  Outcome outcome() const { return outcome_of(quorum(), store_, journal_); }
+
+  /// Trials of the WARS model for the current quorum and latency model.
+  const distributed::Wars& wars() const { return measured_.of(quorum(), settings_.latency); }
+  /// The latencies from wars(), and the time until reads are fresh.
+  std::vector<Metric> waits() const;
+
+  Milliseconds busy_for() const override;
+  void state(Json& json) const override;
+  std::vector<Metric> metrics() const override;
+
+  std::vector<Lane> lanes() const override;
+  std::vector<MessageKind> message_kinds() const override;
+  std::optional<std::string> why_fault_not_allowed(const Message& message,
+                                                   Fault fault) const override;
+  void inject_fault(const Message& message, Fault fault) override;
+
+ protected:
+  void declare() override;
+  void simulate(Milliseconds time) override;
+  void reset_scene() override;
+
+ private:
+  static constexpr int most_replicas = 7;
+
+  void declare_settings();
+  void declare_requests();
+  void declare_replica_actions();
+  void declare_experiments();
+  void declare_presets();  // released.cpp
+
+  void fit_quorums();
+  void change_quorum();
+  void set_down(int node, bool is_down);
+  bool try_to_begin(Operation operation);
+  void begin_request();
+  void clear_previous_write();
+  void write();
+  void write_held();
+  void deliver(int node);
+  void ask(int node);
+  void read();
+  void read_worst_case();
+  void read_stale();
+  void let_arrive();
+
+  // The store's clock skips ahead of the run's whenever a request is completed instantly.
+  Microseconds store_now() const { return Microseconds{store_.now()}; }
+  void catch_up() { store_.run((now() + ahead_).count()); }
+  void finish_request();
+  void sync_clocks(const RunMapping& run);
+
+  /// False while a URL's settings are being applied.
+  bool has_begun() const { return !record_.marks().empty(); }
+  void note_event(Event event, int node = nobody);
+  void note_store(const RunMapping& run);
+  void note_result(const Request& request, Milliseconds at);
+  void note_rejection(const Rejection& rejection);
+
+  Settings settings_;
+  Store store_;
+  Journal journal_;
+  Microseconds ahead_ = 0us;  // how far the store's clock has skipped ahead of the run's
+  inline static distributed::MeasuredWars measured_;  // a cache that all runs share
+};
+
+}  // namespace microsims::quorum_sim

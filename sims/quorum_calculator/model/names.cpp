@@ -1,0 +1,42 @@
+#include "quorum_calculator/model/names.hpp"
+
+#include <algorithm>
+
+#include "quorum_calculator/texts.hpp"
+
+namespace microsims::quorum_sim {
+
+namespace texts = quorum_calculator_texts;
+
+std::string price_of(int version) {
+  return fill(texts::price, {{"dollars", version + 3}});
+}
+
+std::string node_numbers(std::vector<int> nodes) {
+  std::sort(nodes.begin(), nodes.end());
+  for (int& node : nodes) ++node;
+  return list_of_numbers(nodes);
+}
+
+std::string describe_with(Text sentence, const Request& request, const std::vector<int>& nodes) {
+  return fill(sentence, {{"count", nodes.size()},
+                         {"numbers", node_numbers(nodes)},
+                         {"price", price_of(request.version)},
+                         {"answers", request.answered.size()},
+                         {"needed", request.needed}});
+}
+
+Text customer_name(std::size_t customer) {
+  constexpr Text names[] = {texts::ann, texts::ben, texts::cleo};
+  return names[customer % std::size(names)];
+}
+
+std::string label_for(const Metric& metric) {
+  if (metric.id.ends_with("Tolerance")) {
+    return fill(texts::can_lose,
+                {{"fact", metric.label}, {"count", static_cast<int>(*metric.value)}});
+  }
+  return fill(texts::tells, {{"fact", metric.label}, {"value", value_text(metric)}});
+}
+
+}  // namespace microsims::quorum_sim

@@ -1,0 +1,24 @@
+#pragma once
+// What prices, replicas and customers are called, in the history, the status line and the scene alike.
+
+#include <string>
+#include <vector>
+
+#include "quorum_calculator/model/store.hpp"
+#include "stage/model/metric.hpp"
+#include "stage/model/words.hpp"
+
+namespace microsims::quorum_sim {
+
+/// The price that a version stores, such as "$4". Each write adds a dollar.
+std::string price_of(int version);
+/// Lists zero-based replicas by their numbers on screen: "1, 3 and 4".
+std::string node_numbers(std::vector<int> nodes);
+/// Fills in a sentence about a request and some of its nodes.
+std::string describe_with(Text sentence, const Request& request, const std::vector<int>& nodes);
+/// Ann, Ben and Cleo take turns as the customer.
+Text customer_name(std::size_t customer);
+/// The guarantee or a fault tolerance in words: "Write fault tolerance: can lose 2 nodes".
+std::string label_for(const Metric& metric);
+
+}  // namespace microsims::quorum_sim

@@ -1,0 +1,74 @@
+#include "quorum_calculator/model/outcome.hpp"
+
+#include <algorithm>
+
+namespace microsims::quorum_sim {
+namespace {
+
+bool contains(const std::vector<int>& nodes, int node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
+Progress progress_of(Operation operation, const Store& store, const Journal& journal) {
+  const auto& rejection = journal.rejection;
+  if (rejection && rejection->operation == operation &&
+      std::ssize(store.live()) < rejection->needed)
+    return Progress::rejected;
+  const auto& request = operation == Operation::write ? store.last_write() : store.last_read();
+  if (!request) return Progress::none;
+  if (!request->over) return Progress::waiting;
+  return request->succeeded ? Progress::succeeded : Progress::failed;
+}
+
+Replica replica_of(int node, const Store& store, const Journal& journal) {
+  const auto& write = store.last_write();
+  const auto& read = store.last_read();
+  Replica replica{
+      .version = store.version(node),
+      .is_up = store.up(node),
+      .is_awaiting_write = store.waiting_for(node).has_value(),
+      .has_received_write = write && contains(write->received, node),
+      .has_acknowledged = write && contains(write->answered, node),
+      .is_asked = contains(journal.picked, node) || (read && contains(read->asked, node)),
+      .has_answered = read && contains(read->answered, node)};
+  // A write has a quorum to overlap with only once it has succeeded.
+  replica.is_in_overlap = replica.has_acknowledged && write->succeeded && replica.is_asked;
+  return replica;
+}
+
+Verdict verdict_of(const Store& store, const Outcome& outcome) {
+  const auto& read = store.last_read();
+  if (!read || !read->succeeded) return Verdict::none;
+  if (read->stale()) return Verdict::stale;
+  if (read->unacknowledged()) return Verdict::unacknowledged;
+  if (!outcome.must_overlap && read->by_luck) return Verdict::lucky;
+  if (store.all_have_latest()) return Verdict::everywhere;
+  if (outcome.overlap.empty() || store.missed().empty()) return Verdict::nothing_newer;
+  return Verdict::overlap;
+}
+
+}  // namespace
+
+Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal) {
+  Outcome outcome;
+  outcome.write = progress_of(Operation::write, store, journal);
+  outcome.read = progress_of(Operation::read, store, journal);
+  for (int node = 0; node < quorum.n; ++node)
+    outcome.replicas.push_back(replica_of(node, store, journal));
+  outcome.up = static_cast<int>(store.live().size());
+  outcome.down = quorum.n - outcome.up;
+  outcome.overlap = outcome.replicas_where(
+      [](const Replica& each) { return each.is_in_overlap && each.has_answered; });
+
+  const int written = store.waited_for() > 0 ? store.waited_for() : quorum.w;
+  outcome.must_overlap = distributed::Quorum{quorum.n, written, quorum.r}.consistent();
+  outcome.awaits_next_write = outcome.must_overlap != quorum.consistent();
+  outcome.can_read_stale = !quorum.consistent() && (outcome.up >= quorum.w + quorum.r ||
+                                                    std::ssize(store.missed()) >= quorum.r);
+  outcome.verdict = verdict_of(store, outcome);
+  if (outcome.read == Progress::succeeded && !journal.sales.empty())
+    outcome.sale = journal.sales.back();
+  return outcome;
+}
+
+}  // namespace microsims::quorum_sim

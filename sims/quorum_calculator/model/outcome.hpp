@@ -1,0 +1,116 @@
+#pragma once
+// What has happened in a run, as plain values. The narrator, the view, the story's goals and state() read this,
+// and work none of it out again.
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "quorum/rules.hpp"
+#include "quorum_calculator/model/store.hpp"
+
+namespace microsims::quorum_sim {
+
+/// What happened last. The start and the end of a request both count as `request`.
+enum class Event { none, request, resize, quorum_change, crash_or_restart, delivery, drop };
+
+enum class Operation { write, read };
+
+/// A request that wasn't sent, because too few replicas were up.
+struct Rejection {
+  Operation operation;
+  int needed;
+};
+
+/// What a customer paid after a successful read.
+struct Sale {
+  std::size_t customer;  // counts up
+  int version;
+  bool is_stale;
+  bool is_unacknowledged;
+  bool went_back;  // the customer before saw a newer version
+};
+
+/// What the model notes as the reader plays. The Store has the rest.
+struct Journal {
+  Event last_event = Event::none;
+  int last_node = -1;  // the replica that the event happened to, if there is just one
+  std::optional<Rejection> rejection;  // of the last request
+  std::vector<int> picked;             // for the next read, which starts once there are R of them
+  std::vector<Sale> sales;             // the last two since the last write
+  std::size_t customers = 0;           // how many sales there have been in all
+  bool has_discarded_write = false;    // by changing N
+  bool has_read_stale = false;
+  bool has_failed_from_crashes = false;
+};
+
+enum class Progress {
+  none,
+  waiting,
+  succeeded,
+  failed,
+  rejected  ///< and it still would be; the Store's last request is an earlier one
+};
+
+/// Why a successful read returned what it did.
+enum class Verdict {
+  none,  ///< there is no such read
+  stale,
+  unacknowledged,  ///< it found a write that has failed or is still waiting
+  lucky,           ///< it could have missed the write
+  everywhere,      ///< every replica has that version
+  nothing_newer,   ///< no replica that it could have asked lacks the newest acknowledged version
+  overlap          ///< some lack it, but it shares a replica with the write quorum
+};
+
+/// One replica's part in the last write and the last read.
+struct Replica {
+  int version = 1;
+  bool is_up = true;
+  bool is_awaiting_write = false;  // a delayed write waits in front of it
+  bool has_received_write = false;
+  bool has_acknowledged = false;  // in time to count toward W
+  bool is_asked = false;          // or picked for the next read
+  bool has_answered = false;
+  bool is_in_overlap = false;
+};
+
+struct Outcome {
+  Progress write = Progress::none;
+  Progress read = Progress::none;
+  std::vector<Replica> replicas;
+  int up = 0;
+  int down = 0;
+  /// The replicas in both the write quorum and the read quorum.
+  std::vector<int> overlap;
+  Verdict verdict = Verdict::none;
+  /// The sale that the last read led to, unless a later read was rejected.
+  std::optional<Sale> sale;
+
+  /// Whether every read overlaps the last acknowledged write, which may have used another W.
+  bool must_overlap = false;
+  /// Whether that differs from what the settings guarantee, which then holds only from the next write on.
+  bool awaits_next_write = false;
+  /// Whether a read can be made to miss a write.
+  bool can_read_stale = false;
+
+  bool has_write_failed() const { return write == Progress::failed || write == Progress::rejected; }
+  bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
+  /// The zero-based numbers of the replicas for which `is_wanted` is true.
+  std::vector<int> replicas_where(const auto& is_wanted) const {
+    std::vector<int> nodes;
+    for (std::size_t node = 0; node < replicas.size(); ++node) {
+      if (is_wanted(replicas[node])) nodes.push_back(static_cast<int>(node));
+    }
+    return nodes;
+  }
+};
+
+Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal);
+
+/// How many replicas any write quorum and any read quorum share.
+inline int least_overlap(const distributed::Quorum& quorum) {
+  return quorum.consistent() ? quorum.w + quorum.r - quorum.n : 0;
+}
+
+}  // namespace microsims::quorum_sim

@@ -1,0 +1,88 @@
+#include "quorum_calculator/narrator/summary.hpp"
+
+#include "quorum_calculator/texts.hpp"
+#include "stage/text/sentences.hpp"
+
+namespace microsims::quorum_sim {
+
+namespace texts = quorum_calculator_texts;
+
+namespace {
+
+// Who has which price, from the newest to the oldest, and who is down.
+std::string about_contents(const Run& run) {
+  std::string text;
+  for (int version = run.store.latest(); version > 0; --version)
+    text = joined(text, about_holders(texts::told_holders, run.outcome, version));
+  const auto is_down = [](const Replica& replica) { return !replica.is_up; };
+  return joined(text, about_replicas(texts::told_down, run.outcome.replicas_where(is_down)));
+}
+
+Text sentence_about_read(const Request& read) {
+  if (!read.over) return texts::told_read_goes;
+  if (!read.succeeded) return texts::told_read_failed;
+  return read.stale() ? texts::told_read_stale : texts::told_read_fresh;
+}
+
+}  // namespace
+
+std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version) {
+  if (nodes.empty()) return {};
+  return describe_with(sentence, {.version = version}, nodes);
+}
+
+std::string about_holders(Text sentence, const Outcome& outcome, int version) {
+  const auto holds_it = [version](const Replica& replica) {
+    return replica.is_up && replica.version == version;
+  };
+  return about_replicas(sentence, outcome.replicas_where(holds_it), version);
+}
+
+std::string about_delayed_writes(const Outcome& outcome) {
+  const auto is_waiting = [](const Replica& replica) { return replica.is_awaiting_write; };
+  return about_replicas(texts::told_delayed, outcome.replicas_where(is_waiting));
+}
+
+std::string about_overlap(const Outcome& outcome) {
+  return about_replicas(texts::told_both, outcome.overlap);
+}
+
+std::string about_last_write(const Run& run) {
+  const Request& write = *run.store.last_write();
+  if (!write.over) {
+    return fill(texts::told_write_goes, {{"price", price_of(write.version)},
+                                         {"n", run.quorum.n},
+                                         {"answers", write.answered.size()},
+                                         {"needed", write.needed}});
+  }
+  const Text result = write.succeeded ? texts::told_write : texts::told_write_failed;
+  return joined(describe_with(result, write, write.answered), about_delayed_writes(run.outcome));
+}
+
+SceneSummary summarize(const Run& run) {
+  const std::vector<Metric> metrics = run.model.metrics();
+  const auto readout = [&](const char* id) {
+    return as_sentence(label_for(find_metric(metrics, id)));
+  };
+  SceneSummary scene;
+  const auto add = [&scene](std::string item) {
+    if (!item.empty()) scene.items.push_back(std::move(item));
+  };
+  if (const auto& rejection = run.journal.rejection)
+    add(rejection->operation == Operation::write ? texts::write_refused : texts::read_refused);
+  add(about_replicas(texts::told_picked, run.journal.picked));
+  if (const auto& read = run.store.last_read())
+    add(describe_with(sentence_about_read(*read), *read, read->asked));
+  add(about_overlap(run.outcome));
+  if (run.store.last_write()) add(about_last_write(run));
+  add(about_contents(run));
+  add(joined(fill(run.quorum.consistent() ? texts::told_more : texts::told_not_more,
+                  {{"n", run.quorum.n}, {"sum", run.quorum.w + run.quorum.r}}),
+             readout("consistent")));
+  if (run.outcome.awaits_next_write)
+    add(fill(texts::verdict_from_next_write, {{"needed", run.store.waited_for()}}));
+  add(joined(readout("writeTolerance"), readout("readTolerance")));
+  return scene;
+}
+
+}  // namespace microsims::quorum_sim

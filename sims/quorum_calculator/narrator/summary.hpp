@@ -1,0 +1,20 @@
+#pragma once
+// The scene for screen readers. It names the nodes that the picture marks with colors.
+
+#include "quorum_calculator/narrator/situation.hpp"
+#include "stage/model/summary.hpp"
+
+namespace microsims::quorum_sim {
+
+SceneSummary summarize(const Run& run);
+
+// Spoken responses share these sentences. Each is empty if no replica fits.
+std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version = 0);
+std::string about_holders(Text sentence, const Outcome& outcome, int version);
+std::string about_delayed_writes(const Outcome& outcome);
+std::string about_overlap(const Outcome& outcome);
+
+/// Requires a write.
+std::string about_last_write(const Run& run);
+
+}  // namespace microsims::quorum_sim
