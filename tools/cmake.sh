@@ -47,6 +47,9 @@ configure_sims() {
   configure sim "-DMICROSIMS_ONLY_SIMS=$(IFS=';' && echo "${folders[*]}")"
 }
 
+# has_target PRESET TARGET
+has_target() { grep -q "^build $2:" "build/$1/build.ninja"; }
+
 # A build folder keeps its path and its first compiler forever, and a first run of CMake that was interrupted can leave
 # wrong answers in its cache.
 can_reuse() {

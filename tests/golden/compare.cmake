@@ -1,4 +1,5 @@
 # Runs COMMAND and compares its output with EXPECTED.
+cmake_minimum_required(VERSION 3.24)
 if(NOT EXISTS "${EXPECTED}")
   message(FATAL_ERROR "There is no ${EXPECTED} yet: tools/golden writes it")
 endif()
@@ -12,13 +13,43 @@ if(NOT differs)
   return()
 endif()
 
-file(STRINGS "${ACTUAL}" actual)
-file(STRINGS "${EXPECTED}" expected)
-foreach(line IN ZIP_LISTS expected actual)
-  if(NOT line_0 STREQUAL line_1)
-    message(FATAL_ERROR "The first of the lines that differ\n  expected ${line_0}\n  printed  ${line_1}\n"
-                        "If that is meant, tools/golden rewrites the results")
-  endif()
-endforeach()
-message(FATAL_ERROR "${ACTUAL} and ${EXPECTED} differ in length.\n"
-                    "If that is meant, tools/golden rewrites the results")
+# A line can be a whole state or paragraph, so where Git is installed, mark the words that differ: [-old-]{+new+}.
+set(difference "")
+find_program(git git)
+find_program(diff diff)
+if(git)
+  execute_process(COMMAND "${git}" diff --no-index --no-ext-diff --no-color --ignore-space-at-eol --unified=0
+                          --word-diff=plain "--word-diff-regex=[^ ,]+|," "${EXPECTED}" "${ACTUAL}"
+                  OUTPUT_VARIABLE difference ENCODING UTF-8)
+elseif(diff)
+  execute_process(COMMAND "${diff}" -U 0 "${EXPECTED}" "${ACTUAL}" OUTPUT_VARIABLE difference ENCODING UTF-8)
+endif()
+string(REGEX REPLACE "^[^@]*\n@@" "@@" difference "${difference}")  # the header only repeats the paths
+
+set(most_bytes 6000)
+string(LENGTH "${difference}" length)
+if(length GREATER most_bytes)
+  string(SUBSTRING "${difference}" 0 ${most_bytes} difference)
+  string(APPEND difference "\n(The rest is cut off.)\n")
+endif()
+message(NOTICE "Expected: ${EXPECTED}\nPrinted:  ${ACTUAL}\n${difference}")
+
+# The files of hashes name a sim on each line. The other results have a file for each sim, or belong to the core.
+cmake_path(GET EXPECTED STEM name)
+if(name MATCHES "^(played|pictures)$")
+  file(STRINGS "${ACTUAL}" lines)
+  file(STRINGS "${EXPECTED}" expected_lines)
+  list(REMOVE_ITEM lines "" ${expected_lines})
+  list(TRANSFORM lines REPLACE "^.* (light|dark) " "")
+  list(TRANSFORM lines REPLACE " .*" "" OUTPUT_VARIABLE sims)
+  list(REMOVE_DUPLICATES sims)
+  foreach(sim IN LISTS sims)
+    message(NOTICE "To see what changed: tools/compare --golden ${sim}")
+  endforeach()
+  message(NOTICE "If the change is already committed, add an earlier commit to compare with.")
+elseif(NOT name STREQUAL "expected")
+  set(sims ${name})
+endif()
+list(JOIN sims " " sims)
+string(STRIP "tools/golden ${sims}" rewrite)
+message(FATAL_ERROR "The results differ. If you meant to change them, run\n  ${rewrite}")

@@ -3,8 +3,7 @@
 #
 # Write a Node's pictures show no node state, because only the JavaScript programs report any.
 #
-# To see what a change alters, let the program write the pictures into a folder, before and after:
-#   build/native-quick/tests/golden/pictures/pictures tests/golden/pictures/pictures.txt FOLDER
+# `tools/compare --golden SIM` draws the pictures from before and after a change.
 if(EMSCRIPTEN)
   set(program "${CMAKE_CURRENT_SOURCE_DIR}/pictures.mjs")
 elseif(TARGET PNG::PNG)

@@ -2,11 +2,12 @@
 // change, and one of its words. The first seeds play freely, and the others play the story.
 //
 //   played [SIM]        one line for each seed
-//   played SIM SEED     the text behind both hashes, to compare with that of another build
+//   played SIM SEED     the text behind both hashes, with a heading for each move, for tools/compare
 
 #include <cstdio>
 #include <cstdlib>
 #include <string>
+#include <vector>
 
 #include "hash/xxh64.hpp"
 #include "random/distributions.hpp"
@@ -27,6 +28,12 @@ constexpr std::uint32_t free_seeds = 6, seeds = 9;
 constexpr int free_acts = 30, acts_per_task = 8, most_ticks = 400;
 
 using Snapshot = std::string (*)(const Session&);
+
+struct Move {
+  std::string name;
+  std::string snapshot;
+};
+using Moves = std::vector<Move>;
 
 // What the page shows around the scene.
 std::string page_of(const Session& session) {
@@ -61,23 +68,23 @@ class Player {
 
   const Session& session() const { return session_; }
 
-  std::string play_freely() {
+  Moves play_freely() {
     for (int act = 0; act < free_acts; ++act) act_at_random(play::usable_in_run(session_));
-    return text_;
+    return moves_;
   }
 
   /// Tries each task at random, and then has the story show how it's done.
-  std::string play_story() {
+  Moves play_story() {
     for (const std::string_view id : session_.task_ids()) {
       (void)session_.open_task(id);
-      text_ += snapshot_(session_);
+      note(phrase({"task ", id}));
       if (session_.tasks().is_in_task()) try_task();
       for (int press = 0; press < 6 && session_.current_task() == id; ++press) {
         session_.advance_story(0);
-        watch();
+        watch("advance the story");
       }
     }
-    return text_;
+    return moves_;
   }
 
  private:
@@ -91,48 +98,64 @@ class Player {
       if (draw(8) == 0) session_.act_in_task(&TaskPlayer::undo);
     }
     session_.act_in_task(&TaskPlayer::attack);
-    watch();
+    watch("attack");
     session_.act_in_task(&TaskPlayer::restart);
   }
 
   void act_at_random(const std::vector<const Control*>& usable) {
     const Control& control = *usable[draw(static_cast<std::uint32_t>(usable.size()))];
+    const std::string name = "use " + control.id;
     (void)play::use_at_random(session_, control, [this](std::uint32_t n) { return draw(n); });
     (void)session_.advance(draw(3000) / 1000.0);
-    text_ += snapshot_(session_);
+    note(name);
   }
 
-  void watch() {
-    text_ += snapshot_(session_);
+  void watch(const std::string& cause) {
+    note(cause);
     for (int tick = 0; tick < most_ticks && session_.is_performing(); ++tick) {
       (void)session_.advance(tick < 20 ? 0.7 : 5);
-      text_ += snapshot_(session_);
+      note("watch");
     }
   }
+
+  void note(const std::string& name) { moves_.push_back({name, snapshot_(session_)}); }
 
   std::uint32_t draw(std::uint32_t bound) { return distributed::uniform_below(rng_, bound); }
 
   Session session_;
   distributed::Generator rng_;
   Snapshot snapshot_;
-  std::string text_;
+  Moves moves_;
 };
 
-std::string states_played(const Sim& sim, std::uint32_t seed) {
+Moves states_played(const Sim& sim, std::uint32_t seed) {
   const play::KeysAsWords keys{sim};
   Player player{sim, seed, states_in};
   return seed < free_seeds ? player.play_freely() : player.play_story();
 }
 
-std::string words_played(const Sim& sim, std::uint32_t seed) {
+Moves words_played(const Sim& sim, std::uint32_t seed) {
   Player player{sim, seed, words_in};
   if (seed >= free_seeds) return player.play_story();
-  const std::string text = player.play_freely();
-  return text + play::narrated(player.session()).describe_experiments();  // slow, so only once
+  Moves moves = player.play_freely();
+  // This is slow, so do it only once.
+  moves.push_back({"experiments", play::narrated(player.session()).describe_experiments()});
+  return moves;
 }
 
-unsigned long long hash_of(const std::string& text) {
+unsigned long long hash_of(const Moves& moves) {
+  std::string text;
+  for (const Move& move : moves) text += move.snapshot;
   return distributed::xxh64(text);
+}
+
+void print(const std::string& run, const Moves& moves) {
+  int number = 0;
+  for (const Move& move : moves) {
+    std::printf("# %s, move %d: %s\n%s", run.c_str(), ++number, move.name.c_str(),
+                move.snapshot.c_str());
+    if (!move.snapshot.ends_with('\n')) std::puts("");
+  }
 }
 
 }  // namespace
@@ -142,7 +165,8 @@ int main(int count, char** arguments) {
   if (count > 1 && !only) return 2;
   if (count > 2) {
     const auto seed = static_cast<std::uint32_t>(std::atoi(arguments[2]));
-    std::puts((states_played(*only, seed) + words_played(*only, seed)).c_str());
+    print(phrase({"states of seed ", seed}), states_played(*only, seed));
+    print(phrase({"words of seed ", seed}), words_played(*only, seed));
     return 0;
   }
   for (const Sim* sim : all_sims()) {
