@@ -46,7 +46,8 @@ class RandomLearner {
     append(moves_, {" ", command.id, "=", command.value ? text_of(*command.value) : ""});
     INFO(session_->sim().id << moves_);
     const std::string before = snapshot();
-    if (session_->sim().effect_of(*session_->find(command.id)) == Effect::replays_moves)
+    const Control* used = session_->find(command.id);
+    if (used && session_->sim().effect_of(*used) == Effect::replays_moves)
       check_round_trip(command);
     if (!perform(command)) return;
     check_settings(command);

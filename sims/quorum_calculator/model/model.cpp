@@ -32,19 +32,23 @@ QuorumCalculator::QuorumCalculator(std::uint64_t seed)
   declare();
 }
 
+// Links apply their values in this order, so N has to come before whatever it limits.
 void QuorumCalculator::declare() {
-  declare_settings();
+  declare_quorum();
+  declare_requests();
+  declare_options();
+  declare_requests_by_hand();
   declare_presets();
   declare_experiments();
-  declare_replica_actions();
+  declare_crashes();
 }
 
-void QuorumCalculator::declare_settings() {
+void QuorumCalculator::declare_quorum() {
   controls_.slider("n", texts::n, settings_.quorum.n, {3, most_replicas, 1})
       .shown(Shown::main)
       .effect(Effect::resets_scene)
       .on_change([this] { fit_quorums(); });
-  const auto declare_quorum = [this](const char* id, Text label, int& size) {
+  const auto declare_size = [this](const char* id, Text label, int& size) {
     controls_.slider(id, label, size, {})
         .shown(Shown::main)
         .effect(Effect::applies_from_now_on)
@@ -53,11 +57,8 @@ void QuorumCalculator::declare_settings() {
       return Range{1, static_cast<double>(quorum().n), 1};
     };
   };
-  declare_quorum("w", texts::w, settings_.quorum.w);
-  declare_quorum("r", texts::r, settings_.quorum.r);
-  declare_requests();
-  controls_.toggle("write-anyway", texts::write_anyway, settings_.writes_anyway)
-      .effect(Effect::applies_from_now_on);
+  declare_size("w", texts::w, settings_.quorum.w);
+  declare_size("r", texts::r, settings_.quorum.r);
 }
 
 void QuorumCalculator::declare_requests() {
@@ -73,32 +74,27 @@ void QuorumCalculator::declare_requests() {
             [this] {
               return quorum().consistent() ? texts::no_read_can_miss : texts::too_few_for_two_sets;
             });
-  controls_
-      .button("simulate-worst-read", texts::simulate_worst_read, MarkKind::read,
-              [this] { read_worst_case(); })
-      .shown(Shown::never);
-  controls_.button("send-write", texts::send_write, MarkKind::write, [this] { write_held(); })
-      .shown(Shown::never);
-}
-
-void QuorumCalculator::declare_experiments() {
-  controls_.choice("latency", texts::latency, settings_.latency, latencies)
-      .in_experiment(texts::ask_fresh);
-  controls_
-      .slider("node-availability", texts::node_availability, settings_.uptime_percent,
-              {50, 99.5, 0.5})
-      .in_experiment(texts::ask_availability);
-  controls_.choice("quorum-kind", texts::quorum_kind, settings_.quorum_kind, quorum_kinds)
-      .in_experiment(texts::ask_sloppy);
-}
-
-void QuorumCalculator::declare_replica_actions() {
   const auto has_delayed_writes = [this] {
     return store_.late() > 0 && (store_.last_write()->over || store_.last_write()->is_held);
   };
   controls_.button("let-them-arrive", texts::let_arrive, MarkKind::write, [this] { let_arrive(); })
       .shown(Shown::in_scene)
       .when(has_delayed_writes, texts::nothing_in_flight);
+  controls_
+      .button("simulate-worst-read", texts::simulate_worst_read, MarkKind::read,
+              [this] { read_worst_case(); })
+      .shown(Shown::never);
+}
+
+// These are in the figure's menu.
+void QuorumCalculator::declare_options() {
+  controls_.toggle("write-anyway", texts::write_anyway, settings_.writes_anyway)
+      .effect(Effect::applies_from_now_on);
+}
+
+void QuorumCalculator::declare_requests_by_hand() {
+  controls_.button("send-write", texts::send_write, MarkKind::write, [this] { write_held(); })
+      .shown(Shown::never);
   for (int node = 0; node < most_replicas; ++node) {
     const auto can_deliver = [this, node] {
       if (store_.last_write()) return store_.waiting_for(node).has_value();
@@ -123,6 +119,20 @@ void QuorumCalculator::declare_replica_actions() {
         .shown(Shown::in_scene)
         .when([why_not_ask] { return why_not_ask().empty(); }, why_not_ask);
   }
+}
+
+void QuorumCalculator::declare_experiments() {
+  controls_.choice("latency", texts::latency, settings_.latency, latencies)
+      .in_experiment(texts::ask_fresh);
+  controls_
+      .slider("node-availability", texts::node_availability, settings_.uptime_percent,
+              {50, 99.5, 0.5})
+      .in_experiment(texts::ask_availability);
+  controls_.choice("quorum-kind", texts::quorum_kind, settings_.quorum_kind, quorum_kinds)
+      .in_experiment(texts::ask_sloppy);
+}
+
+void QuorumCalculator::declare_crashes() {
   for (int node = 0; node < most_replicas; ++node) {
     controls_
         .toggle(

@@ -68,11 +68,13 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
  private:
   static constexpr int most_replicas = 7;
 
-  void declare_settings();
+  void declare_quorum();
   void declare_requests();
-  void declare_replica_actions();
-  void declare_experiments();
+  void declare_options();
+  void declare_requests_by_hand();
   void declare_presets();  // released.cpp
+  void declare_experiments();
+  void declare_crashes();
 
   void fit_quorums();
   void change_quorum();

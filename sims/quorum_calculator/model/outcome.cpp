@@ -68,6 +68,9 @@ Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const 
   outcome.verdict = verdict_of(store, outcome);
   if (outcome.read == Progress::succeeded && !journal.sales.empty())
     outcome.sale = journal.sales.back();
+  outcome.write_quorum_met = quorum.w;
+  if (const auto& write = store.last_write(); write && outcome.sale)
+    outcome.write_quorum_met = std::min(quorum.w, static_cast<int>(write->answered.size()));
   return outcome;
 }
 

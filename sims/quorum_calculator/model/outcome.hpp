@@ -86,6 +86,9 @@ struct Outcome {
   Verdict verdict = Verdict::none;
   /// The sale that the last read led to, unless a later read was rejected.
   std::optional<Sale> sale;
+  /// How many replicas of a write quorum that read could count on. That is W, unless the write was unfinished
+  /// or used a smaller W.
+  int write_quorum_met = 0;
 
   /// Whether every read overlaps the last acknowledged write, which may have used another W.
   bool must_overlap = false;

@@ -81,11 +81,7 @@ void draw_quorums(Board& board, const QuorumCalculator& model, const Outcome& ou
   }
 
   // The figure's bars explain the verdict beside them, so they too follow from the settings alone.
-  // The café's show how much of a write quorum the last read could count on.
-  const auto& write = model.store().last_write();
-  int written = w;
-  if (!board.has_layout(Layout::calculator) && write && outcome.sale)
-    written = std::min(w, static_cast<int>(write->answered.size()));
+  const int written = board.has_layout(Layout::calculator) ? w : outcome.write_quorum_met;
   const auto eased = [&](const char* key, int cells) {
     return board.canvas().tween(key, static_cast<float>(cells));
   };

@@ -127,7 +127,7 @@ TEST_CASE("It takes exactly two crashes to fail a write", "[quorum-calculator][t
   CHECK(play::moves(session, "node-2-down=true node-3-down=true simulate-write ...") ==
         texts::crash_too_many);
   CHECK(play::moves(session, "node-1-down=false simulate-write ...") == texts::crash_result);
-  CHECK(shop_in(session.model()).down() == 2);
+  CHECK(shop_in(session.model()).outcome().down == 2);
   // The replicas keep the failed write, but that is for the next step to reveal.
   CHECK_FALSE(play::scene_shows(session, fill(texts::version, {{"version", 4}})));
 }
@@ -218,7 +218,7 @@ TEST_CASE("Every replica in both quorums says so", "[quorum-calculator]") {
     return area.words == texts::in_both.view();
   });
   CHECK(labels >= 3);
-  CHECK(labels == std::ssize(play::model_of<QuorumCalculator>(*session).overlap()));
+  CHECK(labels == std::ssize(play::model_of<QuorumCalculator>(*session).outcome().overlap));
 }
 
 TEST_CASE("The bar for W is never longer than W", "[quorum-calculator]") {
@@ -226,7 +226,7 @@ TEST_CASE("The bar for W is never longer than W", "[quorum-calculator]") {
     const auto session =
         play::open(calculator_sim(),
                    phrase({"?r=2&seed=1&do=simulate-write@0,w=", w, "@3,simulate-read@3&at=6"}));
-    CHECK(play::model_of<QuorumCalculator>(*session).write_quorum_met() == cells);
+    CHECK(play::model_of<QuorumCalculator>(*session).outcome().write_quorum_met == cells);
   }
 }
 
