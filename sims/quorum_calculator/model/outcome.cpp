@@ -31,8 +31,10 @@ Replica replica_of(int node, const Store& store, const Journal& journal) {
       .has_acknowledged = write && contains(write->answered, node),
       .is_asked = contains(journal.picked, node) || (read && contains(read->asked, node)),
       .has_answered = read && contains(read->answered, node)};
-  // A write has a quorum to overlap with only once it has succeeded.
-  replica.is_in_overlap = replica.has_acknowledged && write->succeeded && replica.is_asked;
+  // A write has a quorum only once it has succeeded. A read counts on a replica until it gives up on it.
+  const bool is_in_write_quorum = replica.has_acknowledged && write->succeeded;
+  const bool is_in_read_quorum = read && read->over ? replica.has_answered : replica.is_asked;
+  replica.is_in_overlap = is_in_write_quorum && is_in_read_quorum;
   return replica;
 }
 
@@ -57,8 +59,7 @@ Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const 
     outcome.replicas.push_back(replica_of(node, store, journal));
   outcome.up = static_cast<int>(store.live().size());
   outcome.down = quorum.n - outcome.up;
-  outcome.overlap = outcome.replicas_where(
-      [](const Replica& each) { return each.is_in_overlap && each.has_answered; });
+  outcome.overlap = outcome.replicas_where([](const Replica& each) { return each.is_in_overlap; });
 
   const int written = store.waited_for() > 0 ? store.waited_for() : quorum.w;
   outcome.must_overlap = distributed::Quorum{quorum.n, written, quorum.r}.consistent();

@@ -68,7 +68,7 @@ void QuorumCalculator::state(Json& json) const {
     json.member("id", node_id(node++));
     json.member("wrote", replica.has_acknowledged);
     json.member("read", replica.has_answered);
-    json.member("overlap", replica.has_acknowledged && replica.has_answered);
+    json.member("overlap", replica.is_in_overlap && replica.has_answered);
     json.member("version", replica.version);
     json.member("down", !replica.is_up);
   });

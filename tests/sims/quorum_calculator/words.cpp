@@ -5,6 +5,7 @@
 
 #include "../has_sentence.hpp"
 #include "../play.hpp"
+#include "../scene_text.hpp"
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 
@@ -243,4 +244,29 @@ TEST_CASE("The summary goes from the read back to the write, and says who has wh
   CHECK_THAT(items[1], HasSentence(texts::told_write));
   CHECK_THAT(items[2],
              HasSentence(texts::told_holders, {{"numbers", "3 and 5"}, {"price", dollars(4)}}));
+}
+
+TEST_CASE("A failed write has no quorum to overlap with, in state() as in the words",
+          "[quorum-calculator]") {
+  const auto session = play::open(
+      sim, "?w=5&write-anyway=true&node-1-down=true&do=simulate-write@0,simulate-read@3&at=6");
+  const std::string state = play::state(session->model());
+  REQUIRE_THAT(state, ContainsSubstring(R"("wrote":true,"read":true)"));
+  CHECK_THAT(state, !ContainsSubstring(R"("overlap":true)"));
+  CHECK_THAT(play::narrated(*session).describe(), !HasSentence(texts::told_both));
+}
+
+TEST_CASE("A replica is in the overlap from when it is picked, unless its response never comes",
+          "[quorum-calculator]") {
+  QuorumCalculator model{1};
+  for (const char* id : {"deliver-1", "deliver-2", "deliver-3", "ask-3"})
+    play::press_and_wait(model, id, 5);
+  CHECK(model.outcome().overlap == std::vector{2});
+  CHECK_THAT(play::narrated(model).describe(), HasSentence(texts::told_both, {{"numbers", "3"}}));
+  for (const char* id : {"ask-4", "ask-5"}) play::press(model, id);
+  play::set(model, "node-3-down", "true");
+  model.advance(5);
+  REQUIRE(model.outcome().read == Progress::failed);
+  CHECK(model.outcome().overlap.empty());
+  CHECK_FALSE(model.outcome().replicas[2].is_in_overlap);
 }
