@@ -65,8 +65,7 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
   Text condition = texts::condition_can_miss;
   Text in_short = texts::remark_can_miss;
   Type note{.color = board.theme().text_soft, .is_bold = false};
-  const auto& write = model.store().last_write();
-  if (outcome.awaits_next_write && (!write || write->over)) {
+  if (outcome.awaits_next_write) {
     condition = texts::condition_next_write;
     in_short = texts::remark_next_write;
     // A reader who overlooked this would see the picture contradict the verdict.

@@ -270,3 +270,12 @@ TEST_CASE("A replica is in the overlap from when it is picked, unless its respon
   CHECK(model.outcome().overlap.empty());
   CHECK_FALSE(model.outcome().replicas[2].is_in_overlap);
 }
+
+TEST_CASE("A raised W guarantees nothing until its first write is acknowledged",
+          "[quorum-calculator]") {
+  const auto session = play::open(*find_sim("quorum-calculator"),
+                                  "?w=1&do=simulate-write@0,w=3@3,send-write@3&at=4");
+  REQUIRE(play::model_of<QuorumCalculator>(*session).outcome().write == Progress::waiting);
+  CHECK_THAT(play::narrated(*session).describe(), HasSentence(texts::verdict_from_next_write));
+  CHECK(play::scene_shows(*session, texts::condition_next_write));
+}
