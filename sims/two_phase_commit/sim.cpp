@@ -35,7 +35,7 @@ const Sim two_phase_commit =
         .step = 0.2,
         .first = "begin,reset,coordinator,node-1,node-2,node-3,node-4,node-5",
         .first_screen_override = "begin,refuse,abort-alone,reset",
-        .settings = {.replay_moves = "refuse,abort-alone,ask-peers", .start_over = "nodes"},
+        .settings = {.replay_moves = "refuse,abort-alone,ask-peers"},
         .unlisted = "time-out",
         .tasks = two_phase_commit_story,
         .moments = two_phase_commit_sim::moments,

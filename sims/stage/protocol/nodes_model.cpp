@@ -38,8 +38,8 @@ std::string NodesModelBase::node_control_id(NodeId node) const {
   return node_id(static_cast<int>(node) - has_top_node());
 }
 
-void NodesModelBase::declare_nodes(std::string_view label, const Range& range) {
-  controls_.slider("nodes", label, setup_.nodes, range).changed = [this] { reset_nodes(); };
+void NodesModelBase::declare_nodes(std::string_view label, const Range& range, Shown shown) {
+  controls_.slider("nodes", label, setup_.nodes, range).shown(shown).effect(Effect::starts_over);
   const NodeId max_nodes = static_cast<NodeId>(range.max) + has_top_node();
   for (NodeId node = 0; node < max_nodes; ++node) {
     node_toggle(

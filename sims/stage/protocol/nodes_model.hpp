@@ -10,7 +10,7 @@
 //    public:
 //     explicit Game(std::uint64_t seed) : NodesModelOf({.nodes = 3}, seed) { declare(); }
 //     NodeAppearance appearance(NodeId id) const override { return {phrase({node(id).received})}; }
-//     ...                                                   // message_kinds(), status_line(), metrics()
+//     ...                                                   // message_kinds(), appearance(), metrics()
 //    protected:
 //     void declare() override {
 //       declare_nodes("Nodes", {2, 7, 1});
@@ -137,7 +137,8 @@ class NodesModelBase : public ProtocolModelBase {
 
   /// Declares the "nodes" slider, and a toggle per node so that clicking a node crashes or restarts
   /// it.
-  void declare_nodes(std::string_view label, const Range& range);
+  void declare_nodes(std::string_view label, const Range& range, Shown shown = Shown::in_settings);
+  void reset_scene() override { reset_nodes(); }
 
   /// Resets every node to its initial state after the node count changes. The sim's own members are
   /// left alone.
