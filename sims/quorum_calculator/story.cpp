@@ -21,7 +21,8 @@ constexpr int crashes_to_survive = 3;
 
 // Keeps the write quorum that the learner chose in the first step.
 std::string same_write_quorum(const QuorumCalculator& model) {
-  const auto& write = model.store().last_write();
+  const Outcome outcome = model.outcome();
+  const auto& write = outcome.last_write;
   if (model.quorum().n != 5 || !write || write->answered.size() != 3) return {};
   std::vector<int> nodes = write->answered;
   std::sort(nodes.begin(), nodes.end());
@@ -31,25 +32,26 @@ std::string same_write_quorum(const QuorumCalculator& model) {
 }
 
 // Whether the scene shows a finished read of an acknowledged write.
-bool has_read(const QuorumCalculator& model) {
-  const auto& write = model.store().last_write();
-  return model.outcome().verdict != Verdict::none && write && write->succeeded;
+bool has_read(const Outcome& outcome) {
+  const auto& write = outcome.last_write;
+  return outcome.verdict != Verdict::none && write && write->succeeded;
 }
 
 // The replicas in the last read that had the latest price.
-std::vector<int> fresh_replicas(const QuorumCalculator& model) {
-  return model.outcome().replicas_where([&](const Replica& replica) {
-    return replica.has_answered && replica.version == model.store().latest();
+std::vector<int> fresh_replicas(const Outcome& outcome) {
+  return outcome.replicas_where([&](const Replica& replica) {
+    return replica.has_answered && replica.version == outcome.latest_version;
   });
 }
 
-Status asked_fresh_replica(const QuorumCalculator& model) {
-  const std::vector<int> fresh = fresh_replicas(model);
+Status asked_fresh_replica(const Outcome& outcome) {
+  const std::vector<int> fresh = fresh_replicas(outcome);
   return miss(texts::asked_fresh, {{"count", fresh.size()}, {"numbers", node_numbers(fresh)}});
 }
 
 Status write_goal(const Attempt&, const QuorumCalculator& model) {
-  const auto& write = model.store().last_write();
+  const Outcome outcome = model.outcome();
+  const auto& write = outcome.last_write;
   if (!write || (write->over && !write->succeeded)) return {};
   const int w = write->needed, n = model.quorum().n;
   if (!write->succeeded)
@@ -58,32 +60,35 @@ Status write_goal(const Attempt&, const QuorumCalculator& model) {
 }
 
 Status read_goal(const Attempt& attempt, const QuorumCalculator& model) {
-  if (!has_read(model)) return {};
-  const Request& read = *model.store().last_read();
+  const Outcome outcome = model.outcome();
+  if (!has_read(outcome)) return {};
+  const Request& read = *outcome.last_read;
   const int n = model.quorum().n, w = read.waited_for, r = read.needed;
   if (w + r <= n) return miss(texts::read_changed, {{"sum", w + r}, {"n", n}});
-  const bool is_worst_case = std::ssize(fresh_replicas(model)) == least_overlap({n, w, r});
-  if (!is_worst_case && attempt.count("fresh-read") < 3) return asked_fresh_replica(model);
+  const bool is_worst_case = std::ssize(fresh_replicas(outcome)) == least_overlap({n, w, r});
+  if (!is_worst_case && attempt.count("fresh-read") < 3) return asked_fresh_replica(outcome);
   return won(texts::read_result, {{"w", w}, {"r", r}, {"n", n}});
 }
 
 Status shrink_goal(const Attempt&, const QuorumCalculator& model) {
-  if (!has_read(model)) return {};
-  const Request& read = *model.store().last_read();
+  const Outcome outcome = model.outcome();
+  if (!has_read(outcome)) return {};
+  const Request& read = *outcome.last_read;
   const int sum = read.waited_for + read.needed;
   if (read.stale()) {
     return won(texts::shrink_result,
-               {{"name", customer_name(model.journal().sales.back().customer)},
+               {{"name", customer_name(outcome.journal.sales.back().customer)},
                 {"old", price_of(read.version)},
                 {"sum", sum}});
   }
   return sum > model.quorum().n ? miss(texts::shrink_overlaps, {{"sum", sum}})
-                                : asked_fresh_replica(model);
+                                : asked_fresh_replica(outcome);
 }
 
 Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
-  const auto& write = model.store().last_write();
-  const int down = model.outcome().down, tolerance = model.quorum().write_tolerance();
+  const Outcome outcome = model.outcome();
+  const auto& write = outcome.last_write;
+  const int down = outcome.down, tolerance = model.quorum().write_tolerance();
   if (write && !write->over) return {};
   const std::string_view last =
       attempt.marks.empty() ? "" : std::string_view{attempt.marks.back().id};
@@ -97,13 +102,14 @@ Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
 }
 
 Status failed_goal(const Attempt&, const QuorumCalculator& model) {
-  const auto &write = model.store().last_write(), &read = model.store().last_read();
+  const Outcome outcome = model.outcome();
+  const auto &write = outcome.last_write, &read = outcome.last_read;
   if (!write) return read && read->over ? miss(texts::failed_no_write) : Status{};
   if (!write->over) return {};
   if (write->succeeded) return lost(texts::failed_succeeded);
   if (!read || !read->succeeded) return note(texts::failed_now_read);
   if (read->version != write->version) return {};
-  return won(texts::failed_result, {{"name", customer_name(model.journal().sales.back().customer)},
+  return won(texts::failed_result, {{"name", customer_name(outcome.journal.sales.back().customer)},
                                     {"price", price_of(read->version)}});
 }
 
@@ -123,8 +129,9 @@ std::string attack_design(const QuorumCalculator& model) {
 }
 
 Status survive_goal(const Attempt& attempt, const QuorumCalculator& model) {
+  const Outcome outcome = model.outcome();
   const auto& [n, w, r] = model.quorum();
-  const int up = model.outcome().up;
+  const int up = outcome.up;
   if (attempt.count("stale-read") > 0)
     return lost(texts::survive_stale, {{"sum", w + r}, {"n", n}});
   if (attempt.count("write-failed") > 0)
@@ -146,9 +153,10 @@ Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
 }
 
 Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
-  const std::vector<Sale>& sales = model.journal().sales;
+  const Outcome outcome = model.outcome();
+  const std::vector<Sale>& sales = outcome.journal.sales;
   if (sales.size() == 2 && sales[1].went_back) return won(texts::rewind_result);
-  if (model.store().last_write()->succeeded) return doomed(texts::rewind_finished);
+  if (outcome.last_write->succeeded) return doomed(texts::rewind_finished);
   if (sales.empty()) return {};
   if (sales[0].version == 1) return lost(texts::rewind_first_old);
   return sales.size() == 2 ? lost(texts::rewind_second_new) : note(texts::rewind_first_new);

@@ -16,7 +16,7 @@
 #include "quorum/measured_wars.hpp"
 #include "quorum/replica_group.hpp"
 #include "quorum_calculator/model/names.hpp"
-#include "quorum_calculator/model/outcome.hpp"
+#include "quorum_calculator/model/store.hpp"
 #include "stage/model/model.hpp"
 #include "stage/protocol/messages.hpp"
 
@@ -41,9 +41,9 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
 
   const Settings& settings() const { return settings_; }
   const distributed::Quorum& quorum() const { return settings_.quorum; }
-  const Store& store() const { return store_; }
-  const Journal& journal() const { return journal_; }
   Outcome outcome() const { return outcome_of(quorum(), store_, journal_); }
+  /// For drawing the messages in flight. Everything else is in outcome().
+  const Store& store() const { return store_; }
 
   /// Trials of the WARS model for the current quorum and latency model.
   const distributed::Wars& wars() const { return measured_.of(quorum(), settings_.latency); }

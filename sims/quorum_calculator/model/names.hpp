@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "quorum_calculator/model/store.hpp"
+#include "quorum_calculator/model/outcome.hpp"
 #include "stage/model/metric.hpp"
 #include "stage/model/words.hpp"
 

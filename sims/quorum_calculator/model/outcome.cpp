@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "quorum_calculator/model/store.hpp"
+
 namespace microsims::quorum_sim {
 namespace {
 
@@ -30,6 +32,7 @@ Replica replica_of(int node, const Store& store, const Journal& journal) {
       .has_received_write = write && contains(write->received, node),
       .has_acknowledged = write && contains(write->answered, node),
       .is_asked = contains(journal.picked, node) || (read && contains(read->asked, node)),
+      .answered_version = store.answered_version(node),
       .has_answered = read && contains(read->answered, node)};
   // A write has a quorum only once it has succeeded. A read counts on a replica until it gives up on it.
   const bool is_in_write_quorum = replica.has_acknowledged && write->succeeded;
@@ -38,35 +41,36 @@ Replica replica_of(int node, const Store& store, const Journal& journal) {
   return replica;
 }
 
-Verdict verdict_of(const Store& store, const Outcome& outcome) {
-  const auto& read = store.last_read();
-  if (!read || !read->succeeded) return Verdict::none;
-  if (read->stale()) return Verdict::stale;
-  if (read->unacknowledged()) return Verdict::unacknowledged;
-  if (!outcome.must_overlap && read->by_luck) return Verdict::lucky;
-  if (store.all_have_latest()) return Verdict::everywhere;
-  if (outcome.overlap.empty() || store.missed().empty()) return Verdict::nothing_newer;
-  return Verdict::overlap;
-}
-
 }  // namespace
 
 Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal) {
   Outcome outcome;
+  outcome.quorum = quorum;
+  outcome.journal = journal;
+  outcome.last_write = store.last_write();
+  outcome.last_read = store.last_read();
+  outcome.is_busy = store.busy();
+  outcome.is_read_planned = store.read_follows();
+  outcome.latest_version = store.latest();
+  outcome.acknowledged_w = store.waited_for();
+  outcome.delayed_writes = store.late();
+  outcome.are_delayed_writes_arriving = store.letting_arrive();
+
   outcome.write = progress_of(Operation::write, store, journal);
   outcome.read = progress_of(Operation::read, store, journal);
   for (int node = 0; node < quorum.n; ++node)
     outcome.replicas.push_back(replica_of(node, store, journal));
   outcome.up = static_cast<int>(store.live().size());
   outcome.down = quorum.n - outcome.up;
+  outcome.lagging = static_cast<int>(store.missed().size());
   outcome.overlap = outcome.replicas_where([](const Replica& each) { return each.is_in_overlap; });
 
   const int written = store.waited_for() > 0 ? store.waited_for() : quorum.w;
   outcome.must_overlap = distributed::Quorum{quorum.n, written, quorum.r}.consistent();
   outcome.awaits_next_write = outcome.must_overlap != quorum.consistent();
-  outcome.can_read_stale = !quorum.consistent() && (outcome.up >= quorum.w + quorum.r ||
-                                                    std::ssize(store.missed()) >= quorum.r);
-  outcome.verdict = verdict_of(store, outcome);
+  outcome.can_read_stale =
+      !quorum.consistent() && (outcome.up >= quorum.w + quorum.r || outcome.lagging >= quorum.r);
+  if (outcome.last_read) outcome.verdict = outcome.last_read->verdict;
   if (outcome.read == Progress::succeeded && !journal.sales.empty())
     outcome.sale = journal.sales.back();
   outcome.write_quorum_met = quorum.w;

@@ -1,13 +1,13 @@
 #pragma once
 // What has happened in a run, as plain values. The narrator, the view, the story's goals and state() read this,
-// and work none of it out again.
+// and work none of it out again. Record a fact where it happens: on its Request in store.cpp, or in the Journal in
+// model.cpp.
 
 #include <cstddef>
 #include <optional>
 #include <vector>
 
 #include "quorum/rules.hpp"
-#include "quorum_calculator/model/store.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -15,6 +15,37 @@ namespace microsims::quorum_sim {
 enum class Event { none, request, resize, quorum_change, crash_or_restart, delivery, drop };
 
 enum class Operation { write, read };
+
+/// Why a successful read returned what it did.
+enum class Verdict {
+  none,  ///< there is no such read
+  stale,
+  unacknowledged,  ///< it found a write that has failed or is still waiting
+  lucky,           ///< it could have missed the write
+  everywhere,      ///< every replica has that version
+  nothing_newer,   ///< no replica that it could have asked lacks the newest acknowledged version
+  overlap          ///< some lack it, but it shares a replica with the write quorum
+};
+
+/// A write or a read, as the Store records it.
+struct Request {
+  bool is_write = false;
+  int needed = 0;      // W or R
+  int version = 0;     // the version written, or the newest one that a successful read got
+  int confirmed = 0;   // for a read, the newest acknowledged version when it started
+  int waited_for = 0;  // the W of that version's write, or 0 if there was none
+  bool succeeded = false, over = false;
+  bool is_held = false;  // for a write, whether it waits for its delayed messages
+  bool by_luck = false;  // whether enough replicas lacked that version for a read to miss it
+  std::vector<int> asked{}, answered{};  // `answered` has those that counted, in order
+  std::vector<int> received{};           // for a write, the replicas that it has reached
+  Verdict verdict = Verdict::none;       // for a read, decided at the moment that it ends
+
+  /// Whether this read missed a write that was acknowledged before it started.
+  bool stale() const { return !is_write && succeeded && version < confirmed; }
+  /// Whether this read found a write that hadn't been acknowledged when it started.
+  bool unacknowledged() const { return !is_write && succeeded && version > confirmed; }
+};
 
 /// A request that wasn't sent, because too few replicas were up.
 struct Rejection {
@@ -52,17 +83,6 @@ enum class Progress {
   rejected  ///< and it still would be; the Store's last request is an earlier one
 };
 
-/// Why a successful read returned what it did.
-enum class Verdict {
-  none,  ///< there is no such read
-  stale,
-  unacknowledged,  ///< it found a write that has failed or is still waiting
-  lucky,           ///< it could have missed the write
-  everywhere,      ///< every replica has that version
-  nothing_newer,   ///< no replica that it could have asked lacks the newest acknowledged version
-  overlap          ///< some lack it, but it shares a replica with the write quorum
-};
-
 /// One replica's part in the last write and the last read.
 struct Replica {
   int version = 1;
@@ -71,16 +91,31 @@ struct Replica {
   bool has_received_write = false;
   bool has_acknowledged = false;  // in time to count toward W
   bool is_asked = false;          // or picked for the next read
+  int answered_version = 1;       // what it had when the last read reached it
   bool has_answered = false;
   bool is_in_overlap = false;
 };
 
 struct Outcome {
+  distributed::Quorum quorum{};
+  Journal journal;
+
+  /// The last write that was sent, and the last read since that write or the delivery of its delayed messages.
+  std::optional<Request> last_write;
+  std::optional<Request> last_read;
+  bool is_busy = false;          // a request isn't over
+  bool is_read_planned = false;  // one will follow the write by itself
+  int latest_version = 1;
+  int acknowledged_w = 0;  // the W of the last acknowledged write, or 0
+  int delayed_writes = 0;
+  bool are_delayed_writes_arriving = false;
+
   Progress write = Progress::none;
   Progress read = Progress::none;
   std::vector<Replica> replicas;
   int up = 0;
   int down = 0;
+  int lagging = 0;  // the replicas that are up and lack the newest acknowledged version
   /// The replicas in both the write quorum and the read quorum.
   std::vector<int> overlap;
   Verdict verdict = Verdict::none;
@@ -109,6 +144,7 @@ struct Outcome {
   }
 };
 
+class Store;
 Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal);
 
 /// How many replicas any write quorum and any read quorum share.

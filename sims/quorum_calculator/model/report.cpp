@@ -11,10 +11,10 @@ namespace texts = quorum_calculator_texts;
 
 namespace {
 
-const char* result_id(const Store& store, const Journal& journal) {
-  if (journal.rejection)
-    return journal.rejection->operation == Operation::write ? "write-refused" : "read-refused";
-  const auto& last = store.last_read() ? store.last_read() : store.last_write();
+const char* result_id(const Outcome& outcome) {
+  if (const auto& rejection = outcome.journal.rejection)
+    return rejection->operation == Operation::write ? "write-refused" : "read-refused";
+  const auto& last = outcome.last_read ? outcome.last_read : outcome.last_write;
   if (!last) return "none";
   if (!last->over) return "write-waiting";
   if (last->succeeded) return "done";
@@ -57,8 +57,7 @@ std::vector<Metric> QuorumCalculator::waits() const {
 }
 
 void QuorumCalculator::state(Json& json) const {
-  const Store store = store_.decided();
-  const Outcome outcome = outcome_of(quorum(), store, journal_);
+  const Outcome outcome = outcome_of(quorum(), store_.decided(), journal_);
   json.member("n", quorum().n);
   json.member("w", quorum().w);
   json.member("r", quorum().r);
@@ -72,13 +71,13 @@ void QuorumCalculator::state(Json& json) const {
     json.member("version", replica.version);
     json.member("down", !replica.is_up);
   });
-  json.member("latestVersion", store.latest());
-  json.member("copiesUnderWay", store.late());
-  json.member("outcome", result_id(store, journal_));
+  json.member("latestVersion", outcome.latest_version);
+  json.member("copiesUnderWay", outcome.delayed_writes);
+  json.member("outcome", result_id(outcome));
   json.key("lastRead");
   if (outcome.verdict == Verdict::none) return json.null();
   json.object([&] {
-    json.member("version", store.last_read()->version);
+    json.member("version", outcome.last_read->version);
     json.member("stale", outcome.verdict == Verdict::stale);
   });
 }

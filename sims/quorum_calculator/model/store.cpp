@@ -24,7 +24,7 @@ constexpr Store::Time first_part = seconds(1.2);
 }  // namespace
 
 Store::Store(int most, distributed::Generator rng)
-    : client_(most, {most, 1, 1}, travel, rng), way_back_(most) {
+    : client_(most, {most, 1, 1}, travel, rng), way_back_(most), answered_versions_(most, 1) {
   client_.record(true);
 }
 
@@ -35,11 +35,6 @@ void Store::start_over(int replicas) {
   write_.reset();
   let_go_.reset();
   forget_read();
-}
-
-bool Store::all_have_latest() const {
-  return std::all_of(client_.replicas.begin(), client_.replicas.begin() + size(),
-                     [this](const auto& replica) { return replica.version == latest(); });
 }
 
 std::vector<int> Store::missed() const {
@@ -130,6 +125,19 @@ bool Store::any_in_flight(Kind kind) const {
                      [&](const Packet& packet) { return packet.kind == kind && !is_late(packet); });
 }
 
+// Requires a read that has just succeeded.
+Verdict Store::verdict_of(const Request& read) const {
+  if (read.stale()) return Verdict::stale;
+  if (read.unacknowledged()) return Verdict::unacknowledged;
+  if (read.by_luck && !distributed::Quorum{size(), read.waited_for, read.needed}.consistent())
+    return Verdict::lucky;
+  const auto has_latest = [this](const auto& replica) { return replica.version == latest(); };
+  if (std::all_of(client_.replicas.begin(), client_.replicas.begin() + size(), has_latest))
+    return Verdict::everywhere;
+  // Otherwise the read has the newest acknowledged version, which need not be the last write's.
+  return write_->succeeded && !missed().empty() ? Verdict::overlap : Verdict::nothing_newer;
+}
+
 // Copies the engine's result. Only a held write waits for delayed messages.
 void Store::update(std::optional<Request>& shown, Kind there, Kind back) {
   if (!shown || shown->over) return;
@@ -141,6 +149,7 @@ void Store::update(std::optional<Request>& shown, Kind there, Kind back) {
   shown->succeeded = request.succeeded;
   shown->over = request.over;
   if (request.succeeded && request.is_write) waited_for_ = request.needed;
+  if (request.succeeded && !request.is_write) shown->verdict = verdict_of(*shown);
   if (request.over) news_.push_back({shown, now()});
 }
 
@@ -165,6 +174,7 @@ void Store::run(Time until) {
     if (next.id != 0) {
       const int node = client_.find(next.id)->node;
       if (next.kind == Kind::write && up(node)) write_->received.push_back(node);
+      if (next.kind == Kind::read) answered_versions_[node] = version(node);
       client_.deliver(next.id, way_back_[node]);
     } else {
       client_.run(next.arrives_at);

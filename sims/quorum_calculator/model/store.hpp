@@ -18,27 +18,9 @@
 #include <vector>
 
 #include "quorum/coordinator.hpp"
+#include "quorum_calculator/model/outcome.hpp"
 
 namespace microsims::quorum_sim {
-
-/// What the sim shows of a request.
-struct Request {
-  bool is_write = false;
-  int needed = 0;      // W or R
-  int version = 0;     // the version written, or the newest one that a successful read got
-  int confirmed = 0;   // for a read, the newest acknowledged version when it started
-  int waited_for = 0;  // the W of that version's write, or 0 if there was none
-  bool succeeded = false, over = false;
-  bool is_held = false;  // for a write, whether it waits for its delayed messages
-  bool by_luck = false;  // whether enough replicas lacked that version for a read to miss it
-  std::vector<int> asked{}, answered{};  // `answered` has those that counted, in order
-  std::vector<int> received{};           // for a write, the replicas that it has reached
-
-  /// Whether this read missed a write that was acknowledged before it started.
-  bool stale() const { return !is_write && succeeded && version < confirmed; }
-  /// Whether this read found a write that hadn't been acknowledged when it started.
-  bool unacknowledged() const { return !is_write && succeeded && version > confirmed; }
-};
 
 class Store {
  public:
@@ -61,12 +43,13 @@ class Store {
   // Replicas are counted from 0.
   int size() const { return client_.quorum().n; }
   int version(int replica) const { return client_.replicas[replica].version; }
+  /// The version in the replica's latest response to a read.
+  int answered_version(int replica) const { return answered_versions_[replica]; }
   bool up(int replica) const { return !client_.replicas[replica].down; }
   void set_up(int replica, bool up) { client_.replicas[replica].down = !up; }
   std::vector<int> live() const { return client_.up(); }
   /// The version of the last write; 1 before the first.
   int latest() const { return client_.latest(); }
-  bool all_have_latest() const;
   /// The W of the last acknowledged write, or 0 if there is none.
   int waited_for() const { return waited_for_; }
   /// The replicas that are up and lack the newest acknowledged version.
@@ -143,11 +126,13 @@ class Store {
   void keep_lost(Packet packet);
   bool any_in_flight(Kind kind) const;
   void update(std::optional<Request>& shown, Kind there, Kind back);
+  Verdict verdict_of(const Request& read) const;
   void observe();
 
   distributed::Coordinator client_;
   std::vector<Time> way_back_;  // each replica's response time, set by the last request to it
-  std::vector<Packet> lost_;    // shown until they would have arrived
+  std::vector<int> answered_versions_;
+  std::vector<Packet> lost_;  // shown until they would have arrived
   int waited_for_ = 0;
   std::optional<Request> write_, read_;
   Trips planned_;               // of the read that comes after a write

@@ -1,13 +1,13 @@
-// What the status line and a screen reader say in each situation.
+// Names each situation, and then words it for the status line and a screen reader.
 
 #include "quorum_calculator/narrator/narrator.hpp"
 
 #include <algorithm>
 
 #include "quorum_calculator/narrator/summary.hpp"
-#include "quorum_calculator/narrator/tour.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/text/sentences.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -15,23 +15,178 @@ namespace texts = quorum_calculator_texts;
 
 namespace {
 
+enum class Situation {
+  // Nothing has been written or read.
+  opening,
+  cluster_reset,
+
+  // The last move changed the cluster or a setting.
+  node_crashed,
+  node_restarted,
+  replicas_down,
+  quorum_rule,
+  w_changed_since_write,
+
+  // A write.
+  write_rejected,
+  write_in_flight,
+  write_before_stale_read,
+  write_survived_crashes,
+  write_failed_from_crashes,
+  write_timed_out,
+  write_failed,
+  write_can_be_missed,
+  write_delayed_to_the_rest,
+  write_not_everywhere,
+  write_everywhere,
+
+  // Its delayed messages.
+  delayed_write_dropped,
+  delivered_to_crashed_node,
+  delayed_writes_arriving,
+
+  // A read.
+  read_rejected,
+  picking_replicas,
+  read_in_flight,
+  read_failed,
+  stale_read,
+  read_of_failed_write,
+  read_of_unfinished_write,
+  lucky_read,
+  guaranteed_read,  // the end of the tour
+  read_of_price_everywhere,
+  read_with_nothing_newer,
+  read_through_overlap,
+};
+
+// Whether the last thing that happened was the end of a write.
+bool has_just_written(const Outcome& outcome) {
+  return outcome.journal.last_event == Event::request && outcome.last_write && !outcome.last_read &&
+         !outcome.is_busy && !outcome.journal.rejection && outcome.journal.picked.empty();
+}
+
+Situation situation_before_writes(const Outcome& outcome) {
+  if (outcome.down > 0) return Situation::replicas_down;
+  if (outcome.journal.has_discarded_write && outcome.journal.last_event == Event::resize)
+    return Situation::cluster_reset;
+  return outcome.quorum.consistent() ? Situation::opening : Situation::quorum_rule;
+}
+
+Situation situation_after_failed_write(const Outcome& outcome, const Request& write) {
+  const bool has_enough_replicas = outcome.up >= write.needed;
+  if (has_just_written(outcome) && write.needed == outcome.quorum.w && !has_enough_replicas)
+    return Situation::write_failed_from_crashes;
+  if (outcome.journal.last_event == Event::quorum_change) return Situation::quorum_rule;
+  if (has_enough_replicas && outcome.delayed_writes > 0) return Situation::write_timed_out;
+  return Situation::write_failed;
+}
+
+Situation situation_after_write(const Outcome& outcome, const Request& write) {
+  const Event event = outcome.journal.last_event;
+  const int down = outcome.down;
+  // A replica can crash with its acknowledgment already in flight, so too few may be up.
+  if (has_just_written(outcome) && down > 0 && outcome.up >= write.needed)
+    return Situation::write_survived_crashes;
+  if (write.needed != outcome.quorum.w && event != Event::delivery)
+    return Situation::w_changed_since_write;
+  const int missed = outcome.lagging;
+  if (missed >= outcome.quorum.r) return Situation::write_can_be_missed;
+  if (event == Event::quorum_change) return Situation::quorum_rule;
+  const int rest = outcome.quorum.n - write.needed;
+  if (rest > 0 && outcome.delayed_writes == rest && missed + down >= rest)
+    return Situation::write_delayed_to_the_rest;
+  return missed > 0 ? Situation::write_not_everywhere : Situation::write_everywhere;
+}
+
+bool is_at_end_of_tour(const Outcome& outcome) {
+  const bool is_guaranteed =
+      outcome.write == Progress::succeeded && outcome.quorum.consistent() && outcome.must_overlap;
+  // With W = N, there is no stale read to show first.
+  const bool has_seen_the_rest =
+      outcome.journal.has_read_stale || outcome.quorum.w == outcome.quorum.n;
+  return is_guaranteed && has_seen_the_rest && outcome.journal.last_event == Event::request &&
+         outcome.down == 0;
+}
+
+Situation situation_after_read(const Outcome& outcome) {
+  if (is_at_end_of_tour(outcome) && outcome.sale) return Situation::guaranteed_read;
+  switch (outcome.verdict) {
+    case Verdict::none:
+      break;
+    case Verdict::stale:
+      return Situation::stale_read;
+    case Verdict::unacknowledged:
+      return outcome.last_write->over ? Situation::read_of_failed_write
+                                      : Situation::read_of_unfinished_write;
+    case Verdict::lucky:
+      return Situation::lucky_read;
+    case Verdict::everywhere:
+      return Situation::read_of_price_everywhere;
+    case Verdict::nothing_newer:
+      return Situation::read_with_nothing_newer;
+    case Verdict::overlap:
+      return Situation::read_through_overlap;
+  }
+  return Situation::read_failed;
+}
+
+// The situation that a move other than a request has caused, if it is worth more than the last request's result.
+std::optional<Situation> situation_after_move(const Outcome& outcome) {
+  const int node = outcome.journal.last_node;
+  switch (outcome.journal.last_event) {
+    case Event::crash_or_restart:
+      return outcome.replicas[node].is_up ? Situation::node_restarted : Situation::node_crashed;
+    case Event::drop:
+      return Situation::delayed_write_dropped;
+    case Event::delivery:
+      if (node != nobody && !outcome.replicas[node].is_up)
+        return Situation::delivered_to_crashed_node;
+      break;
+    case Event::quorum_change:
+      if (outcome.down > 0) return Situation::replicas_down;
+      break;
+    default:
+      break;
+  }
+  return std::nullopt;
+}
+
+Situation situation_in(const Outcome& outcome) {
+  if (const auto situation = situation_after_move(outcome)) return *situation;
+  if (outcome.journal.rejection && outcome.journal.last_event == Event::request) {
+    return outcome.journal.rejection->operation == Operation::write ? Situation::write_rejected
+                                                                    : Situation::read_rejected;
+  }
+  if (outcome.are_delayed_writes_arriving) return Situation::delayed_writes_arriving;
+  if (outcome.is_read_planned) return Situation::write_before_stale_read;
+  if (!outcome.journal.picked.empty()) return Situation::picking_replicas;
+  if (const auto& read = outcome.last_read)
+    return read->over ? situation_after_read(outcome) : Situation::read_in_flight;
+  const auto& write = outcome.last_write;
+  if (!write) return situation_before_writes(outcome);
+  if (!write->over) return Situation::write_in_flight;
+  return write->succeeded ? situation_after_write(outcome, *write)
+                          : situation_after_failed_write(outcome, *write);
+}
+
 std::string overlap_rule(const distributed::Quorum& quorum) {
   return fill(quorum.consistent() ? texts::must_overlap : texts::can_miss,
               {{"sum", quorum.w + quorum.r}});
 }
 
 // Compares the replicas that are up with the quorum that they fall short of, or else with W.
-std::string availability(const Run& run) {
-  const int up = run.outcome.up;
+std::string availability(const Outcome& outcome) {
+  const int up = outcome.up;
   Text sentence = texts::enough_up;
   if (up == 0) {
     sentence = texts::none_up;
-  } else if (up < run.quorum.w) {
+  } else if (up < outcome.quorum.w) {
     sentence = texts::too_few_to_write;
-  } else if (up < run.quorum.r) {
+  } else if (up < outcome.quorum.r) {
     sentence = texts::too_few_to_read;
   }
-  return fill(sentence, {{"up", up}, {"w", run.quorum.w}, {"r", run.quorum.r}});
+  return fill(sentence, {{"up", up}, {"w", outcome.quorum.w}, {"r", outcome.quorum.r}});
 }
 
 // The same words for the eye and the ear.
@@ -39,122 +194,122 @@ Narration plain(const std::string& status) {
   return {.status = {status}, .spoken = status};
 }
 
-Narration node_news(Text sentence, const Run& run, std::string_view consequence = {}) {
-  return plain(joined(fill(sentence, {{"number", run.journal.last_node + 1}}), consequence));
+Narration node_news(Text sentence, const Outcome& outcome, std::string_view consequence = {}) {
+  return plain(joined(fill(sentence, {{"number", outcome.journal.last_node + 1}}), consequence));
 }
 
-Narration cluster_news(Text sentence, const Run& run) {
-  return plain(fill(sentence, {{"n", run.quorum.n}, {"price", price_of(run.store.latest())}}));
+Narration cluster_news(Text sentence, const Outcome& outcome) {
+  return plain(
+      fill(sentence, {{"n", outcome.quorum.n}, {"price", price_of(outcome.latest_version)}}));
 }
 
-std::string write_status(Text sentence, const Run& run) {
-  const Request& write = *run.store.last_write();
+std::string write_status(Text sentence, const Outcome& outcome) {
+  const Request& write = *outcome.last_write;
   return fill(sentence, {{"price", price_of(write.version)},
                          {"w", write.needed},
                          {"needed", write.needed},
                          {"answers", write.answered.size()},
-                         {"r", run.quorum.r},
-                         {"late", run.store.late()},
-                         {"missed", run.store.missed().size()},
-                         {"down", run.outcome.down},
-                         {"tolerance", run.quorum.write_tolerance()}});
+                         {"r", outcome.quorum.r},
+                         {"late", outcome.delayed_writes},
+                         {"missed", outcome.lagging},
+                         {"down", outcome.down},
+                         {"tolerance", outcome.quorum.write_tolerance()}});
 }
 
-std::string write_quorum_by_name(const Run& run) {
-  const Request& write = *run.store.last_write();
+std::string write_quorum_by_name(const Outcome& outcome) {
+  const Request& write = *outcome.last_write;
   return as_sentence(describe_with(texts::write_acknowledged, write, write.answered));
 }
 
 // A listener who has just written hears which replicas have the write instead.
-Narration successful_write(const std::string& status, const Run& run) {
-  if (!has_just_written(run)) return plain(status);
+Narration successful_write(const std::string& status, const Outcome& outcome) {
+  if (!has_just_written(outcome)) return plain(status);
   return {.status = {status},
-          .spoken = joined(write_quorum_by_name(run), about_delayed_writes(run.outcome))};
+          .spoken = joined(write_quorum_by_name(outcome), about_delayed_writes(outcome))};
 }
 
-Narration surviving_write(const Run& run) {
-  const std::string status = write_status(texts::write_survived, run);
-  return {.status = {status}, .spoken = joined(status, write_quorum_by_name(run))};
+Narration surviving_write(const Outcome& outcome) {
+  const std::string status = write_status(texts::write_survived, outcome);
+  return {.status = {status}, .spoken = joined(status, write_quorum_by_name(outcome))};
 }
 
-Narration failed_write(Text sentence, const Run& run) {
-  const std::string status = write_status(sentence, run);
-  if (!has_just_written(run)) return plain(status);
-  const int version = run.store.last_write()->version;
+Narration failed_write(Text sentence, const Outcome& outcome) {
+  const std::string status = write_status(sentence, outcome);
+  if (!has_just_written(outcome)) return plain(status);
+  const int version = outcome.last_write->version;
   return {.status = {status},
-          .spoken = joined(status, about_holders(texts::told_kept, run.outcome, version))};
+          .spoken = joined(status, about_holders(texts::told_kept, outcome, version))};
 }
 
 // A listener also hears which replicas were asked, and then `more`.
-Narration successful_read(Text sentence, const Run& run, std::string_view more) {
-  const Request& read = *run.store.last_read();
+Narration successful_read(Text sentence, const Outcome& outcome, std::string_view more) {
+  const Request& read = *outcome.last_read;
   const std::string status =
       fill(sentence, {{"price", price_of(std::max(read.version, read.confirmed))},
                       {"old", price_of(read.version)},
                       {"w", read.waited_for},
-                      {"count", run.outcome.overlap.size()},
-                      {"numbers", node_numbers(run.outcome.overlap)}});
-  if (run.journal.last_event != Event::request) return plain(status);
+                      {"count", outcome.overlap.size()},
+                      {"numbers", node_numbers(outcome.overlap)}});
+  if (outcome.journal.last_event != Event::request) return plain(status);
   return {.status = {status},
           .spoken = joined(joined(status, about_replicas(texts::told_asked, read.asked)), more)};
 }
 
-Narration fresh_read(Text sentence, const Run& run) {
-  return successful_read(sentence, run, about_overlap(run.outcome));
+Narration fresh_read(Text sentence, const Outcome& outcome) {
+  return successful_read(sentence, outcome, about_overlap(outcome));
 }
 
-Narration words_for(Situation situation, const Run& run) {
+Narration words_for(Situation situation, const Outcome& outcome) {
   // A read can miss a write although the settings are consistent, if W was raised after that write.
-  const bool is_consistent = run.quorum.consistent();
+  const bool is_consistent = outcome.quorum.consistent();
   switch (situation) {
     case Situation::opening:
-      return cluster_news(texts::opening, run);
+      return cluster_news(texts::opening, outcome);
     case Situation::cluster_reset:
-      return cluster_news(texts::new_store, run);
+      return cluster_news(texts::new_store, outcome);
 
     case Situation::node_crashed:
-      return node_news(texts::node_crashed, run, availability(run));
+      return node_news(texts::node_crashed, outcome, availability(outcome));
     case Situation::node_restarted:
-      return node_news(texts::node_restarted, run, availability(run));
+      return node_news(texts::node_restarted, outcome, availability(outcome));
     case Situation::replicas_down:
-      return plain(availability(run));
+      return plain(availability(outcome));
     case Situation::quorum_rule:
-      return plain(overlap_rule(run.quorum));
+      return plain(overlap_rule(outcome.quorum));
     case Situation::w_changed_since_write:
-      return successful_write(
-          fill(texts::next_write,
-               {{"w", run.quorum.w}, {"earlier", run.store.last_write()->needed}}),
-          run);
+      return successful_write(fill(texts::next_write, {{"w", outcome.quorum.w},
+                                                       {"earlier", outcome.last_write->needed}}),
+                              outcome);
 
     case Situation::write_rejected:
       return plain(texts::write_refused);
     case Situation::write_in_flight:
-      return plain(write_status(texts::write_goes, run));
+      return plain(write_status(texts::write_goes, outcome));
     case Situation::write_before_stale_read:
-      return plain(write_status(texts::new_write_first, run));
+      return plain(write_status(texts::new_write_first, outcome));
     case Situation::write_survived_crashes:
-      return surviving_write(run);
+      return surviving_write(outcome);
     case Situation::write_failed_from_crashes:
-      return failed_write(
-          run.quorum.write_tolerance() > 0 ? texts::too_many_crashes : texts::needs_every_replica,
-          run);
+      return failed_write(outcome.quorum.write_tolerance() > 0 ? texts::too_many_crashes
+                                                               : texts::needs_every_replica,
+                          outcome);
     case Situation::write_timed_out:
-      return failed_write(texts::write_timed_out, run);
+      return failed_write(texts::write_timed_out, outcome);
     case Situation::write_failed:
-      return failed_write(texts::write_failed, run);
+      return failed_write(texts::write_failed, outcome);
     case Situation::write_can_be_missed:
-      return successful_write(write_status(texts::written_can_miss, run), run);
+      return successful_write(write_status(texts::written_can_miss, outcome), outcome);
     case Situation::write_delayed_to_the_rest:
-      return successful_write(write_status(texts::written_some, run), run);
+      return successful_write(write_status(texts::written_some, outcome), outcome);
     case Situation::write_not_everywhere:
-      return successful_write(write_status(texts::written_not_all, run), run);
+      return successful_write(write_status(texts::written_not_all, outcome), outcome);
     case Situation::write_everywhere:
-      return successful_write(write_status(texts::written_all, run), run);
+      return successful_write(write_status(texts::written_all, outcome), outcome);
 
     case Situation::delayed_write_dropped:
-      return node_news(texts::write_dropped, run);
+      return node_news(texts::write_dropped, outcome);
     case Situation::delivered_to_crashed_node:
-      return node_news(texts::delivered_to_crashed, run);
+      return node_news(texts::delivered_to_crashed, outcome);
     case Situation::delayed_writes_arriving:
       return plain(texts::copies_arrive);
 
@@ -162,41 +317,83 @@ Narration words_for(Situation situation, const Run& run) {
       return plain(texts::read_refused);
     case Situation::picking_replicas:
       return plain(
-          fill(texts::picking, {{"count", run.quorum.r - std::ssize(run.journal.picked)}}));
+          fill(texts::picking, {{"count", outcome.quorum.r - std::ssize(outcome.journal.picked)}}));
     case Situation::read_in_flight:
-      return plain(fill(texts::read_goes, {{"r", run.store.last_read()->needed}}));
+      return plain(fill(texts::read_goes, {{"r", outcome.last_read->needed}}));
     case Situation::read_failed:
       return plain(texts::read_failed);
     case Situation::stale_read:
-      return successful_read(is_consistent ? texts::stale_earlier_w : texts::stale, run, {});
+      return successful_read(is_consistent ? texts::stale_earlier_w : texts::stale, outcome, {});
     case Situation::read_of_failed_write:
-      return fresh_read(texts::failed_but_read, run);
+      return fresh_read(texts::failed_but_read, outcome);
     case Situation::read_of_unfinished_write:
-      return fresh_read(texts::unfinished_but_read, run);
+      return fresh_read(texts::unfinished_but_read, outcome);
     case Situation::lucky_read:
-      return fresh_read(is_consistent ? texts::lucky_earlier_w : texts::fresh_by_luck, run);
+      return fresh_read(is_consistent ? texts::lucky_earlier_w : texts::fresh_by_luck, outcome);
     case Situation::guaranteed_read:
-      return fresh_read(texts::fresh_again, run);
+      return fresh_read(texts::fresh_again, outcome);
     case Situation::read_of_price_everywhere:
-      return fresh_read(texts::fresh_everywhere, run);
+      return fresh_read(texts::fresh_everywhere, outcome);
     case Situation::read_with_nothing_newer:
-      return fresh_read(texts::fresh_among_confirmed, run);
+      return fresh_read(texts::fresh_among_confirmed, outcome);
     case Situation::read_through_overlap:
-      return successful_read(texts::fresh_by_rule, run, {});
+      return successful_read(texts::fresh_by_rule, outcome, {});
   }
   return {};
 }
 
 // The picture's panel shows what follows from N, W and R, so the status line needn't. A listener hears it.
-std::string response_to_quorum(const Run& run, std::string_view status) {
-  const std::string rule = overlap_rule(run.quorum);
-  if (run.outcome.down > 0) return joined(rule, availability(run));
-  if (run.journal.last_event == Event::resize && run.journal.has_discarded_write)
+std::string response_to_quorum(const Outcome& outcome, std::string_view status) {
+  const std::string rule = overlap_rule(outcome.quorum);
+  if (outcome.down > 0) return joined(rule, availability(outcome));
+  if (outcome.journal.last_event == Event::resize && outcome.journal.has_discarded_write)
     return joined(status, rule);
-  if (run.outcome.awaits_next_write)
-    return joined(rule, fill(texts::verdict_from_next_write, {{"needed", run.store.waited_for()}}));
-  return joined(rule, fill(texts::told_tolerances, {{"writes", run.quorum.write_tolerance()},
-                                                    {"reads", run.quorum.read_tolerance()}}));
+  if (outcome.awaits_next_write)
+    return joined(rule, fill(texts::verdict_from_next_write, {{"needed", outcome.acknowledged_w}}));
+  return joined(rule, fill(texts::told_tolerances, {{"writes", outcome.quorum.write_tolerance()},
+                                                    {"reads", outcome.quorum.read_tolerance()}}));
+}
+
+// The tour: a fresh read, a stale one, and the R that fixes it. Then the reader crashes replicas until a write fails.
+Idea next_idea(Situation situation, const Outcome& outcome) {
+  const auto& [n, w, r] = outcome.quorum;
+  if (outcome.is_busy || outcome.are_delayed_writes_arriving || !outcome.journal.picked.empty())
+    return {};
+  if (situation == Situation::node_crashed || situation == Situation::node_restarted)
+    return outcome.down > 0 ? Idea{texts::idea_write, "simulate-write"} : Idea{};
+  if (situation == Situation::write_failed_from_crashes) return {stage_texts::story_start, "story"};
+  // The other links are about a healthy cluster.
+  if (outcome.down > 0 || outcome.journal.rejection || outcome.write == Progress::failed) return {};
+  if (outcome.verdict == Verdict::stale) {
+    // The read has to overlap the last write, which may have used a smaller W.
+    const int safe_r = n - std::min(w, outcome.last_read->waited_for) + 1;
+    return {fill(texts::idea_raise_r, {{"r", safe_r}}),
+            phrase({"r=", safe_r, ",simulate-worst-read"})};
+  }
+  if (outcome.can_read_stale) return {texts::idea_stale, "simulate-stale-read"};
+  if (outcome.write == Progress::none) return {};
+  if (outcome.read != Progress::succeeded) return {texts::idea_read, "simulate-read"};
+  if (outcome.journal.has_read_stale || w == n) return {stage_texts::story_start, "story"};
+  return {fill(texts::idea_miss, {{"r", n - w}}), phrase({"r=", n - w, ",simulate-stale-read"})};
+}
+
+Text invitation_in(Situation situation, const Journal& journal) {
+  if (journal.has_failed_from_crashes) return {};
+  if (situation == Situation::guaranteed_read) return texts::invite_crashes;
+  if (situation == Situation::write_survived_crashes && journal.has_read_stale)
+    return texts::invite_another_crash;
+  return {};
+}
+
+void add_next_step(StatusLine& line, Situation situation, const Outcome& outcome) {
+  line.control = outcome.last_write ? "simulate-read" : "simulate-write";
+  line.idea = next_idea(situation, outcome);
+  const Text invitation = invitation_in(situation, outcome.journal);
+  if (invitation.empty()) return;
+  line.words = invitation.view();
+  const int first_up =
+      outcome.replicas_where([](const Replica& each) { return each.is_up; }).front();
+  line.invitation = Command{phrase({node_id(first_up), "-down"}), true};
 }
 
 // Whether the last move changed a setting other than N, W and R, which has no result until the next request.
@@ -208,29 +405,27 @@ bool has_changed_option(const Model& model) {
 
 class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
   Situation situation_of(const QuorumCalculator& model) const override {
-    return situation_in({model});
+    return situation_in(model.outcome());
   }
 
   Narration narrate(Situation situation, const QuorumCalculator& model) const override {
-    const Run run{model};
-    const Event event = run.journal.last_event;
-    Narration narration = words_for(situation, run);
-    add_next_step(narration.status, situation, run);
+    const Outcome outcome = model.outcome();
+    const Event event = outcome.journal.last_event;
+    Narration narration = words_for(situation, outcome);
+    add_next_step(narration.status, situation, outcome);
     if (has_changed_option(model)) {
       narration.spoken.reset();
     } else if (model.moving() || event == Event::none) {
       narration.spoken = "";
     } else if (event == Event::resize || event == Event::quorum_change) {
-      narration.spoken = response_to_quorum(run, narration.status.news);
-    } else if (event == Event::delivery && run.store.busy() && run.store.last_write()) {
-      narration.spoken = about_last_write(run);
+      narration.spoken = response_to_quorum(outcome, narration.status.news);
+    } else if (event == Event::delivery && outcome.is_busy && outcome.last_write) {
+      narration.spoken = about_last_write(outcome);
     }
     return narration;
   }
 
-  SceneSummary summary_of(const QuorumCalculator& model) const override {
-    return summarize({model});
-  }
+  SceneSummary summary_of(const QuorumCalculator& model) const override { return summarize(model); }
 
   std::string experiment_results_of(const QuorumCalculator& model) const override {
     const auto metrics = model.metrics();

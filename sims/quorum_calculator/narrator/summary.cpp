@@ -10,12 +10,12 @@ namespace texts = quorum_calculator_texts;
 namespace {
 
 // Who has which price, from the newest to the oldest, and who is down.
-std::string about_contents(const Run& run) {
+std::string about_contents(const Outcome& outcome) {
   std::string text;
-  for (int version = run.store.latest(); version > 0; --version)
-    text = joined(text, about_holders(texts::told_holders, run.outcome, version));
+  for (int version = outcome.latest_version; version > 0; --version)
+    text = joined(text, about_holders(texts::told_holders, outcome, version));
   const auto is_down = [](const Replica& replica) { return !replica.is_up; };
-  return joined(text, about_replicas(texts::told_down, run.outcome.replicas_where(is_down)));
+  return joined(text, about_replicas(texts::told_down, outcome.replicas_where(is_down)));
 }
 
 Text sentence_about_read(const Request& read) {
@@ -47,20 +47,21 @@ std::string about_overlap(const Outcome& outcome) {
   return about_replicas(texts::told_both, outcome.overlap);
 }
 
-std::string about_last_write(const Run& run) {
-  const Request& write = *run.store.last_write();
+std::string about_last_write(const Outcome& outcome) {
+  const Request& write = *outcome.last_write;
   if (!write.over) {
     return fill(texts::told_write_goes, {{"price", price_of(write.version)},
-                                         {"n", run.quorum.n},
+                                         {"n", outcome.quorum.n},
                                          {"answers", write.answered.size()},
                                          {"needed", write.needed}});
   }
   const Text result = write.succeeded ? texts::told_write : texts::told_write_failed;
-  return joined(describe_with(result, write, write.answered), about_delayed_writes(run.outcome));
+  return joined(describe_with(result, write, write.answered), about_delayed_writes(outcome));
 }
 
-SceneSummary summarize(const Run& run) {
-  const std::vector<Metric> metrics = run.model.metrics();
+SceneSummary summarize(const QuorumCalculator& model) {
+  const Outcome outcome = model.outcome();
+  const std::vector<Metric> metrics = model.metrics();
   const auto readout = [&](const char* id) {
     return as_sentence(label_for(find_metric(metrics, id)));
   };
@@ -68,19 +69,19 @@ SceneSummary summarize(const Run& run) {
   const auto add = [&scene](std::string item) {
     if (!item.empty()) scene.items.push_back(std::move(item));
   };
-  if (const auto& rejection = run.journal.rejection)
+  if (const auto& rejection = outcome.journal.rejection)
     add(rejection->operation == Operation::write ? texts::write_refused : texts::read_refused);
-  add(about_replicas(texts::told_picked, run.journal.picked));
-  if (const auto& read = run.store.last_read())
+  add(about_replicas(texts::told_picked, outcome.journal.picked));
+  if (const auto& read = outcome.last_read)
     add(describe_with(sentence_about_read(*read), *read, read->asked));
-  add(about_overlap(run.outcome));
-  if (run.store.last_write()) add(about_last_write(run));
-  add(about_contents(run));
-  add(joined(fill(run.quorum.consistent() ? texts::told_more : texts::told_not_more,
-                  {{"n", run.quorum.n}, {"sum", run.quorum.w + run.quorum.r}}),
+  add(about_overlap(outcome));
+  if (outcome.last_write) add(about_last_write(outcome));
+  add(about_contents(outcome));
+  add(joined(fill(outcome.quorum.consistent() ? texts::told_more : texts::told_not_more,
+                  {{"n", outcome.quorum.n}, {"sum", outcome.quorum.w + outcome.quorum.r}}),
              readout("consistent")));
-  if (run.outcome.awaits_next_write)
-    add(fill(texts::verdict_from_next_write, {{"needed", run.store.waited_for()}}));
+  if (outcome.awaits_next_write)
+    add(fill(texts::verdict_from_next_write, {{"needed", outcome.acknowledged_w}}));
   add(joined(readout("writeTolerance"), readout("readTolerance")));
   return scene;
 }

@@ -1,12 +1,12 @@
 #pragma once
 // The scene for screen readers. It names the nodes that the picture marks with colors.
 
-#include "quorum_calculator/narrator/situation.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "stage/model/summary.hpp"
 
 namespace microsims::quorum_sim {
 
-SceneSummary summarize(const Run& run);
+SceneSummary summarize(const QuorumCalculator& model);
 
 // Spoken responses share these sentences. Each is empty if no replica fits.
 std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version = 0);
@@ -15,6 +15,6 @@ std::string about_delayed_writes(const Outcome& outcome);
 std::string about_overlap(const Outcome& outcome);
 
 /// Requires a write.
-std::string about_last_write(const Run& run);
+std::string about_last_write(const Outcome& outcome);
 
 }  // namespace microsims::quorum_sim

@@ -61,19 +61,18 @@ constexpr CafePlan narrow_cafe{
     .two_receipts = {.quorums_width = 155, .first_x = 222, .second_x = 334}};
 
 // How far Dev's write has come, beside his ticket.
-void draw_progress(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                   const Box& ticket) {
-  const auto& write = model.store().last_write();
+void draw_progress(Board& board, const Outcome& outcome, const Box& ticket) {
+  const auto& write = outcome.last_write;
   const bool is_saved = outcome.write == Progress::succeeded;
   const float em = board.em();
   const float room = board.bounds().width - ticket.right() - 1.3f * em;
   const bool has_room = board.fits(texts::acknowledged, room);
-  const int needed = write ? write->needed : model.quorum().w;
+  const int needed = write ? write->needed : outcome.quorum.w;
   Text state = outcome.write == Progress::waiting ? texts::waiting : Text{};
   Text count = has_room ? texts::count_acknowledged : texts::count_only;
   if (is_saved) {
     state = has_room ? texts::acknowledged : Text{};
-    count = needed == model.quorum().w ? texts::by_replicas : texts::with_earlier_w;
+    count = needed == outcome.quorum.w ? texts::by_replicas : texts::with_earlier_w;
   }
   const Anchor corner = right_of(ticket, 0.9f, Flush::start);
   const Box headline = outcome.has_write_failed() ? draw_stamp(board, corner, texts::failed)
@@ -81,7 +80,7 @@ void draw_progress(Board& board, const QuorumCalculator& model, const Outcome& o
   draw_note(board, below(headline, 0.1f, Flush::start),
             fill(count, {{"count", write ? write->answered.size() : 0},
                          {"needed", needed},
-                         {"n", model.quorum().n}}),
+                         {"n", outcome.quorum.n}}),
             Align::left, room);
   if (is_saved)
     draw_badge(board, Icon::check, {ticket.right(), ticket.bottom() - 0.8f * em}, 0.7f * em,
@@ -100,10 +99,9 @@ Mood mood_of_dev(const Outcome& outcome) {
 }
 
 // Dev and the price that he writes. Returns the bounds of his ticket.
-Box draw_office(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                const CafePlan& plan, float top) {
-  const auto& write = model.store().last_write();
-  const int next = model.store().latest() + 1;
+Box draw_office(Board& board, const Outcome& outcome, const CafePlan& plan, float top) {
+  const auto& write = outcome.last_write;
+  const int next = outcome.latest_version + 1;
   const std::string price = price_of(write ? write->version : next);
   const Box ticket = draw_paper(board, {.kind = Paper::Kind::ticket,
                                         .top = {board.bounds().center().x, top},
@@ -111,13 +109,13 @@ Box draw_office(Board& board, const QuorumCalculator& model, const Outcome& outc
                                         .title = texts::new_price,
                                         .value = price,
                                         .color = Color::write});
-  draw_progress(board, model, outcome, ticket);
+  draw_progress(board, outcome, ticket);
 
   const Text complaint = complaint_of_dev(outcome);
   const Chip send{fill(texts::write_price, {{"price", price_of(next)}}),
                   {{"simulate-write", {}}},
                   Color::write};
-  const bool can_send = complaint.empty() && !model.store().busy();
+  const bool can_send = complaint.empty() && !outcome.is_busy;
   const DrawnPerson dev = draw_person(
       board, {.who = Who::dev,
               .feet = {ticket.x - 0.43f * plan.dev_height, top + plan.dev_height},
@@ -155,9 +153,9 @@ Receipt receipt_for(const Sale* sale, const Outcome& outcome) {
 }
 
 // A customer and their receipt, which is blank until `sale` has happened.
-void draw_checkout(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                   const CafePlan& plan, const CheckoutPlan& checkout, float x, const Sale* sale) {
-  const std::size_t customer = (sale ? sale->customer : model.journal().customers) % 3;
+void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
+                   const CheckoutPlan& checkout, float x, const Sale* sale) {
+  const std::size_t customer = (sale ? sale->customer : outcome.journal.customers) % 3;
   const Receipt look = receipt_for(sale, outcome);
   const Box receipt = draw_paper(
       board, {.top = {x, plan.receipts_top},
@@ -167,10 +165,10 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const Outcome& o
               .color = look.color,
               .footer = checkout.footer_ems * board.em()});
   if (!look.stamp.empty()) draw_stamp(board, checkout.stamp(receipt), look.stamp);
-  if (!sale && !model.journal().picked.empty()) {
+  if (!sale && !outcome.journal.picked.empty()) {
     draw_tag(board, below(receipt, -0.6f),
              fill(texts::count_picked,
-                  {{"count", model.journal().picked.size()}, {"r", model.quorum().r}}),
+                  {{"count", outcome.journal.picked.size()}, {"r", outcome.quorum.r}}),
              Color::read);
   }
 
@@ -186,23 +184,22 @@ void draw_checkout(Board& board, const QuorumCalculator& model, const Outcome& o
 }
 
 // The receipts. Returns the x of the one that the next read is for, or the last read was.
-float draw_checkouts(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                     const CafePlan& plan, const CheckoutPlan& checkout) {
+float draw_checkouts(Board& board, const Outcome& outcome, const CafePlan& plan,
+                     const CheckoutPlan& checkout) {
   if (!board.shows(Part::two_receipts)) {
-    draw_checkout(board, model, outcome, plan, checkout, checkout.first_x,
+    draw_checkout(board, outcome, plan, checkout, checkout.first_x,
                   outcome.sale ? &*outcome.sale : nullptr);
     return checkout.first_x;
   }
   // The last two receipts stay until the next read begins.
-  const std::vector<Sale>& sales = model.journal().sales;
-  const bool is_reading =
-      !outcome.sale && (!model.journal().picked.empty() || model.store().last_read());
+  const std::vector<Sale>& sales = outcome.journal.sales;
+  const bool is_reading = !outcome.sale && (!outcome.journal.picked.empty() || outcome.last_read);
   const std::size_t current = sales.size() - (is_reading || sales.empty() ? 0 : 1);
   const std::size_t second = std::max<std::size_t>(current, 1);
   const auto sale = [&](std::size_t i) { return i < sales.size() ? &sales[i] : nullptr; };
-  draw_checkout(board, model, outcome, plan, checkout, checkout.first_x, sale(second - 1));
+  draw_checkout(board, outcome, plan, checkout, checkout.first_x, sale(second - 1));
   if (!sales.empty())
-    draw_checkout(board, model, outcome, plan, checkout, checkout.second_x, sale(second));
+    draw_checkout(board, outcome, plan, checkout, checkout.second_x, sale(second));
   return current == 0 ? checkout.first_x : checkout.second_x;
 }
 
@@ -212,13 +209,13 @@ void draw_rule(Board& board, const QuorumCalculator& model, const Outcome& outco
   Box area{0.4f * board.em(), plan.quorums_top, checkout.quorums_width,
            board.bounds().height - plan.quorums_top};
   const Box caption = cut_bottom(area, plan.caption_ems * board.em());
-  draw_quorums(board, model, outcome, area, board.shows(Part::bars));
+  draw_quorums(board, outcome, area, board.shows(Part::bars));
   if (!board.shows(Part::bars)) return;
 
-  const distributed::Quorum& quorum = model.quorum();
-  const auto& write = model.store().last_write();
+  const distributed::Quorum& quorum = outcome.quorum;
+  const auto& write = outcome.last_write;
   const bool is_unfinished = write && !write->succeeded;
-  const Color color = is_unfinished ? Color::write : verdict_color(model);
+  const Color color = is_unfinished ? Color::write : verdict_color(outcome);
   std::string words = fill(quorum.consistent() ? texts::least_overlap : texts::no_overlap,
                            {{"sum", quorum.w + quorum.r}});
   if (is_unfinished) words = texts::no_write_quorum.view();
@@ -237,10 +234,10 @@ void draw_cafe(Board& board, const QuorumCalculator& model, const Outcome& outco
   const CafePlan::Office& office = has_customers ? plan.above_customers : plan.alone;
   if (board.shows(Part::bars) || board.shows(Part::steppers))
     draw_rule(board, model, outcome, plan, checkout);
-  const Point reader = has_customers ? Point{draw_checkouts(board, model, outcome, plan, checkout),
-                                             plan.receipts_top - 2}
-                                     : Point{board.bounds().bottom_middle()};
-  const Box ticket = draw_office(board, model, outcome, plan, office.ticket_top);
+  const Point reader =
+      has_customers ? Point{draw_checkouts(board, outcome, plan, checkout), plan.receipts_top - 2}
+                    : Point{board.bounds().bottom_middle()};
+  const Box ticket = draw_office(board, outcome, plan, office.ticket_top);
   draw_replicas(board, model, outcome,
                 {.writer = ticket.bottom_middle(),
                  .reader = reader,

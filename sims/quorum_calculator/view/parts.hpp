@@ -18,11 +18,10 @@ void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Outc
 
 /// A row each for W, N and R. Their bars show the least that the two quorums can overlap. While
 /// replicas are down, the figure's show instead whether each quorum fits among the rest.
-void draw_quorums(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                  Box box, bool has_bars);
+void draw_quorums(cast::Board& board, const Outcome& outcome, Box box, bool has_bars);
 
-inline cast::Color verdict_color(const QuorumCalculator& model) {
-  return model.quorum().consistent() ? cast::Color::good : cast::Color::bad;
+inline cast::Color verdict_color(const Outcome& outcome) {
+  return outcome.quorum.consistent() ? cast::Color::good : cast::Color::bad;
 }
 
 /// While the figure invites a crash, it shows no other chips.

@@ -29,9 +29,9 @@ void draw_bar(Board& board, const Box& bar, Color color, std::string_view words,
 }
 
 // A quorum's bar over the replicas that are up, and an empty outline for each one that it lacks.
-void draw_needed(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                 const Box& row, int needed, Color color, Text name, Text short_name) {
-  const int n = model.quorum().n;
+void draw_needed(Board& board, const Outcome& outcome, const Box& row, int needed, Color color,
+                 Text name, Text short_name) {
+  const int n = outcome.quorum.n;
   const int found = std::min(needed, outcome.up);
   for (int i = n - needed; i < n - found; ++i) {
     board.dashed_box(cells_of(row, n, static_cast<float>(i), 1).inset_by(1),
@@ -43,11 +43,10 @@ void draw_needed(Board& board, const QuorumCalculator& model, const Outcome& out
   draw_bar(board, bar, color, fill(texts::count_only, {{"count", found}, {"needed", needed}}), {});
 }
 
-void draw_survivors(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                    const Box& row) {
-  for (int i = 0; i < model.quorum().n; ++i) {
+void draw_survivors(Board& board, const Outcome& outcome, const Box& row) {
+  for (int i = 0; i < outcome.quorum.n; ++i) {
     const bool is_down = i < outcome.down;
-    const Box cell = cells_of(row, model.quorum().n, static_cast<float>(i), 1);
+    const Box cell = cells_of(row, outcome.quorum.n, static_cast<float>(i), 1);
     draw_bar(board, cell, is_down ? Color::down : Color::idle, {}, {});
     if (is_down)
       draw_icon(board, Icon::cross, cell.center(), 0.7f * board.em(), board.hue(Color::down).ink);
@@ -56,9 +55,8 @@ void draw_survivors(Board& board, const QuorumCalculator& model, const Outcome& 
 
 }  // namespace
 
-void draw_quorums(Board& board, const QuorumCalculator& model, const Outcome& outcome, Box box,
-                  bool has_bars) {
-  const auto [n, w, r] = model.quorum();
+void draw_quorums(Board& board, const Outcome& outcome, Box box, bool has_bars) {
+  const auto [n, w, r] = outcome.quorum;
   const float em = board.em(), height = box.height / 3;
   const bool has_steppers = board.shows(Part::steppers) && board.canvas().offers("r");
   const auto start_row = [&](const char* id, const char* name, int value, Color color) {
@@ -74,9 +72,9 @@ void draw_quorums(Board& board, const QuorumCalculator& model, const Outcome& ou
   const Box reads = start_row("r", "R", r, Color::read);
   if (!has_bars) return;
   if (board.has_layout(Layout::calculator) && outcome.down > 0) {
-    draw_needed(board, model, outcome, writes, w, Color::write, texts::write_quorum, texts::write);
-    draw_survivors(board, model, outcome, replicas);
-    draw_needed(board, model, outcome, reads, r, Color::read, texts::read_quorum, texts::read);
+    draw_needed(board, outcome, writes, w, Color::write, texts::write_quorum, texts::write);
+    draw_survivors(board, outcome, replicas);
+    draw_needed(board, outcome, reads, r, Color::read, texts::read_quorum, texts::read);
     return;
   }
 

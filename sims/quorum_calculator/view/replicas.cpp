@@ -20,15 +20,15 @@ struct Replicas {
 
   const Store& store = model.store();
   std::vector<Store::Packet> packets = store.in_flight();
-  int count = store.size();
+  int count = outcome.quorum.n;
   float pitch = 0.94f * board.bounds().width / static_cast<float>(std::max(count, 5));
   bool has_halos = board.has_layout(Layout::calculator);
   float radius = std::min(shelf.radius, (has_halos ? 0.41f : 0.46f) * pitch);
   Seats seats = row(count, {shelf.writer.x, shelf.y}, pitch);
   float envelopes_y = shelf.y - radius - 1.6f * board.em();
   // A crash or a restart puts the requests before it in the past.
-  bool are_requests_past = board.has_layout(Layout::calculator) && !store.busy() &&
-                           model.journal().last_event == Event::crash_or_restart;
+  bool are_requests_past = board.has_layout(Layout::calculator) && !outcome.is_busy &&
+                           outcome.journal.last_event == Event::crash_or_restart;
 
   // The wires leave side by side, and the outer ones turn first, so that none cross.
   Route write_route(int node) const {
@@ -114,9 +114,9 @@ struct Replicas {
   }
 
   void draw_wires() const {
-    const bool is_unread_figure = board.has_layout(Layout::calculator) && !store.last_read();
+    const bool is_unread_figure = board.has_layout(Layout::calculator) && !outcome.last_read;
     const bool is_write_past =
-        are_requests_past || (board.has_layout(Layout::cafe) && store.last_read());
+        are_requests_past || (board.has_layout(Layout::cafe) && outcome.last_read);
     for (int node = 0; node < count; ++node) {
       const bool is_held_up = !replica(node).is_up || replica(node).is_awaiting_write;
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
@@ -151,7 +151,7 @@ struct Replicas {
   Health health_of(int node) const {
     if (!replica(node).is_up) return Health::down;
     if (board.has_layout(Layout::office)) return Health::up;
-    const auto& write = store.last_write();
+    const auto& write = outcome.last_write;
     const bool is_behind = write && write->succeeded && replica(node).version < write->version;
     return is_behind ? Health::behind : Health::up;
   }
@@ -208,14 +208,14 @@ struct Replicas {
          .why_inert = board.offers({"ask-1", {}}) ? texts::stays_delayed : Text{}});
     if (has_room(texts::delayed) &&
         (board.canvas().hides_chips || is_inviting(board) || !board.allows(deliver)) &&
-        store.last_write() && store.last_write()->succeeded)
+        outcome.last_write && outcome.last_write->succeeded)
       draw_note(board, right_of(envelope), texts::delayed);
   }
 
   // A delayed write travels to its replica, waits in front of it, and goes in once it is delivered.
   void draw_delayed_writes() const {
-    for (int node = 0; node < count && board.shows(Part::draft) && !store.last_write(); ++node)
-      draw_waiting_write(node, store.latest() + 1, {});
+    for (int node = 0; node < count && board.shows(Part::draft) && !outcome.last_write; ++node)
+      draw_waiting_write(node, outcome.latest_version + 1, {});
     for (const Store::Packet& packet : packets) {
       const auto progress = store.delayed_progress(packet);
       if (!progress) continue;
@@ -224,7 +224,7 @@ struct Replicas {
           *progress >= 0.5f || board.canvas().reduced_motion() || !model.moving();
       if (store.is_late(packet) && has_stopped) {
         if (store.waiting_for(node)->id != packet.id) continue;  // a duplicate waits behind it
-        draw_waiting_write(node, store.latest(), {"drop", phrase({"m", packet.id})});
+        draw_waiting_write(node, outcome.latest_version, {"drop", phrase({"m", packet.id})});
         continue;
       }
       const Point stop{seats[node].x, envelopes_y};
@@ -233,7 +233,7 @@ struct Replicas {
                            *progress < 0.5f
                                ? there.at(ease_in_out(2 * *progress))
                                : between(stop, seats[node], ease_in_out(2 * *progress - 1)),
-                           price_of(store.latest()), Color::write);
+                           price_of(outcome.latest_version), Color::write);
     }
   }
 
@@ -246,13 +246,13 @@ struct Replicas {
     if (is_delayed || node >= count) return std::nullopt;
     switch (static_cast<Store::Kind>(message.kind)) {
       case Store::Kind::write:
-        return Flight{write_route(node), price_of(store.latest())};
+        return Flight{write_route(node), price_of(outcome.latest_version)};
       case Store::Kind::acknowledgement:
         return Flight{write_route(node).reversed(), texts::acknowledgement, Color::good};
       case Store::Kind::read:
         return Flight{read_route(node).reversed(), "", Color::read};
       default:
-        return Flight{read_route(node), price_of(replica(node).version), Color::read};
+        return Flight{read_route(node), price_of(replica(node).answered_version), Color::read};
     }
   }
 

@@ -38,12 +38,12 @@ void draw_readout(Board& board, const Box& row, std::string_view words, Type typ
   board.text(inside(row, Side::left, 0), words, board.shrunk_to_fit(words, row.width, type));
 }
 
-void draw_sum(Board& board, const QuorumCalculator& model, const Box& row) {
-  const auto& [n, w, r] = model.quorum();
+void draw_sum(Board& board, const Outcome& outcome, const Box& row) {
+  const auto& [n, w, r] = outcome.quorum;
   draw_readout(board, row,
                phrase({fill(texts::sum_is, {{"sum", w + r}}),
-                       model.quorum().consistent() ? " > N" : " ≤ N"}),
-               {Size::figure, board.hue(verdict_color(model)).text});
+                       outcome.quorum.consistent() ? " > N" : " ≤ N"}),
+               {Size::figure, board.hue(verdict_color(outcome)).text});
 }
 
 // The two fault tolerances, the verdict and its condition.
@@ -61,7 +61,7 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
     draw_readout(board, cut_top(box, 0.235f * height), label_for(metric), type);
   }
   draw_readout(board, cut_top(box, 0.3f * height), label_for(find_metric(metrics, "consistent")),
-               {Size::heading, board.hue(verdict_color(model)).text});
+               {Size::heading, board.hue(verdict_color(outcome)).text});
   Text condition = texts::condition_can_miss;
   Text in_short = texts::remark_can_miss;
   Type note{.color = board.theme().text_soft, .is_bold = false};
@@ -70,14 +70,15 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
     in_short = texts::remark_next_write;
     // A reader who overlooked this would see the picture contradict the verdict.
     note = {.color = board.hue(Color::write).text};
-  } else if (model.quorum().consistent()) {
+  } else if (outcome.quorum.consistent()) {
     condition = texts::condition_acknowledged;
     in_short = texts::remark_acknowledged;
   }
   draw_readout(board, box, board.fitting({condition, in_short}, box.width, note), note);
 }
 
-std::string caption_of_bars(const distributed::Quorum& quorum, const Outcome& outcome) {
+std::string caption_of_bars(const Outcome& outcome) {
+  const distributed::Quorum& quorum = outcome.quorum;
   if (outcome.down > 0) return fill(texts::count_up, {{"up", outcome.up}, {"n", quorum.n}});
   if (!quorum.consistent()) return texts::worst_miss;
   return fill(texts::worst_overlap, {{"count", least_overlap(quorum)}});
@@ -90,20 +91,20 @@ void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outc
   cut_top(box, 0.3f * board.em());
   if (plan.has_lines_under_bars) {
     Box top = cut_top(box, 0.45f * box.height);
-    draw_quorums(board, model, outcome, cut_left(top, plan.bars_width), true);
+    draw_quorums(board, outcome, cut_left(top, plan.bars_width), true);
     cut_left(top, 0.7f * board.em());
-    draw_sum(board, model, cut_top(top, 0.42f * top.height));
+    draw_sum(board, outcome, cut_top(top, 0.42f * top.height));
     // A third line would cover the fault tolerances, and the bars make the same point.
-    const std::string caption = caption_of_bars(model.quorum(), outcome);
+    const std::string caption = caption_of_bars(outcome);
     if (board.measure(caption, {.width = top.width, .is_bold = false}).y < 3 * board.em())
       draw_note(board, inside(top, Side::left, 0), caption, Align::left, top.width);
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
-    draw_quorums(board, model, outcome, bars, true);
-    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_bars(model.quorum(), outcome));
+    draw_quorums(board, outcome, bars, true);
+    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_bars(outcome));
     cut_left(box, 1.3f * board.em());
-    draw_sum(board, model, cut_top(box, 0.26f * box.height));
+    draw_sum(board, outcome, cut_top(box, 0.26f * box.height));
   }
   draw_guarantees(board, model, outcome, box);
 }
@@ -118,11 +119,11 @@ void draw_result(Board& board, const Box& client, std::string_view result, Color
   draw_text(board, right_of(client), board.fitting({result, ""}, room), color);
 }
 
-std::string result_of_write(const QuorumCalculator& model, const Outcome& outcome) {
+std::string result_of_write(const Outcome& outcome) {
   if (outcome.has_write_failed()) return texts::failed;
   if (outcome.write != Progress::succeeded) return {};
-  const int needed = model.store().last_write()->needed;
-  if (needed == model.quorum().w) return texts::acknowledged;
+  const int needed = outcome.last_write->needed;
+  if (needed == outcome.quorum.w) return texts::acknowledged;
   return fill(texts::acknowledged_earlier, {{"needed", needed}});
 }
 
@@ -130,18 +131,16 @@ std::string with_price(Text client, int version) {
   return fill(texts::tells, {{"fact", client}, {"value", price_of(version)}});
 }
 
-Box draw_writer(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                const Box& area) {
-  const auto& write = model.store().last_write();
+Box draw_writer(Board& board, const Outcome& outcome, const Box& area) {
+  const auto& write = outcome.last_write;
   const bool has_failed = outcome.has_write_failed();
   const bool has_sent = write && outcome.write != Progress::rejected;
   const Box client =
       draw_client(board, inside(area, Side::above, 0.1f),
                   has_sent ? with_price(texts::writer, write->version) : texts::writer);
-  draw_result(board, client, result_of_write(model, outcome),
-              has_failed ? Color::bad : Color::write);
+  draw_result(board, client, result_of_write(outcome), has_failed ? Color::bad : Color::write);
   const Command deliver{"let-them-arrive", {}};
-  if (board.allows(deliver) && !model.store().busy() && !is_inviting(board)) {
+  if (board.allows(deliver) && !outcome.is_busy && !is_inviting(board)) {
     hang_chips(board, client,
                {{{texts::deliver, {deliver, texts::let_arrive}, Color::write}}, Side::left});
   } else if (has_failed && has_sent) {
@@ -154,16 +153,14 @@ Box draw_writer(Board& board, const QuorumCalculator& model, const Outcome& outc
   return client;
 }
 
-Box draw_reader(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                const Box& area) {
+Box draw_reader(Board& board, const Outcome& outcome, const Box& area) {
   const std::optional<Sale>& sale = outcome.sale;
   const Box client = draw_client(board, inside(area, Side::below, 0.5f),
                                  sale ? with_price(texts::reader, sale->version) : texts::reader);
   if (sale ? sale->is_stale : outcome.has_read_failed()) {
     draw_result(board, client, sale ? texts::stale_stamp : texts::failed, Color::bad);
   } else if (sale) {
-    draw_result(board, client,
-                fill(texts::consulted, {{"count", model.store().last_read()->needed}}),
+    draw_result(board, client, fill(texts::consulted, {{"count", outcome.last_read->needed}}),
                 Color::read);
   }
   return client;
@@ -175,8 +172,7 @@ void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome&
   Box area = board.bounds();
   draw_panel(board, model, outcome, plan,
              cut_bottom(area, board.stretch(plan.panel_height)).middle(area.width, 0.8f * em));
-  const Box writer = draw_writer(board, model, outcome, area),
-            reader = draw_reader(board, model, outcome, area);
+  const Box writer = draw_writer(board, outcome, area), reader = draw_reader(board, outcome, area);
   draw_replicas(board, model, outcome,
                 {.writer = writer.bottom_middle(),
                  .reader = reader.top_middle(),

@@ -250,7 +250,8 @@ TEST_CASE("A write goes to all nodes and waits for W, and then the model goes id
   CHECK(sim.moving());
   CHECK(sim.store().late() == 0);
   sim.advance(long_enough);
-  CHECK(sim.store().all_have_latest());
+  const Outcome outcome = sim.outcome();
+  for (const Replica& replica : outcome.replicas) CHECK(replica.version == outcome.latest_version);
   CHECK(count(sim, &ReplicaRole::wrote) == 3);
   CHECK_FALSE(enabled(sim, "let-them-arrive"));
 }
@@ -328,19 +329,19 @@ TEST_CASE("As many nodes may be down as the tolerances say, and one more is too 
   set(sim, 5, 4, 2);
   REQUIRE_FALSE(sim.controls().set("node-1-down", true));
   press(sim, "simulate-write");
-  CHECK_FALSE(sim.journal().rejection);
+  CHECK_FALSE(sim.outcome().journal.rejection);
   CHECK(sim.store().latest() == 2);
   REQUIRE_FALSE(sim.controls().set("node-2-down", true));
   press(sim, "simulate-write");
-  CHECK(sim.journal().rejection);
+  CHECK(sim.outcome().journal.rejection);
   CHECK(sim.store().latest() == 2);
   CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::write_refused));
   press(sim, "simulate-read");
-  CHECK_FALSE(sim.journal().rejection);
+  CHECK_FALSE(sim.outcome().journal.rejection);
   REQUIRE_FALSE(sim.controls().set("node-3-down", true));
   REQUIRE_FALSE(sim.controls().set("node-4-down", true));
   press(sim, "simulate-read");
-  CHECK(sim.journal().rejection);
+  CHECK(sim.outcome().journal.rejection);
   CHECK_FALSE(sim.moving());
 }
 

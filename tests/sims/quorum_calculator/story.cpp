@@ -106,7 +106,7 @@ TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum
   const auto session = play::open(calculator_sim(), "?story=0");
   play::moves(*session, "node-1-down=true node-2-down=true node-3-down=true simulate-write ...");
   const QuorumCalculator& shop = shop_in(session->model());
-  CHECK((shop.outcome().has_write_failed() && !shop.journal().rejection));
+  CHECK((shop.outcome().has_write_failed() && !shop.outcome().journal.rejection));
   CHECK(shop.store().version(4) == 2);
 }
 
@@ -140,7 +140,7 @@ TEST_CASE("A failed write stays on the live replicas, where every read finds it"
     CHECK(play::moves(session, "simulate-write ...") == texts::failed_now_read);
     CHECK(play::scene_shows(session, texts::failed));
     CHECK(play::moves(session, phrase({read, " ..."})) == texts::failed_result);
-    CHECK(shop_in(session.model()).journal().sales.back().version == 2);
+    CHECK(shop_in(session.model()).outcome().journal.sales.back().version == 2);
     CHECK(play::scene_shows(session, texts::not_rolled_back));
     CHECK_FALSE(play::scene_shows(session, texts::in_both));
   }
@@ -188,7 +188,8 @@ TEST_CASE("Time turns back only while the write is unacknowledged",
     CHECK(ending.attempt.count("stale-read") == 0);
     if (!ending.is_won()) return;
     CHECK_FALSE(shop.store().last_write()->over);
-    CHECK((shop.journal().sales[0].version == 2 && shop.journal().sales[1].version == 1));
+    CHECK((shop.outcome().journal.sales[0].version == 2 &&
+           shop.outcome().journal.sales[1].version == 1));
   });
 }
 

@@ -190,8 +190,9 @@ TEST_CASE("A stale read under an earlier W says so", "[quorum-calculator][hints]
   play::set(model, "r", "1");
   play::press(model, "simulate-write");
   play::set(model, "w", "5");
-  for (int i = 0;
-       i < 20 && (model.journal().sales.empty() || !model.journal().sales.back().is_stale); ++i) {
+  for (int i = 0; i < 20 && (model.outcome().journal.sales.empty() ||
+                             !model.outcome().journal.sales.back().is_stale);
+       ++i) {
     play::press_and_wait(model, "simulate-read", 5);
   }
   CHECK_THAT(play::narrated(model).status_line().news,
