@@ -91,8 +91,7 @@ std::string CoordinationService::describe_paused(NodeId paused) const {
               {{"worker", name(paused)}});
 }
 
-// It isn't inlined, so that the first frame can do without it.
-[[gnu::noinline]] std::string CoordinationService::describe_server_move(NodeId server) const {
+std::string CoordinationService::describe_server_move(NodeId server) const {
   if (!protocol_.has_majority())
     return fill(texts::up_of, {{"up", protocol_.servers_up()}, {"servers", servers_}});
   const bool awaits_election = !protocol_.servers().leader() && !moving();

@@ -115,8 +115,7 @@ StatusLine LeaderElection::cluster_status() const {
 }
 
 // What the learner's last move did.
-// It isn't inlined, so that the first frame can do without it.
-[[gnu::noinline]] std::string LeaderElection::answer() const {
+std::string LeaderElection::answer() const {
   if (const auto node = episode_.toggled_node)
     return with_node(protocol_.up(*node) ? texts::node_is_back : texts::node_crashed, *node);
   if (episode_.toggled_link != 0) return link_news(episode_.toggled_link);

@@ -11,7 +11,7 @@ using namespace cast;
 using Shown = ReplicationLag::Shown;
 
 // A cat, so that there is something to comment on.
-[[gnu::noinline]] void draw_photo(Board& board, const Box& box) {
+void draw_photo(Board& board, const Box& box) {
   constexpr ImU32 fur = rgb(0x66758a), cream = rgb(0xfffdf6), pink = rgb(0xe5a9a4);
   board.box(box, 7, {rgb(0xd5e6e4)});
   const Pen::Scope placed = board.place({box.center().x, box.bottom()}, box.height / 140);

@@ -208,7 +208,7 @@ struct CheckoutScene {
                                   Side::left}});
   }
 
-  [[gnu::noinline]] void draw_ledger() const {
+  void draw_ledger() const {
     draw_ground(board, ledger, 0.5f * em);
     const Box card{ledger.x, ledger.y, ledger.width, 2.6f * em};
     board.box(card, 0.5f * em, {board.theme().cloth});

@@ -168,8 +168,7 @@ Text TwoPhaseCommit::advice() const {
 }
 
 // What the learner's last move did. Empty if the outcome says it all.
-// It isn't inlined, so that the first frame can do without it.
-[[gnu::noinline]] std::string TwoPhaseCommit::answer() const {
+std::string TwoPhaseCommit::answer() const {
   const auto& marks = record_.marks();
   const auto move =
       std::find_if(marks.rbegin(), marks.rend(), [](const Mark& each) { return each.command; });
