@@ -53,7 +53,7 @@ TEST_CASE("Settings holds only settings, and each declares its effect", "[all-si
 
 TEST_CASE("A setting that is changed during a run has its declared effect", "[all-sims]") {
   for (const Sim* sim : tested_sims()) {
-    if (sim->is_specified || sim->make_editor) continue;
+    if (sim->make_editor) continue;
     const auto declared = sim->make_model(1);
     for (const Control& control : declared->controls().all()) {
       const auto effect = sim->effect_of(control);
@@ -79,7 +79,8 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
         CHECK_FALSE(session->has_run_to_clear());
       } else if (*effect != Effect::replays_moves) {
         CHECK(session->timeline().position().applied == commands + 1);
-        CHECK(session->model().record().last_hidden_message() == hidden);
+        if (*effect != Effect::resets_scene)
+          CHECK(session->model().record().last_hidden_message() == hidden);
       }
     }
   }
