@@ -1,24 +1,49 @@
+// Gossip Protocol Spread: how many rounds does it take for every node to hear that one has crashed?
+
+#include "gossip_protocol_spread/experiments.hpp"
+#include "gossip_protocol_spread/narrator/narrator.hpp"
+#include "gossip_protocol_spread/released.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/story.hpp"
-#include "gossip_protocol_spread/view.hpp"
-#include "gossip_protocol_spread/view_experiments.hpp"
+#include "gossip_protocol_spread/view/view.hpp"
 
 namespace microsims {
 namespace {
 
-namespace texts = gossip_protocol_spread_texts;
-namespace figures = gossip_figures;
+using namespace gossip_sim;
 
-constexpr Question questions[] = {
-    {"costs", texts::ask_costs, "compare-styles", draw_with_model<figures::draw_styles>, 220},
-    {"scaling", texts::ask_scaling, "", draw_with_model<figures::draw_scaling>, 220},
-    {"phi-normal", texts::ask_normal, "threshold", draw_with_model<figures::draw_normal_phi>, 220},
-    {"rounds", texts::ask_rounds, "run-many", draw_with_model<figures::draw_distribution>, 220,
-     false},
-    {"phi-exponential", texts::ask_exponential, "", draw_with_model<figures::draw_exponential_phi>,
-     220, false},
-    {"rumors", texts::ask_rumors, "", draw_with_model<figures::draw_rumors>, 220, false},
-    {"anti-entropy", texts::ask_repair, "", draw_with_model<figures::draw_repair>, 220, false}};
+constexpr Question questions[] = {{.id = "costs",
+                                   .words = texts::ask_costs,
+                                   .answer = draw_with_model<draw_styles>,
+                                   .chart_height = 220},
+                                  {.id = "scaling",
+                                   .words = texts::ask_scaling,
+                                   .answer = draw_with_model<draw_scaling>,
+                                   .chart_height = 220},
+                                  {.id = "phi-normal",
+                                   .words = texts::ask_normal,
+                                   .answer = draw_with_model<draw_normal_phi>,
+                                   .chart_height = 220},
+                                  {.id = "rounds",
+                                   .words = texts::ask_rounds,
+                                   .answer = draw_with_model<draw_distribution>,
+                                   .chart_height = 220,
+                                   .is_listed = false},
+                                  {.id = "phi-exponential",
+                                   .words = texts::ask_exponential,
+                                   .answer = draw_with_model<draw_exponential_phi>,
+                                   .chart_height = 220,
+                                   .is_listed = false},
+                                  {.id = "rumors",
+                                   .words = texts::ask_rumors,
+                                   .answer = draw_with_model<draw_rumors>,
+                                   .chart_height = 220,
+                                   .is_listed = false},
+                                  {.id = "anti-entropy",
+                                   .words = texts::ask_repair,
+                                   .answer = draw_with_model<draw_repair>,
+                                   .chart_height = 220,
+                                   .is_listed = false}};
 
 constexpr Named moments[] = {{"noticed", texts::moment_noticed},
                              {"all", texts::moment_converged},
@@ -32,19 +57,17 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .title = texts::title,
      .texts = texts::all_texts,
      .step = 0.25,
-     .first = "start,fanout,reset,down-node,trace",
-     .first_screen_override = "fanout,start,next-round,reset",
-     .moved_from_experiments = "exchange,nodes,loss",
-     .settings = {.apply_from_now_on = "fanout,auto,loss", .reset_scene = "exchange,nodes,rumor"},
-     .unlisted = "diagram",
+     .narrator = narrator,
+     .released = released,
+     .has_messages_tab = false,
      .questions = questions,
-     .tasks = gossip_protocol_spread_story,
+     .tasks = story,
      .moments = moments,
      .defaults = "next-round-pauses=true&start-restarts=true",
      // With seed 1, fanouts of 1 and 2 both happen to converge in round 5.
      .default_seed = 183,
      .has_board = true,
-     .shows = show(gossip_scene::Layout::simulation, gossip_scene::Part::details),
+     .shows = show(Layout::simulation, Part::details),
      .is_specified = true});
 
 }  // namespace microsims

@@ -5,7 +5,7 @@
 
 #include "stage/model/staging.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 
 enum class Layout {
   simulation,  ///< the specified sim: the cluster, the counter and the chart
@@ -31,4 +31,8 @@ enum class Part {
 constexpr std::uint32_t guarded_node = 5;  // Node 6
 constexpr std::uint32_t message_budget = 2100;
 
-}  // namespace microsims::gossip_scene
+constexpr bool is_over_budget(std::uint64_t messages) {
+  return messages > message_budget;
+}
+
+}  // namespace microsims::gossip_sim

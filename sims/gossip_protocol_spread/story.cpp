@@ -3,107 +3,99 @@
 
 #include "gossip_protocol_spread/story.hpp"
 
-#include "gossip_protocol_spread/model.hpp"
+#include "gossip_protocol_spread/model/model.hpp"
+#include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "stage/model/words.hpp"
 
-namespace microsims {
+namespace microsims::gossip_sim {
 namespace {
 
-namespace texts = gossip_protocol_spread_texts;
 using namespace tasks;
-using Fate = GossipProtocolSpread::Fate;
-using gossip_scene::guarded_node, gossip_scene::message_budget, gossip_scene::Layout,
-    gossip_scene::Part;
-
-std::string name_of(std::uint32_t node) {
-  return node_name(static_cast<int>(node));
-}
 
 // The round in which the run converged, once that round's last message has landed.
-std::uint32_t rounds_taken(const GossipProtocolSpread& cluster) {
-  return cluster.is_between_rounds() ? cluster.converged_in().value_or(0) : 0;
-}
-
-std::uint32_t rounds_with(std::uint32_t fanout, const GossipProtocolSpread& cluster) {
-  const auto& history = cluster.run_with_fanout(fanout);
-  return history.empty() ? 0 : GossipProtocolSpread::rounds_until(cluster.spread().live(), history);
+std::uint32_t rounds_taken(const Outcome& outcome) {
+  return outcome.is_between_rounds() ? outcome.converged_in().value_or(0) : 0;
 }
 
 // Keeps the three nodes that the learner picked in the first step.
-std::string same_first_round(const GossipProtocolSpread& cluster) {
-  const auto& contacts = cluster.spread().contacts();
-  if (cluster.nodes().size() != 12 || cluster.down_number() != 4 || cluster.spread().round() != 1 ||
-      contacts.size() != 2) {
+std::string same_first_round(const Outcome& outcome) {
+  const auto& contacts = outcome.spread.contacts();
+  if (outcome.nodes.size() != 12 || outcome.settings.down_number != 4 ||
+      outcome.spread.round() != 1 || contacts.size() != 2) {
     return {};
   }
-  return phrase({"pick-", cluster.first() + 1, " ... pick-", contacts[0].to + 1, " pick-",
+  return phrase({"pick-", outcome.source + 1, " ... pick-", contacts[0].to + 1, " pick-",
                  contacts[1].to + 1, " ..."});
 }
 
-Status picks_left(Text sentence, const GossipProtocolSpread& cluster) {
-  return note(sentence, {{"first", name_of(cluster.first())},
-                         {"count", cluster.options().fanout - cluster.picks().size()}});
+Status picks_left(Text sentence, const Outcome& outcome) {
+  return note(sentence, {{"first", name_of(outcome.source)},
+                         {"count", outcome.settings.fanout - outcome.picks.size()}});
 }
 
-Status detect_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
-  if (!cluster.started()) return {};
-  const std::string first = name_of(cluster.first());
+Status detect_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  if (!outcome.has_started) return {};
+  const std::string first = name_of(outcome.source);
   // Start Gossip and Next Round play the whole run, so the step follows it to the end.
   if (attempt.count("start,next-round") > 0) {
-    if (!rounds_taken(cluster)) return {Status::Kind::note, texts::tell, cluster.status()};
+    if (!rounds_taken(outcome))
+      return {Status::Kind::note, texts::tell, narrator().status_line(model).news};
     return won(
         texts::detect_result_all,
-        {{"first", first}, {"live", cluster.spread().live()}, {"rounds", rounds_taken(cluster)}});
+        {{"first", first}, {"live", outcome.spread.live()}, {"rounds", rounds_taken(outcome)}});
   }
-  if (cluster.spread().round() == 0) return picks_left(texts::detect_picking, cluster);
-  if (!cluster.is_between_rounds()) return {};
-  return won(texts::detect_result,
-             {{"first", first}, {"count", cluster.spread().history()[1] - 1}});
+  if (outcome.spread.round() == 0) return picks_left(texts::detect_picking, outcome);
+  if (!outcome.is_between_rounds()) return {};
+  return won(texts::detect_result, {{"first", first}, {"count", outcome.spread.history()[1] - 1}});
 }
 
-Status converge_goal(const Attempt&, const GossipProtocolSpread& cluster) {
-  if (const std::uint32_t rounds = rounds_taken(cluster)) {
-    const auto [all, wasted] = cluster.shown_calls();
+Status converge_goal(const Attempt&, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  if (const std::uint32_t rounds = rounds_taken(outcome)) {
+    const auto [all, wasted] = outcome.shown_calls();
     return won(texts::converge_result, {{"messages", all}, {"wasted", wasted}, {"rounds", rounds}});
   }
-  if (cluster.ticking() || cluster.converged_in()) return {};
-  if (!cluster.picks().empty()) return picks_left(texts::converge_picking, cluster);
-  if (cluster.spread().round() < 2) return {};
-  return note(texts::converge_left,
-              {{"count", cluster.spread().live() - cluster.shown_informed()}});
+  if (outcome.is_ticking() || outcome.converged_in()) return {};
+  if (!outcome.picks.empty()) return picks_left(texts::converge_picking, outcome);
+  if (outcome.spread.round() < 2) return {};
+  return note(texts::converge_left, {{"count", outcome.spread.live() - outcome.shown_informed()}});
 }
 
-Status scale_goal(const Attempt&, const GossipProtocolSpread& cluster) {
-  if (!rounds_taken(cluster)) return {};
+Status scale_goal(const Attempt&, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  if (!rounds_taken(outcome)) return {};
   return won(texts::scale_result,
-             {{"live", cluster.spread().live()}, {"rounds", rounds_taken(cluster)}});
+             {{"live", outcome.spread.live()}, {"rounds", rounds_taken(outcome)}});
 }
 
-Status fanout_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
-  if (!rounds_taken(cluster) || attempt.count("start") == 0) return {};
+Status fanout_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  if (!rounds_taken(outcome) || attempt.count("start") == 0) return {};
   for (const std::uint32_t fanout : {1U, 2U, 4U}) {
-    if (rounds_with(fanout, cluster)) continue;
-    if (!cluster.run_fanout()) return miss(texts::fanout_changed);
+    if (outcome.results.rounds_with(fanout)) continue;
+    if (!outcome.run_fanout) return miss(texts::fanout_changed);
     return note(
         texts::fanout_next,
-        {{"fanout", cluster.run_fanout()}, {"rounds", rounds_taken(cluster)}, {"next", fanout}});
+        {{"fanout", outcome.run_fanout}, {"rounds", rounds_taken(outcome)}, {"next", fanout}});
   }
-  return won(texts::fanout_result, {{"one", rounds_with(1, cluster)},
-                                    {"two", rounds_with(2, cluster)},
-                                    {"four", rounds_with(4, cluster)}});
+  return won(texts::fanout_result, {{"one", outcome.results.rounds_with(1)},
+                                    {"two", outcome.results.rounds_with(2)},
+                                    {"four", outcome.results.rounds_with(4)}});
 }
 
-Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
+Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
   const int drops = attempt.count("drop");
-  if (const std::uint32_t rounds = rounds_taken(cluster)) {
+  if (const std::uint32_t rounds = rounds_taken(outcome)) {
     if (drops == 0) return lost(texts::stop_no_drops);
     return won(texts::stop_result, {{"drops", drops}, {"rounds", rounds}});
   }
-  if (cluster.drops_left() == 0) return note(texts::stop_out_of_drops);
-  if (!cluster.is_waiting() || attempt.marks.empty()) return {};
-  if (cluster.held_count() == 0) return note(texts::stop_none_held);
-  const auto transfers = cluster.transfers();
+  if (outcome.drops_left() == 0) return note(texts::stop_out_of_drops);
+  if (!outcome.is_waiting() || attempt.marks.empty()) return {};
+  if (outcome.held_count() == 0) return note(texts::stop_none_held);
+  const auto transfers = outcome.transfers();
   for (const auto& dropped : transfers) {
     for (const auto& other : transfers) {
       if (dropped.fate == Fate::lost && other.fate == Fate::held && other.to == dropped.to)
@@ -111,28 +103,31 @@ Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
     }
   }
   if (attempt.marks.back().id == "round")
-    return note(texts::stop_again, {{"round", cluster.spread().round()}});
-  return note(texts::stop_waiting, {{"count", cluster.held_count()}});
+    return note(texts::stop_again, {{"round", outcome.spread.round()}});
+  return note(texts::stop_waiting, {{"count", outcome.held_count()}});
 }
 
-Status loss_goal(const Attempt&, const GossipProtocolSpread& cluster) {
-  const std::uint32_t live = cluster.spread().live();
-  if (cluster.broadcast_reach() && !rounds_taken(cluster))
-    return note(texts::loss_broadcast, {{"missed", live - cluster.broadcast()->informed}});
-  if (!rounds_taken(cluster)) return {};
-  if (!cluster.broadcast()) return lost(texts::loss_no_broadcast);
-  return won(texts::loss_result, {{"live", live},
-                                  {"missed", live - cluster.broadcast()->informed},
-                                  {"times", (cluster.shown_calls().all + live / 2) / (live - 1)}});
+Status loss_goal(const Attempt&, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  const std::uint32_t live = outcome.spread.live();
+  const auto broadcast = outcome.broadcast_reach();
+  if (broadcast && !rounds_taken(outcome))
+    return note(texts::loss_broadcast, {{"missed", *broadcast->missed}});
+  if (!rounds_taken(outcome)) return {};
+  if (!broadcast) return lost(texts::loss_no_broadcast);
+  return won(texts::loss_result,
+             {{"live", live},
+              {"missed", *broadcast->missed},
+              {"times", (outcome.shown_calls().all + live / 2) / broadcast->messages}});
 }
 
 // How many nodes a flood from `first` reaches without one of the links.
-int reach_without(const GossipProtocolSpread::Link& cut, std::uint32_t first) {
-  bool knows[GossipProtocolSpread::specified_nodes] = {};
+int reach_without(const Link& cut, std::uint32_t first) {
+  bool knows[specified_nodes] = {};
   knows[first] = true;
   int count = 1;
-  for (std::uint32_t round = 0; round < GossipProtocolSpread::specified_nodes; ++round) {
-    for (const GossipProtocolSpread::Link& link : GossipProtocolSpread::links) {
+  for (std::uint32_t round = 0; round < specified_nodes; ++round) {
+    for (const Link& link : links) {
       if (&link == &cut || !knows[link.from] || knows[link.to]) continue;
       knows[link.to] = true;
       ++count;
@@ -141,36 +136,34 @@ int reach_without(const GossipProtocolSpread::Link& cut, std::uint32_t first) {
   return count;
 }
 
-std::string cut_worst_link(const GossipProtocolSpread& cluster) {
-  const GossipProtocolSpread::Link* worst = GossipProtocolSpread::links;
-  for (const GossipProtocolSpread::Link& link : GossipProtocolSpread::links) {
-    if (reach_without(link, cluster.first()) < reach_without(*worst, cluster.first()))
-      worst = &link;
+std::string cut_worst_link(const Outcome& outcome) {
+  const Link* worst = links;
+  for (const Link& link : links) {
+    if (reach_without(link, outcome.source) < reach_without(*worst, outcome.source)) worst = &link;
   }
-  return GossipProtocolSpread::cut_id(*worst) + "=true +900 start ...";
+  return cut_id(*worst) + "=true +900 start ...";
 }
 
-Status source_goal(const Attempt&, const GossipProtocolSpread& cluster) {
-  if (!cluster.has_flood_ended()) return {};
-  const std::uint32_t missed = cluster.spread().live() - cluster.spread().informed();
+Status source_goal(const Attempt&, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  if (!outcome.has_flood_ended()) return {};
+  const std::uint32_t missed = outcome.uninformed();
   if (missed > 0) return lost(texts::source_missed, {{"count", missed}});
-  return won(texts::source_result, {{"first", name_of(cluster.first())}});
+  return won(texts::source_result, {{"first", name_of(outcome.source)}});
 }
 
-Status secret_goal(const Attempt&, const GossipProtocolSpread& cluster) {
-  if (!cluster.has_flood_ended()) {
-    const bool is_ready = cluster.cuts_left() == 0 && cluster.spread().round() == 1;
+Status secret_goal(const Attempt&, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  if (!outcome.has_flood_ended()) {
+    const bool is_ready = outcome.cuts_left() == 0 && outcome.spread.round() == 1;
     return is_ready ? note(texts::secret_ready) : Status{};
   }
-  if (cluster.shown(guarded_node) == GossipProtocolSpread::Status::unknown) {
-    return won(texts::secret_result,
-               {{"count", cluster.spread().live() - cluster.spread().informed()}});
+  if (!outcome.knows(guarded_node)) {
+    return won(texts::secret_result, {{"count", outcome.uninformed()}});
   }
-  std::string route = phrase({guarded_node + 1});
-  for (std::uint32_t node = guarded_node; node != cluster.first();) {
-    node = cluster.nodes()[node].heard_from;
-    route = phrase({node + 1, " → ", route});
-  }
+  std::string route;
+  for (const std::uint32_t node : outcome.path_to(guarded_node))
+    append(route, {route.empty() ? "" : " → ", node + 1});
   return lost(texts::secret_leaked, {{"route", route}});
 }
 
@@ -191,20 +184,21 @@ Status over_budget(const Attempt& attempt, const GossipRun& run) {
   return status;
 }
 
-Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) {
-  const GossipRun& run = cluster.spread();
+Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
+  const Outcome& outcome = model.outcome();
+  const GossipRun& run = outcome.spread;
   if (run.round() == 0) return {};
   const std::size_t cost = run.contacts().size();
-  const std::uint32_t before = run.history()[run.round() - 1], gain = run.informed() - before;
-  if (!cluster.is_between_rounds())
+  const std::uint32_t gain = outcome.newly_informed();
+  if (!outcome.is_between_rounds())
     return note(texts::budget_sending, {{"round", run.round()}, {"cost", cost}});
-  if (run.exchanges() > message_budget) return over_budget(attempt, run);
-  if (rounds_taken(cluster)) return won(texts::budget_result);
+  if (is_over_budget(run.exchanges())) return over_budget(attempt, run);
+  if (rounds_taken(outcome)) return won(texts::budget_result);
   // Each remaining node needs a message of its own, and no round costs less than the cheaper style.
-  const std::uint32_t missing = run.live() - run.informed();
+  const std::uint32_t missing = outcome.uninformed();
   const std::uint64_t left = message_budget - run.exchanges();
   const std::uint32_t least =
-      std::max(missing, cluster.options().fanout * std::min(run.informed(), missing));
+      std::max(missing, outcome.settings.fanout * std::min(run.informed(), missing));
   if (least > left)
     return doomed(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", least}});
   return note(texts::budget_round, {{"round", run.round()}, {"cost", cost}, {"gain", gain}});
@@ -212,9 +206,9 @@ Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& cluster) 
 
 }  // namespace
 
-const tasks::Story& gossip_protocol_spread_story() {
+const tasks::Story& story() {
   // Saved links to a task must match its settings, and they are older than `start-restarts`.
-  static const tasks::Story story{
+  static const tasks::Story gossip_story{
       .steps = {{.texts = texts::tasks::detect(),
                  .controls = "pick-*",
                  .shows = show(Layout::close_up, Part::picks, Part::ping),
@@ -224,7 +218,9 @@ const tasks::Story& gossip_protocol_spread_story() {
                  .settings = "stop-at-convergence=true&start-restarts=false",
                  .start = "pick-6 ... pick-3 pick-9 ...",
                  .carry =
-                     [](const GossipProtocolSpread& cluster) { return same_first_round(cluster); },
+                     [](const GossipProtocolSpread& model) {
+                       return same_first_round(model.outcome());
+                     },
                  .controls = "pick-*,tell-last,start",
                  .shows = show(Layout::close_up, Part::picks, Part::tally),
                  .correct = 3,
@@ -272,7 +268,8 @@ const tasks::Story& gossip_protocol_spread_story() {
             .shows = show(Layout::close_up, Part::source, Part::detours),
             .goal = goal<source_goal>,
             .solution = "pick-12 ...",
-            .attack = [](const GossipProtocolSpread& cluster) { return cut_worst_link(cluster); },
+            .attack =
+                [](const GossipProtocolSpread& model) { return cut_worst_link(model.outcome()); },
             .depth = 1},
            {.texts = texts::tasks::secret(),
             .settings = "rumor=true&start-restarts=false",
@@ -297,14 +294,14 @@ const tasks::Story& gossip_protocol_spread_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
-          [](Text sentence, const GossipProtocolSpread& cluster) {
-            return fill(sentence, {{"fanout", cluster.options().fanout},
-                                   {"down", cluster.down_number()},
+          [](Text sentence, const GossipProtocolSpread& model) {
+            return fill(sentence, {{"fanout", model.settings().fanout},
+                                   {"down", model.settings().down_number},
                                    {"budget", message_budget}});
           },
       .unrelated_controls = "run-many,compare-styles,threshold,topic",
       .drawn_controls = "fanout,start"};
-  return story;
+  return gossip_story;
 }
 
-}  // namespace microsims
+}  // namespace microsims::gossip_sim

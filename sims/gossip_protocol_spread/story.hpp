@@ -2,8 +2,8 @@
 
 #include "stage/model/task.hpp"
 
-namespace microsims {
+namespace microsims::gossip_sim {
 
-const tasks::Story& gossip_protocol_spread_story();
+const tasks::Story& story();
 
-}  // namespace microsims
+}  // namespace microsims::gossip_sim

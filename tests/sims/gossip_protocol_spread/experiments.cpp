@@ -35,12 +35,13 @@ TEST_CASE("The trials' mean matches the exact distribution", "[gossip-protocol-s
   press(sim, "run-many");
   CHECK(sim.moving());
   sim.advance(0.5);
-  CHECK(sim.runs() == 125);
+  CHECK(sim.measurements().runs() == 125);
   sim.advance(10);
-  REQUIRE(sim.runs() == 500);
+  REQUIRE(sim.measurements().runs() == 500);
   CHECK_FALSE(sim.moving());
   for (const Exchange exchange : {Exchange::push, Exchange::pull, Exchange::push_pull}) {
-    const SpreadTrials::Tally tally = sim.trials().tally(exchange, sim.runs());
+    const SpreadTrials::Tally tally =
+        sim.measurements().trials().tally(exchange, sim.measurements().runs());
     std::uint32_t runs = 0;
     for (const std::uint32_t some : tally.rounds) runs += some;
     CHECK(runs == 500);
@@ -63,9 +64,9 @@ TEST_CASE("Changing a setting discards the trials", "[gossip-protocol-spread]") 
   Gossip sim{1};
   for (const auto& [id, value] : {std::pair{"fanout", "3"}, {"loss", "10"}, {"nodes", "20"}}) {
     press_and_wait(sim, "run-many", 5);
-    CHECK(sim.runs() > 0);
+    CHECK(sim.measurements().runs() > 0);
     set(sim, id, value);
-    CHECK(sim.runs() == 0);
+    CHECK(sim.measurements().runs() == 0);
     CHECK_FALSE(sim.moving());
   }
 }
@@ -74,13 +75,13 @@ TEST_CASE("Trials finish at the same times however the run is divided into steps
           "[gossip-protocol-spread]") {
   Gossip fine{1}, coarse{1};
   for (Gossip* sim : {&fine, &coarse}) press(*sim, "run-many");
-  CHECK(fine.runs() == 0);
+  CHECK(fine.measurements().runs() == 0);
   for (int i = 0; i < 700; ++i) fine.advance(0.001);
   coarse.advance(0.7);
-  CHECK(coarse.runs() == 175);
+  CHECK(coarse.measurements().runs() == 175);
   CHECK(play::state(fine) == play::state(coarse));
   coarse.advance(100);
-  CHECK(coarse.runs() == coarse.trials().wanted());
+  CHECK(coarse.measurements().runs() == coarse.measurements().trials().wanted());
   CHECK_FALSE(coarse.moving());
 }
 

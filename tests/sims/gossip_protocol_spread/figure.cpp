@@ -38,13 +38,13 @@ struct PencilTally {
     messages_to_converge = 0;
   }
 
-  void add_round(const std::vector<GossipRun::Contact>& contacts) {
+  void add_round(const std::vector<gossip_sim::GossipRun::Contact>& contacts) {
     const std::set<std::uint32_t> before = informed;
     ++round;
     senders = count();
     messages = senders * fanout;
     REQUIRE(std::ssize(contacts) == messages);
-    for (const GossipRun::Contact& contact : contacts) {
+    for (const gossip_sim::GossipRun::Contact& contact : contacts) {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
     }
     if (final_round > 0) return;
@@ -78,16 +78,16 @@ class GossipReader {
     const bool restarts = command.id == "start" && tally_.final_round > 0;
     if (restarts || is_listed(command.id, "nodes,down-node,clear-run")) tally_.clear();
     if (is_listed(command.id, "start,next-round") && tally_.informed.empty()) {
-      tally_.informed = {model().first()};
+      tally_.informed = {model().outcome().source};
     } else if (command.id == "next-round") {
-      tally_.add_round(model().spread().contacts());
+      tally_.add_round(model().outcome().spread.contacts());
     }
     last_seen_ = model().copy();
   }
 
   // A wait can span several automatic rounds, so this watches them on a copy.
   void catch_up() {
-    const GossipRun& run = dynamic_cast<const Gossip&>(*last_seen_).spread();
+    const gossip_sim::GossipRun& run = dynamic_cast<const Gossip&>(*last_seen_).outcome().spread;
     while (last_seen_->now() < model().now()) {
       const std::uint32_t before = run.round();
       last_seen_->wait(std::min<Milliseconds>(100ms, model().now() - last_seen_->now()));
@@ -109,8 +109,8 @@ class GossipReader {
   }
 
   void check_counter() {
-    const bool has_landed = model().is_between_rounds();
-    if (!has_landed && !model().small()) return;
+    const bool has_landed = model().outcome().is_between_rounds();
+    if (!has_landed && !model().settings().is_small()) return;
     const std::vector<std::string> labels = figure_.labels();
     const int unaware = static_cast<int>(std::count(labels.begin(), labels.end(), "?"));
     const int counted = has_landed ? tally_.count() : tally_.live - unaware;
@@ -122,7 +122,7 @@ class GossipReader {
           fill(texts::counter,
                {{"round", tally_.round}, {"informed", counted}, {"live", tally_.live}})));
     }
-    if (!has_landed || !model().small()) return;
+    if (!has_landed || !model().settings().is_small()) return;
     std::set<std::uint32_t> colored = nodes_in(cast::Color::good);
     if (tally_.round > 0) CHECK(std::ssize(colored) == tally_.senders);
     colored.merge(nodes_in(cast::Color::write));

@@ -1,4 +1,4 @@
-#include "gossip_protocol_spread/model.hpp"
+#include "gossip_protocol_spread/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -23,13 +23,15 @@ constexpr double long_enough = 600;
 
 std::uint32_t count(const Gossip& sim, Status status) {
   std::uint32_t found = 0;
-  for (std::uint32_t i = 0; i < sim.nodes().size(); ++i) found += sim.spread().status(i) == status;
+  for (std::uint32_t i = 0; i < sim.outcome().nodes.size(); ++i)
+    found += sim.outcome().spread.status(i) == status;
   return found;
 }
 
 std::uint32_t count_shown(const Gossip& sim, Status status) {
   std::uint32_t found = 0;
-  for (std::uint32_t i = 0; i < sim.nodes().size(); ++i) found += sim.shown(i) == status;
+  for (std::uint32_t i = 0; i < sim.outcome().nodes.size(); ++i)
+    found += sim.outcome().shown(i) == status;
   return found;
 }
 
@@ -37,16 +39,16 @@ std::uint32_t count_shown(const Gossip& sim, Status status) {
 
 TEST_CASE("There are 12 nodes, and Node 4 is down", "[gossip-protocol-spread]") {
   Gossip sim{1};
-  CHECK(sim.nodes().size() == 12);
+  CHECK(sim.outcome().nodes.size() == 12);
   CHECK(count(sim, Status::down) == 1);
-  CHECK(sim.spread().status(3) == Status::down);
+  CHECK(sim.outcome().spread.status(3) == Status::down);
   CHECK_THAT(state(sim), ContainsSubstring(R"({"id":"node-4","status":"down"})"));
 }
 
 TEST_CASE("At first, no node knows that Node 4 is down", "[gossip-protocol-spread]") {
   Gossip sim{1};
   CHECK(count(sim, Status::unknown) == 11);
-  CHECK(sim.spread().informed() == 0);
+  CHECK(sim.outcome().spread.informed() == 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(
       state(sim),
@@ -61,10 +63,10 @@ TEST_CASE("Start Gossip lets one random live node notice: round 0, informed 1 of
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
     Gossip sim{seed};
     press(sim, "start");
-    CHECK(sim.spread().round() == 0);
-    CHECK(sim.spread().informed() == 1);
-    CHECK(sim.spread().status(sim.first()) == Status::fresh);
-    first.insert(sim.first());
+    CHECK(sim.outcome().spread.round() == 0);
+    CHECK(sim.outcome().spread.informed() == 1);
+    CHECK(sim.outcome().spread.status(sim.outcome().source) == Status::fresh);
+    first.insert(sim.outcome().source);
   }
   CHECK(first.size() == 11);
   CHECK_FALSE(first.contains(3));
@@ -89,7 +91,7 @@ TEST_CASE("Next Round can be pressed until the run is over", "[gossip-protocol-s
   CHECK(enabled(sim, "next-round"));
   start_by_hand(sim);
   CHECK_FALSE(enabled(sim, "start"));
-  while (sim.running()) press(sim, "next-round");
+  while (sim.outcome().is_running()) press(sim, "next-round");
   CHECK(enabled(sim, "start"));
   CHECK_FALSE(enabled(sim, "next-round"));
 }
@@ -98,27 +100,27 @@ TEST_CASE("Next Round starts a round immediately", "[gossip-protocol-spread]") {
   Gossip sim{1};
   start_by_hand(sim);
   sim.advance(long_enough);
-  CHECK(sim.spread().round() == 0);
-  for (std::uint32_t round = 1; sim.running(); ++round) {
+  CHECK(sim.outcome().spread.round() == 0);
+  for (std::uint32_t round = 1; sim.outcome().is_running(); ++round) {
     press(sim, "next-round");
-    CHECK(sim.spread().round() == round);
+    CHECK(sim.outcome().spread.round() == round);
   }
 }
 
 TEST_CASE("A round starts automatically every 1.5 seconds", "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "start", 1.49);
-  CHECK(sim.spread().round() == 0);
+  CHECK(sim.outcome().spread.round() == 0);
   sim.advance(0.01);
-  CHECK(sim.spread().round() == 1);
+  CHECK(sim.outcome().spread.round() == 1);
   sim.advance(1.5);
-  CHECK(sim.spread().round() == 2);
+  CHECK(sim.outcome().spread.round() == 2);
   // Next Round restarts the 1.5-second timer.
   sim.advance(0.7);
   press(sim, "next-round");
-  CHECK(sim.spread().round() == 3);
+  CHECK(sim.outcome().spread.round() == 3);
   sim.advance(1.4);
-  CHECK(sim.spread().round() == 3);
+  CHECK(sim.outcome().spread.round() == 3);
 }
 
 TEST_CASE("Each informed node picks as many distinct peers as the fanout",
@@ -127,22 +129,22 @@ TEST_CASE("Each informed node picks as many distinct peers as the fanout",
     Gossip sim{7};
     set(sim, "fanout", number_text(fanout));
     start_by_hand(sim);
-    while (sim.running()) {
+    while (sim.outcome().is_running()) {
       std::set<std::uint32_t> informed;
       for (std::uint32_t i = 0; i < 12; ++i) {
-        if (sim.spread().status(i) >= Status::fresh) informed.insert(i);
+        if (sim.outcome().spread.status(i) >= Status::fresh) informed.insert(i);
       }
       press(sim, "next-round");
       std::set<std::uint32_t> callers;
       std::set<std::pair<std::uint32_t, std::uint32_t>> pairs;
-      for (const Contact& contact : sim.spread().contacts()) {
+      for (const Contact& contact : sim.outcome().spread.contacts()) {
         CHECK(contact.from != contact.to);
-        CHECK(contact.to != sim.down());
+        CHECK(contact.to != sim.settings().down());
         callers.insert(contact.from);
         pairs.insert({contact.from, contact.to});
       }
       CHECK(callers == informed);
-      CHECK(pairs.size() == sim.spread().contacts().size());
+      CHECK(pairs.size() == sim.outcome().spread.contacts().size());
       CHECK(pairs.size() == informed.size() * fanout);
     }
   }
@@ -157,8 +159,8 @@ TEST_CASE("Each other live node is selected equally often", "[gossip-protocol-sp
   for (int run = 0; run < 4000; ++run) {
     press(sim, "start");
     press(sim, "next-round");
-    for (const Contact& contact : sim.spread().contacts()) ++chosen[contact.to];
-    while (sim.running()) press(sim, "next-round");
+    for (const Contact& contact : sim.outcome().spread.contacts()) ++chosen[contact.to];
+    while (sim.outcome().is_running()) press(sim, "next-round");
   }
   for (int i = 0; i < 12; ++i) {
     if (i != 3) CHECK(std::abs(chosen[i] - 8000 / 11) < 130);
@@ -171,12 +173,12 @@ TEST_CASE("Newly informed nodes are new, and spread on the next round",
   for (std::uint64_t seed = 0; seed < 30; ++seed) {
     Gossip sim{seed};
     start_by_hand(sim);
-    while (sim.running()) {
+    while (sim.outcome().is_running()) {
       std::vector<Status> before;
-      for (std::uint32_t i = 0; i < 12; ++i) before.push_back(sim.spread().status(i));
+      for (std::uint32_t i = 0; i < 12; ++i) before.push_back(sim.outcome().spread.status(i));
       press(sim, "next-round");
       for (std::uint32_t i = 0; i < 12; ++i) {
-        const Status now = sim.spread().status(i);
+        const Status now = sim.outcome().spread.status(i);
         if (before[i] == Status::fresh) CHECK(now == Status::spread);
         if (before[i] == Status::unknown) CHECK((now == Status::unknown || now == Status::fresh));
         if (before[i] == Status::spread || before[i] == Status::down) CHECK(now == before[i]);
@@ -193,11 +195,11 @@ TEST_CASE("The history holds the nodes informed in each round, and messages are 
   std::string history = "1";
   std::size_t messages = 0;
   CHECK_THAT(state(sim), ContainsSubstring("\"history\":[" + history + "]"));
-  while (sim.running()) {
+  while (sim.outcome().is_running()) {
     press(sim, "next-round");
-    messages += sim.spread().contacts().size();
-    CHECK(sim.spread().exchanges() == messages);
-    history += "," + std::to_string(sim.spread().informed());
+    messages += sim.outcome().spread.contacts().size();
+    CHECK(sim.outcome().spread.exchanges() == messages);
+    history += "," + std::to_string(sim.outcome().spread.informed());
     CHECK_THAT(state(sim), ContainsSubstring("\"history\":[" + history + "]"));
   }
 }
@@ -214,14 +216,15 @@ TEST_CASE("The mean of many runs follows the expected curve", "[gossip-protocol-
   std::vector<double> sum(4);
   for (int run = 0; run < 3000; ++run) {
     press(sim, "start");
-    while (sim.running()) press(sim, "next-round");
-    const auto& history = sim.spread().history();
+    while (sim.outcome().is_running()) press(sim, "next-round");
+    const auto& history = sim.outcome().spread.history();
     for (std::size_t round = 0; round < sum.size(); ++round) {
       sum[round] += history[std::min(round, history.size() - 1)];
     }
   }
-  for (std::size_t round = 0; round < std::min(sum.size(), sim.expected().size()); ++round) {
-    CHECK_THAT(sum[round] / 3000, WithinAbs(sim.expected()[round], 0.2));
+  for (std::size_t round = 0; round < std::min(sum.size(), sim.outcome().expected.size());
+       ++round) {
+    CHECK_THAT(sum[round] / 3000, WithinAbs(sim.outcome().expected[round], 0.2));
   }
 }
 
@@ -230,14 +233,14 @@ TEST_CASE("A new fanout applies from the next round, and updates the expected cu
   Gossip sim{2};
   start_by_hand(sim);
   press(sim, "next-round");
-  CHECK(sim.spread().contacts().size() == 2);
+  CHECK(sim.outcome().spread.contacts().size() == 2);
   set(sim, "fanout", "4");
-  CHECK(sim.running());
-  CHECK(sim.expected_from() == 1);
-  CHECK(sim.expected().front() == sim.spread().informed());
-  const std::uint32_t informed = sim.spread().informed();
+  CHECK(sim.outcome().is_running());
+  CHECK(sim.outcome().expected_from == 1);
+  CHECK(sim.outcome().expected.front() == sim.outcome().spread.informed());
+  const std::uint32_t informed = sim.outcome().spread.informed();
   press(sim, "next-round");
-  CHECK(sim.spread().contacts().size() == 4 * informed);
+  CHECK(sim.outcome().spread.contacts().size() == 4 * informed);
 }
 
 TEST_CASE("The messages of a round take about a second; the picture changes as they arrive",
@@ -247,26 +250,27 @@ TEST_CASE("The messages of a round take about a second; the picture changes as t
     set(sim, "exchange", exchange);
     start_by_hand(sim);
     CHECK(sim.moving());
-    CHECK(sim.shown_informed() == 0);
+    CHECK(sim.outcome().shown_informed() == 0);
     CHECK(count_shown(sim, Status::unknown) == 11);
     sim.advance(2);
     CHECK_FALSE(sim.moving());
-    CHECK(sim.shown_informed() == 1);
-    while (sim.running()) {
-      const std::uint32_t before = sim.spread().informed();
+    CHECK(sim.outcome().shown_informed() == 1);
+    while (sim.outcome().is_running()) {
+      const std::uint32_t before = sim.outcome().spread.informed();
       press(sim, "next-round");
-      CHECK(sim.shown_informed() == before);
+      CHECK(sim.outcome().shown_informed() == before);
       std::uint32_t shown = before;
       for (int i = 0; i < 22; ++i) {
         sim.advance(0.05);
-        CHECK(sim.shown_informed() >= shown);
-        shown = sim.shown_informed();
+        CHECK(sim.outcome().shown_informed() >= shown);
+        shown = sim.outcome().shown_informed();
         CHECK(count_shown(sim, Status::fresh) + count_shown(sim, Status::spread) == shown);
       }
       sim.advance(0.1);
       CHECK_FALSE(sim.moving());
-      CHECK(sim.shown_informed() == sim.spread().informed());
-      for (std::uint32_t i = 0; i < 12; ++i) CHECK(sim.shown(i) == sim.spread().status(i));
+      CHECK(sim.outcome().shown_informed() == sim.outcome().spread.informed());
+      for (std::uint32_t i = 0; i < 12; ++i)
+        CHECK(sim.outcome().shown(i) == sim.outcome().spread.status(i));
     }
   }
 }
@@ -276,9 +280,9 @@ TEST_CASE("A run ends with every live node green and the model idle", "[gossip-p
     Gossip sim{seed};
     press_and_wait(sim, "start", long_enough);
     CHECK_FALSE(sim.moving());
-    CHECK_FALSE(sim.running());
+    CHECK_FALSE(sim.outcome().is_running());
     CHECK(count(sim, Status::spread) == 11);
-    CHECK(sim.spread().history().back() == 11);
+    CHECK(sim.outcome().spread.history().back() == 11);
   }
 }
 
@@ -288,10 +292,10 @@ TEST_CASE("Pull stops in the round in which it converges", "[gossip-protocol-spr
     play::set(sim, "exchange", "pull");
     press_and_wait(sim, "start", long_enough);
     CHECK_FALSE(sim.moving());
-    const auto& history = sim.spread().history();
+    const auto& history = sim.outcome().spread.history();
     CHECK(history.back() == 11);
     CHECK(history[history.size() - 2] < 11);
-    CHECK_FALSE(sim.status_line().control.empty());
+    CHECK_FALSE(play::narrated(sim).status_line().control.empty());
   }
 }
 
@@ -299,10 +303,10 @@ TEST_CASE("There can be 12 to 2000 nodes", "[gossip-protocol-spread]") {
   Gossip sim{1};
   for (const std::uint32_t nodes : {12u, 13u, 65u, 66u, 500u, 2000u}) {
     set(sim, "nodes", number_text(nodes));
-    CHECK(sim.nodes().size() == nodes);
-    CHECK(sim.spread().live() == nodes - 1);
+    CHECK(sim.outcome().nodes.size() == nodes);
+    CHECK(sim.outcome().spread.live() == nodes - 1);
     press_and_wait(sim, "start", long_enough);
-    CHECK(sim.spread().complete());
+    CHECK(sim.outcome().spread.complete());
     CHECK_FALSE(sim.moving());
   }
   CHECK(sim.controls().set("nodes", 11.0));
@@ -312,13 +316,13 @@ TEST_CASE("There can be 12 to 2000 nodes", "[gossip-protocol-spread]") {
 TEST_CASE("The previous run is kept for comparison", "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "start", long_enough);
-  const auto history = sim.spread().history();
-  CHECK_FALSE(sim.earlier());
+  const auto history = sim.outcome().spread.history();
+  CHECK_FALSE(sim.outcome().results.earlier);
   set(sim, "fanout", "4");
   press(sim, "start");
-  REQUIRE(sim.earlier());
-  CHECK(sim.earlier()->history == history);
-  CHECK(sim.earlier()->fanout == 2);
+  REQUIRE(sim.outcome().results.earlier);
+  CHECK(sim.outcome().results.earlier->history == history);
+  CHECK(sim.outcome().results.earlier->fanout == 2);
 }
 
 TEST_CASE("The callers are the informed nodes for push, the rest for pull, and all for push-pull",
@@ -330,7 +334,7 @@ TEST_CASE("The callers are the informed nodes for push, the rest for pull, and a
     set(sim, "exchange", exchange);
     start_by_hand(sim);
     press(sim, "next-round");
-    CHECK(sim.spread().contacts().size() == 2 * callers[i++]);
+    CHECK(sim.outcome().spread.contacts().size() == 2 * callers[i++]);
   }
 }
 
@@ -339,9 +343,9 @@ TEST_CASE("Lost messages bring no news", "[gossip-protocol-spread]") {
   set(sim, "loss", "50");
   start_by_hand(sim);
   int lost = 0, all = 0;
-  while (sim.running()) {
+  while (sim.outcome().is_running()) {
     press(sim, "next-round");
-    for (const Contact& contact : sim.spread().contacts()) {
+    for (const Contact& contact : sim.outcome().spread.contacts()) {
       lost += contact.lost;
       ++all;
       if (contact.lost) CHECK_FALSE(contact.useful);
@@ -357,26 +361,26 @@ TEST_CASE("Redundant messages are counted as they arrive", "[gossip-protocol-spr
     set(sim, "exchange", exchange);
     start_by_hand(sim);
     std::uint64_t wasted = 0;
-    while (sim.running()) {
-      const std::uint32_t before = sim.spread().informed();
+    while (sim.outcome().is_running()) {
+      const std::uint32_t before = sim.outcome().spread.informed();
       press(sim, "next-round");
-      CHECK(sim.shown_calls().wasted == wasted);
+      CHECK(sim.outcome().shown_calls().wasted == wasted);
       for (int i = 0; i < 11; ++i) {
-        const auto [all, vain] = sim.shown_calls();
-        CHECK(all - vain == sim.shown_informed() - 1);
+        const auto [all, vain] = sim.outcome().shown_calls();
+        CHECK(all - vain == sim.outcome().shown_informed() - 1);
         sim.advance(0.1);
       }
       sim.advance(2);
       // A second message to the same node in one round is redundant.
       std::set<std::uint32_t> recorded;
-      for (const Contact& contact : sim.spread().contacts()) {
+      for (const Contact& contact : sim.outcome().spread.contacts()) {
         const bool answered = contact.news == News::to_caller;
         const bool first =
             contact.useful && recorded.insert(answered ? contact.from : contact.to).second;
         wasted += !first;
       }
-      CHECK(recorded.size() == sim.spread().informed() - before);
-      CHECK(sim.shown_calls().wasted == wasted);
+      CHECK(recorded.size() == sim.outcome().spread.informed() - before);
+      CHECK(sim.outcome().shown_calls().wasted == wasted);
     }
     CHECK_THAT(state(sim), ContainsSubstring(phrase({"\"toldNothingNew\":", wasted, ","})));
   }
@@ -388,16 +392,17 @@ TEST_CASE("Any node can be the one that crashes", "[gossip-protocol-spread]") {
     set(sim, "down-node", number_text(down));
     CHECK(count(sim, Status::down) == 1);
     press_and_wait(sim, "start", long_enough);
-    CHECK(sim.spread().status(down - 1) == Status::down);
+    CHECK(sim.outcome().spread.status(down - 1) == Status::down);
     CHECK(count(sim, Status::spread) == 11);
-    CHECK_THAT(sim.describe(), HasSentence(texts::group, {{"down", down}}));
-    CHECK_THAT(sim.heard_in_words(sim.first()), HasSentence(texts::noticed, {{"down", down}}));
+    CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::group, {{"down", down}}));
+    CHECK_THAT(gossip_sim::heard_in_words(sim.outcome(), sim.outcome().source),
+               HasSentence(texts::noticed, {{"down", down}}));
   }
   Gossip sim{1};
   set(sim, "nodes", "40");
   set(sim, "down-node", "40");
   set(sim, "nodes", "12");
-  CHECK(sim.down() == 11);
+  CHECK(sim.settings().down() == 11);
 }
 
 TEST_CASE("The busiest node is the first, which sends in every round", "[gossip-protocol-spread]") {
@@ -405,7 +410,7 @@ TEST_CASE("The busiest node is the first, which sends in every round", "[gossip-
   set(sim, "fanout", "3");
   for (int run = 0; run < 2; ++run) {
     press_and_wait(sim, "start", long_enough);
-    CHECK(sim.gossip_reach().most_sent == 3 * sim.spread().round());
+    CHECK(sim.outcome().gossip_reach().most_sent == 3 * sim.outcome().spread.round());
   }
 }
 
@@ -425,5 +430,5 @@ TEST_CASE("The threshold can be set, whatever topic an old link names",
   Gossip sim{1};
   set(sim, "topic", "anti-entropy");
   set(sim, "threshold", "5");
-  CHECK(sim.threshold() == 5);
+  CHECK(sim.settings().threshold == 5);
 }

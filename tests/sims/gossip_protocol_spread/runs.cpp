@@ -47,9 +47,11 @@ TEST_CASE("A node changes color at the moment that its event is logged",
   for (const Mark* mark : marks(*session, "heard")) {
     REQUIRE_FALSE(session->seek(seconds_of(mark->at)));
     const auto node = static_cast<std::uint32_t>(mark->lane);
-    CHECK(play::model_of<Gossip>(*session).shown(node) != Gossip::Status::unknown);
+    CHECK(play::model_of<Gossip>(*session).outcome().shown(node) !=
+          gossip_sim::NodeStatus::unknown);
     REQUIRE_FALSE(session->seek(seconds_of(mark->at - 1ms)));
-    CHECK(play::model_of<Gossip>(*session).shown(node) == Gossip::Status::unknown);
+    CHECK(play::model_of<Gossip>(*session).outcome().shown(node) ==
+          gossip_sim::NodeStatus::unknown);
     session->timeline().go_to(session->timeline().end());
   }
 }

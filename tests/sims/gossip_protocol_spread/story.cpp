@@ -24,7 +24,8 @@ const Gossip& cluster_in(const Model& model) {
 std::vector<std::uint32_t> informed_in(const Model& model) {
   std::vector<std::uint32_t> numbers;
   for (std::uint32_t node = 0; node < 12; ++node) {
-    if (cluster_in(model).shown(node) >= Gossip::Status::fresh) numbers.push_back(node + 1);
+    if (cluster_in(model).outcome().shown(node) >= gossip_sim::NodeStatus::fresh)
+      numbers.push_back(node + 1);
   }
   return numbers;
 }
@@ -32,7 +33,8 @@ std::vector<std::uint32_t> informed_in(const Model& model) {
 // Checks that the counter shows convergence, and returns its round.
 std::uint32_t shown_rounds(const Session& session) {
   const Gossip& model = cluster_in(session.model());
-  const std::uint32_t round = model.converged_in().value_or(0), live = model.spread().live();
+  const std::uint32_t round = model.outcome().converged_in().value_or(0),
+                      live = model.outcome().spread.live();
   for (const ImVec2 size : play::scene_sizes) {
     CHECK(play::scene_shows(
         session, fill(texts::counter, {{"round", round}, {"informed", live}, {"live", live}}),
@@ -53,7 +55,7 @@ TEST_CASE("The learner's picks make the first round, and carry over", "[gossip-p
   CHECK(informed_in(session.model()) == std::vector<std::uint32_t>{1, 7, 12});
   CHECK(play::moves(session, "pick-3") == texts::converge_picking);
   CHECK(play::moves(session, "pick-2 ...") == texts::converge_left);
-  CHECK(cluster_in(session.model()).shown(1) == Gossip::Status::fresh);
+  CHECK(cluster_in(session.model()).outcome().shown(1) == gossip_sim::NodeStatus::fresh);
 }
 
 TEST_CASE("The first step follows the specified controls", "[gossip-protocol-spread]") {
@@ -82,7 +84,7 @@ TEST_CASE("Gossip on 12 nodes sends 15 messages or more", "[gossip-protocol-spre
     Session session{story_sim(), seed};
     play::open_task(session, "converge");
     play::do_it_for_me(session);
-    const auto [all, wasted] = cluster_in(session.model()).shown_calls();
+    const auto [all, wasted] = cluster_in(session.model()).outcome().shown_calls();
     CHECK((all >= 15 && wasted == all - 10));
     CHECK(play::scene_shows(session, fill(texts::tally_redundant, {{"count", wasted}})));
     CHECK(shown_rounds(session) > 2);
@@ -103,18 +105,20 @@ TEST_CASE("The predictions about 1,000 nodes come true", "[gossip-protocol-sprea
   CHECK(play::moves(session, "fanout=2 start ...") == texts::fanout_result);
   const auto length = [&](std::uint32_t fanout) {
     CHECK(play::scene_shows(session, fill(texts::with_fanout, {{"fanout", fanout}})));
-    return std::ssize(model().run_with_fanout(fanout));
+    return std::ssize(model().outcome().results.with_fanout(fanout));
   };
   CHECK(length(1) - length(2) > length(2) - length(4));
 
   play::open_task(session, "loss");
   CHECK(play::moves(session, "broadcast ...") == texts::loss_broadcast);
   CHECK(play::moves(session, "start ...") == texts::loss_result);
-  const std::uint32_t reached = model().broadcast() ? model().broadcast()->informed : 0;
+  const std::uint32_t reached =
+      model().outcome().broadcast ? model().outcome().broadcast->reach.informed : 0;
   CHECK((reached > 430 && reached < 570));
   CHECK(play::scene_shows(session, fill(texts::missed, {{"count", 999 - reached}})));
   CHECK(play::scene_shows(
-      session, fill(texts::cost_busiest, {{"count", 2 * model().converged_in().value_or(0)}})));
+      session,
+      fill(texts::cost_busiest, {{"count", 2 * model().outcome().converged_in().value_or(0)}})));
   CHECK(play::scene_shows(session, fill(texts::cost_busiest, {{"count", 998}})));
 }
 
@@ -138,15 +142,15 @@ TEST_CASE("A held message can be delivered by itself", "[gossip-protocol-spread]
   Session session{story_sim(), 1};
   play::open_task(session, "stop");
   const Gossip& model = cluster_in(session.model());
-  const int held = model.held_count();
-  const auto contacts = model.spread().contacts();
+  const int held = model.outcome().held_count();
+  const auto contacts = model.outcome().spread.contacts();
   for (std::size_t i = 0; i < contacts.size(); ++i) {
-    if (!model.is_held(i)) continue;
-    const std::uint32_t before = model.shown_informed();
+    if (!model.outcome().is_held(i)) continue;
+    const std::uint32_t before = model.outcome().shown_informed();
     play::moves(session, phrase({"deliver-", i + 1, " +400"}));
-    CHECK((model.is_waiting() && model.shown_informed() == before + 1));
-    CHECK(model.shown_calls().all - model.shown_calls().wasted == before);
-    CHECK(model.nodes()[contacts[i].to].heard_from == contacts[i].from);
+    CHECK((model.outcome().is_waiting() && model.outcome().shown_informed() == before + 1));
+    CHECK(model.outcome().shown_calls().all - model.outcome().shown_calls().wasted == before);
+    CHECK(model.outcome().nodes[contacts[i].to].heard_from == contacts[i].from);
   }
   CHECK((held > 0 && session.tasks().status().key == texts::stop_none_held));
 }
@@ -156,23 +160,23 @@ TEST_CASE("Held messages wait, and eight drops only delay the news", "[gossip-pr
   play::open_task(session, "stop");
   const auto model = [&]() -> const Gossip& { return cluster_in(session.model()); };
   play::moves(session, "...");
-  CHECK((model().is_waiting() && model().shown_informed() == 3));
+  CHECK((model().outcome().is_waiting() && model().outcome().shown_informed() == 3));
   CHECK(play::moves(session, "drop=m4 drop=m5 drop=m6 drop=m7 drop=m8 drop=m9 deliver ...") ==
         texts::stop_again);
-  CHECK(model().shown_informed() == 3);
+  CHECK(model().outcome().shown_informed() == 3);
   CHECK(play::moves(session, "drop=m10 drop=m11") == texts::stop_out_of_drops);
   CHECK(play::moves(session, "...") == texts::stop_result);
   CHECK(shown_rounds(session) > 3);
   int drops = 0;
-  for (const auto& transfer : model().drops_and_last_news()) {
-    drops += transfer.fate == Gossip::Fate::lost;
-    if (transfer.fate != Gossip::Fate::lost)
-      CHECK(model().shown(transfer.to) == Gossip::Status::fresh);
+  for (const auto& transfer : model().outcome().drops_and_last_news(model().record())) {
+    drops += transfer.fate == gossip_sim::Fate::lost;
+    if (transfer.fate != gossip_sim::Fate::lost)
+      CHECK(model().outcome().shown(transfer.to) == gossip_sim::NodeStatus::fresh);
   }
   CHECK(drops == 8);
 
   session.act_in_task(&TaskPlayer::restart);
-  while (model().is_waiting()) play::moves(session, "deliver ...");
+  while (model().outcome().is_waiting()) play::moves(session, "deliver ...");
   CHECK(session.tasks().status().key == texts::stop_no_drops);
 }
 
@@ -180,18 +184,19 @@ TEST_CASE("Only the node with one incoming link is a safe source", "[gossip-prot
   const play::Proof proof = play::search_puzzle(story_sim(), "source", [](const auto& ending) {
     const Gossip& model = cluster_in(ending.model);
     int incoming = 0;
-    for (const Gossip::Link& link : Gossip::links) incoming += link.to == model.first();
+    for (const gossip_sim::Link& link : gossip_sim::links)
+      incoming += link.to == model.outcome().source;
     CHECK(ending.is_won() == (incoming == 1));
-    CHECK(ending.is_won() == model.spread().complete());
+    CHECK(ending.is_won() == model.outcome().spread.complete());
   });
   CHECK((proof.solutions == 1 && proof.failures == 10));
-  for (const Gossip::Link& link : Gossip::links) {
+  for (const gossip_sim::Link& link : gossip_sim::links) {
     Gossip model{1};
     set(model, "rumor", "true");
     press(model, "pick-12");
-    set(model, Gossip::cut_id(link), "true");
+    set(model, gossip_sim::cut_id(link), "true");
     press_and_wait(model, "start", 60);
-    CHECK((model.spread().complete() && model.spread().exchanges() == 22));
+    CHECK((model.outcome().spread.complete() && model.outcome().spread.exchanges() == 22));
   }
 }
 
@@ -215,7 +220,7 @@ TEST_CASE("One pair of cuts keeps the secret", "[gossip-protocol-spread]") {
 TEST_CASE("Every way to meet the budget pushes first and pulls last", "[gossip-protocol-spread]") {
   const play::Proof proof = play::search_puzzle(story_sim(), "budget", [](const auto& ending) {
     if (!ending.is_won()) return;
-    CHECK(cluster_in(ending.model).spread().exchanges() <= gossip_scene::message_budget);
+    CHECK(cluster_in(ending.model).outcome().spread.exchanges() <= gossip_sim::message_budget);
     CHECK(ending.moves.rfind("push") < ending.moves.find("pull"));
     CHECK(ending.attempt.count("pull-round") > 0);
   });
@@ -240,7 +245,7 @@ TEST_CASE("Going over the budget is blamed on the most expensive round",
         fill(texts::budget_over_pulling, {{"round", 1}, {"cost", 2 * 998}}));
 
   session.act_in_task(&TaskPlayer::restart);
-  while (spread_of(session).exchanges() <= gossip_scene::message_budget)
+  while (spread_of(session).exchanges() <= gossip_sim::message_budget)
     play::moves(session, "push-round ...");
   const auto& run = spread_of(session);
   CHECK(
@@ -255,8 +260,8 @@ TEST_CASE("The solution drops only messages that have an envelope", "[gossip-pro
     const std::string_view word = take_until(rest, ' ');
     const Gossip& model = cluster_in(session.model());
     std::string held;
-    for (std::size_t i = 0; i < model.spread().contacts().size(); ++i) {
-      if (model.is_held(i)) append(held, {"drop=m", model.message_of(i), ","});
+    for (std::size_t i = 0; i < model.outcome().spread.contacts().size(); ++i) {
+      if (model.outcome().is_held(i)) append(held, {"drop=m", model.outcome().message_of(i), ","});
     }
     INFO(word << " of " << held);
     CHECK((!word.starts_with("drop") || is_listed(word, held)));

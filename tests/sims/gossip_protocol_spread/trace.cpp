@@ -22,10 +22,10 @@ TEST_CASE("Each hop of a path is a message that arrived in the round in which it
       set(model, "nodes", nodes);
       set(model, "loss", "30");
       start_by_hand(model);
-      std::map<std::uint32_t, std::uint32_t> heard_in{{model.first(), 0}};
+      std::map<std::uint32_t, std::uint32_t> heard_in{{model.outcome().source, 0}};
       std::map<std::uint32_t, std::set<std::uint32_t>> tellers;
       std::size_t busiest = 0;
-      for (std::uint32_t round = 1; model.running(); ++round) {
+      for (std::uint32_t round = 1; model.outcome().is_running(); ++round) {
         press_and_wait(model, "next-round", 2);
         const auto knew = heard_in;
         const auto carry = [&](std::uint32_t from, std::uint32_t to) {
@@ -33,19 +33,19 @@ TEST_CASE("Each hop of a path is a message that arrived in the round in which it
           heard_in[to] = round;
           tellers[to].insert(from);
         };
-        for (const auto& contact : model.spread().contacts()) {
+        for (const auto& contact : model.outcome().spread.contacts()) {
           if (!contact.lost && style != "pull") carry(contact.from, contact.to);
           if (!contact.lost && style != "push") carry(contact.to, contact.from);
         }
-        busiest = std::max(busiest, model.spread().contacts().size());
+        busiest = std::max(busiest, model.outcome().spread.contacts().size());
       }
-      CHECK(model.peak_messages(model.spread().live(), 2) == busiest);
-      CHECK(heard_in.at(model.last_to_hear()) == model.converged_in());
+      CHECK(model.outcome().peak_messages(model.outcome().spread.live(), 2) == busiest);
+      CHECK(heard_in.at(model.outcome().last_to_hear()) == model.outcome().converged_in());
       for (const auto& [node, round] : heard_in) {
-        const auto path = model.path_to(node);
-        REQUIRE(path.front() == model.first());
+        const auto path = model.outcome().path_to(node);
+        REQUIRE(path.front() == model.outcome().source);
         REQUIRE(path.back() == node);
-        CHECK(model.nodes()[node].heard_round == round);
+        CHECK(model.outcome().nodes[node].heard_round == round);
         for (std::size_t i = 1; i < path.size(); ++i) CHECK(tellers[path[i]].contains(path[i - 1]));
       }
     }
@@ -79,14 +79,15 @@ TEST_CASE("The status line answers every selection, until the next move",
     figure.tap(phrase({"trace=", node + 1}));
     const Text by_length[] = {texts::trace_unaware, texts::trace_source, texts::trace_direct,
                               texts::trace_relays};
-    const Text answer = node == 3 ? texts::pick_down : by_length[model.path_to(node).size()];
+    const Text answer =
+        node == 3 ? texts::pick_down : by_length[model.outcome().path_to(node).size()];
     CHECK_THAT(figure.said(), HasSentence(answer, {{"node", node_name(static_cast<int>(node))}}));
-    CHECK(model.response() == figure.said());
+    CHECK(play::narrated(model).response() == figure.said());
   }
   for (const char* move : {"next-round", "fanout=3", "start", "clear-run"}) {
     figure.tap("trace=1");
     figure.use(move);
-    CHECK_FALSE(model.traced());
+    CHECK_FALSE(model.outcome().traced());
   }
 }
 
@@ -105,7 +106,8 @@ TEST_CASE("In a crowd, a touch selects the dot that is drawn there", "[gossip-pr
     watched.frame();
     const std::vector<Command> commands = watched.click(at);
     REQUIRE(commands.size() == 1);
-    CHECK(commands[0] == Command{"trace", play::model_of<Gossip>(figure.session()).first() + 1.});
+    CHECK(commands[0] ==
+          Command{"trace", play::model_of<Gossip>(figure.session()).outcome().source + 1.});
   }
 }
 

@@ -18,7 +18,7 @@ std::unique_ptr<Session> in_first_round(const std::string& settings, double seco
   return session;
 }
 
-std::vector<Message> messages(const Session& session, Gossip::Kind kind) {
+std::vector<Message> messages(const Session& session, gossip_sim::Kind kind) {
   std::vector<Message> found;
   for (const Message& message : session.model().record().messages()) {
     if (message.kind == kind) found.push_back(message);
@@ -40,7 +40,7 @@ const Message& now_of(const Session& session, const Message& message) {
 
 // A message in flight that will inform its receiver.
 Message useful(const Session& session) {
-  for (const Message& message : messages(session, Gossip::news)) {
+  for (const Message& message : messages(session, gossip_sim::news_message)) {
     if (message.is_in_flight() && status(session, message.to) == Status::fresh) return message;
   }
   FAIL("no message brings news");
@@ -51,9 +51,9 @@ Message useful(const Session& session) {
 
 TEST_CASE("The first node's ping to Node 4 is lost", "[gossip-protocol-spread]") {
   auto session = play::open(played_gossip, "?seed=3&auto=false&do=start@0&at=0.2");
-  const auto probes = messages(*session, Gossip::probe);
+  const auto probes = messages(*session, gossip_sim::ping_message);
   REQUIRE(probes.size() == 1);
-  CHECK(probes[0].from == static_cast<int>(play::model_of<Gossip>(*session).first()));
+  CHECK(probes[0].from == static_cast<int>(play::model_of<Gossip>(*session).outcome().source));
   CHECK(probes[0].to == 3);
   CHECK(probes[0].is_in_flight());
   CHECK(probes[0].due - probes[0].sent == 450ms);
@@ -65,10 +65,10 @@ TEST_CASE("The first node's ping to Node 4 is lost", "[gossip-protocol-spread]")
 
 TEST_CASE("With push only news travels, one message for each contact", "[gossip-protocol-spread]") {
   auto session = in_first_round("fanout=3", 0.3);
-  CHECK(messages(*session, Gossip::news).size() == 3);
-  CHECK(messages(*session, Gossip::question).empty());
+  CHECK(messages(*session, gossip_sim::news_message).size() == 3);
+  CHECK(messages(*session, gossip_sim::question_message).empty());
   CHECK_FALSE(session->advance(2));
-  for (const Message& message : messages(*session, Gossip::news)) {
+  for (const Message& message : messages(*session, gossip_sim::news_message)) {
     CHECK(message.fate == Delivery::arrived);
     CHECK(message.ended == message.due);
     CHECK(status(*session, message.to) == Status::fresh);
@@ -78,13 +78,13 @@ TEST_CASE("With push only news travels, one message for each contact", "[gossip-
 TEST_CASE("With pull questions are answered, with news by those who know",
           "[gossip-protocol-spread]") {
   auto session = in_first_round("exchange=pull&fanout=4&seed=2", 2);
-  const auto questions = messages(*session, Gossip::question);
-  const auto news = messages(*session, Gossip::news);
-  const auto answers = messages(*session, Gossip::answer);
+  const auto questions = messages(*session, gossip_sim::question_message);
+  const auto news = messages(*session, gossip_sim::news_message);
+  const auto answers = messages(*session, gossip_sim::answer_message);
   CHECK(questions.size() == 40);
   CHECK(news.size() + answers.size() == 40);
   CHECK(news.size() == spread_of(*session).informed() - 1);
-  const int first = static_cast<int>(play::model_of<Gossip>(*session).first());
+  const int first = static_cast<int>(play::model_of<Gossip>(*session).outcome().source);
   for (const Message& message : news) CHECK(message.from == first);
   for (const Message& message : answers) CHECK(message.from != first);
 }
@@ -103,7 +103,7 @@ TEST_CASE("A randomly lost message never arrives and gets no reply", "[gossip-pr
   for (const Contact& contact : spread_of(*session).contacts()) lost += contact.lost;
   std::size_t ended = 0;
   for (const Message& message : session->model().record().messages()) {
-    if (message.fate != Delivery::lost || message.kind == Gossip::probe) continue;
+    if (message.fate != Delivery::lost || message.kind == gossip_sim::ping_message) continue;
     ++ended;
     CHECK(message.ended == message.due);
   }
@@ -117,7 +117,7 @@ TEST_CASE("A message that will be lost, or whose round is over, accepts no fault
   auto session = in_first_round("loss=80&fanout=4&seed=4", 0.2);
   bool refused = false;
   const auto& contacts = spread_of(*session).contacts();
-  const auto news = messages(*session, Gossip::news);
+  const auto news = messages(*session, gossip_sim::news_message);
   for (std::size_t i = 0; i < news.size(); ++i) {
     for (const Contact& contact : contacts) {
       if (!contact.lost || static_cast<int>(contact.to) != news[i].to) continue;
@@ -165,14 +165,14 @@ TEST_CASE("A dropped message informs nobody, and the run still converges",
 
 TEST_CASE("A dropped question is not answered", "[gossip-protocol-spread]") {
   auto session = in_first_round("exchange=pull&fanout=1&seed=2", 0.3);
-  const auto questions = messages(*session, Gossip::question);
+  const auto questions = messages(*session, gossip_sim::question_message);
   for (const Message& message : questions) {
     if (message.is_in_flight()) set(*session, "drop", id_of(message));
   }
   CHECK_FALSE(session->advance(3));
   CHECK(questions.size() == 10);
-  CHECK(messages(*session, Gossip::news).empty());
-  CHECK(messages(*session, Gossip::answer).empty());
+  CHECK(messages(*session, gossip_sim::news_message).empty());
+  CHECK(messages(*session, gossip_sim::answer_message).empty());
   CHECK(spread_of(*session).informed() == 1);
 }
 

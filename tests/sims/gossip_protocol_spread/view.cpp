@@ -5,7 +5,7 @@
 
 #include "../stage/draw/watched.hpp"
 #include "../task_walk.hpp"
-#include "gossip_protocol_spread/view_grid.hpp"
+#include "gossip_protocol_spread/view/grid.hpp"
 #include "played.hpp"
 #include "stage/narration/presenter.hpp"
 #include "stage/texts.hpp"
@@ -34,7 +34,7 @@ void activate(Session& session, Watched& watched, std::string_view id) {
 
 std::uint32_t rounds_of_a_run(Session& session, int fanout) {
   play::moves(session, phrase({"fanout=", fanout, " start ..."}));
-  return model_in(session).converged_in().value_or(0);
+  return model_in(session).outcome().converged_in().value_or(0);
 }
 
 }  // namespace
@@ -45,16 +45,16 @@ TEST_CASE("Moving the DOWN label crashes another node", "[gossip-protocol-spread
   Watched watched{*session};
   activate(*session, watched, "down-node");
   activate(*session, watched, "down-node=3");
-  CHECK(model_in(*session).down_number() == 3);
-  CHECK_FALSE(model_in(*session).started());
+  CHECK(model_in(*session).settings().down_number == 3);
+  CHECK_FALSE(model_in(*session).outcome().has_started);
 }
 
 TEST_CASE("No arrow passes through another node", "[gossip-protocol-spread]") {
   // The tightest fields: those of the Simulation view, on both boards.
   const std::pair<Box, float> fields[] = {{{0, 0, 976, 314}, 36}, {{0, 0, 382, 219}, 23}};
   for (const auto& [field, radius] : fields) {
-    gossip_scene::Grid grid;
-    grid.lay_out(field, radius, Gossip{1});
+    gossip_sim::Grid grid;
+    grid.lay_out(field, radius, gossip_sim::Settings{});
     CHECK(grid.center(4).x < grid.center(3).x);  // rows of four
     CHECK((grid.center(0).x != grid.center(4).x && grid.center(0).y != grid.center(1).y));  // loose
     for (std::uint32_t pair = 0; pair < 12 * 12; ++pair) {
@@ -95,10 +95,10 @@ TEST_CASE("The chart and the counter end in the round in which every node knew",
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   play::moves(*session, "start ...");
-  const Gossip::Curve run = model_in(*session).curves().at(0);
+  const gossip_sim::Curve run = gossip_sim::curves_of(model_in(*session).outcome()).at(0);
   CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11});
   CHECK(run.converged_in == 4U);
-  CHECK_THAT(model_in(*session).status(),
+  CHECK_THAT(play::narrated(*session).status_line().news,
              HasSentence(texts::converged,
                          {{"live", 11}, {"rounds", 4}, {"messages", 2 * (1 + 3 + 6 + 10)}}));
   for (const ImVec2 size : book_sizes) {
@@ -136,7 +136,7 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
       const auto session = play::open(sim(), query);
       rounds_of_a_run(*session, 1 + pair / 4);
       rounds_of_a_run(*session, 1 + pair % 4);
-      const auto curves = model_in(*session).curves();
+      const auto curves = gossip_sim::curves_of(model_in(*session).outcome());
       REQUIRE(curves.size() == 3);
       for (const ImVec2 size : book_sizes) {
         const std::string text = play::scene_text(*session, size);
@@ -153,12 +153,12 @@ TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace 
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   const auto follow = [&](const std::string& label, Text outcome) {
-    const Idea idea = model_in(*session).status_line().idea;
+    const Idea idea = play::narrated(*session).status_line().idea;
     REQUIRE(idea.label == label);
     REQUIRE_FALSE(session->follow(idea));
-    CHECK(model_in(*session).status_line().idea.label.empty());
+    CHECK(play::narrated(*session).status_line().idea.label.empty());
     play::moves(*session, "...");
-    CHECK_THAT(model_in(*session).status(), HasSentence(outcome));
+    CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(outcome));
   };
   // Every height of both boards, at the narrowest and the widest.
   const auto check_every_frame = [&](const std::string& proof) {
@@ -175,7 +175,7 @@ TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace 
   std::string size_bars = texts::bars_rounds;
   const auto add_size_bar = [&](int nodes) {
     append(size_bars, {" ", fill(texts::with_nodes, {{"nodes", nodes}}), " ",
-                       model_in(*session).converged_in().value_or(0)});
+                       model_in(*session).outcome().converged_in().value_or(0)});
   };
   play::moves(*session, "start ...");
   follow(fill(texts::idea_fanout, {{"fanout", 4}}), texts::faster_but_busier);
@@ -187,12 +187,12 @@ TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace 
   add_size_bar(1000);
   check_every_frame(size_bars);
   check_every_frame(texts::last_to_hear);
-  CHECK_THAT(model_in(*session).status(),
+  CHECK_THAT(play::narrated(*session).status_line().news,
              HasSentence(texts::sizes_show_log, {{"many", 1000}, {"few", 12}, {"earlier", 2}}));
   Watched watched{*session};
   REQUIRE(watched.scene.targets().at(0).has_hand);
   activate(*session, watched, std::string{watched.scene.targets().at(0).id});
-  CHECK_THAT(model_in(*session).status(), HasSentence(texts::trace_hops));
+  CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(texts::trace_hops));
   CHECK(Presenter{*session}.idea().commands == story_command);
   session->pin_story(false);
   CHECK(Presenter{*session}.idea().label.empty());
@@ -207,16 +207,16 @@ TEST_CASE("Only the nodes that have just heard were informed by a message of thi
     set(model, "exchange", style);
     set(model, "loss", "30");
     start_by_hand(model);
-    while (model.running()) {
+    while (model.outcome().is_running()) {
       press_and_wait(model, "next-round", 2);
       std::vector<int> informed(12), fresh(12);
-      for (const auto& transfer : model.transfers())
-        informed[transfer.to] |= transfer.fate == Gossip::Fate::informs;
+      for (const auto& transfer : model.outcome().transfers())
+        informed[transfer.to] |= transfer.fate == gossip_sim::Fate::informs;
       for (std::uint32_t node = 0; node < 12; ++node)
-        fresh[node] = model.shown(node) == Gossip::Status::fresh;
+        fresh[node] = model.outcome().shown(node) == gossip_sim::NodeStatus::fresh;
       CHECK(informed == fresh);
     }
-    CHECK(model.gossip_reach().missed == 0U);
+    CHECK(model.outcome().gossip_reach().missed == 0U);
   }
 }
 
@@ -225,10 +225,10 @@ TEST_CASE("A detour is a cut link whose receiver heard from another peer",
   const auto session = play::open(sim(), "?rumor=true");
   play::moves(*session, "cut-6-1=true cut-11-12=true pick-6 ... start ...");
   const Gossip& model = model_in(*session);
-  CHECK(model.has_flood_ended());
-  CHECK(model.gossip_reach().missed == 1U);  // Node 12
-  REQUIRE(model.detours().size() == 1);
-  CHECK((model.detours()[0].from == 5 && model.detours()[0].to == 0));
+  CHECK(model.outcome().has_flood_ended());
+  CHECK(model.outcome().gossip_reach().missed == 1U);  // Node 12
+  REQUIRE(model.outcome().detours().size() == 1);
+  CHECK((model.outcome().detours()[0].from == 5 && model.outcome().detours()[0].to == 0));
 }
 
 TEST_CASE("From a plain URL, a larger fanout converges sooner", "[gossip-protocol-spread]") {
@@ -275,7 +275,7 @@ TEST_CASE("From a plain URL, stepping shows a redundant message, and loss slows 
 
   const auto lossy = play::open(sim(), "");
   play::moves(*lossy, "loss=50 start ...");
-  CHECK(model_in(*lossy).converged_in() > 4U);
+  CHECK(model_in(*lossy).outcome().converged_in() > 4U);
 }
 
 TEST_CASE("With one node to go, telling that node finishes the step", "[gossip-protocol-spread]") {
@@ -285,7 +285,7 @@ TEST_CASE("With one node to go, telling that node finishes the step", "[gossip-p
     play::open_task(session, "converge");
     Watched watched{session};
     while (!session.tasks().status().is_final()) {
-      const bool has_one_left = model_in(session).shown_informed() == 10;
+      const bool has_one_left = model_in(session).outcome().shown_informed() == 10;
       watched.frame();
       activate(session, watched, std::string{watched.scene.targets().at(0).id});
       play::moves(session, "...");
@@ -314,18 +314,21 @@ TEST_CASE("The first held messages each have a Drop chip, on both boards",
     const auto is_chip = [](const auto& area) {
       return area.words == stage_texts::drop_chip.view();
     };
-    CHECK(std::count_if(areas.begin(), areas.end(), is_chip) == model_in(session).held_count());
+    CHECK(std::count_if(areas.begin(), areas.end(), is_chip) ==
+          model_in(session).outcome().held_count());
   }
 }
 
 TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   play::moves(*session, "start +1000 next-round next-round next-round next-round ...");
-  REQUIRE((model_in(*session).converged_in() && model_in(*session).running()));
+  REQUIRE(
+      (model_in(*session).outcome().converged_in() && model_in(*session).outcome().is_running()));
   play::moves(*session, "fanout=4 start");
-  CHECK(model_in(*session).spread().round() == 0);
+  CHECK(model_in(*session).outcome().spread.round() == 0);
   play::moves(*session, "...");
-  CHECK_THAT(model_in(*session).status(), HasSentence(texts::faster_but_busier, {{"lower", 2}}));
+  CHECK_THAT(play::narrated(*session).status_line().news,
+             HasSentence(texts::faster_but_busier, {{"lower", 2}}));
 }
 
 TEST_CASE("Links to tasks from before start-restarts still open them", "[gossip-protocol-spread]") {

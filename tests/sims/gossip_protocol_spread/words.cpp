@@ -12,49 +12,56 @@ using namespace microsims;
 TEST_CASE("The counter's words are in the description", "[gossip-protocol-spread]") {
   Gossip sim{1};
   start_by_hand(sim);
-  CHECK_THAT(sim.describe(),
+  CHECK_THAT(play::narrated(sim).describe(),
              HasSentence(texts::counter, {{"round", 0}, {"informed", 1}, {"live", 11}}));
-  while (sim.running()) {
+  while (sim.outcome().is_running()) {
     press(sim, "next-round");
-    CHECK_THAT(sim.describe(), HasSentence(texts::counter, {{"round", sim.spread().round()},
-                                                            {"informed", sim.spread().informed()},
-                                                            {"live", 11}}));
+    CHECK_THAT(play::narrated(sim).describe(),
+               HasSentence(texts::counter, {{"round", sim.outcome().spread.round()},
+                                            {"informed", sim.outcome().spread.informed()},
+                                            {"live", 11}}));
   }
 }
 
 TEST_CASE("The status line gives nothing away before it can be seen", "[gossip-protocol-spread]") {
   Gossip sim{1};
-  CHECK(sim.status() == fill(texts::nobody_knows, {{"down", 4}}));
-  CHECK(sim.status_line().control == "start");
+  CHECK(play::narrated(sim).status_line().news == fill(texts::nobody_knows, {{"down", 4}}));
+  CHECK(play::narrated(sim).status_line().control == "start");
   start_by_hand(sim);
-  CHECK_THAT(sim.status(), HasSentence(texts::no_answer, {{"down", 4}}));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::no_answer, {{"down", 4}}));
   sim.advance(2);
-  CHECK_THAT(sim.status(), HasSentence(texts::found_out) && HasSentence(texts::tell));
-  CHECK(sim.status_line().control == "next-round");
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::found_out) && HasSentence(texts::tell));
+  CHECK(play::narrated(sim).status_line().control == "next-round");
   press_and_wait(sim, "next-round", 2);
-  CHECK(sim.status() == fill(texts::round_summary, {{"round", 1}, {"senders", 1}, {"count", 2}}));
-  while (!sim.spread().complete()) press(sim, "next-round");
-  CHECK(sim.status() == fill(texts::tell, {{"count", 2}}));
+  CHECK(play::narrated(sim).status_line().news ==
+        fill(texts::round_summary, {{"round", 1}, {"senders", 1}, {"count", 2}}));
+  while (!sim.outcome().spread.complete()) press(sim, "next-round");
+  CHECK(play::narrated(sim).status_line().news == fill(texts::tell, {{"count", 2}}));
   sim.advance(2);
-  CHECK_THAT(sim.status(), HasSentence(texts::crowded_last_round, {{"live", 11}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::crowded_last_round, {{"live", 11}}));
 }
 
 TEST_CASE("The status line compares runs that differ only in their fanout",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "start", 60);
-  CHECK_THAT(sim.status(), HasSentence(texts::converged, {{"live", 11}, {"rounds", 5}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::converged, {{"live", 11}, {"rounds", 5}}));
   set(sim, "fanout", "4");
   press_and_wait(sim, "start", 60);
-  CHECK_THAT(sim.status(),
-             HasSentence(texts::faster_but_busier, {{"lower", 2},
-                                                    {"saved", 5 - sim.converged_in().value_or(0)},
-                                                    {"more", 44},
-                                                    {"fewer", 22}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::faster_but_busier,
+                         {{"lower", 2},
+                          {"saved", 5 - sim.outcome().converged_in().value_or(0)},
+                          {"more", 44},
+                          {"fewer", 22}}));
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press_and_wait(sim, "start", 60);
-  CHECK_THAT(sim.status(), HasSentence(texts::despite_loss, {{"loss", 50}, {"live", 11}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::despite_loss, {{"loss", 50}, {"live", 11}}));
 }
 
 TEST_CASE("Time to read the status line never delays a round", "[gossip-protocol-spread]") {
@@ -62,22 +69,25 @@ TEST_CASE("Time to read the status line never delays a round", "[gossip-protocol
   press(session, "start");
   for (int frame = 0; frame < 184; ++frame) session.tick(0.05);
   const auto& sim = play::model_of<Gossip>(session);
-  CHECK(sim.spread().round() == 6);  // after 9.2 s
-  CHECK(sim.converged_in() == 5u);
+  CHECK(sim.outcome().spread.round() == 6);  // after 9.2 s
+  CHECK(sim.outcome().converged_in() == 5u);
 }
 
 TEST_CASE("The experiments' results are available as text", "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "run-many", 5);
-  const std::string mean = number_text(*sim.costs(Gossip::Exchange::push).front().value, 2);
+  const std::string mean = number_text(*sim.costs(gossip_sim::Exchange::push).front().value, 2);
   CHECK(mean.starts_with("3."));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::told_runs, {{"count", 500}}));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::mean_predicted, {{"mean", mean}}));
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(texts::told_runs, {{"count", 500}}));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(texts::mean_predicted, {{"mean", mean}}));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_cost, {{"exchange", texts::push_pull}}));
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_silence, {{"phi", 8}, {"down", 4}}));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::told_repair, {{"nodes", 1000}}));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(texts::told_repair, {{"nodes", 1000}}));
 }
 
 TEST_CASE("The expected number of informed nodes has one decimal", "[gossip-protocol-spread]") {
@@ -109,16 +119,17 @@ TEST_CASE("A count of messages says when it leaves out replies", "[gossip-protoc
     Gossip sim{1};
     set(sim, "exchange", exchange);
     press_and_wait(sim, "start", 60);
-    CHECK(HasSentence(texts::replies_uncounted).match(sim.describe()) == (exchange != "push"));
+    CHECK(HasSentence(texts::replies_uncounted).match(play::narrated(sim).describe()) ==
+          (exchange != "push"));
   }
 }
 
 TEST_CASE("A curve flattens after its last steep round, if it does at all",
           "[gossip-protocol-spread]") {
-  CHECK(Gossip::flattens_after({1, 3, 6, 10, 11}) == 3U);
-  CHECK(Gossip::flattens_after({1, 3, 9, 27, 78, 211, 483, 803, 961, 994, 999}) == 7U);
-  CHECK_FALSE(Gossip::flattens_after({1, 5, 11}));
-  CHECK_FALSE(Gossip::flattens_after({1, 3, 4, 5, 6, 7, 8, 9, 10, 11}));
+  CHECK(gossip_sim::flattens_after({1, 3, 6, 10, 11}) == 3U);
+  CHECK(gossip_sim::flattens_after({1, 3, 9, 27, 78, 211, 483, 803, 961, 994, 999}) == 7U);
+  CHECK_FALSE(gossip_sim::flattens_after({1, 5, 11}));
+  CHECK_FALSE(gossip_sim::flattens_after({1, 3, 4, 5, 6, 7, 8, 9, 10, 11}));
 }
 
 TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-protocol-spread]") {
@@ -154,5 +165,6 @@ TEST_CASE("Pull's traffic is quoted at its peak, since it stops once all know",
     set(sim, "fanout", fanout);
     press_and_wait(sim, "start", 60);
   }
-  CHECK_THAT(sim.status(), HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
 }

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "gossip_protocol_spread/model.hpp"
+#include "gossip_protocol_spread/model/model.hpp"
 #include "read_replica_load/model.hpp"
 #include "replication_topology_comparison/model.hpp"
 #include "stage/session/link.hpp"
@@ -44,7 +44,7 @@ void place_sought(benchmark::State& state, std::unique_ptr<Model> (*make_model)(
   }
 }
 
-BENCHMARK_CAPTURE(place_sought, gossip, make<GossipProtocolSpread>,
+BENCHMARK_CAPTURE(place_sought, gossip, make<gossip_sim::GossipProtocolSpread>,
                   "?nodes=2000&exchange=push-pull&loss=80&fanout=4&do=start@0,run-many@1&at=60");
 BENCHMARK_CAPTURE(place_sought, replication, make<ReplicationTopologyComparison>,
                   writes_and_failures());

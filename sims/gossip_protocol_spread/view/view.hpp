@@ -1,15 +1,15 @@
 #pragma once
 
-#include "gossip_protocol_spread/model.hpp"
-#include "gossip_protocol_spread/view_grid.hpp"
+#include "gossip_protocol_spread/model/model.hpp"
+#include "gossip_protocol_spread/view/grid.hpp"
 #include "stage/draw/view.hpp"
 
-namespace microsims {
+namespace microsims::gossip_sim {
 
 class GossipProtocolSpreadView : public ViewOf<GossipProtocolSpread> {
   void draw(Canvas& canvas, const Box& area, const GossipProtocolSpread& model) override;
 
-  gossip_scene::Grid grid_;
+  Grid grid_;
 };
 
-}  // namespace microsims
+}  // namespace microsims::gossip_sim

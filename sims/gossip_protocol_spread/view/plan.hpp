@@ -3,7 +3,7 @@
 
 #include "stage/cast/cast.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 
 struct Plan {
   float margin, counter_height;
@@ -80,4 +80,4 @@ constexpr Plan narrow_plan{
                .meter_width = 374,
                .rule_width = 188}};
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

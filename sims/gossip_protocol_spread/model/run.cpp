@@ -1,8 +1,8 @@
-#include "gossip_protocol_spread/run.hpp"
+#include "gossip_protocol_spread/model/run.hpp"
 
 #include <algorithm>
 
-namespace microsims {
+namespace microsims::gossip_sim {
 
 using namespace distributed::gossip;
 
@@ -70,4 +70,4 @@ void GossipRun::add_round(std::vector<Contact> contacts) {
   history_.push_back(informed());
 }
 
-}  // namespace microsims
+}  // namespace microsims::gossip_sim

@@ -4,15 +4,15 @@
 
 #include <vector>
 
-#include "gossip_protocol_spread/model.hpp"
+#include "gossip_protocol_spread/model/outcome.hpp"
 #include "stage/cast/board.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 
 class Grid {
  public:
-  /// Fills the field with the model's nodes, of at most this radius. Keeps its routes if nothing moved.
-  void lay_out(const Box& field, float radius, const GossipProtocolSpread& model);
+  /// Fills the field with the cluster's nodes, of at most this radius. Keeps its routes if nothing moved.
+  void lay_out(const Box& field, float radius, const Settings& settings);
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(centers_.size()); }
   cast::Point center(std::uint32_t node) const { return centers_[node]; }
@@ -67,4 +67,4 @@ class Room {
   std::vector<cast::Point> wires_;
 };
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

@@ -3,20 +3,21 @@
 
 #include <functional>
 
-#include "gossip_protocol_spread/plan.hpp"
-#include "gossip_protocol_spread/view_grid.hpp"
+#include "gossip_protocol_spread/model/names.hpp"
+#include "gossip_protocol_spread/view/grid.hpp"
+#include "gossip_protocol_spread/view/plan.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 
 struct Drawing {
   cast::Board& board;
   const Plan& plan;
   Grid& grid;
-  const GossipProtocolSpread& model;
+  const Outcome& outcome;
 };
 
 /// Gray doesn't know, orange has just heard, and green has passed the news on.
-cast::Color color_of(GossipProtocolSpread::Status status);
+cast::Color color_of(NodeStatus status);
 /// Whether the node is marked as the one that noticed the crash.
 bool is_marked_first(const Drawing& drawing, std::uint32_t node);
 
@@ -38,8 +39,8 @@ void draw_round_heard(cast::Board& board, cast::Point at, std::uint32_t round, f
 /// Whether any node has such a disc.
 bool shows_rounds_heard(const Drawing& drawing);
 /// Whether the selected node heard from another, so that everything off its path recedes.
-bool has_traced_path(const GossipProtocolSpread& model);
-bool is_on_traced_path(const GossipProtocolSpread& model, std::uint32_t node);
+bool has_traced_path(const Outcome& outcome);
+bool is_on_traced_path(const Outcome& outcome, std::uint32_t node);
 /// An arrow to each informed node of a small cluster, from the peer that told it first.
 void draw_tree(const Drawing& drawing);
 /// Lets the user select a node of a small cluster, or touch the ground to select none.
@@ -48,8 +49,8 @@ void offer_traces(const Drawing& drawing, const Box& ground);
 void draw_crowd_trace(const Drawing& drawing, const Box& box);
 
 /// A bar for each run that is compared. The bars are also the chart's legend.
-void draw_comparison(cast::Board& board, Box box, const GossipProtocolSpread& model);
+void draw_comparison(cast::Board& board, Box box, const Outcome& outcome);
 /// The line chart of informed nodes by round.
-void draw_growth_chart(cast::Board& board, Box box, const GossipProtocolSpread& model);
+void draw_growth_chart(cast::Board& board, Box box, const Outcome& outcome);
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

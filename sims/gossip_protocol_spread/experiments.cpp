@@ -1,23 +1,24 @@
-#include "gossip_protocol_spread/view_experiments.hpp"
+#include "gossip_protocol_spread/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "stage/diagrams/charts.hpp"
 
-namespace microsims::gossip_figures {
+namespace microsims::gossip_sim {
 namespace {
 
-using namespace distributed::gossip;
-
-namespace texts = gossip_protocol_spread_texts;
+using distributed::gossip::all_exchanges, distributed::gossip::expected_curve,
+    distributed::gossip::push_rounds_lower, distributed::gossip::push_rounds_upper,
+    distributed::gossip::RumorRepair;
 
 // The mean-field curve, up to the round in which less than half a node is still uninformed.
-std::vector<double> expected_spread(const DisseminationOptions& options, Exchange exchange,
+std::vector<double> expected_spread(const Settings& settings, Exchange exchange,
                                     std::uint32_t nodes) {
   constexpr std::uint32_t max_rounds = 200;
   std::vector<double> informed =
-      expected_curve(exchange, nodes, options.fanout, options.loss, max_rounds);
+      expected_curve(exchange, nodes, settings.fanout, settings.loss(), max_rounds);
   const auto last = std::find_if(informed.begin(), informed.end(),
                                  [nodes](double count) { return count > nodes - 0.5; });
   if (last != informed.end()) informed.erase(last + 1, informed.end());
@@ -27,13 +28,14 @@ std::vector<double> expected_spread(const DisseminationOptions& options, Exchang
 void draw_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model,
               bool normal) {
   const Theme& theme = canvas.theme();
-  const auto& suspicion = model.suspicion();
-  const auto threshold = static_cast<float>(model.threshold());
+  const auto& suspicion = model.measurements().suspicion();
+  const auto threshold = static_cast<float>(model.settings().threshold);
   const float last = normal ? 20 : static_cast<float>(distributed::failure::Suspicion::last_sample);
   const float top = std::max(11.f, threshold + 2);
   const Metric silence = find_metric(model.silences(), normal ? "normal" : "exponential");
   canvas.answer().lines = {
-      fill(texts::suspected, {{"down", model.down_number()}, {"silence", value_text(silence)}}),
+      fill(texts::suspected,
+           {{"down", model.settings().down_number}, {"silence", value_text(silence)}}),
       normal ? std::string{texts::law_normal.view()}
              : fill(texts::law_exponential, {{"silence", expected_text(silence)},
                                              {"mean", number_text(suspicion.counted_mean, 2)}})};
@@ -79,13 +81,13 @@ void draw_residues(const Canvas& canvas, const Box& box, const std::vector<Resid
 }  // namespace
 
 void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
-  const DisseminationOptions& options = model.options();
+  const Settings& settings = model.settings();
   BarChart chart{.bars = {},
                  .max_bar_width = 72,
                  .y_name = texts::rounds_until_all,
                  .x_name = texts::scaling_x};
   for (std::uint32_t nodes = 10; nodes <= 1'000'000; nodes *= 10) {
-    const std::size_t rounds = expected_spread(options, options.exchange, nodes).size() - 1;
+    const std::size_t rounds = expected_spread(settings, settings.exchange, nodes).size() - 1;
     chart.bars.push_back({.label = nodes < 1000 ? phrase({nodes})
                                    : nodes < 1'000'000
                                        ? fill(texts::scaling_thousands, {{"count", nodes / 1000}})
@@ -100,40 +102,39 @@ void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& mo
       fill(texts::scaling_values, {{"ten", std::lround(chart.bars[0].value)},
                                    {"hundred", std::lround(chart.bars[1].value)},
                                    {"thousand", std::lround(chart.bars[2].value)}}),
-      fill(texts::scaling_settings,
-           {{"style",
-             GossipProtocolSpread::exchanges[static_cast<std::size_t>(options.exchange)].label},
-            {"fanout", options.fanout},
-            {"loss", std::lround(100 * options.loss)}})};
+      fill(texts::scaling_settings, {{"style", label_of(settings.exchange)},
+                                     {"fanout", settings.fanout},
+                                     {"loss", settings.loss_percent}})};
   draw_bar_chart(canvas, box, chart);
 }
 
 void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   const Theme& theme = canvas.theme();
   const Hue* hues[] = {&theme.orange, &theme.blue, &theme.green};  // indexed by Exchange
-  const std::uint32_t live = model.spread().live();
+  const std::uint32_t live = model.outcome().spread.live();
   Answer& answer = canvas.answer();
   answer.lines = {texts::costs_finding,
-                  fill(texts::costs_settings, {{"nodes", model.options().nodes},
-                                               {"fanout", model.options().fanout},
-                                               {"loss", std::lround(100 * model.options().loss)}})};
-  if (model.runs() > 0) {
-    append(answer.lines.back(), {" ", fill(texts::costs_measured, {{"count", model.runs()}}), " ",
-                                 texts::replies_uncounted});
+                  fill(texts::costs_settings, {{"nodes", model.settings().nodes},
+                                               {"fanout", model.settings().fanout},
+                                               {"loss", model.settings().loss_percent}})};
+  if (model.measurements().runs() > 0) {
+    append(answer.lines.back(),
+           {" ", fill(texts::costs_measured, {{"count", model.measurements().runs()}}), " ",
+            texts::replies_uncounted});
     answer.table = {{{texts::exchange}, {texts::fact_rounds}, {texts::fact_mean_messages}}};
   }
   LineChart chart{.series = {},
-                  .y_max = static_cast<float>(model.options().nodes),
+                  .y_max = static_cast<float>(model.settings().nodes),
                   .x_name = texts::fact_round,
                   .y_name = texts::axis_informed_short,
                   .min_x_step = 1};
   for (const Exchange exchange : all_exchanges) {
     const auto index = static_cast<std::size_t>(exchange);
-    const Text name = GossipProtocolSpread::exchanges[index].label;
-    chart.series.push_back({name, points_of(expected_spread(model.options(), exchange, live)),
+    const Text name = label_of(exchange);
+    chart.series.push_back({name, points_of(expected_spread(model.settings(), exchange, live)),
                             *hues[index], false, true});
     chart.x_max = std::max(chart.x_max, chart.series.back().points.back().x);
-    if (model.runs() == 0) continue;
+    if (model.measurements().runs() == 0) continue;
     const std::vector<Metric> costs = model.costs(exchange);
     answer.table.push_back({{name},
                             {number_text(costs[0].value.value_or(0), 1)},
@@ -143,11 +144,11 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
 }
 
 void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
-  const std::uint32_t count = model.runs(), live = model.spread().live();
+  const std::uint32_t count = model.measurements().runs(), live = model.outcome().spread.live();
   const std::vector<std::uint32_t> runs =
-      model.trials().tally(model.options().exchange, count).rounds;
-  const auto& analytic = model.completion_probability();
-  const std::string finding = model.rounds_in_words();
+      model.measurements().trials().tally(model.settings().exchange, count).rounds;
+  const auto& analytic = model.outcome().theory.complete;
+  const std::string finding = rounds_finding(model);
   if (!finding.empty()) canvas.answer().lines.push_back(finding);
   canvas.answer().lines.push_back(count == 0
                                       ? std::string{canvas.call_to_action(texts::press_for_runs)}
@@ -160,7 +161,8 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
   // Leave out the rounds that hardly ever occur.
   std::size_t first = 0, last = std::max<std::size_t>(runs.empty() ? 1 : runs.size() - 1, 4);
   while (last + 1 < analytic.size() && analytic[last] < 0.995) ++last;
-  if (model.has_bounds()) last = std::max(last, std::size_t(push_rounds_upper(live) + 1));
+  if (model.settings().has_bounds())
+    last = std::max(last, std::size_t(push_rounds_upper(live) + 1));
   while (first + 4 < last && first < runs.size() && runs[first] == 0 &&
          probability(first) < 0.002) {
     ++first;
@@ -182,7 +184,7 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
     }
     chart.bars.push_back(std::move(bar));
   }
-  if (model.has_bounds()) {
+  if (model.settings().has_bounds()) {
     const auto from = static_cast<double>(first);
     chart.band = {push_rounds_lower(live) - from, push_rounds_upper(live) - from};
     chart.band_name = texts::bounds_name;
@@ -201,7 +203,7 @@ void draw_exponential_phi(Canvas& canvas, const Box& box, const GossipProtocolSp
 void draw_rumors(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue};
   const auto left = model.leftovers();
-  const auto& rumors = model.repair().rumors;
+  const auto& rumors = model.measurements().repair().rumors;
   std::vector<Residue> stopped;
   for (const std::size_t i : {0, 1}) {
     const auto level = static_cast<float>(100 * rumors[i].law);
@@ -218,14 +220,14 @@ void draw_rumors(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
 
 void draw_repair(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue, &canvas.theme().green};
-  const auto& repairs = model.repair().repairs;
+  const auto& repairs = model.measurements().repair().repairs;
   std::vector<Residue> repaired;
   for (const std::size_t i : {2, 1, 0}) {
-    repaired.push_back({GossipProtocolSpread::exchanges[i].label, repairs[i].course,
-                        points_of(repairs[i].law, 100), *hues[i]});
+    repaired.push_back(
+        {exchanges[i].label, repairs[i].course, points_of(repairs[i].law, 100), *hues[i]});
   }
   canvas.answer().lines = {texts::repair_law, texts::repair_rule};
   draw_residues(canvas, box, repaired);
 }
 
-}  // namespace microsims::gossip_figures
+}  // namespace microsims::gossip_sim

@@ -1,10 +1,10 @@
-#include "gossip_protocol_spread/view_grid.hpp"
+#include "gossip_protocol_spread/view/grid.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 namespace {
 
 using cast::Point, cast::Route;
@@ -37,14 +37,14 @@ struct Grid::Curve {
   }
 };
 
-void Grid::lay_out(const Box& field, float radius, const GossipProtocolSpread& model) {
-  const std::uint32_t count = model.options().nodes;
-  if (count == size() && model.down() == down_ && field.x == field_.x && field.y == field_.y &&
+void Grid::lay_out(const Box& field, float radius, const Settings& settings) {
+  const std::uint32_t count = settings.nodes;
+  if (count == size() && settings.down() == down_ && field.x == field_.x && field.y == field_.y &&
       field.width == field_.width && field.height == field_.height) {
     return;
   }
   field_ = field;
-  down_ = model.down();
+  down_ = settings.down();
   // Small clusters keep four columns, because the puzzles' fixed links are laid out for that grid.
   const std::uint32_t columns = count <= 12 ? 4 : count <= 20 ? 5 : 6;
   const std::uint32_t rows = (count + columns - 1) / columns;
@@ -165,4 +165,4 @@ float Room::cost_of(const Box& box) const {
   return (is_free(box) ? 0 : 100 + covered_by(box)) + wires_in(box);
 }
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

@@ -3,19 +3,17 @@
 #include <algorithm>
 
 #include "gossip_protocol_spread/staging.hpp"
-#include "gossip_protocol_spread/view_parts.hpp"
+#include "gossip_protocol_spread/view/parts.hpp"
 #include "stage/cast/movable.hpp"
 #include "stage/model/words.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 namespace {
 
 using namespace cast;
-namespace texts = gossip_protocol_spread_texts;
-using Status = GossipProtocolSpread::Status;
 
 std::string about_node(Text sentence, std::uint32_t node) {
-  return fill(sentence, {{"node", node_name(static_cast<int>(node))}});
+  return fill(sentence, {{"node", name_of(node)}});
 }
 
 Command pick_of(std::uint32_t node) {
@@ -24,19 +22,43 @@ Command pick_of(std::uint32_t node) {
 
 // --- The nodes
 
+// Why picking a node would be pointless, or empty if it wouldn't.
+Text why_not_pick(const Outcome& outcome, std::uint32_t node) {
+  if (node == outcome.settings.down()) return texts::pick_down;
+  if (outcome.settings.is_flood) return {};
+  if (outcome.is_ticking()) return texts::pick_automatic;
+  if (outcome.spread.status(node) >= NodeStatus::fresh) return texts::pick_knows;
+  return outcome.is_picked(node) ? texts::pick_again : Text{};
+}
+
+// What a node knows, and how it found out.
+std::string tooltip_of(const Outcome& outcome, std::uint32_t node) {
+  if (node == outcome.settings.down()) return about_node(texts::tip_down, node);
+  if (!outcome.knows(node)) return about_node(texts::tip_unknown, node);
+  if (const Broadcast* sent = outcome.active_broadcast()) {
+    return fill(node == sent->sender ? texts::broadcast_sent : texts::heard,
+                {{"node", name_of(node)}, {"other", name_of(sent->sender)}});
+  }
+  const auto teller = outcome.teller_of(node);
+  if (!teller) return heard_in_words(outcome, node);
+  return fill(texts::tip_heard, {{"node", name_of(node)},
+                                 {"other", name_of(*teller)},
+                                 {"round", outcome.nodes[node].heard_round}});
+}
+
 // The chip that picks a node. A node that can't be picked says why when it is touched.
 Chips pick_chips(const Drawing& drawing, Room& room, std::uint32_t node) {
   Board& board = drawing.board;
-  const GossipProtocolSpread& model = drawing.model;
+  const Outcome& outcome = drawing.outcome;
   const bool is_offered =
       (board.shows(Part::picks) || board.shows(Part::source)) && board.offers(pick_of(node));
   if (!is_offered) return {};
   const Box token = board.to_canvas(drawing.grid.token(node));
-  const Text why_not = model.why_not_pick(node);
+  const Text why_not = why_not_pick(outcome, node);
   if (!why_not.empty()) touch::explain(board.canvas(), token, about_node(why_not, node));
   if (!why_not.empty() || !board.shows(Part::picks)) return {};
   Chip chip{texts::probe, {pick_of(node), about_node(texts::touch_notice, node)}, Color::read};
-  if (model.started()) {
+  if (outcome.has_started) {
     const Command last{"tell-last", {}};
     chip = {texts::tell_chip,
             {board.allows(last) ? last : pick_of(node), about_node(texts::touch_tell, node)},
@@ -49,19 +71,18 @@ Chips pick_chips(const Drawing& drawing, Room& room, std::uint32_t node) {
 }
 
 void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
-  constexpr const char* signs[] = {"", "?", "!", " "};  // indexed by Status
+  constexpr const char* signs[] = {"", "?", "!", " "};  // indexed by NodeStatus
   Board& board = drawing.board;
-  const Status status = drawing.model.shown(node);
+  const NodeStatus status = drawing.outcome.shown(node);
   const Point at = drawing.grid.center(node);
   const float radius = drawing.grid.radius();
   const bool is_guarded = board.shows(Part::secret) && node == guarded_node;
-  const bool was_missed = drawing.model.has_flood_ended() && !board.shows(Part::secret);
-  const Color color = status != Status::unknown ? color_of(status)
-                      : is_guarded              ? Color::read
-                      : was_missed              ? Color::bad
-                                                : Color::idle;
-  const bool is_traced = drawing.model.traced() == node;
-  const bool shows_round = shows_rounds_heard(drawing) && drawing.model.knows(node);
+  const bool was_missed = drawing.outcome.has_flood_ended() && !board.shows(Part::secret);
+  Color color = color_of(status);
+  if (status == NodeStatus::unknown && was_missed) color = Color::bad;
+  if (status == NodeStatus::unknown && is_guarded) color = Color::read;
+  const bool is_traced = drawing.outcome.traced() == node;
+  const bool shows_round = shows_rounds_heard(drawing) && drawing.outcome.knows(node);
   if (is_traced) draw_selection(board, drawing.grid.token(node).center(), 1.16f * radius);
   if (is_marked_first(drawing, node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
@@ -71,31 +92,31 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
                       .number = phrase({node + 1}),
                       .value = shows_round ? " " : signs[static_cast<std::size_t>(status)],
                       .color = color,
-                      .health = status == Status::down ? Health::down : Health::up,
+                      .health = status == NodeStatus::down ? Health::down : Health::up,
                       .chips = pick_chips(drawing, room, node)});
   const Point corner = at + Point{0.8f, -0.8f} * radius;
   const Pen::Scope noun = board.as_noun(color);
-  if (status == Status::down) {
+  if (status == NodeStatus::down) {
     draw_badge(board, Icon::cross, corner, std::max(10.f, 0.44f * radius), Color::bad);
   } else if (radius < 1.5f * board.em()) {
     // A token this small has room only for its number.
-    if (status != Status::unknown)
-      draw_badge(board, status == Status::fresh ? Icon::alert : Icon::check, corner, 0.5f * radius,
-                 color);
+    if (status != NodeStatus::unknown)
+      draw_badge(board, status == NodeStatus::fresh ? Icon::alert : Icon::check, corner,
+                 0.5f * radius, color);
   } else if (shows_round) {
-    draw_round_heard(board, at + Point{0, 0.36f * radius}, drawing.model.nodes()[node].heard_round,
+    draw_round_heard(board, at + Point{0, 0.36f * radius}, drawing.outcome.nodes[node].heard_round,
                      0.68f * board.em());
-  } else if (status == Status::spread) {
+  } else if (status == NodeStatus::spread) {
     draw_icon(board, Icon::check, at + Point{0, 0.3f * radius}, 0.62f * radius,
               board.hue(color).ink);
   }
-  if (is_guarded && status == Status::unknown && drawing.model.running())
+  if (is_guarded && status == NodeStatus::unknown && drawing.outcome.is_running())
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
   Canvas& canvas = board.canvas();
   // The selected node's tooltip would cover its path.
   if (board.shows(Part::details) && !is_traced &&
       canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
-    canvas.tooltip(drawing.model.knowledge_in_words(node));
+    canvas.tooltip(tooltip_of(drawing.outcome, node));
 }
 
 // --- The labels
@@ -132,9 +153,8 @@ void draw_marker(const Drawing& drawing, const char* id, const Box& box, const s
   touch::Movable marker{
       .id = id, .label = name, .box = box, .spots = {}, .why_not_there = texts::to_live_node};
   for (std::uint32_t node = 0; node < drawing.grid.size(); ++node) {
-    if (node == owner || node == drawing.model.down()) continue;
-    marker.spots.push_back(
-        {drawing.grid.token(node), {move_to(node), node_name(static_cast<int>(node))}});
+    if (node == owner || node == drawing.outcome.settings.down()) continue;
+    marker.spots.push_back({drawing.grid.token(node), {move_to(node), name_of(node)}});
   }
   const auto draw = [&](const touch::Move&) {
     draw_tag(drawing.board, box.center(), words, color);
@@ -144,26 +164,25 @@ void draw_marker(const Drawing& drawing, const char* id, const Box& box, const s
     return;
   // Nothing else can be done to a node here, so touching one is enough.
   for (const touch::Spot& spot : marker.spots) {
-    touch::tap_also(drawing.board.canvas(), drawing.model, drawing.board.to_canvas(spot.box),
-                    spot.action.command);
+    touch::tap_also(drawing.board.canvas(), drawing.board.model(),
+                    drawing.board.to_canvas(spot.box), spot.action.command);
   }
 }
 
 void label_detours(const Drawing& drawing, Room& room) {
-  for (const GossipProtocolSpread::Link& blocked : drawing.model.detours()) {
-    const std::uint32_t teller = drawing.model.nodes()[blocked.to].heard_from;
+  for (const Link& blocked : drawing.outcome.detours()) {
+    const std::uint32_t teller = *drawing.outcome.teller_of(blocked.to);
     pin(drawing, room, blocked.to, fill(texts::heard_from, {{"other", teller + 1}}), Color::write);
   }
 }
 
 // One example is enough, so this takes the one whose label hides the least.
 void label_redundancy(const Drawing& drawing, Room& room) {
-  const GossipProtocolSpread& model = drawing.model;
+  const Outcome& outcome = drawing.outcome;
   std::optional<Box> best;
   Text label;
-  for (const auto& transfer : model.transfers()) {
-    if (transfer.fate != GossipProtocolSpread::Fate::redundant || !model.knows(transfer.to))
-      continue;
+  for (const auto& transfer : outcome.transfers()) {
+    if (transfer.fate != Fate::redundant || !outcome.knows(transfer.to)) continue;
     const Text words = transfer.could_inform ? texts::told_again : texts::already_knew;
     const auto box = place_on(drawing, room, transfer.to, words);
     if (!box || (best && room.cost_of(*box) >= room.cost_of(*best))) continue;
@@ -175,74 +194,75 @@ void label_redundancy(const Drawing& drawing, Room& room) {
 
 // What became of a flood, once it has ended.
 void label_outcome(const Drawing& drawing, Room& room) {
-  const GossipProtocolSpread& model = drawing.model;
+  const Outcome& outcome = drawing.outcome;
   if (drawing.board.shows(Part::secret)) {
-    const bool is_kept = !model.knows(guarded_node);
+    const bool is_kept = !outcome.knows(guarded_node);
     pin(drawing, room, guarded_node, is_kept ? texts::never_heard : texts::found_out_label,
         is_kept ? Color::good : Color::bad);
     return;
   }
-  const std::uint32_t missed = *model.gossip_reach().missed;
+  const std::uint32_t missed = outcome.uninformed();
   const std::string words =
       missed > 1 ? fill(texts::never_heard_many, {{"count", missed}}) : texts::never_heard;
   for (std::uint32_t node = 0; node < drawing.grid.size(); ++node) {
-    if (model.shown(node) == Status::unknown && pin(drawing, room, node, words, Color::bad)) return;
+    if (outcome.shown(node) == NodeStatus::unknown && pin(drawing, room, node, words, Color::bad))
+      return;
   }
 }
 
-[[gnu::noinline]] void draw_labels(const Drawing& drawing, Room& room) {
+void draw_labels(const Drawing& drawing, Room& room) {
   const Board& board = drawing.board;
-  const GossipProtocolSpread& model = drawing.model;
-  for (const std::uint32_t peer : model.picks())
+  const Outcome& outcome = drawing.outcome;
+  for (const std::uint32_t peer : outcome.picks)
     pin(drawing, room, peer, texts::picked, Color::write);
-  if (model.is_flood()) {
-    if (model.has_flood_ended()) label_outcome(drawing, room);
-  } else if (model.spread().round() == 0 || board.shows(Part::ping)) {
-    if (model.knows(model.first()))
-      pin(drawing, room, model.first(), texts::got_no_reply, Color::read);
-  } else if (board.allows({"start", {}}) && board.shows(Part::picks) && model.running()) {
-    pin(drawing, room, model.first(),
+  if (outcome.settings.is_flood) {
+    if (outcome.has_flood_ended()) label_outcome(drawing, room);
+  } else if (outcome.spread.round() == 0 || board.shows(Part::ping)) {
+    if (outcome.knows(outcome.source))
+      pin(drawing, room, outcome.source, texts::got_no_reply, Color::read);
+  } else if (board.allows({"start", {}}) && board.shows(Part::picks) && outcome.is_running()) {
+    pin(drawing, room, outcome.source,
         drawing.plan.cluster.has_long_labels ? texts::your_peers : texts::your_node, Color::down);
   }
   // A label can't be read in the time between two automatic rounds.
-  if (model.moving()) return;
+  if (drawing.board.model().moving()) return;
   if (board.shows(Part::detours)) {
-    if (!model.running()) label_detours(drawing, room);
-  } else if (!model.is_flood() && shows_gray_arrows(drawing) &&
-             model.options().exchange == GossipProtocolSpread::Exchange::push &&
-             (model.running() || board.shows(Part::tally))) {
+    if (!outcome.is_running()) label_detours(drawing, room);
+  } else if (!outcome.settings.is_flood && shows_gray_arrows(drawing) &&
+             outcome.settings.exchange == Exchange::push &&
+             (outcome.is_running() || board.shows(Part::tally))) {
     label_redundancy(drawing, room);
   }
 }
 
 }  // namespace
 
-Color color_of(GossipProtocolSpread::Status status) {
+Color color_of(NodeStatus status) {
   constexpr Color colors[] = {Color::down, Color::idle, Color::write, Color::good};
   return colors[static_cast<std::size_t>(status)];
 }
 
 bool is_marked_first(const Drawing& drawing, std::uint32_t node) {
-  const auto& [board, plan, grid, model] = drawing;
-  return board.shows(Part::details) && model.started() && node == model.first() &&
-         model.knows(node);
+  const auto& [board, plan, grid, outcome] = drawing;
+  return board.shows(Part::details) && outcome.has_started && node == outcome.source &&
+         outcome.knows(node);
 }
 
 bool shows_rounds_heard(const Drawing& drawing) {
-  const auto& [board, plan, grid, model] = drawing;
-  if (!board.shows(Part::details) || !model.is_over()) return false;
-  return !model.small() || grid.radius() >= 1.5f * board.em();
+  const auto& [board, plan, grid, outcome] = drawing;
+  if (!board.shows(Part::details) || !outcome.is_over()) return false;
+  return !outcome.settings.is_small() || grid.radius() >= 1.5f * board.em();
 }
 
 void draw_cluster(const Drawing& drawing, const Box& area) {
   Board& board = drawing.board;
   const Grid& grid = drawing.grid;
-  const GossipProtocolSpread& model = drawing.model;
+  const Outcome& outcome = drawing.outcome;
   Room room{area.inset_by(-0.2f * board.em())};
   for (std::uint32_t node = 0; node < grid.size(); ++node)
     room.take(grid.token(node).inset_by(0.1f * grid.radius()));
   const std::string down = drawing.plan.cluster.has_long_labels && grid.size() <= 12
-                               ? fill(texts::node_down, {{"down", model.down_number()}})
+                               ? fill(texts::node_down, {{"down", outcome.settings.down_number}})
                                : std::string{texts::down.view()};
   const Box down_box = board.kept_inside(label_box(board, grid.down_label(), down));
   room.take(down_box);
@@ -250,22 +270,22 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
   draw_messages(drawing, room, [&] {
     for (std::uint32_t node = 0; node < grid.size(); ++node) draw_node(drawing, room, node);
     if (board.shows(Part::details)) {
-      if (model.started()) offer_traces(drawing, area);
-      draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad, model.down(),
-                  [](std::uint32_t node) {
+      if (outcome.has_started) offer_traces(drawing, area);
+      draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad,
+                  outcome.settings.down(), [](std::uint32_t node) {
                     return Command{"down-node", node + 1.};
                   });
     } else {
       draw_tag(board, down_box.center(), down, Color::bad);
     }
   });
-  if (board.shows(Part::source) && model.started()) {
-    const Box box = label_box(board, below(grid.token(model.first()), -0.25f), texts::source);
+  if (board.shows(Part::source) && outcome.has_started) {
+    const Box box = label_box(board, below(grid.token(outcome.source), -0.25f), texts::source);
     room.take(box);
     draw_marker(drawing, "source", box, texts::source, texts::touch_source, Color::write,
-                model.first(), pick_of);
+                outcome.source, pick_of);
   }
-  if (model.started()) draw_labels(drawing, room);
+  if (outcome.has_started) draw_labels(drawing, room);
 }
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

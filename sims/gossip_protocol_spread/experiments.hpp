@@ -1,10 +1,10 @@
 #pragma once
 // The figures under Experiments.
 
-#include "gossip_protocol_spread/model.hpp"
+#include "gossip_protocol_spread/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
-namespace microsims::gossip_figures {
+namespace microsims::gossip_sim {
 
 /// Expected rounds to converge, for clusters of 10 to a million nodes.
 void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
@@ -19,4 +19,4 @@ void draw_exponential_phi(Canvas& canvas, const Box& box, const GossipProtocolSp
 void draw_rumors(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
 void draw_repair(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
 
-}  // namespace microsims::gossip_figures
+}  // namespace microsims::gossip_sim

@@ -4,18 +4,16 @@
 #include <algorithm>
 #include <cmath>
 
+#include "gossip_protocol_spread/model/curves.hpp"
 #include "gossip_protocol_spread/staging.hpp"
-#include "gossip_protocol_spread/view_parts.hpp"
+#include "gossip_protocol_spread/view/parts.hpp"
 #include "stage/diagrams/axis.hpp"
 #include "stage/text/figures.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 namespace {
 
 using namespace cast;
-namespace texts = gossip_protocol_spread_texts;
-using Curve = GossipProtocolSpread::Curve;
-using Comparison = GossipProtocolSpread::Comparison;
 
 struct Plot {
   Box box;
@@ -69,8 +67,7 @@ void draw_point(Board& board, const Curve& curve, Point at, float radius) {
   }
 }
 
-[[gnu::noinline]] void draw_curve(Board& board, const Plot& plot, const Curve& curve,
-                                  const GossipProtocolSpread& model) {
+void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcome& outcome) {
   const Pen::Scope noun = board.as_noun(curve_color(curve));
   const ImU32 color = ink_of(board, curve);
   const float em = board.em(), width = (curve.is_current ? 0.6f : 0.45f) * wire_width(board);
@@ -78,11 +75,10 @@ void draw_point(Board& board, const Curve& curve, Point at, float radius) {
   // A band still shows when a run follows it exactly.
   if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
   // A round's point appears once its messages have arrived.
-  const bool is_in_flight = model.spread().round() > 0 && !curve.converged_in &&
-                            !board.canvas().reduced_motion() &&
-                            model.clock() < GossipProtocolSpread::request_latency;
+  const bool is_in_flight = outcome.spread.round() > 0 && !curve.converged_in &&
+                            !board.canvas().reduced_motion() && outcome.clock < request_latency;
   if (curve.is_current && !is_in_flight)
-    route.add(plot.at(static_cast<double>(curve.informed.size() - 1), model.shown_informed()));
+    route.add(plot.at(static_cast<double>(curve.informed.size() - 1), outcome.shown_informed()));
   board.line(route, color, width);
   for (const Point point : route.points()) {
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
@@ -127,8 +123,8 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
 }
 
 // Labels go by the end of the round, so that they stay put while its messages arrive.
-[[gnu::noinline]] void label_curves(Board& board, Room& room, const Plot& plot,
-                                    const std::vector<Curve>& curves, bool has_legend) {
+void label_curves(Board& board, Room& room, const Plot& plot, const std::vector<Curve>& curves,
+                  bool has_legend) {
   const bool compares =
       has_legend || board.shows(Part::fanouts) || curves.size() > 2 || !curves[0].is_current;
   for (const Curve& curve : curves) {
@@ -152,13 +148,13 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
 
 }  // namespace
 
-[[gnu::noinline]] void draw_comparison(Board& board, Box box, const GossipProtocolSpread& model) {
+void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em();
-  const bool compares_sizes = model.comparison() == Comparison::sizes;
-  const std::vector<Curve> curves = compares_sizes ? model.curves() : model.curves_by_fanout();
+  const bool compares_sizes = comparison_in(outcome) == Comparison::sizes;
+  const std::vector<Curve> curves = compares_sizes ? curves_of(outcome) : curves_by_fanout(outcome);
   const auto value_of = [&](const Curve& curve) {
     return static_cast<float>(compares_sizes ? curve.informed.size() - 1
-                                             : model.peak_messages(curve.live, curve.fanout));
+                                             : outcome.peak_messages(curve.live, curve.fanout));
   };
   float most = 1;
   float name_width = 0;
@@ -169,7 +165,7 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
   const float value_width = board.measure(number_text(most)).x + 0.5f * em;
 
   cut_left(box, 0.04f * box.width);
-  const bool pulls = model.options().exchange == GossipProtocolSpread::Exchange::pull;
+  const bool pulls = outcome.settings.exchange == Exchange::pull;
   const Text traffic = pulls ? texts::bars_messages_pull : texts::bars_messages;
   const Text title = compares_sizes ? texts::bars_rounds : traffic;
   const Anchor corner = inside(box, Side::above, 0, Flush::start);
@@ -191,14 +187,14 @@ void label_route(Board& board, Room& room, const Route& route, std::string_view 
   }
 }
 
-void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model) {
-  const float em = board.em(), live = static_cast<float>(model.spread().live());
+void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
+  const float em = board.em(), live = static_cast<float>(outcome.spread.live());
   const std::vector<Curve> curves =
-      board.shows(Part::fanouts) ? model.curves_by_fanout() : model.curves();
-  const Comparison comparison = model.comparison();
+      board.shows(Part::fanouts) ? curves_by_fanout(outcome) : curves_of(outcome);
+  const Comparison comparison = comparison_in(outcome);
   const bool has_legend = board.has_layout(Layout::simulation) && comparison != Comparison::none;
-  std::size_t rounds = model.small() || comparison == Comparison::sizes ? 6 : 12;
-  if (!model.started() && board.shows(Part::long_axis)) rounds = 300;
+  std::size_t rounds = outcome.settings.is_small() || comparison == Comparison::sizes ? 6 : 12;
+  if (!outcome.has_started && board.shows(Part::long_axis)) rounds = 300;
   for (const Curve& curve : curves)
     rounds = std::max(rounds, curve.from + curve.informed.size() - 1);
 
@@ -235,8 +231,8 @@ void draw_growth_chart(Board& board, Box box, const GossipProtocolSpread& model)
   board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
-    draw_curve(board, plot, *curve, model);
+    draw_curve(board, plot, *curve, outcome);
   if (!curves.empty()) label_curves(board, room, plot, curves, has_legend);
 }
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

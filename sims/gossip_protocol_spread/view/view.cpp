@@ -1,15 +1,15 @@
 // The scene's layouts. A small cluster is drawn node by node, and a large one as a crowd.
 
-#include "gossip_protocol_spread/view.hpp"
+#include "gossip_protocol_spread/view/view.hpp"
 
+#include "gossip_protocol_spread/model/curves.hpp"
 #include "gossip_protocol_spread/staging.hpp"
-#include "gossip_protocol_spread/view_parts.hpp"
+#include "gossip_protocol_spread/view/parts.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 namespace {
 
 using namespace cast;
-namespace texts = gossip_protocol_spread_texts;
 
 Chip start_chip() {
   return {texts::start, {{"start", {}}}, Color::write};
@@ -27,52 +27,68 @@ Box crowd_box(const Board& board, const Box& ground) {
 }
 
 template <typename ColorOf>
-[[gnu::noinline]] void draw_dots(const Drawing& drawing, const Box& ground, ColorOf color_of_node) {
-  std::vector<Color> members(drawing.model.nodes().size());
+void draw_dots(const Drawing& drawing, const Box& ground, ColorOf color_of_node) {
+  std::vector<Color> members(drawing.outcome.nodes.size());
   for (std::uint32_t node = 0; node < members.size(); ++node)
-    members[node] = node == drawing.model.down() ? Color::down : color_of_node(node);
+    members[node] = node == drawing.outcome.settings.down() ? Color::down : color_of_node(node);
   draw_crowd(drawing.board, crowd_box(drawing.board, ground), members);
   drawing.board.explain_inert(ground);
 }
 
 void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shift = {}) {
   const Box ground = draw_floor(drawing.board, box);
-  if (drawing.model.small()) {
-    drawing.grid.lay_out(moved(ground.inset_by(drawing.plan.margin), shift), radius, drawing.model);
+  if (drawing.outcome.settings.is_small()) {
+    drawing.grid.lay_out(moved(ground.inset_by(drawing.plan.margin), shift), radius,
+                         drawing.outcome.settings);
     return draw_cluster(drawing, ground);
   }
-  const bool can_trace = drawing.board.shows(Part::details) && drawing.model.started();
+  const bool can_trace = drawing.board.shows(Part::details) && drawing.outcome.has_started;
   {
-    const bool has_path = can_trace && (drawing.model.is_over() || drawing.model.traced());
+    const bool has_path = can_trace && (drawing.outcome.is_over() || drawing.outcome.traced());
     const Pen::Scope behind = drawing.board.fade(0.45f * drawing.board.phase("path", has_path));
     draw_dots(drawing, ground, [&](std::uint32_t node) {
-      return is_marked_first(drawing, node) ? Color::read : color_of(drawing.model.shown(node));
+      return is_marked_first(drawing, node) ? Color::read : color_of(drawing.outcome.shown(node));
     });
   }
   if (can_trace) draw_crowd_trace(drawing, crowd_box(drawing.board, ground));
 }
 
+std::string counter_text(const Outcome& outcome) {
+  // The question was how many rounds the news takes, so the counter ends on the answer.
+  if (outcome.is_past_convergence()) {
+    return fill(texts::final_counter,
+                {{"live", outcome.spread.live()}, {"rounds", *outcome.converged_in()}});
+  }
+  const Broadcast* sent = outcome.active_broadcast();
+  return fill(sent ? texts::broadcast_counter : texts::counter,
+              {{"round", outcome.spread.round()},
+               {"informed", sent ? sent->reach.informed : outcome.shown_informed()},
+               {"live", outcome.spread.live()}});
+}
+
 void draw_counter(const Drawing& drawing, const Box& line) {
-  const auto& [board, plan, grid, model] = drawing;
+  const auto& [board, plan, grid, outcome] = drawing;
+  const std::string counter = counter_text(outcome);
   // The size is chosen for the widest count, so that it doesn't change during a run.
-  const std::uint32_t live = model.spread().live();
+  const std::uint32_t live = outcome.spread.live();
   const std::string widest =
       fill(texts::counter, {{"round", 88}, {"informed", live}, {"live", live}});
-  Type type =
-      board.shrunk_to_fit(widest, line.width - board.em(),
-                          {Size::subhead, model.converged_in() ? board.hue(Color::good).text : 0});
-  type = board.shrunk_to_fit(model.counter(), line.width - board.em(), type);
-  board.text(inside(line, Side::left, 0.2f), model.counter(), type);
+  Type type = board.shrunk_to_fit(
+      widest, line.width - board.em(),
+      {Size::subhead, outcome.converged_in() ? board.hue(Color::good).text : 0});
+  type = board.shrunk_to_fit(counter, line.width - board.em(), type);
+  board.text(inside(line, Side::left, 0.2f), counter, type);
 }
 
 // While messages are held, a chip lets the rest of them go.
-[[gnu::noinline]] void draw_drop_controls(const Drawing& drawing, const Box& line) {
-  const auto& [board, plan, grid, model] = drawing;
-  const Box count = draw_text(board, inside(line, Side::right, 0.2f),
-                              fill(texts::drops_left, {{"count", model.drops_left()}}), Color::bad);
+void draw_drop_controls(const Drawing& drawing, const Box& line) {
+  const auto& [board, plan, grid, outcome] = drawing;
+  const Box count =
+      draw_text(board, inside(line, Side::right, 0.2f),
+                fill(texts::drops_left, {{"count", outcome.drops_left()}}), Color::bad);
   if (const Command deliver{"deliver", {}}; board.allows(deliver))
     draw_chip(board, left_of(count, 0.6f),
-              {model.held_count() > 0 ? texts::deliver : texts::next_round, {deliver}});
+              {outcome.held_count() > 0 ? texts::deliver : texts::next_round, {deliver}});
 }
 
 // --- The figure
@@ -85,7 +101,7 @@ void draw_key(const Drawing& drawing, Box line) {
     if (!board.fits(words, line.width, {.is_bold = false})) return;
     draw_badge(board, icon, sign.center(), 0.6f * em, color);
     // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && (drawing.model.small() || drawing.model.is_over()))
+    if (icon == Icon::none && (drawing.outcome.settings.is_small() || drawing.outcome.is_over()))
       board.disc(sign.center(), 0.32f * em, {board.theme().region});
     cut_left(line, draw_note(board, right_of(sign, 0.1f), words).width + 0.7f * em);
   };
@@ -101,31 +117,32 @@ void draw_key(const Drawing& drawing, Box line) {
 }
 
 void draw_figure(const Drawing& drawing, Box area) {
-  const auto& [board, plan, grid, model] = drawing;
+  const auto& [board, plan, grid, outcome] = drawing;
   draw_nodes(drawing, cut_top(area, board.stretch(plan.figure.ground_height)),
              board.stretch(plan.figure.radius));
   if (plan.figure.key_width == 0) draw_key(drawing, cut_top(area, 1.5f * board.em()));
   Box line = cut_top(area, 0.9f * plan.counter_height);
   if (plan.figure.key_width > 0) draw_key(drawing, cut_right(line, plan.figure.key_width));
   draw_counter(drawing, line);
-  if (model.holds_messages()) draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
+  if (outcome.settings.holds_messages())
+    draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
-  if (model.comparison() != GossipProtocolSpread::Comparison::none)
-    draw_comparison(board, cut_right(area, plan.figure.bars_width), model);
-  draw_growth_chart(board, area, model);
+  if (comparison_in(outcome) != Comparison::none)
+    draw_comparison(board, cut_right(area, plan.figure.bars_width), outcome);
+  draw_growth_chart(board, area, outcome);
 }
 
 // --- The story
 
 // The key to the arrows, with the run's totals.
 void draw_tally(const Drawing& drawing, Box line) {
-  const auto& [board, plan, grid, model] = drawing;
-  const auto [all, wasted] = model.shown_calls();
-  if (all == 0 || model.is_flood() || !model.small()) return;
+  const auto& [board, plan, grid, outcome] = drawing;
+  const auto [all, wasted] = outcome.shown_calls();
+  if (all == 0 || outcome.settings.is_flood || !outcome.settings.is_small()) return;
   const std::string title = texts::tally_title,
                     news = fill(texts::tally_news, {{"count", all - wasted}});
   const std::string rest =
-      fill(model.is_all_waste_redundant() ? texts::tally_redundant : texts::tally_wasted,
+      fill(outcome.is_all_waste_redundant() ? texts::tally_redundant : texts::tally_wasted,
            {{"count", wasted}});
   const float arrow_width = 2.3f * board.em(), room = line.width - 2 * arrow_width;
   if (!board.fits(news + rest, room)) return;
@@ -139,39 +156,38 @@ void draw_tally(const Drawing& drawing, Box line) {
   }
 }
 
-[[gnu::noinline]] void draw_close_up(const Drawing& drawing, Box area) {
-  const auto& [board, plan, grid, model] = drawing;
+void draw_close_up(const Drawing& drawing, Box area) {
+  const auto& [board, plan, grid, outcome] = drawing;
   const Point shift = board.shows(Part::picks) ? plan.cluster.shift_for_chips : Point{};
   if (!board.shows(Part::tally)) return draw_nodes(drawing, area, plan.cluster.radius, shift);
   Box footer = cut_bottom(area, plan.cluster.footer_height);
   draw_nodes(drawing, area, plan.cluster.tallied_radius, shift);
   draw_tally(drawing, {footer.x, footer.y, plan.cluster.tally_size.x, plan.cluster.tally_size.y});
   const Box line = cut_bottom(footer, 2.5f * board.em());
-  if (model.holds_messages()) draw_drop_controls(drawing, line);
-  if (const Command start{"start", {}}; model.running() && board.allows(start))
+  if (outcome.settings.holds_messages()) draw_drop_controls(drawing, line);
+  if (const Command start{"start", {}}; outcome.is_running() && board.allows(start))
     draw_chip(board, inside(line, Side::right, 0), {texts::pick_randomly, {start}});
 }
 
-[[gnu::noinline]] void draw_growth(const Drawing& drawing) {
-  const auto& [board, plan, grid, model] = drawing;
+void draw_growth(const Drawing& drawing) {
+  const auto& [board, plan, grid, outcome] = drawing;
   draw_nodes(drawing, plan.growth.crowd, board.em());
-  draw_growth_chart(board, plan.growth.chart, model);
+  draw_growth_chart(board, plan.growth.chart, outcome);
   if (board.shows(Part::fanouts)) {
     const Box name = board.text(inside(plan.growth.controls, Side::left, 0), texts::fanout_name);
     const Box stepper = board.box_at(right_of(name), {6.4f * board.em(), name.height});
-    board.text(stepper.center(), phrase({model.options().fanout}), {Size::heading});
+    board.text(stepper.center(), phrase({outcome.settings.fanout}), {Size::heading});
     draw_stepper(board, stepper.center(), "fanout", Color::idle, 1.4f * board.em());
     draw_chip(board, right_of(stepper, 0.8f), start_chip());
-  } else if (!model.started()) {
+  } else if (!outcome.has_started) {
     draw_chip(board, plan.growth.crowd.center(), start_chip());
   }
 }
 
-void draw_reach(const Drawing& drawing, const Box& ground,
-                const GossipProtocolSpread::Reach& reach) {
-  const auto& [board, plan, grid, model] = drawing;
+void draw_reach(const Drawing& drawing, const Box& ground, const Reach& reach) {
+  const auto& [board, plan, grid, outcome] = drawing;
   const std::string lines[] = {
-      fill(texts::cost_reached, {{"count", reach.informed}, {"live", model.spread().live()}}),
+      fill(texts::cost_reached, {{"count", reach.informed}, {"live", outcome.spread.live()}}),
       fill(texts::cost_total, {{"count", reach.messages}}),
       fill(texts::cost_busiest, {{"count", reach.most_sent}})};
   const Point pitch{0, plan.race.cost_height};
@@ -180,32 +196,35 @@ void draw_reach(const Drawing& drawing, const Box& ground,
     board.text(seats[line], lines[line], {.width = ground.width, .is_bold = line == 0});
   if (!reach.missed) return;
   const Anchor edge = inside(ground, Side::below, -0.2f);
-  if (*reach.missed == 0) return void(draw_label(board, edge, texts::none_missed, Color::good));
+  if (*reach.missed == 0) {
+    draw_label(board, edge, texts::none_missed, Color::good);
+    return;
+  }
   draw_stamp(board, edge, fill(texts::missed, {{"count", *reach.missed}}), Color::bad,
              plan.race.stamp);
 }
 
-[[gnu::noinline]] void draw_race(const Drawing& drawing) {
+void draw_race(const Drawing& drawing) {
   Board& board = drawing.board;
-  const GossipProtocolSpread& model = drawing.model;
-  const auto& sent = model.broadcast();
-  const auto landed = model.broadcast_reach();
+  const Outcome& outcome = drawing.outcome;
+  const auto& sent = outcome.broadcast;
+  const auto landed = outcome.broadcast_reach();
   const Box left = draw_floor(board, drawing.plan.race.broadcast);
   board.text(above(left, 0.35f), texts::cost_broadcast, {Size::subhead});
   draw_dots(drawing, left, [&](std::uint32_t node) {
-    return sent && sent->reached[node] && (landed || model.knows(node)) ? Color::write
-                                                                        : Color::idle;
+    return sent && sent->reached[node] && (landed || outcome.knows(node)) ? Color::write
+                                                                          : Color::idle;
   });
   if (landed) draw_reach(drawing, left, *landed);
 
   const Box right = draw_floor(board, Mirror{board.bounds(), true}(drawing.plan.race.broadcast));
-  const Text title = model.started() ? texts::gossip_round : texts::cost_gossip;
-  board.text(above(right, 0.35f), fill(title, {{"round", model.spread().round()}}),
+  const Text title = outcome.has_started ? texts::gossip_round : texts::cost_gossip;
+  board.text(above(right, 0.35f), fill(title, {{"round", outcome.spread.round()}}),
              {Size::subhead});
   draw_dots(drawing, right, [&](std::uint32_t node) {
-    return model.started() ? color_of(model.shown(node)) : Color::idle;
+    return outcome.has_started ? color_of(outcome.shown(node)) : Color::idle;
   });
-  if (model.started()) return draw_reach(drawing, right, model.gossip_reach());
+  if (outcome.has_started) return draw_reach(drawing, right, outcome.gossip_reach());
   if (landed) draw_chip(board, right.center(), start_chip());
   if (!sent)
     draw_chip(board, left.center(), {texts::cost_broadcast, {{"broadcast", {}}}, Color::write});
@@ -213,38 +232,35 @@ void draw_reach(const Drawing& drawing, const Box& ground,
 
 void draw_style(const Drawing& drawing, Point at, const Chip& chip, std::string_view sent,
                 Text rule) {
-  const auto& [board, plan, grid, model] = drawing;
+  const auto& [board, plan, grid, outcome] = drawing;
   const Pen::Scope noun = board.as_noun(chip.color);
   const Box count = board.text(below(draw_chip(board, at, chip), 0.5f), sent,
                                {.color = board.hue(chip.color).text});
   draw_note(board, below(count, 0.15f), rule, Align::center, plan.budget.rule_width);
 }
 
-[[gnu::noinline]] void draw_budget(const Drawing& drawing) {
-  const auto& [board, plan, grid, model] = drawing;
+void draw_budget(const Drawing& drawing) {
+  const auto& [board, plan, grid, outcome] = drawing;
   draw_nodes(drawing, plan.budget.crowd, board.em());
-  const std::uint64_t used = model.spread().exchanges();
-  const Color color = used > message_budget  ? Color::bad
-                      : model.converged_in() ? Color::good
-                                             : Color::down;
+  const std::uint64_t used = outcome.spread.exchanges();
+  Color color = outcome.converged_in() ? Color::good : Color::down;
+  if (is_over_budget(used)) color = Color::bad;
   draw_meter(board, plan.budget.meter, plan.budget.meter_width,
              board.canvas().tween("spent", static_cast<float>(used) / message_budget), color,
              texts::fact_messages, fill(texts::spent, {{"used", used}, {"most", message_budget}}));
-  if (used > message_budget) draw_stamp(board, plan.budget.crowd.center(), texts::over_budget);
+  if (is_over_budget(used)) draw_stamp(board, plan.budget.crowd.center(), texts::over_budget);
   draw_style(drawing, plan.budget.push, {texts::push_chip, {{"push-round", {}}}, Color::write},
-             fill(texts::pushes_sent, {{"count", used - model.pulls()}}), texts::push_rule);
+             fill(texts::pushes_sent, {{"count", used - outcome.pulls}}), texts::push_rule);
   draw_style(drawing, plan.budget.pull, {texts::pull_chip, {{"pull-round", {}}}, Color::read},
-             fill(texts::requests_sent, {{"count", model.pulls()}}), texts::pull_rule);
+             fill(texts::requests_sent, {{"count", outcome.pulls}}), texts::pull_rule);
 }
 
 }  // namespace
-}  // namespace microsims::gossip_scene
 
-void microsims::GossipProtocolSpreadView::draw(Canvas& canvas, const Box& area,
-                                               const GossipProtocolSpread& model) {
-  using namespace gossip_scene;
+void GossipProtocolSpreadView::draw(Canvas& canvas, const Box& area,
+                                    const GossipProtocolSpread& model) {
   cast::Board board{canvas, area, model};
-  const Drawing drawing{board, board.pick(wide_plan, narrow_plan), grid_, model};
+  const Drawing drawing{board, board.pick(wide_plan, narrow_plan), grid_, model.outcome()};
   Box rest = board.bounds().middle(board.bounds().width, drawing.plan.margin);
   if (board.has_layout(Layout::simulation)) return draw_figure(drawing, rest);
   if (board.has_layout(Layout::race)) return draw_race(drawing);
@@ -253,3 +269,5 @@ void microsims::GossipProtocolSpreadView::draw(Canvas& canvas, const Box& area,
   if (board.has_layout(Layout::growth)) draw_growth(drawing);
   if (board.has_layout(Layout::budget)) draw_budget(drawing);
 }
+
+}  // namespace microsims::gossip_sim

@@ -6,7 +6,7 @@
 
 #include "gossip/dissemination.hpp"
 
-namespace microsims {
+namespace microsims::gossip_sim {
 
 class GossipRun : private distributed::gossip::Dissemination {
  public:
@@ -47,4 +47,4 @@ class GossipRun : private distributed::gossip::Dissemination {
   std::uint64_t exchanges_ = 0, losses_ = 0;
 };
 
-}  // namespace microsims
+}  // namespace microsims::gossip_sim

@@ -3,19 +3,17 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gossip_protocol_spread/view_parts.hpp"
+#include "gossip_protocol_spread/view/parts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/touch/outcome.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 namespace {
 
 using namespace cast;
-namespace texts = gossip_protocol_spread_texts;
 
 touch::Action trace_action(std::uint32_t node) {
-  return {{"trace", node + 1.},
-          fill(texts::touch_trace, {{"node", node_name(static_cast<int>(node))}})};
+  return {{"trace", node + 1.}, fill(texts::touch_trace, {{"node", name_of(node)}})};
 }
 
 // Where draw_crowd() puts its dots.
@@ -53,7 +51,7 @@ class Dots {
 void offer_dots(const Drawing& drawing, const Box& box, const Dots& dots) {
   Board& board = drawing.board;
   Canvas& canvas = board.canvas();
-  const GossipProtocolSpread& model = drawing.model;
+  const Outcome& outcome = drawing.outcome;
   if (!board.allows(trace_action(0).command)) return;
   const auto offer = [&](std::uint32_t node) {
     const Box dot = box_around(dots.center(node), dots.radius());
@@ -67,12 +65,12 @@ void offer_dots(const Drawing& drawing, const Box& box, const Dots& dots) {
     board.invite(action.command, dot);
     if (canvas.hand == action.command) draw_selection(board, dot.center(), dots.radius());
   };
-  if (model.is_over()) {
-    offer(model.node_to_invite());
-    offer(model.last_to_hear());
+  if (outcome.is_over()) {
+    offer(outcome.node_to_invite());
+    offer(outcome.last_to_hear());
   }
   constexpr std::uint32_t sampled = 6;
-  for (std::uint32_t i = 1; i <= sampled; ++i) offer(i * model.options().nodes / (sampled + 1));
+  for (std::uint32_t i = 1; i <= sampled; ++i) offer(i * outcome.settings.nodes / (sampled + 1));
 
   if (!canvas.input().reach({"crowd", board.to_canvas(box)}).clicked) return;
   const Point at = (Point{canvas.pointer()} - board.to_canvas(Point{})) * (1 / board.scale());
@@ -116,8 +114,8 @@ void label_path(Board& board, const Room& room, const Box& end, std::string_view
 }
 
 void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, std::uint32_t end) {
-  const auto& [board, plan, grid, model] = drawing;
-  const std::vector<std::uint32_t> path = model.path_to(end);
+  const auto& [board, plan, grid, outcome] = drawing;
+  const std::vector<std::uint32_t> path = outcome.path_to(end);
   if (path.empty()) {
     draw_selection(board, dots.center(end), dots.radius());
     return;
@@ -142,12 +140,12 @@ void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, s
   draw_selection(board, seats.back(), radius);
   board.disc(seats.front(), 1.3f * radius, {board.hue(Color::read).fill});
   for (std::size_t i = 0; i < path.size(); ++i)
-    draw_round_heard(board, seats[i], model.nodes()[path[i]].heard_round, radius);
+    draw_round_heard(board, seats[i], outcome.nodes[path[i]].heard_round, radius);
 
-  if (board.canvas().hand) room.take(box_around(dots.center(model.node_to_invite()), board.em()));
-  const std::string name = model.traced() ? node_name(static_cast<int>(end)) : texts::last_to_hear;
+  if (board.canvas().hand) room.take(box_around(dots.center(outcome.node_to_invite()), board.em()));
+  const std::string name = outcome.traced() ? name_of(end) : texts::last_to_hear;
   // A selected dot may have the focus ring around it.
-  label_path(board, room, box_around(seats.back(), model.traced() ? 2.2f * radius : radius),
+  label_path(board, room, box_around(seats.back(), outcome.traced() ? 2.2f * radius : radius),
              fill(texts::hops_label, {{"node", name}, {"hops", path.size() - 1}}));
 }
 
@@ -158,7 +156,7 @@ void draw_selection(Board& board, Point at, float radius) {
   board.disc(at, radius + width / 2, {0, board.hue(Color::write).fill, width});
 }
 
-[[gnu::noinline]] void draw_round_heard(Board& board, Point at, std::uint32_t round, float radius) {
+void draw_round_heard(Board& board, Point at, std::uint32_t round, float radius) {
   const std::string number = phrase({round});
   const Box box = Box::around(at, std::max(2 * radius, board.measure(number).x + 2), 2 * radius);
   const Pen::Scope piece = board.piece(box, Color::good);
@@ -166,25 +164,25 @@ void draw_selection(Board& board, Point at, float radius) {
   board.text(at, number, {.color = ink});
 }
 
-bool is_on_traced_path(const GossipProtocolSpread& model, std::uint32_t node) {
-  const auto traced = model.traced();
+bool is_on_traced_path(const Outcome& outcome, std::uint32_t node) {
+  const auto traced = outcome.traced();
   if (!traced) return false;
-  const std::vector<std::uint32_t> path = model.path_to(*traced);
+  const std::vector<std::uint32_t> path = outcome.path_to(*traced);
   return std::find(path.begin(), path.end(), node) != path.end();
 }
 
-bool has_traced_path(const GossipProtocolSpread& model) {
-  return model.traced() != model.first() && is_on_traced_path(model, model.first());
+bool has_traced_path(const Outcome& outcome) {
+  return outcome.traced() != outcome.source && is_on_traced_path(outcome, outcome.source);
 }
 
-[[gnu::noinline]] void draw_tree(const Drawing& drawing) {
-  const auto& [board, plan, grid, model] = drawing;
-  const bool recedes = !model.is_over() || has_traced_path(model);
+void draw_tree(const Drawing& drawing) {
+  const auto& [board, plan, grid, outcome] = drawing;
+  const bool recedes = !outcome.is_over() || has_traced_path(outcome);
   for (const bool is_traced : {false, true}) {
     for (std::uint32_t node = 0; node < grid.size(); ++node) {
-      if (!model.knows(node) || node == model.first()) continue;
-      if (is_on_traced_path(model, node) != is_traced) continue;
-      const Route& route = grid.route(model.nodes()[node].heard_from, node);
+      const auto teller = outcome.teller_of(node);
+      if (!teller || is_on_traced_path(outcome, node) != is_traced) continue;
+      const Route& route = grid.route(*teller, node);
       if (is_traced) {
         draw_message_arrow(board, route, true);
       } else {
@@ -195,25 +193,25 @@ bool has_traced_path(const GossipProtocolSpread& model) {
   }
 }
 
-[[gnu::noinline]] void offer_traces(const Drawing& drawing, const Box& ground) {
-  const auto& [board, plan, grid, model] = drawing;
+void offer_traces(const Drawing& drawing, const Box& ground) {
+  const auto& [board, plan, grid, outcome] = drawing;
   Canvas& canvas = board.canvas();
   for (std::uint32_t node = 0; node < grid.size(); ++node)
-    touch::tap(canvas, model, board.to_canvas(grid.token(node)), trace_action(node));
-  if (model.traced() &&
+    touch::tap(canvas, board.model(), board.to_canvas(grid.token(node)), trace_action(node));
+  if (outcome.traced() &&
       canvas.input().reach({"ground", board.to_canvas(ground), Area::Layer::backdrop}).clicked)
     canvas.set("trace", 0.);
 }
 
-[[gnu::noinline]] void draw_crowd_trace(const Drawing& drawing, const Box& box) {
-  const GossipProtocolSpread& model = drawing.model;
-  const Dots dots{box, model.options().nodes};
-  if (const auto traced = model.traced()) {
+void draw_crowd_trace(const Drawing& drawing, const Box& box) {
+  const Outcome& outcome = drawing.outcome;
+  const Dots dots{box, outcome.settings.nodes};
+  if (const auto traced = outcome.traced()) {
     draw_crowd_path(drawing, box, dots, *traced);
-  } else if (model.is_over()) {
-    draw_crowd_path(drawing, box, dots, model.last_to_hear());
+  } else if (outcome.is_over()) {
+    draw_crowd_path(drawing, box, dots, outcome.last_to_hear());
   }
   offer_dots(drawing, box, dots);
 }
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

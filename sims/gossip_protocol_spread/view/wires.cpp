@@ -5,16 +5,13 @@
 #include <limits>
 
 #include "gossip_protocol_spread/staging.hpp"
-#include "gossip_protocol_spread/view_parts.hpp"
+#include "gossip_protocol_spread/view/parts.hpp"
 #include "stage/texts.hpp"
 
-namespace microsims::gossip_scene {
+namespace microsims::gossip_sim {
 namespace {
 
 using namespace cast;
-namespace texts = gossip_protocol_spread_texts;
-using Transfer = GossipProtocolSpread::Transfer;
-using Fate = GossipProtocolSpread::Fate;
 
 // The cast's wires have one width, and a round can have dozens. So these are drawn to a smaller scale.
 template <typename Draw>
@@ -26,22 +23,19 @@ void at_scale(Board& board, const Route& route, float scale, Draw draw) {
 }
 
 // The fixed links, which light up as the news crosses them.
-[[gnu::noinline]] void draw_fixed_links(const Drawing& drawing, Room& room) {
+void draw_fixed_links(const Drawing& drawing, Room& room) {
   Board& board = drawing.board;
-  const GossipProtocolSpread& model = drawing.model;
-  for (std::size_t i = 0; i < std::size(GossipProtocolSpread::links); ++i) {
-    const GossipProtocolSpread::Link& link = GossipProtocolSpread::links[i];
-    const bool is_two_way =
-        std::any_of(std::begin(GossipProtocolSpread::links), std::end(GossipProtocolSpread::links),
-                    [&](const GossipProtocolSpread::Link& other) {
-                      return other.from == link.to && other.to == link.from;
-                    });
+  const Outcome& outcome = drawing.outcome;
+  for (std::size_t i = 0; i < std::size(links); ++i) {
+    const Link& link = links[i];
+    const bool is_two_way = std::any_of(std::begin(links), std::end(links), [&](const Link& other) {
+      return other.from == link.to && other.to == link.from;
+    });
     const Route route = drawing.grid.link(link.from, link.to, is_two_way ? 0.62f : 0);
-    const bool is_cut = model.is_cut(i);
-    const bool has_informed = model.knows(link.to) && link.to != model.first() &&
-                              model.nodes()[link.to].heard_from == link.from &&
-                              (!has_traced_path(model) || is_on_traced_path(model, link.to));
-    const touch::Action toggle{{GossipProtocolSpread::cut_id(link), !is_cut},
+    const bool is_cut = outcome.is_cut(i);
+    const bool has_informed = outcome.teller_of(link.to) == link.from &&
+                              (!has_traced_path(outcome) || is_on_traced_path(outcome, link.to));
+    const touch::Action toggle{{cut_id(link), !is_cut},
                                fill(is_cut ? texts::touch_repair : texts::touch_cut,
                                     {{"from", link.from + 1}, {"to", link.to + 1}})};
     at_scale(board, route, 0.8f, [&](const Route& scaled) {
@@ -86,15 +80,14 @@ float place_chip(const Board& board, const Room& room, EnvelopeSlot& slot, int r
 }
 
 // Moves the envelope along its route to where it and its chip cover the least.
-[[gnu::noinline]] void place_envelope(const Drawing& drawing, const Room& room,
-                                      EnvelopeSlot& slot) {
+void place_envelope(const Drawing& drawing, const Room& room, EnvelopeSlot& slot) {
   const Point size = envelope_size(drawing.board, "");
   const Route& route = drawing.grid.route(slot.transfer.from, slot.transfer.to);
   float lowest = std::numeric_limits<float>::max();
   for (const float share : {0.5f, 0.42f, 0.58f, 0.34f, 0.66f, 0.26f, 0.74f, 0.18f, 0.82f}) {
     EnvelopeSlot tried{slot.transfer, share, Box::around(route.at(share), size.x, size.y)};
     float cost = 2 * room.cost_of(tried.box.inset_by(-2)) + 4 * std::abs(share - 0.5f);
-    if (drawing.model.holds_messages() && cost < lowest)
+    if (drawing.outcome.settings.holds_messages() && cost < lowest)
       cost += place_chip(drawing.board, room, tried, 3);
     if (cost >= lowest) continue;
     lowest = cost;
@@ -105,7 +98,7 @@ float place_chip(const Board& board, const Room& room, EnvelopeSlot& slot, int r
 // Every message that could have been held gets a slot, so that none moves when another is gone.
 std::vector<EnvelopeSlot> slots_of(const Drawing& drawing, Room wired,
                                    const std::vector<Transfer>& transfers) {
-  const bool holds = drawing.model.holds_messages();
+  const bool holds = drawing.outcome.settings.holds_messages();
   std::vector<EnvelopeSlot> slots;
   for (const Transfer& transfer : transfers) {
     if (transfer.fate != Fate::lost && !(holds && transfer.could_inform)) continue;
@@ -133,7 +126,7 @@ std::vector<EnvelopeSlot> slots_of(const Drawing& drawing, Room wired,
 }
 
 // A wire that has been used as far as its envelope.
-[[gnu::noinline]] void draw_wire_to(const Drawing& drawing, const EnvelopeSlot& slot) {
+void draw_wire_to(const Drawing& drawing, const EnvelopeSlot& slot) {
   const Route& route = drawing.grid.route(slot.transfer.from, slot.transfer.to);
   Board& board = drawing.board;
   const float length = route.length();
@@ -151,15 +144,15 @@ std::vector<EnvelopeSlot> slots_of(const Drawing& drawing, Room wired,
   }
 }
 
-[[gnu::noinline]] void draw_held_envelopes(const Drawing& drawing, Room& room,
-                                           const std::vector<EnvelopeSlot>& slots) {
+void draw_held_envelopes(const Drawing& drawing, Room& room,
+                         const std::vector<EnvelopeSlot>& slots) {
   Board& board = drawing.board;
   const auto action = [](Command command, Text label, const Transfer& transfer) {
     return touch::Action{std::move(command),
                          fill(label, {{"from", transfer.from + 1}, {"to", transfer.to + 1}})};
   };
   const auto drop = [&](const Transfer& transfer) {
-    return action({"drop", phrase({"m", drawing.model.message_of(transfer.contact)})},
+    return action({"drop", phrase({"m", drawing.outcome.message_of(transfer.contact)})},
                   texts::touch_drop, transfer);
   };
   for (const EnvelopeSlot& slot : slots) {
@@ -198,11 +191,11 @@ std::optional<Flight> flight_of(const Drawing& drawing, const Message& message) 
   if (!message.is_in_flight()) return std::nullopt;
   const auto to = static_cast<std::uint32_t>(message.to);
   const Route& route = drawing.grid.route(static_cast<std::uint32_t>(message.from), to);
-  if (message.kind == GossipProtocolSpread::probe) return Flight{route, texts::probe, Color::read};
-  if (!drawing.model.brings_news(message)) return Flight{route, "", Color::idle};
+  if (message.kind == ping_message) return Flight{route, texts::probe, Color::read};
+  if (!drawing.outcome.brings_news(message)) return Flight{route, "", Color::idle};
   // Once there are many messages, labels would cover the nodes.
   const bool has_label =
-      drawing.model.spread().contacts().size() <= (drawing.plan.cluster.has_long_labels ? 6U : 2U);
+      drawing.outcome.spread.contacts().size() <= (drawing.plan.cluster.has_long_labels ? 6U : 2U);
   return Flight{route, has_label ? std::string{texts::news.view()} : ""};
 }
 
@@ -221,35 +214,37 @@ void draw_branch(Board& board, const Route& route) {
 }
 
 bool shows_gray_arrows(const Drawing& drawing) {
-  if (has_traced_path(drawing.model)) return false;
+  if (has_traced_path(drawing.outcome)) return false;
   // While the learner decides about held messages, the redundant ones would only be in the way.
-  if (drawing.model.held_count() > 0) return false;
+  if (drawing.outcome.held_count() > 0) return false;
   // The story's tally counts them. In the figure, their envelopes and the status line say enough.
-  return !drawing.board.has_layout(Layout::simulation) || !drawing.model.is_round_crowded();
+  return !drawing.board.has_layout(Layout::simulation) || !drawing.outcome.is_round_crowded();
 }
 
 // The arrows stay until the next round, so that a paused scene shows who told whom.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes) {
   Board& board = drawing.board;
-  const GossipProtocolSpread& model = drawing.model;
-  if (model.is_flood()) {
+  const Outcome& outcome = drawing.outcome;
+  if (outcome.settings.is_flood) {
     draw_fixed_links(drawing, room);
     return draw_nodes();
   }
   // The result of dropping messages shows every drop faintly, and the last round's news.
-  const bool looks_back = board.shows(Part::detours) && model.converged_in() && !model.moving();
-  std::vector<Transfer> transfers = looks_back ? model.drops_and_last_news() : model.transfers();
+  const bool looks_back =
+      board.shows(Part::detours) && outcome.converged_in() && !board.model().moving();
+  std::vector<Transfer> transfers =
+      looks_back ? outcome.drops_and_last_news(board.model().record()) : outcome.transfers();
   // The round after convergence would leave the finished picture under a tangle of gray arrows.
-  if (model.is_over() && model.is_past_convergence()) transfers.clear();
-  if (board.shows(Part::details) && model.started()) {
+  if (outcome.is_over() && outcome.is_past_convergence()) transfers.clear();
+  if (board.shows(Part::details) && outcome.has_started) {
     draw_tree(drawing);
-    if (!model.is_waiting() && (model.is_over() || has_traced_path(model))) transfers.clear();
+    if (!outcome.is_waiting() && (outcome.is_over() || has_traced_path(outcome))) transfers.clear();
   }
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
-  if (model.started() && (model.spread().round() == 0 || board.shows(Part::ping))) {
-    const Route& route = drawing.grid.route(model.first(), model.down());
-    const bool is_past = model.spread().round() > 0;
+  if (outcome.has_started && (outcome.spread.round() == 0 || board.shows(Part::ping))) {
+    const Route& route = drawing.grid.route(outcome.source, outcome.settings.down());
+    const bool is_past = outcome.spread.round() > 0;
     at_scale(board, route, 0.6f,
              [&](const Route& ping) { draw_wire(board, ping, Color::read, is_past); });
     room.take(route);
@@ -273,8 +268,8 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
     draw_wire_to(drawing, slot);
     room.take(drawing.grid.route(slot.transfer.from, slot.transfer.to));
   }
-  for (const std::uint32_t peer : model.picks()) {
-    board.dashes(drawing.grid.route(model.first(), peer), board.hue(Color::write).fill,
+  for (const std::uint32_t peer : outcome.picks) {
+    board.dashes(drawing.grid.route(outcome.source, peer), board.hue(Color::write).fill,
                  0.8f * wire_width(board), 0, 1.5f * wire_width(board));
   }
 
@@ -284,10 +279,10 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
     // Its cross sticks out, and has to stay on the board too.
     const Point at = board.kept_inside(slot.box.inset_by(-0.6f * board.em())).center();
     const Box box = draw_dropped_envelope(board, at, "");
-    if (!drawing.model.is_waiting()) room.take(box);
+    if (!drawing.outcome.is_waiting()) room.take(box);
   }
-  if (drawing.model.is_waiting()) return draw_held_envelopes(drawing, room, slots);
+  if (drawing.outcome.is_waiting()) return draw_held_envelopes(drawing, room, slots);
   draw_traffic(drawing.board, [&](const Message& message) { return flight_of(drawing, message); });
 }
 
-}  // namespace microsims::gossip_scene
+}  // namespace microsims::gossip_sim

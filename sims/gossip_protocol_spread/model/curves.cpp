@@ -1,0 +1,140 @@
+#include "gossip_protocol_spread/model/curves.hpp"
+
+#include <algorithm>
+
+#include "gossip_protocol_spread/model/names.hpp"
+
+namespace microsims::gossip_sim {
+
+namespace {
+
+// A finished run's curve ends in the round in which it reached every node.
+Curve curve_of(std::string name, const History& history, std::uint32_t live) {
+  Curve curve{.name = std::move(name), .informed = {history.begin(), history.end()}, .live = live};
+  if (history.back() < live) return curve;
+  curve.converged_in = rounds_until(live, history);
+  curve.informed.resize(*curve.converged_in + 1);
+  return curve;
+}
+
+std::string fanout_name(std::uint32_t fanout) {
+  return fill(texts::with_fanout, {{"fanout", fanout}});
+}
+
+Curve current_curve(const Outcome& outcome, std::string name) {
+  Curve curve = curve_of(std::move(name), outcome.spread.history(), outcome.spread.live());
+  curve.converged_in = outcome.converged_in();  // not until the last message has arrived
+  curve.is_current = true;
+  return curve;
+}
+
+std::optional<Curve> previous_curve(const Outcome& outcome) {
+  if (outcome.results.earlier && outcome.results.earlier->history.size() > 1)
+    return curve_of(texts::before, outcome.results.earlier->history, outcome.spread.live());
+  if (!outcome.results.other_style) return std::nullopt;
+  return curve_of(label_of(outcome.results.other_style->exchange),
+                  outcome.results.other_style->history, outcome.spread.live());
+}
+
+// The theory waits for the first run, so that it can't spoil a prediction. Between runs, it follows the settings.
+std::optional<Curve> expected_band(const Outcome& outcome) {
+  if (outcome.settings.is_flood || !(outcome.has_started || outcome.results.earlier))
+    return std::nullopt;
+  if (!outcome.has_started || outcome.has_untried_settings()) {
+    return Curve{.name = fill(texts::expected_with, {{"fanout", outcome.settings.fanout}}),
+                 .informed = until_level(outcome.theory.expected, outcome.spread.live()),
+                 .is_expected = true,
+                 .live = outcome.spread.live()};
+  }
+  if (outcome.expected.size() <= 1) return std::nullopt;
+  return Curve{.name = texts::predicted,
+               .informed = outcome.expected,
+               .from = outcome.expected_from,
+               .is_expected = true,
+               .live = outcome.spread.live()};
+}
+
+std::vector<Curve> curves_by_size(const Outcome& outcome) {
+  std::vector<Curve> all = curves_of_smaller_clusters(outcome);
+  for (Curve& own : curves_by_fanout(outcome)) all.push_back(std::move(own));
+  for (std::uint32_t i = 0; i < all.size(); ++i) {
+    all[i].name = fill(texts::with_nodes, {{"nodes", all[i].live + 1}});
+    // The smallest keeps the color that it had as a fanout.
+    all[i].series = 1 + (all[i].fanout - 1 + i) % 4;
+  }
+  return all;
+}
+
+}  // namespace
+
+Comparison comparison_in(const Outcome& outcome) {
+  if (outcome.results.largest_converged == 0) return Comparison::none;
+  if (curves_by_fanout(outcome).size() > 1) return Comparison::fanouts;
+  return curves_of_smaller_clusters(outcome).empty() ? Comparison::none : Comparison::sizes;
+}
+
+std::vector<Curve> curves_of(const Outcome& outcome) {
+  if (comparison_in(outcome) == Comparison::sizes) return curves_by_size(outcome);
+  std::vector<Curve> all = curves_by_fanout(outcome);
+  const bool has_earlier_run =
+      std::any_of(all.begin(), all.end(), [](const Curve& curve) { return !curve.is_current; });
+  if (outcome.shown_informed() > 0 && !outcome.run_fanout)
+    all.insert(all.begin(), current_curve(outcome, texts::this_run));
+  if (auto previous = previous_curve(outcome); previous && !has_earlier_run) {
+    if (!all.empty()) all.front().name = texts::this_run.view();
+    all.push_back(std::move(*previous));
+  }
+  // With more runs, the chart has no room for the theory.
+  constexpr std::size_t most_runs_with_theory = 2;
+  if (auto band = expected_band(outcome); band && all.size() <= most_runs_with_theory)
+    all.push_back(std::move(*band));
+  return all;
+}
+
+std::vector<Curve> curves_by_fanout(const Outcome& outcome) {
+  std::vector<Curve> all;
+  for (std::uint32_t fanout = 1; fanout <= outcome.results.by_fanout.size(); ++fanout) {
+    const bool is_current = fanout == outcome.run_fanout && outcome.shown_informed() > 0;
+    if (!is_current && outcome.results.with_fanout(fanout).empty()) continue;
+    all.push_back(is_current ? current_curve(outcome, fanout_name(fanout))
+                             : curve_of(fanout_name(fanout), outcome.results.with_fanout(fanout),
+                                        outcome.spread.live()));
+    all.back().fanout = fanout;
+    all.back().series = fanout;
+  }
+  return all;
+}
+
+std::vector<Curve> curves_of_smaller_clusters(const Outcome& outcome) {
+  const std::uint32_t fanout = outcome.has_started ? outcome.run_fanout : outcome.settings.fanout;
+  std::vector<Curve> all;
+  if (fanout != outcome.settings.fanout || outcome.fanout_to_compare_with(fanout)) return all;
+  for (const auto& history : outcome.results.by_size[fanout - 1]) {
+    if (history.back() >= outcome.spread.live()) break;
+    all.push_back(curve_of({}, history, history.back()));
+    all.back().fanout = fanout;
+  }
+  return all;
+}
+
+std::vector<double> until_level(std::vector<double> curve, std::uint32_t live) {
+  const double limit = live - 0.02;
+  const auto there = std::find_if(curve.begin(), curve.end(), [&](double y) { return y >= limit; });
+  if (there != curve.end()) curve.erase(there + 1, curve.end());
+  return curve;
+}
+
+std::optional<std::size_t> flattens_after(const std::vector<int>& informed) {
+  int steepest = 0;
+  std::size_t bend = 0;
+  for (std::size_t round = 1; round < informed.size(); ++round) {
+    const int gain = informed[round] - informed[round - 1];
+    steepest = std::max(steepest, gain);
+    if (2 * gain > steepest) bend = round;
+  }
+  if (informed[bend] == informed.back() || 2 * informed[bend] < informed.back())
+    return std::nullopt;
+  return bend;
+}
+
+}  // namespace microsims::gossip_sim

@@ -1,0 +1,22 @@
+#include "gossip_protocol_spread/model/names.hpp"
+
+#include "stage/model/words.hpp"
+
+namespace microsims::gossip_sim {
+
+std::string name_of(std::uint32_t node) {
+  return node_name(static_cast<int>(node));
+}
+
+std::string cut_id(const Link& link) {
+  return phrase({"cut-", link.from + 1, "-", link.to + 1});
+}
+
+std::string heard_in_words(const Outcome& outcome, std::uint32_t node) {
+  const std::string name = name_of(node);
+  if (node == outcome.source)
+    return fill(texts::noticed, {{"node", name}, {"down", outcome.settings.down_number}});
+  return fill(texts::heard, {{"node", name}, {"other", name_of(outcome.nodes[node].heard_from)}});
+}
+
+}  // namespace microsims::gossip_sim

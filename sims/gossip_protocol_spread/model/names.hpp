@@ -1,0 +1,27 @@
+#pragma once
+// What nodes, links and styles are called, in the controls, the history, the status line and the scene alike.
+
+#include <string>
+
+#include "gossip_protocol_spread/model/outcome.hpp"
+#include "gossip_protocol_spread/texts.hpp"
+#include "stage/model/control.hpp"
+
+namespace microsims::gossip_sim {
+
+namespace texts = gossip_protocol_spread_texts;
+
+inline constexpr Named exchanges[] = {
+    {"push", texts::push}, {"pull", texts::pull}, {"push-pull", texts::push_pull}};
+
+inline Text label_of(Exchange exchange) {
+  return exchanges[static_cast<std::size_t>(exchange)].label;
+}
+/// "Node 1" for node 0.
+std::string name_of(std::uint32_t node);
+/// The id of the control that cuts a link.
+std::string cut_id(const Link& link);
+/// "Node 2 heard the news from Node 5"
+std::string heard_in_words(const Outcome& outcome, std::uint32_t node);
+
+}  // namespace microsims::gossip_sim

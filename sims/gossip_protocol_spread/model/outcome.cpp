@@ -1,0 +1,261 @@
+#include "gossip_protocol_spread/model/outcome.hpp"
+
+#include <bit>
+#include <cmath>
+
+namespace microsims::gossip_sim {
+
+using distributed::gossip::News;
+
+namespace {
+
+Fate fate_of(const Outcome& outcome, std::size_t index, std::uint32_t from, std::uint32_t to) {
+  const GossipRun::Contact& contact = outcome.spread.contacts()[index];
+  if (outcome.is_held(index)) return Fate::held;
+  if (contact.lost && !outcome.message_of(index)) return Fate::lost;
+  // If several peers tell a node in the same round, only the first one informs it.
+  return contact.useful && outcome.nodes[to].heard_from == from ? Fate::informs : Fate::redundant;
+}
+
+}  // namespace
+
+Milliseconds departure_of(std::size_t contact) {
+  // Multiples of the golden ratio stagger any number of departures evenly.
+  const double turns = static_cast<double>(contact) * 0.6180339887498949;
+  return Milliseconds{std::lround(200 * (turns - std::floor(turns)))};
+}
+
+std::uint32_t rounds_until(std::uint32_t count, const History& history) {
+  return static_cast<std::uint32_t>(std::find(history.begin(), history.end(), count) -
+                                    history.begin());
+}
+
+bool Settings::fits_links() const {
+  return nodes == specified_nodes && down_number == 4 && fanout == 2 &&
+         exchange == Exchange::push && loss_percent == 0;
+}
+
+std::uint32_t Results::rounds_with(std::uint32_t fanout) const {
+  const History& history = with_fanout(fanout);
+  return history.empty() ? 0 : rounds_until(history.back(), history);
+}
+
+// --- The run
+
+bool Outcome::is_running() const {
+  if (settings.is_flood) return !arrivals.empty();
+  const bool passes_on = settings.exchange != Exchange::pull && !settings.stops_at_convergence;
+  return has_started && (!spread.complete() || (!arrivals.empty() && passes_on));
+}
+
+std::optional<std::uint32_t> Outcome::converged_in() const {
+  if (shown_informed() < spread.live()) return std::nullopt;
+  return rounds_until(spread.live(), spread.history());
+}
+
+std::uint64_t Outcome::messages_to_converge() const {
+  return spread.exchanges() - (is_past_convergence() ? spread.contacts().size() : 0);
+}
+
+// --- The latest round
+
+bool Outcome::is_round_crowded() const {
+  constexpr std::size_t most_gray_arrows = 8;
+  return spread.contacts().size() > newly_informed() + most_gray_arrows;
+}
+
+std::vector<Transfer> Outcome::transfers() const {
+  std::vector<Transfer> all;
+  const Broadcast* sent = active_broadcast();
+  for (std::uint32_t node = 0; sent && node < nodes.size(); ++node) {
+    if (node != sent->sender && node != settings.down())
+      all.push_back({sent->sender, node, sent->reached[node] ? Fate::informs : Fate::lost});
+  }
+  for (std::size_t i = 0; i < spread.contacts().size(); ++i) {
+    const auto& contact = spread.contacts()[i];
+    if (clock < departure_of(i)) continue;
+    const bool is_reply = contact.news == News::to_caller && !contact.lost;
+    const std::uint32_t from = is_reply ? contact.to : contact.from;
+    const std::uint32_t to = is_reply ? contact.from : contact.to;
+    all.push_back({from, to, fate_of(*this, i, from, to), i, contact.news != News::none});
+  }
+  return all;
+}
+
+std::vector<Transfer> Outcome::drops_and_last_news(const Record& record) const {
+  std::vector<Transfer> all = transfers();
+  std::erase_if(all, [](const Transfer& transfer) { return transfer.fate != Fate::informs; });
+  for (const Message& message : record.messages()) {
+    if (message.fate != Delivery::dropped || message.number <= record.last_hidden_message())
+      continue;
+    all.push_back({static_cast<std::uint32_t>(message.from), static_cast<std::uint32_t>(message.to),
+                   Fate::lost});
+  }
+  return all;
+}
+
+bool Outcome::brings_news(const Message& message) const {
+  const auto to = static_cast<std::uint32_t>(message.to);
+  const bool is_beaten = spread.status(to) == NodeStatus::fresh &&
+                         nodes[to].heard_from != static_cast<std::uint32_t>(message.from);
+  return message.kind == news_message && !knows(to) && !is_beaten;
+}
+
+MessageNumber Outcome::message_of(std::size_t contact) const {
+  for (const InFlight& one : in_flight) {
+    if (one.contact == contact && one.round == spread.round()) return one.message.number;
+  }
+  return 0;
+}
+
+Milliseconds Outcome::delivered_at(std::size_t contact) const {
+  const News direction = spread.contacts()[contact].news;
+  const bool answered = direction == News::to_caller ||
+                        (direction == News::none && settings.exchange != Exchange::push);
+  return departure_of(contact) + request_latency + (answered ? reply_latency : 0ms);
+}
+
+Milliseconds Outcome::changed_at(std::uint32_t node) const {
+  if (active_broadcast()) return departure_of(node) + request_latency;
+  const std::uint32_t heard = nodes[node].heard_round;
+  if (heard == spread.round()) return nodes[node].heard_at;
+  return heard + 1 == spread.round() ? request_latency : -9000ms;
+}
+
+// --- What can be seen
+
+NodeStatus Outcome::shown(std::uint32_t node) const {
+  if (const Broadcast* sent = active_broadcast(); sent && sent->reached[node]) {
+    if (node == sent->sender) return NodeStatus::spread;
+    return clock >= changed_at(node) ? NodeStatus::fresh : NodeStatus::unknown;
+  }
+  const NodeStatus status = spread.status(node);
+  if (status < NodeStatus::fresh || clock >= changed_at(node)) return status;
+  return status == NodeStatus::fresh ? NodeStatus::unknown : NodeStatus::fresh;
+}
+
+std::uint32_t Outcome::shown_informed() const {
+  const auto arrived = std::upper_bound(arrivals.begin(), arrivals.end(), clock);
+  return spread.informed() - static_cast<std::uint32_t>(arrivals.end() - arrived);
+}
+
+Calls Outcome::shown_calls() const {
+  std::uint64_t all = spread.exchanges();
+  for (std::size_t i = 0; i < spread.contacts().size() && clock < messages_end; ++i) {
+    // One that was held can be delivered or dropped ahead of its time.
+    const bool has_ended =
+        settings.holds_messages() && settings.is_small() && clock >= held_at && !message_of(i);
+    all -= clock < delivered_at(i) && !has_ended;
+  }
+  return {all, shown_informed()};
+}
+
+Reach Outcome::gossip_reach() const {
+  // most_sent includes messages in flight, which the total doesn't.
+  const std::uint64_t total = shown_calls().all;
+  Reach reach{.informed = shown_informed(),
+              .messages = total,
+              .most_sent = std::min<std::uint64_t>(most_sent, total)};
+  if (converged_in() || has_flood_ended()) reach.missed = spread.live() - reach.informed;
+  return reach;
+}
+
+std::optional<Reach> Outcome::broadcast_reach() const {
+  if (!broadcast || !(has_started || is_between_rounds())) return std::nullopt;
+  return broadcast->reach;
+}
+
+// --- Who told whom
+
+std::optional<std::uint32_t> Outcome::traced() const {
+  if (traced_number == 0) return std::nullopt;
+  return traced_number - 1;
+}
+
+std::optional<std::uint32_t> Outcome::teller_of(std::uint32_t node) const {
+  if (!knows(node) || node == source) return std::nullopt;
+  return nodes[node].heard_from;
+}
+
+std::vector<std::uint32_t> Outcome::path_to(std::uint32_t node) const {
+  if (!has_started || !knows(node)) return {};
+  std::vector<std::uint32_t> path{node};
+  while (path.back() != source) path.push_back(nodes[path.back()].heard_from);
+  std::reverse(path.begin(), path.end());
+  return path;
+}
+
+std::uint32_t Outcome::last_to_hear() const {
+  const auto when = [this](std::uint32_t node) {
+    return std::pair{nodes[node].heard_round, nodes[node].heard_at.count()};
+  };
+  std::uint32_t last = source;
+  for (std::uint32_t node = 0; node < nodes.size(); ++node) {
+    if (knows(node) && when(node) > when(last)) last = node;
+  }
+  return last;
+}
+
+// It is low in the crowd, near the status line, and heard late enough to have a path worth seeing.
+std::uint32_t Outcome::node_to_invite() const {
+  const std::uint32_t last = last_to_hear();
+  const std::size_t long_path = path_to(last).size() - 1;
+  for (std::uint32_t node = settings.nodes * 7 / 9; node < settings.nodes; ++node) {
+    if (node != last && path_to(node).size() >= long_path) return node;
+  }
+  return last;
+}
+
+// --- The reader's hand in the run
+
+bool Outcome::is_held(std::size_t contact) const {
+  if (!is_waiting() || !message_of(contact)) return false;
+  const GossipRun::Contact& held = spread.contacts()[contact];
+  return !held.lost && !knows(held.to);
+}
+
+int Outcome::held_count() const {
+  int count = 0;
+  for (std::size_t contact = 0; contact < spread.contacts().size(); ++contact)
+    count += is_held(contact);
+  return count;
+}
+
+int Outcome::cuts_left() const {
+  return most_cuts - std::popcount(cuts);
+}
+
+std::vector<Link> Outcome::detours() const {
+  std::vector<Link> all;
+  for (std::size_t i = 0; i < std::size(links); ++i) {
+    const auto teller = teller_of(links[i].to);
+    if (is_cut(i) && teller && *teller != links[i].from) all.push_back(links[i]);
+  }
+  return all;
+}
+
+// --- Comparisons
+
+bool Outcome::has_untried_settings() const {
+  return converged_in() &&
+         (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
+}
+
+std::optional<std::uint32_t> Outcome::fanout_to_compare_with(std::uint32_t fanout) const {
+  const auto qualifies = [&](std::uint32_t other) {
+    return other != 0 && other != fanout && !results.with_fanout(other).empty();
+  };
+  if (has_started && qualifies(run_fanout)) return run_fanout;
+  if (results.earlier && qualifies(results.earlier->fanout)) return results.earlier->fanout;
+  for (std::uint32_t other = 1; other <= results.by_fanout.size(); ++other) {
+    if (qualifies(other)) return other;
+  }
+  return std::nullopt;
+}
+
+std::uint32_t Outcome::peak_messages(std::uint32_t live, std::uint32_t fanout) const {
+  // The source never has to ask.
+  return fanout * (settings.exchange == Exchange::pull ? live - 1 : live);
+}
+
+}  // namespace microsims::gossip_sim

@@ -1,0 +1,163 @@
+#include "gossip_protocol_spread/narrator/summary.hpp"
+
+#include <algorithm>
+
+#include "gossip_protocol_spread/model/curves.hpp"
+#include "gossip_protocol_spread/model/names.hpp"
+#include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
+
+namespace microsims::gossip_sim {
+
+namespace {
+
+SummaryTable table_of(const std::vector<Curve>& curves) {
+  SummaryTable table{.caption = texts::curve_caption, .headings = {texts::fact_round}};
+  std::size_t rows = 0;
+  for (const auto& curve : curves) {
+    table.headings.push_back(curve.name);
+    if (!curve.is_expected) rows = std::max(rows, curve.informed.size());
+  }
+  for (std::size_t round = 0; round < rows; ++round) {
+    std::vector<std::string>& row = table.rows.emplace_back();
+    row.push_back(phrase({round}));
+    for (const auto& curve : curves) {
+      const std::size_t last = curve.from + curve.informed.size() - 1;
+      const bool stays_level = curve.converged_in || curve.is_expected;
+      std::string& cell = row.emplace_back();
+      if (round >= curve.from && (round <= last || stays_level))
+        cell = number_text(curve.informed[std::min(round, last) - curve.from], 0);
+    }
+  }
+  return table;
+}
+
+std::string counter_at(std::uint32_t informed, const GossipRun& spread) {
+  return fill(texts::counter,
+              {{"round", spread.round()}, {"informed", informed}, {"live", spread.live()}});
+}
+
+std::vector<std::string> about_run(const Outcome& outcome) {
+  std::vector<std::string> items;
+  if (outcome.traced()) items.push_back(about_trace(outcome, longest_spoken_list));
+  // Held messages may still be dropped, so their round has no result yet.
+  const std::uint32_t informed =
+      outcome.is_waiting() ? outcome.shown_informed() : outcome.spread.informed();
+  if (!outcome.is_past_convergence()) items.push_back(counter_at(informed, outcome.spread));
+  if (outcome.converged_in()) {
+    items.push_back(
+        joined(with_note_on_replies(about_cost(outcome), outcome), about_curve(outcome)));
+  } else {
+    const auto [messages, wasted] = outcome.is_waiting() ? outcome.shown_calls() : outcome.calls();
+    items.push_back(with_note_on_replies(
+        fill(texts::calls_so_far, {{"count", messages}, {"vain", wasted}}), outcome));
+  }
+  items.push_back(fill(texts::noticed_first, {{"node", name_of(outcome.source)}}));
+  return items;
+}
+
+std::vector<std::string> summary_items(const Outcome& outcome) {
+  std::vector<std::string> items;
+  if (outcome.has_started) items = about_run(outcome);
+  if (comparison_in(outcome) != Comparison::none) {
+    for (const Curve& curve : curves_of(outcome)) {
+      if (!curve.converged_in || curve.fanout == 0) continue;
+      items.push_back(fill(outcome.settings.exchange == Exchange::pull ? texts::compared_run_pull
+                                                                       : texts::compared_run,
+                           {{"run", curve.name},
+                            {"rounds", *curve.converged_in},
+                            {"peak", outcome.peak_messages(curve.live, curve.fanout)}}));
+    }
+  }
+  items.push_back(about_cluster(outcome));
+  return items;
+}
+
+}  // namespace
+
+SceneSummary summarize(const Outcome& outcome) {
+  const std::vector<Curve> all = curves_of(outcome);
+  if (all.empty() || outcome.is_waiting()) return {.items = summary_items(outcome)};
+  return {.items = summary_items(outcome), .table = table_of(all)};
+}
+
+std::string describe_scene(const Outcome& outcome) {
+  std::string text;
+  for (const std::string& item : summary_items(outcome)) text = joined(text, item);
+  if (!outcome.is_past_convergence()) return text;
+  // Scripts can always find the specified counter, although the scene has stopped counting.
+  return joined(text, counter_at(outcome.spread.informed(), outcome.spread));
+}
+
+std::string about_cluster(const Outcome& outcome) {
+  std::string group = fill(
+      texts::group, {{"nodes", outcome.settings.nodes}, {"down", outcome.settings.down_number}});
+  if (outcome.has_started) return group;
+  if (outcome.broadcast) return joined(group, about_broadcast(outcome));
+  return joined(group, fill(texts::others_unaware, {{"live", outcome.spread.live()}}));
+}
+
+std::string about_broadcast(const Outcome& outcome) {
+  const Reach& reach = outcome.broadcast->reach;
+  return fill(
+      texts::broadcast_result,
+      {{"sent", reach.messages}, {"reached", reach.informed}, {"live", outcome.spread.live()}});
+}
+
+std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
+  const std::uint32_t node = *outcome.traced();
+  const std::string name = name_of(node);
+  if (node == outcome.settings.down()) return fill(texts::pick_down, {{"node", name}});
+  if (!outcome.knows(node)) return fill(texts::trace_unaware, {{"node", name}});
+  if (node == outcome.source)
+    return fill(texts::trace_source, {{"node", name}, {"down", outcome.settings.down_number}});
+
+  const std::vector<std::uint32_t> path = outcome.path_to(node);
+  const std::size_t hops = path.size() - 1;
+  const std::string source = name_of(outcome.source);
+  const std::uint32_t round = outcome.nodes[node].heard_round;
+  if (hops == 1)
+    return fill(texts::trace_direct, {{"node", name}, {"source", source}, {"round", round}});
+  if (hops > most_hops_named) {
+    return fill(texts::trace_hops,
+                {{"node", name}, {"source", source}, {"round", round}, {"hops", hops}});
+  }
+  const std::vector<int> relays(path.begin() + 1, path.end() - 1);
+  return fill(
+      texts::trace_relays,
+      {{"node", name}, {"source", source}, {"round", round}, {"relays", node_names(relays)}});
+}
+
+std::string about_cost(const Outcome& outcome) {
+  const int loss = outcome.settings.loss_percent;
+  const bool had_that_loss = outcome.run_fanout != 0 && loss > 0;
+  return fill(had_that_loss ? texts::despite_loss : texts::converged,
+              {{"loss", loss},
+               {"live", outcome.spread.live()},
+               {"rounds", *outcome.converged_in()},
+               {"messages", outcome.messages_to_converge()}});
+}
+
+// The summary's table has the values of a curve that is too long to read out.
+std::string about_curve(const Outcome& outcome) {
+  const auto rounds = outcome.converged_in();
+  if (!rounds) return {};
+  const std::vector<int> values(outcome.spread.history().begin(),
+                                outcome.spread.history().begin() + *rounds + 1);
+  const auto bend = flattens_after(values);
+  if (values.size() > longest_spoken_list) {
+    if (!bend) return {};
+    return fill(texts::curve_bend, {{"round", *bend}, {"informed", values[*bend]}});
+  }
+  if (!bend) return fill(texts::curve_values, {{"values", list_of_numbers(values)}});
+  return fill(texts::curve_values_and_bend,
+              {{"values", list_of_numbers(values)}, {"round", *bend}});
+}
+
+std::string with_note_on_replies(std::string message_count, const Outcome& outcome) {
+  if (outcome.settings.exchange != Exchange::push)
+    append(message_count, {" ", texts::replies_uncounted});
+  return message_count;
+}
+
+}  // namespace microsims::gossip_sim
