@@ -168,23 +168,13 @@ Status secret_goal(const Attempt&, const GossipProtocolSpread& model) {
 }
 
 // Blames the most expensive round, since the last one may have been a good move.
-Status over_budget(const Attempt& attempt, const GossipRun& run) {
-  Status status;
-  std::uint32_t round = 0, most = 0;
-  for (const Mark& move : attempt.moves) {
-    const bool pulled = move.id == "pull-round";
-    if (!pulled && move.id != "push-round") continue;
-    const std::uint32_t informed = run.history()[round++];
-    const std::uint32_t cost = 2 * (pulled ? run.live() - informed : informed);
-    if (cost <= most) continue;
-    most = cost;
-    status = lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing,
-                  {{"round", round}, {"cost", cost}});
-  }
-  return status;
+Status over_budget(const RoundCost& costliest) {
+  const bool pulled = costliest.exchange == Exchange::pull;
+  return lost(pulled ? texts::budget_over_pulling : texts::budget_over_pushing,
+              {{"round", costliest.round}, {"cost", costliest.messages}});
 }
 
-Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
+Status budget_goal(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
   const GossipRun& run = outcome.spread;
   if (run.round() == 0) return {};
@@ -192,7 +182,7 @@ Status budget_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
   const std::uint32_t gain = outcome.newly_informed();
   if (!outcome.is_between_rounds())
     return note(texts::budget_sending, {{"round", run.round()}, {"cost", cost}});
-  if (is_over_budget(run.exchanges())) return over_budget(attempt, run);
+  if (is_over_budget(run.exchanges())) return over_budget(outcome.costliest);
   if (rounds_taken(outcome)) return won(texts::budget_result);
   // Each remaining node needs a message of its own, and no round costs less than the cheaper style.
   const std::uint32_t missing = outcome.uninformed();

@@ -163,6 +163,7 @@ void GossipProtocolSpread::clear_run() {
   outcome_.arrivals.clear();
   outcome_.most_sent = 0;
   outcome_.pulls = 0;
+  outcome_.costliest = {};
   outcome_.clock = messages_end;
   expect(outcome_.theory.expected, 0);
 }
@@ -253,7 +254,10 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
     outcome_.spread.run_round(rng_, outcome_.source, outcome_.picks);
   }
   outcome_.picks.clear();
-  if (settings().exchange == Exchange::pull) outcome_.pulls += outcome_.spread.contacts().size();
+  const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
+                       settings().exchange};
+  if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
+  if (cost.messages > outcome_.costliest.messages) outcome_.costliest = cost;
   for (const Contact& contact : outcome_.spread.contacts()) {
     outcome_.most_sent = std::max(outcome_.most_sent, ++outcome_.nodes[contact.from].sent);
   }

@@ -128,6 +128,13 @@ struct Broadcast {
   Reach reach;
 };
 
+/// What one round of gossip cost.
+struct RoundCost {
+  std::uint32_t round = 0;
+  std::size_t messages = 0;
+  Exchange exchange = Exchange::push;
+};
+
 /// The previous run.
 struct Earlier {
   History history;
@@ -181,6 +188,7 @@ struct Outcome {
   std::uint32_t run_fanout = 0;  // 0 if the settings have changed since it started
   std::uint32_t most_sent = 0;   // by one node
   std::uint64_t pulls = 0;       // the contacts made in pull rounds
+  RoundCost costliest;           // the first of its most expensive rounds
   // The settings with which the news last spread.
   std::uint32_t tried_fanout = 0;
   int tried_loss_percent = 0;
