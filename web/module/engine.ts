@@ -12,6 +12,12 @@ export interface Engine {
   /** Starts a sim with the given seed. Returns '' or a plain-text error. */
   start(simId: string, seed: number): string;
   /**
+   * Starts a sim and opens a whole query in it: its seed, settings, `do`, `at`, `task` and `story`. A "+" isn't a space.
+   * Returns a JSON array with a warning for each invalid part. A page takes these steps one at a time instead, because
+   * it has parameters of its own to apply in between (page/api/parameters.ts).
+   */
+  openLink(simId: string, query: string): string;
+  /**
    * Starts a second, offscreen sim and directs all calls to it until comeBack(). Returns false if there is no such sim.
    */
   visit(simId: string, seed: number): boolean;

@@ -36,21 +36,12 @@ export async function openEngine(script, wasm) {
 export const loadBuiltEngine = (buildFolder) =>
   openEngine(text(`${buildFolder}/web/microsims.js`), readFileSync(join(root, buildFolder, 'web/microsims.wasm')));
 
-/** Starts a sim the way its page would with this query string. */
+/** Starts a sim the way its page would with this query string, except that `story=0` also hides the story. */
 export function openLink(engine, id, query) {
-  const params = new URLSearchParams(query);
-  const results = [engine.start(id, Number(params.get('seed') ?? 1))];
-  engine.chooseDefaults([...params.keys()].join());
-  for (const control of JSON.parse(engine.controls())) {
-    const text = params.get(control.id);
-    if (text !== null) results.push(engine.beginWith(control.id, text));
-  }
-  if (params.has('program')) results.push(engine.beginWith('program', params.get('program')));
-  if (params.has('do')) results.push(...JSON.parse(engine.play(params.get('do'), params.get('at') ?? '')));
-  if (params.has('task')) results.push(engine.loadTask(params.get('task')));
-  if (params.get('story') === '0') engine.pinStory(false);
-  const errors = results.filter(Boolean);
+  // URLSearchParams writes a space as "+".
+  const errors = JSON.parse(engine.openLink(id, query.replaceAll('+', '%20')));
   if (errors.length) throw new Error(`${id}?${query}: ${errors.join('; ')}`);
+  if (new URLSearchParams(query).get('story') === '0') engine.pinStory(false);
 }
 
 /**
@@ -61,7 +52,7 @@ export function openLink(engine, id, query) {
  * @param {{ play?: boolean }} options  whether to check the link's commands by playing them, which can be slow
  */
 export function expandLink(engine, id, link, { play = true } = {}) {
-  openLink(engine, id, play ? link : link.replace(/(?<=[?&](?:do|at)=)[^&]*/g, ''));
+  openLink(engine, id, play ? link : link.replace(/(?<=[?&])(?:do|at)=[^&]*/g, 'do='));
   const nameOf = (parameter) => parameter.split('=')[0];
   const settings = JSON.parse(engine.link('moment'))
     .query.split(/&(?:do|at)=/)[0]

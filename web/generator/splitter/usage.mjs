@@ -129,6 +129,7 @@ export const createProfiler = (shared) => async (id) => {
     engine.play(commands, at);
     for (const query of ['page', 'state', 'describe']) engine[query]();
   }
+  engine.openLink(id, 'seed=1&at=0&task=x&story=0');
   engine.visit(id, 1);
   engine.comeBack();
   const translated = profileTranslated(await newInstance(), (await newInstance()).engine, id);

@@ -29,6 +29,7 @@ function judgeQuery(engine: Engine, sim: string, parameters: URLSearchParams): O
   return judgeMoves(engine, task, parameters);
 }
 
+/** Opens the link step by step, because a bad setting makes it garbled, while a rejected move doesn't. */
 function judgeMoves(engine: Engine, task: string, parameters: URLSearchParams): Outcome {
   engine.chooseDefaults([...parameters.keys()].join());
   const controls = controlsOf(engine);

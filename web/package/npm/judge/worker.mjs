@@ -115,10 +115,8 @@ function passedMessage({ runs, cutShort }) {
 const { file, challenge, rules, seed, page, isOnSite, wantsTrace } = workerData;
 const program = readProgram();
 const engine = await loadEngine();
-check(engine.start('write-a-node', seed));
-engine.chooseDefaults('challenge');
-check(engine.beginWith('challenge', challenge));
-check(engine.beginWith('rules', String(rules)));
+const [warning] = JSON.parse(engine.openLink('write-a-node', `challenge=${challenge}&rules=${rules}&seed=${seed}`));
+check(warning);
 check(engine.setProgram(program));
 check(engine.press('find'));
 for (let reportedAt = 0; engine.findMore(); ) {
