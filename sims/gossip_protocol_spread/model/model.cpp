@@ -33,7 +33,7 @@ GossipProtocolSpread::GossipProtocolSpread(std::uint64_t seed)
   declare();
 }
 
-// Links apply values in the order of declaration, so it must not change.
+// Links apply values in the order of declaration, so released controls must keep their order.
 void GossipProtocolSpread::declare() {
   declare_main_controls();
   declare_settings();

@@ -48,6 +48,11 @@ bool Outcome::is_running() const {
   return has_started && (!spread.complete() || (!arrivals.empty() && passes_on));
 }
 
+Ending Outcome::ending() const {
+  if (!is_over()) return Ending::none;
+  return uninformed() == 0 ? Ending::converged : Ending::died_out;
+}
+
 std::optional<std::uint32_t> Outcome::converged_in() const {
   if (shown_informed() < spread.live()) return std::nullopt;
   return rounds_until(spread.live(), spread.history());
@@ -156,7 +161,7 @@ Reach Outcome::gossip_reach() const {
   Reach reach{.informed = shown_informed(),
               .messages = total,
               .most_sent = std::min<std::uint64_t>(most_sent, total)};
-  if (converged_in() || has_flood_ended()) reach.missed = spread.live() - reach.informed;
+  if (converged_in() || ending() == Ending::died_out) reach.missed = spread.live() - reach.informed;
   return reach;
 }
 

@@ -173,6 +173,13 @@ struct Tour {
   bool has_moved_since_end = false;
 };
 
+/// How a run ended.
+enum class Ending {
+  none,  ///< it hasn't, or its last round is still playing out
+  converged,
+  died_out  ///< some live nodes never heard
+};
+
 struct Outcome {
   Settings settings;
   Results results;
@@ -201,6 +208,7 @@ struct Outcome {
   bool is_ticking() const { return settings.is_automatic && !is_paused && is_running(); }
   /// Whether the last round has played out.
   bool is_over() const { return has_started && !is_running() && is_between_rounds(); }
+  Ending ending() const;
   bool has_flood_ended() const { return settings.is_flood && is_over(); }
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;

@@ -71,7 +71,7 @@ Situation situation_after_sizes(const Outcome& outcome) {
 
 Situation situation_after_run(const Outcome& outcome) {
   const Settings& settings = outcome.settings;
-  if (outcome.uninformed() > 0) return Situation::flood_missed_nodes;
+  if (outcome.ending() == Ending::died_out) return Situation::flood_missed_nodes;
   if (const auto pair = compared_fanouts(outcome)) {
     const bool is_faster =
         outcome.results.rounds_with(pair->higher) < outcome.results.rounds_with(pair->lower);

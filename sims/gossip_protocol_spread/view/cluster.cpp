@@ -77,7 +77,8 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   const Point at = drawing.grid.center(node);
   const float radius = drawing.grid.radius();
   const bool is_guarded = board.shows(Part::secret) && node == guarded_node;
-  const bool was_missed = drawing.outcome.has_flood_ended() && !board.shows(Part::secret);
+  const bool was_missed =
+      drawing.outcome.ending() == Ending::died_out && !board.shows(Part::secret);
   Color color = color_of(status);
   if (status == NodeStatus::unknown && was_missed) color = Color::bad;
   if (status == NodeStatus::unknown && is_guarded) color = Color::read;
