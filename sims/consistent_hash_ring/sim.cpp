@@ -1,20 +1,37 @@
+// The Consistent Hash Ring: which keys move when a node joins or leaves, and how virtual nodes even out the load.
+
+#include "consistent_hash_ring/experiments.hpp"
+#include "consistent_hash_ring/narrator/narrator.hpp"
+#include "consistent_hash_ring/released.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/story.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view.hpp"
-#include "consistent_hash_ring/view_experiments.hpp"
+#include "consistent_hash_ring/view/view.hpp"
 
 namespace microsims {
 
-namespace texts = consistent_hash_ring_texts;
-
 namespace {
 
-constexpr Question questions[] = {
-    {"methods", texts::ask_methods, "", draw_with_model<ring_experiments::draw_methods>, 160},
-    {"evenness", texts::ask_evenness, "", draw_with_model<ring_experiments::draw_evenness>, 220},
-    {"limit", texts::ask_limit, "bound", draw_with_model<ring_experiments::draw_limit>, 200, false},
-    {"copies", texts::ask_copies, "", draw_with_model<ring_experiments::list_replicas>, 0, false}};
+namespace texts = consistent_hash_ring_texts;
+using namespace ring_sim;
+
+constexpr Question questions[] = {{.id = "methods",
+                                   .words = texts::ask_methods,
+                                   .answer = draw_with_model<draw_methods>,
+                                   .chart_height = 160},
+                                  {.id = "evenness",
+                                   .words = texts::ask_evenness,
+                                   .answer = draw_with_model<draw_evenness>,
+                                   .chart_height = 220},
+                                  {.id = "limit",
+                                   .words = texts::ask_limit,
+                                   .answer = draw_with_model<draw_limit>,
+                                   .chart_height = 200,
+                                   .is_listed = false},
+                                  {.id = "copies",
+                                   .words = texts::ask_copies,
+                                   .answer = draw_with_model<list_replicas>,
+                                   .is_listed = false}};
 
 constexpr Named moments[] = {{"moved", texts::moment_moved}};
 
@@ -26,16 +43,13 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .title = texts::title,
     .texts = texts::all_texts,
     .step = 0.5,
-    .first = "add-node,reset,remove-node-1,remove-node-2,remove-node-3,remove-node-4,remove-node-5,"
-             "remove-node-6,remove-node-7,remove-node-8",
-    .first_screen_override = "add-node,remove-node,vnodes",
-    .moved_from_experiments = "replicas,histogram",
-    .settings = {.apply_from_now_on = "vnodes,replicas,bound", .change_view = "histogram"},
+    .narrator = narrator,
+    .released = released,
     .questions = questions,
-    .tasks = consistent_hash_ring_story,
+    .tasks = story,
     .moments = moments,
     .has_board = true,
-    .shows = show(ring_scene::Layout::specified),
+    .shows = show(Layout::specified),
     .is_specified = true,
 });
 

@@ -3,7 +3,7 @@
 
 #include "stage/model/staging.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 enum class Layout {
   specified,  ///< the ring around its counter, and the histogram below it
@@ -26,4 +26,4 @@ enum class Part {
 
 constexpr int even_share = 3, most_keys = 4;  // what the two limits stand for
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

@@ -2,46 +2,37 @@
 
 #include "consistent_hash_ring/story.hpp"
 
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
+#include "consistent_hash_ring/narrator/narrator.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
 
-namespace microsims {
+namespace microsims::ring_sim {
 namespace {
 
 namespace texts = consistent_hash_ring_texts;
 using namespace tasks;
-using distributed::NodeId;
-using ring_scene::even_share;
-using ring_scene::Layout;
-using ring_scene::most_keys;
-using ring_scene::Part;
-using Kind = ConsistentHashRing::Kind;
 
 constexpr NodeId node_c = 3, node_f = 6;
 
 // The Simulation view's sentence, for a move that has nothing to do with the goal.
-Status status_as_note(const ConsistentHashRing& ring) {
-  return {Status::Kind::note, {}, ring.status_line().news};
-}
-
-int owned_by(const ConsistentHashRing& ring, NodeId node) {
-  return static_cast<int>(ring.keys_at(node).size());
+Status status_as_note(const ConsistentHashRing& model) {
+  return {Status::Kind::note, {}, narrator().status_line(model).news};
 }
 
 // How many keys the last change moved from one node to another.
-int handed_over(const ConsistentHashRing& ring, NodeId from, NodeId to) {
+int handed_over(const ConsistentHashRing& model, NodeId from, NodeId to) {
   int count = 0;
-  for (const auto& key : ring.keys()) count += key.from == from && key.owner == to;
+  for (const auto& key : model.outcome().keys) count += key.from == from && key.owner == to;
   return count;
 }
 
-bool has_one_arc_each(const ConsistentHashRing& ring) {
-  return ring.vnodes() == 1 && ring.bound() == 0;
+bool has_one_arc_each(const ConsistentHashRing& model) {
+  return model.settings().vnodes == 1 && !model.settings().has_limit();
 }
 
-bool has_lost_node(const ConsistentHashRing& ring) {
-  return ring.change().kind == Kind::left && !ring.is_migrating();
+bool has_lost_node(const ConsistentHashRing& model) {
+  return model.outcome().change.kind == Kind::left && !model.outcome().is_migrating();
 }
 
 // Only a URL or a script can change these.
@@ -49,110 +40,115 @@ bool was_rebuilt(const Attempt& attempt) {
   return attempt.count("nodes,keys,layout") > 0;
 }
 
-Status look_up_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
-  if (ring.picked() == 0) return attempt.marks.empty() ? Status{} : status_as_note(ring);
-  if (ring.bound() != 0) return note(texts::needs_one_position);
-  const std::string node = node_label(ring.picked());
-  if (ring.found() >= 2) return ring.moving() ? Status{} : won(texts::look_up_result);
-  if (ring.found() == 0) return miss(texts::look_up_wrong, {{"node", node}});
-  if (ring.missed() != 0) return miss(texts::look_up_wrong_again, {{"node", node}});
-  return note(texts::look_up_right, {{"node", node}, {"key", key_label(ring.probe(0).index)}});
+Status look_up_goal(const Attempt& attempt, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (outcome.picked == 0) return attempt.marks.empty() ? Status{} : status_as_note(model);
+  if (model.settings().has_limit()) return note(texts::needs_one_position);
+  const std::string node = node_label(outcome.picked);
+  if (outcome.found >= 2) return model.moving() ? Status{} : won(texts::look_up_result);
+  if (outcome.found == 0) return miss(texts::look_up_wrong, {{"node", node}});
+  if (outcome.missed != 0) return miss(texts::look_up_wrong_again, {{"node", node}});
+  return note(texts::look_up_right, {{"node", node}, {"key", key_label(model.probe(0).index)}});
 }
 
-Status add_node_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
-  if (!has_one_arc_each(ring)) return note(texts::needs_one_position);
-  if (was_rebuilt(attempt) || attempt.count("remove-node*") > 0 || ring.nodes().size() > 6 ||
+Status add_node_goal(const Attempt& attempt, const ConsistentHashRing& model) {
+  if (!has_one_arc_each(model)) return note(texts::needs_one_position);
+  if (was_rebuilt(attempt) || attempt.count("remove-node*") > 0 || model.nodes().size() > 6 ||
       attempt.count("place-*") > attempt.count("place-6*"))
     return note(texts::needs_restart);
-  if (!ring.nodes().contains(node_f) || ring.is_migrating()) return {};
-  const int taken = owned_by(ring, node_f);
-  const NodeId giver = ring.ring().next(ring.home_of(ring.nodes().at(node_f)) + 1).owner;
+  if (!model.nodes().contains(node_f) || model.outcome().is_migrating()) return {};
+  const int taken = model.outcome().owned_by(node_f);
+  const NodeId giver = arc_of(model.ring(), node_f).neighbor;
   if (taken == 2 && giver == node_c) return won(texts::add_node_result);
   return miss(taken == 0 ? texts::add_node_none : texts::add_node_wrong,
               {{"node", node_label(node_f)}, {"count", taken}, {"giver", node_label(giver)}});
 }
 
-Status hash_mod_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
-  if (was_rebuilt(attempt) || ring.nodes().size() > 6) return note(texts::needs_restart);
-  const auto& change = ring.change();
-  if (change.kind != Kind::joined || change.node != node_f || ring.nodes().size() != 6)
-    return ring.nodes().size() == 6 ? note(texts::needs_restart) : Status{};
-  if (ring.is_migrating()) return {};
+Status hash_mod_goal(const Attempt& attempt, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (was_rebuilt(attempt) || model.nodes().size() > 6) return note(texts::needs_restart);
+  const auto& change = outcome.change;
+  if (change.kind != Kind::joined || change.node != node_f || model.nodes().size() != 6)
+    return model.nodes().size() == 6 ? note(texts::needs_restart) : Status{};
+  if (outcome.is_migrating()) return {};
   return won(
       texts::hash_mod_n_result,
-      {{"by_hash_mod", change.by_hash_mod}, {"moved", change.moved}, {"all", ring.keys().size()}});
+      {{"by_hash_mod", change.by_hash_mod}, {"moved", change.moved}, {"all", outcome.keys.size()}});
 }
 
-Status hot_spot_goal(const Attempt& attempt, const ConsistentHashRing& ring) {
-  if (!has_one_arc_each(ring)) return note(texts::needs_one_position);
+Status hot_spot_goal(const Attempt& attempt, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (!has_one_arc_each(model)) return note(texts::needs_one_position);
   if (was_rebuilt(attempt)) return note(texts::needs_restart);
   if (attempt.count("remove-node*") > 1) return lost(texts::remove_node_twice);
-  if (!has_lost_node(ring)) return {};
-  const NodeId heir = ring.neighbor();
-  const int keys = owned_by(ring, heir);
+  if (!has_lost_node(model)) return {};
+  const NodeId heir = outcome.change.neighbor;
+  const int keys = outcome.owned_by(heir);
   const auto say = [&](auto status, Text sentence) {
     return status(sentence, {{"heir", node_label(heir)},
-                             {"node", node_label(ring.change().node)},
-                             {"count", ring.change().moved},
+                             {"node", node_label(outcome.change.node)},
+                             {"count", outcome.change.moved},
                              {"keys", keys},
-                             {"all", ring.keys().size()}});
+                             {"all", outcome.keys.size()}});
   };
   return keys > most_keys ? say(won, texts::remove_node_result)
                           : say(lost, texts::remove_node_fine);
 }
 
-Status virtual_nodes_goal(const Attempt&, const ConsistentHashRing& ring) {
-  if (!ring.counts_background() || ring.bound() != 0) return note(texts::needs_no_limit);
-  if (ring.vnodes() == 1) return {};
-  const std::string times = number_text(ring.peak_load(), 2);
-  if (ring.vnodes() < 50)
-    return note(texts::virtual_nodes_progress, {{"count", ring.vnodes()}, {"times", times}});
+Status virtual_nodes_goal(const Attempt&, const ConsistentHashRing& model) {
+  if (!model.counts_sample() || model.settings().has_limit()) return note(texts::needs_no_limit);
+  if (model.settings().vnodes == 1) return {};
+  const std::string times = number_text(model.sample().peak_load, 2);
+  if (model.settings().vnodes < 50)
+    return note(texts::virtual_nodes_progress,
+                {{"count", model.settings().vnodes}, {"times", times}});
   return won(texts::virtual_nodes_result,
-             {{"times", times}, {"before", number_text(ring.spread_with(1).max_over_mean(), 2)}});
+             {{"times", times}, {"before", number_text(model.spread_with(1).max_over_mean(), 2)}});
 }
 
-Status share_load_goal(const Attempt&, const ConsistentHashRing& ring) {
-  if (!ring.counts_background() || ring.bound() != 0) return note(texts::needs_no_limit);
-  if (!has_lost_node(ring)) return {};
-  const std::size_t heirs = ring.compared_change().heirs(), survivors = ring.nodes().size();
+Status share_load_goal(const Attempt&, const ConsistentHashRing& model) {
+  if (!model.counts_sample() || model.settings().has_limit()) return note(texts::needs_no_limit);
+  if (!has_lost_node(model)) return {};
+  const std::size_t heirs = model.outcome().change.neighbors, survivors = model.nodes().size();
   if (heirs < survivors)
     return miss(texts::share_load_too_few, {{"heirs", heirs}, {"survivors", survivors}});
-  return won(texts::share_load_result, {{"node", node_label(ring.change().node)},
-                                        {"count", ring.vnodes()},
+  return won(texts::share_load_result, {{"node", node_label(model.outcome().change.node)},
+                                        {"count", model.settings().vnodes},
                                         {"survivors", survivors},
-                                        {"times", number_text(ring.peak_load(), 2)}});
+                                        {"times", number_text(model.sample().peak_load, 2)}});
 }
 
-Status one_move_goal(const Attempt&, const ConsistentHashRing& ring) {
-  if (ring.change().kind != Kind::placed || ring.is_migrating()) return {};
-  const NodeId node = ring.fullest(), mover = ring.change().node;
-  const int keys = owned_by(ring, node);
-  if (keys <= even_share) return won(texts::one_move_result, {{"count", ring.change().moved}});
-  const bool has_gained = keys > handed_over(ring, node, node);
-  return lost(!has_gained     ? texts::one_move_still
-              : node == mover ? texts::one_move_took
-                              : texts::one_move_inherited,
-              {{"node", node_label(node)}, {"mover", node_label(mover)}, {"keys", keys}});
+Status one_move_goal(const Attempt&, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (outcome.change.kind != Kind::placed || outcome.is_migrating()) return {};
+  const NodeId node = outcome.fullest, mover = outcome.change.node;
+  const int keys = outcome.owned_by(node);
+  if (keys <= even_share) return won(texts::one_move_result, {{"count", outcome.change.moved}});
+  Text reason = texts::one_move_still;
+  if (outcome.pile_of(node).gained > 0)
+    reason = node == mover ? texts::one_move_took : texts::one_move_inherited;
+  return lost(reason, {{"node", node_label(node)}, {"mover", node_label(mover)}, {"keys", keys}});
 }
 
-Status replicas_goal(const Attempt&, const ConsistentHashRing& ring) {
-  if (!ring.nodes().contains(node_f) || ring.is_migrating()) return {};
-  const NodeId node = ring.fullest();
-  const int keys = ring.stored_at(node), own = owned_by(ring, node);
+Status replicas_goal(const Attempt&, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (!model.nodes().contains(node_f) || outcome.is_migrating()) return {};
+  const NodeId node = outcome.fullest;
+  const int keys = outcome.stored_at(node), own = outcome.owned_by(node);
   if (keys <= most_keys) return won(texts::count_replicas_result);
   return lost(texts::count_replicas_over,
               {{"node", node_label(node)}, {"own", own}, {"copies", keys - own}, {"keys", keys}});
 }
 
 // Removes the node that leaves the most keys on one survivor.
-std::string worst_failure(const ConsistentHashRing& ring) {
+std::string worst_failure(const ConsistentHashRing& model) {
   NodeId worst = 0;
   int highest = 0;
-  for (const distributed::Node& node : ring.nodes()) {
-    distributed::Ring rest = ring.ring();
+  for (const distributed::Node& node : model.nodes()) {
+    distributed::Ring rest = model.ring();
     rest.leave(node.id);
-    int loads[ConsistentHashRing::max_nodes + 1] = {};
-    for (const auto& key : ring.keys()) {
+    int loads[max_nodes + 1] = {};
+    for (const auto& key : model.outcome().keys) {
       const int load = ++loads[rest.next(key.point).owner];
       if (load <= highest) continue;
       highest = load;
@@ -162,10 +158,11 @@ std::string worst_failure(const ConsistentHashRing& ring) {
   return phrase({"remove-node-", worst, " ..."});
 }
 
-Status survive_goal(const Attempt&, const ConsistentHashRing& ring) {
-  if (!has_lost_node(ring)) return {};
-  const NodeId node = ring.fullest(), gone = ring.change().node;
-  const int keys = owned_by(ring, node), inherited = handed_over(ring, gone, node);
+Status survive_goal(const Attempt&, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (!has_lost_node(model)) return {};
+  const NodeId node = outcome.fullest, gone = outcome.change.node;
+  const int keys = outcome.owned_by(node), inherited = handed_over(model, gone, node);
   if (keys <= most_keys) return won(texts::survive_result);
   return lost(inherited > 0 ? texts::survive_over : texts::survive_full,
               {{"gone", node_label(gone)},
@@ -177,9 +174,9 @@ Status survive_goal(const Attempt&, const ConsistentHashRing& ring) {
 
 }  // namespace
 
-const tasks::Story& consistent_hash_ring_story() {
+const tasks::Story& story() {
   // Sentences that name a node's keys need the ring of one seed.
-  static const tasks::Story story{
+  static const tasks::Story all{
       .steps = {{.texts = texts::tasks::look_up(),
                  .controls = "pick-*",
                  .shows = show(Layout::alone, Part::lookup),
@@ -247,19 +244,19 @@ const tasks::Story& consistent_hash_ring_story() {
                    .shows = show(Layout::with_load, Part::movable, Part::limit_four, Part::failure),
                    .goal = goal<survive_goal>,
                    .solution = "place-5=160 ... place-5b=350 ...",
-                   .attack = [](const ConsistentHashRing& ring) { return worst_failure(ring); },
+                   .attack = [](const ConsistentHashRing& model) { return worst_failure(model); },
                    .depth = 2}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
-          [](Text sentence, const ConsistentHashRing& ring) {
-            const auto probe = ring.probe(ring.found());
+          [](Text sentence, const ConsistentHashRing& model) {
+            const auto probe = model.probe(model.outcome().found);
             return fill(sentence,
                         {{"key", key_label(probe.index)}, {"angle", degrees_text(probe.point)}});
           },
       .unrelated_controls = "follow-key",
       .drawn_controls = "add-node,vnodes"};
-  return story;
+  return all;
 }
 
-}  // namespace microsims
+}  // namespace microsims::ring_sim

@@ -2,8 +2,8 @@
 
 #include "stage/model/task.hpp"
 
-namespace microsims {
+namespace microsims::ring_sim {
 
-const tasks::Story& consistent_hash_ring_story();
+const tasks::Story& story();
 
-}  // namespace microsims
+}  // namespace microsims::ring_sim

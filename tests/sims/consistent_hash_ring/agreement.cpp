@@ -2,22 +2,23 @@
 
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../wander.hpp"
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 
 TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-hash-ring]") {
   namespace key = consistent_hash_ring_texts;
   const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
   int evened = 0, shared = 0;
   play::wander<ConsistentHashRing>("consistent-hash-ring", 30, [&](const ConsistentHashRing& sim) {
-    const StatusLine status = sim.status_line();
+    const StatusLine status = play::narrated(sim).status_line();
     double largest = 0;
-    for (const auto& node : sim.nodes())
-      largest = std::max(largest, sim.background_keys()[node.id]);
+    for (const auto& node : sim.nodes()) largest = std::max(largest, sim.sample().keys[node.id]);
     for (const Text even : {key::busiest_has, key::busiest_fell, key::busiest_rose}) {
       if (!play::says(status.news, even)) continue;
       ++evened;
@@ -26,7 +27,7 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
     if (!play::says(status.news, key::shared_out)) return;
     ++shared;
     int moved = 0;
-    for (const auto& each : sim.keys()) moved += each.from != each.owner;
+    for (const auto& each : sim.outcome().keys) moved += each.from != each.owner;
     CHECK_THAT(status.news, play::HasSentence(key::shared_out, {{"count", moved}}));
   });
   CHECK(std::min(evened, shared) > 0);

@@ -5,9 +5,10 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "consistent_hash_ring/view_dial.hpp"
+#include "consistent_hash_ring/view/dial.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 
 namespace {
 
@@ -75,8 +76,8 @@ TEST_CASE(
   for (const Theme* theme : {&light_theme(), &dark_theme()}) {
     std::vector<ImU32> earlier{theme->board,
                                theme->pieces[static_cast<std::size_t>(cast::Color::write)].fill};
-    for (distributed::NodeId node = 1; node <= ConsistentHashRing::default_max_nodes; ++node) {
-      const Hue hue = ring_scene::owner_hue(*theme, node);
+    for (distributed::NodeId node = 1; node <= default_max_nodes; ++node) {
+      const Hue hue = owner_hue(*theme, node);
       INFO("node " << node_label(node) << (theme == &dark_theme() ? ", dark" : ", light"));
       // Dark text on a mid-tone looks weak even at 4.5:1.
       CHECK(text_contrast(hue.ink, hue.fill) >= (hue.ink == cast::white ? 5 : 7));

@@ -1,4 +1,4 @@
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -7,15 +7,18 @@
 
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../play.hpp"
+#include "consistent_hash_ring/narrator/summary.hpp"
 #include "consistent_hash_ring/texts.hpp"
+#include "consistent_hash_ring/view/labels.hpp"
 #include "random/distributions.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 using namespace play;
 namespace sentence = consistent_hash_ring_texts;
 using Catch::Matchers::ContainsSubstring;
-using Key = ConsistentHashRing::Key;
 
 TEST_CASE("Labels repeat with a number after eight nodes", "[consistent-hash-ring]") {
   std::set<std::string> labels;
@@ -29,20 +32,20 @@ TEST_CASE("Labels repeat with a number after eight nodes", "[consistent-hash-rin
 
 TEST_CASE("A selected key is described with its hash and its owner", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK_FALSE(sim.followed());
+  CHECK_FALSE(sim.settings().followed());
   CHECK_THAT(state(sim), ContainsSubstring("\"followed\":null"));
   set(sim, "follow-key", "3");
-  CHECK(sim.followed() == 2u);
+  CHECK(sim.settings().followed() == 2u);
   CHECK_THAT(state(sim), ContainsSubstring("\"followed\":\"key-3\""));
-  CHECK_THAT(sim.describe(),
+  CHECK_THAT(play::narrated(sim).describe(),
              HasSentence(sentence::way_of_key,
                          {{"key", "k3"}, {"at", 23.9}, {"owner", "A"}, {"way", 3.7}}));
   CHECK(sim.controls().set("follow-key", 11.0));
   set(sim, "follow-key", "10");
   set(sim, "keys", "8");
-  CHECK(sim.followed() == 7u);
+  CHECK(sim.settings().followed() == 7u);
   set(sim, "follow-key", "0");
-  CHECK_FALSE(sim.followed());
+  CHECK_FALSE(sim.settings().followed());
 }
 
 TEST_CASE("Up to twelve keys that moved are named, more are counted", "[consistent-hash-ring]") {
@@ -51,13 +54,13 @@ TEST_CASE("Up to twelve keys that moved are named, more are counted", "[consiste
     ConsistentHashRing sim{seed};
     set(sim, "keys", "60");
     press_and_wait(sim, "add-node", long_enough);
-    const int moved = static_cast<int>(sim.change().moved);
+    const int moved = static_cast<int>(sim.outcome().change.moved);
     all_moved.insert(moved);
     int named = 0;
-    for (std::size_t i = 0; i < sim.keys().size(); ++i) {
-      const std::string key = key_label(i), from = node_label(sim.keys()[i].from);
+    for (std::size_t i = 0; i < sim.outcome().keys.size(); ++i) {
+      const std::string key = key_label(i), from = node_label(sim.outcome().keys[i].from);
       named += HasSentence(sentence::move_in_list, {{"key", key}, {"from", from}, {"to", "F"}})
-                   .match(sim.describe());
+                   .match(play::narrated(sim).describe());
     }
     CHECK(named == (moved <= 12 ? moved : 0));
   }
@@ -72,32 +75,34 @@ TEST_CASE("With a load limit the hint does not say that all keys move to the new
   set(sim, "bound", "1.25");
   press_and_wait(sim, "add-node", long_enough);
   const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
-  CHECK(says(sim.status_line().news, sentence::moved_in_limits));
+  CHECK(says(play::narrated(sim).status_line().news, sentence::moved_in_limits));
 }
 
 TEST_CASE("The hint doesn't give the result until the keys have landed", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK(sim.prompt() == sentence::opening.view());
+  CHECK(play::narrated(sim).prompt() == sentence::opening.view());
   press(sim, "look-up");
-  CHECK(sim.prompt() == fill(sentence::rule_shown, {{"key", "k10"}, {"node", "C"}}));
+  CHECK(play::narrated(sim).prompt() ==
+        fill(sentence::rule_shown, {{"key", "k10"}, {"node", "C"}}));
   press(sim, "add-node");
-  CHECK_THAT(sim.prompt(), !ContainsSubstring("2"));
-  CHECK_THAT(sim.describe(), !HasSentence(sentence::move_in_list, {{"to", "F"}}));
+  CHECK_THAT(play::narrated(sim).prompt(), !ContainsSubstring("2"));
+  CHECK_THAT(play::narrated(sim).describe(), !HasSentence(sentence::move_in_list, {{"to", "F"}}));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), HasSentence(sentence::few_joined,
-                                       {{"count", 2}, {"all", 10}, {"node", "F"}, {"giver", "C"}}));
-  CHECK_THAT(sim.describe(),
+  CHECK_THAT(play::narrated(sim).prompt(),
+             HasSentence(sentence::few_joined,
+                         {{"count", 2}, {"all", 10}, {"node", "F"}, {"giver", "C"}}));
+  CHECK_THAT(play::narrated(sim).describe(),
              HasSentence(sentence::move_in_list, {{"key", "k5"}, {"from", "C"}, {"to", "F"}}));
 }
 
 TEST_CASE("The status line says where a removed node's keys went", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   for (const char* id : {"add-node", "remove-node-4"}) press_and_wait(sim, id, long_enough);
-  CHECK(sim.status_line().news ==
+  CHECK(play::narrated(sim).status_line().news ==
         fill(sentence::all_left, {{"count", 2}, {"node", "D"}, {"heir", "A"}}));
   set(sim, "vnodes", "50");
   press_and_wait(sim, "remove-node-3", long_enough);
-  CHECK_THAT(sim.status_line().news,
+  CHECK_THAT(play::narrated(sim).status_line().news,
              HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", 5}}));
 }
 
@@ -107,8 +112,9 @@ TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs"
   set(sim, "vnodes", "3");
   press_and_wait(sim, "add-node", long_enough);
   int givers = 0;
-  for (const auto& node : sim.nodes()) givers += sim.background_gain(node.id) < 0;
-  CHECK_THAT(sim.status_line().news, HasSentence(sentence::many_joined, {{"givers", givers}}));
+  for (const auto& node : sim.nodes()) givers += sim.sample().gains[node.id] < 0;
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(sentence::many_joined, {{"givers", givers}}));
 }
 
 TEST_CASE("With virtual nodes, the bars and a selected key are described",
@@ -116,28 +122,28 @@ TEST_CASE("With virtual nodes, the bars and a selected key are described",
   ConsistentHashRing sim{1};
   set(sim, "vnodes", "50");
   set(sim, "follow-key", "3");
-  CHECK_THAT(sim.describe(), ContainsSubstring(sim.describe_key(2)));
-  CHECK_THAT(sim.describe(),
+  CHECK_THAT(play::narrated(sim).describe(), ContainsSubstring(describe_key(sim, 2)));
+  CHECK_THAT(play::narrated(sim).describe(),
              HasSentence(sentence::sample_bar,
-                         {{"node", "A"}, {"count", number_text(sim.loads()[0].keys, 0)}}));
+                         {{"node", "A"}, {"count", number_text(sim.piles()[0].owned(), 0)}}));
 }
 
 TEST_CASE("A node's tooltip has the number on its bar", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK_THAT(sim.node_tooltip(1), !HasSentence(sentence::node_tip_sample));
+  CHECK_THAT(node_tooltip(sim, 1), !HasSentence(sentence::node_tip_sample));
   set(sim, "vnodes", "50");
-  CHECK_THAT(sim.node_tooltip(1),
+  CHECK_THAT(node_tooltip(sim, 1),
              ContainsSubstring(fill(sentence::node_tip_sample,
-                                    {{"count", number_text(sim.loads()[0].keys, 0)}})));
+                                    {{"count", number_text(sim.piles()[0].owned(), 0)}})));
 }
 
 TEST_CASE("A node whose keys were already leaving it is not said to have had none",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   for (const char* id : {"add-node", "add-node", "remove-node-5"}) press(sim, id);
-  REQUIRE(sim.change().moved == 0);
+  REQUIRE(sim.outcome().change.moved == 0);
   sim.advance(long_enough);
-  CHECK(sim.status_line().news == fill(sentence::left_before, {{"node", "E"}}));
+  CHECK(play::narrated(sim).status_line().news == fill(sentence::left_before, {{"node", "E"}}));
 }
 
 TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-ring]") {
@@ -147,19 +153,19 @@ TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-r
     distributed::Generator rng{seed};
     for (int i = 0; i < 20; ++i) {
       const auto& sim = play::model_of<ConsistentHashRing>(session);
-      const StatusLine status = sim.status_line();
+      const StatusLine status = play::narrated(sim).status_line();
       INFO(status.text());
       CHECK(status.text().size() <= 140);
       const play::ShowKeys keys{*find_sim("consistent-hash-ring")};
-      const std::string news = sim.status_line().news;
+      const std::string news = play::narrated(sim).status_line().news;
       std::set<distributed::NodeId> from, to;
-      for (const Key& key : sim.keys()) {
+      for (const Key& key : sim.outcome().keys) {
         if (!key.migrates()) continue;
         from.insert(key.from);
         to.insert(key.owner);
       }
-      const std::set changed{sim.change().node};
-      const bool landed = sim.arrived() == sim.change().moved;
+      const std::set changed{sim.outcome().change.node};
+      const bool landed = sim.outcome().arrived == sim.outcome().change.moved;
       for (const auto& [claim, holds] :
            {std::pair{sentence::few_joined, landed && to == changed},
             {sentence::many_joined, landed && (to == changed || to.empty())},
@@ -188,38 +194,39 @@ TEST_CASE("The hint admits it when virtual nodes happen to make things worse",
   }
   set(sim, "vnodes", "50");
   REQUIRE(sim.spread_with(50).max_over_mean() > sim.spread_with(1).max_over_mean());
-  CHECK_THAT(sim.status_line().news, HasSentence(sentence::busiest_rose));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(sentence::busiest_rose));
 }
 
 TEST_CASE("The load limit's label says that replicas don't count", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK(sim.capacity_text().empty());
+  CHECK(capacity_text(sim).empty());
   set(sim, "bound", "1.25");
-  CHECK(sim.capacity_text() == fill(sentence::most, {{"count", 3}}));
+  CHECK(capacity_text(sim) == fill(sentence::most, {{"count", 3}}));
   set(sim, "replicas", "3");
-  CHECK(sim.capacity_text() == fill(sentence::most_without_copies, {{"count", 3}}));
+  CHECK(capacity_text(sim) == fill(sentence::most_without_copies, {{"count", 3}}));
   set(sim, "histogram", "background");  // background keys aren't replicated
-  CHECK(sim.capacity_text() == fill(sentence::most, {{"count", 2500}}));
+  CHECK(capacity_text(sim) == fill(sentence::most, {{"count", 2500}}));
 }
 
 TEST_CASE("The experiments are described for screen readers", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   // From five nodes to six, theory expects 1/6 for the ring and 5/6 for hash % N.
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(sentence::told_methods, {{"before", 5}, {"after", 6}}));
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(sentence::told_laws,
                          {{"share", percent_text(1.0 / 6)}, {"hash_mod", percent_text(5.0 / 6)}}));
-  CHECK_THAT(sim.describe_experiments(), !HasSentence(sentence::ring_moved));
+  CHECK_THAT(play::narrated(sim).describe_experiments(), !HasSentence(sentence::ring_moved));
   press(sim, "add-node");
-  CHECK_THAT(sim.describe_experiments(), HasSentence(sentence::ring_moved));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(sentence::hash_mod_moved));
+  CHECK_THAT(play::narrated(sim).describe_experiments(), HasSentence(sentence::ring_moved));
+  CHECK_THAT(play::narrated(sim).describe_experiments(), HasSentence(sentence::hash_mod_moved));
 }
 
 TEST_CASE("Setting and removing a load limit are both described", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   set(sim, "bound", "2");
-  CHECK_THAT(sim.describe(), HasSentence(sentence::limit_moved_none, {{"times", 2}}));
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(sentence::limit_moved_none, {{"times", 2}}));
   set(sim, "bound", "none");
-  CHECK_THAT(sim.describe(), HasSentence(sentence::no_limit_moved_none));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence::no_limit_moved_none));
 }

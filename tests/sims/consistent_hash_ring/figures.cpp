@@ -11,16 +11,16 @@
 #include "owners.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using Key = ConsistentHashRing::Key;
 
 namespace {
 
 std::vector<double> keys_of_nodes(const ConsistentHashRing& sim) {
   std::vector<double> keys;
-  for (const auto& load : sim.loads()) keys.push_back(load.keys);
+  for (const auto& load : sim.piles()) keys.push_back(load.owned());
   return keys;
 }
 
@@ -67,41 +67,42 @@ TEST_CASE("The histogram shows how many keys each node owns", "[consistent-hash-
   CHECK(keys_of_nodes(sim) == counts);
   // A key in flight still counts toward its old owner.
   press(sim, "add-node");
-  CHECK(sim.loads()[5].keys == 0);
+  CHECK(sim.piles()[5].owned() == 0);
   sim.advance(long_enough);
-  CHECK(sim.loads()[5].keys == sim.change().moved);
-  // A node that leaves keeps its bar until its keys have gone.
+  CHECK(sim.piles()[5].owned() == sim.outcome().change.moved);
+  // A node that leaves keeps its place, which is empty once its keys have gone.
   press(sim, "remove-node");
-  CHECK(sim.loads().size() == 6);
-  CHECK(sim.share_of_ring(sim.change().node) == 0);
+  CHECK(sim.piles().size() == 6);
+  CHECK(sim.share_of_ring(sim.outcome().change.node) == 0);
   sim.advance(long_enough);
-  CHECK(sim.loads().size() == 5);
+  CHECK(sim.piles().size() == 6);
+  CHECK(sim.outcome().stored_at(sim.outcome().change.node) == 0);
 }
 
 TEST_CASE("The piles and the arc say what a change moved", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK_FALSE(sim.handover());
+  CHECK_FALSE(sim.outcome().change.handover);
   CHECK(sim.moved_by(sim.ring_with(6, 0, 200)) == 2);
   press_and_wait(sim, "add-node", long_enough);
   CHECK((sim.piles()[2].kept == 1 && sim.piles()[2].lost == 2));
   CHECK(sim.piles()[5].keys == std::vector<std::size_t>{4, 9});
   for (const char* change : {"add-node", "remove-node-1", "remove-node-4"}) {
     press_and_wait(sim, change, long_enough);
-    const auto arc = sim.handover();
+    const auto arc = sim.outcome().change.handover;
     REQUIRE(arc);
-    for (const Key& key : sim.keys()) {
+    for (const Key& key : sim.outcome().keys) {
       CHECK(key.migrates() == (key.point - arc->start < arc->end - arc->start));
       if (key.migrates()) CHECK((key.from == arc->from && key.owner == arc->to));
     }
   }
   set(sim, "vnodes", "2");
   press(sim, "add-node");
-  CHECK_FALSE(sim.handover());
+  CHECK_FALSE(sim.outcome().change.handover);
 }
 
 TEST_CASE("A node is overloaded only if it is over a limit", "[consistent-hash-ring]") {
   const ConsistentHashRing sim{1};
-  REQUIRE(sim.fullest() == 3);
+  REQUIRE(sim.outcome().fullest == 3);
   CHECK(sim.is_overloaded(3, 2));
   CHECK_FALSE(sim.is_overloaded(3, 3));
   CHECK_FALSE(sim.is_overloaded(3, 0));
@@ -117,24 +118,24 @@ TEST_CASE("The histogram can be switched to a background of 10,000 keys",
     CHECK_THAT(loads[i] / 10000,
                WithinAbs(sim.share_of_ring(static_cast<distributed::NodeId>(i + 1)), 0.02));
   }
-  CHECK(sim.keys().size() == 10);
+  CHECK(sim.outcome().keys.size() == 10);
 }
 
 TEST_CASE("Copies of a key are on the next distinct nodes clockwise", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   set(sim, "vnodes", "8");
   set(sim, "replicas", "3");
-  for (const Key& key : sim.keys()) {
+  for (const Key& key : sim.outcome().keys) {
     const std::vector<distributed::NodeId> copies = sim.replicas_of(key);
     REQUIRE(copies.size() == 3);
     CHECK(copies[0] == key.owner);
     CHECK(std::set<distributed::NodeId>(copies.begin(), copies.end()).size() == 3);
   }
   double further = 0;
-  for (const auto& load : sim.loads()) further += load.copies;
+  for (const auto& load : sim.piles()) further += load.copies;
   CHECK(further == 20);
   set(sim, "histogram", "background");  // background keys aren't replicated
-  for (const auto& load : sim.loads()) CHECK(load.copies == 0);
+  for (const auto& load : sim.piles()) CHECK(load.copies == 0);
   CHECK_THAT(state(sim), ContainsSubstring("\"copies\":[\"node-"));
 }
 
@@ -148,7 +149,7 @@ TEST_CASE("With a load limit, a full node passes keys clockwise", "[consistent-h
   const std::vector<double> loads = keys_of_nodes(sim);
   CHECK(*std::max_element(loads.begin(), loads.end()) <= 25);
   int passed_on = 0;
-  for (const Key& key : sim.keys()) {
+  for (const Key& key : sim.outcome().keys) {
     const auto first = next_clockwise(sim, key.point);
     if (first == key.owner) continue;
     ++passed_on;
@@ -156,7 +157,7 @@ TEST_CASE("With a load limit, a full node passes keys clockwise", "[consistent-h
   }
   CHECK(passed_on > 0);
   set(sim, "bound", "none");
-  for (const Key& key : sim.keys()) CHECK(key.owner == next_clockwise(sim, key.point));
+  for (const Key& key : sim.outcome().keys) CHECK(key.owner == next_clockwise(sim, key.point));
 }
 
 TEST_CASE("An expected number of keys is rounded to a whole number", "[consistent-hash-ring]") {

@@ -4,9 +4,10 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 
 #include "../play.hpp"
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 using namespace play;
 using Catch::Matchers::WithinAbs;
 
@@ -15,9 +16,9 @@ TEST_CASE("Hash mod N would have moved nearly all keys", "[consistent-hash-ring]
   set(sim, "keys", "10000");
   press(sim, "add-node");
   // From 5 to 6 nodes 1 key in 6 stays.
-  CHECK_THAT(sim.change().by_hash_mod / 10000.0, WithinAbs(5.0 / 6, 0.015));
-  CHECK(sim.change().by_hash_mod > 2 * sim.change().moved);
-  CHECK(sim.methods().back().moved == std::size_t(sim.change().by_hash_mod));
+  CHECK_THAT(sim.outcome().change.by_hash_mod / 10000.0, WithinAbs(5.0 / 6, 0.015));
+  CHECK(sim.outcome().change.by_hash_mod > 2 * sim.outcome().change.moved);
+  CHECK(sim.methods().back().moved == std::size_t(sim.outcome().change.by_hash_mod));
 }
 
 TEST_CASE("Each scheme moves the share of keys that theory expects", "[consistent-hash-ring]") {
@@ -25,10 +26,10 @@ TEST_CASE("Each scheme moves the share of keys that theory expects", "[consisten
     ConsistentHashRing sim{4};
     set(sim, "nodes", "7");
     set(sim, "vnodes", "50");
-    CHECK_FALSE(sim.has_changed_nodes());
+    CHECK_FALSE(sim.outcome().has_changed_nodes);
     CHECK(sim.compared_change().joined());  // what would happen
     press(sim, action);
-    CHECK(sim.has_changed_nodes());
+    CHECK(sim.outcome().has_changed_nodes);
     REQUIRE(sim.methods().size() == 5);
     const auto& change = sim.compared_change();
     for (const auto& method : sim.methods()) {
@@ -68,6 +69,6 @@ TEST_CASE("The comparison predicts what Add Node then does", "[consistent-hash-r
     press(*session, "add-node");
     for (std::size_t i = 0; i < predicted.size(); ++i)
       CHECK(sim.methods()[i].moved == predicted[i].moved);
-    CHECK(static_cast<double>(predicted[0].moved) == sim.background_keys()[sim.change().node]);
+    CHECK(static_cast<double>(predicted[0].moved) == sim.sample().keys[sim.outcome().change.node]);
   }
 }

@@ -1,4 +1,4 @@
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -8,17 +8,18 @@
 #include <set>
 
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../play.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "hash/xxh64.hpp"
 #include "owners.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 using namespace play;
 namespace sentence = consistent_hash_ring_texts;
 using Catch::Matchers::ContainsSubstring;
 using distributed::Ring;
-using Key = ConsistentHashRing::Key;
 
 namespace {
 
@@ -38,7 +39,7 @@ TEST_CASE("The ring is the hash space from 0 to 360 degrees", "[consistent-hash-
   set(sim, "vnodes", "50");
   set(sim, "keys", "10000");
   double least = 360, most = 0;
-  for (const Key& key : sim.keys()) {
+  for (const Key& key : sim.outcome().keys) {
     const double angle = Ring::degrees(key.point);
     least = std::min(least, angle);
     most = std::max(most, angle);
@@ -53,7 +54,7 @@ TEST_CASE("The ring starts with five labeled nodes and ten labeled keys",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   CHECK(numbers_of(sim) == std::vector<NodeId>{1, 2, 3, 4, 5});
-  CHECK(sim.keys().size() == 10);
+  CHECK(sim.outcome().keys.size() == 10);
   const std::string text = state(sim);
   for (const char* label : {"A", "B", "C", "D", "E", "k1", "k10"}) {
     CHECK_THAT(text, ContainsSubstring("\"label\":\"" + std::string{label} + "\""));
@@ -66,10 +67,10 @@ TEST_CASE("The ring starts with five labeled nodes and ten labeled keys",
 TEST_CASE("Positions are the hashes of names", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   const auto point_of = [](const std::string& name) {
-    return static_cast<ConsistentHashRing::Point>(distributed::xxh64(name) >> 32);
+    return static_cast<Hash>(distributed::xxh64(name) >> 32);
   };
-  for (std::size_t i = 0; i < sim.keys().size(); ++i) {
-    CHECK(sim.keys()[i].point == point_of("key_" + std::to_string(i + 1)));
+  for (std::size_t i = 0; i < sim.outcome().keys.size(); ++i) {
+    CHECK(sim.outcome().keys[i].point == point_of("key_" + std::to_string(i + 1)));
   }
   for (const distributed::Node& node : sim.nodes()) {
     CHECK(sim.ring().points_of(node.id) == std::vector{point_of(node.name + "#0")});
@@ -84,7 +85,7 @@ TEST_CASE("Each key is assigned to the nearest clockwise node", "[consistent-has
       set(sim, "nodes", std::to_string(nodes));
       set(sim, "vnodes", std::to_string(vnodes));
       set(sim, "keys", "500");
-      for (const Key& key : sim.keys()) {
+      for (const Key& key : sim.outcome().keys) {
         CHECK(key.owner == next_clockwise(sim, key.point));
         CHECK(sim.ring().next(key.point).point == key.token);
       }
@@ -93,7 +94,7 @@ TEST_CASE("Each key is assigned to the nearest clockwise node", "[consistent-has
 }
 
 TEST_CASE("Add Node places a new node at a random ring position", "[consistent-hash-ring]") {
-  std::set<ConsistentHashRing::Point> positions;
+  std::set<Hash> positions;
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
     ConsistentHashRing sim{seed};
     press(sim, "add-node");
@@ -102,8 +103,8 @@ TEST_CASE("Add Node places a new node at a random ring position", "[consistent-h
   }
   CHECK(positions.size() > 190);
   // Uniform: about as many in each quarter of the ring.
-  std::map<ConsistentHashRing::Point, int> quarters;
-  for (const ConsistentHashRing::Point position : positions) ++quarters[position >> 30];
+  std::map<Hash, int> quarters;
+  for (const Hash position : positions) ++quarters[position >> 30];
   for (const auto& [quarter, count] : quarters) CHECK(std::abs(count - 50) < 25);
 }
 
@@ -139,12 +140,12 @@ TEST_CASE("When a node joins, keys move to it and to no other", "[consistent-has
     press(sim, "add-node");
     int moved = 0;
     for (std::size_t i = 0; i < before.size(); ++i) {
-      if (sim.keys()[i].owner == before[i]) continue;
-      CHECK(sim.keys()[i].owner == 6);
-      CHECK(sim.keys()[i].from == before[i]);
+      if (sim.outcome().keys[i].owner == before[i]) continue;
+      CHECK(sim.outcome().keys[i].owner == 6);
+      CHECK(sim.outcome().keys[i].from == before[i]);
       ++moved;
     }
-    CHECK(sim.change().moved == moved);
+    CHECK(sim.outcome().change.moved == moved);
   }
 }
 
@@ -152,24 +153,24 @@ TEST_CASE("Keys that must migrate are orange first, then move to the new node",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   press(sim, "add-node");
-  REQUIRE(sim.change().moved > 0);
+  REQUIRE(sim.outcome().change.moved > 0);
   CHECK(sim.moving());
-  sim.advance(seconds_of(ConsistentHashRing::departure) - 0.01);
-  for (const Key& key : sim.keys()) {
-    CHECK(sim.is_moving(key) == (key.from != key.owner));
-    CHECK(sim.holder(key) == key.from);
-    if (sim.is_moving(key)) CHECK(key.departs >= ConsistentHashRing::departure);
+  sim.advance(seconds_of(departure) - 0.01);
+  for (const Key& key : sim.outcome().keys) {
+    CHECK(sim.outcome().is_moving(key) == (key.from != key.owner));
+    CHECK(sim.outcome().holder(key) == key.from);
+    if (sim.outcome().is_moving(key)) CHECK(key.departs >= departure);
   }
-  for (const Key& key : sim.keys()) {
+  for (const Key& key : sim.outcome().keys) {
     if (key.from == key.owner) continue;
     CHECK(key.departs < key.lands);
-    CHECK(key.lands < sim.clock() + sim.busy_for());
+    CHECK(key.lands < sim.outcome().clock + sim.busy_for());
   }
   sim.advance(long_enough);
   CHECK_FALSE(sim.moving());
-  for (const Key& key : sim.keys()) {
-    CHECK_FALSE(sim.is_moving(key));
-    CHECK(sim.holder(key) == key.owner);
+  for (const Key& key : sim.outcome().keys) {
+    CHECK_FALSE(sim.outcome().is_moving(key));
+    CHECK(sim.outcome().holder(key) == key.owner);
   }
 }
 
@@ -178,23 +179,24 @@ TEST_CASE("The counter shows how many keys the last change moved", "[consistent-
   const auto counter = [](int moved) {
     return fill(sentence::counter, {{"moved", moved}, {"all", 10}});
   };
-  CHECK(sim.counter() == counter(0));
+  CHECK(counter_text(sim.outcome()) == counter(0));
   press(sim, "add-node");
-  const int joined = sim.change().moved;
+  const int joined = sim.outcome().change.moved;
   REQUIRE(joined == 2);
-  CHECK(sim.counter() == counter(0));  // still in flight
+  CHECK(counter_text(sim.outcome()) == counter(0));  // still in flight
   // The state has the new owners right away.
   CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2)"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("owner":"node-6","moving":true)"));
   sim.advance(long_enough);
   CHECK_THAT(state(sim), ContainsSubstring(R"("owner":"node-6","moving":false)"));
-  CHECK(sim.counter() == counter(2));
-  CHECK_THAT(sim.describe(), ContainsSubstring(counter(2)));
+  CHECK(counter_text(sim.outcome()) == counter(2));
+  CHECK_THAT(play::narrated(sim).describe(), ContainsSubstring(counter(2)));
   CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2,"totalKeys":10)"));
   press_and_wait(sim, "remove-node", long_enough);
-  CHECK(sim.counter() == counter(sim.change().moved));
-  CHECK_THAT(state(sim),
-             ContainsSubstring(phrase({"\"migratedInAll\":", joined + sim.change().moved, ","})));
+  CHECK(counter_text(sim.outcome()) == counter(sim.outcome().change.moved));
+  CHECK_THAT(
+      state(sim),
+      ContainsSubstring(phrase({"\"migratedInAll\":", joined + sim.outcome().change.moved, ","})));
 }
 
 TEST_CASE("Remove Node removes a random node that is not fixed", "[consistent-hash-ring]") {
@@ -204,7 +206,7 @@ TEST_CASE("Remove Node removes a random node that is not fixed", "[consistent-ha
     set(sim, "nodes", "8");
     press(sim, "remove-node");
     CHECK(sim.nodes().size() == 7);
-    removed.insert(sim.change().node);
+    removed.insert(sim.outcome().change.node);
   }
   CHECK(removed == std::set<NodeId>{5, 6, 7, 8});
 }
@@ -230,14 +232,13 @@ TEST_CASE("The keys of a node that leaves migrate clockwise to the next node, no
     const std::vector<NodeId> before = owners(sim);
     press(sim, "remove-node");
     for (std::size_t i = 0; i < before.size(); ++i) {
-      const Key& key = sim.keys()[i];
-      CHECK((key.owner != before[i]) == (before[i] == sim.change().node));
+      const Key& key = sim.outcome().keys[i];
+      CHECK((key.owner != before[i]) == (before[i] == sim.outcome().change.node));
       CHECK(key.owner == next_clockwise(sim, key.point));
     }
-    const bool is_shown = sim.leaving() != nullptr;
-    CHECK(is_shown);
+    CHECK((sim.outcome().change.kind == Kind::left && sim.outcome().is_migrating()));
     sim.advance(long_enough);
-    CHECK(sim.leaving() == nullptr);
+    CHECK_FALSE(sim.outcome().is_migrating());
   }
 }
 
@@ -261,32 +262,34 @@ TEST_CASE("Changing the virtual nodes reassigns keys at once, which isn't a migr
   ConsistentHashRing sim{1};
   press_and_wait(sim, "add-node", long_enough);
   set(sim, "vnodes", "20");
-  CHECK(sim.change().moved == 0);
-  CHECK(sim.change().reassigned > 0);
+  CHECK(sim.outcome().change.moved == 0);
+  CHECK(sim.outcome().change.reassigned > 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
-  CHECK(sim.counter() == fill(sentence::counter, {{"moved", 0}, {"all", 10}}));
-  for (const Key& key : sim.keys()) CHECK_FALSE(sim.is_moving(key));
+  CHECK(counter_text(sim.outcome()) == fill(sentence::counter, {{"moved", 0}, {"all", 10}}));
+  for (const Key& key : sim.outcome().keys) CHECK_FALSE(sim.outcome().is_moving(key));
   set(sim, "histogram", "shown");
-  CHECK_THAT(sim.describe(), HasSentence(sentence::vnodes_moved_some));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence::vnodes_moved_some));
 }
 
 TEST_CASE("Dragging the slider counts reassigned keys from where the drag began",
           "[consistent-hash-ring]") {
   ConsistentHashRing at_once{1}, dragged{1};
   set(at_once, "vnodes", "50");
-  REQUIRE(at_once.change().reassigned > 0);
+  REQUIRE(at_once.outcome().change.reassigned > 0);
   for (int vnodes = 2; vnodes <= 50; ++vnodes) set(dragged, "vnodes", std::to_string(vnodes));
-  CHECK(dragged.change().reassigned == at_once.change().reassigned);
+  CHECK(dragged.outcome().change.reassigned == at_once.outcome().change.reassigned);
   set(dragged, "histogram", "shown");
-  CHECK_THAT(dragged.describe(), HasSentence(sentence::vnodes_moved_some, {{"before", 1}}));
+  CHECK_THAT(play::narrated(dragged).describe(),
+             HasSentence(sentence::vnodes_moved_some, {{"before", 1}}));
   set(dragged, "vnodes", "1");
-  CHECK_THAT(dragged.describe(), HasSentence(sentence::vnodes_moved_none, {{"before", 1}}));
+  CHECK_THAT(play::narrated(dragged).describe(),
+             HasSentence(sentence::vnodes_moved_none, {{"before", 1}}));
   // A node that joins ends the change.
   set(dragged, "vnodes", "20");
   press(dragged, "add-node");
   set(dragged, "vnodes", "21");
-  CHECK(dragged.change().vnodes_before == 20);
+  CHECK(dragged.outcome().change.vnodes_before == 20);
 }
 
 TEST_CASE("Nodes, up to 64, and keys, up to 10,000, are parameters", "[consistent-hash-ring]") {
@@ -301,8 +304,8 @@ TEST_CASE("Nodes, up to 64, and keys, up to 10,000, are parameters", "[consisten
   set(sim, "nodes", "64");
   set(sim, "keys", "10000");
   CHECK(sim.nodes().size() == 64);
-  CHECK(sim.keys().size() == 10000);
-  CHECK(sim.change().kind == ConsistentHashRing::Change::Kind::none);
+  CHECK(sim.outcome().keys.size() == 10000);
+  CHECK(sim.outcome().change.kind == Kind::none);
 }
 
 TEST_CASE("A ring that begins with six nodes is the one that was given a sixth",
@@ -324,8 +327,8 @@ TEST_CASE("Clicking a node removes it, as long as four remain", "[consistent-has
     CHECK_FALSE(sim.nodes().contains(node));
     CHECK_FALSE(enabled(sim, button));
     for (std::size_t i = 0; i < before.size(); ++i) {
-      CHECK(sim.keys()[i].owner == next_clockwise(sim, sim.keys()[i].point));
-      CHECK((sim.keys()[i].owner != before[i]) == (before[i] == node));
+      CHECK(sim.outcome().keys[i].owner == next_clockwise(sim, sim.outcome().keys[i].point));
+      CHECK((sim.outcome().keys[i].owner != before[i]) == (before[i] == node));
     }
     press(sim, "add-node");  // it rejoins and gets its keys back
     CHECK(owners(sim) == before);
@@ -342,21 +345,22 @@ TEST_CASE("The key farthest from its owner is the example until the ring changes
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   CHECK_FALSE(sim.moving());
-  REQUIRE(sim.example());
-  for (const Key& key : sim.keys()) CHECK(key.distance() <= sim.keys()[*sim.example()].distance());
+  REQUIRE(sim.outcome().example);
+  for (const Key& key : sim.outcome().keys)
+    CHECK(key.distance() <= sim.outcome().keys[*sim.outcome().example].distance());
   press(sim, "add-node");
-  CHECK_FALSE(sim.example());
+  CHECK_FALSE(sim.outcome().example);
 }
 
 TEST_CASE("Moving the virtual node slider switches the histogram to 10,000 keys",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK_FALSE(sim.counts_background());
+  CHECK_FALSE(sim.counts_sample());
   set(sim, "vnodes", "50");
-  CHECK(sim.counts_background());
+  CHECK(sim.counts_sample());
   CHECK(sim.spread_with(50).max_over_mean() < sim.spread_with(1).max_over_mean());
   set(sim, "histogram", "shown");
-  CHECK_FALSE(sim.counts_background());
+  CHECK_FALSE(sim.counts_sample());
 }
 
 TEST_CASE("A link can select any key", "[consistent-hash-ring]") {
@@ -377,8 +381,7 @@ TEST_CASE("A node that rejoins keeps its name and position", "[consistent-hash-r
       while (enabled(sim, "add-node")) press(sim, "add-node");
       for (const distributed::Node& node : sim.nodes()) {
         CHECK(names[node.id] == node.name);
-        CHECK(sim.home_of(node) ==
-              static_cast<ConsistentHashRing::Point>(distributed::xxh64(node.name + "#0") >> 32));
+        CHECK(sim.home_of(node) == static_cast<Hash>(distributed::xxh64(node.name + "#0") >> 32));
       }
     }
   }
@@ -388,12 +391,12 @@ TEST_CASE("Each landing key is logged, and so is the end of the migration",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   press(sim, "add-node");
-  REQUIRE(sim.change().moved > 0);
+  REQUIRE(sim.outcome().change.moved > 0);
   sim.advance(1);
   CHECK(sim.record().marks().empty());
   sim.advance(long_enough);
   const auto& marks = sim.record().marks();
-  REQUIRE(marks.size() == static_cast<std::size_t>(sim.change().moved) + 1);
+  REQUIRE(marks.size() == static_cast<std::size_t>(sim.outcome().change.moved) + 1);
   CHECK(marks.back().kind == MarkKind::settled);
   for (std::size_t i = 0; i + 1 < marks.size(); ++i) {
     CHECK_THAT(marks[i].words, HasSentence(sentence::key_moved, {{"to", "F"}}));
@@ -405,17 +408,17 @@ TEST_CASE("A node can be placed by hand, and Add Node still uses its hash",
   ConsistentHashRing sim{1}, hashed{1};
   press(hashed, "add-node");
   set(sim, "place-6", "150");
-  CHECK(sim.change().kind == ConsistentHashRing::Kind::joined);
+  CHECK(sim.outcome().change.kind == Kind::joined);
   CHECK(std::abs(Ring::degrees(sim.ring().points_of(6).at(0)) - 150) < 0.001);
-  CHECK(sim.keys_at(6).empty());  // still in flight
+  CHECK(sim.outcome().keys_at(6).empty());  // still in flight
   sim.advance(long_enough);
-  CHECK(sim.keys_at(6) == std::vector<std::size_t>{9});
+  CHECK(sim.outcome().keys_at(6) == std::vector<std::size_t>{9});
   CHECK(std::abs(static_cast<double>(sim.methods().front().moved) / 10000 - sim.share_of_ring(6)) <
         0.02);
   for (const char* vnodes : {"7", "2"}) {
     set(sim, "vnodes", vnodes);
     CHECK(std::abs(Ring::degrees(sim.home_of(sim.nodes().at(6))) - 150) < 0.001);
-    for (const Key& key : sim.keys()) CHECK(key.owner == next_clockwise(sim, key.point));
+    for (const Key& key : sim.outcome().keys) CHECK(key.owner == next_clockwise(sim, key.point));
   }
   set(sim, "vnodes", "1");
   CHECK_FALSE(enabled(sim, "place-6b"));

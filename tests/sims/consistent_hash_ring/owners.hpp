@@ -4,24 +4,23 @@
 #include <cstddef>
 #include <vector>
 
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 
-namespace microsims {
+namespace microsims::ring_sim {
 
 inline std::vector<distributed::NodeId> owners(const ConsistentHashRing& sim) {
   std::vector<distributed::NodeId> numbers;
-  for (const ConsistentHashRing::Key& key : sim.keys()) numbers.push_back(key.owner);
+  for (const Key& key : sim.outcome().keys) numbers.push_back(key.owner);
   return numbers;
 }
 
 // The first token clockwise from a point, found by brute force.
-inline distributed::NodeId next_clockwise(const ConsistentHashRing& sim,
-                                          ConsistentHashRing::Point point) {
+inline distributed::NodeId next_clockwise(const ConsistentHashRing& sim, Hash point) {
   const auto& table = sim.ring().table();
-  ConsistentHashRing::Point least = ~ConsistentHashRing::Point{0};
+  Hash least = ~Hash{0};
   distributed::NodeId owner = 0;
   for (std::size_t i = 0; i < table.size(); ++i) {
-    const ConsistentHashRing::Point way = table.points()[i] - point;
+    const Hash way = table.points()[i] - point;
     if (way > least) continue;
     least = way;
     owner = table.owner(i);
@@ -29,4 +28,4 @@ inline distributed::NodeId next_clockwise(const ConsistentHashRing& sim,
   return owner;
 }
 
-}  // namespace microsims
+}  // namespace microsims::ring_sim

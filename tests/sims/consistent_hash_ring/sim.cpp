@@ -6,13 +6,15 @@
 #include <set>
 
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../scene_text.hpp"
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/cast/layout.hpp"
 #include "stage/session/link.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 
 namespace {
 
@@ -67,7 +69,7 @@ TEST_CASE("Each key's tag names the node that holds it", "[consistent-hash-ring]
   for (const char* change : {"add-node", "remove-node-1"}) {
     play::press(session, change);
     REQUIRE_FALSE(session.advance(play::long_enough));
-    const auto& keys = play::model_of<ConsistentHashRing>(session).keys();
+    const auto& keys = play::model_of<ConsistentHashRing>(session).outcome().keys;
     for (std::size_t i = 0; i < keys.size(); ++i)
       CHECK(play::scene_shows(session,
                               phrase({node_label(keys[i].owner), "\n", key_label(i), "\n"})));
@@ -136,9 +138,11 @@ TEST_CASE("From first load, a change involves one neighbor and virtual nodes alw
   for (const char* change : {"add-node", "remove-node"}) {
     ConsistentHashRing sim{1};
     play::press_and_wait(sim, change, play::long_enough);
-    REQUIRE(sim.change().moved > 0);
-    for (const auto& key : sim.keys()) {
-      if (key.migrates()) CHECK((key.from == sim.neighbor() || key.owner == sim.neighbor()));
+    REQUIRE(sim.outcome().change.moved > 0);
+    for (const auto& key : sim.outcome().keys) {
+      if (key.migrates())
+        CHECK((key.from == sim.outcome().change.neighbor ||
+               key.owner == sim.outcome().change.neighbor));
     }
   }
   const ConsistentHashRing sim{1};
@@ -181,14 +185,14 @@ TEST_CASE("Going back to one virtual node keeps the sample only until the next c
   for (const char* counted : {"shown", "background"}) {
     ConsistentHashRing sim{1};
     play::set(sim, "histogram", counted);
-    const bool before = sim.counts_background();
+    const bool before = sim.counts_sample();
     for (const char* vnodes : {"2", "50"}) play::set(sim, "vnodes", vnodes);
-    CHECK(sim.counts_background());
+    CHECK(sim.counts_sample());
     play::set(sim, "vnodes", "1");
-    CHECK(sim.counts_background());
+    CHECK(sim.counts_sample());
     CHECK(sim.controls().find("histogram")->chosen() == counted);
     play::press(sim, "add-node");
-    CHECK(sim.counts_background() == before);
+    CHECK(sim.counts_sample() == before);
   }
 }
 

@@ -5,6 +5,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
+#include "../narrated.hpp"
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
 #include "consistent_hash_ring/texts.hpp"
@@ -13,13 +14,14 @@
 #include "stage/story/task_words.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 namespace ring_texts = consistent_hash_ring_texts;
 using Catch::Matchers::ContainsSubstring;
 using distributed::NodeId;
 
 namespace {
 
-const Sim& ring_sim() {
+const Sim& ring_figure() {
   return *find_sim("consistent-hash-ring");
 }
 
@@ -30,8 +32,8 @@ const ConsistentHashRing& ring_in(const Model& model) {
 // By brute force over the tokens of the nodes that are left, and `gone` can be 0.
 int most_keys_without(const distributed::Ring& ring, const ConsistentHashRing& sim, NodeId gone) {
   std::vector<int> loads(9);
-  for (const auto& key : sim.keys()) {
-    std::pair<ConsistentHashRing::Point, NodeId> nearest{~0u, 0};
+  for (const auto& key : sim.outcome().keys) {
+    std::pair<Hash, NodeId> nearest{~0u, 0};
     for (const distributed::Node& node : ring.nodes()) {
       for (const auto point : ring.points_of(node.id)) {
         if (node.id != gone) nearest = std::min(nearest, {point - key.point, node.id});
@@ -47,12 +49,12 @@ int most_keys_without(const distributed::Ring& ring, const ConsistentHashRing& s
 TEST_CASE("Only the first node clockwise is accepted as a key's owner",
           "[consistent-hash-ring][tasks]") {
   for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    Session session{ring_sim(), seed};
+    Session session{ring_figure(), seed};
     for (const int round : {0, 1}) {
-      const auto [index, point] = ring_in(session.model()).probe(round);
-      const NodeId owner = next_clockwise(ring_in(session.model()), point);
-      CHECK(play::scene_shows(session, key_label(index)));
-      CHECK_THAT(task_words(session.tasks()).task, ContainsSubstring(key_label(index)));
+      const Probe probe = ring_in(session.model()).probe(round);
+      const NodeId owner = next_clockwise(ring_in(session.model()), probe.point);
+      CHECK(play::scene_shows(session, key_label(probe.index)));
+      CHECK_THAT(task_words(session.tasks()).task, ContainsSubstring(key_label(probe.index)));
       for (NodeId node = 1; node <= 5; ++node) {
         if (node == owner) continue;
         CHECK(play::moves(session, phrase({"pick-", node})) ==
@@ -66,15 +68,15 @@ TEST_CASE("Only the first node clockwise is accepted as a key's owner",
 
 TEST_CASE("After the first step is won, a pick is about the key on screen",
           "[consistent-hash-ring][tasks]") {
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::moves(session, "pick-3 ... pick-1 ... pick-1 ...");
-  CHECK(ring_in(session.model()).missed() == 0);
+  CHECK(ring_in(session.model()).outcome().missed == 0);
 }
 
 TEST_CASE("The specified controls get the status line in the first step",
           "[consistent-hash-ring][tasks]") {
   for (const char* move : {"add-node +500", "add-node ...", "remove-node ...", "vnodes=50"}) {
-    Session session{ring_sim(), 1};
+    Session session{ring_figure(), 1};
     play::moves(session, move);
     CHECK(task_words(session.tasks()).note == play::narrated(session).status_line().news);
   }
@@ -83,12 +85,12 @@ TEST_CASE("The specified controls get the status line in the first step",
 TEST_CASE("Wherever F lands, one neighbor at most gives up keys", "[consistent-hash-ring][tasks]") {
   for (int degrees = 10; degrees <= 360; degrees += 10) {
     INFO(degrees);
-    Session session{ring_sim(), 1};
+    Session session{ring_figure(), 1};
     play::open_task(session, "add-node");
-    REQUIRE(ring_in(session.model()).keys_at(3).size() == 4);
+    REQUIRE(ring_in(session.model()).outcome().keys_at(3).size() == 4);
     const Text said = play::moves(session, phrase({"place-6=", degrees, " ..."}));
     std::multiset<NodeId> givers;
-    for (const auto& key : ring_in(session.model()).keys()) {
+    for (const auto& key : ring_in(session.model()).outcome().keys) {
       if (key.migrates()) givers.insert(key.from);
     }
     CHECK((said == ring_texts::add_node_result) == (givers == std::multiset<NodeId>{3, 3}));
@@ -99,13 +101,13 @@ TEST_CASE("Wherever F lands, one neighbor at most gives up keys", "[consistent-h
 }
 
 TEST_CASE("The hash % N step moves the keys in the picture", "[consistent-hash-ring][tasks]") {
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::open_task(session, "hash-mod-n");
   CHECK(play::scene_shows(session, fill(ring_texts::hash_mod, {{"count", 5}})));
   CHECK(play::moves(session, "add-node ...") == ring_texts::hash_mod_n_result);
   const ConsistentHashRing& ring = ring_in(session.model());
-  CHECK(ring.change().by_hash_mod == 9);
-  CHECK(ring.change().moved == 2);
+  CHECK(ring.outcome().change.by_hash_mod == 9);
+  CHECK(ring.outcome().change.moved == 2);
   CHECK(std::abs(ring.compared_change().hash_mod_law() - 5.0 / 6) < 1e-9);
   for (const ImVec2 size : play::scene_sizes) {
     CHECK(play::scene_shows(session, fill(ring_texts::hash_mod, {{"count", 6}}), size));
@@ -117,11 +119,12 @@ TEST_CASE("One neighbor inherits a removed node's keys, and only some removals o
           "[consistent-hash-ring][tasks]") {
   std::set<NodeId> winners;
   for (NodeId node = 1; node <= 6; ++node) {
-    Session session{ring_sim(), 1};
+    Session session{ring_figure(), 1};
     play::open_task(session, "remove-node");
     const Text said = play::moves(session, phrase({"remove-node-", node, " ..."}));
     const ConsistentHashRing& ring = ring_in(session.model());
-    for (const auto& key : ring.keys()) CHECK((key.from != node || key.owner == ring.neighbor()));
+    for (const auto& key : ring.outcome().keys)
+      CHECK((key.from != node || key.owner == ring.outcome().change.neighbor));
     const bool is_overloaded = most_keys_without(ring.ring(), ring, 0) > 4;
     CHECK(said == (is_overloaded ? ring_texts::remove_node_result : ring_texts::remove_node_fine));
     CHECK(play::scene_shows(session, ring_texts::hot_spot) == is_overloaded);
@@ -134,7 +137,7 @@ TEST_CASE("A hot spot has to come from a single removal", "[consistent-hash-ring
   play::check_outcomes(
       "consistent-hash-ring",
       {{"remove-node", "remove-node-1 +100 remove-node-5 ...", ring_texts::remove_node_twice}});
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::open_task(session, "remove-node");
   play::moves(session, "remove-node-1 ...");
   CHECK(session.tasks().status().kind == tasks::Status::Kind::lost);
@@ -163,17 +166,17 @@ TEST_CASE("The board says why, and agrees with the text by any route",
 }
 
 TEST_CASE("The key to look up isn't counted against a total", "[consistent-hash-ring][tasks]") {
-  const Session session{ring_sim(), 1};
-  CHECK_FALSE(play::scene_shows(session, ring_in(session.model()).counter()));
+  const Session session{ring_figure(), 1};
+  CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).outcome())));
 }
 
 TEST_CASE("Under hash % N, a key is in the pile of its remainder, and says where it came from",
           "[consistent-hash-ring][tasks]") {
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::open_task(session, "hash-mod-n");
   for (const int nodes : {5, 6}) {
     const auto labels = taken_in_scene(session, play::scene_sizes[0]);
-    const auto names = key_names(ring_in(session.model()).keys().size());
+    const auto names = key_names(ring_in(session.model()).outcome().keys.size());
     for (std::size_t key = 0; key < names.size(); ++key) {
       const auto name = std::find_if(labels.begin(), labels.end(), [&](const auto& label) {
         return label.words == key_label(key);
@@ -196,41 +199,41 @@ TEST_CASE("Under hash % N, a key is in the pile of its remainder, and says where
 
 TEST_CASE("Virtual nodes even out the bars roughly, and the step says why 5 beat 15",
           "[consistent-hash-ring][tasks]") {
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::open_task(session, "virtual-nodes");
-  const double with_one = ring_in(session.model()).peak_load();
+  const double with_one = ring_in(session.model()).sample().peak_load;
   play::moves(session, "vnodes=5");
-  const double with_5 = ring_in(session.model()).peak_load();
+  const double with_5 = ring_in(session.model()).sample().peak_load;
   CHECK(play::moves(session, "vnodes=15") == ring_texts::virtual_nodes_progress);
-  const double with_15 = ring_in(session.model()).peak_load();
+  const double with_15 = ring_in(session.model()).sample().peak_load;
   CHECK(play::moves(session, "vnodes=50") == ring_texts::virtual_nodes_result);
-  const double with_50 = ring_in(session.model()).peak_load();
+  const double with_50 = ring_in(session.model()).sample().peak_load;
   CHECK((with_5 < with_15 && 1 < with_50 && with_50 < 1.3 && with_one > 2));
   CHECK(task_words(session.tasks()).sentence ==
         fill(ring_texts::virtual_nodes_result,
              {{"times", number_text(with_50, 2)}, {"before", number_text(with_one, 2)}}));
   // The counter is about ten keys, and the bars are not.
-  CHECK_FALSE(play::scene_shows(session, ring_in(session.model()).counter()));
+  CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).outcome())));
 }
 
 TEST_CASE("With 50 virtual nodes, every survivor gains keys from any removal",
           "[consistent-hash-ring][tasks]") {
   for (NodeId node = 1; node <= 5; ++node) {
-    Session session{ring_sim(), 1};
+    Session session{ring_figure(), 1};
     play::open_task(session, "share-load");
-    const double had = ring_in(session.model()).background_keys()[node];
+    const double had = ring_in(session.model()).sample().keys[node];
     CHECK(play::moves(session, phrase({"remove-node-", node, " ..."})) ==
           ring_texts::share_load_result);
     const ConsistentHashRing& ring = ring_in(session.model());
     double gained = 0;
     for (const distributed::Node& survivor : ring.nodes()) {
-      CHECK(ring.background_gain(survivor.id) > 0);
-      gained += ring.background_gain(survivor.id);
+      CHECK(ring.sample().gains[survivor.id] > 0);
+      gained += ring.sample().gains[survivor.id];
     }
     CHECK(gained == had);
-    CHECK(ring.background_gain(node) == -had);
+    CHECK(ring.sample().gains[node] == -had);
   }
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::open_task(session, "share-load");
   CHECK(play::moves(session, "vnodes=1 histogram=background remove-node-3 ...") ==
         ring_texts::share_load_too_few);
@@ -240,16 +243,18 @@ TEST_CASE("The steps with 10,000 keys describe the counts that they draw",
           "[consistent-hash-ring][tasks]") {
   for (const auto& [step, move] :
        {std::pair{"virtual-nodes", "vnodes=5"}, {"share-load", "remove-node-3 ..."}}) {
-    Session session{ring_sim(), 1};
+    Session session{ring_figure(), 1};
     play::open_task(session, step);
     for (const bool has_moved : {false, true}) {
       if (has_moved) play::moves(session, move);
       const ConsistentHashRing& ring = ring_in(session.model());
-      CHECK_THAT(ring.describe(), !ContainsSubstring("k1") && !ContainsSubstring(ring.counter()));
-      for (const auto& load : ring.loads()) {
-        const std::string count = number_text(load.keys, 0);
+      CHECK_THAT(play::narrated(ring).describe(),
+                 !ContainsSubstring("k1") && !ContainsSubstring(counter_text(ring.outcome())));
+      for (const auto& load : ring.piles()) {
+        if (!ring.nodes().contains(load.node)) continue;
+        const std::string count = number_text(load.owned(), 0);
         CHECK(play::scene_shows(session, count));
-        CHECK_THAT(ring.describe(),
+        CHECK_THAT(play::narrated(ring).describe(),
                    ContainsSubstring(fill(ring_texts::sample_bar,
                                           {{"node", node_label(load.node)}, {"count", count}})));
       }
@@ -259,12 +264,12 @@ TEST_CASE("The steps with 10,000 keys describe the counts that they draw",
 
 TEST_CASE("The only move that evens out four nodes is C's, into A's arc",
           "[consistent-hash-ring][puzzles]") {
-  play::search_puzzle(ring_sim(), "one-move", [](const auto& ending) {
+  play::search_puzzle(ring_figure(), "one-move", [](const auto& ending) {
     const ConsistentHashRing& ring = ring_in(ending.model);
     CHECK(ending.is_won() == (most_keys_without(ring.ring(), ring, 0) == 3));
     if (!ending.is_won()) return;
     std::multiset<std::pair<NodeId, NodeId>> moves;
-    for (const auto& key : ring.keys()) {
+    for (const auto& key : ring.outcome().keys) {
       if (key.migrates()) moves.insert({key.from, key.owner});
     }
     CHECK(moves == decltype(moves){{3, 4}, {3, 4}, {1, 3}, {1, 3}, {1, 3}});
@@ -273,24 +278,24 @@ TEST_CASE("The only move that evens out four nodes is C's, into A's arc",
 
 TEST_CASE("Only an uneven split of A's arc relieves B of its replicas",
           "[consistent-hash-ring][puzzles]") {
-  Session session{ring_sim(), 1};
+  Session session{ring_figure(), 1};
   play::open_task(session, "count-replicas");
-  CHECK(ring_in(session.model()).stored_at(2) == 7);
-  play::search_puzzle(ring_sim(), "count-replicas", [](const auto& ending) {
+  CHECK(ring_in(session.model()).outcome().stored_at(2) == 7);
+  play::search_puzzle(ring_figure(), "count-replicas", [](const auto& ending) {
     const ConsistentHashRing& ring = ring_in(ending.model);
     double most = 0;
-    for (const auto& load : ring.loads()) most = std::max(most, load.keys + load.copies);
+    for (const auto& load : ring.piles()) most = std::max(most, load.owned() + load.copies);
     CHECK(ending.is_won() == (most <= 4));
     if (!ending.is_won()) return;
-    CHECK(ring.neighbor() == 1);
-    CHECK((ring.keys_at(6).size() == 3 && ring.keys_at(1).size() == 1));
+    CHECK(ring.outcome().change.neighbor == 1);
+    CHECK((ring.outcome().keys_at(6).size() == 3 && ring.outcome().keys_at(1).size() == 1));
   });
 }
 
 TEST_CASE("The attack finds every failure that overloads a node, even on an even ring",
           "[consistent-hash-ring][puzzles]") {
   int even_but_lost = 0;
-  const play::Proof proof = play::search_puzzle(ring_sim(), "survive", [&](const auto& ending) {
+  const play::Proof proof = play::search_puzzle(ring_figure(), "survive", [&](const auto& ending) {
     const ConsistentHashRing& ring = ring_in(ending.model);
     const distributed::Ring& design = ring.compared_change().before;
     int worst = 0;

@@ -6,12 +6,14 @@
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../sanitized.hpp"
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "hash/xxh64.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 
 namespace {
 
@@ -206,7 +208,7 @@ class RingTally {
                                 {"moved", differences(before_.on_ring, now_.on_ring)},
                                 {"all", shown}};
     CHECK(figure_.said() == fill(ring_words::versus_hash_mod, counts));
-    CHECK_THAT(model().describe(), play::HasSentence(ring_words::told_comparing));
+    CHECK_THAT(play::narrated(model()).describe(), play::HasSentence(ring_words::told_comparing));
     // The worked example is about the first key that moves, or the last key if none does.
     std::size_t key = 0;
     while (key + 1 < shown && before_.by_remainder[key] == now_.by_remainder[key]) ++key;

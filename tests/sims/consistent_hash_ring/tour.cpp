@@ -5,11 +5,13 @@
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
-#include "consistent_hash_ring/model.hpp"
+#include "../narrated.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "hash/xxh64.hpp"
 
 using namespace microsims;
+using namespace microsims::ring_sim;
 
 namespace {
 
@@ -112,7 +114,7 @@ TEST_CASE("The summary has the last change first, and the nodes in clockwise ord
           "[consistent-hash-ring]") {
   ConsistentHashRing ring{1};
   play::press_and_wait(ring, "add-node", play::long_enough);
-  const SceneSummary summary = ring.summary();
+  const SceneSummary summary = play::narrated(ring).summary();
   CHECK_THAT(summary.items.front(), play::HasSentence(tour_words::node_joined, {{"node", "F"}}));
   CHECK(summary.items.back() ==
         fill(tour_words::clockwise_order, {{"nodes", "A, E, B, F, C and D"}}));

@@ -1,41 +1,46 @@
 #include <cmath>
 
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
+#include "consistent_hash_ring/view/labels.hpp"
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
 #include "stage/text/text.hpp"
 
 using namespace microsims;
 
 namespace play {
+namespace ring_promises {
 namespace {
+
+using namespace ring_sim;
 
 // Checks the claims about virtual nodes and the load limit.
 std::string untrue(const ConsistentHashRing& sim) {
   namespace key = consistent_hash_ring_texts;
-  const auto& change = sim.change();
-  if (change.kind == ConsistentHashRing::Change::Kind::vnodes && !sim.capacity()) {
+  const auto& change = sim.outcome().change;
+  if (change.kind == Kind::vnodes && !sim.capacity()) {
     const distributed::Ring before = sim.ring_with(change.vnodes_before);
     int others = 0;
-    for (const auto& key : sim.keys()) others += before.next(key.point).owner != key.owner;
+    for (const auto& key : sim.outcome().keys) others += before.next(key.point).owner != key.owner;
     if (others != change.reassigned) return "reassigned keys are miscounted";
   }
   const bool worse =
-      sim.spread_with(sim.vnodes()).max_over_mean() > sim.spread_with(1).max_over_mean();
-  const std::string news = sim.status_line().news;
+      sim.spread_with(sim.settings().vnodes).max_over_mean() > sim.spread_with(1).max_over_mean();
+  const std::string news = play::narrated(sim).status_line().news;
   if (says(news, worse ? key::busiest_fell : key::busiest_rose)) {
     return "the hint is wrong about whether virtual nodes helped";
   }
-  for (const auto& moved : sim.keys()) {
+  for (const auto& moved : sim.outcome().keys) {
     const auto giver = sim.compared_change().before.next(moved.token).owner;
     if (says(news, key::few_joined) && moved.migrates() && moved.from != giver) {
       return "a key came from a node other than the neighbor";
     }
   }
-  const bool of_copies = !says(sim.capacity_text(), key::most_without_copies);
-  for (const auto& load : sim.loads()) {
-    const double all = load.keys + (of_copies ? load.copies : 0);
+  const bool of_copies = !says(capacity_text(sim), key::most_without_copies);
+  for (const auto& load : sim.piles()) {
+    const double all = load.owned() + (of_copies ? load.copies : 0);
     if (sim.capacity() && !sim.moving() && all > *sim.capacity()) {
       return "a bar exceeds the load limit";
     }
@@ -48,24 +53,26 @@ std::string untrue(const ConsistentHashRing& sim) {
 std::string broken(const ConsistentHashRing& sim) {
   if (const std::string violation = untrue(sim); !violation.empty()) return violation;
   double held = 0;
-  for (const auto& load : sim.loads()) held += load.keys;
-  const double keys = sim.counts_background() ? 10'000 : static_cast<double>(sim.keys().size());
+  for (const auto& load : sim.piles()) held += load.owned();
+  const double keys = sim.counts_sample() ? 10'000 : static_cast<double>(sim.outcome().keys.size());
   if (std::round(held) != keys) return phrase({"the nodes have ", held, " keys of ", keys});
   int moved = 0;
-  for (const auto& key : sim.keys()) {
+  for (const auto& key : sim.outcome().keys) {
     moved += key.migrates();
     if (!sim.nodes().contains(key.owner)) return "a key belongs to a node that is gone";
     if (!key.migrates() || sim.capacity()) continue;
-    const auto& change = sim.change();
-    const bool arrives = key.owner == change.node && change.kind != ConsistentHashRing::Kind::left;
-    const bool departs = key.from == change.node && change.kind != ConsistentHashRing::Kind::joined;
+    const auto& change = sim.outcome().change;
+    const bool arrives = key.owner == change.node && change.kind != Kind::left;
+    const bool departs = key.from == change.node && change.kind != Kind::joined;
     if (!arrives && !departs) return "a key moves unnecessarily";
   }
-  if (moved != sim.change().moved || sim.arrived() > moved) return "moved keys are miscounted";
+  if (moved != sim.outcome().change.moved || sim.outcome().arrived > moved)
+    return "moved keys are miscounted";
   return {};
 }
 
 const Promises<ConsistentHashRing> consistent_hash_ring_promises{broken};
 
 }  // namespace
+}  // namespace ring_promises
 }  // namespace play

@@ -1,11 +1,11 @@
 #include <algorithm>
 
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view_parts.hpp"
+#include "consistent_hash_ring/view/parts.hpp"
 #include "hash/xxh64.hpp"
 #include "stage/draw/easing.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 namespace texts = consistent_hash_ring_texts;
@@ -22,17 +22,17 @@ constexpr BucketsPlan narrow_buckets{
     .heading = 36, .finding = 44, .example = 44, .remainders = 30, .servers = 54, .radius = 22};
 
 // How far the keys are from their old piles to their new ones, from 0 to 1.
-float rehash_progress(const ConsistentHashRing& ring) {
-  if (!ring.has_changed_nodes()) return 0;
-  if (!ring.is_migrating()) return ring.demo_progress(ConsistentHashRing::Demo::hash_mod);
-  return progress_between(ring.clock(), 0ms, ring.clock() + ring.busy_for());
+float rehash_progress(const ConsistentHashRing& model) {
+  if (!model.outcome().has_changed_nodes) return 0;
+  if (!model.outcome().is_migrating()) return model.outcome().demo_progress(Demo::hash_mod);
+  return progress_between(model.outcome().clock, 0ms, model.outcome().clock + model.busy_for());
 }
 
 // Each key's level in its pile before (x) and after (y). Keys that stay are at the bottom, so that
 // they hold still.
-std::vector<Point> levels_of(std::span<const ConsistentHashRing::Owners> owners) {
+std::vector<Point> levels_of(std::span<const Owners> owners) {
   std::vector<Point> levels(owners.size());
-  float piles[2][ConsistentHashRing::max_nodes + 2] = {};
+  float piles[2][max_nodes + 2] = {};
   for (const bool movers : {false, true}) {
     for (std::size_t i = 0; i < owners.size(); ++i) {
       if ((owners[i].before != owners[i].after) == movers)
@@ -66,23 +66,22 @@ std::string division_text(const distributed::Nodes& nodes, NodeId owner) {
 }
 
 // The arithmetic for the first key that moves. A hash has too many digits to go on every card.
-std::string worked_example(const ConsistentHashRing& ring,
-                           std::span<const ConsistentHashRing::Owners> all) {
+std::string worked_example(const ConsistentHashRing& model, std::span<const Owners> all) {
   std::size_t key = 0;
   while (key + 1 < all.size() && all[key].before == all[key].after) ++key;
   const auto owners = all[key];
-  const auto& change = ring.compared_change();
+  const auto& change = model.compared_change();
   const std::string hash = std::to_string(distributed::xxh64(key_names(key + 1).back()));
   std::string words = fill(texts::full_hash, {{"key", key_label(key)}, {"hash", hash}});
   append(words, {"  ", division_text(change.before.nodes(), owners.before)});
-  if (ring.has_changed_nodes())
+  if (model.outcome().has_changed_nodes)
     append(words, {"\u00a0→\u00a0", division_text(change.after.nodes(), owners.after)});
   return words;
 }
 
-void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
-  const std::string title = fill(texts::hash_mod, {{"count", ring.nodes().size()}});
-  if (ring.is_comparing()) {
+void draw_heading(Board& board, const ConsistentHashRing& model, Box row) {
+  const std::string title = fill(texts::hash_mod, {{"count", model.nodes().size()}});
+  if (model.outcome().is_comparing()) {
     const Box corner = cut_left(row, chip_size(board, texts::show_ring).x + 0.4f * board.em());
     draw_chip(board, corner.center(), {texts::show_ring, {{"show-ring", {}}}});
     // Keep the title centered on the board if there is room.
@@ -94,17 +93,18 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
 
 }  // namespace
 
-[[gnu::noinline]] void draw_buckets(Board& board, const ConsistentHashRing& ring) {
+void draw_buckets(Board& board, const ConsistentHashRing& model) {
   const BucketsPlan& plan = board.pick(wide_buckets, narrow_buckets);
   Box piles = board.bounds();
   const Box heading = cut_top(piles, plan.heading), finding = cut_top(piles, plan.finding);
   const Box example = cut_top(piles, plan.example);
   const Box servers = cut_bottom(piles, plan.servers),
             remainders = cut_bottom(piles, plan.remainders);
-  const auto& change = ring.compared_change();
+  const auto& change = model.compared_change();
   const distributed::Nodes& nodes = (change.joined() ? change.after : change.before).nodes();
   const auto count = static_cast<int>(nodes.size());
-  const float em = board.em(), middle = board.bounds().center().x, progress = rehash_progress(ring);
+  const float em = board.em(), middle = board.bounds().center().x,
+              progress = rehash_progress(model);
   const float pitch = (board.bounds().width - 0.4f * em) / static_cast<float>(count);
   const auto x_of = [&](NodeId node) {
     return row(count, {middle, 0}, pitch)[static_cast<int>(nodes.index(node))].x;
@@ -115,9 +115,9 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
     const Box pile{x - 0.47f * pitch, piles.y, 0.94f * pitch, piles.height};
     const Point caption{x, remainders.center().y + 0.2f * em};
     const Point seat{x, servers.y + 1.1f * plan.radius};
-    if (!ring.nodes().contains(node.id)) {
+    if (!model.nodes().contains(node.id)) {
       board.box(pile, 8, {0, board.theme().board_edge});
-      if (ring.has_changed_nodes()) {
+      if (model.outcome().has_changed_nodes) {
         draw_note(board, caption, texts::is_gone);
         draw_note(board, seat, node_label(node.id));
         continue;
@@ -128,7 +128,7 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
     }
     const Hue hue = owner_hue(board.theme(), node.id);
     draw_ground(board, pile, 8);
-    const NamedValues remainder = {{"count", ring.nodes().index(node.id)}};
+    const NamedValues remainder = {{"count", model.nodes().index(node.id)}};
     draw_note(
         board, caption,
         board.fitting({fill(texts::remainder_is, remainder), fill(texts::remainder, remainder)},
@@ -139,7 +139,7 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
                         .hue = &hue});
   }
 
-  const auto owners = ring.hash_mod_owners();
+  const auto owners = model.hash_mod_owners();
   const std::vector<Point> levels = levels_of(owners);
   float tallest = 5;
   for (const Point level : levels) tallest = std::max({tallest, level.x + 1, level.y + 1});
@@ -147,7 +147,7 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
   int landed = 0;
   for (const bool is_flying : {false, true}) {
     for (std::size_t i = 0; i < owners.size(); ++i) {
-      const bool moves = ring.has_changed_nodes() && owners[i].before != owners[i].after;
+      const bool moves = model.outcome().has_changed_nodes && owners[i].before != owners[i].after;
       // They all leave before the first one lands, so that no two share a place.
       const float delay = 0.25f * static_cast<float>(i) / static_cast<float>(owners.size());
       const float gone = !moves ? 0
@@ -175,11 +175,11 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
     }
   }
 
-  draw_heading(board, ring, heading);
+  draw_heading(board, model, heading);
   const float width = board.bounds().width - em;
-  draw_note(board, example.center(), worked_example(ring, owners), Align::center, width);
+  draw_note(board, example.center(), worked_example(model, owners), Align::center, width);
   // A count that is still rising would disagree with the status line.
-  if (!ring.has_changed_nodes() || progress < 0.9f) {
+  if (!model.outcome().has_changed_nodes || progress < 0.9f) {
     draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);
     return;
   }
@@ -188,4 +188,4 @@ void draw_heading(Board& board, const ConsistentHashRing& ring, Box row) {
             {.size = Size::subhead, .width = width});
 }
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

@@ -3,9 +3,10 @@
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view_parts.hpp"
+#include "consistent_hash_ring/view/labels.hpp"
+#include "consistent_hash_ring/view/parts.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 namespace texts = consistent_hash_ring_texts;
@@ -20,19 +21,20 @@ struct Reference {
 };
 
 // Whether each bar stands in the outline that it has with one virtual node.
-bool shows_outlines(const Board& board, const ConsistentHashRing& ring) {
-  return board.has_layout(Layout::specified) && ring.compares_evenness() && ring.vnodes() > 1;
+bool shows_outlines(const Board& board, const ConsistentHashRing& model) {
+  return board.has_layout(Layout::specified) && model.compares_evenness() &&
+         model.settings().vnodes > 1;
 }
 
-Reference reference_of(const Board& board, const ConsistentHashRing& ring, double mean) {
+Reference reference_of(const Board& board, const ConsistentHashRing& model, double mean) {
   const ImU32 red = board.hue(Color::bad).text;
-  if (const auto capacity = ring.capacity())
-    return {static_cast<double>(*capacity), ring.capacity_text(), red};
-  if (const int limit = key_limit(board); limit > 0 && !ring.counts_background())
+  if (const auto capacity = model.capacity())
+    return {static_cast<double>(*capacity), capacity_text(model), red};
+  if (const int limit = key_limit(board); limit > 0 && !model.counts_sample())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
-  if (shows_outlines(board, ring)) return {0, texts::with_one_each, board.theme().text};
+  if (shows_outlines(board, model)) return {0, texts::with_one_each, board.theme().text};
   // Placing a node is about the tallest bar, not the average.
-  if (mean == 0 || ring.awaits_new_node() || ring.relief()) return {};
+  if (mean == 0 || model.awaits_new_node() || model.relief()) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
 }
@@ -44,7 +46,7 @@ void draw_dashed_cap(const Board& board, const Box& box, ImU32 color) {
 
 struct Histogram {
   Board& board;
-  const ConsistentHashRing& ring;
+  const ConsistentHashRing& model;
   float floor, pitch, unit;  // `unit` is the height of one key
   float evened;              // from 0 to 1, as the bars leave their outlines
 
@@ -69,26 +71,27 @@ struct Histogram {
   void draw_blocks(const Pile& pile, float x, const Hue& own) const {
     for (std::size_t i = 0; i < pile.keys.size(); ++i) {
       const auto level = static_cast<double>(i);
-      const auto& key = ring.keys()[pile.keys[i]];
+      const auto& key = model.outcome().keys[pile.keys[i]];
       const bool is_copy = level >= pile.kept + pile.gained;
-      const bool is_orange = !is_copy && (is_figure ? ring.is_moving(key) : key.migrates());
+      const bool is_orange =
+          !is_copy && (is_figure ? model.outcome().is_moving(key) : key.migrates());
       const Hue hue = is_copy     ? pale(owner_hue(board.theme(), key.owner))
                       : is_orange ? board.hue(Color::write)
                                   : own;
       Box block = span(x, level, 1);
       cut_top(block, std::max(1.f, 0.09f * unit));
       // Virtual nodes below the ring leave a short figure no room for labels, so no figure has them.
-      const bool is_crowded = is_figure && ring.vnodes() > 1;
+      const bool is_crowded = is_figure && model.settings().vnodes > 1;
       const bool has_label = !is_crowded && block.height >= em && width >= 2.1f * em;
       draw_key(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
     }
     // The change counts only owned keys, so it wouldn't add up to a pile that includes replicas.
-    if (pile.change != 0 && ring.replicas() == 1 && !is_figure) {
+    if (pile.change != 0 && model.settings().replicas() == 1 && !is_figure) {
       write(above(span(x, 0, pile.stored() + pile.lost), 0.15f),
             phrase({pile.change > 0 ? "+" : "−", std::abs(pile.change)}),
             board.hue(Color::write).text);
     }
-    if (const int limit = key_limit(board); ring.is_overloaded(pile.node, limit)) {
+    if (const int limit = key_limit(board); model.is_overloaded(pile.node, limit)) {
       const Pen::Scope noun = board.as_noun(Color::bad);
       board.box(span(x, limit, pile.stored() - limit).inset_by(-1), 4,
                 {0, board.hue(Color::bad).fill, 0.2f * em});
@@ -97,12 +100,10 @@ struct Histogram {
 
   bool has_room_for_counts() const { return pitch >= 2.6f * em; }
 
-  Box outline_of(const Pile& pile, float x) const {
-    return span(x, 0, ring.background_keys_with(1, pile.node));
-  }
+  Box outline_of(const Pile& pile, float x) const { return span(x, 0, pile.without_vnodes); }
 
   void draw_outline(const Pile& pile, float x, const Hue& own) const {
-    const double excess = ring.background_keys_with(1, pile.node) - pile.stored();
+    const double excess = pile.without_vnodes - pile.stored();
     if (excess > 0) {
       draw_dashed_cap(board, span(x, pile.stored(), excess).inset_by(1), board.theme().text);
     } else {
@@ -127,11 +128,11 @@ struct Histogram {
     draw_if_free(board, inside(emptied, Side::above, 0.15f), count, type);
   }
 
-  [[gnu::noinline]] void draw_bar(const Pile& pile, float x, const Hue& own) const {
+  void draw_bar(const Pile& pile, float x, const Hue& own) const {
     const auto draw_up_to = [&](const char* part, double keys, ImU32 paint, Color noun_color) {
       float height =
           board.canvas().tween(phrase({part, pile.node}), span(x, 0, keys).height, motion_time);
-      if (shows_outlines(board, ring))
+      if (shows_outlines(board, model))
         height += (outline_of(pile, x).height - height) * (1 - evened);
       const Pen::Scope noun = board.as_noun(noun_color);
       board.box({x - width / 2, floor - height, width, height}, 0, {paint});
@@ -171,7 +172,7 @@ struct Histogram {
     const Box all = span(x, 0, pile.stored()), base = is_new ? all : span(x, 0, pile.kept);
     if (base.height >= 1.15f * em && board.fits(count, width - 2)) {
       board.text(inside(base, Side::below, 0), count, {.color = is_new ? ink : own.ink});
-    } else if (ring.nodes().contains(pile.node)) {
+    } else if (model.nodes().contains(pile.node)) {
       write(above(all, 0.15f), count, own.text);
     }
   }
@@ -187,7 +188,7 @@ struct Histogram {
       draw_dashed_cap(board, lost.inset_by(1), orange.text);
     }
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
-    if (shows_outlines(board, ring)) draw_outline(pile, x, own);
+    if (shows_outlines(board, model)) draw_outline(pile, x, own);
     if (!has_blocks && is_figure && has_room_for_counts()) {
       label_below(pile, x, own);
       return;
@@ -196,19 +197,19 @@ struct Histogram {
     const std::string node = node_label(pile.node);
     write(below(span(x, 0, 0), 0.25f),
           has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node,
-          ring.is_overloaded(pile.node, key_limit(board)) ? board.hue(Color::bad).text
-          : ring.nodes().contains(pile.node)              ? own.text
-                                                          : board.theme().text_soft);
+          model.is_overloaded(pile.node, key_limit(board)) ? board.hue(Color::bad).text
+          : model.nodes().contains(pile.node)              ? own.text
+                                                           : board.theme().text_soft);
   }
 };
 
-Text histogram_title(const Board& board, const ConsistentHashRing& ring) {
-  if (ring.counts_background())
+Text histogram_title(const Board& board, const ConsistentHashRing& model) {
+  if (model.counts_sample())
     return board.shows(Part::sample) ? texts::per_node_of_10000 : texts::sample_of_10000;
-  return ring.replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
+  return model.settings().replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
 }
 
-void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
+void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
                  const Reference& reference) {
   const float em = board.em();
   const float swatch = 1.2f * em;
@@ -217,7 +218,7 @@ void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
                         .align = Align::left,
                         .width = box.width - swatch,
                         .is_bold = false};
-  const Text title = histogram_title(board, ring);
+  const Text title = histogram_title(board, model);
   if (reference.name.empty()) {
     board.text(box.left_middle(), title, title_type);
     return;
@@ -241,7 +242,7 @@ void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
                       entry_type);
   }
   const Box mark{name.x - swatch, name.y + 0.2f * em, 0.85f * em, 0.85f * em};
-  if (shows_outlines(board, ring)) {
+  if (shows_outlines(board, model)) {
     draw_dashed_cap(board, mark, reference.color);
   } else {
     board.dashes({mark.left_middle(), mark.right_middle()}, reference.color, 1.5f, 0.2f * em,
@@ -251,27 +252,25 @@ void draw_legend(Board& board, const ConsistentHashRing& ring, const Box& box,
 
 }  // namespace
 
-void draw_histogram(Board& board, const ConsistentHashRing& ring, std::vector<Pile> piles,
+void draw_histogram(Board& board, const ConsistentHashRing& model, std::vector<Pile> piles,
                     const Box& legend, Box plot) {
   // In the figure, a new node's bar takes the node's color once its keys have landed.
-  if (board.has_layout(Layout::specified) && !ring.is_migrating()) {
+  if (board.has_layout(Layout::specified) && !model.outcome().is_migrating()) {
     for (Pile& pile : piles) {
       if (pile.kept == 0) std::swap(pile.kept, pile.gained);
     }
   }
   double total = 0, tallest = 0;
-  double tallest_outline = 0;
+  const double tallest_outline =
+      shows_outlines(board, model) ? model.sample().most_without_vnodes : 0;
   for (const Pile& pile : piles) {
     total += pile.stored();
     tallest = std::max(tallest, pile.stored() + pile.lost);
-    if (shows_outlines(board, ring))
-      tallest_outline = std::max(tallest_outline, ring.background_keys_with(1, pile.node));
   }
-  const bool has_blocks =
-      !ring.counts_background() && ring.keys().size() <= ConsistentHashRing::max_named_keys;
+  const bool has_blocks = !model.counts_sample() && model.outcome().has_named_keys();
   // A handful of keys is too few to compare with an average.
-  const Reference reference =
-      reference_of(board, ring, has_blocks ? 0 : total / static_cast<double>(ring.nodes().size()));
+  const Reference reference = reference_of(
+      board, model, has_blocks ? 0 : total / static_cast<double>(model.nodes().size()));
 
   const float em = board.em();
   const Box whole = plot;
@@ -282,30 +281,29 @@ void draw_histogram(Board& board, const ConsistentHashRing& ring, std::vector<Pi
       {tallest, tallest_outline, reference.keys, has_headroom && !has_blocks ? 0.47 * total : 0});
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
-                            .ring = ring,
+                            .model = model,
                             .floor = plot.bottom(),
                             .pitch = plot.width / static_cast<float>(count),
                             .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em),
-                            .evened = board.phase("evened", ring.counts_background())};
+                            .evened = board.phase("evened", model.counts_sample())};
 
-  draw_legend(board, ring, legend, reference);
+  draw_legend(board, model, legend, reference);
   if (const float y = histogram.span(0, 0, reference.keys).y; reference.keys > 0)
     board.dashes({{plot.x, y}, {plot.right(), y}}, reference.color, 1.5f, 0.2f * em, 0.3f * em);
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
     histogram.draw(piles[i], middle.x, has_blocks);
     // The status line quotes the tallest outline.
-    if (shows_outlines(board, ring) &&
-        ring.background_keys_with(1, piles[i].node) == tallest_outline)
+    if (shows_outlines(board, model) && piles[i].without_vnodes == tallest_outline)
       histogram.label_outline(piles[i], middle.x, tallest_outline);
-    if (ring.relief())
+    if (model.relief())
       histogram.label_outline(piles[i], middle.x, piles[i].stored() + piles[i].lost);
     touch::explain(board.canvas(),
                    board.to_canvas(Box::around(middle, histogram.pitch, whole.height)),
-                   ring.node_tooltip(piles[i].node));
+                   node_tooltip(model, piles[i].node));
   }
   board.line({{plot.x, plot.bottom() + 1}, {plot.right(), plot.bottom() + 1}},
              board.theme().text_soft, 1.5f);
 }
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

@@ -1,14 +1,15 @@
-#include "consistent_hash_ring/view_experiments.hpp"
+#include "consistent_hash_ring/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "consistent_hash_ring/narrator/summary.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view_dial.hpp"
+#include "consistent_hash_ring/view/dial.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/model/words.hpp"
 
-namespace microsims::ring_experiments {
+namespace microsims::ring_sim {
 
 namespace texts = consistent_hash_ring_texts;
 
@@ -18,7 +19,7 @@ void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing
   std::vector<Bar> bars;
   for (const distributed::MethodMoves& method : model.methods()) {
     const bool is_ring = bars.empty(), is_hash_mod = bars.size() + 1 == model.methods().size();
-    const double share = static_cast<double>(method.moved) / ConsistentHashRing::max_keys;
+    const double share = static_cast<double>(method.moved) / max_keys;
     bars.push_back({.label = method_name(bars.size()),
                     .value = share,
                     .hue = is_ring       ? theme.orange
@@ -27,8 +28,8 @@ void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing
                     .expected = is_hash_mod ? change.hash_mod_law() : change.least(),
                     .value_label = percent_text(share, 1)});
   }
-  canvas.answer().lines = {model.describe_methods(), texts::methods_note};
-  if (model.bound() > 0) canvas.answer().lines.push_back(texts::without_limit);
+  canvas.answer().lines = {describe_methods(model), texts::methods_note};
+  if (model.settings().has_limit()) canvas.answer().lines.push_back(texts::without_limit);
   const float height = std::min(box.height - 24, 180.f);
   draw_bar_rows(canvas, {box.x, box.y, box.width, height}, bars);
   canvas.muted_text({box.center().x, box.y + height + 14}, texts::methods_axis, Align::center);
@@ -44,10 +45,10 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
   });
   float highest = expected.front().y;
   for (const ImVec2 point : measured) highest = std::max(highest, point.y);
-  const ImVec2 current = measured[static_cast<std::size_t>(model.vnodes() - 1)];
+  const ImVec2 current = measured[static_cast<std::size_t>(model.settings().vnodes - 1)];
   const Theme& theme = canvas.theme();
-  canvas.answer().lines = {texts::spread_finding, model.describe_spread()};
-  if (model.bound() > 0) canvas.answer().lines.push_back(texts::without_limit);
+  canvas.answer().lines = {texts::spread_finding, describe_spread(model)};
+  if (model.settings().has_limit()) canvas.answer().lines.push_back(texts::without_limit);
   draw_line_chart(
       canvas, box,
       {.series = {{texts::spread_law, expected, theme.blue, true},
@@ -61,27 +62,26 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
 
 void draw_limit(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
   const Theme& theme = canvas.theme();
-  const double mean = ConsistentHashRing::max_keys / static_cast<double>(model.nodes().size());
+  const double mean = max_keys / static_cast<double>(model.nodes().size());
   BarChart chart{
       .bars = {}, .min_y_max = 2 * mean, .y_name = texts::limit_axis, .x_name = texts::node_axis};
-  double tallest = 0;
+  const Sample& sample = model.sample();
   for (const distributed::Node& node : model.nodes()) {
-    const double keys = model.background_keys()[node.id];
-    tallest = std::max(tallest, keys);
     chart.bars.push_back({.label = node_label(node.id),
-                          .value = keys,
-                          .hue = ring_scene::owner_hue(theme, node.id),
+                          .value = sample.keys[node.id],
+                          .hue = owner_hue(theme, node.id),
                           .key = phrase({"limited ", node.id})});
   }
   const auto add_level = [&](double keys, Text label, ImU32 color) {
     chart.levels.push_back({keys, fill(label, {{"count", number_text(keys, 0)}}), color});
   };
   add_level(mean, texts::average, theme.text_soft);
-  if (model.bound() > 0) add_level(std::ceil(model.bound() * mean), texts::most, theme.red.text);
+  if (const auto capacity = model.capacity_for(max_keys))
+    add_level(*capacity, texts::most, theme.red.text);
   canvas.answer().lines = {
-      fill(model.bound() > 0 ? texts::limit_finding : texts::limit_finding_none,
-           {{"times", number_text(tallest / mean, 2)}})};
-  if (model.bound() == 0 && model.vnodes() > 1 && tallest <= 1.25 * mean) {
+      fill(model.settings().has_limit() ? texts::limit_finding : texts::limit_finding_none,
+           {{"times", number_text(sample.peak_load, 2)}})};
+  if (!model.settings().has_limit() && model.settings().vnodes > 1 && sample.peak_load <= 1.25) {
     canvas.answer().lines.push_back(texts::limit_not_needed);
   }
   draw_bar_chart(canvas, box, chart);
@@ -90,11 +90,11 @@ void draw_limit(const Canvas& canvas, const Box& box, const ConsistentHashRing& 
 void list_replicas(const Canvas& canvas, const Box&, const ConsistentHashRing& model) {
   auto& [lines, table] = canvas.answer();
   lines = {texts::copies_rule};
-  if (model.replicas() == 1) return lines.push_back(texts::copies_off);
+  if (model.settings().replicas() == 1) return lines.push_back(texts::copies_off);
   table = {{{texts::head_key}, {texts::head_owner}, {texts::head_copies}}};
-  const auto rows = std::min<std::size_t>(model.keys().size(), ConsistentHashRing::max_named_keys);
+  const auto rows = std::min<std::size_t>(model.outcome().keys.size(), max_named_keys);
   for (std::size_t i = 0; i < rows; ++i) {
-    const auto nodes = model.replicas_of(model.keys()[i]);
+    const auto nodes = model.replicas_of(model.outcome().keys[i]);
     std::vector<std::string> others;
     for (std::size_t replica = 1; replica < nodes.size(); ++replica) {
       others.push_back(node_label(nodes[replica]));
@@ -103,4 +103,4 @@ void list_replicas(const Canvas& canvas, const Box&, const ConsistentHashRing& m
   }
 }
 
-}  // namespace microsims::ring_experiments
+}  // namespace microsims::ring_sim

@@ -1,14 +1,14 @@
 // Composes the scene: the ring, what is written around it, and the histogram.
 
-#include "consistent_hash_ring/view.hpp"
+#include "consistent_hash_ring/view/view.hpp"
 
 #include <cmath>
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view_parts.hpp"
+#include "consistent_hash_ring/view/parts.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 namespace texts = consistent_hash_ring_texts;
@@ -101,14 +101,14 @@ ScenePlan figure_plan(const Board& board, const FigurePlan& plan, bool is_sample
 
 struct RingScene {
   Board& board;
-  const ConsistentHashRing& ring;
+  const ConsistentHashRing& model;
   const ScenePlan& plan;
 
   const Dial& dial = plan.dial;
-  const ConsistentHashRing::Change& change = ring.change();
+  const Change& change = model.outcome().change;
   float em = board.em();
   bool is_figure = board.has_layout(Layout::specified);
-  RingPicture picture{board, ring, dial, plan.dock};
+  RingPicture picture{board, model, dial, plan.dock};
   Outskirts outskirts{board, dial, plan.zone};
 
   Chip chip_of(NodeId node) const {
@@ -119,7 +119,7 @@ struct RingScene {
   }
 
   // Hangs a chip on each of these nodes, or on none if one of them has no room.
-  [[gnu::noinline]] bool hang_chips_on(std::span<const Token* const> tokens) {
+  bool hang_chips_on(std::span<const Token* const> tokens) {
     Outskirts rest = outskirts;
     std::vector<Box> places;
     for (const Token* token : tokens) {
@@ -153,8 +153,8 @@ struct RingScene {
         board.explain_inert(face);
       } else {
         if (!token.is_movable)
-          touch::tap_also(board.canvas(), ring, board.to_canvas(face), chip.action.command);
-        if (token.index == 0 && ring.nodes().contains(token.node)) tokens.push_back(&token);
+          touch::tap_also(board.canvas(), model, board.to_canvas(face), chip.action.command);
+        if (token.index == 0 && model.nodes().contains(token.node)) tokens.push_back(&token);
       }
     }
     if (tokens.empty() || hang_chips_on(tokens)) return {};
@@ -162,16 +162,16 @@ struct RingScene {
       const Box face = board.to_canvas(dial.face(token->at));
       const touch::Action action = chip_of(token->node).action;
       if (token->is_movable) {
-        touch::conceal(board.canvas(), ring, face, action, false);  // a tap lifts it instead
+        touch::conceal(board.canvas(), model, face, action, false);  // a tap lifts it instead
       } else {
-        touch::tap(board.canvas(), ring, face, action);
+        touch::tap(board.canvas(), model, face, action);
       }
     }
     if (!board.allows(chip_of(tokens[0]->node).action.command)) return {};
     return board.shows(Part::lookup) ? texts::select_to_pick : texts::select_to_remove;
   }
 
-  [[gnu::noinline]] void write_in_corner(Text words) const {
+  void write_in_corner(Text words) const {
     for (const Side side : {Side::right, Side::left}) {
       const Box corner =
           board.box_at(inside(plan.zone, side, 0.4f, Flush::end), {6 * em, 3.7f * em});
@@ -182,10 +182,10 @@ struct RingScene {
   }
 
   // A wire from the arc's old owner to its new one, with the keys that went along it.
-  [[gnu::noinline]] void draw_transfer(const ConsistentHashRing::Handover& arc) {
+  void draw_transfer(const Handover& arc) {
     const Token *from = picture.token_of(arc.from), *to = picture.token_of(arc.to);
     const std::vector<std::string> keys = picture.migrated_keys();
-    if (!from || !to || keys.empty() || ring.is_migrating()) return;
+    if (!from || !to || keys.empty() || model.outcome().is_migrating()) return;
     const bool is_clockwise = arc.from == change.node;
     if (!is_clockwise) std::swap(from, to);
     const Route way = dial.arc(from->angle, sweep_between(from->angle, to->angle), dial.orbit())
@@ -208,8 +208,8 @@ struct RingScene {
   }
 
   // Says why something happened. From a margin, a line leads to the place on the ring.
-  [[gnu::noinline]] void draw_caption(float angle, std::string_view headline,
-                                      std::string_view reason, ImU32 color = 0) const {
+  void draw_caption(float angle, std::string_view headline, std::string_view reason,
+                    ImU32 color = 0) const {
     const Point spot = dial.at(angle, dial.radius + 1.3f * dial.band());
     Box box = plan.caption;
     if (plan.margin > 0) {
@@ -240,12 +240,12 @@ struct RingScene {
       board.line({spot, end}, color ? color : board.theme().text, 2);
   }
 
-  [[gnu::noinline]] void explain() const {
+  void explain() const {
     if (const auto& probe = picture.probe()) {
       if (!board.shows(Part::rule)) return;
-      const auto [token, owner] = ring.ring().next(probe->point);
-      const std::string key = key_label(probe->index), node = node_label(owner);
-      draw_caption(angle_of(token), fill(texts::belongs_to, {{"key", key}, {"node", node}}),
+      const std::string key = key_label(probe->index);
+      const std::string node = node_label(probe->owner);
+      draw_caption(angle_of(probe->token), fill(texts::belongs_to, {{"key", key}, {"node", node}}),
                    fill(texts::first_clockwise, {{"node", node}}));
     } else if (const auto arc = picture.handover()) {
       draw_caption(angle_of(arc->start + (arc->end - arc->start) / 2),
@@ -253,18 +253,19 @@ struct RingScene {
                         {{"node", node_label(arc->from)}}),
                    is_figure ? "" : fill(texts::now_next, {{"node", node_label(arc->to)}}),
                    is_figure ? board.hue(Color::write).text : 0);
-    } else if (picture.shows_sample() && change.kind == ConsistentHashRing::Kind::left) {
+    } else if (picture.shows_sample() && change.kind == Kind::left) {
       draw_caption(0, fill(texts::orange_keys_were, {{"node", node_label(change.node)}}),
                    texts::each_arc_passes);
     } else if (picture.shows_sample()) {
-      draw_caption(0, fill(texts::busiest, {{"times", number_text(ring.peak_load(), 2)}}),
-                   fill(texts::arcs_each, {{"count", ring.vnodes()}}));
+      draw_caption(0, fill(texts::busiest, {{"times", number_text(model.sample().peak_load, 2)}}),
+                   fill(texts::arcs_each, {{"count", model.settings().vnodes}}));
     }
   }
 
   // Marks where the hash space starts. The label steps aside for a node.
   void draw_zero() const {
-    const Point tip = dial.at(0, dial.radius + (ring.vnodes() > 2 ? 2.2f : 1.2f) * dial.band());
+    const Point tip =
+        dial.at(0, dial.radius + (model.settings().vnodes > 2 ? 2.2f : 1.2f) * dial.band());
     board.line({dial.at(0, dial.radius + 0.5f * dial.band()), tip}, board.theme().text_soft, 2);
     for (const float shift : {0.f, 0.5f, -0.5f, 0.9f, -0.9f, 1.3f, -1.3f}) {
       const Box box = Box::around(tip + Point{shift, -0.6f} * em, 1.1f * em, 0.8f * em);
@@ -279,7 +280,8 @@ struct RingScene {
         "follow-key",
         board.to_canvas(Box::around(dial.center, 2 * dial.reach(), 2 * dial.reach())));
     picture.draw();
-    float lowest = dial.center.y + dial.radius + (ring.vnodes() > 2 ? 2.2f : 1) * dial.band();
+    float lowest =
+        dial.center.y + dial.radius + (model.settings().vnodes > 2 ? 2.2f : 1) * dial.band();
     for (const Token& token : picture.tokens()) {
       outskirts.take(token.bounds);
       lowest = std::max(lowest, token.bounds.bottom());
@@ -288,16 +290,16 @@ struct RingScene {
       // In the figure, the piles reach up to the ring, or to a node that stands below it.
       Box piles = plan.piles;
       if (is_figure) cut_top(piles, lowest + 0.5f * em - piles.y);
-      draw_histogram(board, ring, picture.piles(), plan.legend, piles);
+      draw_histogram(board, model, picture.piles(), plan.legend, piles);
     }
     if (picture.probe() || picture.handover() || picture.shows_sample()) explain();
     draw_zero();
     const Text instruction = offer_actions();
     const bool is_in_hub = is_figure && !picture.invites_spare() && dial.radius > 10.5f * em;
     if (is_figure) {
-      draw_counter(board, ring, picture, is_in_hub ? instruction : Text{});
+      draw_counter(board, model, picture, is_in_hub ? instruction : Text{});
     } else {
-      draw_hub(board, ring, picture);
+      draw_hub(board, model, picture);
       if (const auto arc = picture.handover()) draw_transfer(*arc);
     }
     if (!is_in_hub && !instruction.view().empty()) write_in_corner(instruction);
@@ -306,17 +308,18 @@ struct RingScene {
 };
 
 }  // namespace
-}  // namespace microsims::ring_scene
 
-void microsims::ConsistentHashRingView::draw(Canvas& canvas, const Box& area,
-                                             const ConsistentHashRing& model) {
-  using namespace ring_scene;
+void ConsistentHashRingView::draw(Canvas& canvas, const Box& area,
+                                  const ConsistentHashRing& model) {
   cast::Board board{canvas, area, model};
-  if ((board.has_layout(Layout::buckets) || model.is_comparing()) && model.can_show_hash_mod())
+  if ((board.has_layout(Layout::buckets) || model.outcome().is_comparing()) &&
+      model.can_show_hash_mod())
     return draw_buckets(board, model);
   const Plans& plans = board.pick(wide_plans, narrow_plans);
   ScenePlan plan = board.has_layout(Layout::with_load) ? plans.with_load : plans.alone;
   if (board.has_layout(Layout::specified))
-    plan = figure_plan(board, plans.figure, model.counts_background());
+    plan = figure_plan(board, plans.figure, model.counts_sample());
   RingScene{board, model, plan}.draw();
 }
+
+}  // namespace microsims::ring_sim

@@ -1,16 +1,17 @@
 // The ring's metrics, and the state that scripts can read.
 
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 
-namespace microsims {
+namespace microsims::ring_sim {
 
 namespace texts = consistent_hash_ring_texts;
 
 std::vector<Metric> ConsistentHashRing::metrics() const {
-  const auto keys = static_cast<double>(keys_.size());
-  std::optional<double> least, by_hash_mod;
-  if (change_.is_membership()) {
+  const auto keys = static_cast<double>(outcome_.keys.size());
+  std::optional<double> least;
+  std::optional<double> by_hash_mod;
+  if (outcome_.change.is_membership()) {
     least = compared_.least() * keys;
     by_hash_mod = compared_.hash_mod_law() * keys;
   }
@@ -18,16 +19,17 @@ std::vector<Metric> ConsistentHashRing::metrics() const {
                         std::optional<double> analytic = {}) {
     return Metric{id, label, value, {texts::unit_keys, 1, 0}, analytic};
   };
-  return {count("migrated", texts::fact_migrated, change_.moved, least),
+  return {count("migrated", texts::fact_migrated, outcome_.change.moved, least),
           count("totalKeys", texts::fact_all, keys),
-          count("migratedInAll", texts::fact_in_all, total_migrated_),
-          count("byHashMod", texts::fact_hash_mod, change_.by_hash_mod, by_hash_mod)};
+          count("migratedInAll", texts::fact_in_all, outcome_.total_migrated),
+          count("byHashMod", texts::fact_hash_mod, outcome_.change.by_hash_mod, by_hash_mod)};
 }
 
 void ConsistentHashRing::state(Json& json) const {
   const auto id_of_node = [](NodeId node) { return phrase({"node-", node}); };
+  // Unlike the piles, the state has the new owners at once.
   int counts[max_nodes + 1] = {};
-  for (const Key& key : keys_) ++counts[key.owner];
+  for (const Key& key : outcome_.keys) ++counts[key.owner];
   json.objects("nodes", distributed::arc_balance(ring_).shares, [&](const distributed::Share& arc) {
     json.member("id", id_of_node(arc.node));
     json.member("label", node_label(arc.node));
@@ -38,24 +40,25 @@ void ConsistentHashRing::state(Json& json) const {
     json.values("tokens", ring_.points_of(arc.node), Ring::degrees);
   });
   std::size_t i = 0;
-  json.objects("keys", keys_, [&](const Key& key) {
+  json.objects("keys", outcome_.keys, [&](const Key& key) {
     json.member("id", phrase({"key-", i + 1}));
     json.member("label", key_label(i++));
     json.member("angle", Ring::degrees(key.point));
     json.member("owner", id_of_node(key.owner));
-    json.member("moving", is_moving(key));
-    if (replicas() > 1) json.values("copies", replicas_of(key), id_of_node);
+    json.member("moving", outcome_.is_moving(key));
+    if (settings_.replicas() > 1) json.values("copies", replicas_of(key), id_of_node);
   });
-  json.member("vnodes", vnodes_);
+  json.member("vnodes", settings_.vnodes);
   write_metrics(json, metrics());
-  json.member("replicas", replicas());
+  json.member("replicas", settings_.replicas());
   json.member("capacity", capacity());
-  json.member("followed",
-              followed_ > 0 ? std::optional{phrase({"key-", followed_})} : std::nullopt);
+  json.member("followed", settings_.followed_key > 0
+                              ? std::optional{phrase({"key-", settings_.followed_key})}
+                              : std::nullopt);
   json.key("variation").object([&] {
     json.member("measured", variation());
     json.member("expected", expected_variation());
   });
 }
 
-}  // namespace microsims
+}  // namespace microsims::ring_sim

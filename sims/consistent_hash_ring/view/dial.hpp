@@ -10,13 +10,10 @@
 #include <optional>
 #include <vector>
 
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "stage/cast/cast.hpp"
 
-namespace microsims::ring_scene {
-
-using Hash = ConsistentHashRing::Point;
-using distributed::NodeId;
+namespace microsims::ring_sim {
 
 struct Dial {
   cast::Point center;
@@ -73,4 +70,4 @@ class Outskirts {
 /// The point of a box that is nearest to `to`.
 cast::Point nearest_in(const Box& box, cast::Point to);
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

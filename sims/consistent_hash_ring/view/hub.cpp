@@ -2,13 +2,12 @@
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view_parts.hpp"
+#include "consistent_hash_ring/view/parts.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 namespace texts = consistent_hash_ring_texts;
-using Kind = ConsistentHashRing::Kind;
 
 namespace {
 
@@ -51,19 +50,20 @@ void draw_positions(Board& board, const Dial& dial, int now) {
 }
 
 // The counter breaks after its slash, in the languages that have one. Returns its first line's bounds.
-Box write_counter(Board& board, const ConsistentHashRing& ring, Point at, float width) {
-  const std::string counter = ring.counter();
+Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float width) {
+  const std::string counter = counter_text(model.outcome());
   const std::size_t slash = counter.find("/ ");
   std::size_t half = slash == counter.npos ? slash : slash + 1;
   // In a small ring, the slash would wrap onto a line of its own.
   if (slash != counter.npos && !board.fits(counter.substr(0, half), width + board.em()))
     half = counter.rfind(' ', slash);
   const std::string first = counter.substr(0, half);
-  const ImU32 color = ring.change().moved > 0 ? board.hue(Color::write).text : 0;
+  const ImU32 color = model.outcome().change.moved > 0 ? board.hue(Color::write).text : 0;
   Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
   type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
   // Beside 10,000 keys the ring is small and has no note, so the counter's two parts share the middle.
-  const bool is_raised = ring.counts_background() && !ring.followed() && half != counter.npos;
+  const bool is_raised =
+      model.counts_sample() && !model.settings().followed() && half != counter.npos;
   if (is_raised) at.y -= board.measure(first, type).y / 2;
   const Box box = board.text(at, first, type);
   if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
@@ -71,85 +71,88 @@ Box write_counter(Board& board, const ConsistentHashRing& ring, Point at, float 
 }
 
 // The number that the last move was about. Returns its first line's bounds.
-Box write_result(Board& board, const ConsistentHashRing& ring, Point at, float width) {
+Box write_result(Board& board, const ConsistentHashRing& model, Point at, float width) {
   const auto write_number = [&](double count, std::string_view unit, ImU32 color) {
-    const Box number = board.text(at - Point{0, ring.followed() ? 0 : 0.9f * board.em()},
-                                  number_text(count, 0), {Size::heading, color});
+    const Box number =
+        board.text(at - Point{0, model.settings().followed() ? 0 : 0.9f * board.em()},
+                   number_text(count, 0), {Size::heading, color});
     board.text(below(number, 0), unit, {.color = color, .width = width});
     return number;
   };
-  if (ring.has_moved_slider())
-    return write_number(ring.vnodes(), fill(texts::vnodes_each, {{"count", ring.vnodes()}}), 0);
+  if (model.has_moved_slider())
+    return write_number(model.settings().vnodes,
+                        fill(texts::vnodes_each, {{"count", model.settings().vnodes}}), 0);
   // The bars and the status line count 10,000 keys, so a count out of ten would contradict them.
-  if (const auto relief = ring.relief()) {
-    return write_number(relief->taken,
-                        fill(texts::keys_from, {{"count", number_text(relief->taken, 0)},
-                                                {"node", node_label(relief->neighbor)}}),
-                        board.hue(Color::write).text);
+  if (const auto relief = model.relief()) {
+    return write_number(
+        relief->taken,
+        fill(texts::keys_from, {{"count", number_text(relief->taken, 0)},
+                                {"node", node_label(model.outcome().change.neighbor)}}),
+        board.hue(Color::write).text);
   }
-  return write_counter(board, ring, at, width);
+  return write_counter(board, model, at, width);
 }
 
 }  // namespace
 
-[[gnu::noinline]] void draw_hub(Board& board, const ConsistentHashRing& ring,
-                                const RingPicture& picture) {
+void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& picture) {
   const Dial& dial = picture.dial();
-  const auto& change = ring.change();
-  const std::size_t all = ring.keys().size();
+  const auto& change = model.outcome().change;
+  const std::size_t all = model.outcome().keys.size();
   if (const auto& planned = picture.planned())
-    return write_count(board, dial, ring.moved_by(*planned), all, texts::would_move);
+    return write_count(board, dial, model.moved_by(*planned), all, texts::would_move);
   if (picture.has_spare() && !board.has_layout(Layout::specified)) return;
   if (const auto& probe = picture.probe()) {
     const Box hash = write_hash(board, dial, probe->index, probe->point);
-    if (const NodeId missed = ring.missed())
+    if (const NodeId missed = model.outcome().missed)
       draw_stamp(board, below(hash, 0.1f), fill(texts::not_owner, {{"node", node_label(missed)}}));
-  } else if (const auto key = ring.followed()) {
-    write_hash(board, dial, *key, ring.keys()[*key].point);
+  } else if (const auto key = model.settings().followed()) {
+    write_hash(board, dial, *key, model.outcome().keys[*key].point);
   } else if (picture.shows_sample() && change.kind == Kind::left) {
-    const std::size_t heirs = ring.compared_change().heirs();
+    const std::size_t heirs = change.neighbors;
     write(board, dial, phrase({heirs}), Side::below,
           fill(texts::heirs, {{"count", heirs}, {"node", node_label(change.node)}}),
           board.hue(Color::write).text);
   } else if (board.shows(Part::sample)) {
-    draw_positions(board, dial, ring.vnodes());
-  } else if (const NodeId node = ring.fullest();
-             change.kind == Kind::left && ring.is_overloaded(node, key_limit(board))) {
+    draw_positions(board, dial, model.settings().vnodes);
+  } else if (const NodeId node = model.outcome().fullest;
+             change.kind == Kind::left && model.is_overloaded(node, key_limit(board))) {
     const Box stamp = draw_stamp(board, dial.center, texts::hot_spot);
     board.text(above(stamp, 0.1f), fill(texts::node_name, {{"node", node_label(node)}}),
                {Size::subhead});
-    board.text(below(stamp, 0.1f), fill(texts::count_keys, {{"count", ring.stored_at(node)}}),
+    board.text(below(stamp, 0.1f),
+               fill(texts::count_keys, {{"count", model.outcome().stored_at(node)}}),
                {.is_bold = false});
   } else if (change.kind != Kind::none && change.kind != Kind::vnodes) {
     write_count(board, dial, picture.migrated_keys().size(), all,
-                ring.replicas() > 1 ? texts::changed_owners : texts::keys_migrated);
+                model.settings().replicas() > 1 ? texts::changed_owners : texts::keys_migrated);
   } else {
     write(board, dial, "0–360°", Side::above, texts::hash_space);
   }
 }
 
-void draw_counter(Board& board, const ConsistentHashRing& ring, const RingPicture& picture,
+void draw_counter(Board& board, const ConsistentHashRing& model, const RingPicture& picture,
                   Text note) {
   if (picture.invites_spare()) return;
   if (picture.planned()) {
-    if (!ring.relief()) draw_hub(board, ring, picture);
+    if (!model.relief()) draw_hub(board, model, picture);
     return;
   }
   const Dial& dial = picture.dial();
   const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
-  const Box box = write_result(board, ring, dial.center, width);
+  const Box box = write_result(board, model, dial.center, width);
   std::string above_it = note;
-  if (const auto key = ring.followed()) {
+  if (const auto key = model.settings().followed()) {
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
-                       degrees_text(ring.keys()[*key].point)});
+                       degrees_text(model.outcome().keys[*key].point)});
   }
   if (!above_it.empty()) {
     draw_note(board, above(box, 0.2f), above_it, Align::center, width);
-  } else if (!ring.counts_background() && !ring.has_moved_slider()) {
+  } else if (!model.counts_sample() && !model.has_moved_slider()) {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");
   }
 }
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

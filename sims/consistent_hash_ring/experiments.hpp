@@ -1,10 +1,10 @@
 #pragma once
 // The figures under Experiments.
 
-#include "consistent_hash_ring/model.hpp"
+#include "consistent_hash_ring/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
-namespace microsims::ring_experiments {
+namespace microsims::ring_sim {
 
 /// The share of keys that each partitioning scheme moves in the last join or removal.
 void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing& model);
@@ -15,4 +15,4 @@ void draw_limit(const Canvas& canvas, const Box& box, const ConsistentHashRing& 
 /// A table of each key's replicas.
 void list_replicas(const Canvas& canvas, const Box& box, const ConsistentHashRing& model);
 
-}  // namespace microsims::ring_experiments
+}  // namespace microsims::ring_sim

@@ -1,4 +1,4 @@
-#include "consistent_hash_ring/view_dial.hpp"
+#include "consistent_hash_ring/view/dial.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 
 #include "order/stable_sort.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 
@@ -122,4 +122,4 @@ std::optional<Box> Outskirts::claim(Point anchor, Point size, float least, float
   return std::nullopt;
 }
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

@@ -1,9 +1,9 @@
 #pragma once
 // Dragging a node to a position on the ring.
 
-#include "consistent_hash_ring/view_dial.hpp"
+#include "consistent_hash_ring/view/dial.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 struct TokenDrag {
   cast::Point at;              // where to draw the node
@@ -13,7 +13,7 @@ struct TokenDrag {
 
 /// Makes one of a node's tokens movable from `home`, and circles its spots while it is lifted. The
 /// caller draws the token, because the ring below it shows what the move would do.
-TokenDrag drag_token(cast::Board& board, const ConsistentHashRing& ring, const Dial& dial,
+TokenDrag drag_token(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
                      NodeId node, unsigned token, cast::Point home);
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

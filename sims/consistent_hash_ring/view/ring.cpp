@@ -1,19 +1,17 @@
-#include "consistent_hash_ring/view_ring.hpp"
+#include "consistent_hash_ring/view/ring.hpp"
 
 #include <algorithm>
 #include <cmath>
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view_drag.hpp"
+#include "consistent_hash_ring/view/drag.hpp"
 #include "stage/draw/easing.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 namespace texts = consistent_hash_ring_texts;
-using Kind = ConsistentHashRing::Kind;
-using Demo = ConsistentHashRing::Demo;
 
 int key_limit(const Board& board) {
   return board.shows(Part::limit_three)  ? even_share
@@ -21,27 +19,29 @@ int key_limit(const Board& board) {
                                          : 0;
 }
 
-RingPicture::RingPicture(Board& board, const ConsistentHashRing& ring, const Dial& dial, Point dock)
+RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Dial& dial,
+                         Point dock)
     : board_(board),
-      ring_(ring),
+      model_(model),
+      outcome_(model.outcome()),
       dial_(dial),
-      shows_sample_(board.shows(Part::sample) && ring.counts_background()),
-      labels_keys_(!shows_sample_ && ring.keys().size() <= ConsistentHashRing::max_named_keys) {
+      shows_sample_(board.shows(Part::sample) && model.counts_sample()),
+      labels_keys_(!shows_sample_ && outcome_.has_named_keys()) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
-    probe_ = ring.probe(ring.found() - (ring.demo_progress(Demo::pick) < 1));
+    probe_ = model.probe(outcome_.found - (outcome_.demo_progress(Demo::pick) < 1));
   }
   place_tokens();
   place_keys();
   board.disc(dial.center, dial.radius, {board.theme().board});
   if (!labels_keys_) return;
   for (Token& token : tokens_) {
-    const bool can_try_again = token.node == ring.change().node && ring.relief();
-    if ((board.shows(Part::movable) || can_try_again) && ring.nodes().contains(token.node))
+    const bool can_try_again = token.node == outcome_.change.node && model.relief();
+    if ((board.shows(Part::movable) || can_try_again) && model.nodes().contains(token.node))
       offer_drag(token);
   }
-  if (board.allows({placement_id(ring.spare(), 0), {}})) {
-    spare_ = {ring.spare(), 0, 0, 0, dock};
+  if (board.allows({placement_id(model.spare(), 0), {}})) {
+    spare_ = {model.spare(), 0, 0, 0, dock};
     if (invites_spare()) spare_->at = dial.center;
     offer_drag(*spare_);
     board.canvas().wants_chips |= spare_->is_lifted && !invites_spare();
@@ -51,14 +51,14 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& ring, const Dia
 void RingPicture::place_tokens() {
   std::vector<float> angles;
   const auto place = [&](const distributed::Node& node) {
-    for (unsigned index = 0; index < (ring_.vnodes() == 2 ? 2U : 1U); ++index) {
-      angles.push_back(angle_of(ring_.home_of(node, index)));
+    for (unsigned index = 0; index < (model_.settings().vnodes == 2 ? 2U : 1U); ++index) {
+      angles.push_back(angle_of(model_.home_of(node, index)));
       tokens_.push_back({node.id, index, angles.back(), 0});
     }
   };
-  for (const distributed::Node& node : ring_.nodes()) place(node);
+  for (const distributed::Node& node : model_.nodes()) place(node);
   // A removed node stays until the next change, to show where its keys came from.
-  if (ring_.change().kind == Kind::left) place(ring_.compared_change().node);
+  if (outcome_.change.kind == Kind::left) place(model_.compared_change().node);
   const Point size = Point{2.05f, 2.3f} * dial_.token;
   if (static_cast<float>(tokens_.size()) * size.y > 0.85f * full_turn * dial_.orbit())
     return tokens_.clear();
@@ -70,10 +70,10 @@ void RingPicture::place_tokens() {
 }
 
 void RingPicture::place_keys() {
-  for (std::size_t i = 0; labels_keys_ && i < ring_.keys().size(); ++i)
-    key_angles_.push_back(angle_of(ring_.keys()[i].point));
+  for (std::size_t i = 0; labels_keys_ && i < outcome_.keys.size(); ++i)
+    key_angles_.push_back(angle_of(outcome_.keys[i].point));
   if (probe_) key_angles_.push_back(angle_of(probe_->point));
-  const Box widest = tag_at(full_turn / 4, ring_.keys().size());
+  const Box widest = tag_at(full_turn / 4, outcome_.keys.size());
   spread_out(key_angles_, widest.center().x - dial_.center.x,
              Point{widest.width, widest.height} + Point{0.2f, 0.3f} * board_.em());
 }
@@ -81,7 +81,7 @@ void RingPicture::place_keys() {
 // A tag hangs just inside the band, and has room for the key's label and its owner's.
 Box RingPicture::tag_at(float angle, std::size_t key) const {
   const float em = board_.em(), height = 1.4f * em;
-  const bool has_long_names = std::max(ring_.nodes().end()[-1].id, ring_.change().node) > 8;
+  const bool has_long_names = std::max(model_.nodes().end()[-1].id, outcome_.change.node) > 8;
   const float width = ((key < 9 ? 2.6f : 3.05f) + (has_long_names ? 0.6f : 0)) * em;
   const float depth = (std::abs(std::sin(angle)) * width + std::abs(std::cos(angle)) * height) / 2;
   return Box::around(dial_.at(angle, dial_.radius - dial_.band() - 0.25f * em - depth), width,
@@ -90,20 +90,20 @@ Box RingPicture::tag_at(float angle, std::size_t key) const {
 
 void RingPicture::offer_drag(Token& token) {
   if (!board_.offers({placement_id(token.node, token.index), {}})) return;
-  const TokenDrag drag = drag_token(board_, ring_, dial_, token.node, token.index, token.at);
+  const TokenDrag drag = drag_token(board_, model_, dial_, token.node, token.index, token.at);
   token.at = drag.at;
   token.is_movable = true;
   token.is_lifted = drag.is_lifted;
   if (drag.is_lifted) lifted_ = token.node;
-  if (drag.degrees) planned_ = ring_.ring_with(token.node, token.index, *drag.degrees);
+  if (drag.degrees) planned_ = model_.ring_with(token.node, token.index, *drag.degrees);
 }
 
 std::vector<Pile> RingPicture::piles() const {
-  if (planned_ && (ring_.awaits_new_node() || ring_.relief()))
+  if (planned_ && (model_.awaits_new_node() || model_.relief()))
     return ConsistentHashRing::piles_on(*planned_, lifted_);
-  std::vector<Pile> piles = ring_.piles();
+  std::vector<Pile> piles = model_.piles();
   // An empty place for the new node keeps the other bars still. Every lower number is in use.
-  if (invites_spare()) piles.insert(piles.begin() + ring_.spare() - 1, Pile{ring_.spare()});
+  if (invites_spare()) piles.insert(piles.begin() + model_.spare() - 1, Pile{model_.spare()});
   return piles;
 }
 
@@ -114,22 +114,22 @@ const Token* RingPicture::token_of(NodeId node) const {
 }
 
 bool RingPicture::has_migrated(const Key& key) const {
-  return board_.shows(Part::newcomer) ? key.owner == ring_.change().node : key.migrates();
+  return board_.shows(Part::newcomer) ? key.owner == outcome_.change.node : key.migrates();
 }
 
 std::vector<std::string> RingPicture::migrated_keys() const {
   std::vector<std::string> labels;
-  for (std::size_t i = 0; i < ring_.keys().size(); ++i) {
-    const Key& key = ring_.keys()[i];
-    if (has_migrated(key) && !ring_.is_moving(key)) labels.push_back(key_label(i));
+  for (std::size_t i = 0; i < outcome_.keys.size(); ++i) {
+    const Key& key = outcome_.keys[i];
+    if (has_migrated(key) && !outcome_.is_moving(key)) labels.push_back(key_label(i));
   }
   return labels;
 }
 
-std::optional<ConsistentHashRing::Handover> RingPicture::handover() const {
+std::optional<Handover> RingPicture::handover() const {
   const bool is_shown =
-      ring_.change().is_membership() || ring_.relief() || board_.shows(Part::newcomer);
-  return is_shown && lifted_ == 0 ? ring_.handover() : std::nullopt;
+      outcome_.change.is_membership() || model_.relief() || board_.shows(Part::newcomer);
+  return is_shown && lifted_ == 0 ? outcome_.change.handover : std::nullopt;
 }
 
 void RingPicture::draw_arrow(float from, float sweep, ImU32 color) const {
@@ -152,7 +152,7 @@ void RingPicture::draw_glow(float from, float sweep, Color color) const {
 void RingPicture::draw_arcs(const distributed::Ring& ring) const {
   const auto& table = ring.table();
   const auto color_of = [&](NodeId node) { return owner_hue(board_.theme(), node).fill; };
-  if (ring_.vnodes() <= 2) {
+  if (model_.settings().vnodes <= 2) {
     for (std::size_t i = 0; i < table.size(); ++i) {
       const Hash start = table.points()[(i + table.size() - 1) % table.size()];
       draw_arrow(angle_of(start), angle_of(table.points()[i] - start), color_of(table.owner(i)));
@@ -187,43 +187,44 @@ void RingPicture::draw_band() const {
   if (const auto arc = handover())
     draw_glow(angle_of(arc->start), angle_of(arc->end - arc->start), Color::write);
   if (probe_ && board_.shows(Part::rule)) {
-    const Hash way = ring_.ring().next(probe_->point).point - probe_->point;
+    const Hash way = probe_->token - probe_->point;
     draw_glow(angle_of(probe_->point), angle_of(way), Color::read);
   }
-  const bool is_looking_up = ring_.demo_progress(Demo::lookup) < 1;
-  if (const auto index = is_looking_up ? ring_.example() : ring_.followed()) {
-    const Key& key = ring_.keys()[*index];
-    const float walked = ease_in_out(ring_.demo_progress(Demo::lookup) / 0.8f);
+  const bool is_looking_up = outcome_.demo_progress(Demo::lookup) < 1;
+  if (const auto index = is_looking_up ? outcome_.example : model_.settings().followed()) {
+    const Key& key = outcome_.keys[*index];
+    const float walked = ease_in_out(outcome_.demo_progress(Demo::lookup) / 0.8f);
     draw_glow(angle_of(key.point), angle_of(key.distance()) * walked, Color::read);
   }
   const Pen::Scope noun = board_.as_noun(Color::idle);
   // Colored arcs would give away the rule that the learner is about to find.
   if (probe_ && !board_.shows(Part::rule))
     return board_.disc(dial_.center, dial_.radius, {0, board_.theme().rail, dial_.band()});
-  draw_arcs(planned_ ? *planned_ : ring_.ring());
+  draw_arcs(planned_ ? *planned_ : model_.ring());
 }
 
 bool RingPicture::is_in_flight(const Key& key) const {
-  return ring_.is_moving(key) && ring_.clock() >= key.departs && !board_.canvas().reduced_motion();
+  return outcome_.is_moving(key) && outcome_.clock >= key.departs &&
+         !board_.canvas().reduced_motion();
 }
 
 // A migrating key climbs to the band, and then follows it clockwise to its new owner.
 Point RingPicture::flight_position(const Key& key, float angle, float distance) const {
-  const float progress = progress_between(ring_.clock(), key.departs, key.lands);
+  const float progress = progress_between(outcome_.clock, key.departs, key.lands);
   const float climbed = ease_in_out(5 * progress), gone = ease_in_out((progress - 0.1f) / 0.85f);
   return dial_.at(angle + (angle_of(key.point) - angle) * climbed + angle_of(key.distance()) * gone,
                   distance + (dial_.radius - distance) * climbed);
 }
 
 // Too many keys to label become dots, and of thousands only the first are drawn.
-[[gnu::noinline]] void RingPicture::draw_key_dots() const {
+void RingPicture::draw_key_dots() const {
   const auto most = static_cast<std::size_t>(7 * dial_.radius);
-  const auto names = key_names(shows_sample_ ? most : std::min(most, ring_.keys().size()));
+  const auto names = key_names(shows_sample_ ? most : std::min(most, outcome_.keys.size()));
   const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
-  const auto& now = ring_.ring();
-  const auto& before = ring_.change().is_membership() ? ring_.compared_change().before : now;
+  const auto& now = model_.ring();
+  const auto& before = outcome_.change.is_membership() ? model_.compared_change().before : now;
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const Key* key = shows_sample_ ? nullptr : &ring_.keys()[i];
+    const Key* key = shows_sample_ ? nullptr : &outcome_.keys[i];
     const Hash hash = key ? key->point : now.scheme().of_key(names[i]);
     const NodeId owner = key ? key->owner : now.next(hash).owner;
     const bool moves = key ? key->migrates() : before.next(hash).owner != owner;
@@ -248,25 +249,26 @@ void RingPicture::draw_stem(Hash hash, const Box& tag, ImU32 color) const {
 
 void RingPicture::draw_keys() const {
   const Hue& orange = board_.hue(Color::write);
-  for (std::size_t i = 0; i < ring_.keys().size(); ++i) {
-    const Key& key = ring_.keys()[i];
+  for (std::size_t i = 0; i < outcome_.keys.size(); ++i) {
+    const Key& key = outcome_.keys[i];
     const bool is_marked = !planned_ && has_migrated(key);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
     draw_stem(key.point, tag_at(key_angles_[i], i),
               is_marked ? orange.fill : owner_hue(board_.theme(), key.owner).fill);
   }
-  for (std::size_t i = 0; i < ring_.keys().size(); ++i) {
-    const Key& key = ring_.keys()[i];
+  for (std::size_t i = 0; i < outcome_.keys.size(); ++i) {
+    const Key& key = outcome_.keys[i];
     const bool moves =
-        planned_ ? planned_->next(key.point).owner != key.owner : ring_.is_moving(key);
-    const bool is_followed = ring_.followed() == i, is_marked = !planned_ && has_migrated(key);
+        planned_ ? planned_->next(key.point).owner != key.owner : outcome_.is_moving(key);
+    const bool is_followed = model_.settings().followed() == i,
+               is_marked = !planned_ && has_migrated(key);
     const Hue hue = moves ? orange : owner_hue(board_.theme(), key.owner);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
     const Box box = tag_at(key_angles_[i], i);
     const touch::Action select{
         {"follow-key", is_followed ? 0 : static_cast<double>(i + 1)},
         fill(is_followed ? texts::unfollow : texts::follow, {{"key", key_label(i)}})};
-    touch::tap(board_.canvas(), ring_, board_.to_canvas(box), select);
+    touch::tap(board_.canvas(), model_, board_.to_canvas(box), select);
     if (!board_.allows(select.command)) board_.explain_inert(box);
     // A key that has migrated keeps an orange rim until the next change.
     if (is_followed || is_marked) {
@@ -276,20 +278,20 @@ void RingPicture::draw_keys() const {
     if (is_in_flight(key)) {
       board_.box(box, 4, {board_.theme().board});
     } else {
-      draw_key(board_, box, key_label(i), hue, is_marked, node_label(ring_.holder(key)));
+      draw_key(board_, box, key_label(i), hue, is_marked, node_label(outcome_.holder(key)));
     }
   }
 }
 
 // Once its owner is picked, an arrow runs from the key to that node, and the key takes its color.
-[[gnu::noinline]] void RingPicture::draw_probe() const {
+void RingPicture::draw_probe() const {
   const Theme& theme = board_.theme();
-  const float walked = ease_in_out(ring_.demo_progress(Demo::pick) / 0.6f);
-  const bool is_found = ring_.demo_progress(Demo::pick) < 1 || ring_.found() >= 2;
-  const auto [token, owner] = ring_.ring().next(probe_->point);
+  const float walked = ease_in_out(outcome_.demo_progress(Demo::pick) / 0.6f);
+  const bool is_found = outcome_.demo_progress(Demo::pick) < 1 || outcome_.found >= 2;
+  const NodeId owner = probe_->owner;
   const Hue hue = owner_hue(theme, owner);
   if (is_found && !board_.shows(Part::rule))
-    draw_arrow(angle_of(probe_->point), angle_of(token - probe_->point) * walked, hue.fill);
+    draw_arrow(angle_of(probe_->point), angle_of(probe_->token - probe_->point) * walked, hue.fill);
   const Box box = tag_at(key_angles_.back(), probe_->index);
   const bool is_owned = is_found && walked == 1;
   draw_stem(probe_->point, box, theme.text);
@@ -302,18 +304,18 @@ void RingPicture::draw_keys() const {
 Box RingPicture::draw_node(const Token& token) const {
   const Theme& theme = board_.theme();
   const bool is_spare = spare_ && &token == &*spare_;
-  const bool is_removed = !is_spare && !ring_.nodes().contains(token.node);
+  const bool is_removed = !is_spare && !model_.nodes().contains(token.node);
   const bool has_failed = is_removed && board_.shows(Part::failure);
   const Hue hue = is_removed ? Hue{theme.board, theme.rail, theme.text_soft, theme.rail}
                              : owner_hue(theme, token.node);
-  const bool is_hot = !planned_ && ring_.is_overloaded(token.node, key_limit(board_));
+  const bool is_hot = !planned_ && model_.is_overloaded(token.node, key_limit(board_));
   const Box bounds =
       draw_server(board_, {.at = token.at,
                            .radius = dial_.token,
                            .number = node_label(token.node),
-                           .color = is_hot                              ? Color::bad
-                                    : token.node == ring_.change().node ? Color::write
-                                                                        : Color::idle,
+                           .color = is_hot                               ? Color::bad
+                                    : token.node == outcome_.change.node ? Color::write
+                                                                         : Color::idle,
                            .health = has_failed ? Health::down
                                      : is_hot   ? Health::overloaded
                                                 : Health::up,
@@ -328,7 +330,7 @@ void RingPicture::draw() {
   draw_band();
   for (const Token& token : tokens_) {
     if (token.is_lifted && planned_) continue;
-    const bool is_here = ring_.nodes().contains(token.node);
+    const bool is_here = model_.nodes().contains(token.node);
     const Pen::Scope noun = board_.as_noun(Color::idle);
     board_.line({dial_.at(token.exact, dial_.radius - 0.7f * dial_.band()),
                  dial_.at(token.exact, dial_.radius + 0.9f * dial_.band()),
@@ -347,7 +349,7 @@ void RingPicture::draw() {
   }
   // The specification doesn't name the spare node, so a figure shows it along with the chips.
   if (board_.canvas().hides_chips) return;
-  const bool is_back = ring_.change().kind == Kind::left && ring_.change().node == spare_->node;
+  const bool is_back = outcome_.change.kind == Kind::left && outcome_.change.node == spare_->node;
   const float room = 2 * (board_.bounds().width - spare_->at.x);
   draw_note(board_, below(draw_node(*spare_), 0.1f),
             is_back ? std::string{texts::rejoin}
@@ -355,8 +357,8 @@ void RingPicture::draw() {
 }
 
 void RingPicture::draw_moving_things() const {
-  for (std::size_t i = 0; labels_keys_ && i < ring_.keys().size(); ++i) {
-    const Key& key = ring_.keys()[i];
+  for (std::size_t i = 0; labels_keys_ && i < outcome_.keys.size(); ++i) {
+    const Key& key = outcome_.keys[i];
     if (!is_in_flight(key)) continue;
     const Point home = tag_at(key_angles_[i], i).center();
     draw_flying_envelope(board_,
@@ -369,4 +371,4 @@ void RingPicture::draw_moving_things() const {
   if (spare_ && spare_->is_lifted) draw_node(*spare_);
 }
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

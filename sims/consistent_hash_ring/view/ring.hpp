@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "consistent_hash_ring/view_dial.hpp"
+#include "consistent_hash_ring/view/dial.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 /// One of a node's positions that is drawn as a server.
 struct Token {
@@ -25,7 +25,7 @@ class RingPicture {
  public:
   /// Draws the ground and lets nodes be dragged, since the rest of the picture previews the move.
   /// The next node to join waits at `dock`.
-  RingPicture(cast::Board& board, const ConsistentHashRing& ring, const Dial& dial,
+  RingPicture(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
               cast::Point dock);
 
   void draw();
@@ -38,22 +38,20 @@ class RingPicture {
   const Token* token_of(NodeId node) const;
   bool has_spare() const { return spare_.has_value(); }
   /// Whether the spare node waits in the middle of the ring, with the hand on it.
-  bool invites_spare() const { return spare_ && ring_.awaits_new_node() && board_.canvas().hand; }
+  bool invites_spare() const { return spare_ && model_.awaits_new_node() && board_.canvas().hand; }
   /// The ring as it would be if the lifted node were put down now.
   const std::optional<distributed::Ring>& planned() const { return planned_; }
   /// The histogram, which previews that move if it is about relieving a node.
   std::vector<Pile> piles() const;
   /// The key whose owner the learner is looking for.
-  const std::optional<ConsistentHashRing::Probe>& probe() const { return probe_; }
+  const std::optional<Probe>& probe() const { return probe_; }
   bool shows_sample() const { return shows_sample_; }
   /// The labels of the keys that the scene counts as moved by the last change.
   std::vector<std::string> migrated_keys() const;
   /// The arc to highlight.
-  std::optional<ConsistentHashRing::Handover> handover() const;
+  std::optional<Handover> handover() const;
 
  private:
-  using Key = ConsistentHashRing::Key;
-
   void place_tokens();
   void place_keys();
   void offer_drag(Token& token);
@@ -73,15 +71,16 @@ class RingPicture {
   Box draw_node(const Token& token) const;
 
   cast::Board& board_;
-  const ConsistentHashRing& ring_;
+  const ConsistentHashRing& model_;
+  const Outcome& outcome_;
   Dial dial_;
   bool shows_sample_, labels_keys_;
   NodeId lifted_ = 0;
   std::vector<Token> tokens_;
   std::vector<float> key_angles_;  // the probe's is last
   std::optional<Token> spare_;
-  std::optional<ConsistentHashRing::Probe> probe_;
+  std::optional<Probe> probe_;
   std::optional<distributed::Ring> planned_;
 };
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

@@ -1,22 +1,22 @@
 #pragma once
 // What a scene draws besides the ring.
 
-#include "consistent_hash_ring/view_ring.hpp"
+#include "consistent_hash_ring/view/ring.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 /// The middle of the figure's ring: the counter, or the slider's value if that changed last. Above it
 /// is `note`, or else the name of the hash space if the ring has its full size.
-void draw_counter(cast::Board& board, const ConsistentHashRing& ring, const RingPicture& picture,
+void draw_counter(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture,
                   Text note);
 /// The middle of a story's ring: the one number that the step is about.
-void draw_hub(cast::Board& board, const ConsistentHashRing& ring, const RingPicture& picture);
+void draw_hub(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture);
 
 /// How many keys each node holds: a block for each labeled key, or else a bar.
-void draw_histogram(cast::Board& board, const ConsistentHashRing& ring, std::vector<Pile> piles,
+void draw_histogram(cast::Board& board, const ConsistentHashRing& model, std::vector<Pile> piles,
                     const Box& legend, Box plot);
 
 /// The same keys without a ring: each is in the pile of the node that hash % N picks.
-void draw_buckets(cast::Board& board, const ConsistentHashRing& ring);
+void draw_buckets(cast::Board& board, const ConsistentHashRing& model);
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

@@ -1,8 +1,10 @@
-#include "consistent_hash_ring/placements.hpp"
+#include "consistent_hash_ring/model/placements.hpp"
+
+#include <algorithm>
 
 #include "stage/text/text.hpp"
 
-namespace microsims {
+namespace microsims::ring_sim {
 
 using distributed::Ring;
 
@@ -31,4 +33,13 @@ Ring Placements::ring_of(const distributed::Nodes& members, int vnodes) const {
   return ring;
 }
 
-}  // namespace microsims
+Arc arc_of(const Ring& ring, distributed::NodeId node) {
+  const auto points = ring.table().points();
+  const Ring::Point end = ring.points_of(node)[0];
+  const auto place = std::find(points.begin(), points.end(), end);
+  return {.start = place == points.begin() ? points.back() : place[-1],
+          .end = end,
+          .neighbor = ring.next(end + 1).owner};
+}
+
+}  // namespace microsims::ring_sim

@@ -6,7 +6,7 @@
 
 #include "partition/ring.hpp"
 
-namespace microsims {
+namespace microsims::ring_sim {
 
 struct Placements {
   /// The first two positions of the first eight nodes can be chosen, in steps of 10 degrees.
@@ -24,4 +24,12 @@ struct Placements {
   distributed::Ring ring_of(const distributed::Nodes& members, int vnodes) const;
 };
 
-}  // namespace microsims
+/// The arc that leads up to a node's only token, and the next node clockwise.
+struct Arc {
+  distributed::Ring::Point start;
+  distributed::Ring::Point end;
+  distributed::NodeId neighbor;
+};
+Arc arc_of(const distributed::Ring& ring, distributed::NodeId node);
+
+}  // namespace microsims::ring_sim

@@ -1,4 +1,4 @@
-#include "consistent_hash_ring/view_drag.hpp"
+#include "consistent_hash_ring/view/drag.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/cast/movable.hpp"
 
-namespace microsims::ring_scene {
+namespace microsims::ring_sim {
 
 using namespace cast;
 namespace texts = consistent_hash_ring_texts;
@@ -33,12 +33,12 @@ struct OtherToken {
 };
 
 // The tokens that are drawn as nodes, other than the one that is being dragged.
-std::vector<OtherToken> other_tokens(const ConsistentHashRing& ring, NodeId node, unsigned token) {
+std::vector<OtherToken> other_tokens(const ConsistentHashRing& model, NodeId node, unsigned token) {
   std::vector<OtherToken> tokens;
-  for (const distributed::Node& other : ring.nodes()) {
-    for (unsigned i = 0; i < (ring.vnodes() == 2 ? 2U : 1U); ++i) {
+  for (const distributed::Node& other : model.nodes()) {
+    for (unsigned i = 0; i < (model.settings().vnodes == 2 ? 2U : 1U); ++i) {
       if (other.id != node || i != token)
-        tokens.push_back({Ring::degrees(ring.home_of(other, i)), other.id});
+        tokens.push_back({Ring::degrees(model.home_of(other, i)), other.id});
     }
   }
   return tokens;
@@ -59,13 +59,13 @@ std::optional<int> halfway(double from, double gap) {
   return clockwise(from, degrees) <= gap - 1 ? std::optional{degrees % 360} : std::nullopt;
 }
 
-SpotNames spots_after_keys(const ConsistentHashRing& ring, std::span<const OtherToken> tokens) {
+SpotNames spots_after_keys(const ConsistentHashRing& model, std::span<const OtherToken> tokens) {
   SpotNames spots;
-  for (std::size_t key = 0; key < ring.keys().size(); ++key) {
-    const double from = Ring::degrees(ring.keys()[key].point);
+  for (std::size_t key = 0; key < model.outcome().keys.size(); ++key) {
+    const double from = Ring::degrees(model.outcome().keys[key].point);
     const OtherToken next = token_after(from, tokens);
     double gap = clockwise(from, next.degrees);
-    for (const auto& other : ring.keys())
+    for (const auto& other : model.outcome().keys)
       gap = std::min(gap, clockwise(from, Ring::degrees(other.point)));
     if (const auto degrees = halfway(from, gap)) {
       spots[*degrees / snap] = fill(texts::after_key, {{"angle", phrase({*degrees, "°"})},
@@ -77,7 +77,7 @@ SpotNames spots_after_keys(const ConsistentHashRing& ring, std::span<const Other
 }
 
 // With 10,000 keys, what counts is which arc is split, whether or not it has a labeled key.
-[[gnu::noinline]] SpotNames spots_between(std::span<const OtherToken> tokens) {
+SpotNames spots_between(std::span<const OtherToken> tokens) {
   SpotNames spots;
   for (const auto& [from, node] : tokens) {
     const OtherToken next = token_after(from, tokens);
@@ -92,11 +92,11 @@ SpotNames spots_after_keys(const ConsistentHashRing& ring, std::span<const Other
 
 }  // namespace
 
-TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& dial, NodeId node,
+TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& dial, NodeId node,
                      unsigned token, Point home) {
   const std::string id = placement_id(node, token);
-  const double current = ring.controls().find(id)->number();
-  const std::vector<OtherToken> others = other_tokens(ring, node, token);
+  const double current = model.controls().find(id)->number();
+  const std::vector<OtherToken> others = other_tokens(model, node, token);
   const auto degrees_at = [&](Point at) -> std::optional<int> {
     const Point way = at - dial.center;
     if (way.length() < 0.55f * dial.radius || way.length() > dial.orbit() + 2 * dial.token)
@@ -124,7 +124,7 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& d
                         },
                         .why_not_there = texts::drop_on_ring};
   const SpotNames names =
-      ring.counts_background() ? spots_between(others) : spots_after_keys(ring, others);
+      model.counts_sample() ? spots_between(others) : spots_after_keys(model, others);
   std::vector<int> spots;
   for (int degrees = snap; degrees <= 360; degrees += snap) {
     const std::string& name = names[degrees % 360 / snap];
@@ -142,4 +142,4 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& ring, const Dial& d
                           : std::nullopt};
 }
 
-}  // namespace microsims::ring_scene
+}  // namespace microsims::ring_sim

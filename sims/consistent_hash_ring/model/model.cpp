@@ -1,0 +1,544 @@
+#include "consistent_hash_ring/model/model.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "consistent_hash_ring/texts.hpp"
+#include "order/stable_sort.hpp"
+#include "partition/bounded_loads.hpp"
+#include "random/distributions.hpp"
+
+namespace microsims::ring_sim {
+
+namespace texts = consistent_hash_ring_texts;
+
+namespace {
+
+constexpr Named counted_keys[] = {{"shown", texts::keys_on_ring},
+                                  {"background", texts::keys_10000}};
+constexpr Named copies_kept[] = {
+    {"1", texts::copies_1}, {"2", texts::copies_2}, {"3", texts::copies_3}};
+constexpr Named load_limits[] = {
+    {"none", texts::limit_none}, {"1.25", texts::limit_tight}, {"2", texts::limit_loose}};
+constexpr Named layouts[] = {{"hashed", texts::layout_hashed},
+                             {"lopsided", texts::layout_lopsided},
+                             {"alternating", texts::layout_alternating},
+                             {"interleaved", texts::layout_interleaved}};
+constexpr Placements layout_placements[] = {
+    {},
+    {{{{150}, {270}, {330}, {360}}}},
+    {{{{30}, {110}, {160}, {270}, {310}}}},
+    {{{{310, 330}, {10, 110}, {70, 200}, {30, 270}, {130, 250}}}}};
+constexpr double limits[] = {0, 1.25, 2};
+constexpr Milliseconds settle_time = 400ms;  // after the last key has landed
+
+// All names are drawn up front, so that a node that rejoins gets its old position back. Even the
+// largest ring has a name to spare, for preview_join().
+std::vector<std::string> names_of_nodes(distributed::Generator rng) {
+  std::vector<std::string> names{"", "node:1", "node:2", "node:3", "node:4"};
+  while (names.size() <= max_nodes + 1) {
+    std::string name = "node:";
+    for (int i = 0; i < 4; ++i) name += "0123456789abcdef"[distributed::uniform_below(rng, 16)];
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  }
+  return names;
+}
+
+}  // namespace
+
+double Settings::bound() const {
+  return limits[static_cast<int>(limit)];
+}
+
+std::optional<std::size_t> Settings::followed() const {
+  if (followed_key == 0) return std::nullopt;
+  return followed_key - 1;
+}
+
+ConsistentHashRing::ConsistentHashRing(std::uint64_t seed)
+    : names_(names_of_nodes(distributed::Generator{seed})),
+      initial_rng_(distributed::Generator{seed}.split()),
+      rng_(initial_rng_) {
+  restart();
+  declare();
+}
+
+// Links apply their values in this order.
+void ConsistentHashRing::declare() {
+  declare_figure();
+  declare_removals();
+  declare_options();
+  declare_starting_ring();
+  declare_touches();
+  controls_.button("show-ring", texts::show_ring, [this] { end_comparison(); })
+      .shown(Shown::in_scene)
+      .when([this] { return outcome_.is_comparing(); }, texts::shows_ring);
+  restore_released_places();
+}
+
+void ConsistentHashRing::declare_figure() {
+  controls_.slider("vnodes", texts::vnodes, settings_.vnodes, {1, max_vnodes, 1})
+      .shown(Shown::main)
+      .effect(Effect::applies_from_now_on)
+      .on_change([this] { change_vnodes(); });
+  controls_.button("add-node", texts::add_node, MarkKind::heal, [this] { add_node(); })
+      .shown(Shown::main)
+      .when([this] { return can_add(); }, texts::ring_is_full);
+  controls_.button("remove-node", texts::remove_node, MarkKind::cut, [this] { remove_node(); })
+      .shown(Shown::main)
+      .when([this] { return can_remove(); }, texts::ring_is_small);
+}
+
+void ConsistentHashRing::declare_removals() {
+  for (NodeId node = 1; node <= default_max_nodes; ++node) {
+    const auto is_here = [this, node] { return nodes().contains(node); };
+    controls_
+        .button(phrase({"remove-node-", node}),
+                fill(texts::remove_this, {{"node", node_label(node)}}), MarkKind::cut,
+                [this, node] { change_nodes(Kind::left, node); })
+        .shown(Shown::in_scene)
+        .when([this, is_here] { return can_remove() && is_here(); },
+              [is_here] { return is_here() ? texts::ring_is_small : texts::not_on_ring; });
+  }
+}
+
+// These are in the figure's menu, or in an experiment.
+void ConsistentHashRing::declare_options() {
+  controls_.choice("replicas", texts::copies, settings_.copies, copies_kept)
+      .effect(Effect::applies_from_now_on)
+      .on_change([this] {
+        settings_.counted = Settings::Counted::shown;  // the sample isn't replicated
+        outcome_.change.keeps_sample = false;
+        note_piles();
+      });
+  controls_.choice("bound", texts::limit, settings_.limit, load_limits)
+      .in_experiment(texts::ask_limit)
+      .effect(Effect::applies_from_now_on)
+      .on_change([this] { rebuild_ring(Kind::bound); });
+  // Declared after the controls that change it, so that a link's value wins.
+  controls_.choice("histogram", texts::histogram, settings_.counted, counted_keys)
+      .effect(Effect::changes_view)
+      .on_change([this] {
+        slider_chose_sample_ = false;
+        outcome_.change.keeps_sample = false;
+      });
+}
+
+// These have no Effect, because Reset would then keep their values, and with them the nodes that were added.
+void ConsistentHashRing::declare_starting_ring() {
+  const auto start_again = [this] { restart(); };
+  controls_.slider("nodes", texts::nodes, settings_.nodes, {fixed_nodes, max_nodes, 1})
+      .shown(Shown::never)
+      .on_change(start_again);
+  controls_.slider("keys", texts::keys, settings_.keys, {8, max_keys, 1})
+      .shown(Shown::never)
+      .on_change(start_again);
+  // Declared after "keys", since its range depends on it.
+  controls_.slider("follow-key", texts::follow_key, settings_.followed_key, {})
+      .shown(Shown::in_scene)
+      .range = [this] {
+    return Range{0, static_cast<double>(outcome_.keys.size()), 1};
+  };
+  declare_look_up();
+  controls_
+      .button("compare-hash-mod", texts::compare_hash_mod, [this] { start_demo(Demo::hash_mod); })
+      .shown(Shown::never)
+      .when([this] { return outcome_.change.is_membership() && !outcome_.is_migrating(); },
+            texts::needs_change);
+  controls_.choice("layout", texts::layout, settings_.positions, layouts)
+      .shown(Shown::never)
+      .on_change(start_again);
+}
+
+void ConsistentHashRing::declare_touches() {
+  controls_
+      .button("find-owner", texts::find_owner, MarkKind::read,
+              [this] { pick(probe(outcome_.found).owner); })
+      .shown(Shown::never)
+      .when([this] { return !outcome_.is_migrating(); }, texts::needs_settled_node);
+  for (NodeId node = 1; node <= Placements::nodes; ++node) {
+    controls_
+        .button(phrase({"pick-", node}), fill(texts::pick_this, {{"node", node_label(node)}}),
+                MarkKind::read, [this, node] { pick(node); })
+        .shown(Shown::in_scene)
+        .when([this, node] { return nodes().contains(node) && !outcome_.is_migrating(); },
+              texts::needs_settled_node);
+    for (unsigned token = 0; token < Placements::tokens; ++token) declare_placement(node, token);
+  }
+}
+
+void ConsistentHashRing::declare_placement(NodeId node, unsigned token) {
+  const Text label = token == 0 ? texts::place_this : texts::place_second;
+  const auto range = [] { return Range{0, 360, Placements::step}; };
+  const auto chosen = [this, node, token]() -> double {
+    return nodes().contains(node) ? placements_.degrees[node - 1][token] : 0;
+  };
+  const auto choose = [this, node, token](double degrees) {
+    place(node, token, static_cast<int>(degrees));
+  };
+  const auto can_place = [this, node, token] {
+    if (nodes().contains(node)) return static_cast<int>(token) < settings_.vnodes;
+    return token == 0 && can_add();
+  };
+  controls_
+      .slider(placement_id(node, token), fill(label, {{"node", node_label(node)}}), range, chosen,
+              choose)
+      .shown(Shown::in_scene)
+      .when(can_place, texts::no_such_position);
+}
+
+void ConsistentHashRing::restart() {
+  rng_ = initial_rng_;
+  node_limit_ = settings_.nodes <= default_max_nodes ? default_max_nodes : max_nodes;
+  placements_ = layout_placements[static_cast<int>(settings_.positions)];
+  distributed::Nodes members;
+  for (NodeId number = 1; number <= settings_.nodes; ++number)
+    members.add({.id = number, .name = names_[number]});
+  ring_ = placements_.ring_of(members, settings_.vnodes);
+  outcome_.has_changed_nodes = false;
+  preview_join();
+  spreads_.clear();
+  outcome_.change = {};
+  outcome_.total_migrated = 0;
+  outcome_.keys.resize(static_cast<std::size_t>(settings_.keys));
+  place_keys(Since::last_change);
+  note_example();
+  note_piles();
+  settings_.followed_key = std::min(settings_.followed_key, settings_.keys);
+}
+
+void ConsistentHashRing::change_vnodes() {
+  rebuild_ring(Kind::vnodes);
+  // Ten keys are too few to show the load evening out, so count 10,000 until the slider is back.
+  if (settings_.vnodes > 1) {
+    slider_chose_sample_ |= settings_.counted == Settings::Counted::shown;
+    settings_.counted = Settings::Counted::background;
+  } else if (std::exchange(slider_chose_sample_, false)) {
+    settings_.counted = Settings::Counted::shown;
+    outcome_.change.keeps_sample = !settings_.has_limit();
+  }
+}
+
+void ConsistentHashRing::add_node() {
+  const NodeId number = spare();
+  if (placements_.has(number)) placements_.degrees[number - 1] = {};
+  change_nodes(Kind::joined, number);
+}
+
+// Picks a random node that is not fixed. Those sort after the fixed ones.
+void ConsistentHashRing::remove_node() {
+  const auto first = std::find_if(nodes().begin(), nodes().end(),
+                                  [](const Node& node) { return !is_fixed(node.id); });
+  const auto count = static_cast<std::uint32_t>(nodes().end() - first);
+  change_nodes(Kind::left, first[distributed::uniform_below(rng_, count)].id);
+}
+
+void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
+  auto& chosen = placements_.degrees[node - 1];
+  const bool keeps_sample = outcome_.change.keeps_sample;
+  if (!nodes().contains(node)) {
+    if (degrees == 0) return;
+    chosen = {degrees, 0};
+    change_nodes(Kind::joined, node);
+    outcome_.change.keeps_sample = keeps_sample;
+    return;
+  }
+  if (chosen[token] == degrees) return;
+  chosen[token] = degrees;
+  ring_ = ring_with(settings_.vnodes);
+  if (!outcome_.has_changed_nodes) preview_join();
+  outcome_.change = {.kind = Kind::placed, .node = node, .keeps_sample = keeps_sample};
+  start_migration();
+}
+
+void ConsistentHashRing::pick(NodeId node) {
+  const Probe sought = probe(outcome_.found);
+  const auto mark = [&](const char* id, Text sentence) {
+    record_.mark(now(), MarkKind::read, id,
+                 fill(sentence, {{"node", node_label(node)}, {"key", key_label(sought.index)}}));
+  };
+  outcome_.picked = node;
+  if (node != sought.owner) {
+    outcome_.missed = node;
+    outcome_.demo_left = 0ms;
+    mark("owner-missed", texts::owner_missed);
+    return;
+  }
+  outcome_.missed = 0;
+  ++outcome_.found;
+  start_demo(Demo::pick);
+  mark("owner-found", texts::owner_found);
+}
+
+void ConsistentHashRing::start_demo(Demo demo) {
+  outcome_.demo = demo;
+  outcome_.demo_left = duration_of(demo);
+}
+
+void ConsistentHashRing::end_comparison() {
+  outcome_.demo = Demo::lookup;
+  outcome_.demo_left = 0ms;
+  outcome_.change.was_compared = true;
+}
+
+// `kind` is `joined` or `left`.
+void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
+  const Node node{.id = number, .name = names_[number]};
+  outcome_.has_changed_nodes = true;
+  compare(ring_, node, kind);
+  ring_ = compared_.after;
+  settings_.nodes = static_cast<NodeId>(nodes().size());
+
+  Change change{.kind = kind, .node = number};
+  // The nodes that give up arcs to a new node are those that would inherit them again.
+  change.neighbors = kind == Kind::left ? compared_.heirs()
+                                        : distributed::MembershipChange{ring_, node, false}.heirs();
+  change.by_hash_mod =
+      static_cast<int>(compared_.moved_by_hash_mod(key_names(outcome_.keys.size())));
+  for (const Key& key : outcome_.keys)
+    change.already_leaving += outcome_.is_moving(key) && key.from == number;
+  outcome_.change = change;
+  start_migration();
+}
+
+void ConsistentHashRing::rebuild_ring(Kind why) {
+  Change& change = outcome_.change;
+  // Dragging the slider issues many commands, which count as one change.
+  const bool is_dragging = why == Kind::vnodes && change.kind == why;
+  if (!is_dragging) change.vnodes_before = static_cast<int>(ring_.scheme().vnodes);
+  change = {.kind = why, .vnodes_before = change.vnodes_before};
+  ring_ = ring_with(settings_.vnodes);
+  // Keep the experiments in step with the slider.
+  compare(placements_.ring_of(compared_.before.nodes(), settings_.vnodes), Node{compared_.node},
+          compared_.joined() ? Kind::joined : Kind::left);
+  change.reassigned = place_keys(is_dragging ? Since::start_of_drag : Since::last_change);
+  note_piles();
+}
+
+void ConsistentHashRing::compare(const Ring& before, const Node& node, Kind kind) {
+  const bool joins = kind == Kind::joined;
+  compared_ = {before, node, joins};
+  if (outcome_.has_changed_nodes && joins && placements_.has(node.id))
+    compared_.after = placements_.ring_of(compared_.after.nodes(), settings_.vnodes);
+  methods_.clear();
+}
+
+void ConsistentHashRing::preview_join() {
+  compare(ring_, {.id = spare(), .name = names_[spare()]}, Kind::joined);
+}
+
+std::vector<Key> ConsistentHashRing::placed_keys(std::size_t count) const {
+  std::optional<distributed::BoundedLoads<>> bounded;
+  const auto names = key_names(count);
+  if (settings_.has_limit())
+    bounded.emplace(ring_, settings_.bound()).add({names.begin(), names.end()});
+  std::vector<Key> keys;
+  keys.reserve(count);
+  for (const std::string& name : names) {
+    const Hash point = ring_.scheme().of_key(name);
+    const NodeId owner = bounded ? bounded->owner(name) : ring_.owner_of_hash(point);
+    keys.push_back({point, ring_.table().points()[ring_.next_of(owner, point)], owner, owner});
+  }
+  return keys;
+}
+
+// Assigns the keys on the current ring, and returns how many changed owners.
+int ConsistentHashRing::place_keys(Since since) {
+  sample_.reset();
+  outcome_.example.reset();
+  outcome_.picked = outcome_.missed = 0;
+  outcome_.demo = Demo::lookup;
+  outcome_.clock = outcome_.ends = outcome_.demo_left = 0ms;
+  outcome_.arrived = 0;
+  std::vector<Key> keys = placed_keys(outcome_.keys.size());
+  int changed = 0;
+  for (std::size_t i = 0; i < keys.size() && outcome_.change.kind != Kind::none; ++i) {
+    const Key& old = outcome_.keys[i];
+    keys[i].from = since == Since::start_of_drag ? old.from : old.owner;
+    changed += keys[i].from != keys[i].owner;
+  }
+  outcome_.keys = std::move(keys);
+  return changed;
+}
+
+// Follows a join, a removal or a move by hand, once the ring and the Change are set.
+void ConsistentHashRing::start_migration() {
+  Change& change = outcome_.change;
+  spreads_.clear();
+  change.is_by_hand = change.kind != Kind::left && placements_.has(change.node);
+  change.moved = place_keys(Since::last_change);
+  outcome_.total_migrated += change.moved;
+  schedule_moves();
+  note_handover();
+  note_piles();
+}
+
+// Staggers the departures, nearest key first, so that each one can be followed.
+void ConsistentHashRing::schedule_moves() {
+  std::vector<Key*> movers;
+  for (Key& key : outcome_.keys) {
+    if (key.from != key.owner) movers.push_back(&key);
+  }
+  distributed::stable_sort(
+      movers, [](const Key* a, const Key* b) { return a->distance() < b->distance(); });
+  const auto at = [](double seconds) {
+    return Milliseconds{static_cast<std::int64_t>(std::ceil(seconds * 1000 - 1e-9))};
+  };
+  const double between = std::min(0.35, 1.4 / static_cast<double>(movers.size()));
+  outcome_.ends = arc_handover;
+  for (std::size_t i = 0; i < movers.size(); ++i) {
+    const double departs = seconds_of(departure) + between * static_cast<double>(i);
+    movers[i]->departs = at(departs);
+    movers[i]->lands = at(departs + 0.9 + Ring::degrees(movers[i]->distance()) / 90);
+    outcome_.ends = std::max(outcome_.ends, movers[i]->lands + settle_time);
+  }
+}
+
+void ConsistentHashRing::simulate(Milliseconds time) {
+  if (outcome_.demo_left > 0ms) {
+    outcome_.demo_left -= time;
+    return;
+  }
+  const Milliseconds before = outcome_.clock;
+  outcome_.clock += time;
+  note_landings(before);
+}
+
+// A long migration plays faster, so that nobody waits more than three seconds for its result.
+double ConsistentHashRing::time_scale() const {
+  return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / 2.8) : 1;
+}
+
+void ConsistentHashRing::note_example() {
+  if (settings_.has_limit() || !outcome_.has_named_keys()) return;
+  const std::vector<Key>& keys = outcome_.keys;
+  const auto longest = std::max_element(keys.begin(), keys.end(), [](const Key& a, const Key& b) {
+    return a.distance() < b.distance();
+  });
+  outcome_.example = static_cast<std::size_t>(longest - keys.begin());
+}
+
+void ConsistentHashRing::note_handover() {
+  if (settings_.vnodes > 1 || settings_.has_limit()) return;
+  Change& change = outcome_.change;
+  const bool has_left = change.kind == Kind::left;
+  const Arc arc = arc_of(has_left ? compared_.before : ring_, change.node);
+  change.neighbor = arc.neighbor;
+  change.handover = {.start = arc.start, .end = arc.end, .from = arc.neighbor, .to = change.node};
+  if (has_left) std::swap(change.handover->from, change.handover->to);
+}
+
+// Counts each node's keys as they are right now.
+void ConsistentHashRing::note_piles() {
+  std::vector<Pile>& piles = outcome_.piles;
+  piles.clear();
+  std::size_t index_of[max_nodes + 1] = {};
+  for (NodeId node = 1; node <= max_nodes; ++node) {
+    index_of[node] = piles.size();
+    if (nodes().contains(node) || node == outcome_.change.node) piles.push_back({node});
+  }
+  const auto stack = [&](NodeId node, double Pile::*layer, std::size_t key) {
+    Pile& pile = piles[index_of[node]];
+    ++(pile.*layer);
+    pile.keys.push_back(key);
+  };
+  const std::vector<Key>& keys = outcome_.keys;
+  const auto has_landed = [&](const Key& key) {
+    return key.migrates() && !outcome_.is_moving(key);
+  };
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (!has_landed(keys[i])) stack(outcome_.holder(keys[i]), &Pile::kept, i);
+  }
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (!has_landed(keys[i])) continue;
+    stack(keys[i].owner, &Pile::gained, i);
+    ++piles[index_of[keys[i].owner]].change;
+    --piles[index_of[keys[i].from]].change;
+  }
+  const bool is_replicated = settings_.replicas() > 1;
+  for (std::size_t i = 0; is_replicated && i < keys.size(); ++i) {
+    for (const NodeId node : replicas_of(keys[i])) {
+      if (node != keys[i].owner && node != outcome_.holder(keys[i])) stack(node, &Pile::copies, i);
+    }
+  }
+
+  double most = -1;
+  for (Pile& pile : piles) {
+    // A node that gives up a key may keep a replica of it.
+    if (!is_replicated) pile.lost = std::max(0, -pile.change);
+    if (pile.stored() <= most || !nodes().contains(pile.node)) continue;
+    most = pile.stored();
+    outcome_.fullest = pile.node;
+  }
+}
+
+// Records the keys that have landed since the clock showed `before`.
+void ConsistentHashRing::note_landings(Milliseconds before) {
+  const Milliseconds began = now() - before;
+  const auto is_due = [&](Milliseconds at) { return before < at && at <= outcome_.clock; };
+  const int moved = outcome_.change.moved;
+  const int arrived_before = outcome_.arrived;
+  const std::vector<Key>& keys = outcome_.keys;
+  Milliseconds last = moved == 0 ? outcome_.ends : 0ms;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    last = std::max(last, keys[i].lands);
+    if (!is_due(keys[i].lands)) continue;
+    ++outcome_.arrived;
+    if (moved > max_named_keys) continue;
+    record_.mark(began + keys[i].lands, MarkKind::write, "key-moved",
+                 describe_move(texts::key_moved, outcome_, i));
+  }
+  if (outcome_.arrived > arrived_before) note_piles();
+  if (!is_due(last)) return;
+  record_.mark(began + last, MarkKind::settled, "moved",
+               moved == 0 ? texts::none_moved
+                          : fill(texts::keys_moved, {{"count", moved}, {"all", keys.size()}}));
+}
+
+NodeId ConsistentHashRing::spare() const {
+  NodeId number = 1;
+  while (nodes().contains(number)) ++number;
+  return number;
+}
+
+std::vector<NodeId> ConsistentHashRing::replicas_of(const Key& key) const {
+  return ring_.preference_list_of_hash(key.token, static_cast<std::size_t>(settings_.replicas()));
+}
+
+Probe ConsistentHashRing::probe(int found) const {
+  const std::size_t index = found == 0 ? 61 : 89;
+  const Hash point = ring_.scheme().of_key(key_names(index + 1)[index]);
+  const auto [token, owner] = ring_.next(point);
+  return {index, point, token, owner};
+}
+
+bool ConsistentHashRing::compares_evenness() const {
+  return outcome_.change.kind == Kind::vnodes && counts_sample() && !settings_.has_limit();
+}
+
+bool ConsistentHashRing::has_moved_slider() const {
+  return outcome_.change.kind == Kind::vnodes && !record_.marks().empty();
+}
+
+bool ConsistentHashRing::awaits_new_node() const {
+  return has_moved_slider() && settings_.vnodes == 1 && compares_evenness() &&
+         outcome_.has_named_keys() && nodes().size() < default_max_nodes;
+}
+
+bool ConsistentHashRing::is_overloaded(NodeId node, int limit) const {
+  return limit > 0 && !outcome_.is_migrating() && !counts_sample() && nodes().contains(node) &&
+         outcome_.stored_at(node) > limit;
+}
+
+std::optional<int> ConsistentHashRing::capacity_for(std::size_t keys) const {
+  if (!settings_.has_limit()) return std::nullopt;
+  return static_cast<int>(std::ceil(settings_.bound() * static_cast<double>(keys) /
+                                    static_cast<double>(nodes().size())));
+}
+
+std::optional<int> ConsistentHashRing::capacity() const {
+  return capacity_for(counts_sample() ? max_keys : outcome_.keys.size());
+}
+
+}  // namespace microsims::ring_sim

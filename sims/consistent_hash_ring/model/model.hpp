@@ -1,0 +1,214 @@
+#pragma once
+// Nodes and keys on a hash ring: who owns each key, and which keys move when the ring changes.
+//
+//          0° = 360°
+//         . B .               A key belongs to the first node clockwise, so k1 belongs to A.
+//      k2       . k1          If F joins between k1 and A, only k1 moves.
+//       .        F
+//         C . A .             Positions are XXH64 hashes of names, shown in degrees.
+//
+// When a node joins, leaves or is moved, ownership changes at once, but the migration takes a few seconds so
+// that it can be watched. Changing the virtual nodes or the load limit rebuilds the ring and
+// reassigns its keys instantly.
+//
+// model.cpp has the controls and what they do, outcome.hpp what happened, measurements.cpp what is worked out
+// only on demand, and report.cpp the metrics and state().
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "consistent_hash_ring/model/names.hpp"
+#include "consistent_hash_ring/model/outcome.hpp"
+#include "consistent_hash_ring/model/placements.hpp"
+#include "partition/balance.hpp"
+#include "partition/membership_change.hpp"
+#include "random/generator.hpp"
+#include "stage/model/model.hpp"
+
+namespace microsims::ring_sim {
+
+/// Saved links start from these values.
+struct Settings {
+  enum class Counted { shown, background };
+  enum class Copies { one, two, three };
+  enum class Limit { none, tight, loose };
+  enum class Positions { hashed, lopsided, alternating, interleaved };
+
+  int vnodes = 1;
+  Copies copies = Copies::one;
+  Limit limit = Limit::none;
+  Counted counted = Counted::shown;  // by the histogram
+  int followed_key = 0;              // 1 for the first key, 0 for none
+
+  // A link or a step of the story starts the ring from these.
+  NodeId nodes = 5;  // it follows each join and removal
+  int keys = 10;
+  Positions positions = Positions::hashed;
+
+  /// The replication factor, from 1 to 3.
+  int replicas() const { return 1 + static_cast<int>(copies); }
+  bool has_limit() const { return limit != Limit::none; }
+  /// The load limit as a multiple of the average, or 0 if there is none.
+  double bound() const;
+  /// The index of the key that the user has selected.
+  std::optional<std::size_t> followed() const;
+};
+
+class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
+ public:
+  using Node = distributed::Node;
+  using Ring = distributed::Ring;
+
+  explicit ConsistentHashRing(std::uint64_t seed);
+
+  const Settings& settings() const { return settings_; }
+  const Outcome& outcome() const { return outcome_; }
+  /// The first call after a change hashes 10,000 keys.
+  const Sample& sample() const;
+
+  // The ring's geometry.
+
+  const Ring& ring() const { return ring_; }
+  const distributed::Nodes& nodes() const { return ring_.nodes(); }
+  const Placements& placements() const { return placements_; }
+  /// The position of one of a node's tokens. The node is drawn at its first.
+  Hash home_of(const Node& node, unsigned token = 0) const {
+    return placements_.point_of(node, token);
+  }
+  /// The node that would join next.
+  NodeId spare() const;
+  bool can_add() const { return nodes().size() < node_limit_; }
+  bool can_remove() const { return nodes().size() > fixed_nodes; }
+  /// The nodes that store a key: its owner, then the next distinct nodes clockwise.
+  std::vector<NodeId> replicas_of(const Key& key) const;
+  /// The key to find after `found` correct picks. The first is just past a node, and the second is
+  /// just before 0°, so that neither belongs to the nearest fixed node.
+  Probe probe(int found) const;
+  /// The fraction of the ring that a node owns, or 0 if it has left.
+  double share_of_ring(NodeId node) const;
+
+  // What the histogram is about, for the picture and the words to agree on.
+
+  /// Whether it counts the sample instead of the keys on the ring.
+  bool counts_sample() const {
+    return settings_.counted == Settings::Counted::background || outcome_.change.keeps_sample;
+  }
+  const std::vector<Pile>& piles() const {
+    return counts_sample() ? sample().piles : outcome_.piles;
+  }
+  /// The sample's relief, if the bars show it.
+  std::optional<Relief> relief() const { return counts_sample() ? sample().relief : std::nullopt; }
+  /// Whether the bars are compared with those for one virtual node.
+  bool compares_evenness() const;
+  /// Whether the last change was to the virtual nodes, and not just as an initial setting.
+  bool has_moved_slider() const;
+  /// Whether the slider is back at 1, with the bars to show how uneven that is and a node to spare.
+  bool awaits_new_node() const;
+  /// Whether a node stores more than `limit` keys once they have all landed. 0 means no limit.
+  bool is_overloaded(NodeId node, int limit) const;
+  /// The most that a node may own of this many keys, if there is a load limit.
+  std::optional<int> capacity_for(std::size_t keys) const;
+  /// The same for the keys that the bars count.
+  std::optional<int> capacity() const;
+
+  // Previews of a move.
+
+  /// The ring as it would be with another number of virtual nodes.
+  Ring ring_with(int vnodes) const { return placements_.ring_of(nodes(), vnodes); }
+  /// The ring as it would be with this token at `degrees`. The node joins if it has to.
+  Ring ring_with(NodeId node, unsigned token, int degrees) const;
+  /// How many keys would change owners on another ring.
+  std::size_t moved_by(const Ring& other) const;
+  /// The sample's piles on a ring that has one token per node, one of which is being placed.
+  static std::vector<Pile> piles_on(const Ring& planned, NodeId placed);
+
+  // Comparisons with other schemes and other rings.
+
+  /// The last join or removal. Before the first one, the join that Add Node would make.
+  const distributed::MembershipChange& compared_change() const { return compared_; }
+  /// Whether there are few enough keys and nodes to draw them under hash % N.
+  bool can_show_hash_mod() const {
+    return outcome_.has_named_keys() && nodes().size() <= default_max_nodes;
+  }
+  /// What that change would do to each key under hash % N.
+  std::vector<Owners> hash_mod_owners() const;
+  /// What it would do to the sample under each scheme: the ring first, hash % N last.
+  const std::vector<distributed::MethodMoves>& methods() const;
+  /// The distribution of the sample with 1 to 50 virtual nodes and no load limit.
+  const distributed::Balance& spread_with(int vnodes) const;
+  /// The coefficient of variation of that distribution, measured and analytic.
+  double variation() const { return spread_with(settings_.vnodes).variation(); }
+  double expected_variation() const;
+
+  double time_scale() const override;
+  Milliseconds busy_for() const override {
+    return outcome_.ends - outcome_.clock + outcome_.demo_left;
+  }
+  void state(Json& json) const override;
+  std::vector<Metric> metrics() const override;
+
+ protected:
+  void declare() override;
+  void simulate(Milliseconds time) override;
+
+ private:
+  /// Which owners a key's new one is compared with.
+  enum class Since { last_change, start_of_drag };
+
+  void declare_figure();
+  void declare_removals();
+  void declare_options();
+  void declare_starting_ring();
+  void declare_touches();
+  void declare_placement(NodeId node, unsigned token);
+  void declare_look_up();          // released.cpp
+  void restore_released_places();  // released.cpp
+
+  void restart();
+  void change_vnodes();
+  void add_node();
+  void remove_node();
+  void place(NodeId node, unsigned token, int degrees);
+  void pick(NodeId node);
+  void start_demo(Demo demo);
+  void end_comparison();
+
+  void change_nodes(Kind kind, NodeId number);
+  void rebuild_ring(Kind why);
+  void compare(const Ring& before, const Node& node, Kind kind);
+  void preview_join();
+  /// The first `count` keys on the current ring, at rest.
+  std::vector<Key> placed_keys(std::size_t count) const;
+  int place_keys(Since since);
+  void start_migration();
+  void schedule_moves();
+
+  void note_example();
+  void note_handover();
+  void note_piles();
+  void note_landings(Milliseconds before);
+
+  // measurements.cpp
+  Sample measure_sample() const;
+  std::vector<double> sample_gains(const Sample& sample) const;
+
+  Settings settings_;
+  Outcome outcome_;
+
+  std::vector<std::string> names_;  // indexed by node number
+  distributed::Generator initial_rng_;
+  distributed::Generator rng_;
+  NodeId node_limit_ = default_max_nodes;
+  bool slider_chose_sample_ = false;
+  Placements placements_;
+  Ring ring_;
+  distributed::MembershipChange compared_;
+
+  // Computed on demand, since each one hashes 10,000 keys.
+  mutable std::optional<Sample> sample_;
+  mutable std::vector<distributed::MethodMoves> methods_;
+  mutable std::vector<distributed::Balance> spreads_;  // indexed by the number of virtual nodes
+};
+
+}  // namespace microsims::ring_sim

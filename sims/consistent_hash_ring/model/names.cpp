@@ -1,0 +1,52 @@
+#include "consistent_hash_ring/model/names.hpp"
+
+#include "consistent_hash_ring/texts.hpp"
+
+namespace microsims::ring_sim {
+
+namespace texts = consistent_hash_ring_texts;
+
+std::string node_label(NodeId node) {
+  const std::string letter(1, static_cast<char>('A' + (node - 1) % 8));
+  return node > 8 ? phrase({letter, (node - 1) / 8 + 1}) : letter;
+}
+
+std::string key_label(std::size_t index) {
+  return phrase({"k", index + 1});
+}
+
+std::span<const std::string> key_names(std::size_t count) {
+  static std::vector<std::string> names;
+  names.reserve(max_keys);  // so that earlier spans stay valid
+  while (names.size() < count) names.push_back(phrase({"key_", names.size() + 1}));
+  return std::span{names}.first(count);
+}
+
+std::string placement_id(NodeId node, unsigned token) {
+  return phrase({"place-", node, token == 0 ? "" : "b"});
+}
+
+Text method_name(std::size_t method) {
+  constexpr Text names[] = {texts::this_ring, texts::method_rendezvous, texts::method_maglev,
+                            texts::method_jump, texts::method_hash_mod};
+  return names[method];
+}
+
+std::string degrees_text(Hash point) {
+  return phrase({number_text(distributed::Ring::degrees(point), 0), "°"});
+}
+
+std::string counter_text(const Outcome& outcome) {
+  const Change& change = outcome.change;
+  const int moved = change.kind == Kind::bound ? change.reassigned : outcome.arrived;
+  return fill(texts::counter, {{"moved", moved}, {"all", outcome.keys.size()}});
+}
+
+std::string describe_move(Text sentence, const Outcome& outcome, std::size_t index) {
+  const Key& key = outcome.keys[index];
+  return fill(
+      sentence,
+      {{"key", key_label(index)}, {"from", node_label(key.from)}, {"to", node_label(key.owner)}});
+}
+
+}  // namespace microsims::ring_sim

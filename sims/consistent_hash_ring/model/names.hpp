@@ -1,0 +1,31 @@
+#pragma once
+// What nodes, keys and positions are called, in the history, the status line and the scene alike.
+
+#include <span>
+#include <string>
+
+#include "consistent_hash_ring/model/outcome.hpp"
+#include "stage/model/words.hpp"
+
+namespace microsims::ring_sim {
+
+/// "A" to "H" for the first eight nodes, "A2" to "H2" for the next eight, and so on up to "H8".
+std::string node_label(NodeId node);
+/// The label of the key at this index: "k3".
+std::string key_label(std::size_t index);
+/// The names that are hashed to place the keys: "key_1", "key_2" and so on. The keys on the ring
+/// are the first of the sample's.
+std::span<const std::string> key_names(std::size_t count = max_keys);
+/// The id of the slider that places a token: "place-5", or "place-5b" for a second token.
+std::string placement_id(NodeId node, unsigned token);
+/// The name of the scheme at this index in ConsistentHashRing::methods().
+Text method_name(std::size_t method);
+/// A position on the ring in whole degrees: "142°".
+std::string degrees_text(Hash point);
+/// "Keys migrated: 3 / Total keys: 10". It counts the last change's keys as they land. Another number
+/// of virtual nodes makes a different ring, which isn't a migration.
+std::string counter_text(const Outcome& outcome);
+/// Fills in a sentence about the key at this index, and its owners before and after the last change.
+std::string describe_move(Text sentence, const Outcome& outcome, std::size_t index);
+
+}  // namespace microsims::ring_sim

@@ -1,0 +1,191 @@
+#pragma once
+// What has happened in a run, as plain values. The narrator, the view, the story's goals and state() read this,
+// and work none of it out again. Record a fact where it happens, in model.cpp.
+//
+//   clock             0 ─── arc_handover ─── departs ─────── lands
+//   a migrating key   orange, still in place         in flight     in its new owner's color
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "partition/ring.hpp"
+#include "stage/model/record.hpp"
+
+namespace microsims::ring_sim {
+
+using distributed::NodeId;
+/// A position on the ring.
+using Hash = distributed::Ring::Point;
+
+/// Nodes are numbered from 1, and a node's id is its number. Remove Node never picks a fixed one.
+constexpr NodeId fixed_nodes = 4;
+constexpr NodeId default_max_nodes = 8;
+constexpr NodeId max_nodes = 64;
+constexpr int max_vnodes = 50;
+/// Also the size of the Sample.
+constexpr int max_keys = 10000;
+/// Up to this many keys are labeled and listed individually.
+constexpr int max_named_keys = 12;
+/// When, after a change, the arcs have their new colors and the first key departs.
+constexpr Milliseconds arc_handover = 700ms;
+constexpr Milliseconds departure = 1100ms;
+
+inline bool is_fixed(NodeId node) {
+  return node <= fixed_nodes;
+}
+
+struct Key {
+  Hash point;
+  Hash token;  // its owner's position on the ring
+  NodeId owner;
+  NodeId from;                 // its owner before the last change
+  Milliseconds departs = 0ms;  // on Outcome::clock; both are 0 if the key stays
+  Milliseconds lands = 0ms;
+
+  /// Whether it moves because a node joined, left or moved, as opposed to a rebuilt ring.
+  bool migrates() const { return lands.count() > 0; }  // -Oz makes `0ms` a function call
+  /// How far clockwise its owner is.
+  Hash distance() const { return token - point; }
+};
+
+/// An arc that changed hands.
+struct Handover {
+  Hash start;
+  Hash end;
+  NodeId from;
+  NodeId to;
+};
+
+/// The last thing that changed the ring.
+struct Change {
+  enum class Kind { none, joined, left, placed, vnodes, bound };
+  Kind kind = Kind::none;
+
+  // If a node joined, left or was placed.
+  NodeId node = 0;
+  int moved = 0;            // keys that migrate as a result
+  bool is_by_hand = false;  // the node is at a position that the user chose
+  /// Its arc, and the next node clockwise. There are none with virtual nodes or a load limit.
+  std::optional<Handover> handover{};
+  NodeId neighbor = 0;
+
+  // If it joined or left.
+  std::size_t neighbors = 0;  // how many nodes gave up or inherited its arcs
+  int by_hash_mod = 0;        // how many of the same keys hash % N would have moved
+  int already_leaving = 0;    // keys that were in flight from the node when it was removed
+  bool was_compared = false;  // the user has come back from hash % N
+
+  // If the ring was rebuilt.
+  int reassigned = 0;  // keys that got a new owner, relative to vnodes_before
+  int vnodes_before = 0;
+
+  /// The slider is back at 1, and its bars stay while nodes are dragged.
+  bool keeps_sample = false;
+
+  bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
+};
+using Kind = Change::Kind;
+
+/// One node's keys in the histogram, from the bottom up. A key in flight counts for its previous owner.
+struct Pile {
+  NodeId node;
+  double kept = 0;
+  double gained = 0;
+  double copies = 0;  // replicas of other nodes' keys
+  double lost = 0;
+  int change = 0;                   // in the keys on the ring that it owns
+  std::vector<std::size_t> keys{};  // the indices of those that it stores, in that order
+  double without_vnodes = 0;        // see Sample::most_without_vnodes
+
+  double owned() const { return kept + gained; }
+  double stored() const { return kept + gained + copies; }
+};
+
+/// A timed explanation that leaves the ring unchanged.
+enum class Demo { lookup, hash_mod, pick };
+Milliseconds duration_of(Demo demo);
+
+/// A key that isn't on the ring, for the user to find the owner of.
+struct Probe {
+  std::size_t index;  // among the sample's keys
+  Hash point;
+  Hash token;
+  NodeId owner;
+};
+
+struct Outcome {
+  std::vector<Key> keys;
+  Change change;
+  bool has_changed_nodes = false;  // by any join or removal
+  int total_migrated = 0;
+
+  /// The time since the last change. It stops at `ends`, when the migration is over.
+  Milliseconds clock = 0ms;
+  Milliseconds ends = 0ms;
+  int arrived = 0;  // migrating keys that have landed
+  /// In node order. A removed node keeps its place until the next change.
+  std::vector<Pile> piles;
+  NodeId fullest = 0;  // the node on the ring that stores the most keys
+  /// The key that is farthest from its owner, and so shows the clockwise rule best. Only a ring
+  /// with labeled keys that hasn't been changed has one.
+  std::optional<std::size_t> example;
+
+  Demo demo = Demo::lookup;      // the last one since the ring changed
+  Milliseconds demo_left = 0ms;  // always 0 during a migration
+
+  int found = 0;      // how many picks of a Probe's owner were correct
+  NodeId picked = 0;  // the last pick, or 0 if the ring has changed since
+  NodeId missed = 0;  // the same node if it was the wrong one, and otherwise 0
+
+  bool has_named_keys() const { return keys.size() <= max_named_keys; }
+  bool is_migrating() const { return clock < ends; }
+  bool is_moving(const Key& key) const { return clock < key.lands; }
+  /// The node that holds the key right now, which is its previous owner until it lands.
+  NodeId holder(const Key& key) const { return is_moving(key) ? key.from : key.owner; }
+  /// Requires a node that has a pile.
+  const Pile& pile_of(NodeId node) const;
+  /// How many keys such a node holds, without and with its replicas of other nodes' keys.
+  int owned_by(NodeId node) const { return static_cast<int>(pile_of(node).owned()); }
+  int stored_at(NodeId node) const { return static_cast<int>(pile_of(node).stored()); }
+  /// The indices of the keys that it holds, in order and without those replicas.
+  std::vector<std::size_t> keys_at(NodeId node) const;
+
+  /// Whether the comparison with hash % N is on screen. It stays until the user leaves it or the
+  /// ring changes.
+  bool is_comparing() const { return demo == Demo::hash_mod; }
+  /// From 0 to 1 while this demo plays, and 1 at any other time.
+  float demo_progress(Demo which) const;
+};
+
+/// What a node that was placed by hand does for the load, compared with the same ring without it.
+struct Relief {
+  enum class Verdict { wrong_arc, too_little, too_much, relieved };
+  Verdict verdict;
+  double had;    // the sample keys of Change::neighbor without the placed node
+  double taken;  // how many of those the placed node has
+};
+
+/// The last change's outcome for 10,000 keys, which are enough to show how even the load is. They don't
+/// migrate, and they aren't replicated.
+struct Sample {
+  std::vector<double> keys;  // how many each node owns, indexed by node number
+  /// How many each gained in a join, a removal or a relief, without a load limit. A loss is negative.
+  std::vector<double> gains;
+  std::vector<Pile> piles;  // for the same nodes as Outcome::piles
+  NodeId busiest = 0;
+  double most = 0;       // the busiest node's keys
+  double peak_load = 0;  // the same, as a multiple of the average
+  /// What `most` would be with one virtual node. It is 0 unless the last change chose several, without a limit.
+  double most_without_vnodes = 0;
+  /// There is one if the last change placed a node's only token.
+  std::optional<Relief> relief;
+};
+
+/// A key's owners before and after a change.
+struct Owners {
+  NodeId before;
+  NodeId after;
+};
+
+}  // namespace microsims::ring_sim

@@ -1,0 +1,289 @@
+#include "consistent_hash_ring/narrator/summary.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "consistent_hash_ring/texts.hpp"
+#include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
+
+namespace microsims::ring_sim {
+
+namespace texts = consistent_hash_ring_texts;
+
+namespace {
+
+bool lists_nodes(const ConsistentHashRing& model) {
+  return model.nodes().size() <= default_max_nodes;
+}
+
+bool lists_keys(const ConsistentHashRing& model) {
+  return !model.counts_sample() && model.outcome().has_named_keys();
+}
+
+// In the order in which a walk from 0° first meets them.
+std::vector<NodeId> nodes_clockwise(const distributed::Ring& ring) {
+  std::vector<NodeId> order;
+  for (std::size_t i = 0; i < ring.table().size(); ++i) {
+    const NodeId node = ring.table().owner(i);
+    if (std::find(order.begin(), order.end(), node) == order.end()) order.push_back(node);
+  }
+  return order;
+}
+
+std::string describe_order(const distributed::Ring& ring) {
+  std::vector<std::string> labels;
+  for (std::size_t i = 0; i < ring.table().size(); ++i)
+    labels.push_back(node_label(ring.table().owner(i)));
+  return fill(texts::clockwise_order, {{"nodes", list_of(labels)}});
+}
+
+std::string load_text(const ConsistentHashRing& model, NodeId node) {
+  if (model.counts_sample()) return number_text(model.sample().keys[node], 0);
+  return phrase({model.outcome().owned_by(node)});
+}
+
+std::string keys_text(const ConsistentHashRing& model, NodeId node) {
+  std::vector<std::string> keys;
+  for (const std::size_t key : model.outcome().keys_at(node)) {
+    keys.push_back(fill(texts::key_at, {{"key", key_label(key)},
+                                        {"angle", degrees_text(model.outcome().keys[key].point)}}));
+  }
+  return list_of(keys);
+}
+
+std::string positions_text(const ConsistentHashRing& model, NodeId node) {
+  std::vector<std::string> angles;
+  for (const auto point : model.ring().points_of(node)) angles.push_back(degrees_text(point));
+  return list_of(angles);
+}
+
+SummaryTable table_of_nodes(const ConsistentHashRing& model) {
+  SummaryTable table{.caption = model.counts_sample() ? texts::per_node_of_10000 : texts::per_node,
+                     .headings = {texts::node_axis}};
+  const std::vector<NodeId> order = nodes_clockwise(model.ring());
+  for (const NodeId node : order) table.rows.push_back({node_label(node)});
+  const auto add_column = [&](Text heading, auto cell_of) {
+    table.headings.push_back(heading);
+    for (std::size_t i = 0; i < order.size(); ++i)
+      table.rows[i].push_back(cell_of(model, order[i]));
+  };
+  if (model.settings().vnodes <= 2) add_column(texts::head_position, positions_text);
+  add_column(texts::head_owned, load_text);
+  if (lists_keys(model)) add_column(texts::keys, keys_text);
+  return table;
+}
+
+// The table as one sentence.
+std::string describe_nodes(const ConsistentHashRing& model) {
+  std::vector<std::string> parts;
+  for (const NodeId node : nodes_clockwise(model.ring())) {
+    std::vector<std::string> keys;
+    if (lists_keys(model)) {
+      for (const std::size_t key : model.outcome().keys_at(node)) keys.push_back(key_label(key));
+    }
+    Text part = keys.empty() ? texts::owns : texts::owns_these;
+    if (model.counts_sample()) part = texts::sample_bar;
+    parts.push_back(fill(
+        part,
+        {{"node", node_label(node)}, {"count", load_text(model, node)}, {"keys", list_of(keys)}}));
+  }
+  if (model.counts_sample()) return fill(texts::sample_bars, {{"bars", list_of(parts)}});
+  return as_sentence(list_of(parts));
+}
+
+Text sentence_for(Kind kind) {
+  if (kind == Kind::joined) return texts::node_joined;
+  return kind == Kind::left ? texts::node_left : texts::node_moved;
+}
+
+Text sentence_for(Relief::Verdict verdict) {
+  switch (verdict) {
+    case Relief::Verdict::wrong_arc:
+      return texts::relief_wrong_arc;
+    case Relief::Verdict::too_little:
+      return texts::relief_too_little;
+    case Relief::Verdict::too_much:
+      return texts::relief_too_much;
+    case Relief::Verdict::relieved:
+      break;
+  }
+  return texts::relieved;
+}
+
+std::string describe_change(const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  const Change& change = outcome.change;
+  if (change.kind == Kind::none) return "";
+  const int reassigned = change.reassigned;
+  if (change.kind == Kind::vnodes) {
+    return fill(reassigned ? texts::vnodes_moved_some : texts::vnodes_moved_none,
+                {{"vnodes", model.settings().vnodes},
+                 {"count", reassigned},
+                 {"before", change.vnodes_before}});
+  }
+  if (change.kind == Kind::bound && !model.settings().has_limit()) {
+    return fill(reassigned ? texts::no_limit_moved_some : texts::no_limit_moved_none,
+                {{"count", reassigned}});
+  }
+  if (change.kind == Kind::bound) {
+    return fill(reassigned ? texts::limit_moved_some : texts::limit_moved_none,
+                {{"times", model.settings().bound()}, {"count", reassigned}});
+  }
+  const std::string event = fill(sentence_for(change.kind), {{"node", node_label(change.node)}});
+  if (change.moved == 0) return fill(texts::no_key_moves, {{"change", event}});
+  if (outcome.is_migrating())
+    return fill(texts::under_way, {{"change", event}, {"count", change.moved}});
+  if (change.moved > max_named_keys)
+    return fill(texts::many_moves, {{"change", event}, {"count", change.moved}});
+  std::vector<std::string> moves;
+  for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
+    if (outcome.keys[i].migrates()) moves.push_back(describe_move(texts::move_in_list, outcome, i));
+  }
+  return fill(texts::these_moves, {{"change", event}, {"moves", list_of(moves)}});
+}
+
+std::string describe_sample_change(const ConsistentHashRing& model) {
+  if (const auto result = model.relief()) return describe_relief(model, *result);
+  if (model.compares_evenness()) return describe_evenness(model);
+  const double gain = model.sample().gains[model.outcome().change.node];
+  if (gain == 0) return "";
+  return fill(gain > 0 ? texts::sample_joined : texts::sample_left,
+              {{"node", node_label(model.outcome().change.node)},
+               {"count", number_text(std::abs(gain), 0)}});
+}
+
+std::vector<std::string> summary_items(const ConsistentHashRing& model) {
+  std::vector<std::string> items;
+  const auto add = [&](std::string item) {
+    if (!item.empty()) items.push_back(std::move(item));
+  };
+  if (model.outcome().is_comparing() && model.can_show_hash_mod())
+    add(fill(texts::told_comparing, {{"count", model.outcome().change.by_hash_mod},
+                                     {"all", model.outcome().keys.size()}}));
+  // The story draws the sample in place of the keys on the ring, so their counts would mislead.
+  add(model.counts_sample() ? describe_sample_change(model) : describe_change(model));
+  if (!model.counts_sample() && !model.has_moved_slider())
+    add(as_sentence(counter_text(model.outcome())));
+  if (const auto key = model.settings().followed()) add(describe_key(model, *key));
+  add(joined(fill(model.counts_sample() ? texts::ring_of_sample : texts::ring_now,
+                  {{"nodes", model.nodes().size()}, {"keys", model.outcome().keys.size()}}),
+             fill(texts::vnodes_now, {{"count", model.settings().vnodes}})));
+  add(lists_nodes(model) && model.settings().vnodes <= 2 ? describe_order(model.ring())
+                                                         : describe_range(model));
+  return items;
+}
+
+}  // namespace
+
+SceneSummary summarize(const ConsistentHashRing& model) {
+  return {summary_items(model), lists_nodes(model) ? table_of_nodes(model) : SummaryTable{}};
+}
+
+std::string describe_scene(const ConsistentHashRing& model) {
+  std::string text;
+  for (const std::string& item : summary_items(model)) text = joined(text, item);
+  return lists_nodes(model) ? joined(text, describe_nodes(model)) : text;
+}
+
+std::string describe_findings(const ConsistentHashRing& model) {
+  std::string text;
+  if (model.outcome().change.is_membership()) {
+    text = phrase({fill(texts::ring_moved, {{"count", model.outcome().change.moved},
+                                            {"all", model.outcome().keys.size()}}),
+                   " ",
+                   fill(texts::hash_mod_moved, {{"count", model.outcome().change.by_hash_mod},
+                                                {"all", model.outcome().keys.size()}}),
+                   " "});
+  }
+  text += describe_methods(model);
+  std::size_t index = 0;
+  for (const auto& method : model.methods()) {
+    append(text, {" ", fill(texts::told_method,
+                            {{"method", method_name(index++)},
+                             {"share", percent_text(static_cast<double>(method.moved) / max_keys)},
+                             {"times", number_text(method.max_over_mean, 2)}})});
+  }
+  append(text, {" ",
+                fill(texts::told_laws,
+                     {{"share", percent_text(model.compared_change().least())},
+                      {"hash_mod", percent_text(model.compared_change().hash_mod_law())}}),
+                " ", describe_spread(model)});
+  for (const int vnodes : {1, 10, 50}) {
+    append(text, {" ", fill(texts::told_spread_with,
+                            {{"count", vnodes},
+                             {"share", percent_text(model.spread_with(vnodes).variation())}})});
+  }
+  return text;
+}
+
+std::string describe_key(const ConsistentHashRing& model, std::size_t index) {
+  const Key& key = model.outcome().keys[index];
+  const NodeId first = model.ring().next(key.point).owner;
+  std::string words = fill(first == key.owner ? texts::way_of_key : texts::way_past_full_node,
+                           {{"key", key_label(index)},
+                            {"node", node_label(first)},
+                            {"at", number_text(distributed::Ring::degrees(key.point), 1)},
+                            {"owner", node_label(key.owner)},
+                            {"way", number_text(distributed::Ring::degrees(key.distance()), 1)}});
+
+  std::vector<std::string> copies;
+  for (const NodeId node : model.replicas_of(key)) copies.push_back(node_label(node));
+  copies.erase(copies.begin());
+  if (!copies.empty()) append(words, {" ", fill(texts::copies_on, {{"nodes", list_of(copies)}})});
+  return words;
+}
+
+std::string describe_range(const ConsistentHashRing& model) {
+  double fewest = max_keys;
+  double most = 0;
+  for (const Pile& pile : model.piles()) {
+    // A removed node counts until its keys have left.
+    if (!model.nodes().contains(pile.node) && !model.outcome().is_migrating()) continue;
+    fewest = std::min(fewest, pile.owned());
+    most = std::max(most, pile.owned());
+  }
+  return fill(model.counts_sample() ? texts::sample_between : texts::owns_between,
+              {{"fewest", number_text(fewest, 0)}, {"most", number_text(most, 0)}});
+}
+
+std::string describe_relief(const ConsistentHashRing& model, const Relief& relief) {
+  return fill(sentence_for(relief.verdict),
+              {{"node", node_label(model.outcome().change.node)},
+               {"neighbor", node_label(model.outcome().change.neighbor)},
+               {"busiest", node_label(model.sample().busiest)},
+               {"had", number_text(relief.had, 0)},
+               {"taken", number_text(relief.taken, 0)}});
+}
+
+// Quotes only numbers that the slider and the histogram show.
+std::string describe_evenness(const ConsistentHashRing& model) {
+  const Sample& sample = model.sample();
+  const int vnodes = model.settings().vnodes;
+  if (vnodes == 1) return fill(texts::busiest_is, {{"node", node_label(sample.busiest)}});
+  Text sentence = texts::busiest_has;
+  if (sample.most < sample.most_without_vnodes) sentence = texts::busiest_fell;
+  // Virtual nodes help on average, but a small ring can be unlucky.
+  if (sample.most > sample.most_without_vnodes) sentence = texts::busiest_rose;
+  return fill(sentence, {{"count", vnodes},
+                         {"most", number_text(sample.most, 0)},
+                         {"before", number_text(sample.most_without_vnodes, 0)}});
+}
+
+std::string describe_methods(const ConsistentHashRing& model) {
+  const auto share = [](const distributed::MethodMoves& method) {
+    return percent_text(static_cast<double>(method.moved) / max_keys, 1);
+  };
+  return fill(texts::told_methods, {{"before", model.compared_change().before.nodes().size()},
+                                    {"after", model.compared_change().after.nodes().size()},
+                                    {"ring", share(model.methods().front())},
+                                    {"hash_mod", share(model.methods().back())}});
+}
+
+std::string describe_spread(const ConsistentHashRing& model) {
+  return fill(texts::told_spread, {{"count", model.settings().vnodes},
+                                   {"measured", percent_text(model.variation(), 0)},
+                                   {"expected", percent_text(model.expected_variation(), 0)}});
+}
+
+}  // namespace microsims::ring_sim
