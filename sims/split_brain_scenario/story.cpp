@@ -2,40 +2,41 @@
 
 #include "split_brain_scenario/story.hpp"
 
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
+#include "split_brain_scenario/narrator/narrator.hpp"
 #include "split_brain_scenario/staging.hpp"
 
-namespace microsims {
+namespace microsims::split_brain {
 namespace {
 
-namespace texts = split_brain_scenario_texts;
 using namespace tasks;
 
-constexpr int cuts_among_five = 3, majority_of_five = 3;
+constexpr int cuts_among_five = 3;
 
-// The latest reply that Ann or Ben got, or else the model's status line.
-Status progress(const Attempt& attempt, const SplitBrainScenario& model) {
+// The latest reply that Ann or Ben got, or else the narrator's status line.
+Status progress(const Attempt& attempt, const SplitBrainScenario& model, const Outcome& outcome) {
   if (attempt.marks.empty()) return {};
-  if (model.is_healing()) return note(texts::still_cut, {{"count", model.cut_links()}});
+  if (outcome.is_healing) return note(texts::still_cut, {{"count", outcome.cuts.size()}});
   // A note would take the place of a puzzle's rules.
-  if (model.is_cutting()) return model.setup().by_hand ? Status{} : note(texts::keep_cutting);
-  if (model.over() && !model.moving()) return note(texts::cut_again);
+  if (outcome.is_cutting) return outcome.settings.by_hand ? Status{} : note(texts::keep_cutting);
+  if (outcome.is_over && !outcome.is_moving) return note(texts::cut_again);
   // A timer that is running is more recent news, and so is a heal.
-  const bool is_about_writes = model.is_fresh() || (model.cluster().split() && model.decided());
-  if (const std::vector<ClientWrite> writes = model.writes(); is_about_writes && !writes.empty()) {
-    const ClientWrite& last = writes.back();
-    const Fate fate = model.fate_seen_by(last.client);
+  const bool is_about_writes = outcome.is_fresh || (outcome.is_split && outcome.is_decided);
+  if (is_about_writes && !outcome.writes.empty()) {
+    const ClientWrite& last = outcome.writes.back();
+    const Fate fate = outcome.clients[last.client].fate;
     if (fate != Fate::confirmed && fate != Fate::refused) return {};
     const Text refusal =
-        model.lacks_majority(last.at) ? texts::without_majority : texts::has_refused;
+        outcome.nodes[last.at].lacks_majority ? texts::without_majority : texts::has_refused;
     return note(fate == Fate::confirmed ? texts::write_taken : refusal,
                 {{"node", node_name(last.at)}, {"write", texts::transactions[last.client]}});
   }
-  return model.is_fresh() ? Status{} : Status{Status::Kind::note, {}, model.status()};
+  if (outcome.is_fresh) return {};
+  return {Status::Kind::note, {}, narrator().status_line(model).news};
 }
 
-std::string new_leader(const SplitBrainScenario& model) {
-  return node_name(model.cluster().elected().value_or(0));
+std::string new_leader(const Outcome& outcome) {
+  return node_name(outcome.elected.value_or(0));
 }
 
 Status wrong_policy(Promotion wanted) {
@@ -43,127 +44,135 @@ Status wrong_policy(Promotion wanted) {
 }
 
 Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.outcome().leaders > 1) {
-    return won(model.cut_links() == 1 ? texts::split_result_partial : texts::split_result,
-               {{"leader", new_leader(model)}});
+  const Outcome outcome = model.outcome();
+  if (outcome.result.leaders > 1) {
+    return won(outcome.cuts.size() == 1 ? texts::split_result_partial : texts::split_result,
+               {{"leader", new_leader(outcome)}});
   }
-  if (model.is_cutting() && !model.can_start_timeout()) return note(texts::all_hear_leader);
-  return progress(attempt, model);
+  if (outcome.is_cutting && !outcome.can_start_timeout) return note(texts::all_hear_leader);
+  return progress(attempt, model, outcome);
 }
 
 // Repeats the learner's partition, if it cut off a node other than Node 1. The wait is in place of
 // the start's "...", and a little longer.
 std::string same_partition(const SplitBrainScenario& model, std::string_view wait) {
-  const std::vector<NodeId> side = model.sides().side(true);
-  if (model.setup().nodes() != 3 || side.size() != 2) return {};
+  const Outcome outcome = model.outcome();
+  const std::vector<NodeId> side = outcome.journal.sides.with_node_1();
+  if (outcome.settings.nodes() != 3 || side.size() != 2) return {};
   return phrase({"beside-", side[1] + 1, "=true partition ", wait});
 }
 
 Status diverge_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.cluster().value(0) == balance_a &&
-      model.cluster().value(model.target_b()) == balance_b &&
-      model.fate_seen_by(0) == Fate::confirmed && model.fate_seen_by(1) == Fate::confirmed)
+  const Outcome outcome = model.outcome();
+  if (outcome.nodes[0].balance == balance_a && outcome.node_of(1).balance == balance_b &&
+      outcome.clients[0].fate == Fate::confirmed && outcome.clients[1].fate == Fate::confirmed)
     return won(texts::diverge_result);
-  if (model.cluster().leaders().size() < 2) return lost(texts::diverge_no_rival);
-  for (const ClientWrite& write : model.writes()) {
+  if (outcome.leaders.size() < 2) return lost(texts::diverge_no_rival);
+  for (const ClientWrite& write : outcome.writes) {
     const Text name = texts::transactions[write.client];
-    if (write.fate == Fate::refused || write.fate == Fate::unanswered)
-      return miss(texts::diverge_failed, {{"write", name}});
-    if (model.fate_seen_by(write.client) == Fate::confirmed && model.cluster().split()) {
+    if (is_failure(write.fate)) return miss(texts::diverge_failed, {{"write", name}});
+    if (outcome.clients[write.client].fate == Fate::confirmed && outcome.is_split) {
       return note(
           texts::diverge_one,
           {{"node", node_name(write.at)}, {"balance", money(write.balance)}, {"write", name}});
     }
   }
-  return progress(attempt, model);
+  return progress(attempt, model, outcome);
 }
 
 Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.in_conflict()) return note(texts::resolve_choose);
-  if (model.resolution() == Resolution::none) return progress(attempt, model);
-  const std::int64_t balance = model.cluster().value(0);
+  const Outcome outcome = model.outcome();
+  if (outcome.in_conflict()) return note(texts::resolve_choose);
+  if (!outcome.is_resolved()) return progress(attempt, model, outcome);
+  const std::int64_t balance = outcome.stored_balance;
   if (balance == balance_of_both) return won(texts::resolve_result_merged);
-  if (model.resolution() == Resolution::manual)
+  if (outcome.journal.resolution == Resolution::manual)
     return lost(texts::resolve_wrong, {{"balance", money(balance)}});
-  return won(texts::resolve_result, {{"balance", money(balance)},
-                                     {"write", texts::transactions[balance == balance_a ? 1 : 0]}});
+  return won(texts::resolve_result,
+             {{"balance", money(balance)},
+              {"write", texts::transactions[outcome.first_loser.value_or(0)]}});
 }
 
 Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.setup().promotion != Promotion::majority) return wrong_policy(Promotion::majority);
+  const Outcome outcome = model.outcome();
+  if (!outcome.has_policy(Promotion::majority)) return wrong_policy(Promotion::majority);
   for (const int served : {0, 1}) {
-    if (model.fate_seen_by(served) == Fate::confirmed &&
-        model.fate_seen_by(1 - served) == Fate::refused) {
+    if (outcome.clients[served].fate == Fate::confirmed &&
+        outcome.clients[1 - served].fate == Fate::refused) {
       return won(texts::majority_result,
                  {{"served", texts::people[served]}, {"refused", texts::people[1 - served]}});
     }
   }
-  return progress(attempt, model);
+  return progress(attempt, model, outcome);
 }
 
 Status fence_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.setup().promotion != Promotion::fencing) return wrong_policy(Promotion::fencing);
-  if (model.cluster().up(0) || model.fate_seen_by(0) != Fate::unanswered)
-    return progress(attempt, model);
-  return won(texts::fence_result, {{"leader", new_leader(model)},
-                                   {"nodes", names_of(model.nodes_in(LogCluster::Role::down))}});
+  const Outcome outcome = model.outcome();
+  if (!outcome.has_policy(Promotion::fencing)) return wrong_policy(Promotion::fencing);
+  if (outcome.nodes[0].is_up() || outcome.clients[0].fate != Fate::unanswered)
+    return progress(attempt, model, outcome);
+  return won(texts::fence_result,
+             {{"leader", new_leader(outcome)}, {"nodes", names_of(outcome.nodes_in(Role::down))}});
 }
 
 // Once the cuts are spent and can't win, the learner may still run them to see why.
-Status warn_if_out_of_cuts(const SplitBrainScenario& model, Status warning) {
-  if (model.cut_links() < cuts_among_five) return {};
-  return model.can_start_timeout() ? std::move(warning) : lost(texts::no_timeout);
+Status warn_if_out_of_cuts(const Outcome& outcome, Status warning) {
+  if (std::ssize(outcome.cuts) < cuts_among_five) return {};
+  return outcome.can_start_timeout ? std::move(warning) : lost(texts::no_timeout);
 }
 
 Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  if (model.cluster().elected()) return won(texts::depose_result, {{"leader", new_leader(model)}});
-  const auto reached = static_cast<int>(model.reached_by(0).size());
-  if (model.decided()) {
+  const Outcome outcome = model.outcome();
+  if (outcome.elected) return won(texts::depose_result, {{"leader", new_leader(outcome)}});
+  const std::size_t reached = outcome.nodes[0].reaches.size();
+  if (outcome.is_decided) {
     return lost(texts::depose_survived,
-                {{"reached", reached}, {"node", node_name(model.target_b())}});
+                {{"reached", reached}, {"node", node_name(outcome.clients[1].target)}});
   }
-  if (model.is_cutting() && reached >= majority_of_five)
-    return warn_if_out_of_cuts(model, miss(texts::depose_wasted, {{"reached", reached}}));
-  return progress(attempt, model);
+  if (outcome.is_cutting && !outcome.nodes[0].lacks_majority)
+    return warn_if_out_of_cuts(outcome, miss(texts::depose_wasted, {{"reached", reached}}));
+  return progress(attempt, model, outcome);
 }
 
 Status triple_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const std::vector<NodeId> leaders = model.cluster().leaders();
+  const Outcome outcome = model.outcome();
+  const std::vector<NodeId>& leaders = outcome.leaders;
   if (leaders.size() > 2) return won(texts::triple_result, {{"leaders", names_of(leaders)}});
   // The cuts must form a triangle between Node 1 and two replicas.
-  int cut_replicas = 0, waiting = 0;
+  int cut_replicas = 0;
+  int waiting = 0;
   for (NodeId node = 1; node < max_nodes; ++node) {
-    cut_replicas += model.reached_by(node).size() < max_nodes;
-    waiting += model.cluster().silence(node) > 0;
+    cut_replicas += outcome.nodes[node].reaches.size() < max_nodes;
+    waiting += outcome.nodes[node].is_timing_out;
   }
-  if (model.decided() && waiting == 0)
-    return lost(texts::triple_too_few, {{"leader", new_leader(model)}});
-  if (model.is_cutting() && cut_replicas > 2)
-    return warn_if_out_of_cuts(model, miss(texts::triple_wasted));
-  return progress(attempt, model);
+  if (outcome.is_decided && waiting == 0)
+    return lost(texts::triple_too_few, {{"leader", new_leader(outcome)}});
+  if (outcome.is_cutting && cut_replicas > 2)
+    return warn_if_out_of_cuts(outcome, miss(texts::triple_wasted));
+  return progress(attempt, model, outcome);
 }
 
 Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const LogCluster& cluster = model.cluster();
+  const Outcome outcome = model.outcome();
   if (attempt.count("write-lost") > 0) {
-    std::vector<NodeId> nodes = all_nodes(cluster);
-    std::erase_if(nodes, [&](NodeId node) { return !model.has_rolled_back(node); });
-    return won(texts::lose_result, {{"leader", new_leader(model)}, {"nodes", names_of(nodes)}});
+    std::vector<NodeId> nodes = outcome.all_nodes();
+    std::erase_if(nodes, [&](NodeId node) { return !outcome.nodes[node].has_rolled_back; });
+    return won(texts::lose_result, {{"leader", new_leader(outcome)}, {"nodes", names_of(nodes)}});
   }
-  if (!cluster.log(1).empty() && !cluster.log(2).empty()) return doomed(texts::lose_replicated);
-  if (model.is_cutting() && !model.can_start_timeout()) return doomed(texts::lose_wasted);
+  if (!outcome.nodes[1].log.empty() && !outcome.nodes[2].log.empty())
+    return doomed(texts::lose_replicated);
+  if (outcome.is_cutting && !outcome.can_start_timeout) return doomed(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
-    return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model);
+    return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model, outcome);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
-  return cluster.split() ? note(texts::lose_now_heal, {{"leader", new_leader(model)}})
-                         : progress(attempt, model);
+  return outcome.is_split ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}})
+                          : progress(attempt, model, outcome);
 }
 
 }  // namespace
 
 // Every task turns off Sim::defaults, because a replay opens in its task only if their settings match.
-const tasks::Story& split_brain_scenario_story() {
-  using split_brain::Layout, split_brain::Part;
+const tasks::Story& story() {
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::split(),
@@ -239,4 +248,4 @@ const tasks::Story& split_brain_scenario_story() {
   return story;
 }
 
-}  // namespace microsims
+}  // namespace microsims::split_brain

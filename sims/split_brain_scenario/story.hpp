@@ -2,8 +2,8 @@
 
 #include "stage/model/task.hpp"
 
-namespace microsims {
+namespace microsims::split_brain {
 
-const tasks::Story& split_brain_scenario_story();
+const tasks::Story& story();
 
-}  // namespace microsims
+}  // namespace microsims::split_brain

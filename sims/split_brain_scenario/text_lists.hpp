@@ -1,5 +1,5 @@
 #pragma once
-// Tables that map enum values to their ids and texts.
+// The tables of ids and texts that several parts share.
 
 #include "split_brain_scenario/texts.hpp"
 #include "stage/model/model.hpp"
@@ -14,11 +14,7 @@ constexpr Named sizes[] = {{"3", size_3}, {"5", size_5}};
 /// The names of the clients, and the story's names for their writes.
 constexpr Text people[] = {ann, ben};
 constexpr Text transactions[] = {withdrawal, deposit};
-constexpr Text sends[] = {ann_sends, ben_sends}, amounts[] = {ann_amount, ben_amount};
-constexpr Text receipts[] = {ann_withdrew, ben_deposited};
 constexpr Text retries[] = {retry_a, retry_b};
-constexpr Text claims[] = {ann_claims, ben_claims}, complaints[] = {ann_complains, ben_complains};
-constexpr Text missed[] = {missed_ann, missed_ben};
 constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},
                                     {"done", message_done, MarkKind::settled},
                                     {"refused", message_refused, MarkKind::lost},
@@ -37,6 +33,5 @@ constexpr Text fates[] = {fate_unsent, fate_under_way, fate_confirmed, fate_refu
 /// What each failover policy guarantees.
 constexpr Text rules[] = {rule_timeout_promise, rule_majority_promise, rule_bully_promise,
                           rule_fencing_promise};
-constexpr Text who_is_what[] = {who_leads, who_follows, who_is_off};
 
 }  // namespace microsims::split_brain_scenario_texts

@@ -1,9 +1,12 @@
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
+#include "split_brain_scenario/narrator/summary.hpp"
 #include "stage/text/text.hpp"
 
 using namespace microsims;
+using split_brain::SplitBrainScenario;
 
 namespace play {
 namespace {
@@ -11,12 +14,13 @@ namespace {
 // Checks the status lines about balances, leaders and lost writes against the nodes.
 std::string untrue(const SplitBrainScenario& sim) {
   namespace key = split_brain_scenario_texts;
+  const auto outcome = sim.outcome();
   const auto& cluster = sim.cluster();
   const auto leaders = cluster.leaders();
-  const std::string news = sim.status_line().news;
+  const std::string news = narrated(sim).status_line().news;
   int confirmed = 0, gone = 0;
-  for (const auto& write : sim.writes()) {
-    confirmed += write.fate == Fate::confirmed;
+  for (const auto& write : outcome.writes) {
+    confirmed += write.fate == split_brain::Fate::confirmed;
     gone += write.lost;
   }
   if (says(news, key::both_confirmed) &&
@@ -24,7 +28,8 @@ std::string untrue(const SplitBrainScenario& sim) {
     return "not both clients were told so by two leaders";
   }
   for (const Message& message : sim.record().messages()) {
-    if (says(news, key::both_confirmed) && message.to < lane_of_node(0) && message.is_in_flight()) {
+    if (says(news, key::both_confirmed) && message.to < split_brain::lane_of_node(0) &&
+        message.is_in_flight()) {
       return "a client still waits for its answer";
     }
   }
@@ -32,8 +37,8 @@ std::string untrue(const SplitBrainScenario& sim) {
     return "Node 1 has not stood down";
   }
   if (says(news, key::will_ask) &&
-      news != fill(key::will_ask, {{"first", node_name(sim.sides().first_across())},
-                                   {"reached", sim.sides().side(true).size()},
+      news != fill(key::will_ask, {{"first", node_name(outcome.journal.sides.across().front())},
+                                   {"reached", outcome.journal.sides.with_node_1().size()},
                                    {"nodes", cluster.size()}})) {
     return "Node 1 reaches others";
   }
@@ -47,15 +52,15 @@ std::string untrue(const SplitBrainScenario& sim) {
       (confirmed != 1 || gone)) {
     return "not just one write was confirmed and kept";
   }
-  if (sim.resolution() == Resolution::none) return {};
+  if (outcome.journal.resolution == split_brain::Resolution::none) return {};
   // Starting from $600, one write withdraws $100 and the other deposits $150.
   const auto balance = cluster.value(leaders.empty() ? 0 : leaders.front());
-  for (const auto& write : sim.writes()) {
+  for (const auto& write : outcome.writes) {
     const bool counts = balance == 600 - 100 + 150 || balance == write.balance;
-    if (write.fate != Fate::confirmed) continue;
+    if (write.fate != split_brain::Fate::confirmed) continue;
     if (write.lost == counts) return phrase({write.name, " is in the balance, or lost: not both"});
     const std::string lost = fill(key::was_lost, {{"write", write.name}});
-    if (sim.verdict().find(lost) != lost.npos && counts)
+    if (verdict(outcome).find(lost) != lost.npos && counts)
       return "a write that counts is called lost";
   }
   return {};
@@ -68,10 +73,10 @@ std::string broken(const SplitBrainScenario& sim) {
     return violation;
   const auto& cluster = sim.cluster();
   const auto leaders = cluster.leaders();
-  if (sim.setup().promotion == Promotion::fencing && leaders.size() > 1) {
+  if (sim.settings().promotion == split_brain::Promotion::fencing && leaders.size() > 1) {
     return "there are two leaders in spite of fencing";
   }
-  if (sim.setup().promotion != Promotion::majority) return {};
+  if (sim.settings().promotion != split_brain::Promotion::majority) return {};
   for (std::size_t i = 1; i < leaders.size(); ++i) {
     if (cluster.epoch(leaders[i]) == cluster.epoch(leaders[0])) return "an epoch has two leaders";
   }

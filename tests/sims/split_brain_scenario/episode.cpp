@@ -5,9 +5,10 @@
 
 #include "../play.hpp"
 #include "random/distributions.hpp"
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 using namespace play;
 
 namespace {
@@ -21,20 +22,20 @@ void cut(const SplitBrainScenario& sim, const char* rule) {
 
 // Everything observable about the model.
 std::vector<double> all_of(const SplitBrainScenario& sim) {
-  const Outcome outcome = sim.outcome();
+  const PolicyResult outcome = sim.outcome().result;
   const LogCluster& cluster = sim.cluster();
   std::vector<double> all{static_cast<double>(cluster.now()),
                           static_cast<double>(cluster.elected_at()),
-                          sim.timer(),
+                          sim.outcome().timer,
                           static_cast<double>(sim.moving()),
-                          static_cast<double>(sim.decided()),
+                          static_cast<double>(sim.outcome().is_decided),
                           static_cast<double>(sim.answered()),
-                          static_cast<double>(sim.phase()),
+                          static_cast<double>(sim.outcome().phase),
                           static_cast<double>(outcome.leaders),
                           static_cast<double>(outcome.a),
                           static_cast<double>(outcome.b),
                           static_cast<double>(outcome.lost)};
-  for (const NodeId node : all_nodes(cluster)) {
+  for (const NodeId node : sim.outcome().all_nodes()) {
     all.push_back(static_cast<double>(cluster.role(node)));
     all.push_back(static_cast<double>(cluster.epoch(node)));
     for (const LogClusterEntry& entry : cluster.log(node)) {
@@ -72,8 +73,8 @@ TEST_CASE("An episode doesn't depend on the size of the time steps", "[split-bra
           if (leg > 11) (void)sim->controls().press("resolve-lww");
         }
       }
-      healed += coarse.decided() && !coarse.cluster().split();
-      resolved += coarse.resolution() != Resolution::none;
+      healed += coarse.outcome().is_decided && !coarse.cluster().split();
+      resolved += coarse.outcome().journal.resolution != Resolution::none;
     }
   }
   CHECK(healed > 30);
@@ -98,7 +99,7 @@ TEST_CASE("Events happen at their scheduled times", "[split-brain-scenario]") {
   press(sim, "partition");
   CHECK_FALSE(sim.cluster().elected());
   sim.run(10s);
-  CHECK(sim.since(sim.cluster().elected_at()) == 0);
+  CHECK(sim.outcome().since_election == 0);
   sim.run(1499ms);
   CHECK(sim.cluster().writes().empty());
   sim.run(1ms);
@@ -108,12 +109,12 @@ TEST_CASE("Events happen at their scheduled times", "[split-brain-scenario]") {
   sim.run(20s);
   CHECK_FALSE(sim.moving());
   press(sim, "heal");
-  CHECK_FALSE(sim.in_conflict());
+  CHECK_FALSE(sim.outcome().in_conflict());
   sim.run(999ms);
-  REQUIRE(sim.in_conflict());
+  REQUIRE(sim.outcome().in_conflict());
   sim.run(20s);
   press(sim, "resolve-manual");
-  CHECK(sim.resolution() == Resolution::manual);
+  CHECK(sim.outcome().journal.resolution == Resolution::manual);
 }
 
 TEST_CASE("Disabled controls have no effect", "[split-brain-scenario]") {
@@ -147,9 +148,9 @@ TEST_CASE("Timeouts are staggered, starting at 10 s", "[split-brain-scenario]") 
   CHECK(asked_by(2));
   // The election counts as failed 4 s after the timeout.
   sim.run(3999ms);
-  CHECK_FALSE(sim.decided());
+  CHECK_FALSE(sim.outcome().is_decided);
   sim.run(1ms);
-  CHECK(sim.decided());
+  CHECK(sim.outcome().is_decided);
 }
 
 TEST_CASE("The cluster clock matches run time at every event", "[split-brain-scenario]") {
@@ -166,47 +167,47 @@ TEST_CASE("The cluster clock matches run time at every event", "[split-brain-sce
 
 TEST_CASE("An episode goes through its phases in order", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  CHECK(sim.phase() == Phase::healthy);
+  CHECK(sim.outcome().phase == Phase::healthy);
   press(sim, "partition");
-  CHECK(sim.phase() == Phase::partitioned);
+  CHECK(sim.outcome().phase == Phase::partitioned);
   const auto healed = sim.copy();
   press(*healed, "heal");
-  CHECK(static_cast<const SplitBrainScenario&>(*healed).phase() == Phase::healthy);
+  CHECK(static_cast<const SplitBrainScenario&>(*healed).outcome().phase == Phase::healthy);
   sim.run(20s);
-  CHECK(sim.phase() == Phase::elected);
-  REQUIRE(sim.writes().size() == 2);
-  CHECK(sim.writes()[1].at == 1);
-  CHECK_FALSE(sim.writes()[1].lost);
+  CHECK(sim.outcome().phase == Phase::elected);
+  REQUIRE(sim.outcome().writes.size() == 2);
+  CHECK(sim.outcome().writes[1].at == 1);
+  CHECK_FALSE(sim.outcome().writes[1].lost);
   press(sim, "heal");
-  CHECK(sim.phase() == Phase::elected);
+  CHECK(sim.outcome().phase == Phase::elected);
   sim.run(5s);
-  CHECK(sim.phase() == Phase::conflict);
+  CHECK(sim.outcome().phase == Phase::conflict);
   press(sim, "resolve-lww");
-  CHECK(sim.phase() == Phase::resolved);
-  CHECK(sim.resolution() == Resolution::last_write_wins);
-  CHECK(sim.writes()[0].lost);
+  CHECK(sim.outcome().phase == Phase::resolved);
+  CHECK(sim.outcome().journal.resolution == Resolution::last_write_wins);
+  CHECK(sim.outcome().writes[0].lost);
   // With one leader there is no conflict, so it is resolved once every node has caught up.
   SplitBrainScenario voted{5};
   cut(voted, "majority");
   voted.run(20s);
   press(voted, "heal");
-  CHECK(voted.phase() == Phase::elected);
+  CHECK(voted.outcome().phase == Phase::elected);
   voted.run(5s);
-  CHECK(voted.phase() == Phase::resolved);
-  CHECK(voted.resolution() == Resolution::none);
+  CHECK(voted.outcome().phase == Phase::resolved);
+  CHECK(voted.outcome().journal.resolution == Resolution::none);
 }
 
 TEST_CASE("The timeout waits until the cuts split the network", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   press_and_wait(sim, "cut-1-3", 30);
-  CHECK((sim.is_cutting() && !sim.moving() && sim.timer() == 0));
+  CHECK((sim.outcome().is_cutting && !sim.moving() && sim.outcome().timer == 0));
   press_and_wait(sim, "cut-2-3", 10);
   CHECK(sim.cluster().leaders() == std::vector<NodeId>{0, 2});
-  CHECK(sim.outcome().elected_after == 10);
+  CHECK(sim.outcome().result.elected_after == 10);
   // Partition Network still makes the specified cut afterward.
   sim.run(1min);
   for (const char* id : {"heal", "resolve-lww", "partition"}) press_and_wait(sim, id, 30);
-  CHECK(sim.reached_by(0) == std::vector<NodeId>{0});
+  CHECK(sim.outcome().nodes[0].reaches == std::vector<NodeId>{0});
 }
 
 TEST_CASE("A write before the partition doesn't shorten the timeout, and the next builds on it",
@@ -215,9 +216,9 @@ TEST_CASE("A write before the partition doesn't shorten the timeout, and the nex
   set(sim, "by-hand", "true");
   press_and_wait(sim, "write-a", 30);
   press_and_wait(sim, "partition", 4);
-  CHECK(sim.timer() == 4);
+  CHECK(sim.outcome().timer == 4);
   sim.run(1min);
-  CHECK(sim.outcome().elected_after == 10);
+  CHECK(sim.outcome().result.elected_after == 10);
   press_and_wait(sim, "write-b", 30);
   CHECK(sim.cluster().value(1) == balance_of_both);
 }
@@ -236,21 +237,21 @@ TEST_CASE("Any cuts come to rest under every policy, and healing them leaves one
         if (distributed::uniform_below(rng, 5) < 2) (void)sim.controls().press(cut_id(a, b));
       }
     }
-    if (sim.is_cutting()) press(sim, "start-timeout");
+    if (sim.outcome().is_cutting) press(sim, "start-timeout");
     sim.run(1min);
     REQUIRE_FALSE(sim.moving());
     press_and_wait(sim, "heal", 120);
-    if (sim.in_conflict()) press_and_wait(sim, "resolve-lww", 120);
+    if (sim.outcome().in_conflict()) press_and_wait(sim, "resolve-lww", 120);
     CHECK_FALSE(sim.moving());
     CHECK(sim.cluster().leaders().size() == 1);
-    if (sim.setup().promotion == Promotion::majority) CHECK(sim.outcome().lost == 0);
+    if (sim.settings().promotion == Promotion::majority) CHECK(sim.outcome().result.lost == 0);
   }
 }
 
 TEST_CASE("The specified timeout takes ten real seconds", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   press(sim, "partition");
-  for (; !sim.decided(); sim.run(500ms)) CHECK(sim.time_scale() == 1);
+  for (; !sim.outcome().is_decided; sim.run(500ms)) CHECK(sim.time_scale() == 1);
 }
 
 TEST_CASE("Held writes wait for the election, and then for the user", "[split-brain-scenario]") {
@@ -261,8 +262,8 @@ TEST_CASE("Held writes wait for the election, and then for the user", "[split-br
   CHECK(sim.controls().find("write-a")->reason() ==
         split_brain_scenario_texts::wait_for_election.view());
   sim.run(1min);
-  CHECK((sim.cluster().leaders().size() == 2 && sim.writes().empty()));
+  CHECK((sim.cluster().leaders().size() == 2 && sim.outcome().writes.empty()));
   press_and_wait(sim, "write-b", 30);
   CHECK(sim.cluster().value(1) == balance_b);
-  CHECK(sim.correct_balance() == balance_b);
+  CHECK(sim.outcome().correct_balance == balance_b);
 }

@@ -3,6 +3,7 @@
 #include "played.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 using namespace play;
 
 namespace {

@@ -1,12 +1,14 @@
 #include <set>
 
 #include "played.hpp"
+#include "split_brain_scenario/narrator/summary.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 
 namespace {
 
-std::vector<std::string> cells(const Outcome& outcome) {
+std::vector<std::string> cells(const PolicyResult& outcome) {
   std::vector<std::string> cells;
   for (const Metric& metric : metrics_of(outcome)) cells.push_back(cell_text(metric));
   return cells;
@@ -16,7 +18,7 @@ std::string seconds_and_tenth(int seconds, int tenth) {
   return fill(texts::seconds_with_tenth, {{"seconds", seconds}, {"tenth", tenth}});
 }
 
-std::string json_of(const Outcome& outcome) {
+std::string json_of(const PolicyResult& outcome) {
   Json json;
   json.object([&] { write_metrics(json, metrics_of(outcome)); });
   return json.text();

@@ -1,4 +1,4 @@
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
@@ -9,10 +9,10 @@
 #include "random/distributions.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 using namespace play;
 using Catch::Matchers::ContainsSubstring;
 using Catch::Matchers::WithinAbs;
-using Role = LogCluster::Role;
 
 namespace {
 
@@ -29,7 +29,7 @@ TEST_CASE("There is a three-node cluster: Node 1 is the leader, Nodes 2 and 3 ar
   CHECK(sim.cluster().role(0) == Role::leader);
   CHECK(sim.cluster().role(1) == Role::replica);
   CHECK(sim.cluster().role(2) == Role::replica);
-  CHECK(sim.phase() == Phase::healthy);
+  CHECK(sim.outcome().phase == Phase::healthy);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring(R"("phase":"healthy","timer":0,"leaders":["node-1"])"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("id":"node-3","role":"replica","balance":600)"));
@@ -40,7 +40,7 @@ TEST_CASE("All nodes are connected until Partition Network cuts Node 1 off from 
   SplitBrainScenario sim{1};
   for (NodeId node : {1u, 2u}) CHECK(sim.cluster().connected(0, node));
   press(sim, "partition");
-  CHECK(sim.phase() == Phase::partitioned);
+  CHECK(sim.outcome().phase == Phase::partitioned);
   for (NodeId node : {1u, 2u}) {
     CHECK_FALSE(sim.cluster().connected(0, node));
     CHECK_FALSE(sim.cluster().connected(node, 0));
@@ -55,7 +55,7 @@ TEST_CASE("The timer counts the seconds without a heartbeat up", "[split-brain-s
   sim.advance(5);
   press(sim, "partition");
   for (int tenths = 0; tenths < 100; ++tenths) {
-    CHECK_THAT(sim.timer(), WithinAbs(tenths / 10.0, 1e-5));
+    CHECK_THAT(sim.outcome().timer, WithinAbs(tenths / 10.0, 1e-5));
     sim.advance(0.1);
   }
 }
@@ -67,14 +67,15 @@ TEST_CASE("After 10 seconds Node 2 is elected, and both Node 1 and Node 2 lead",
   CHECK(leaders(sim) == std::vector<NodeId>{0});
   sim.advance(0.01);
   CHECK(leaders(sim) == std::vector<NodeId>{0, 1});
-  CHECK(sim.phase() == Phase::elected);
-  CHECK(sim.outcome().elected_after == 10);
+  CHECK(sim.outcome().phase == Phase::elected);
+  CHECK(sim.outcome().result.elected_after == 10);
   CHECK_THAT(state(sim),
              ContainsSubstring(R"("phase":"elected","timer":10,"leaders":["node-1","node-2"])"));
-  CHECK_THAT(sim.describe(), HasSentence(texts::elected_in_words, {{"node", "Node 2"}}));
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(texts::elected_in_words, {{"node", "Node 2"}}));
   sim.advance(100);
   CHECK(leaders(sim) == std::vector<NodeId>{0, 1});
-  CHECK(sim.timer() == 10);
+  CHECK(sim.outcome().timer == 10);
 }
 
 TEST_CASE("Write A of $500 arrives at Node 1 and Write B of $750 at Node 2, and each logs its own",
@@ -97,8 +98,8 @@ TEST_CASE("Write A of $500 arrives at Node 1 and Write B of $750 at Node 2, and 
   CHECK(sim.cluster().value(1) == 750);
   CHECK_THAT(state(sim), ContainsSubstring(R"("log":[")" + log_line(texts::write_a, 500) + "\"]"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("log":[")" + log_line(texts::write_b, 750) + "\"]"));
-  CHECK(sim.writes()[0].fate == Fate::confirmed);
-  CHECK(sim.writes()[1].fate == Fate::confirmed);
+  CHECK(sim.outcome().writes[0].fate == Fate::confirmed);
+  CHECK(sim.outcome().writes[1].fate == Fate::confirmed);
 }
 
 TEST_CASE("When the partition heals, the sync messages of Nodes 1 and 2 reveal the conflict",
@@ -119,12 +120,12 @@ TEST_CASE("When the partition heals, the sync messages of Nodes 1 and 2 reveal t
 
   const Time first = std::min(flying[0].arrives_at, flying[1].arrives_at);
   sim.advance(simulation::to_seconds(first - sim.cluster().now()) - 0.01);
-  CHECK_FALSE(sim.in_conflict());
+  CHECK_FALSE(sim.outcome().in_conflict());
   sim.advance(0.02);
-  CHECK(sim.in_conflict());
+  CHECK(sim.outcome().in_conflict());
   CHECK_THAT(state(sim), ContainsSubstring(R"("phase":"conflict")"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":{"a":500,"b":750},"resolution":null)"));
-  CHECK_THAT(sim.describe(),
+  CHECK_THAT(play::narrated(sim).describe(),
              ContainsSubstring(
                  phrase({texts::conflict_in_words, " ",
                          fill(texts::says, {{"node", "Node 1"}, {"balance", money(500)}}), " ",
@@ -162,16 +163,18 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
     SplitBrainScenario sim{seed};
     play_to_conflict(sim);
     press(sim, "resolve-lww");
-    CHECK(sim.phase() == Phase::resolved);
+    CHECK(sim.outcome().phase == Phase::resolved);
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == 750);
       REQUIRE(sim.cluster().log(node).size() == 3);
-      CHECK(sim.description_of(sim.cluster().log(node)[0]) == log_line(texts::write_a, 500));
-      CHECK(sim.description_of(sim.cluster().log(node)[1]) == log_line(texts::write_b, 750));
-      CHECK(sim.description_of(sim.cluster().log(node).back()) ==
+      CHECK(full_entry(sim.outcome().nodes[node].log[0], sim.outcome().journal.resolution) ==
+            log_line(texts::write_a, 500));
+      CHECK(full_entry(sim.outcome().nodes[node].log[1], sim.outcome().journal.resolution) ==
+            log_line(texts::write_b, 750));
+      CHECK(full_entry(sim.outcome().nodes[node].log.back(), sim.outcome().journal.resolution) ==
             log_line(texts::last_write_wins, 750));
     }
-    CHECK((sim.writes()[0].lost && !sim.writes()[1].lost));
+    CHECK((sim.outcome().writes[0].lost && !sim.outcome().writes[1].lost));
     CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":null,"resolution":"last-write-wins")"));
     sim.advance(5);
     CHECK_FALSE(sim.moving());
@@ -189,12 +192,12 @@ TEST_CASE("Manual Resolution lets the user pick the balance, and the logs of bot
     press(sim, "resolve-manual");
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == balance);
-      CHECK(sim.description_of(sim.cluster().log(node).back()) ==
+      CHECK(full_entry(sim.outcome().nodes[node].log.back(), sim.outcome().journal.resolution) ==
             log_line(texts::manual_resolution, balance));
     }
     CHECK_THAT(state(sim), ContainsSubstring(R"("resolution":"manual")"));
-    CHECK(sim.outcome().lost == (balance == 650 ? 0 : balance == 625 ? 2 : 1));
-    CHECK_THAT(sim.describe(),
+    CHECK(sim.outcome().result.lost == (balance == 650 ? 0 : balance == 625 ? 2 : 1));
+    CHECK_THAT(play::narrated(sim).describe(),
                HasSentence(texts::balance_remains,
                            {{"how", texts::manual_resolution}, {"balance", money(balance)}}));
   }
@@ -207,9 +210,9 @@ TEST_CASE("A partition that heals before the timeout changes nothing", "[split-b
   SplitBrainScenario sim{1};
   press_and_wait(sim, "partition", 9);
   press_and_wait(sim, "heal", 60);
-  CHECK(sim.phase() == Phase::healthy);
+  CHECK(sim.outcome().phase == Phase::healthy);
   CHECK(leaders(sim) == std::vector<NodeId>{0});
-  CHECK(sim.timer() == 0);
+  CHECK(sim.outcome().timer == 0);
   CHECK(enabled(sim, "partition"));
 }
 
@@ -221,7 +224,7 @@ TEST_CASE("While the clients wait for their answers the partition cannot heal",
   CHECK(sim.controls().find("heal")->reason() == texts::wait_for_answers.view());
   sim.advance(2);
   CHECK_FALSE(enabled(sim, "heal"));
-  CHECK_THAT(sim.status(), play::HasSentence(texts::two_lead));
+  CHECK_THAT(play::narrated(sim).status_line().news, play::HasSentence(texts::two_lead));
   sim.advance(2);
   CHECK(enabled(sim, "heal"));
 }
@@ -231,7 +234,7 @@ TEST_CASE("An early heal says at once that there was no second leader", "[split-
   press_and_wait(sim, "partition", 4);
   press_and_wait(sim, "heal", 0.5);
   REQUIRE(sim.moving());
-  CHECK_THAT(sim.status(), play::HasSentence(texts::healed_in_time));
+  CHECK_THAT(play::narrated(sim).status_line().news, play::HasSentence(texts::healed_in_time));
 }
 
 TEST_CASE("Once resolved, a new partition starts over", "[split-brain-scenario]") {
@@ -239,10 +242,10 @@ TEST_CASE("Once resolved, a new partition starts over", "[split-brain-scenario]"
   play_to_conflict(sim);
   press_and_wait(sim, "resolve-lww", 5);
   press(sim, "partition");
-  CHECK(sim.phase() == Phase::partitioned);
+  CHECK(sim.outcome().phase == Phase::partitioned);
   CHECK(leaders(sim) == std::vector<NodeId>{0});
   CHECK(sim.cluster().log(0).empty());
-  CHECK(sim.timer() == 0);
+  CHECK(sim.outcome().timer == 0);
 }
 
 TEST_CASE("The timing depends only on the seed", "[split-brain-scenario]") {
@@ -279,17 +282,18 @@ TEST_CASE("With a majority rule, Bully or fencing the same split ends as their r
     CHECK_FALSE(sim.moving());
     CHECK(leaders(sim).size() == expected.leaders);
     CHECK(sim.cluster().elected() == expected.elected);
-    CHECK(sim.writes()[0].fate == expected.a);
-    CHECK(sim.writes()[1].fate == expected.b);
-    CHECK_THAT(sim.prompt(), expected.answers);
+    CHECK(sim.outcome().writes[0].fate == expected.a);
+    CHECK(sim.outcome().writes[1].fate == expected.b);
+    CHECK_THAT(play::narrated(sim).prompt(), expected.answers);
     press_and_wait(sim, "heal", 10);
     CHECK_FALSE(sim.moving());
-    CHECK(sim.in_conflict() == expected.conflict);
+    CHECK(sim.outcome().in_conflict() == expected.conflict);
     if (!expected.conflict) {
-      CHECK(sim.phase() == Phase::resolved);
+      CHECK(sim.outcome().phase == Phase::resolved);
       const Text verdict =
           expected.a == Fate::refused ? texts::no_conflict_refused : texts::no_conflict_unanswered;
-      CHECK_THAT(sim.describe(), HasSentence(verdict, {{"confirmed", texts::write_b}}));
+      CHECK_THAT(play::narrated(sim).describe(),
+                 HasSentence(verdict, {{"confirmed", texts::write_b}}));
       for (NodeId node = 0; node < 3; ++node) CHECK(sim.cluster().value(node) == 750);
     }
   }
@@ -308,8 +312,8 @@ TEST_CASE(
     press(sim, "compare-rules");
     for (const Promotion rule :
          {Promotion::timeout_only, Promotion::majority, Promotion::bully, Promotion::fencing}) {
-      REQUIRE(sim.outcome(rule));
-      const Outcome& outcome = *sim.outcome(rule);
+      REQUIRE(sim.outcome().past_result(rule));
+      const PolicyResult outcome = *sim.outcome().past_result(rule);
       const bool safe = rule == Promotion::majority || rule == Promotion::fencing;
       CHECK(outcome.leaders == (safe ? 1 : 2));
       CHECK(outcome.lost == (safe ? 0 : 1));
@@ -326,10 +330,11 @@ TEST_CASE("The comparison matches running each policy by hand", "[split-brain-sc
     set(played, "promotion", rule);
     press_and_wait(played, "partition", 60);
     press_and_wait(played, "heal", 60);
-    if (played.in_conflict()) press(played, "resolve-lww");
-    const Promotion promotion = played.setup().promotion;
-    REQUIRE(played.outcome(promotion));
-    const Outcome a = *compared.outcome(promotion), b = *played.outcome(promotion);
+    if (played.outcome().in_conflict()) press(played, "resolve-lww");
+    const Promotion promotion = played.settings().promotion;
+    REQUIRE(played.outcome().past_result(promotion));
+    const PolicyResult a = *compared.outcome().past_result(promotion),
+                       b = *played.outcome().past_result(promotion);
     CHECK(a.leaders == b.leaders);
     CHECK_THAT(a.elected_after, WithinAbs(b.elected_after, 0.5));
     CHECK((a.a == b.a && a.b == b.b && a.lost == b.lost));
@@ -343,7 +348,7 @@ TEST_CASE("Nodes can change sides, but not during a partition", "[split-brain-sc
   CHECK(enabled(sim, "beside-4"));
   for (const char* id : {"beside-2", "beside-3", "beside-4", "beside-5"}) set(sim, id, "true");
   CHECK_FALSE(enabled(sim, "partition"));
-  CHECK_THAT(sim.prompt(), HasSentence(texts::all_beside_node_1));
+  CHECK_THAT(play::narrated(sim).prompt(), HasSentence(texts::all_beside_node_1));
   set(sim, "beside-3", "false");
   press(sim, "partition");
   CHECK_FALSE(sim.cluster().connected(0, 2));
@@ -421,15 +426,15 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the network 
       play::open(played_split_brain, "?promotion=majority&seed=1&do=partition@0,drop=m3@11&at=30");
   const auto& model = play::model_of<SplitBrainScenario>(*session);
   CHECK(leaders(model).empty());
-  CHECK(model.writes()[0].fate == Fate::refused);
-  CHECK(model.writes()[1].fate == Fate::refused);
-  CHECK_THAT(model.prompt(), HasSentence(texts::both_failed));
+  CHECK(model.outcome().writes[0].fate == Fate::refused);
+  CHECK(model.outcome().writes[1].fate == Fate::refused);
+  CHECK_THAT(play::narrated(model).prompt(), HasSentence(texts::both_failed));
   press(*session, "heal");
-  CHECK_THAT(model.prompt(), HasSentence(texts::soon_a_vote));
+  CHECK_THAT(play::narrated(model).prompt(), HasSentence(texts::soon_a_vote));
   REQUIRE_FALSE(session->advance(60));
   CHECK(leaders(model).size() == 1);
   CHECK_FALSE(model.moving());
-  CHECK_THAT(model.describe(), HasSentence(texts::no_conflict_neither));
+  CHECK_THAT(play::narrated(model).describe(), HasSentence(texts::no_conflict_neither));
 }
 
 TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brain-scenario]") {
@@ -448,10 +453,10 @@ TEST_CASE("While a write is late, the partition cannot heal", "[split-brain-scen
       play::open(played_split_brain, "?seed=1&do=partition@0,delay=m3@12,delay=m3@13&at=13");
   const auto& model = play::model_of<SplitBrainScenario>(*session);
   REQUIRE_FALSE(session->advance(2));
-  CHECK(model.writes()[0].fate == Fate::under_way);
+  CHECK(model.outcome().writes[0].fate == Fate::under_way);
   CHECK_FALSE(enabled(model, "heal"));
   REQUIRE_FALSE(session->advance(30));
-  CHECK(model.writes()[0].fate == Fate::confirmed);
+  CHECK(model.outcome().writes[0].fate == Fate::confirmed);
   CHECK(enabled(model, "heal"));
 }
 
@@ -509,7 +514,7 @@ TEST_CASE("An episode ends and its hints stay true under any message faults",
     press(sim, "heal");
     REQUIRE(play::broken_promise(*find_sim("split-brain-scenario"), sim) == "");
     play([&] { return !sim.moving(); });
-    if (sim.in_conflict()) {
+    if (sim.outcome().in_conflict()) {
       ++conflicts;
       const int balance = 500 + 50 * static_cast<int>(below(6));
       set(sim, "manual-balance", std::to_string(balance));
@@ -517,14 +522,14 @@ TEST_CASE("An episode ends and its hints stay true under any message faults",
       REQUIRE(play::broken_promise(*find_sim("split-brain-scenario"), sim) == "");
       play([&] { return !sim.moving(); });
     }
-    CHECK(sim.over());
+    CHECK(sim.outcome().is_over);
     CHECK(leaders(sim).size() == 1);
-    for (NodeId node = 0; node < sim.setup().nodes(); ++node) {
+    for (NodeId node = 0; node < sim.settings().nodes(); ++node) {
       CHECK(sim.cluster().log(node) == sim.cluster().log(0));
     }
     // Raft's guarantee holds under any message faults.
-    const Promotion rule = sim.setup().promotion;
-    if (rule == Promotion::majority) CHECK(sim.outcome().lost == 0);
+    const Promotion rule = sim.settings().promotion;
+    if (rule == Promotion::majority) CHECK(sim.outcome().result.lost == 0);
     CHECK(enabled(sim, "partition"));
   }
   CHECK(disturbed > 10000);

@@ -5,22 +5,22 @@
 
 #include "../has_sentence.hpp"
 #include "../play.hpp"
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
 
 namespace texts = microsims::split_brain_scenario_texts;
 
 inline const microsims::Sim played_split_brain =
-    play::sim_of_model<microsims::SplitBrainScenario>("split-brain-scenario");
+    play::sim_of_model<microsims::split_brain::SplitBrainScenario>("split-brain-scenario");
 
-inline void play_to_conflict(microsims::SplitBrainScenario& sim) {
+inline void play_to_conflict(microsims::split_brain::SplitBrainScenario& sim) {
   play::press_and_wait(sim, "partition", 20);
   play::press_and_wait(sim, "heal", 5);
-  REQUIRE(sim.phase() == microsims::Phase::conflict);
+  REQUIRE(sim.outcome().phase == microsims::split_brain::Phase::conflict);
 }
 
 inline std::string log_line(microsims::Text write, int balance,
                             microsims::Text form = texts::write_of) {
-  return fill(form, {{"write", write}, {"balance", microsims::money(balance)}});
+  return fill(form, {{"write", write}, {"balance", microsims::split_brain::money(balance)}});
 }
 
 inline std::string counted(int count, microsims::Text unit) {

@@ -6,6 +6,7 @@
 #include "played.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 
 namespace {
 
@@ -115,10 +116,10 @@ TEST_CASE("Manual Resolution asks for the balance before it stores one", "[split
     SceneAfter scene{task, script};
     CHECK_FALSE(scene.has_target("manual-balance+"));
     scene.activate("resolve-manual", 0);
-    CHECK((scene.model().in_conflict() && scene.has_target("resolve-lww")));
+    CHECK((scene.model().outcome().in_conflict() && scene.has_target("resolve-lww")));
     scene.activate("manual-balance+");
     scene.activate("resolve-manual");
-    CHECK(scene.model().stored_balance() == balance_of_both);
+    CHECK(scene.model().outcome().stored_balance == balance_of_both);
   }
 }
 
@@ -147,9 +148,9 @@ TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain
   SceneAfter scene{"resolve", "heal ..."};
   scene.activate("resolve-manual", 0);
   for (int press = 0; press < 5; ++press) scene.activate("manual-balance-");
-  CHECK(scene.model().manual_balance() == balance_a);
+  CHECK(scene.model().settings().manual_balance == balance_a);
   for (int press = 0; press < 10; ++press) scene.activate("manual-balance+");
-  CHECK(scene.model().manual_balance() == balance_b);
+  CHECK(scene.model().settings().manual_balance == balance_b);
   for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
   scene.activate("resolve-manual");
   CHECK(scene.status() == texts::resolve_result_merged);
@@ -214,8 +215,8 @@ TEST_CASE("Tapping a cut link heals only that link", "[split-brain-scenario]") {
     INFO(task << ": " << script);
     SceneAfter scene{task, script};
     scene.activate("heal-1-2");
-    CHECK(scene.model().reached_by(0) == std::vector<NodeId>{0, 1});
+    CHECK(scene.model().outcome().nodes[0].reaches == std::vector<NodeId>{0, 1});
     scene.activate("heal-1-3");
-    CHECK((scene.model().cut_links() == 0 && !scene.model().cluster().split()));
+    CHECK((scene.model().outcome().cuts.size() == 0 && !scene.model().cluster().split()));
   }
 }

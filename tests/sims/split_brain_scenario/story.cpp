@@ -8,6 +8,7 @@
 #include "stage/story/task_words.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 
 namespace {
 
@@ -89,7 +90,7 @@ TEST_CASE("The first step sends no writes", "[split-brain-scenario][tasks]") {
   Session session{bank_sim(), 1};
   play::open_task(session, "split");
   CHECK(play::moves(session, "cut-1-2 cut-1-3 ...") == texts::split_result);
-  CHECK(bank_in(session.model()).writes().empty());
+  CHECK(bank_in(session.model()).outcome().writes.empty());
 }
 
 TEST_CASE("The next two steps keep the learner's partition, and so do their links",
@@ -99,11 +100,11 @@ TEST_CASE("The next two steps keep the learner's partition, and so do their link
     Session session{bank_sim(), 1};
     play::open_task(session, "split");
     play::moves(session, cuts);
-    const std::vector<NodeId> side = bank_in(session.model()).reached_by(0);
+    const std::vector<NodeId> side = bank_in(session.model()).outcome().nodes[0].reaches;
     for (const char* step : {"diverge", "resolve"}) {
       session.advance_story();
       REQUIRE(session.current_task() == step);
-      CHECK(bank_in(session.model()).reached_by(0) == side);
+      CHECK(bank_in(session.model()).outcome().nodes[0].reaches == side);
       CHECK(play::open(bank_sim(), play::link_to(session))->current_task() == step);
       play::do_it_for_me(session);
     }
@@ -121,7 +122,7 @@ TEST_CASE("A link from before the learner sent these writes still opens its step
     INFO(link);
     const auto session = play::open(bank_sim(), link);
     CHECK(session->tasks().status().key == result);
-    CHECK(bank_in(session->model()).writes().size() == 2);
+    CHECK(bank_in(session->model()).outcome().writes.size() == 2);
   }
 }
 
@@ -181,9 +182,9 @@ TEST_CASE("Both predictions hold however the network is cut in two",
     Session session{bank_sim(), 1};
     play::open_task(session, "majority");
     play::moves(session, cuts);
-    CHECK(bank_in(session.model()).writes().empty());
+    CHECK(bank_in(session.model()).outcome().writes.empty());
     CHECK(play::moves(session, "write-a write-b ...") == texts::majority_result);
-    const bool keeps_node_1 = bank_in(session.model()).reached_by(0).size() == 2;
+    const bool keeps_node_1 = bank_in(session.model()).outcome().nodes[0].reaches.size() == 2;
     CHECK(task_words(session.tasks()).sentence ==
           fill(texts::majority_result, {{"served", texts::people[keeps_node_1 ? 0 : 1]},
                                         {"refused", texts::people[keeps_node_1 ? 1 : 0]}}));
@@ -199,10 +200,10 @@ TEST_CASE("A leader is deposed exactly when it loses its majority",
       play::search_puzzle(bank_sim(), "depose", [](const play::Ending& ending) {
         const SplitBrainScenario& bank = bank_in(ending.model);
         if (ending.is_won()) {
-          CHECK(bank.reached_by(0).size() == 2);
+          CHECK(bank.outcome().nodes[0].reaches.size() == 2);
           CHECK(bank.cluster().leaders() == std::vector{*bank.cluster().elected()});
-        } else if (bank.cut_links() <= 3) {
-          CHECK(bank.reached_by(0).size() >= 3);
+        } else if (bank.outcome().cuts.size() <= 3) {
+          CHECK(bank.outcome().nodes[0].reaches.size() >= 3);
           CHECK(bank.cluster().leaders() == std::vector<NodeId>{0});
         }
       });
@@ -255,9 +256,9 @@ TEST_CASE("Cuts that can't solve a puzzle get a warning once all are spent, and 
       for (std::size_t link = 0; link < links.size(); ++link) {
         if (cuts >> link & 1) play::press(bank, links[link]);
       }
-      if (bank.can_start_timeout()) play::press_and_wait(bank, "start-timeout", 60);
-      deposed += bank.setup().promotion == Promotion::majority && bank.cluster().elected();
-      tripled += bank.outcome().leaders > 2;
+      if (bank.outcome().can_start_timeout) play::press_and_wait(bank, "start-timeout", 60);
+      deposed += bank.settings().promotion == Promotion::majority && bank.cluster().elected();
+      tripled += bank.outcome().result.leaders > 2;
     }
   }
   CHECK(deposed == 4);
@@ -288,11 +289,11 @@ TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
   const play::Proof proof = play::search_puzzle(bank_sim(), "lose", [](const play::Ending& ending) {
     if (!ending.is_won()) return;
     const SplitBrainScenario& bank = bank_in(ending.model);
-    CHECK(bank.outcome().leaders == 1);
-    CHECK((bank.writes()[0].fate == Fate::confirmed && bank.writes()[0].lost));
-    for (const NodeId node : all_nodes(bank.cluster())) {
+    CHECK(bank.outcome().result.leaders == 1);
+    CHECK((bank.outcome().writes[0].fate == Fate::confirmed && bank.outcome().writes[0].lost));
+    for (const NodeId node : bank.outcome().all_nodes()) {
       CHECK(bank.cluster().value(node) == initial_balance);
-      CHECK(bank.has_rolled_back(node) == (node != bank.cluster().elected()));
+      CHECK(bank.outcome().nodes[node].has_rolled_back == (node != bank.cluster().elected()));
     }
   });
   if (!MICROSIMS_SANITIZED) CHECK(proof.solutions == 2);

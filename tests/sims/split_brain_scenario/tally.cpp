@@ -10,6 +10,7 @@
 #include "stage/text/sentences.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 using play::HasSentence;
 
 namespace {

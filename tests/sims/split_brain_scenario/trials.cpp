@@ -6,6 +6,7 @@
 #include "played.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 using play::HasSentence, play::press, play::press_and_wait;
 
 namespace {
@@ -34,7 +35,7 @@ void start_trial(const SplitBrainScenario& sim, const char* policy, const Wiring
   play::set(sim, "promotion", policy);
   play::set(sim, "nodes", std::to_string(wiring.nodes));
   for (const char* id : {"retry-writes", "replay-cuts"}) play::set(sim, id, "true");
-  for (const auto& [a, b] : sim.links()) {
+  for (const auto& [a, b] : links_among(wiring.nodes)) {
     if (!wiring.joins(a, b)) press(sim, cut_id(a, b));
   }
 }
@@ -86,14 +87,14 @@ void check_trial(const char* policy, const Wiring& wiring) {
   sim.advance(60);
   REQUIRE_FALSE(sim.moving());
   const std::vector<NodeId> leaders = sim.cluster().leaders();
-  const HasSentence answer = answer_to(sim.setup().promotion, wiring, leaders);
-  CHECK_THAT(sim.status(), answer);
-  CHECK_THAT(sim.response().value_or(""), answer);
+  const HasSentence answer = answer_to(sim.settings().promotion, wiring, leaders);
+  CHECK_THAT(play::narrated(sim).status_line().news, answer);
+  CHECK_THAT(play::narrated(sim).response().value_or(""), answer);
   if (wiring.cut_off_from(0).empty()) return;
 
   press_and_wait(sim, "heal", 120);
   REQUIRE_FALSE(sim.moving());
-  if (sim.in_conflict()) {
+  if (sim.outcome().in_conflict()) {
     CHECK(leaders.size() > 1);
     return;
   }
@@ -140,8 +141,9 @@ TEST_CASE("Changing a link at any moment of a trial starts a new run, and says s
     for (const auto& [move, cuts] : {std::pair{"cut-1-3", 2}, {"cut-2-3", 3}, {"heal-1-2", 2}}) {
       sim.advance(seconds);
       press(sim, move);
-      CHECK_THAT(sim.status(), HasSentence(texts::new_trial, {{"count", cuts}}));
-      CHECK((sim.timer() == 0 && sim.writes().empty()));
+      CHECK_THAT(play::narrated(sim).status_line().news,
+                 HasSentence(texts::new_trial, {{"count", cuts}}));
+      CHECK((sim.outcome().timer == 0 && sim.outcome().writes.empty()));
     }
   }
 }

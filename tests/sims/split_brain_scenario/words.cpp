@@ -1,21 +1,26 @@
 #include "played.hpp"
+#include "split_brain_scenario/narrator/summary.hpp"
+#include "split_brain_scenario/view/labels.hpp"
 
 using namespace microsims;
+using namespace microsims::split_brain;
 using play::HasSentence, play::press, play::press_and_wait;
 
 TEST_CASE("The status line follows an episode, and names a useful control",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   const auto follow = [&](const char* control, Text news) {
-    CHECK_THAT(sim.status_line().news, HasSentence(news));
-    REQUIRE(sim.status_line().control == control);
+    CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(news));
+    REQUIRE(play::narrated(sim).status_line().control == control);
     press_and_wait(sim, control, 20);
   };
   follow("partition", texts::one_account);
   follow("heal", texts::both_confirmed);
   follow("resolve-lww", texts::ben_wrote_last);
-  CHECK_THAT(sim.status(), HasSentence(texts::one_is_gone, {{"client", texts::ann}}));
-  CHECK_THAT(sim.status(), HasSentence(texts::bank_is_out, {{"amount", money(100)}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::one_is_gone, {{"client", texts::ann}}));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::bank_is_out, {{"amount", money(100)}}));
 }
 
 TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
@@ -29,8 +34,8 @@ TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
   press(sim, "resolve-manual");
   const std::string remains =
       fill(texts::balance_remains, {{"how", texts::manual_resolution}, {"balance", money(650)}});
-  CHECK(sim.verdict() == remains + " " + texts::both_count);
-  CHECK(sim.outcome().lost == 0);
+  CHECK(verdict(sim.outcome()) == remains + " " + texts::both_count);
+  CHECK(sim.outcome().result.lost == 0);
 }
 
 TEST_CASE("The comparison is ready without a command, and follows the partition",
@@ -39,7 +44,7 @@ TEST_CASE("The comparison is ready without a command, and follows the partition"
   const auto majority = static_cast<std::size_t>(Promotion::majority);
   CHECK(sim.comparison()[0].leaders == 2);
   CHECK(sim.comparison()[majority].a == Fate::refused);
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::policy_outcome, {{"policy", texts::promotion_fencing}}));
   play::set(sim, "beside-2", "true");
   CHECK(sim.comparison()[majority].a == Fate::confirmed);
@@ -57,26 +62,25 @@ TEST_CASE("The status line describes the sync and then the resolution", "[split-
   SplitBrainScenario sim{1};
   press_and_wait(sim, "partition", 20);
   press(sim, "heal");
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::leaders_sync));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::leaders_sync));
   sim.advance(5);
   press(sim, "resolve-lww");
   REQUIRE(sim.moving());
   CHECK(sim.cluster().log(0) == sim.cluster().log(1));
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::leaders_agreed));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::leaders_agreed));
 }
 
 TEST_CASE("A log entry has a full and a brief form", "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  const LogClusterEntry a{1, 500, 0, 0, 1}, b{2, 750, 1, 0, 2}, decided{0, 640, 1, 0, 3};
-  CHECK(sim.description_of(a) == log_line(texts::write_a, 500));
-  CHECK(sim.description_of(b, Length::brief) == log_line(texts::write_b, 750, texts::write_brief));
-  CHECK(sim.description_of(decided) == log_line(texts::last_write_wins, 640));
-  CHECK(sim.description_of(decided, Length::brief) ==
+  const LogEntry a{0, texts::write_a, 500};
+  const LogEntry b{1, texts::write_b, 750};
+  const LogEntry decided{{}, {}, 640};
+  CHECK(full_entry(a, Resolution::none) == log_line(texts::write_a, 500));
+  CHECK(brief_entry(b, Resolution::none) == log_line(texts::write_b, 750, texts::write_brief));
+  CHECK(full_entry(decided, Resolution::last_write_wins) == log_line(texts::last_write_wins, 640));
+  CHECK(brief_entry(decided, Resolution::last_write_wins) ==
         log_line(texts::last_write_wins_brief, 640, texts::write_brief));
-  play_to_conflict(sim);
-  press(sim, "resolve-manual");
-  CHECK(sim.description_of(decided) == log_line(texts::manual_resolution, 640));
-  CHECK(sim.description_of(decided, Length::brief) ==
+  CHECK(full_entry(decided, Resolution::manual) == log_line(texts::manual_resolution, 640));
+  CHECK(brief_entry(decided, Resolution::manual) ==
         log_line(texts::manual_brief, 640, texts::write_brief));
 }
 
@@ -86,7 +90,7 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   play::set(sim, "beside-3", "true");
   play::set(sim, "promotion", "fencing");
   press_and_wait(sim, "partition", 30);
-  CHECK(sim.status_line().news ==
+  CHECK(play::narrated(sim).status_line().news ==
         fill(texts::was_off,
              {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::withdrawal}}));
 }
@@ -96,19 +100,23 @@ TEST_CASE("The model says who was wronged, and whether the stored balance is cor
   const auto resolved = [](const char* answer, const char* balance) {
     auto sim = std::make_unique<SplitBrainScenario>(1);
     play_to_conflict(*sim);
-    CHECK((!sim->is_wronged(0) && !sim->is_wronged(1) && !sim->has_changed_history()));
+    CHECK((!sim->outcome().clients[0].is_wronged && !sim->outcome().clients[1].is_wronged &&
+           !sim->outcome().has_changed_history));
     play::set(*sim, "manual-balance", balance);
     press_and_wait(*sim, answer, 5);
-    CHECK(sim->has_changed_history());
+    CHECK(sim->outcome().has_changed_history);
     return sim;
   };
   const auto newest = resolved("resolve-lww", "625"), merged = resolved("resolve-manual", "650");
-  CHECK((newest->surplus() == 100 && !newest->is_wronged(0) && !newest->is_wronged(1)));
+  CHECK((newest->outcome().surplus == 100 && !newest->outcome().clients[0].is_wronged &&
+         !newest->outcome().clients[1].is_wronged));
   const auto oldest = resolved("resolve-manual", "500");
-  CHECK((oldest->surplus() == -150 && !oldest->is_wronged(0) && oldest->is_wronged(1)));
-  CHECK(newest->audit().words == fill(texts::should_be, {{"balance", money(650)}}));
-  CHECK((!merged->is_wronged(0) && !merged->is_wronged(1) && merged->audit().tone == Tone::good));
-  CHECK(resolved("resolve-manual", "625")->audit().words == texts::is_wrong.view());
+  CHECK((oldest->outcome().surplus == -150 && !oldest->outcome().clients[0].is_wronged &&
+         oldest->outcome().clients[1].is_wronged));
+  CHECK(audit_of(newest->outcome()).words == fill(texts::should_be, {{"balance", money(650)}}));
+  CHECK((!merged->outcome().clients[0].is_wronged && !merged->outcome().clients[1].is_wronged &&
+         audit_of(merged->outcome()).tone == Tone::good));
+  CHECK(audit_of(resolved("resolve-manual", "625")->outcome()).words == texts::is_wrong.view());
 }
 
 TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is quicker",
@@ -119,7 +127,7 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
     };
     press(session, "partition");
     int frames = 0;
-    for (; !sim().replies_arrived() && frames < 3000; ++frames) session.tick(0.02);
+    for (; !sim().outcome().have_replies_arrived && frames < 3000; ++frames) session.tick(0.02);
     CHECK(sim().controls().find("heal")->is_enabled());
     return 0.02 * frames;
   };
@@ -150,7 +158,7 @@ TEST_CASE("Catching up after a heal isn't mistaken for Ann's withdrawal",
   press_and_wait(sim, "write-b", 3);
   press(sim, "heal-1-2");
   REQUIRE(sim.moving());
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::cut_waiting));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::cut_waiting));
 }
 
 TEST_CASE("A listener hears both balances, the chosen amount and which write was lost",
@@ -182,5 +190,5 @@ TEST_CASE("If Ann's write is delayed, hers has the later timestamp", "[split-bra
   CHECK_THAT(play::narrated(*session).prompt(),
              HasSentence(texts::ben_wrote_last, {{"client", texts::ann}}));
   press(*session, "resolve-lww");
-  CHECK(play::model_of<SplitBrainScenario>(*session).stored_balance() == 500);
+  CHECK(play::model_of<SplitBrainScenario>(*session).outcome().stored_balance == 500);
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims::split_brain {

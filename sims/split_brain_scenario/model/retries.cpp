@@ -2,16 +2,16 @@
 
 #include <algorithm>
 
-#include "split_brain_scenario/model.hpp"
+#include "split_brain_scenario/model/model.hpp"
 
-namespace microsims {
+namespace microsims::split_brain {
 
 // A write that got no reply may have been applied anyway, and a retry would then count it twice. So
 // the clients retry only if the balance shows that it wasn't.
 std::optional<int> SplitBrainScenario::next_to_retry() const {
-  if (!setup_.retries_writes() || !over() || stored_balance() != correct_balance()) return {};
+  if (!settings_.retries_writes() || !is_over() || stored_balance() != correct_balance()) return {};
   for (const ClientWrite& write : writes()) {
-    if (write.has_failed() && !has_retried(write.client)) return write.client;
+    if (is_failure(write.fate) && episode_.retries[write.client] == 0) return write.client;
   }
   return {};
 }
@@ -35,14 +35,4 @@ int SplitBrainScenario::client_of(std::size_t write, NodeId node) const {
   return retrier_of(write).value_or(node == 0 ? 0 : 1);
 }
 
-Text SplitBrainScenario::name_of(std::size_t write, NodeId node) const {
-  const int client = client_of(write, node);
-  return retrier_of(write) ? split_brain_scenario_texts::retries[client]
-                           : split_brain_scenario_texts::writes[client].label;
-}
-
-bool SplitBrainScenario::is_retrying() const {
-  return moving() && (latest_retrier() || next_to_retry());
-}
-
-}  // namespace microsims
+}  // namespace microsims::split_brain

@@ -1,64 +1,79 @@
 // The scene: a cluster on a board that can tear in two, with a client on each side.
 
-#include "split_brain_scenario/view.hpp"
+#include "split_brain_scenario/view/view.hpp"
 
 #include <algorithm>
 
-#include "split_brain_scenario/plan.hpp"
 #include "split_brain_scenario/staging.hpp"
+#include "split_brain_scenario/view/labels.hpp"
+#include "split_brain_scenario/view/plan.hpp"
 
 namespace microsims::split_brain {
 namespace {
 
-namespace texts = split_brain_scenario_texts;
 using namespace cast;
 using Kind = LogClusterMessage::Kind;
-using Role = LogCluster::Role;
 
-const Plan& plan_for(const Board& board, const SplitBrainScenario& model) {
+// What one press of the stepper adds to the manual balance.
+constexpr std::int64_t balance_step = 25;
+static_assert((balance_of_both - default_manual_balance) % balance_step == 0);
+// How long a new leader flashes. The clients write only after that.
+constexpr double flash_seconds = 1.4;
+
+// For Ann, and for Ben.
+constexpr Text sends[] = {texts::ann_sends, texts::ben_sends};
+constexpr Text amounts[] = {texts::ann_amount, texts::ben_amount};
+constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
+constexpr Text claims[] = {texts::ann_claims, texts::ben_claims};
+constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
+constexpr Text missed[] = {texts::missed_ann, texts::missed_ben};
+
+const Plan& plan_for(const Board& board, const Outcome& outcome) {
   const Plans& plans = board.pick(wide_plans, narrow_plans);
-  const bool five = model.cluster().size() > 3;
+  const bool five = outcome.nodes.size() > 3;
+  const bool is_merging = outcome.is_syncing || outcome.is_resolved();
   // Only a script can cause a conflict in a task without clients.
-  if (board.has_layout(Layout::nodes) && !model.in_conflict())
+  if (board.has_layout(Layout::nodes) && !outcome.in_conflict())
     return five ? plans.five : plans.three;
-  if (five) return model.is_merging() ? plans.five_merging : plans.five_figure;
+  if (five) return is_merging ? plans.five_merging : plans.five_figure;
   if (board.has_layout(Layout::bank)) return plans.bank;
-  if (model.has_failed_safely()) return plans.merging;
-  return model.is_merging() || model.has_changed_history() ? plans.merging : plans.figure;
+  if (outcome.has_failed_safely) return plans.merging;
+  return is_merging || outcome.has_changed_history ? plans.merging : plans.figure;
 }
 
 struct Picture {
   Board& board;
-  const SplitBrainScenario& model;
+  const Outcome& outcome;
   bool& asks_balance;
-  const LogCluster& cluster = model.cluster();
-  const Plan& plan = plan_for(board, model);
+  const Plan& plan = plan_for(board, outcome);
   const float em = board.em(), radius = board.stretch(plan.radius);
-  const bool is_bare = board.has_layout(Layout::nodes), five = cluster.size() > 3;
+  const bool is_bare = board.has_layout(Layout::nodes), five = outcome.nodes.size() > 3;
   const bool is_figure = board.has_layout(Layout::specified);
-  const bool is_planning = model.is_fresh() && !model.is_cutting() && !model.setup().by_hand &&
+  const Wording wording = is_figure ? Wording::specified : Wording::story;
+  const bool is_planning = outcome.is_fresh && !outcome.is_cutting && !outcome.settings.by_hand &&
                            board.allows({"beside-2", true});
   const bool shows_damage = board.shows(Part::damage);
-  const bool ends_well = is_figure && model.has_failed_safely();
-  const bool has_receipt = plan.receipt && (ends_well || model.has_changed_history() ||
-                                            (shows_damage && model.has_diverged()));
+  const bool ends_well = is_figure && outcome.has_failed_safely;
+  const bool has_receipt = plan.receipt && (ends_well || outcome.has_changed_history ||
+                                            (shows_damage && outcome.has_diverged));
   /// The final statement takes the place of the requests and their replies.
-  const bool has_statement = has_receipt && model.over();
-  const bool has_verdict = plan.verdict && cluster.split() && cluster.elected() && cluster.up(0);
+  const bool has_statement = has_receipt && outcome.is_over;
+  const bool has_verdict =
+      plan.verdict && outcome.is_split && outcome.elected && outcome.nodes[0].is_up();
 
   void draw() const {
     draw_partition();
-    for (const auto& [a, b] : model.links()) draw_link_between(a, b);
+    for (const auto& [a, b] : links_among(outcome.settings.nodes())) draw_link_between(a, b);
     if (!has_receipt || (is_figure && !five && !plan.legend)) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
-    for (const NodeId node : all_nodes(cluster)) draw_node(node);
+    for (const NodeId node : outcome.all_nodes()) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
     draw_countdown();
     if (board.shows(Part::heal_chip)) draw_heal_chip();
     if (has_verdict) draw_verdict();
     if (has_receipt) draw_receipt();
-    if (model.in_conflict()) draw_prompt();
-    if (plan.choose_again && model.resolution() != Resolution::none)
+    if (outcome.in_conflict()) draw_prompt();
+    if (plan.choose_again && outcome.is_resolved())
       draw_chip(board, at(plan.choose_again), {texts::choose_again, {{"choose-again", {}}}});
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }
@@ -74,7 +89,7 @@ struct Picture {
   }
   bool shows(int client) const {
     return plan.client.feet && board.shows(client == 0 ? Part::client_a : Part::client_b) &&
-           !(plan.prompt_covers_clients && (model.is_syncing() || (five && has_receipt)));
+           !(plan.prompt_covers_clients && (outcome.is_syncing || (five && has_receipt)));
   }
   Route link_route(NodeId from, NodeId to) const {
     return Route{at(from), at(to)}.trimmed(radius, radius);
@@ -85,10 +100,10 @@ struct Picture {
     return route.trimmed(0, 0.26f * radius * std::max(rise, 0.f));
   }
   Route client_route(int client) const {
-    const auto write = model.write_of(client);
-    const NodeId node = write ? write->at : model.target_of(client);
+    const auto write = outcome.clients[client].write;
+    const NodeId node = write ? write->at : outcome.clients[client].target;
     const Point start = side_of(client)(at(plan.client.wire_start)), seat = at(node);
-    if (node != model.target_of(client)) {
+    if (node != outcome.clients[client].target) {
       // A retry crosses to the leader on the other side.
       const Route across{start, {board.bounds().center().x, start.y}, seat};
       return above_rim(across.trimmed(0, radius + 3));
@@ -104,7 +119,7 @@ struct Picture {
     return above_rim(route.trimmed(0, radius + 3));
   }
   bool has_heartbeat(NodeId a, NodeId b) const {
-    return model.has_heartbeat(a, b) || model.has_heartbeat(b, a);
+    return outcome.has_heartbeat(a, b) || outcome.has_heartbeat(b, a);
   }
   // A figure hides hanging chips, but a run that waits for this one would then look stuck.
   void offer(const Box& owner, const Chip& chip, Side side) const {
@@ -114,7 +129,7 @@ struct Picture {
 
   // The ground tears if Node 1 is cut off. Any other partition of three nodes gets only the line.
   void draw_partition() const {
-    const bool is_torn = !five && model.reached_by(0).size() == 1;
+    const bool is_torn = !five && outcome.nodes[0].reaches.size() == 1;
     Box ground = board.bounds().inset_by(0.15f * em);
     cut_bottom(ground, 0.5f * em);
     Route line{ground.top_middle(), ground.bottom_middle()};
@@ -124,9 +139,9 @@ struct Picture {
     }
     draw_ground(board, ground, 1.3f * em);
     std::vector<Point> cuts;
-    for (const auto& [a, b] : model.links()) {
-      const auto& sides = model.setup().beside;
-      if (is_planning ? sides[a] != sides[b] : !cluster.connected(a, b))
+    for (const auto& [a, b] : links_among(outcome.settings.nodes())) {
+      const auto& sides = outcome.settings.beside;
+      if (is_planning ? sides[a] != sides[b] : !outcome.are_linked(a, b))
         cuts.push_back(link_route(a, b).at(0.5f));
     }
     if (five || cuts.size() != 2 || (is_planning && board.canvas().hides_chips)) return;
@@ -135,7 +150,7 @@ struct Picture {
     if (is_planning) {
       board.dashes(line, board.theme().text_soft, 0.1f * em, 0.55f * em, 0.6f * em);
       // The status line describes any other choice of sides.
-      if (model.setup().side(true).size() == 1)
+      if (outcome.settings.sides().with_node_1().size() == 1)
         draw_note(board, left_of(Box::around(line.at(1) + Point{0, em}, 0, 0)), texts::planned_cut);
       return;
     }
@@ -144,34 +159,31 @@ struct Picture {
                  board.hue(Color::bad).text, 0.24f * em, 0.55f * em, 0.6f * em);
   }
 
-  [[gnu::noinline]] void draw_heal_chip() const {
-    if (!board.allows({"heal", {}})) return;
-    for (const auto& [a, b] : model.links()) {
-      if (cluster.connected(a, b)) continue;
-      const Text words = model.cut_links() > 1 ? texts::heal_all : texts::heal_here;
-      return offer(Box::around(link_route(a, b).at(0.5f), em, 1.7f * em),
-                   {words, {{"heal", {}}, texts::heal}},
-                   b == 1   ? Side::below
-                   : a == 1 ? Side::right
-                            : Side::above);
-    }
+  void draw_heal_chip() const {
+    if (outcome.cuts.empty() || !board.allows({"heal", {}})) return;
+    const auto [a, b] = outcome.cuts.front();
+    const Text words = outcome.cuts.size() > 1 ? texts::heal_all : texts::heal_here;
+    Side side = a == 1 ? Side::right : Side::above;
+    if (b == 1) side = Side::below;
+    offer(Box::around(link_route(a, b).at(0.5f), em, 1.7f * em),
+          {words, {{"heal", {}}, texts::heal}}, side);
   }
 
   void draw_link_between(NodeId a, NodeId b) const {
-    const bool is_cut = !cluster.connected(a, b);
+    const bool is_cut = !outcome.are_linked(a, b);
     const auto is_offered = [this](const std::string& id) { return board.offers({id, {}}); };
     touch::Action toggle{
         {is_cut ? heal_id(a, b) : cut_id(a, b), {}},
         fill(is_cut ? texts::heal_link : texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
-    if (is_cut && model.cut_links() == 1 && !is_offered(toggle.command.id))
+    if (is_cut && outcome.cuts.size() == 1 && !is_offered(toggle.command.id))
       toggle.command.id = "heal";
-    const Route route = model.has_heartbeat(b, a) ? link_route(b, a) : link_route(a, b);
+    const Route route = outcome.has_heartbeat(b, a) ? link_route(b, a) : link_route(a, b);
     const Route shown = has_heartbeat(a, b) ? above_rim(route) : route;
     // A puzzle counts its cuts, so it offers no way to heal one.
     const Text why_inert = is_cut && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
     draw_link(board, {shown, is_cut, toggle, 0.5f * route.length() / shown.length(),
                       has_heartbeat(a, b) ? Color::good : Color::idle, why_inert});
-    if (model.in_conflict() && a == 0 && b == model.target_b()) {
+    if (outcome.in_conflict() && a == 0 && b == outcome.clients[1].target) {
       // The middle of the diagonal is too close to the prompt.
       const Point middle = route.at(!five && b - a == 2 ? 0.68f : 0.5f);
       for (const float end : {0.f, 1.f})
@@ -181,7 +193,7 @@ struct Picture {
   }
 
   void label_heartbeats() const {
-    for (const auto& [a, b] : model.links()) {
+    for (const auto& [a, b] : links_among(outcome.settings.nodes())) {
       if (!has_heartbeat(a, b)) continue;
       const Route link = link_route(a, b);
       const Box middle = Box::around(link.at(a == 1 ? 0.6f : 0.5f), em, em);
@@ -196,29 +208,30 @@ struct Picture {
       } else if (a == 0 && (has_heartbeat(1, 2) || has_receipt || is_planning)) {
         continue;
       }
-      return void(draw_text(board, where, texts::heartbeat, Color::good));
+      draw_text(board, where, texts::heartbeat, Color::good);
+      return;
     }
   }
 
   void draw_node(NodeId node) const {
-    const Role role = cluster.role(node);
+    const Role role = outcome.nodes[node].role;
     const std::string name = node_name(node), job = texts::roles[static_cast<int>(role)].label;
-    const double flash = model.since(cluster.elected_at()) / flash_seconds;
+    const double flash = outcome.since_election / flash_seconds;
     const bool is_between_flashes =
         static_cast<int>(3 * std::min(flash, 1.0)) == 1 && !board.canvas().reduced_motion();
     Server server{.at = at(node),
                   .radius = radius,
                   .number = number_text(node + 1),
                   .name = name,
-                  .value = !is_bare ? money(cluster.value(node))
+                  .value = !is_bare ? money(outcome.nodes[node].balance)
                            : five   ? ""
                                     : job,
                   .detail = is_bare ? "" : job,
                   .color = role == Role::leader ? Color::lead : Color::idle,
                   .health = role == Role::down ? Health::down : Health::up,
                   .has_crown = role == Role::leader,
-                  .glows = cluster.elected() == node && flash < 1 && !is_between_flashes};
-    if (const bool is_beside = model.setup().beside[node]; is_planning && node > 0) {
+                  .glows = outcome.elected == node && flash < 1 && !is_between_flashes};
+    if (const bool is_beside = outcome.settings.beside[node]; is_planning && node > 0) {
       const touch::Action move{
           {phrase({"beside-", node + 1}), !is_beside},
           fill(is_beside ? texts::move_across : texts::move_beside, {{"node", name}})};
@@ -228,34 +241,36 @@ struct Picture {
                                           : Side::left};
     }
     const Box token = draw_server(board, server);
-    if (const auto by = model.fencer_of(node)) draw_power_cut(*by, node);
+    if (const auto by = outcome.nodes[node].fencer) draw_power_cut(*by, node);
     const int client = node == 0 ? 0 : 1;
-    const Reason why = shows_damage && node == model.target_of(client) && model.has_missed(client)
-                           ? Reason{texts::missed[1 - client], Tone::bad}
-                           : model.reason_for(node, is_figure);
+    const Reason why =
+        shows_damage && node == outcome.clients[client].target && outcome.clients[client].has_missed
+            ? Reason{missed[1 - client], Tone::bad}
+            : reason_for(node, outcome, wording);
     if (!why.words.empty()) draw_reason(node, token, why);
   }
 
-  [[gnu::noinline]] void draw_reason(NodeId node, const Box& token, const Reason& why) const {
+  void draw_reason(NodeId node, const Box& token, const Reason& why) const {
     // A merged log needs this room, and it marks the discarded write itself.
-    if (plan.logs_replace_writes && model.resolution() != Resolution::none) return;
+    if (plan.logs_replace_writes && outcome.is_resolved()) return;
     const Color color = tone_color(why.tone, Color::lead);
     if (node < 2) {
-      const float crown = (is_bare || cluster.role(node) == Role::leader ? 0.58f : 0.2f) * radius;
+      const float crown =
+          (is_bare || outcome.nodes[node].role == Role::leader ? 0.58f : 0.2f) * radius;
       const Box top = Mirror{board.bounds(), node == 1}(Box{plan.label_x, token.y - crown, 0, 0});
       draw_label(board, above(top, 0.2f), why.words, color, plan.label_width);
       return;
     }
     // Five nodes with clients leave room for only one label below the top two.
-    if (model.is_syncing() || (five && !is_bare && node != model.target_b())) return;
+    if (outcome.is_syncing || (five && !is_bare && node != outcome.clients[1].target)) return;
     const Side side = five && node != 3 ? Side::below : plan.lowest_label;
     draw_label(board, beside(token, side, 0.2f), why.words, color, plan.low_label_width);
   }
 
   // A power cut takes a separate network, so its wire bends around the link, away from the nodes.
-  [[gnu::noinline]] void draw_power_cut(NodeId by, NodeId node) const {
+  void draw_power_cut(NodeId by, NodeId node) const {
     // Only the story introduces that network. In the figure, the wire leaves with its envelope.
-    if (is_figure && !cluster.up(node)) return;
+    if (is_figure && !outcome.nodes[node].is_up()) return;
     const Point from = at(by), to = at(node), middle = between(from, to, 0.5f);
     const Point side = (to - from).unit().normal() * (3.6f * em);
     const Point hub = between(at(0), between(at(1), at(2), 0.5f), 0.66f);
@@ -263,65 +278,67 @@ struct Picture {
     const bool meets_log = plan.has_low_logs && by + node == 3;
     const Point bend = is_outward != meets_log ? middle + side : middle - side;
     draw_wire(board, above_rim(Route{from, bend, to}.trimmed(radius, radius + 4)), Color::conflict);
-    if (cluster.up(node)) draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
+    if (outcome.nodes[node].is_up())
+      draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
   }
 
   void draw_countdown() const {
     // Once it has run out, it gives way to the story's people, and to a lower node's label and wire.
     const bool has_room =
-        is_bare || (is_figure && !five && !plan.has_low_logs && model.target_b() == 1 &&
-                    model.reason_for(2, true).words.empty());
-    if (cluster.split() && !model.is_healing() && (has_room || !model.decided())) {
-      const double seconds = std::min(model.timer(), heartbeat_timeout);
+        is_bare || (is_figure && !five && !plan.has_low_logs && outcome.clients[1].target == 1 &&
+                    reason_for(2, outcome, wording).words.empty());
+    if (outcome.is_split && !outcome.is_healing && (has_room || !outcome.is_decided)) {
+      const double seconds = std::min(outcome.timer, heartbeat_timeout);
       const Box dial = draw_timer(board, at(plan.timer), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
       draw_text(board, right_of(dial, 0.3f), tenths_text(seconds), Color::bad, {Size::subhead});
       draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0},
-                seconds < heartbeat_timeout ? texts::no_heartbeat : texts::timed_out, Align::center,
+                outcome.has_timed_out() ? texts::timed_out : texts::no_heartbeat, Align::center,
                 plan.timer_width);
     } else if (board.offers({"start-timeout", {}}) &&
-               (model.can_start_timeout() || (model.setup().by_hand && model.is_fresh()))) {
+               (outcome.can_start_timeout || (outcome.settings.by_hand && outcome.is_fresh))) {
       offer(draw_timer(board, at(plan.idle_timer), em, 0, Color::bad),
             {texts::start_timeout, {{"start-timeout", {}}}}, Side::below);
     }
   }
 
-  std::string logged_write(const LogClusterEntry& entry) const {
-    std::string named = model.description_of(entry, Length::brief);
+  std::string logged_write(const LogEntry& entry) const {
+    std::string named = brief_entry(entry, outcome.journal.resolution);
     // Above the banner, an entry has no room for a second line.
     const bool fits = !plan.logs_replace_writes || board.fits(named, plan.log_width - 0.9f * em);
-    if (entry.write == 0 || (is_figure && fits)) return named;
-    return brief_entry(texts::people[model.client_of(entry.write, entry.node)], entry.value);
+    if (!entry.client || (is_figure && fits)) return named;
+    return brief_entry(texts::people[*entry.client], entry.balance);
   }
 
   void draw_log_of(int client) const {
     if (!plan.log) return;
     if (!is_figure && has_statement) return;  // the final statement replaces the logs
-    const NodeId node = model.target_of(client);
+    const NodeId node = outcome.clients[client].target;
     Log log{.top = side_of(client)(at(plan.log)),
             .width = plan.log_width,
             .title = fill(texts::log_of, {{"node", node_name(node)}}),
             .entries = {{brief_entry(texts::start, initial_balance)}}};
     // The nodes' labels need the third entry's room.
     const std::size_t most = plan.logs_replace_writes && ends_well ? 2 : plan.log_entries;
-    for (const LogClusterEntry& entry : cluster.log(node)) {
-      const bool is_lost =
-          entry.write > 0 && model.is_lost(model.client_of(entry.write, entry.node));
+    for (const LogEntry& entry : outcome.nodes[node].log) {
+      const bool is_lost = entry.client && outcome.clients[*entry.client].is_lost;
       log.entries.push_back({logged_write(entry),
-                             is_lost || model.in_conflict() ? Color::bad : Color::write,
+                             is_lost || outcome.in_conflict() ? Color::bad : Color::write,
                              is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > most) log.entries.erase(log.entries.begin());
     }
     draw_log(board, log);
   }
 
-  bool is_turned_away(int client) const { return ends_well && model.has_failed(client); }
+  bool is_turned_away(int client) const {
+    return ends_well && outcome.clients[client].has_failed();
+  }
 
   Mood mood_of(int client) const {
-    const Fate fate = model.fate_seen_by(client);
+    const Fate fate = outcome.clients[client].fate;
     if (is_turned_away(client)) return Mood::calm;
-    if (model.is_wronged(client)) return Mood::wronged;
-    if (model.in_conflict() || (shows_damage && model.has_diverged())) return Mood::waiting;
+    if (outcome.clients[client].is_wronged) return Mood::wronged;
+    if (outcome.in_conflict() || (shows_damage && outcome.has_diverged)) return Mood::waiting;
     if (fate == Fate::confirmed) return Mood::pleased;
     return fate == Fate::unsent ? Mood::calm : Mood::waiting;
   }
@@ -329,13 +346,13 @@ struct Picture {
   void draw_writer(int client) const {
     if (!shows(client)) return;
     const Mirror side = side_of(client);
-    const Fate fate = model.fate_seen_by(client);
+    const Fate fate = outcome.clients[client].fate;
     const bool is_sent = fate != Fate::unsent;
     // One client's retry is the only thing to watch.
-    const bool is_bystander = model.has_retried(1 - client) && fate != Fate::under_way;
+    const bool is_bystander = outcome.clients[1 - client].has_retried && fate != Fate::under_way;
     const bool shows_write = !is_bystander && !(is_figure && has_statement);
-    if (is_sent && shows_write && !model.is_syncing() && !plan.logs_replace_writes)
-      draw_wire(board, client_route(client), Color::write, !is_figure && model.over());
+    if (is_sent && shows_write && !outcome.is_syncing && !plan.logs_replace_writes)
+      draw_wire(board, client_route(client), Color::write, !is_figure && outcome.is_over);
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const DrawnPerson person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
                                                    .feet = side(at(plan.client.feet)),
@@ -351,13 +368,13 @@ struct Picture {
       if (has_statement) draw_speech(client, person, remark_of(client));
       return;
     }
-    if (!model.setup().writes_by_hand()) return;
-    offer(person.bounds, {texts::sends[client], {{texts::send_ids[client], {}}}, Color::write},
+    if (!outcome.settings.writes_by_hand()) return;
+    offer(person.bounds, {sends[client], {{texts::send_ids[client], {}}}, Color::write},
           side(plan.client.bubble_side));
   }
 
   // Ann keeps her cash, whatever becomes of her write.
-  [[gnu::noinline]] void draw_cash(const DrawnPerson& person) const {
+  void draw_cash(const DrawnPerson& person) const {
     // A bubble beside her would cover it.
     if (plan.client.bubble_side != Side::above && !plan.logs_replace_writes) return;
     const Hue& green = board.hue(Color::good);
@@ -368,22 +385,21 @@ struct Picture {
 
   // How a write turned out, in its client's words. At most one of them has something to say.
   std::string remark_of(int client) const {
-    const Fate fate = model.fate_seen_by(client);
-    if (model.surplus() > 0) {
-      if (client == 1 || !model.is_lost(0) || model.is_lost(1)) return {};
-      return fill(texts::ann_gains, {{"amount", money(model.surplus())}});
+    const Fate fate = outcome.clients[client].fate;
+    if (outcome.surplus > 0) {
+      if (client == 1 || !outcome.clients[0].is_lost || outcome.clients[1].is_lost) return {};
+      return fill(texts::ann_gains, {{"amount", money(outcome.surplus)}});
     }
-    if (model.has_retried(client) && fate == Fate::confirmed)
-      return client == 0 || !model.has_retried(0) ? texts::retry_worked : Text{};
-    if (!model.is_first_victim(client)) return {};
+    if (outcome.clients[client].has_retried && fate == Fate::confirmed)
+      return client == 0 || !outcome.clients[0].has_retried ? texts::retry_worked : Text{};
+    if (outcome.first_victim != client) return {};
     if (is_turned_away(client)) return texts::will_retry;
     if (fate == Fate::unanswered) return texts::wonders;
-    return (fate == Fate::refused ? texts::complaints : texts::claims)[client];
+    return (fate == Fate::refused ? complaints : claims)[client];
   }
 
   // Returns the bubble's bounds or, if there are no words, the person's.
-  [[gnu::noinline]] Box draw_speech(int client, const DrawnPerson& person,
-                                    std::string_view words) const {
+  Box draw_speech(int client, const DrawnPerson& person, std::string_view words) const {
     if (words.empty()) return person.bounds;
     const Side toward = side_of(client)(plan.client.bubble_side);
     return draw_bubble(board, beside(person.bounds, toward, 0.5f), words,
@@ -392,22 +408,22 @@ struct Picture {
   }
 
   // What a client says about its write, and the reply that it got.
-  [[gnu::noinline]] void draw_write(int client, const DrawnPerson& person) const {
+  void draw_write(int client, const DrawnPerson& person) const {
     const Mirror side = side_of(client);
-    const Fate fate = model.fate_seen_by(client);
+    const Fate fate = outcome.clients[client].fate;
     if (!is_figure && fate == Fate::under_way) return;
-    const auto write = model.write_of(client);
+    const auto write = outcome.clients[client].write;
     const std::string request =
         fill(texts::write_request, {{"write", write->name}, {"balance", money(write->balance)}});
     const Box bubble = draw_speech(client, person, is_figure ? request : remark_of(client));
-    if (fate == Fate::under_way || model.is_syncing()) return;
+    if (fate == Fate::under_way || outcome.is_syncing) return;
     // The specified request gives only the new balance, so the reply says what the money did.
-    const Text receipt = is_figure ? texts::receipts[client] : texts::screen_confirmed;
+    const Text receipt = is_figure ? receipts[client] : texts::screen_confirmed;
     const Anchor reply = plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f);
-    if (model.has_failed(client)) {
+    if (outcome.clients[client].has_failed()) {
       draw_stamp(board, reply,
                  fate == Fate::refused ? texts::screen_refused : texts::screen_unanswered);
-    } else if (model.is_lost(client) && !has_receipt) {
+    } else if (outcome.clients[client].is_lost && !has_receipt) {
       draw_stamp(board, reply, texts::screen_lost);
     } else if (board.fits(receipt, plan.client.reply_width)) {
       draw_tag(board, reply, receipt, Color::good);
@@ -416,46 +432,47 @@ struct Picture {
     }
   }
 
-  [[gnu::noinline]] void draw_verdict() const {
-    const std::size_t leaders = cluster.leaders().size();
+  void draw_verdict() const {
+    const std::size_t leaders = outcome.leaders.size();
     draw_stamp(
         board, at(plan.verdict),
         fill(leaders > 1 ? texts::stamp_leaders : texts::stamp_deposed, {{"count", leaders}}));
   }
 
   // While the logs differ, the total is left for the learner to work out.
-  [[gnu::noinline]] void draw_receipt() const {
+  void draw_receipt() const {
     Paper paper{.top = at(plan.receipt),
                 .width = 8.4f * em,
                 .title = texts::right_balance,
                 .items = {{texts::start, money(initial_balance)}},
                 .value = texts::unknown_balance};
-    for (const ClientWrite& write : model.writes()) {
+    for (const ClientWrite& write : outcome.writes) {
       if (is_turned_away(write.client) && !write.is_retry)
         paper.items.push_back({texts::people[write.client], money(0)});
       if (write.fate != Fate::confirmed) continue;
-      paper.items.push_back(
-          {texts::people[write.client], texts::amounts[write.client], write.lost});
+      paper.items.push_back({texts::people[write.client], amounts[write.client], write.lost});
     }
-    if (!model.over()) return void(draw_paper(board, paper));
-    const Reason audit = model.audit();
+    if (!outcome.is_over) {
+      draw_paper(board, paper);
+      return;
+    }
+    const Reason audit = audit_of(outcome);
     paper.title = texts::statement;
-    paper.value = money(model.stored_balance());
+    paper.value = money(outcome.stored_balance);
     paper.footer = 0.7f * em;
     paper.color = audit.tone == Tone::good ? Color::good : Color::bad;
     draw_stamp(board, draw_paper(board, paper).bottom_middle(), audit.words, paper.color);
   }
 
-  [[gnu::noinline]] void draw_prompt() const {
+  void draw_prompt() const {
     const Text banner = texts::conflict_detected;
     draw_stamp(board, at(plan.banner), banner, Color::bad,
                board.shrunk_to_fit(banner, 0.6f * board.bounds().width, {Size::heading}).size);
     const Box question =
         board.text(at(plan.prompt), texts::which_wins,
                    board.shrunk_to_fit(texts::which_wins, 2 * plan.prompt.x - em, {Size::subhead}));
-    const std::string either = fill(
-        texts::either,
-        {{"first", money(cluster.value(0))}, {"second", money(cluster.value(model.target_b()))}});
+    const std::string either = fill(texts::either, {{"first", money(outcome.nodes[0].balance)},
+                                                    {"second", money(outcome.node_of(1).balance)}});
     const Box values = draw_text(board, below(question, 0), either, Color::bad, {Size::heading});
     const Box newest =
         draw_chip(board, below(values), {texts::last_write_wins, {{"resolve-lww", {}}}});
@@ -464,7 +481,7 @@ struct Picture {
       asks_balance = draw_asking_chip(board, below(newest, 0.7f), {texts::manual_resolution, save});
       return;
     }
-    const std::string balance = money(model.manual_balance());
+    const std::string balance = money(outcome.settings.manual_balance);
     const Box stepper = below(newest, 1.9f).box_for({3.6f * em, 1.9f * em}, em);
     if (draw_stepper(board, stepper.center(), "manual-balance", Color::idle, stepper.width,
                      balance_step)) {
@@ -474,13 +491,13 @@ struct Picture {
     draw_chip(board, below(stepper), {fill(texts::save_balance, {{"balance", balance}}), save});
   }
 
-  [[gnu::noinline]] std::optional<Flight> flight_of(const Message& message) const {
+  std::optional<Flight> flight_of(const Message& message) const {
     const auto kind = static_cast<Kind>(message.kind);
     const Text label = texts::messages[message.kind].label;
     if (const int client = std::min(message.from, message.to); client < lane_of_node(0)) {
-      if (!shows(client) || !model.write_of(client)) return {};
+      if (!shows(client) || !outcome.clients[client].write) return {};
       if (kind == Kind::write)
-        return Flight{client_route(client), money(model.write_of(client)->balance)};
+        return Flight{client_route(client), money(outcome.clients[client].write->balance)};
       return Flight{client_route(client).reversed(), label,
                     kind == Kind::done ? Color::good : Color::bad};
     }
@@ -495,9 +512,9 @@ struct Picture {
     if (kind != Kind::append && kind != Kind::append_ack)
       return Flight{route, five ? Text{} : label, Color::lead};
     // An empty log is only a heartbeat, and only a majority quorum waits for acknowledgments.
-    if (cluster.log(from).empty()) return {};
-    if (kind == Kind::append) return Flight{route, five ? "" : money(cluster.value(from))};
-    if (model.setup().promotion != Promotion::majority) return {};
+    if (outcome.nodes[from].log.empty()) return {};
+    if (kind == Kind::append) return Flight{route, five ? "" : money(outcome.nodes[from].balance)};
+    if (outcome.settings.promotion != Promotion::majority) return {};
     return Flight{route, five ? Text{} : texts::message_done, Color::good};
   }
 };
@@ -505,9 +522,10 @@ struct Picture {
 }  // namespace
 
 void SceneView::draw(Canvas& canvas, const Box& area, const SplitBrainScenario& model) {
-  asks_balance_ = asks_balance_ && model.in_conflict();
+  const Outcome outcome = model.outcome();
+  asks_balance_ = asks_balance_ && outcome.in_conflict();
   Board board{canvas, area, model};
-  Picture{board, model, asks_balance_}.draw();
+  Picture{board, outcome, asks_balance_}.draw();
 }
 
 }  // namespace microsims::split_brain

@@ -1,0 +1,13 @@
+#pragma once
+// The tables under Experiments.
+
+#include "split_brain_scenario/model/model.hpp"
+#include "stage/draw/canvas.hpp"
+
+namespace microsims::split_brain {
+
+/// How each failover policy handles the chosen partition.
+void compare_policies(const Canvas& canvas, const Box& box, const SplitBrainScenario& model);
+void list_guarantees(const Canvas& canvas, const Box& box, const SplitBrainScenario& model);
+
+}  // namespace microsims::split_brain

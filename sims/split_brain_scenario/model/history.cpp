@@ -1,0 +1,108 @@
+// What the timeline and the Messages tab show: the events, the lanes and the messages.
+
+#include <algorithm>
+#include <utility>
+
+#include "split_brain_scenario/model/model.hpp"
+
+namespace microsims::split_brain {
+
+void SplitBrainScenario::record_new_events(Milliseconds at) {
+  const auto once = [&](bool happened, MarkKind kind, const char* id, const std::string& words,
+                        int lane = nobody, std::string_view about = "") {
+    const std::string event = phrase({"[", id, " ", lane, " ", about, "]"});
+    if (happened && episode_.events.find(event) == event.npos) {
+      episode_.events += event;
+      record_.mark(at, kind, id, words, lane);
+    }
+  };
+  const NodeId first = journal_.timed_node;
+  once(protocol_.split() && timer() >= heartbeat_timeout, MarkKind::act, "timeout",
+       fill(texts::heard_no_heartbeat, {{"node", node_name(first)}}), lane_of_node(first));
+  record_role_changes(at);
+  if (const auto elected = protocol_.elected()) {
+    once(true, MarkKind::elected, "elected",
+         fill(texts::was_elected, {{"node", node_name(*elected)}}), lane_of_node(*elected));
+  }
+  for (const ClientWrite& write : writes()) {
+    const auto& [client, is_retry, name, node, balance, fate, lost] = write;
+    const char* id = texts::writes[client].id;
+    const std::string taker = node_name(node);
+    const int lane = lane_of_node(node);
+    once(
+        fate == Fate::confirmed, MarkKind::write, "write-confirmed",
+        fill(texts::has_confirmed, {{"node", taker}, {"write", name}, {"balance", money(balance)}}),
+        lane, id);
+    once(fate == Fate::refused, MarkKind::lost, "write-refused",
+         fill(texts::event_refused, {{"node", taker}, {"write", name}}), lane, id);
+    once(fate == Fate::unanswered, MarkKind::lost, "write-unanswered",
+         fill(texts::event_unanswered, {{"write", name}}), client, name);
+    once(lost, MarkKind::lost, "write-lost", fill(texts::event_lost, {{"write", name}}), nobody,
+         id);
+  }
+  once(is_decided() && !protocol_.elected(), MarkKind::lost, "not-elected",
+       fill(texts::was_not_elected, {{"node", node_name(first)}}), lane_of_node(first));
+  once(in_conflict(), MarkKind::conflict, "conflict",
+       fill(texts::contradict, {{"nodes", names_of(protocol_.contradiction())}}));
+  if (!is_over()) return;
+  once(protocol_.caught_up(), MarkKind::settled, "settled",
+       fill(texts::agree_on, {{"nodes", names_of(nodes_up_to(settings_.nodes()))},
+                              {"balance", money(protocol_.value(0))}}),
+       nobody, phrase({protocol_.value(0)}));
+  // Only the standard episode can be compared across policies.
+  if (!journal_.is_custom && !settings_.writes_by_hand())
+    past_results_[static_cast<std::size_t>(settings_.promotion)] = result();
+}
+
+void SplitBrainScenario::record_role_changes(Milliseconds at) {
+  const auto leaders = protocol_.leaders();
+  const std::string leader = leaders.empty() ? "" : node_name(leaders.front());
+  for (const NodeId node : nodes_up_to(settings_.nodes())) {
+    const auto mark = [&](MarkKind kind, const char* id, Text words) {
+      record_.mark(at, kind, id, fill(words, {{"node", node_name(node)}, {"leader", leader}}),
+                   lane_of_node(node));
+    };
+    const Role role = protocol_.role(node);
+    const Role before = std::exchange(episode_.roles[node], role);
+    if (role == before) continue;
+    if (role == Role::down) {
+      mark(MarkKind::cut, "powered-off", texts::powered_off);
+    } else if (before == Role::down) {
+      mark(MarkKind::heal, "powered-on", texts::powered_on);
+    } else if (before == Role::leader) {
+      protocol_.split() || leaders.empty() ? mark(MarkKind::cut, "stood-down", texts::stood_down)
+                                           : mark(MarkKind::act, "followed", texts::follows);
+    }
+  }
+}
+
+std::vector<Lane> SplitBrainScenario::lanes() const {
+  return lanes_of({{texts::client_a}, {texts::client_b}}, static_cast<int>(settings_.nodes()));
+}
+
+int SplitBrainScenario::lane_of(NodeId node, NodeId other) const {
+  if (node != protocol_.client()) return lane_of_node(node);
+  return client_of(protocol_.writes().size(), other);
+}
+
+std::vector<MessageKind> SplitBrainScenario::message_kinds() const {
+  return {std::begin(texts::messages), std::end(texts::messages)};
+}
+
+bool SplitBrainScenario::refused(const Message& message) const {
+  const auto& writes = protocol_.writes();
+  if (message.kind != static_cast<int>(LogClusterMessage::Kind::write)) return false;
+  if (latest_retrier()) return writes.back().refused;
+  return std::any_of(writes.begin(), writes.end(), [&](const LogCluster::Write& write) {
+    return write.refused && lane_of_node(write.at) == message.to;
+  });
+}
+
+std::optional<std::string> SplitBrainScenario::why_fault_not_allowed(const Message& message,
+                                                                     Fault fault) const {
+  const std::string_view kind = texts::messages[message.kind].id;
+  const bool answers = kind == "done" || kind == "refused";
+  return answers && fault == Fault::drop ? std::optional{texts::asks_again} : std::nullopt;
+}
+
+}  // namespace microsims::split_brain

@@ -1,0 +1,89 @@
+#include "split_brain_scenario/model/names.hpp"
+
+#include <cmath>
+
+#include "stage/texts.hpp"
+
+namespace microsims::split_brain {
+
+namespace {
+
+constexpr Tone good_if(bool good) {
+  return good ? Tone::good : Tone::bad;
+}
+
+Metric metric_of(std::size_t write, Fate fate) {
+  const bool open = fate == Fate::unsent || fate == Fate::under_way;
+  return {.id = write == 0 ? "a" : "b",
+          .label = texts::writes[write].label,
+          .tone = open ? Tone::plain : good_if(fate == Fate::confirmed),
+          .words = text_of(fate)};
+}
+
+}  // namespace
+
+std::string money(std::int64_t balance) {
+  return fill(texts::money, {{"amount", balance}});
+}
+
+std::string tenths_text(double seconds) {
+  const auto tenths = static_cast<int>(std::lround(seconds * 10));
+  return fill(texts::seconds_with_tenth, {{"seconds", tenths / 10}, {"tenth", tenths % 10}});
+}
+
+std::string listed(const std::string& before, const std::string& next) {
+  return before.empty() ? next : fill(stage_texts::list, {{"before", before}, {"next", next}});
+}
+
+std::string names_of(const std::vector<NodeId>& nodes) {
+  return node_names({nodes.begin(), nodes.end()});
+}
+
+std::string about_sides(Text sentence, const Sides& sides) {
+  return fill(sentence,
+              {{"here", names_of(sides.with_node_1())}, {"there", names_of(sides.across())}});
+}
+
+std::string full_entry(const LogEntry& entry, Resolution resolution) {
+  const Text decision =
+      resolution == Resolution::manual ? texts::manual_resolution : texts::last_write_wins;
+  return fill(texts::write_of,
+              {{"write", entry.client ? entry.name : decision}, {"balance", money(entry.balance)}});
+}
+
+std::string brief_entry(const LogEntry& entry, Resolution resolution) {
+  const Text decision =
+      resolution == Resolution::manual ? texts::manual_brief : texts::last_write_wins_brief;
+  return brief_entry(entry.client ? entry.name : decision, entry.balance);
+}
+
+std::string brief_entry(Text name, std::int64_t balance) {
+  return fill(texts::write_brief, {{"write", name}, {"balance", money(balance)}});
+}
+
+std::vector<Metric> metrics_of(const PolicyResult& result) {
+  constexpr Unit leaders{texts::unit_leaders, 1, 0};
+  constexpr Unit losses{texts::unit_writes_lost, 1, 0};
+  const auto after =
+      result.elected_after == not_yet ? std::nullopt : std::optional{result.elected_after};
+  return {{"leaders",
+           texts::most_leaders,
+           double(result.leaders),
+           leaders,
+           {},
+           good_if(result.leaders == 1)},
+          {"electedAfter", texts::new_leader_after, after, seconds_unit},
+          metric_of(0, result.a),
+          metric_of(1, result.b),
+          {"lost", texts::confirmed_lost, result.lost, losses, {}, good_if(!result.lost)}};
+}
+
+std::string cut_id(NodeId a, NodeId b) {
+  return phrase({"cut-", a + 1, "-", b + 1});
+}
+
+std::string heal_id(NodeId a, NodeId b) {
+  return phrase({"heal-", a + 1, "-", b + 1});
+}
+
+}  // namespace microsims::split_brain

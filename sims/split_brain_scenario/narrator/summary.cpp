@@ -1,0 +1,153 @@
+#include "split_brain_scenario/narrator/summary.hpp"
+
+#include "stage/text/sentences.hpp"
+
+namespace microsims::split_brain {
+
+namespace {
+
+constexpr Text who_is_what[] = {texts::who_leads, texts::who_follows, texts::who_is_off};
+
+std::string roles_in_words(const Outcome& outcome) {
+  std::string text;
+  for (const Role role : {Role::leader, Role::replica, Role::down}) {
+    const std::vector<NodeId> nodes = outcome.nodes_in(role);
+    if (nodes.empty()) continue;
+    text = joined(text, fill(who_is_what[static_cast<int>(role)],
+                             {{"nodes", names_of(nodes)}, {"count", nodes.size()}}));
+  }
+  if (!outcome.elected || !outcome.nodes[*outcome.elected].leads()) return text;
+  return joined(text, fill(texts::elected_in_words, {{"node", node_name(*outcome.elected)}}));
+}
+
+std::string write_in_words(const ClientWrite& write) {
+  return fill(write.lost ? texts::lost_write_in_words : texts::write_in_words,
+              {{"write", write.name},
+               {"purpose", texts::transactions[write.client]},
+               {"balance", money(write.balance)},
+               {"node", node_name(write.at)},
+               {"fate", text_of(write.fate)}});
+}
+
+std::string balance_in(Text sentence, const Outcome& outcome, NodeId node) {
+  return fill(sentence,
+              {{"node", node_name(node)}, {"balance", money(outcome.nodes[node].balance)}});
+}
+
+std::string conflict_in_words(const Outcome& outcome) {
+  std::string text = texts::conflict_in_words;
+  for (const NodeId leader : outcome.conflicting)
+    text = joined(text, balance_in(texts::says, outcome, leader));
+  return joined(text, texts::which_wins_in_words);
+}
+
+std::string balances_in_words(const Outcome& outcome) {
+  std::string balances;
+  for (const NodeId node : outcome.all_nodes())
+    balances = listed(balances, balance_in(texts::balance_in_list, outcome, node));
+  return fill(texts::balances, {{"balances", balances}});
+}
+
+std::string loss_in_words(const Outcome& outcome) {
+  if (!outcome.first_loser) return {};
+  return fill(texts::was_lost, {{"write", texts::writes[*outcome.first_loser].label}});
+}
+
+std::string resolution_in_words(const Outcome& outcome) {
+  const bool is_manual = outcome.journal.resolution == Resolution::manual;
+  const std::string remains =
+      fill(texts::balance_remains,
+           {{"how", is_manual ? texts::manual_resolution : texts::last_write_wins},
+            {"balance", money(outcome.stored_balance)}});
+  if (outcome.stored_balance == balance_of_both) return joined(remains, texts::both_count);
+  if (outcome.result.lost == 2) return joined(remains, texts::both_lost);
+  return joined(remains, loss_in_words(outcome));
+}
+
+// An episode that had no conflict and lost nothing.
+std::string fates_in_words(const PolicyResult& result) {
+  const Fate fates[] = {result.a, result.b};
+  const int served = result.a == Fate::confirmed ? 0 : 1;
+  if (fates[served] != Fate::confirmed) return texts::no_conflict_neither;
+  const Fate other = fates[1 - served];
+  if (other == Fate::confirmed) return texts::no_conflict_both;
+  if (other == Fate::unsent) return texts::no_data_lost;
+  return fill(
+      other == Fate::refused ? texts::no_conflict_refused : texts::no_conflict_unanswered,
+      {{"confirmed", texts::writes[served].label}, {"other", texts::writes[1 - served].label}});
+}
+
+}  // namespace
+
+SceneSummary summarize(const Outcome& outcome) {
+  std::vector<std::string> items;
+  if (outcome.in_conflict()) items.push_back(conflict_in_words(outcome));
+  if (outcome.is_over && !outcome.is_retrying)
+    items.push_back(joined(verdict(outcome), about_cost(outcome)));
+  items.push_back(balances_in_words(outcome));
+  for (auto write = outcome.writes.rbegin(); write != outcome.writes.rend(); ++write)
+    items.push_back(write_in_words(*write));
+  if (outcome.is_split && !outcome.is_decided)
+    items.push_back(fill(texts::seconds_without, {{"seconds", seconds_text(outcome.timer)}}));
+  items.push_back(roles_in_words(outcome));
+  items.push_back(about_network(outcome));
+  return {.items = std::move(items)};
+}
+
+std::string verdict(const Outcome& outcome) {
+  if (outcome.retrier) return about_retries(outcome);
+  if (outcome.is_resolved()) return resolution_in_words(outcome);
+  return outcome.first_loser ? loss_in_words(outcome) : fates_in_words(outcome.result);
+}
+
+std::string summarize(const Comparison& comparison) {
+  std::string text = texts::table_note;
+  for (std::size_t policy = 0; policy < comparison.size(); ++policy) {
+    std::string cells;
+    for (const Metric& metric : metrics_of(comparison[policy]))
+      cells = listed(cells, cell_text(metric));
+    append(text, {" ", fill(texts::policy_outcome,
+                            {{"policy", texts::promotions[policy].label}, {"outcome", cells}})});
+  }
+  return text;
+}
+
+std::string cell_text(const Metric& metric) {
+  if (!metric.words.empty()) {
+    return fill(texts::cell_write_fate, {{"write", metric.label}, {"fate", metric.words}});
+  }
+  if (metric.id == "electedAfter") {
+    return metric.value ? fill(texts::cell_new_after, {{"seconds", tenths_text(*metric.value)}})
+                        : texts::cell_nobody_new;
+  }
+  return metric.value == 0.0 ? texts::cell_nothing_lost : value_text(metric);
+}
+
+std::string about_network(const Outcome& outcome) {
+  if (outcome.cuts.empty()) return texts::is_whole;
+  if (!outcome.journal.is_custom) return about_sides(texts::network_split, outcome.journal.sides);
+  std::string cuts;
+  for (const auto& [a, b] : outcome.cuts)
+    cuts = listed(cuts, fill(texts::link_in_list, {{"a", a + 1}, {"b", b + 1}}));
+  return fill(texts::cuts_in_words, {{"links", cuts}});
+}
+
+std::string about_cost(const Outcome& outcome) {
+  if (outcome.surplus == 0) return {};
+  if (outcome.surplus > 0) return fill(texts::bank_is_out, {{"amount", money(outcome.surplus)}});
+  return fill(texts::account_is_short, {{"amount", money(-outcome.surplus)}});
+}
+
+std::string about_retries(const Outcome& outcome) {
+  const auto& [ann, ben] = outcome.clients;
+  if (ann.has_failed() || ben.has_failed()) return texts::retry_failed;
+  const std::string balance = money(outcome.stored_balance);
+  if (ann.has_retried && ben.has_retried) return fill(texts::both_retried, {{"balance", balance}});
+  std::string retried =
+      fill(texts::retried, {{"client", texts::people[*outcome.retrier]}, {"balance", balance}});
+  if (outcome.result.leaders > 1) return retried;
+  return joined(outcome.has_policy(Promotion::fencing) ? texts::was_fenced : texts::no_split_brain,
+                retried);
+}
+
+}  // namespace microsims::split_brain

@@ -1,0 +1,25 @@
+#pragma once
+// The scene and the comparison of policies, for screen readers.
+
+#include "split_brain_scenario/model/names.hpp"
+#include "stage/model/summary.hpp"
+
+namespace microsims::split_brain {
+
+/// Newest first.
+SceneSummary summarize(const Outcome& outcome);
+/// How the episode ended. Requires Outcome::is_over.
+std::string verdict(const Outcome& outcome);
+
+std::string summarize(const Comparison& comparison);
+/// One of a result's metrics as a phrase: "2 leaders", "failover after 10.0 s", "1 write lost".
+std::string cell_text(const Metric& metric);
+
+// The status line and the spoken responses share these sentences.
+std::string about_network(const Outcome& outcome);
+/// Who pays for a wrong balance. Empty if the balance is right.
+std::string about_cost(const Outcome& outcome);
+/// Requires a retry.
+std::string about_retries(const Outcome& outcome);
+
+}  // namespace microsims::split_brain

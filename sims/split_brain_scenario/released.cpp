@@ -1,0 +1,26 @@
+// What only the links and embeds of earlier releases need.
+
+#include "split_brain_scenario/released.hpp"
+
+#include "split_brain_scenario/model/model.hpp"
+
+namespace microsims::split_brain {
+
+Released released() {
+  return {.only_first = "partition,heal,reset"};
+}
+
+// Sim::defaults turns these two on. Stored links and the story's replays need them off.
+void SplitBrainScenario::declare_released_options() {
+  const auto restart = [this] {
+    if (!is_fresh() || is_cutting()) start_over();
+  };
+  controls_.toggle("retry-writes", texts::retry_writes, settings_.has_retries)
+      .shown(Shown::never)
+      .on_change(restart);
+  controls_.toggle("replay-cuts", texts::replay_cuts, settings_.has_trials)
+      .shown(Shown::never)
+      .on_change(restart);
+}
+
+}  // namespace microsims::split_brain

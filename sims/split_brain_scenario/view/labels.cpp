@@ -1,0 +1,82 @@
+#include "split_brain_scenario/view/labels.hpp"
+
+namespace microsims::split_brain {
+
+namespace {
+
+Reason reason_under_majority(NodeId node, const Outcome& outcome) {
+  const NodeState& state = outcome.nodes[node];
+  const bool has_majority = !state.lacks_majority;
+  if (node > 0 && !state.leads()) {
+    if (!outcome.is_decided || node != outcome.clients[1].target) return {};
+    if (has_majority) return {outcome.elected ? Text{} : texts::why_not_elected, Tone::bad};
+  }
+  return {fill(has_majority ? texts::why_majority : texts::why_minority,
+               {{"count", state.reaches.size()}, {"nodes", outcome.nodes.size()}}),
+          has_majority ? Tone::good : Tone::bad};
+}
+
+// The partition is gone by now, so these labels recall why it never had two leaders.
+Reason reason_for_safety(NodeId node, const Outcome& outcome) {
+  if (!outcome.was_elected_apart || outcome.result.leaders > 1) return {};
+  const bool by_votes = outcome.has_policy(Promotion::majority);
+  if (node == 0) return {by_votes ? texts::why_stepped_down : texts::why_was_fenced, Tone::good};
+  if (by_votes && node == 1 && outcome.elected == node) return {texts::why_won_vote, Tone::good};
+  return {};
+}
+
+Reason reason_for_loss(NodeId node, const Outcome& outcome) {
+  const ClientState& client = outcome.clients[node == 0 ? 0 : 1];
+  if (!client.is_lost || client.write->at != node) return {};
+  if (outcome.journal.resolution == Resolution::manual) return {};
+  return {outcome.is_resolved() ? texts::why_discarded : texts::why_rolled_back, Tone::bad};
+}
+
+Reason reason_for_leader(NodeId node, const Outcome& outcome) {
+  const bool is_bully = outcome.has_policy(Promotion::bully);
+  if (node == 0) {
+    if (outcome.leaders.size() != 2) return {};
+    return {is_bully ? texts::why_missed_election : texts::why_still_leads};
+  }
+  if (outcome.has_policy(Promotion::fencing)) return {};  // the fenced nodes name it
+  return {is_bully ? texts::elected_new_leader : texts::why_took_over};
+}
+
+Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) {
+  const NodeState& state = outcome.nodes[node];
+  const bool is_specified = wording == Wording::specified;
+  if (!state.is_up())
+    return {fill(texts::why_fenced, {{"node", node_name(state.fencer.value_or(0))}}), Tone::bad};
+  if (state.leads() && node > 0 && is_specified) return {texts::elected_new_leader};
+  if (outcome.has_policy(Promotion::majority))
+    return outcome.is_healing ? Reason{} : reason_under_majority(node, outcome);
+  if (state.leads()) return reason_for_leader(node, outcome);
+  // Among five nodes, it isn't obvious why a replica that lost Node 1 doesn't take over.
+  if (is_specified || outcome.nodes.size() == 3 || outcome.journal.sides.beside[node]) return {};
+  const auto leader = outcome.leader_of(node);
+  if (!leader) return {};
+  return {fill(texts::why_follows, {{"node", node_name(*leader)}}), Tone::good};
+}
+
+}  // namespace
+
+Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
+  // The story has moved on to the writes.
+  if (wording == Wording::story && outcome.has_diverged) return {};
+  if (outcome.nodes[node].has_rolled_back) return {texts::why_rolled_back, Tone::bad};
+  if (outcome.is_cutting && outcome.has_policy(Promotion::majority) && node == 0)
+    return reason_under_majority(node, outcome);
+  if (wording == Wording::specified && outcome.has_failed_safely)
+    return reason_for_safety(node, outcome);
+  return outcome.is_split ? reason_while_split(node, outcome, wording)
+                          : reason_for_loss(node, outcome);
+}
+
+Reason audit_of(const Outcome& outcome) {
+  if (outcome.surplus == 0) return {texts::is_correct, Tone::good};
+  // Whoever merged the writes by hand will want another try.
+  if (outcome.journal.resolution == Resolution::manual) return {texts::is_wrong, Tone::bad};
+  return {fill(texts::should_be, {{"balance", money(outcome.correct_balance)}}), Tone::bad};
+}
+
+}  // namespace microsims::split_brain
