@@ -20,8 +20,8 @@ void write_conflict(Json& json, const Outcome& outcome) {
   json.key("conflict");
   if (!outcome.in_conflict()) return json.null();
   json.object([&] {
-    json.member("a", outcome.nodes[outcome.conflicting.front()].balance);
-    json.member("b", outcome.nodes[outcome.conflicting.back()].balance);
+    json.member("a", outcome.node_of(0).balance);
+    json.member("b", outcome.node_of(1).balance);
   });
 }
 

@@ -1,6 +1,7 @@
 // The reader's own cuts: every set of them, under every policy.
 
 #include <algorithm>
+#include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../sanitized.hpp"
 #include "played.hpp"
@@ -146,4 +147,15 @@ TEST_CASE("Changing a link at any moment of a trial starts a new run, and says s
       CHECK((sim.outcome().timer == 0 && sim.outcome().writes.empty()));
     }
   }
+}
+
+TEST_CASE("With three leaders, state() reports the conflict between the two clients' balances",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  start_trial(sim, "timeout", {3, 7});
+  sim.advance(60);
+  press_and_wait(sim, "heal", 10);
+  REQUIRE(sim.outcome().conflicting == std::vector<NodeId>{0, 1, 2});
+  CHECK_THAT(play::state(sim),
+             Catch::Matchers::ContainsSubstring(R"("conflict":{"a":500,"b":750})"));
 }
