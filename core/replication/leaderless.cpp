@@ -23,7 +23,14 @@ LeaderlessOptions checked(LeaderlessOptions options) {
   if (options.anti_entropy_interval <= 0) {
     throw_invalid_argument("Leaderless: the interval of anti-entropy must be above 0");
   }
+  if (options.redirect_after < 0) {
+    throw_invalid_argument("Leaderless: redirect_after must be 0 or more");
+  }
   return options;
+}
+
+bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
 simulation::Network network_of(const LeaderlessOptions& options) {
@@ -47,7 +54,19 @@ Leaderless::Progress Leaderless::begin(const LeaderlessRequest& by, std::size_t 
 
 std::uint32_t Leaderless::write(std::int64_t value, const LeaderlessRequest& by) {
   const std::uint32_t number = begin_write(value).number;
-  write_progress_.push_back(begin(by, options_.write_quorum, options_.write_targets));
+  Progress progress = begin(by, options_.write_quorum, options_.write_targets);
+  progress.spares = by.spares;
+  for (NodeId node = 0; by.spares.empty() && node < size(); ++node) progress.spares.push_back(node);
+  if (options_.skips_down_nodes) replace_down_targets(progress);
+  if (options_.policy) {
+    progress.clock = by.context.value_or(latest_);
+    const auto is_own = [&](const Progress& each) { return each.client == progress.client; };
+    const auto own = std::find_if(write_progress_.rbegin(), write_progress_.rend(), is_own);
+    if (own != write_progress_.rend()) progress.clock.merge(own->clock);
+    progress.clock.increment(static_cast<ReplicaId>(by.client));
+    latest_.merge(progress.clock);
+  }
+  write_progress_.push_back(std::move(progress));
   repeat(number);
   return number;
 }
@@ -55,8 +74,42 @@ std::uint32_t Leaderless::write(std::int64_t value, const LeaderlessRequest& by)
 void Leaderless::repeat(std::uint32_t write) {
   const Progress& progress = write_progress_.at(write - 1);
   for (const NodeId node : progress.targets) {
-    if (!progress.first_answer_of(node)) continue;
-    simulation_.send(progress.client, node, {Kind::write, write, write, writes_[write - 1].value});
+    if (progress.first_answer_of(node)) send_write(write, node);
+  }
+}
+
+void Leaderless::extend(std::uint32_t write, NodeId node) {
+  (void)nodes_.at(node);
+  std::vector<NodeId>& targets = write_progress_.at(write - 1).targets;
+  if (!is_among(targets, node)) targets.push_back(node);
+  stable_sort(targets);
+  send_write(write, node);
+}
+
+void Leaderless::send_write(std::uint32_t write, NodeId node) {
+  const Progress& progress = write_progress_[write - 1];
+  simulation_.send(progress.client, node,
+                   {Kind::write, write, write, writes_[write - 1].value, progress.clock});
+}
+
+void Leaderless::replace_down_targets(Progress& progress) const {
+  for (NodeId& target : progress.targets) {
+    if (!progress.first_answer_of(target)) continue;
+    for (const NodeId spare : progress.spares) {
+      if (!up(target) && up(spare) && !is_among(progress.targets, spare)) target = spare;
+    }
+  }
+  stable_sort(progress.targets);
+}
+
+void Leaderless::redirect_writes() {
+  for (const WriteRecord& write : writes_) {
+    if (write.confirmed) continue;
+    Progress& progress = write_progress_[write.number - 1];
+    replace_down_targets(progress);
+    for (const NodeId node : progress.targets) {
+      if (up(node) && !write.had(node)) send_write(write.number, node);
+    }
   }
 }
 
@@ -77,12 +130,17 @@ std::uint32_t Leaderless::read(const LeaderlessRequest& by) {
 void Leaderless::crash(NodeId node) {
   nodes_.at(node).compares = false;
   simulation_.network().crash(node);
+  if (options_.redirect_after == simulation::never) return;
+  ++redirects_due_;
+  simulation_.set_timer(client(), options_.redirect_after, 0);
 }
 
 void Leaderless::restart(NodeId node) {
   (void)nodes_.at(node);
+  const bool was_down = !up(node);
   simulation_.network().restart(node);
   compare_all_soon();
+  if (was_down && options_.redirect_after != simulation::never) redirect_writes();
 }
 
 void Leaderless::partition(const std::vector<std::vector<NodeId>>& groups) {
@@ -113,8 +171,7 @@ std::vector<NodeId> Leaderless::targets() const {
 }
 
 bool Leaderless::acked(NodeId node) const {
-  const std::vector<NodeId> asked = targets();
-  return Database::acked(node) && std::find(asked.begin(), asked.end(), node) != asked.end();
+  return Database::acked(node) && is_among(targets(), node);
 }
 
 Figures Leaderless::law() const {
@@ -134,7 +191,7 @@ Figures Leaderless::law() const {
 }
 
 bool Leaderless::settled() const {
-  if (!simulation_.quiet()) return false;
+  if (redirects_due_ > 0 || !simulation_.quiet()) return false;
   if (options_.anti_entropy_interval == simulation::never) return true;
   for (NodeId node = 0; node < size(); ++node) {
     if (other_view(node) != node) return false;
@@ -145,28 +202,26 @@ bool Leaderless::settled() const {
 void Leaderless::receive(NodeId from, NodeId to, const LeaderlessMessage& message) {
   switch (message.kind) {
     case Kind::write:
-      take(to, message.version, message.value);
+      take(to, message);
       simulation_.send(to, from, {Kind::ack, message.operation, 0, 0});
       break;
     case Kind::ack:
       acknowledge(from, message.operation);
       break;
     case Kind::read:
-      simulation_.send(to, from, {Kind::answer, message.operation, version(to), value(to)});
+      simulation_.send(to, from, state_of(to, Kind::answer, message.operation));
       break;
     case Kind::answer:
       answer(from, message);
       break;
     case Kind::data:
-      take(to, message.version, message.value);
+      take(to, message);
       break;
     case Kind::anti_entropy:
-      // The newer of the two versions goes to the node that lacks it.
-      if (version(to) > message.version) {
-        simulation_.send(to, from,
-                         {.kind = Kind::anti_entropy, .version = version(to), .value = value(to)});
-      } else {
-        take(to, message.version, message.value);
+      // Each of the two gets what it lacks.
+      take(to, message);
+      if (version(to) > message.version || clock(to) != message.clock) {
+        simulation_.send(to, from, state_of(to, Kind::anti_entropy));
       }
       break;
     default:
@@ -175,6 +230,10 @@ void Leaderless::receive(NodeId from, NodeId to, const LeaderlessMessage& messag
 }
 
 void Leaderless::timer(NodeId node, std::uint64_t) {
+  if (node == client()) {
+    --redirects_due_;
+    return redirect_writes();
+  }
   nodes_[node].compares = false;
   if (other_view(node) == node) return;
   std::vector<NodeId> peers;
@@ -183,8 +242,7 @@ void Leaderless::timer(NodeId node, std::uint64_t) {
   }
   const NodeId peer =
       peers[uniform_below(simulation_.chance(), static_cast<std::uint32_t>(peers.size()))];
-  simulation_.send(node, peer,
-                   {.kind = Kind::anti_entropy, .version = version(node), .value = value(node)});
+  simulation_.send(node, peer, state_of(node, Kind::anti_entropy));
   compare_soon(node);
 }
 
@@ -195,10 +253,16 @@ std::vector<NodeId> Leaderless::draw_targets(std::size_t count) {
   return targets;
 }
 
-void Leaderless::take(NodeId node, std::uint32_t version_taken, std::int64_t value_taken) {
+LeaderlessMessage Leaderless::state_of(NodeId node, Kind kind, std::uint32_t operation) const {
+  return {kind, operation, version(node), value(node), clock(node)};
+}
+
+void Leaderless::take(NodeId node, const LeaderlessMessage& message) {
+  if (options_.policy) return merge(node, message.clock);
+  const std::uint32_t version_taken = message.version;
   const std::uint32_t before = version(node);
   if (version_taken <= before) return;
-  nodes_[node].log.push_back({version_taken, value_taken, now()});
+  nodes_[node].log.push_back({version_taken, message.value, now()});
   // A later version replaces the earlier ones.
   for (std::uint32_t number = before + 1; number <= version_taken; ++number) {
     writes_[number - 1].arrived(node, now());
@@ -218,7 +282,7 @@ void Leaderless::acknowledge(NodeId from, std::uint32_t write) {
 }
 
 bool Leaderless::Progress::first_answer_of(NodeId node) const {
-  return std::find(answered.begin(), answered.end(), node) == answered.end();
+  return !is_among(answered, node);
 }
 
 void Leaderless::answer(NodeId from, const LeaderlessMessage& message) {
@@ -227,6 +291,7 @@ void Leaderless::answer(NodeId from, const LeaderlessMessage& message) {
   if (!progress.first_answer_of(from)) return;
   progress.answered.push_back(from);
   progress.versions.push_back(message.version);
+  progress.clocks.push_back(message.clock);
   if (!record.done()) {
     record.consulted.push_back(from);
     if (message.version > record.version) {
@@ -234,6 +299,8 @@ void Leaderless::answer(NodeId from, const LeaderlessMessage& message) {
       record.value = message.value;
       record.holders = 0;
     }
+    record.context.merge(message.clock);
+    if (options_.policy) record.value = value_in(record.context);
     if (message.version == record.version) ++record.holders;
     if (record.consulted.size() == progress.quorum) record.answered_at = now();
   }
@@ -241,6 +308,7 @@ void Leaderless::answer(NodeId from, const LeaderlessMessage& message) {
 }
 
 void Leaderless::repair(ReadRecord& record, Progress& progress) {
+  if (options_.policy) return repair_versions(record, progress);
   const std::uint32_t newest =
       *std::max_element(progress.versions.begin(), progress.versions.end());
   if (newest == 0) return;
@@ -254,7 +322,8 @@ void Leaderless::repair(ReadRecord& record, Progress& progress) {
 
 NodeId Leaderless::other_view(NodeId node) const {
   for (NodeId peer = 0; peer < size(); ++peer) {
-    if (reachable(node, peer) && version(peer) != version(node)) return peer;
+    const bool differs = version(peer) != version(node) || clock(peer) != clock(node);
+    if (differs && reachable(node, peer)) return peer;
   }
   return node;
 }
@@ -270,14 +339,88 @@ void Leaderless::compare_now() {
   for (NodeId node = 0; node < size(); ++node) {
     const NodeId peer = other_view(node);
     if (peer != node) {
-      simulation_.send(
-          node, peer, {.kind = Kind::anti_entropy, .version = version(node), .value = value(node)});
+      simulation_.send(node, peer, state_of(node, Kind::anti_entropy));
     }
   }
 }
 
 void Leaderless::compare_all_soon() {
   for (NodeId node = 0; node < size(); ++node) compare_soon(node);
+}
+
+// A write's version vector includes all that its client had read, so a vector alone says which
+// versions a replica or a message holds.
+bool Leaderless::is_in(const VersionVector& context, std::size_t index) const {
+  const Progress& write = write_progress_[index];
+  const auto writer = static_cast<ReplicaId>(write.client - size());
+  return options_.policy && context.at(writer) >= write.clock.at(writer);
+}
+
+std::vector<Sibling> Leaderless::versions_in(const VersionVector& context) const {
+  std::vector<Sibling> versions;
+  VersionVector superseded;
+  for (std::size_t i = writes_.size(); i-- > 0 && superseded != context;) {
+    if (!is_in(context, i) || is_in(superseded, i)) continue;
+    const Progress& progress = write_progress_[i];
+    versions.push_back(
+        {writes_[i].number, writes_[i].value, progress.client, writes_[i].sent_at, progress.clock});
+    superseded.merge(progress.clock);
+  }
+  std::reverse(versions.begin(), versions.end());
+  return versions;
+}
+
+std::int64_t Leaderless::value_in(const VersionVector& context) const {
+  std::int64_t total = 0;
+  for (std::size_t i = writes_.size(); i-- > 0;) {
+    if (!is_in(context, i)) continue;
+    if (options_.policy != ConflictPolicy::crdt) return writes_[i].value;
+    total += writes_[i].value;
+  }
+  return total;
+}
+
+std::vector<Sibling> Leaderless::siblings(NodeId node) const {
+  std::vector<Sibling> versions = versions_in(clock(node));
+  if (options_.policy == ConflictPolicy::application || versions.size() < 2) return versions;
+  return {versions.back()};
+}
+
+void Leaderless::merge(NodeId node, const VersionVector& incoming) {
+  Node& self = nodes_[node];
+  if (includes(self.clock, incoming)) return;
+  self.clock.merge(incoming);
+  for (std::size_t i = 0; i < writes_.size(); ++i) {
+    if (is_in(self.clock, i)) writes_[i].arrived(node, now());
+  }
+  const std::vector<Sibling> versions = versions_in(self.clock);
+  self.log.push_back({versions.back().write, value_in(self.clock), now()});
+  for (std::size_t second = 1; second < versions.size(); ++second) {
+    for (std::size_t first = 0; first < second; ++first) {
+      found_conflict(node, versions[first].write, versions[second].write);
+    }
+  }
+  compare_all_soon();
+}
+
+void Leaderless::found_conflict(NodeId node, std::uint32_t first, std::uint32_t second) {
+  for (const Conflict& known : conflicts_) {
+    if (known.first == first && known.second == second) return;
+  }
+  conflicts_.push_back({first, second, node, now(), std::nullopt});
+  if (options_.policy != ConflictPolicy::last_write_wins) return;
+  conflicts_.back().winner = second;
+  writes_[first - 1].lost = true;
+}
+
+void Leaderless::repair_versions(const ReadRecord& record, Progress& progress) {
+  VersionVector all;
+  for (const VersionVector& each : progress.clocks) all.merge(each);
+  for (std::size_t i = 0; i < progress.answered.size(); ++i) {
+    if (progress.clocks[i] == all) continue;
+    progress.clocks[i] = all;
+    simulation_.send(progress.client, progress.answered[i], {Kind::data, record.number, 0, 0, all});
+  }
 }
 
 }  // namespace distributed::replication

@@ -17,14 +17,24 @@
 // the newer one back) and anti-entropy (while replicas differ, random pairs compare their
 // versions).
 //
+// By default, a write's number is its version, so no two writes conflict. With a `policy`, each write
+// has a version vector with an entry for each client, and supersedes only what its client has read:
+//
+//   cluster.write(100, {.client = 0, .context = VersionVector{}});
+//   cluster.write(200, {.client = 1, .context = VersionVector{}});
+//   cluster.siblings(2);                     // later, under ConflictPolicy::application: both
+//   cluster.write(300, {.context = cluster.reads().back().context});
+//
 // Source: G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "../random/generator.hpp"
 #include "cluster.hpp"
+#include "conflict.hpp"
 
 namespace distributed::replication {
 
@@ -44,6 +54,13 @@ struct LeaderlessOptions {
   simulation::Latency client_link = simulation::Latency::constant(simulation::milliseconds(20));
   simulation::Latency link = simulation::Latency::constant(simulation::milliseconds(40));
   double loss = 0;  ///< probability that a message is lost, including to or from a client
+  /// What happens to concurrent writes; see conflict.hpp. The later of two is the one sent later.
+  std::optional<ConflictPolicy> policy = std::nullopt;
+  /// Whether a client replaces a write's targets that are down with live replicas.
+  bool skips_down_nodes = false;
+  /// How long after a target's crash a client sends an unacknowledged write to another replica. It
+  /// also tries again when a replica restarts. With `never`, it does neither.
+  Time redirect_after = simulation::never;
 };
 
 /// The client that sends a write or a read, the replicas that it asks, and how many answers are
@@ -52,6 +69,10 @@ struct LeaderlessRequest {
   std::size_t client = 0;            ///< counted from 0
   std::size_t quorum = 0;            ///< answers to wait for; 0 uses W or R from the options
   std::vector<NodeId> targets = {};  ///< if empty, chosen according to the options
+  /// The replicas that may replace a write's target, best first. If empty, all, by number.
+  std::vector<NodeId> spares = {};
+  /// With a policy, the writes that this one supersedes, besides its client's own. By default, all.
+  std::optional<VersionVector> context = std::nullopt;
 };
 
 /// The record of one read.
@@ -64,6 +85,7 @@ struct ReadRecord {
   std::size_t holders = 0;        ///< how many of those answers had `version`
   std::uint32_t expected = 0;     ///< latest write that was acknowledged when the read began
   std::vector<NodeId> consulted;  ///< the replicas whose answers counted
+  VersionVector context;          ///< with a policy: every write that those answers include
 
   bool done() const { return answered_at != simulation::never; }
   bool stale() const { return done() && version < expected; }
@@ -75,12 +97,13 @@ struct LeaderlessMessage {
   std::uint32_t operation = 0;  // number of the write or read
   std::uint32_t version = 0;
   std::int64_t value = 0;
+  VersionVector clock{};  // with a policy, this stands for the versions that it includes
 };
 
 class Leaderless final : public Cluster<LeaderlessMessage> {
  public:
   /// Throws std::invalid_argument unless 1 <= W <= write targets <= N, 1 <= R <= read targets <= N,
-  /// 0 <= loss <= 1 and anti_entropy_interval > 0.
+  /// 0 <= loss <= 1, anti_entropy_interval > 0 and redirect_after >= 0.
   Leaderless(const LeaderlessOptions& options, Generator rng);
 
   /// A client sends a write now; returns the write's number, which is also its version.
@@ -88,6 +111,15 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
 
   /// The client sends the write again to the replicas that have not acknowledged it.
   void repeat(std::uint32_t write);
+
+  /// The client sends the write to one more replica. Throws std::out_of_range for an unknown write or
+  /// replica.
+  void extend(std::uint32_t write, NodeId node);
+
+  /// The replicas whose acknowledgments of the write have reached its client, in order of arrival.
+  const std::vector<NodeId>& acknowledged_by(std::uint32_t write) const {
+    return write_progress_.at(write - 1).answered;
+  }
 
   /// A client sends a read now; returns the read's number. The read completes when R replicas have
   /// answered, and never times out.
@@ -109,6 +141,28 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
 
   /// Sets the anti-entropy interval, which must be above 0.
   void set_anti_entropy_interval(Time interval) { options_.anti_entropy_interval = interval; }
+
+  void set_skips_down_nodes(bool skips) { options_.skips_down_nodes = skips; }
+
+  // Without a policy, all version vectors are empty, and there are no siblings or conflicts.
+
+  /// The version vector of all writes that the replica has.
+  const VersionVector& clock(NodeId node) const { return nodes_.at(node).clock; }
+
+  /// The version vector of all writes that have been sent.
+  const VersionVector& latest() const { return latest_; }
+
+  /// The writes that a version vector includes and that no other of them supersedes, oldest first.
+  std::vector<Sibling> versions_in(const VersionVector& context) const;
+
+  /// The newest one's value, or with ConflictPolicy::crdt, the sum of all amounts; 0 for none.
+  std::int64_t value_in(const VersionVector& context) const;
+
+  /// The values that the replica holds side by side. Only ConflictPolicy::application keeps several.
+  std::vector<Sibling> siblings(NodeId node) const;
+
+  /// All conflicts in the order in which they were found, each pair once.
+  const std::vector<Conflict>& conflicts() const { return conflicts_; }
 
   Role role(NodeId) const override { return Role::peer; }
 
@@ -145,6 +199,7 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
  private:
   struct Node {
     std::vector<Version> log;
+    VersionVector clock;
     bool compares = false;  // its anti-entropy timer is running
   };
 
@@ -155,6 +210,9 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
     std::vector<NodeId> targets;
     std::vector<NodeId> answered{};         // replicas that have responded
     std::vector<std::uint32_t> versions{};  // for a read, the version in each answer
+    std::vector<VersionVector> clocks{};    // and its version vector
+    std::vector<NodeId> spares{};
+    VersionVector clock{};  // a write's own
 
     bool first_answer_of(NodeId node) const;
   };
@@ -162,7 +220,15 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   std::size_t asked() const override { return options_.read_quorum; }
   Progress begin(const LeaderlessRequest& by, std::size_t quorum, std::size_t targets);
   std::vector<NodeId> draw_targets(std::size_t count);
-  void take(NodeId node, std::uint32_t version, std::int64_t value);
+  void send_write(std::uint32_t write, NodeId node);
+  void replace_down_targets(Progress& progress) const;
+  void redirect_writes();
+  LeaderlessMessage state_of(NodeId node, Kind kind, std::uint32_t operation = 0) const;
+  void take(NodeId node, const LeaderlessMessage& message);
+  bool is_in(const VersionVector& context, std::size_t index) const;
+  void merge(NodeId node, const VersionVector& incoming);
+  void found_conflict(NodeId node, std::uint32_t first, std::uint32_t second);
+  void repair_versions(const ReadRecord& record, Progress& progress);
   void acknowledge(NodeId from, std::uint32_t write);
   void answer(NodeId from, const LeaderlessMessage& message);
   void repair(ReadRecord& record, Progress& progress);
@@ -176,6 +242,9 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   std::vector<ReadRecord> reads_;
   std::vector<Progress> write_progress_;
   std::vector<Progress> read_progress_;
+  std::vector<Conflict> conflicts_;
+  VersionVector latest_;
+  std::size_t redirects_due_ = 0;
   std::uint32_t latest_acknowledged_ = 0;
 };
 

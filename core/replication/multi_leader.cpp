@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "order/stable_sort.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
@@ -21,7 +22,17 @@ const MultiLeaderOptions& checked(const MultiLeaderOptions& options) {
   if (options.retry_interval <= 0) {
     throw_invalid_argument("MultiLeader: the retry interval must be above 0");
   }
+  if (options.acks >= options.nodes || options.redirect_after < 0 || options.clients < 1) {
+    throw_invalid_argument("MultiLeader: needs acks < nodes, redirect_after >= 0 and clients >= 1");
+  }
   return options;
+}
+
+MultiLeaderMessage client_message(Kind kind, std::uint32_t number) {
+  MultiLeaderMessage message;
+  message.kind = kind;
+  message.write = number;
+  return message;
 }
 
 bool is_leader(const MultiLeaderOptions& options, NodeId node) {
@@ -29,8 +40,8 @@ bool is_leader(const MultiLeaderOptions& options, NodeId node) {
 }
 
 simulation::Network network_of(const MultiLeaderOptions& options) {
-  simulation::Network network =
-      network_with_clients(options.nodes, options.local_link, options.loss, options.client_link, 0);
+  simulation::Network network = network_with_clients(
+      options.nodes, options.local_link, options.loss, options.client_link, 0, options.clients);
   for (const NodeId from : options.leaders) {
     for (const NodeId to : options.leaders) network.set_latency(from, to, options.remote_link);
   }
@@ -41,35 +52,95 @@ bool later(const Sibling& a, const Sibling& b) {
   return a.written_at != b.written_at ? a.written_at > b.written_at : a.leader > b.leader;
 }
 
-// Whether `first` includes every write that `second` does.
-bool covers(const VersionVector& first, const VersionVector& second) {
-  const Order order = compare(first, second);
-  return order == Order::after || order == Order::equal;
-}
-
 }  // namespace
 
 MultiLeader::MultiLeader(const MultiLeaderOptions& options, Generator rng)
     : Cluster(network_of(checked(options)), rng), options_(options), nodes_(options.nodes) {
+  clients_ = options.clients;
   for (const NodeId leader : leaders()) nodes_[leader].peers.resize(size());
 }
 
 std::uint32_t MultiLeader::write(NodeId leader, std::int64_t value) {
+  return write_from(0, leader, value);
+}
+
+std::uint32_t MultiLeader::write_from(std::size_t which, NodeId leader, std::int64_t value) {
+  if (which >= clients_) throw_out_of_range("MultiLeader: there is no such client");
   if (!is_leader(options_, leader)) {
     throw_invalid_argument("MultiLeader: only a leader takes writes");
   }
-  const std::uint32_t number = begin_write_at(leader, value);
-  MultiLeaderMessage message;
-  message.write = number;
-  simulation_.send(client(), leader, std::move(message));
+  const std::uint32_t number = begin_write_at(leader, value, client(which));
+  send_write(number);
   return number;
+}
+
+void MultiLeader::send_write(std::uint32_t write) {
+  NodeId& taker = takers_[write - 1];
+  if (redirects()) {
+    const auto first = static_cast<std::size_t>(
+        std::find(leaders().begin(), leaders().end(), taker) - leaders().begin());
+    // If all are down, this ends where it began.
+    for (std::size_t i = 1; i <= leaders().size() && !up(taker); ++i) {
+      taker = leaders()[(first + i) % leaders().size()];
+    }
+  }
+  simulation_.send(requests_[write - 1].client, taker, client_message(Kind::write, write));
+}
+
+void MultiLeader::redirect_writes() {
+  for (const WriteRecord& write : writes_) {
+    const NodeId taker = takers_[write.number - 1];
+    bool is_in_hand = false;
+    for (const Unanswered& each : nodes_[taker].unanswered)
+      is_in_hand |= each.write == write.number;
+    if (!write.confirmed && !(up(taker) && is_in_hand)) send_write(write.number);
+  }
+}
+
+std::uint32_t MultiLeader::read(NodeId node) {
+  (void)nodes_.at(node);
+  const auto number = static_cast<std::uint32_t>(reads_.size() + 1);
+  reads_.push_back({.number = number, .node = node, .sent_at = now()});
+  simulation_.send(client(), node, client_message(Kind::read, number));
+  return number;
+}
+
+void MultiLeader::serve(NodeId node, std::uint32_t read) {
+  NodeRead& record = reads_[read - 1];
+  if (record.served_at != simulation::never) return;  // a duplicate
+  record.arrived_at = now();
+  record.served_at = now();
+  record.version = version(node);
+  record.value = value(node);
+  record.satisfied = true;
+  simulation_.send(node, client(), client_message(Kind::reply, read));
+}
+
+void MultiLeader::accept(NodeId leader, NodeId from, std::uint32_t write) {
+  if (!writes_[write - 1].had(leader)) take_write(leader, write);  // otherwise a duplicate
+  nodes_[leader].unanswered.push_back({write, from, clock(leader)});
+  if (options_.acks > 0) ship_news(leader);  // now to every node
+  answer_what_is_safe(leader);
+}
+
+void MultiLeader::answer_what_is_safe(NodeId leader) {
+  Node& self = nodes_[leader];
+  while (!self.unanswered.empty()) {
+    const Unanswered& oldest = self.unanswered.front();
+    std::size_t holders = 0;
+    for (const Peer& peer : self.peers) holders += includes(peer.has, oldest.clock);
+    if (holders < options_.acks) return;
+    writes_[oldest.write - 1].confirmed = true;
+    simulation_.send(leader, oldest.client, client_message(Kind::answer, oldest.write));
+    self.unanswered.erase(self.unanswered.begin());
+  }
 }
 
 std::uint32_t MultiLeader::resolve(NodeId leader, std::int64_t value) {
   if (!is_leader(options_, leader) || !up(leader)) {
     throw_invalid_argument("MultiLeader: only a leader that is up resolves conflicts");
   }
-  const std::uint32_t number = begin_write_at(leader, value);
+  const std::uint32_t number = begin_write_at(leader, value, client());
   writes_.back().acknowledged_at = now();
   writes_.back().confirmed = true;
   take_write(leader, number);
@@ -79,12 +150,17 @@ std::uint32_t MultiLeader::resolve(NodeId leader, std::int64_t value) {
 void MultiLeader::crash(NodeId node) {
   nodes_.at(node).retry_armed = false;
   simulation_.network().crash(node);
+  if (!redirects() || !leads(node)) return;
+  ++redirects_due_;
+  simulation_.set_timer(client(), options_.redirect_after, 0);
 }
 
 void MultiLeader::restart(NodeId node) {
   (void)nodes_.at(node);
+  const bool is_leader_back = leads(node) && !up(node);
   simulation_.network().restart(node);
   ship_to_all_behind();
+  if (redirects() && is_leader_back) redirect_writes();
 }
 
 void MultiLeader::partition(const std::vector<std::vector<NodeId>>& groups) {
@@ -129,30 +205,28 @@ bool MultiLeader::settled() const {
       if (behind(leader, peer) && reachable(leader, peer)) return false;
     }
   }
-  return simulation_.quiet();
+  return redirects_due_ == 0 && simulation_.quiet();
 }
 
 Figures MultiLeader::law(NodeId taker) const {
   const Time there = way(client(), taker);
   std::vector<Time> had_after;
+  std::vector<Time> trips;
   for (NodeId node = 0; node < size(); ++node) {
-    const NodeId leader = leader_of(node);
-    had_after.push_back(there + way(taker, leader) + way(leader, node));
+    Time copied = way(taker, leader_of(node)) + way(leader_of(node), node);
+    if (options_.acks > 0) copied = std::min(copied, way(taker, node));
+    had_after.push_back(there + copied);
+    trips.push_back(way(taker, node) + way(node, taker));
   }
-  return figures_by_law(had_after, there + way(taker, client()));
+  stable_sort(trips);
+  return figures_by_law(had_after, there + trips[options_.acks] + way(taker, client()));
 }
 
 void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& message) {
   switch (message.kind) {
-    case Kind::write: {
-      if (counts_[message.write - 1] == 0) take_write(to, message.write);  // otherwise a duplicate
-      writes_[message.write - 1].confirmed = true;
-      MultiLeaderMessage answer;
-      answer.kind = Kind::answer;
-      answer.write = message.write;
-      simulation_.send(to, from, std::move(answer));
+    case Kind::write:
+      accept(to, from, message.write);
       break;
-    }
     case Kind::data: {
       if (leads(to)) nodes_[to].peers[from].has.merge(message.clock);
       merge(to, message);
@@ -160,13 +234,23 @@ void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& mess
       ack.kind = Kind::ack;
       ack.clock = clock(to);
       simulation_.send(to, from, std::move(ack));
+      answer_what_is_safe(to);
       break;
     }
     case Kind::ack: {
       Peer& peer = nodes_[to].peers[from];
-      if (covers(peer.has, message.clock)) break;  // a late or duplicate ack
+      if (includes(peer.has, message.clock)) break;  // a late or duplicate ack
       peer.has.merge(message.clock);
       peer.waiting_since = now();
+      answer_what_is_safe(to);
+      break;
+    }
+    case Kind::read:
+      serve(to, message.write);
+      break;
+    case Kind::reply: {
+      Time& answered_at = reads_[message.write - 1].answered_at;
+      answered_at = std::min(answered_at, now());
       break;
     }
     case Kind::answer:
@@ -178,6 +262,10 @@ void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& mess
 }
 
 void MultiLeader::timer(NodeId node, std::uint64_t token) {
+  if (node == client()) {
+    --redirects_due_;
+    return redirect_writes();
+  }
   Node& self = nodes_[node];
   if (token != self.retry_set) return;
   self.retry_armed = false;
@@ -188,22 +276,31 @@ void MultiLeader::timer(NodeId node, std::uint64_t token) {
   arm_retry(node);
 }
 
-std::uint32_t MultiLeader::begin_write_at(NodeId leader, std::int64_t value) {
+std::uint32_t MultiLeader::begin_write_at(NodeId leader, std::int64_t value, NodeId from) {
   const WriteRecord& write = begin_write(value);
   takers_.push_back(leader);
-  counts_.push_back(0);
+  requests_.push_back({from, leader});
   return write.number;
 }
 
 bool MultiLeader::serves(NodeId leader, NodeId peer) const {
-  return peer != leader && (leads(peer) || leader_of(peer) == leader);
+  const bool is_waiting = !nodes_[leader].unanswered.empty();
+  return peer != leader && (leads(peer) || leader_of(peer) == leader || is_waiting);
 }
 
 void MultiLeader::take_write(NodeId leader, std::uint32_t write) {
   Node& self = nodes_[leader];
-  counts_[write - 1] = self.clock.increment(leader);
+  requests_[write - 1].origin = leader;
+  requests_[write - 1].count = self.clock.increment(leader);
   const std::int64_t value = writes_[write - 1].value;
-  if (options_.policy == ConflictPolicy::crdt) self.counter.add(leader, value);
+  if (options_.policy == ConflictPolicy::crdt && redirects()) {
+    // Two leaders may take the same write, so it gets an entry of its own and counts once.
+    PnCounter amount;
+    amount.add(write, value);
+    self.counter.merge(amount);
+  } else if (options_.policy == ConflictPolicy::crdt) {
+    self.counter.add(leader, value);
+  }
   self.siblings.assign(1, {write, value, leader, now(), self.clock});
   changed(leader);
 }
@@ -228,7 +325,7 @@ void MultiLeader::add_sibling(NodeId node, const Sibling& incoming) {
     // A write can have concurrent clocks if it won different conflicts at different leaders. That
     // is not a conflict with itself.
     if (held.write != merged.write) found_conflict(node, held, merged);
-    if (options_.policy == ConflictPolicy::application) {
+    if (options_.policy == ConflictPolicy::application && held.write != merged.write) {
       kept.push_back(held);
     } else {
       VersionVector both = held.clock;
@@ -260,23 +357,29 @@ void MultiLeader::found_conflict(NodeId node, const Sibling& a, const Sibling& b
 void MultiLeader::changed(NodeId node) {
   Node& self = nodes_[node];
   for (std::size_t i = 0; i < writes_.size(); ++i) {
-    const bool taken = counts_[i] > 0;
-    if (taken && self.clock.at(takers_[i]) >= counts_[i]) writes_[i].arrived(node, now());
+    const Request& request = requests_[i];
+    if (request.count > 0 && self.clock.at(request.origin) >= request.count) {
+      writes_[i].arrived(node, now());
+    }
   }
   self.log.push_back({version(node), value(node), now()});
-  if (!leads(node)) return;
+  if (leads(node)) ship_news(node);
+}
+
+void MultiLeader::ship_news(NodeId leader) {
+  const Node& self = nodes_[leader];
   for (NodeId peer = 0; peer < size(); ++peer) {
-    if (!behind(node, peer) || !reachable(node, peer)) continue;
+    if (!behind(leader, peer) || !reachable(leader, peer)) continue;
     // Writes that are in flight are not resent.
     VersionVector expected = self.peers[peer].has;
     expected.merge(self.peers[peer].sent);
-    if (!covers(expected, self.clock)) ship(node, peer);
+    if (!includes(expected, self.clock)) ship(leader, peer);
   }
-  arm_retry(node);
+  arm_retry(leader);
 }
 
 bool MultiLeader::behind(NodeId leader, NodeId peer) const {
-  return serves(leader, peer) && !covers(nodes_[leader].peers[peer].has, clock(leader));
+  return serves(leader, peer) && !includes(nodes_[leader].peers[peer].has, clock(leader));
 }
 
 void MultiLeader::ship(NodeId leader, NodeId peer) {

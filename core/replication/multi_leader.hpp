@@ -15,11 +15,12 @@
 //                v                                  v    v        leader with a lower number, or
 //             node 1                             node 3  node 4   else the first leader.
 //
-// What happens to a conflict:
+// conflict.hpp says what happens to a conflict. Under last_write_wins, a tie goes to the higher
+// leader.
 //
-//   last_write_wins   the later write survives and the other is lost; ties go to the higher leader
-//   crdt              writes are amounts added to a PN-counter, so concurrent writes all count
-//   application       both values stay side by side until resolve() replaces them
+// By default a leader answers at once. With `acks`, it sends a write to every node itself and waits
+// for that many. With `redirect_after`, a client whose leader is down turns to the next live one,
+// so there is no failover to wait for. A crashed leader's followers fall behind until it restarts.
 //
 // Source: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 5; version
 // vectors as in crdt/version_vector.hpp.
@@ -33,10 +34,10 @@
 #include "../crdt/version_vector.hpp"
 #include "../random/generator.hpp"
 #include "cluster.hpp"
+#include "conflict.hpp"
+#include "node_read.hpp"
 
 namespace distributed::replication {
-
-enum class ConflictPolicy : std::uint8_t { last_write_wins, crdt, application };
 
 struct MultiLeaderOptions {
   std::size_t nodes = 5;
@@ -50,33 +51,17 @@ struct MultiLeaderOptions {
   double loss = 0;  ///< probability that a message between nodes is lost
   /// How long a leader waits for an acknowledgment before it resends its data.
   Time retry_interval = simulation::milliseconds(500);
-};
-
-/// A stored value. Its version vector, `clock`, covers the write itself and every write that it
-/// supersedes.
-struct Sibling {
-  std::uint32_t write = 0;  ///< number of the write
-  std::int64_t value = 0;
-  NodeId leader = 0;  ///< the leader that accepted the write
-  Time written_at = 0;
-  VersionVector clock;
-};
-
-/// Two concurrent writes.
-struct Conflict {
-  std::uint32_t first = 0;  ///< numbers of the writes, first < second
-  std::uint32_t second = 0;
-  NodeId found_by = 0;  ///< the first node that held both
-  Time found_at = 0;
-  std::optional<std::uint32_t> winner;  ///< the surviving write; only with last_write_wins
-
-  std::uint32_t loser() const { return winner == first ? second : first; }
+  std::size_t acks = 0;  ///< other nodes that must have a write before its leader answers
+  /// How long after its leader's crash a client resends an unanswered write to another leader. It
+  /// skips a leader that is already down at once. No write counts twice. With `never`, it does neither.
+  Time redirect_after = simulation::never;
+  std::size_t clients = 1;
 };
 
 struct MultiLeaderMessage {
   using Kind = DatabaseMessageKind;
   Kind kind = Kind::write;
-  std::uint32_t write = 0;  // in `write` and `answer`: the number of the write
+  std::uint32_t write = 0;  // the number of the write or read, between a client and a node
   std::vector<Sibling> siblings;
   PnCounter counter;
   VersionVector clock;  // in `data` and `ack`: covers every write that the sender has
@@ -85,12 +70,20 @@ struct MultiLeaderMessage {
 class MultiLeader final : public Cluster<MultiLeaderMessage> {
  public:
   /// Throws std::invalid_argument unless `leaders` is a nonempty, strictly ascending list of nodes,
-  /// 0 <= loss <= 1 and retry_interval > 0.
+  /// 0 <= loss <= 1, retry_interval > 0, acks < nodes, redirect_after >= 0 and clients >= 1.
   MultiLeader(const MultiLeaderOptions& options, Generator rng);
 
   /// A client sends a write (with ConflictPolicy::crdt: an amount to add) to a leader; returns its
   /// number. Throws std::invalid_argument if the node is not a leader.
   std::uint32_t write(NodeId leader, std::int64_t value);
+
+  /// Like write(), from client `which`. Throws std::out_of_range if there is no such client.
+  std::uint32_t write_from(std::size_t which, NodeId leader, std::int64_t value);
+
+  /// The first client sends a read to any node now; returns its number, 1, 2, ... A node that is down
+  /// never answers. Throws std::out_of_range if there is no such node.
+  std::uint32_t read(NodeId node);
+  const std::vector<NodeRead>& reads() const { return reads_; }
 
   /// The application replaces all values that the leader holds with one value, at once and as a new
   /// write. Returns the number of that write. Throws std::invalid_argument if the node is not a
@@ -130,7 +123,7 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
   /// All conflicts in the order in which they were found, each pair once.
   const std::vector<Conflict>& conflicts() const { return conflicts_; }
 
-  /// The leader that each write was sent to, indexed by write number - 1.
+  /// The leader that each write was last sent to, indexed by write number - 1.
   const std::vector<NodeId>& takers() const { return takers_; }
 
   bool settled() const override;
@@ -151,17 +144,38 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
     Time waiting_since = 0;
   };
 
+  // A write whose client a leader has yet to answer.
+  struct Unanswered {
+    std::uint32_t write;
+    NodeId client;
+    VersionVector clock;  // a node that has this has the write
+  };
+
   struct Node {
     std::vector<Sibling> siblings;
     PnCounter counter;
     VersionVector clock;
     std::vector<Version> log;
     std::vector<Peer> peers;  // used only by leaders
+    std::vector<Unanswered> unanswered;
     std::uint64_t retry_set = 0;
     bool retry_armed = false;
   };
 
-  std::uint32_t begin_write_at(NodeId leader, std::int64_t value);
+  struct Request {
+    NodeId client;
+    NodeId origin;            // the leader that last took the write
+    std::uint64_t count = 0;  // its sequence number there; 0 until a leader has taken it
+  };
+
+  std::uint32_t begin_write_at(NodeId leader, std::int64_t value, NodeId from);
+  bool redirects() const { return options_.redirect_after != simulation::never; }
+  void send_write(std::uint32_t write);
+  void redirect_writes();
+  void accept(NodeId leader, NodeId from, std::uint32_t write);
+  void answer_what_is_safe(NodeId leader);
+  void serve(NodeId node, std::uint32_t read);
+  void ship_news(NodeId leader);
   bool leads(NodeId node) const { return role(node) == Role::leader; }
   bool serves(NodeId leader, NodeId peer) const;
   void take_write(NodeId leader, std::uint32_t write);
@@ -176,7 +190,9 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
 
   MultiLeaderOptions options_;
   std::vector<Node> nodes_;
-  std::vector<std::uint64_t> counts_;  // each write's sequence number at its leader
+  std::vector<Request> requests_;  // one for each write
+  std::vector<NodeRead> reads_;
+  std::size_t redirects_due_ = 0;
   std::vector<NodeId> takers_;
   std::vector<Conflict> conflicts_;
 };

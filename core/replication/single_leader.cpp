@@ -24,7 +24,13 @@ simulation::Network network_of(const SingleLeaderOptions& options) {
     throw_invalid_argument("SingleLeader: the retry interval must be above 0");
   }
   check_acks(options.nodes, options.acks, options.ack_timeout);
-  return network_with_clients(options.nodes, options.link, options.loss, options.client_link, 0);
+  if (options.failover_after < 0 || options.failover_quorum < 1 ||
+      options.failover_quorum >= options.nodes || options.clients < 1) {
+    throw_invalid_argument(
+        "SingleLeader: needs failover_after >= 0, 1 <= failover_quorum < nodes and clients >= 1");
+  }
+  return network_with_clients(options.nodes, options.link, options.loss, options.client_link, 0,
+                              options.clients);
 }
 
 // The purpose of a timer, in the upper bits of its token.
@@ -41,12 +47,36 @@ SingleLeader::SingleLeader(const SingleLeaderOptions& options, Generator rng)
       options_(options),
       nodes_(options.nodes),
       // A separate random stream, so that apply times do not affect the network's draws.
-      apply_rng_(rng.split()) {}
+      apply_rng_(rng.split()) {
+  clients_ = options.clients;
+}
 
 std::uint32_t SingleLeader::write(std::int64_t value, Time apply) {
-  const WriteRecord& record = begin_write(value);
-  simulation_.send(client(), leader_, {Kind::write, 0, 0, {{0, record.number, value, 0, apply}}});
-  return record.number;
+  return write_from(0, value, apply);
+}
+
+std::uint32_t SingleLeader::write_from(std::size_t which, std::int64_t value, Time apply) {
+  if (which >= clients_) throw_out_of_range("SingleLeader: there is no such client");
+  requests_.push_back({client(which), apply});
+  send_write(begin_write(value));
+  return writes_.back().number;
+}
+
+void SingleLeader::send_write(const WriteRecord& record) {
+  const auto [from, apply] = requests_[record.number - 1];
+  simulation_.send(from, leader_,
+                   {Kind::write, 0, 0, {{0, record.number, record.value, 0, apply}}});
+}
+
+void SingleLeader::retry_writes() {
+  if (!options_.clients_retry) return;
+  for (WriteRecord& record : writes_) {
+    if (record.confirmed) continue;
+    // The failover discarded the first attempt, so the write starts over.
+    if (record.lost) record.had_at.assign(size(), simulation::never);
+    record.lost = false;
+    if (!record.had(leader_)) send_write(record);
+  }
 }
 
 std::uint32_t SingleLeader::read(NodeId node, std::uint32_t needs, Time patience) {
@@ -82,13 +112,38 @@ void SingleLeader::crash(NodeId node) {
   nodes_[node].applied.stop(now());
   simulation_.network().crash(node);
   if (node == leader_) retry_armed_ = false;
+  watch_leader();
 }
 
 void SingleLeader::restart(NodeId node) {
   (void)nodes_.at(node);
+  const bool is_leader_back = node == leader_ && !up(node);
   simulation_.network().restart(node);
   nodes_[node].applied.resume(now());
   ship_to_all_behind();
+  watch_leader();
+  if (is_leader_back) retry_writes();
+}
+
+void SingleLeader::watch_leader() {
+  if (options_.failover_after == simulation::never) return;
+  if (up(leader_) || live() < options_.failover_quorum) {
+    failover_due_ = simulation::never;
+  } else if (failover_due_ == simulation::never) {
+    failover_due_ = now() + std::min(options_.failover_after, simulation::never - now());
+  }
+}
+
+void SingleLeader::advance_to(Time time) {
+  if (failover_due_ != simulation::never && failover_due_ <= time) {
+    simulation_.advance_to(failover_due_, *this);
+    fail_over();
+  }
+  simulation_.advance_to(time, *this);
+}
+
+Time SingleLeader::next_event() const {
+  return std::min(failover_due_, simulation_.next_event());
 }
 
 void SingleLeader::partition(const std::vector<std::vector<NodeId>>& groups) {
@@ -142,7 +197,10 @@ std::optional<Failover> SingleLeader::promote_best() {
   answered_ = options_.answers_inherited_writes ? 0 : after.size();
   retry_armed_ = false;
   degraded_ = false;
+  failover_due_ = simulation::never;
+  last_failover_ = failover;
   ship_to_all_behind();
+  retry_writes();
   return failover;
 }
 
@@ -198,7 +256,7 @@ bool SingleLeader::settled() const {
   for (NodeId replica = 0; replica < size(); ++replica) {
     if (behind(replica) && reachable(leader_, replica)) return false;
   }
-  return simulation_.quiet();
+  return failover_due_ == simulation::never && simulation_.quiet();
 }
 
 Figures SingleLeader::law() const {
@@ -426,7 +484,8 @@ void SingleLeader::answer_what_is_safe() {
     WriteRecord& record = writes_[log(leader_)[answered_].write - 1];
     if (record.confirmed) continue;
     record.confirmed = true;
-    simulation_.send(leader_, client(), {Kind::answer, epoch_, record.number, {}});
+    simulation_.send(leader_, requests_[record.number - 1].client,
+                     {Kind::answer, epoch_, record.number, {}});
   }
 }
 

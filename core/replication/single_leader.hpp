@@ -34,6 +34,9 @@
 // s and with one acknowledgement (rpl_semi_sync_source_timeout,
 // rpl_semi_sync_source_wait_for_replica_count).
 //
+// With `failover_after`, a crashed leader is replaced without a call to fail_over(). Meanwhile no
+// write is accepted. With `clients_retry`, those writes wait and are then sent again.
+//
 // Sources: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 5; MySQL
 // Reference Manual, "Semisynchronous Replication".
 
@@ -68,6 +71,12 @@ struct SingleLeaderOptions {
   /// Whether a new leader acknowledges the pending writes that it got from the old one, as if their
   /// clients had asked it again. Otherwise those clients never learn the outcome.
   bool answers_inherited_writes = true;
+  /// How long after the leader's crash a replica takes over. With `never`, call fail_over().
+  Time failover_after = simulation::never;
+  std::size_t failover_quorum = 1;  ///< nodes that must be up for all of that time
+  /// Whether clients resend their unanswered writes once a leader is up. None is applied twice.
+  bool clients_retry = false;
+  std::size_t clients = 1;
 };
 
 /// MySQL's default for ack_timeout.
@@ -113,13 +122,17 @@ struct Dropped {
 class SingleLeader final : public Cluster<SingleLeaderMessage> {
  public:
   /// Throws std::invalid_argument unless nodes >= 2, 0 <= loss <= 1, retry_interval > 0,
-  /// 1 <= acks < nodes and ack_timeout > 0.
+  /// 1 <= acks < nodes, ack_timeout > 0, failover_after >= 0, 1 <= failover_quorum < nodes and
+  /// clients >= 1.
   SingleLeader(const SingleLeaderOptions& options, Generator rng);
 
   /// The client sends a write to the leader now; returns its number. A leader that is down never
   /// answers. `apply` is how long each replica takes to apply it, as for a long transaction;
   /// `never` means use SingleLeaderOptions::apply.
   std::uint32_t write(std::int64_t value, Time apply = simulation::never);
+
+  /// Like write(), from client `which`. Throws std::out_of_range if there is no such client.
+  std::uint32_t write_from(std::size_t which, std::int64_t value, Time apply = simulation::never);
 
   /// A client sends a read to a node now; returns its number, 1, 2, ... If the node has not applied
   /// the write `needs` (0: none) when the read arrives, the read waits there until it has, but for
@@ -129,7 +142,8 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   std::uint32_t read(NodeId node, std::uint32_t needs = 0, Time patience = simulation::never);
   const std::vector<NodeRead>& reads() const { return reads_; }
 
-  void advance_to(Time time) override { simulation_.advance_to(time, *this); }
+  void advance_to(Time time) override;
+  Time next_event() const override;
 
   /// Changes the mode from now on. Pending writes are acknowledged if they satisfy the new mode,
   /// and the others restart their timeout. Throws std::invalid_argument as the constructor does.
@@ -154,6 +168,12 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   /// nullopt if any of them can reach it. Clients turn to the new leader at once. When the old
   /// leader can be reached again, it follows the new leader and drops what it wrote meanwhile.
   std::optional<Failover> depose();
+
+  /// When a replica will take over by itself; `never` if no such failover is pending.
+  Time failover_due() const { return failover_due_; }
+
+  /// The latest failover, if there has been one.
+  const std::optional<Failover>& last_failover() const { return last_failover_; }
 
   /// The writes that nodes have dropped so far, in order of time.
   const std::vector<Dropped>& dropped() const { return dropped_; }
@@ -223,6 +243,14 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
     Time waiting_since = 0;  // when it last acknowledged new entries, or its retry wait began
   };
 
+  struct Request {
+    NodeId client;
+    Time apply;
+  };
+
+  void send_write(const WriteRecord& record);
+  void retry_writes();
+  void watch_leader();
   void append(NodeId node, const LogEntry& entry);
   void take(NodeId node, const SingleLeaderMessage& message);
   void drop_from(NodeId node, std::size_t length);
@@ -244,6 +272,9 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
   std::vector<Node> nodes_;
   std::vector<NodeRead> reads_;
   std::vector<Dropped> dropped_;
+  std::vector<Request> requests_;  // one for each write
+  std::optional<Failover> last_failover_;
+  Time failover_due_ = simulation::never;
   Generator apply_rng_;
   NodeId leader_ = 0;
   std::uint32_t epoch_ = 1;

@@ -389,3 +389,85 @@ TEST_CASE("A node that was down compares as before once it is back", "[replicati
   CHECK(asks);
   CHECK(cluster.value(4) == 500);
 }
+
+// DeCandia et al., SOSP 2007, figure 3. The three clients stand for its coordinators Sx, Sy and Sz.
+TEST_CASE("Versions evolve as in the Dynamo paper", "[replication]") {
+  Leaderless cluster({.clients = 3, .policy = ConflictPolicy::application}, Generator{1});
+  const auto read = [&] {
+    cluster.advance_to(cluster.now() + seconds(1));
+    cluster.read();
+    cluster.advance_to(cluster.now() + seconds(1));
+    return cluster.reads().back().context;
+  };
+  using Clocks = std::vector<std::vector<std::uint64_t>>;
+  const auto clocks_in = [&](const VersionVector& context) {
+    Clocks clocks;
+    for (const Sibling& each : cluster.versions_in(context)) {
+      clocks.push_back({each.clock.at(0), each.clock.at(1), each.clock.at(2)});
+    }
+    return clocks;
+  };
+  cluster.write(1, {.client = 0, .context = read()});
+  CHECK(clocks_in(read()) == Clocks{{1, 0, 0}});
+  cluster.write(2, {.client = 0, .context = read()});
+  const VersionVector d2 = read();
+  CHECK(clocks_in(d2) == Clocks{{2, 0, 0}});
+  cluster.write(3, {.client = 1, .context = d2});
+  CHECK(clocks_in(read()) == Clocks{{2, 1, 0}});
+  cluster.write(4, {.client = 2, .context = d2});
+  CHECK(clocks_in(read()) == Clocks{{2, 1, 0}, {2, 0, 1}});
+  CHECK(cluster.siblings(0).size() == 2);
+  cluster.write(5, {.client = 0, .context = read()});
+  CHECK(clocks_in(read()) == Clocks{{3, 1, 1}});
+  CHECK(cluster.reads().back().value == 5);
+  CHECK(cluster.conflicts().size() == 1);
+}
+
+TEST_CASE("Replicas converge on three concurrent writes under each policy", "[replication]") {
+  using enum ConflictPolicy;
+  for (const ConflictPolicy policy : {last_write_wins, crdt, application}) {
+    for (std::uint64_t seed = 0; seed < 20; ++seed) {
+      Leaderless cluster({.clients = 3, .write_targets = 3, .policy = policy}, Generator{seed});
+      cluster.write(1, {.client = 0, .context = VersionVector{}});
+      cluster.write(20, {.client = 1, .context = VersionVector{}});
+      cluster.write(300, {.client = 2, .context = VersionVector{}});
+      cluster.advance_to(seconds(60));
+      REQUIRE(cluster.settled());
+      CHECK(cluster.conflicts().size() == 3);
+      for (const WriteRecord& write : cluster.writes()) {
+        CHECK(write.confirmed);
+        CHECK(write.lost == (policy == last_write_wins && write.number < 3));
+      }
+      for (NodeId node = 0; node < 5; ++node) {
+        CHECK(cluster.value(node) == (policy == crdt ? 321 : 300));
+        CHECK(cluster.siblings(node).size() == (policy == application ? 3 : 1));
+      }
+    }
+  }
+}
+
+TEST_CASE("Read repair gives each replica the sibling that it lacks", "[replication]") {
+  Leaderless cluster(
+      {.clients = 2, .anti_entropy_interval = never, .policy = ConflictPolicy::application},
+      Generator{1});
+  cluster.write(100, {.client = 0, .targets = {0, 1, 2}, .context = VersionVector{}});
+  cluster.write(200, {.client = 1, .targets = {2, 3, 4}, .context = VersionVector{}});
+  cluster.advance_to(seconds(1));
+  CHECK(cluster.siblings(0).size() == 1);
+  cluster.read();
+  cluster.advance_to(seconds(2));
+  for (NodeId node = 0; node < 5; ++node) CHECK(cluster.siblings(node).size() == 2);
+}
+
+TEST_CASE("A leaderless client replaces a target that crashes", "[replication]") {
+  Leaderless cluster({.skips_down_nodes = true, .redirect_after = milliseconds(50)}, Generator{1});
+  cluster.crash(0);
+  cluster.advance_to(seconds(1));
+  cluster.write(500, {.targets = {0, 1, 2}, .spares = {4, 3}});
+  CHECK(cluster.targets() == std::vector<NodeId>{1, 2, 4});
+  cluster.advance_to(seconds(1) + milliseconds(10));
+  cluster.crash(1);
+  cluster.advance_to(seconds(2));
+  CHECK(cluster.acknowledged_by(1) == std::vector<NodeId>{2, 4, 3});
+  CHECK(cluster.writes()[0].latency() == milliseconds(10 + 50 + 40));
+}

@@ -345,3 +345,62 @@ TEST_CASE("Several leaders have settled when each knows that the nodes it serves
   CHECK(cluster.settled());
   CHECK(cluster.version(1) == 1);
 }
+
+TEST_CASE("One of several leaders answers once enough nodes have the write", "[replication]") {
+  // Three followers are 10 ms away, and the other leader is 80 ms away.
+  constexpr int latencies[] = {10, 30, 30, 30, 170};
+  for (std::size_t acks = 0; acks < 5; ++acks) {
+    MultiLeader cluster({.acks = acks}, Generator{1});
+    cluster.write(0, 500);
+    cluster.advance_to(seconds(2));
+    const WriteRecord& write = cluster.writes()[0];
+    CHECK(write.latency() == milliseconds(latencies[acks]));
+    CHECK(write.copies(write.acknowledged_at) > acks);
+    CHECK(cluster.law(0).latency_ms == cluster.figures()->latency_ms);
+    CHECK(cluster.law(0).everywhere_ms == cluster.figures()->everywhere_ms);
+  }
+  CHECK_THROWS_AS(MultiLeader({.acks = 5}, Generator{1}), std::invalid_argument);
+}
+
+TEST_CASE("Any node of a multi-leader database serves reads from its own copy", "[replication]") {
+  MultiLeader cluster({}, Generator{1});
+  cluster.write(0, 500);
+  cluster.advance_to(milliseconds(20));
+  cluster.crash(3);
+  for (const NodeId node : {1U, 2U, 3U}) cluster.read(node);
+  cluster.advance_to(seconds(1));
+  CHECK(cluster.reads()[0].value == 500);
+  CHECK(cluster.reads()[1].value == 0);
+  CHECK(cluster.reads()[1].latency() == milliseconds(10));
+  CHECK(cluster.reads()[2].latency() == simulation::never);
+}
+
+TEST_CASE("A client turns to a surviving leader, and its write counts once", "[replication]") {
+  MultiLeader down({.redirect_after = milliseconds(50)}, Generator{1});
+  down.crash(0);
+  down.write(0, 500);
+  down.advance_to(seconds(1));
+  CHECK(down.takers()[0] == 2);
+  CHECK(down.writes()[0].latency() == milliseconds(10));
+
+  using enum ConflictPolicy;
+  for (const ConflictPolicy policy : {last_write_wins, crdt, application}) {
+    for (int at = 0; at < 30; ++at) {
+      MultiLeader cluster({.policy = policy, .acks = 2, .redirect_after = milliseconds(50)},
+                          Generator{1});
+      cluster.write(0, 500);
+      cluster.advance_to(milliseconds(at));
+      cluster.crash(0);
+      cluster.advance_to(seconds(1));
+      // The first leader answers at 25 ms.
+      CHECK(cluster.writes()[0].latency() == milliseconds(at < 25 ? at + 50 + 30 : 30));
+      cluster.restart(0);
+      cluster.advance_to(seconds(5));
+      CHECK(cluster.conflicts().empty());
+      for (NodeId node = 0; node < 5; ++node) {
+        CHECK(cluster.value(node) == 500);
+        CHECK(cluster.siblings(node).size() == 1);
+      }
+    }
+  }
+}

@@ -662,3 +662,59 @@ TEST_CASE("A leader that was down resends messages that are lost after its retur
   leader.advance_to(seconds(10));
   for (NodeId node = 0; node < 5; ++node) CHECK(leader.value(node) == 500);
 }
+
+TEST_CASE("A write waits for as long as the failover takes", "[replication]") {
+  for (const Time failover : {milliseconds(150), seconds(2)}) {
+    SingleLeader cluster({.failover_after = failover, .clients_retry = true, .clients = 2},
+                         Generator{1});
+    cluster.crash(0);
+    cluster.advance_to(milliseconds(30));
+    cluster.write_from(1, 500);
+    cluster.advance_to(failover - 1);
+    CHECK(cluster.leader() == 0);
+    CHECK(cluster.next_event() == failover);
+    CHECK_FALSE(cluster.settled());
+    cluster.advance_to(seconds(5));
+    CHECK(cluster.last_failover()->new_leader == 1);
+    CHECK(cluster.writes()[0].acknowledged_at == failover + milliseconds(10));
+    CHECK(cluster.settled());
+  }
+}
+
+TEST_CASE("A failover needs its quorum, and a restart of the leader cancels it", "[replication]") {
+  SingleLeader cluster({.failover_after = seconds(2), .failover_quorum = 3, .clients_retry = true},
+                       Generator{1});
+  for (const NodeId node : {0U, 1U, 2U}) cluster.crash(node);
+  cluster.write(500);
+  cluster.advance_to(seconds(9));
+  CHECK(cluster.failover_due() == simulation::never);
+  cluster.restart(2);
+  CHECK(cluster.failover_due() == seconds(11));
+  cluster.advance_to(seconds(10));
+  cluster.restart(0);
+  cluster.advance_to(seconds(20));
+  CHECK_FALSE(cluster.last_failover());
+  CHECK(cluster.writes()[0].acknowledged_at == seconds(10) + milliseconds(10));
+  CHECK_THROWS_AS(SingleLeader({.failover_quorum = 5}, Generator{1}), std::invalid_argument);
+  CHECK_THROWS_AS(cluster.write_from(1, 500), std::out_of_range);
+}
+
+TEST_CASE("A retried write is applied once, whenever its leader crashes", "[replication]") {
+  for (int at = 0; at < 100; ++at) {
+    SingleLeader cluster({.mode = ReplicationMode::semi_synchronous,
+                          .failover_after = seconds(1),
+                          .clients_retry = true},
+                         Generator{1});
+    cluster.write(500);
+    cluster.advance_to(milliseconds(at));
+    cluster.crash(0);
+    for (NodeId node = 1; node < 5; ++node) cluster.network().cut(0, node);
+    cluster.advance_to(seconds(3));
+    cluster.restart(0);
+    cluster.heal();
+    cluster.advance_to(seconds(6));
+    CHECK(cluster.writes()[0].latency() < seconds(2));
+    CHECK_FALSE(cluster.writes()[0].lost);
+    for (NodeId node = 0; node < 5; ++node) CHECK(cluster.log(node).size() == 1);
+  }
+}
