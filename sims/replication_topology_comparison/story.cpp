@@ -2,8 +2,9 @@
 
 #include "replication_topology_comparison/story.hpp"
 
-#include "replication_topology_comparison/model.hpp"
-#include "replication_topology_comparison/staging.hpp"
+#include "replication_topology_comparison/model/model.hpp"
+#include "replication_topology_comparison/view/staging.hpp"
+#include "stage/model/words.hpp"
 
 namespace microsims {
 
@@ -18,7 +19,7 @@ constexpr int outlive_crashes = 2;
 
 // The controls that reset the banks, apart from the conflict resolution rule.
 constexpr std::string_view resetting =
-    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b,test*";
+    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b,test*,dare";
 
 bool was_reset(const Attempt& attempt) {
   return attempt.count(resetting) + attempt.count("conflicts") > 0;
@@ -66,6 +67,32 @@ Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
   return bank.live() < World::nodes ? tasks::miss(texts::crash_replica) : Status{};
 }
 
+Status distance_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
+  if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
+  if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
+  if (banks.topology() != Topology::multi_leader) return {};
+  const Receipt bens = receipt_of(banks.clusters(), Topology::multi_leader, 1);
+  if (bens.write == 0) return tasks::note(texts::distance_choose);
+  if (!bens.is_acknowledged) return {};
+  if (!World::is_in_region_b(banks.clusters().multi().takers()[bens.write - 1]))
+    return tasks::lost(texts::distance_far);
+  return tasks::won(texts::distance_result,
+                    {{"time", ms_text(distributed::simulation::to_milliseconds(bens.latency))}});
+}
+
+Status merge_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
+  if (const auto status = off_track(attempt, banks, Topology::multi_leader)) return *status;
+  if (attempt.count("simulate-write,write-*,concurrent-*,ann-to-*,ben-to-*,keep-*") > 0)
+    return tasks::lost(texts::other_deposits);
+  const std::optional<MergeRule> rule =
+      banks.clusters().deposits(Topology::multi_leader).back().merge;
+  if (!rule) return {};
+  if (rule == MergeRule::larger) return tasks::note(texts::merge_larger);
+  if (rule == MergeRule::sum) return tasks::note(texts::merge_sum);
+  const bool has_tried_all = attempt.count("merge-larger") > 0 && attempt.count("merge-sum") > 0;
+  return has_tried_all ? tasks::won(texts::merge_result) : tasks::note(texts::merge_try_others);
+}
+
 Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto status = off_track(attempt, banks, Topology::multi_leader)) return *status;
   const auto& bank = banks.clusters().multi();
@@ -88,11 +115,13 @@ Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison
 Status quorum_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (const auto status = off_track(attempt, banks, Topology::leaderless)) return *status;
   if (const auto miss = rejected(attempt, "no-response", texts::quorum_down)) return *miss;
-  const SiblingStore& bank = banks.clusters().leaderless();
-  if (bank.writes().empty() || bank.acknowledgments(bank.writes().size()) == 0) return {};
+  const auto& bank = banks.clusters().leaderless();
+  if (bank.writes().empty() || banks.clusters().acknowledgments(bank.writes().size()) == 0)
+    return {};
   if (!bank.writes().back().confirmed) {
-    return tasks::note(texts::quorum_waiting, {{"acks", bank.acknowledgments(bank.writes().size())},
-                                               {"w", banks.rules().w}});
+    return tasks::note(
+        texts::quorum_waiting,
+        {{"acks", banks.clusters().acknowledgments(bank.writes().size())}, {"w", banks.rules().w}});
   }
   const auto copies = static_cast<std::size_t>(live_copies(banks.clusters(), Topology::leaderless));
   if (copies == bank.live()) return tasks::won(texts::quorum_result);
@@ -153,7 +182,7 @@ Status count_acknowledgments(const Clusters& clusters) {
 
 Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   const std::vector<Deposit>& deposits = banks.clusters().deposits(Topology::leaderless);
-  const SiblingStore& bank = banks.clusters().leaderless();
+  const auto& bank = banks.clusters().leaderless();
   const bool has_synced = attempt.count("sync") > 0 && !banks.moving();
   if (deposits.size() < 2) {
     if (attempt.count("sync") > 0) return has_synced ? tasks::lost(texts::ghost_alone) : Status{};
@@ -166,7 +195,7 @@ Status ghost_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
     return tasks::lost(texts::ghost_twice);
   const Text first = name_of_client(deposits[0].client),
              second = name_of_client(deposits[1].client);
-  if (bank.base(2) > 0)
+  if (deposits[1].base > 0)
     return tasks::lost(texts::ghost_saw, {{"first", first}, {"second", second}});
   if (bank.writes()[1].confirmed)
     return tasks::lost(texts::ghost_later_acknowledged, {{"second", second}});
@@ -212,85 +241,103 @@ Status ocean_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
 const tasks::Story& replication_topology_comparison_story() {
   using tasks::goal;
   using topology_scene::Layout, topology_scene::Part;
-  // Saved links to a task must match its settings, and they are older than `skip-down-nodes`.
+  // Saved links to a task must match its settings, and they are older than `skip-down-nodes` and
+  // `clients-retry`.
   static const tasks::Story story{
-      .steps = {{.texts = texts::tasks::write(),
-                 .controls = "ann-to-*",
-                 .shows = show(Layout::bank),
-                 .shows_once_won = parts(Part::roles),
-                 .goal = goal<write_goal>,
-                 .solution = "ann-to-1 ..."},
-                {.texts = texts::tasks::crash(),
-                 .settings = "hold-copies=true&skip-down-nodes=false",
-                 .start = "ann-to-1 ...",
-                 .controls = "deliver-*,node-*",
-                 .shows = show(Layout::bank),
-                 .goal = goal<crash_goal>,
-                 .solution = "+500 node-1=false ..."},
-                {.texts = texts::tasks::conflict(),
-                 .settings =
-                     "topology=multi-leader&conflicts=ask&hold-copies=true&skip-down-nodes=false",
-                 .controls = "ann-to-*,ben-to-*,deliver-*",
-                 .shows = show(Layout::bank, Part::ben),
-                 .goal = goal<conflict_goal>,
-                 .solution = "ann-to-1 ... +500 ben-to-3 ... +900 deliver-3 ..."},
-                {.texts = texts::tasks::quorum(),
-                 .settings = "topology=leaderless&hold-copies=true&skip-down-nodes=false",
-                 .start = "node-1=false ...",
-                 .controls = "ann-to-*,sync",
-                 .shows = show(Layout::bank),
-                 .correct = 1,
-                 .goal = goal<quorum_goal>,
-                 .solution = "ann-to-2 +400 ann-to-3 +400 ann-to-4 ... +1200 sync ..."},
-                {.texts = texts::tasks::last_write_wins(),
-                 .settings = "skip-down-nodes=false",
-                 .controls = "concurrent-all",
-                 .shows = show(Layout::race),
-                 .correct = 3,
-                 .goal = goal<last_write_wins_goal>,
-                 .solution = "concurrent-all ..."},
-                {.texts = texts::tasks::crdt(),
-                 .settings = "skip-down-nodes=false",
-                 .start = "concurrent-all ...",
-                 .controls = "conflicts,concurrent-all",
-                 .shows = show(Layout::race),
-                 .correct = 2,
-                 .goal = goal<crdt_goal>,
-                 .solution = "conflicts=merge +900 concurrent-all ..."}},
-      .puzzles = {{.texts = texts::tasks::outlive(),
-                   .settings =
-                       "replication=semi-synchronous&hold-copies=true&skip-down-nodes=false",
-                   .start = "ann-to-1 ...",
-                   .controls = "deliver-*,node-*",
-                   .shows = show(Layout::bank),
-                   .goal = goal<outlive_goal>,
-                   .solution = "deliver-3 ... +900 node-3=false +900 node-1=false ...",
-                   .budget = {"node-*", outlive_crashes},
-                   .depth = 4},
-                  {.texts = texts::tasks::ghost(),
-                   .settings = "topology=leaderless&hold-copies=true&skip-down-nodes=false",
-                   .start = "node-5=false ...",
-                   .controls = "ann-to-1,ann-to-2,ann-to-3,ann-to-4,ben-to-1,ben-to-2,ben-to-3,"
-                               "ben-to-4,sync",
-                   .shows = show(Layout::bank, Part::ben),
-                   .goal = goal<ghost_goal>,
-                   .solution = "ann-to-1 ... +500 ben-to-4 ... +500 ann-to-2 +400 ann-to-3 ... "
-                               "+900 sync ...",
-                   .depth = 5},
-                  {.texts = texts::tasks::ocean(),
-                   .settings = "r=1&hold-copies=true&skip-down-nodes=false",
-                   .controls = "topology,conflicts,w",
-                   .shows = show(Layout::bank, Part::ben, Part::cable),
-                   .goal = goal<ocean_goal>,
-                   .solution = "topology=leaderless +600 w=2 +600 conflicts=merge +600",
-                   .attack =
-                       [](const ReplicationTopologyComparison& banks) {
-                         return cut_and_crash(banks);
-                       },
-                   .depth = 3}},
+      .steps =
+          {{.texts = texts::tasks::write(),
+            .controls = "ann-to-*",
+            .shows = show(Layout::bank),
+            .shows_once_won = parts(Part::roles),
+            .goal = goal<write_goal>,
+            .solution = "ann-to-1 ..."},
+           {.texts = texts::tasks::crash(),
+            .settings = "hold-copies=true&skip-down-nodes=false&clients-retry=false",
+            .start = "ann-to-1 ...",
+            .controls = "deliver-*,node-*",
+            .shows = show(Layout::bank),
+            .hides_hand = true,
+            .goal = goal<crash_goal>,
+            .solution = "+500 node-1=false ..."},
+           {.texts = texts::tasks::distance(),
+            .settings = "regions=true&client-in-b=true",
+            .start = "ben-to-1 ...",
+            .controls = "topology,ben-to-*",
+            .shows = show(Layout::bank, Part::ben, Part::cities),
+            .goal = goal<distance_goal>,
+            .solution = "topology=multi-leader +900 ben-to-3 ..."},
+           {.texts = texts::tasks::conflict(),
+            .settings = "topology=multi-leader&conflicts=ask&hold-copies=true&skip-down-nodes="
+                        "false&clients-retry=false",
+            .controls = "ann-to-*,ben-to-*,deliver-*",
+            .shows = show(Layout::bank, Part::ben),
+            .goal = goal<conflict_goal>,
+            .solution = "ann-to-1 ... +500 ben-to-3 ... +900 deliver-3 ..."},
+           {.texts = texts::tasks::merge(),
+            .settings = "topology=multi-leader&conflicts=ask",
+            .start = "ann-to-1 ... ann-to-1 ben-to-3 ...",
+            .controls = "merge-*",
+            .shows = show(Layout::bank, Part::ben, Part::merges),
+            .hides_hand = true,
+            .goal = goal<merge_goal>,
+            .solution = "merge-larger ... +1500 merge-sum ... +1500 merge-per-writer ..."},
+           {.texts = texts::tasks::quorum(),
+            .settings =
+                "topology=leaderless&hold-copies=true&skip-down-nodes=false&clients-retry=false",
+            .start = "node-1=false ...",
+            .controls = "ann-to-*,sync",
+            .shows = show(Layout::bank),
+            .correct = 1,
+            .goal = goal<quorum_goal>,
+            .solution = "ann-to-2 +400 ann-to-3 +400 ann-to-4 ... +1200 sync ..."},
+           {.texts = texts::tasks::last_write_wins(),
+            .settings = "skip-down-nodes=false&clients-retry=false",
+            .controls = "concurrent-all",
+            .shows = show(Layout::race),
+            .correct = 3,
+            .goal = goal<last_write_wins_goal>,
+            .solution = "concurrent-all ..."},
+           {.texts = texts::tasks::crdt(),
+            .settings = "skip-down-nodes=false&clients-retry=false",
+            .start = "concurrent-all ...",
+            .controls = "conflicts,concurrent-all",
+            .shows = show(Layout::race),
+            .goal = goal<crdt_goal>,
+            .solution = "conflicts=merge +900 concurrent-all ..."}},
+      .puzzles =
+          {{.texts = texts::tasks::outlive(),
+            .settings = "replication=semi-synchronous&hold-copies=true&skip-down-nodes=false&"
+                        "clients-retry=false",
+            .start = "ann-to-1 ...",
+            .controls = "deliver-*,node-*",
+            .shows = show(Layout::bank),
+            .goal = goal<outlive_goal>,
+            .solution = "deliver-3 ... +900 node-3=false +900 node-1=false ...",
+            .budget = {"node-*", outlive_crashes},
+            .depth = 4},
+           {.texts = texts::tasks::ghost(),
+            .settings =
+                "topology=leaderless&hold-copies=true&skip-down-nodes=false&clients-retry=false",
+            .start = "node-5=false ...",
+            .controls = "ann-to-1,ann-to-2,ann-to-3,ann-to-4,ben-to-1,ben-to-2,ben-to-3,"
+                        "ben-to-4,sync",
+            .shows = show(Layout::bank, Part::ben),
+            .goal = goal<ghost_goal>,
+            .solution = "ann-to-1 ... +500 ben-to-4 ... +500 ann-to-2 +400 ann-to-3 ... "
+                        "+900 sync ...",
+            .depth = 5},
+           {.texts = texts::tasks::ocean(),
+            .settings = "r=1&hold-copies=true&skip-down-nodes=false&clients-retry=false",
+            .controls = "topology,conflicts,w",
+            .shows = show(Layout::bank, Part::ben, Part::cable),
+            .goal = goal<ocean_goal>,
+            .solution = "topology=leaderless +600 w=2 +600 conflicts=merge +600",
+            .attack =
+                [](const ReplicationTopologyComparison& banks) { return cut_and_crash(banks); },
+            .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "skip-down-nodes",
+      .unrelated_controls = "skip-down-nodes,clients-retry",
       .drawn_controls = "topology,w,concurrent-all"};
   return story;
 }

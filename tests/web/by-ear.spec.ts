@@ -109,10 +109,10 @@ test('after a write, Tab reaches a read that was disabled while the write ran', 
   await expect(page.locator('[data-target^=ask]:focus')).toBeEnabled();
 });
 
-test('Tab reaches each row and node that the scorecard names, and Shift+Tab finds the scene', async ({ page }) => {
-  await openPlain(page, '', '/sims/replication-topology-comparison/main.html');
+test('Tab reaches each row that the scorecard names, and Shift+Tab finds the scene', async ({ page }) => {
+  await openPlain(page, '?leader-waits=yes', '/sims/replication-topology-comparison/main.html');
   await control(page, 'simulate-write').focus();
-  for (const next of ['test-latency', 'test-reads', 'test-conflicts', 'node-1', 'test-geography', 'ben-in=new-york']) {
+  for (const next of ['test-latency', 'test-reads', 'test-conflicts', 'test-geography', 'ben-in=new-york']) {
     await page.keyboard.press('Enter');
     await expect(page.locator('#sentence .question')).toBeHidden();
     await finishAnimation(page);

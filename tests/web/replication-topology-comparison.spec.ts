@@ -144,13 +144,12 @@ test('a tap crashes a node in all three panels', async ({ page }) => {
   await expect.poll(async () => Object.values((await state(page)).panels).map(({ nodes }) => nodes[2]?.up)).toEqual([false, false, false]);
 });
 
-test('by keyboard alone: a row, its switch and a node each run the test', async ({ page }) => {
+test('by keyboard alone: a row and its switch each run the test', async ({ page }) => {
   await open(page, '?paused=1');
   await tabTo(page, page.locator('.targets [tabindex="0"]'));
   for (const [id, latencies] of [
     ['test-geography', [180, 20, 28]],
     ['ben-in=new-york', [20, 20, 180]],
-    ['node-1', [24, 24, 184]],
   ] as const) {
     await expect(target(page, id)).toBeVisible();
     while (!(await target(page, id).evaluate((each) => each.matches(':focus')))) await page.keyboard.press('ArrowRight');
@@ -161,6 +160,17 @@ test('by keyboard alone: a row, its switch and a node each run the test', async 
     expect(await measured()).toEqual(latencies);
     await expect(target(page, id)).toBeFocused();
   }
+});
+
+test('the dare waits for a crash, and the failover loses the write', async ({ page }) => {
+  await open(page, '?paused=1');
+  await pressBy(page, 'mouse', 'test-latency');
+  await advance(page, 30);
+  await page.getByText(texts.dare, { exact: true }).click();
+  await advance(page, 30);
+  await target(page, 'node-1').click();
+  await advance(page, 30);
+  expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-2', lostConfirmed: 1 } });
 });
 
 test.describe('on a phone', () => {

@@ -1,6 +1,7 @@
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 #include "replication_topology_comparison/texts.hpp"
 
 using namespace microsims;
@@ -26,7 +27,7 @@ std::string broken(const ReplicationTopologyComparison& sim) {
     }
   }
   namespace key = replication_topology_comparison_texts;
-  const std::string news = sim.status_line().news;
+  const std::string news = play::narrated(sim).status_line().news;
   const auto holders = [&](Topology topology) {
     const auto& cluster = sim.clusters().of(topology);
     int count = 0;

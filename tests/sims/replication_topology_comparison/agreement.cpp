@@ -1,7 +1,7 @@
 // The log and the outcomes agree with the databases, under random play.
 
 #include "../wander.hpp"
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;

@@ -1,6 +1,6 @@
 // The messages and events that the model logs.
 
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

@@ -1,4 +1,4 @@
-#include "replication_topology_comparison/clusters.hpp"
+#include "replication_topology_comparison/model/clusters.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

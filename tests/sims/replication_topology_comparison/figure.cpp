@@ -11,7 +11,7 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 #include "stage/cast/board.hpp"
 
 using namespace microsims;
@@ -151,8 +151,10 @@ class AuditedFigure : public play::Figure {
 
   void read_panels() {
     panels_ = {};
+    float scorecard_top = size_.y;
     for (const Canvas::OccupiedArea& text : drawn()) {
-      if (text.words.empty()) continue;
+      if (text.words == texts::score_write_latency.view()) scorecard_top = text.box.y;
+      if (text.words.empty() || text.box.y >= scorecard_top) continue;
       SeenPanel& panel = panels_.at(static_cast<std::size_t>(3 * text.box.center().x / size_.x));
       if (text.piece.width > 0 && std::abs(text.piece.width - text.piece.height) < 0.01f) {
         read_token(text, panel);

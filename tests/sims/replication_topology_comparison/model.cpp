@@ -1,4 +1,4 @@
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -7,9 +7,10 @@
 #include <set>
 
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "quorum/staleness.hpp"
-#include "replication_topology_comparison/latency.hpp"
+#include "replication_topology_comparison/model/latency.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -181,7 +182,7 @@ TEST_CASE("The scorecards say what the specification says", "[replication-topolo
   CHECK_THAT(text, card(score_leaderless_latency, score_leaderless_reads,
                         score_leaderless_conflicts, score_leaderless_regions));
   CHECK_THAT(
-      sim.describe(),
+      play::narrated(sim).describe(),
       ContainsSubstring(phrase({score_conflict_handling, ": ", score_leaderless_conflicts})));
 }
 
@@ -509,29 +510,31 @@ TEST_CASE("The charted latency is the mean of the measured ones",
 
 TEST_CASE("The description gives the outcomes", "[replication-topology-comparison]") {
   Comparison sim{14};
-  CHECK_THAT(sim.describe(), !HasSentence(texts::told_outcome));
+  CHECK_THAT(play::narrated(sim).describe(), !HasSentence(texts::told_outcome));
   press_and_wait(sim, "write-all", long_enough);
-  CHECK_THAT(sim.describe(),
+  CHECK_THAT(play::narrated(sim).describe(),
              HasSentence(texts::told_outcome, {{"headline", texts::fate_replicated}}));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::explain_overlap, {{"sum", 6}}));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(texts::explain_overlap, {{"sum", 6}}));
   set(sim, "w", "1");
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::explain_no_overlap, {{"sum", 4}}));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(texts::explain_no_overlap, {{"sum", 4}}));
 }
 
 TEST_CASE("The status line is about the highlighted topology",
           "[replication-topology-comparison]") {
   Comparison sim{1};
   press_and_wait(sim, "concurrent-all", long_enough);
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::added_in_turn));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::added_in_turn));
   choose(sim, multi_leader);
-  CHECK(sim.status_line().news == texts::conflict_lost.view());
+  CHECK(play::narrated(sim).status_line().news == texts::conflict_lost.view());
 }
 
 TEST_CASE("A receipt and the verdict follow a deposit that a failover loses",
           "[replication-topology-comparison]") {
   auto sim = model_with<Comparison>("hold-copies", "true");
   const auto receipt = [&] { return receipt_of(sim.clusters(), single_leader, 0); };
-  const auto verdict = [&] { return verdict_of(sim.clusters(), sim.rules(), single_leader); };
+  const auto verdict = [&] { return verdict_of(sim.clusters(), single_leader); };
   CHECK(receipt().is_in_hand);
   press_and_wait(sim, "ann-to-1", long_enough);
   CHECK(receipt().standing == Receipt::safe);
@@ -568,7 +571,7 @@ TEST_CASE("One crash has three outcomes", "[replication-topology-comparison]") {
     press_and_wait(sim, "write-all", 0.18);
     set(sim, "node-1", "false");
     sim.advance(long_enough);
-    CHECK_THAT(sim.status_line().news, HasSentence(texts::three_fates));
+    CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::three_fates));
     set(sim, "node-1", "true");
     sim.advance(long_enough);
     CHECK(live_copies(sim.clusters(), multi_leader) == 5);

@@ -7,7 +7,7 @@
 #include "../has_sentence.hpp"
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
@@ -114,6 +114,37 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
   check_labels(session, texts::ticket_added, 2);
 }
 
+TEST_CASE("A second leader helps Ben only if he uses it",
+          "[replication-topology-comparison][tasks]") {
+  play::check_outcomes(
+      topology_sim().id,
+      {{"distance", "ben-to-3", texts::write_replica},
+       {"distance", "topology=multi-leader ben-to-1 ...", texts::distance_far},
+       {"distance", "topology=multi-leader ben-to-3 ...", texts::distance_result, {ms_text(10)}}});
+}
+
+TEST_CASE("One merge rule loses money, one counts it twice, and one is right",
+          "[replication-topology-comparison][tasks]") {
+  Session session{topology_sim(), 1};
+  play::open_task(session, "merge");
+  check_balances(session.model(), Topology::multi_leader, "200 | 300");
+  for (const auto& [rule, sentence, balance] :
+       {std::tuple{"merge-per-writer ...", texts::merge_try_others, "400"},
+        {"merge-sum ...", texts::merge_sum, "500"},
+        {"merge-larger ...", texts::merge_larger, "300"},
+        {"merge-per-writer ...", texts::merge_result, "400"}}) {
+    CHECK(play::moves(session, rule) == sentence);
+    check_balances(session.model(), Topology::multi_leader, balance);
+  }
+}
+
+TEST_CASE("The hand doesn't point at the crash that loses the deposit",
+          "[replication-topology-comparison][tasks]") {
+  Session session{topology_sim(), 1};
+  play::open_task(session, "crash");
+  CHECK_FALSE(session.tasks().hand());
+}
+
 TEST_CASE("A leaderless deposit needs three live nodes and no failover",
           "[replication-topology-comparison][tasks]") {
   Session session{topology_sim(), 1};
@@ -124,7 +155,7 @@ TEST_CASE("A leaderless deposit needs three live nodes and no failover",
   CHECK(banks_in(session.model()).clusters().leaderless().value(2) == 0);
   CHECK(play::moves(session, "sync ...") == texts::quorum_result);
   check_balances(session.model(), Topology::leaderless, "100");
-  CHECK(banks_in(session.model()).clusters().leaderless().updated_by(2));
+  CHECK(banks_in(session.model()).clusters().updated_by(2));
   CHECK(play::scene_shows(session, texts::caught_up));
 }
 
@@ -173,9 +204,9 @@ TEST_CASE("The deposit that sticks is the later one, and never had a quorum",
           "[replication-topology-comparison][puzzles]") {
   play::search_puzzle(topology_sim(), "ghost", [](const auto& ending) {
     if (!ending.is_won()) return;
-    const SiblingStore& bank = banks_in(ending.model).clusters().leaderless();
+    const auto& bank = banks_in(ending.model).clusters().leaderless();
     CHECK((bank.writes()[0].confirmed && bank.writes()[0].lost));
-    CHECK(bank.acknowledgments(2) < 3);
+    CHECK(bank.acknowledged_by(2).size() < 3);
     check_balances(ending.model, Topology::leaderless, phrase({bank.writes()[1].value}));
   });
 }
@@ -251,13 +282,18 @@ TEST_CASE("The board shows what decides each puzzle", "[replication-topology-com
   Session session{topology_sim(), 1};
   play::open_task(session, "ghost");
   play::moves(session, "ann-to-2 ... ben-to-4 ...");
-  const SiblingStore& bank = banks_in(session.model()).clusters().leaderless();
+  const auto bens_read = [&](NodeId node) {
+    return banks_in(session.model())
+        .clusters()
+        .deposits(Topology::leaderless)[1]
+        .read_results[node];
+  };
   for (const NodeId node : World::all)
-    CHECK(bank.read_result(2, node).has_value() == (node != 1 && node != 4));
+    CHECK(bens_read(node).has_value() == (node != 1 && node != 4));
 
   session.act_in_task(&TaskPlayer::restart);
   CHECK(play::moves(session, "ann-to-2 ... ben-to-2 ...") == texts::ghost_saw);
-  CHECK(banks_in(session.model()).clusters().leaderless().read_result(2, 1) == 100);
+  CHECK(bens_read(1) == 100);
 }
 
 TEST_CASE("A beaten design can be changed on the narrow board",
@@ -345,11 +381,13 @@ TEST_CASE("Anti-entropy isn't said to have updated a node that is down",
   CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(texts::waited_for_w));
 }
 
-TEST_CASE("A write to a leader that has just crashed can be sent again, to its successor",
-          "[replication-topology-comparison]") {
+TEST_CASE(
+    "Unless clients retry, a write to a leader that has just crashed must be sent again, to its "
+    "successor",
+    "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.play_freely();
-  play::moves(session, "node-1=false simulate-write ...");
+  play::moves(session, "clients-retry=false node-1=false simulate-write ...");
   CHECK(play::narrated(session).status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
   play::moves(session, "simulate-write ...");
   CHECK_THAT(play::narrated(session).status_line().news, !play::HasSentence(texts::leader_crashed));
@@ -360,7 +398,7 @@ TEST_CASE("The status line explains a write during an outage, and a reset by a s
   for (const auto& [moves, sentence] :
        {std::pair{"node-4=false write-all ...", texts::one_answered},
         {"topology=multi-leader node-1=false ... write-all ...", texts::answered_with_orphans},
-        {"node-1=false write-all ...", texts::leader_crashed},
+        {"node-1=false write-all ...", texts::answered_after_failover},
         {"topology=multi-leader node-1=false node-3=false ... write-all ...",
          texts::reached_no_leader},
         {"topology=leaderless node-2=false node-4=false node-5=false write-all ...",
@@ -395,7 +433,7 @@ TEST_CASE("The arrows pulse once when the figure comes into view, unless motion 
   }
 }
 
-TEST_CASE("A tap on any node tests its crash, and a tap beside one highlights its panel",
+TEST_CASE("A tap on any node crashes it, and a tap beside one highlights its panel",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.play_freely();
@@ -409,8 +447,7 @@ TEST_CASE("A tap on any node tests its crash, and a tap beside one highlights it
     for (const ImVec2 at : {area.piece.center(), area.piece.inset_by(3).top_middle(),
                             area.piece.inset_by(3).bottom_middle()}) {
       Watched watched{session};
-      CHECK(watched.click(at) ==
-            std::vector<Command>{{"node-" + area.words, false}, {"test-latency", {}}});
+      CHECK(watched.click(at) == std::vector<Command>{{"node-" + area.words, false}});
     }
   }
   CHECK(nodes == 15);

@@ -1,15 +1,16 @@
-// All 256 results of the scorecard: four rows, two switch positions and 32 sets of crashed nodes. The
-// tally here works each one out by arithmetic, with no messages, and compares it with the picture.
+// Every result of the scorecard: four rows, two switch positions and 32 sets of nodes, which crash before
+// the test or at one of three moments in it. The tally works each result out by arithmetic, with no
+// messages.
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <set>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
-#include "replication/leaderless.hpp"
-#include "replication_topology_comparison/model.hpp"
-#include "replication_topology_comparison/trial_words.hpp"
+#include "../narrated.hpp"
+#include "../set_up.hpp"
+#include "replication_topology_comparison/model/model.hpp"
+#include "replication_topology_comparison/narrator/trial_words.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
@@ -17,19 +18,27 @@ using namespace microsims;
 namespace {
 
 namespace texts = replication_topology_comparison_texts;
+using Ending = TrialResult::Ending;
 
 constexpr const char* scorecard_sim = "replication-topology-comparison";
 
+// In milliseconds: before the test, before any request arrives, between a nearby leader's answer and its
+// copies, and after those.
+constexpr int crash_times[] = {0, 5, 21, 61};
+
 // Nodes are numbered from 1, as on screen.
-struct Situation {
+struct Conditions {
   TrialKind row;
   bool is_switched;
   std::vector<int> live;
+  int crash_at = 0;
 
-  bool is_up(int node) const { return std::ranges::count(live, node) > 0; }
+  bool is_up(int node) const { return std::count(live.begin(), live.end(), node) > 0; }
+  /// Whether the node is still up at this time.
+  bool lasts(int node, int until) const { return is_up(node) || until < crash_at; }
   int count() const { return static_cast<int>(live.size()); }
   bool waits() const { return row == TrialKind::latency && is_switched; }
-  bool is_client_in_tokyo() const { return row == TrialKind::geography && !is_switched; }
+  bool is_in_tokyo() const { return row == TrialKind::geography && !is_switched; }
 
   int from_client(int node) const {
     constexpr int one_city[] = {10, 12, 14, 16, 18};
@@ -42,6 +51,9 @@ struct Situation {
     if (a == b) return 0;
     return row == TrialKind::geography && (a < 3) != (b < 3) ? 94 : 14;
   }
+  /// When a leader has a write that was sent at 0, and enough acknowledgments.
+  int answers_at(int leader) const { return from_client(leader) + (waits() ? 28 : 0); }
+
   std::string query() const {
     const texts::RowSwitch& control = texts::switch_of(row);
     std::string text = phrase({"?", control.id, "=", control.positions[is_switched].id});
@@ -52,11 +64,11 @@ struct Situation {
   }
 };
 
-std::vector<Situation> all_situations() {
-  std::vector<Situation> all;
+std::vector<Conditions> all_conditions(int crash_at) {
+  std::vector<Conditions> all;
   for (const TrialKind row : all_trials) {
     for (int bits = 0; bits < 64; ++bits) {
-      all.push_back({row, bits % 2 == 1, {}});
+      all.push_back({row, bits % 2 == 1, {}, crash_at});
       for (int node = 1; node <= 5; ++node) {
         if ((bits >> node) % 2 == 0) all.back().live.push_back(node);
       }
@@ -66,301 +78,228 @@ std::vector<Situation> all_situations() {
 }
 
 struct Tally {
-  std::vector<int> leaders{};
-  bool answers = false;
+  Ending ending = TrialResult::answered;
   int latency = 0;
-  int copied = 0;
-  int reads = 0;  // on all nodes together
-  int busiest = 0;
-  bool has_conflict = false;
-  int balance = 0;
-
-  bool is_far() const { return latency > 160; }
+  int missing = 0;
 };
 
-void tally_leaders(const Situation& given, const std::vector<std::vector<int>>& groups,
-                   Tally& tally) {
-  for (const std::vector<int>& group : groups) {
-    const auto heir = std::ranges::find_first_of(group, given.live);
-    if (heir == group.begin() || (heir != group.end() && given.count() >= 3))
-      tally.leaders.push_back(*heir);
+Tally tally_single_write(const Conditions& given) {
+  const int sent = given.answers_at(1);
+  if (!given.lasts(1, sent)) {
+    if (given.count() < 3) return {TrialResult::no_leader};
+    const int heir = given.live.front();
+    return {.latency = given.crash_at + 2000 + given.answers_at(heir) + given.from_client(heir)};
   }
-  if (tally.leaders.empty() || (given.waits() && given.count() < 3)) return;
-  const int taker = given.is_client_in_tokyo() ? tally.leaders.back() : tally.leaders.front();
-  std::vector<int> copies;
+  if (given.waits() && given.count() < 3 && given.crash_at < sent)
+    return {TrialResult::too_few_nodes};
+  Tally tally{given.count() < 3 ? TrialResult::stranded : TrialResult::lost,
+              sent + given.from_client(1)};
   for (const int node : given.live) {
-    const int leader = node < 3 ? tally.leaders.front() : tally.leaders.back();
-    copies.push_back(given.from_client(taker) + given.apart(taker, leader) +
-                     given.apart(leader, node));
+    if (given.lasts(1, given.from_client(1) + given.apart(1, node)))
+      tally.ending = TrialResult::answered;
   }
-  std::ranges::sort(copies);
-  tally.copied = copies.back();
-  tally.answers = true;
-  tally.latency = 2 * copies[given.waits() ? 2 : 0];
-  tally.has_conflict = tally.leaders.size() == 2;
-  tally.reads = 10;
-  tally.busiest = tally.has_conflict ? 5 : 10;
+  return tally;
 }
 
-void tally_quorum(const Situation& given, Tally& tally) {
-  if (given.count() < 3) return;
-  std::vector<int> links;
-  for (const int node : given.live) links.push_back(given.from_client(node));
-  std::ranges::sort(links);
-  tally = {.answers = true,
-           .latency = 2 * links[2],
-           .copied = links.back(),
-           .reads = 30,
-           .busiest = 1 + 29 / given.count(),
-           .has_conflict = true};
-}
-
-std::array<Tally, 3> tallies_for(const Situation& given) {
-  std::array<Tally, 3> all;
-  tally_leaders(given, {{1, 2, 3, 4, 5}}, all[0]);
-  tally_leaders(given, {{1, 2}, {3, 4, 5}}, all[1]);
-  tally_quorum(given, all[2]);
-  for (Tally& tally : all) {
-    tally.balance = tally.has_conflict && !given.is_switched ? 200 : 300;
-    if (given.row != TrialKind::reads || !given.is_switched || given.live.empty()) continue;
-    tally.answers = true;
-    tally.reads = 10;
-    tally.busiest = 1 + 9 / given.count();
+Tally tally_multi_write(const Conditions& given) {
+  const int home = given.is_in_tokyo() ? 3 : 1;
+  const int other = 4 - home;
+  const bool is_redirected = !given.lasts(home, given.answers_at(home));
+  if (is_redirected && !given.is_up(other)) return {TrialResult::no_leader};
+  if (given.waits() && given.count() < 3 && given.crash_at < given.answers_at(home))
+    return {TrialResult::too_few_nodes};
+  const int taker = is_redirected ? other : home;
+  const int start = is_redirected && given.crash_at > 0 ? given.crash_at + 50 : 0;
+  Tally tally{.latency = start + given.answers_at(taker) + given.from_client(taker)};
+  if (given.is_up(taker)) return tally;
+  // It spreads only if a live leader has it. Without one, any live copy is as good as it gets.
+  bool is_safe = false;
+  for (const int node : given.live) {
+    const int via = node < 3 ? 1 : 3;
+    const int copied = given.from_client(home) + given.apart(home, via) + given.apart(via, node);
+    is_safe |= copied < given.crash_at && (node == other || !given.is_up(other));
   }
-  return all;
+  if (!is_safe) tally.ending = TrialResult::stranded;
+  return tally;
 }
 
-void check_panel(const Situation& given, const Tally& tally, bool is_leaderless,
-                 const std::vector<std::string>& labels) {
-  std::string all;
-  for (const std::string& label : labels) append(all, {label, " "});
-  INFO(all);
-  const auto shows = [&](Text words, const std::string& value = "0") {
-    return all.find(fill(words, {{"value", value}, {"count", given.count()}}) + " ") !=
-           std::string::npos;
+Tally tally_quorum_write(const Conditions& given) {
+  std::vector<int> nearest{1, 2, 3, 4, 5};
+  if (given.is_in_tokyo()) nearest = {3, 4, 5, 1, 2};
+  std::vector<int> acks;
+  bool has_live_copy = false;
+  for (std::size_t i = 0; i < nearest.size() && acks.size() < 3; ++i) {
+    const int node = nearest[i];
+    const bool is_stand_in = i >= 3 && given.crash_at > 0;
+    if (is_stand_in ? !given.is_up(node) : !given.lasts(node, given.from_client(node))) continue;
+    acks.push_back((is_stand_in ? given.crash_at + 50 : 0) + 2 * given.from_client(node));
+    has_live_copy |= given.is_up(node);
+  }
+  if (acks.size() < 3) return {TrialResult::too_few_nodes};
+  return {has_live_copy ? TrialResult::answered : TrialResult::stranded,
+          *std::max_element(acks.begin(), acks.end())};
+}
+
+// For crashes that come before any request has arrived.
+Tally tally_availability(const Conditions& given, Topology topology) {
+  if (given.row == TrialKind::reads && given.is_switched && given.count() > 0) return {};
+  if (topology == Topology::leaderless && given.count() < 3) return {TrialResult::too_few_nodes};
+  if (topology == Topology::multi_leader && !given.is_up(1) && !given.is_up(3))
+    return {TrialResult::no_leader};
+  if (topology == Topology::single_leader && !given.is_up(1) && given.count() < 3)
+    return {TrialResult::no_leader};
+  if (given.row == TrialKind::reads) return {};
+  const bool has_two_writers =
+      topology == Topology::leaderless ||
+      (topology == Topology::multi_leader && given.is_up(1) && given.is_up(3));
+  if (!has_two_writers) return {TrialResult::ordered};
+  if (given.is_switched) return {TrialResult::merged};
+  return {TrialResult::overwritten, 0, 100};
+}
+
+int tally_busiest(const Conditions& given, Topology topology) {
+  if (given.is_switched) return 1 + 9 / given.count();
+  if (topology == Topology::leaderless) return 1 + 29 / given.count();
+  return topology == Topology::multi_leader && given.is_up(1) && given.is_up(3) ? 5 : 10;
+}
+
+void run_trial(ReplicationTopologyComparison& sim, const Conditions& given) {
+  const texts::RowSwitch& control = texts::switch_of(given.row);
+  play::set(sim, control.id, control.positions[given.is_switched].id);
+  if (given.crash_at > 0) play::press(sim, trial_button(given.row));
+  sim.wait(Milliseconds{given.crash_at * slow_motion});
+  for (int node = 1; node <= 5; ++node) {
+    if (!given.is_up(node)) play::set(sim, node_id(node - 1), "false");
+  }
+  if (given.crash_at == 0) play::press(sim, trial_button(given.row));
+  sim.advance(play::long_enough);
+}
+
+// However late the crashes come, a result must match the messages and what the live nodes hold.
+void check_against_run(const ReplicationTopologyComparison& sim, const Conditions& given,
+                       Topology topology, const TrialResult& result) {
+  int busiest = 0;
+  for (const NodeId node : World::all) {
+    const auto& messages = sim.record().messages();
+    const auto reads = std::count_if(messages.begin(), messages.end(), [&](const Message& each) {
+      return each.to == Clusters::lane(topology, node) && each.fate == Delivery::arrived;
+    });
+    if (given.row == TrialKind::reads && given.is_up(1))
+      busiest = std::max(busiest, static_cast<int>(reads));
+    const bool is_replica =
+        sim.clusters().of(topology).role(node) == distributed::replication::Role::replica;
+    if (given.row == TrialKind::conflicts && result.is_answered() && sim.is_up(node) && !is_replica)
+      CHECK(sim.clusters().value(topology, node) == phrase({300 - result.missing}));
+  }
+  if (given.row == TrialKind::reads && given.is_up(1)) CHECK(result.busiest == busiest);
+}
+
+void check_words(const ReplicationTopologyComparison& sim, const Conditions& given) {
+  const auto& [single, multi, peers] = *sim.results(given.row);
+  const std::string news = play::narrated(sim).status_line().news;
+  INFO(news);
+  const std::array endings{single.ending, multi.ending, peers.ending};
+  const auto has = [&](Ending ending) {
+    return std::count(endings.begin(), endings.end(), ending) > 0;
   };
-  if (given.live.empty()) {
-    CHECK(shows(texts::why_all_down));
-    return;
+  const bool is_blocked = has(TrialResult::no_leader) || has(TrialResult::too_few_nodes);
+  const std::pair<Text, bool> claims[] = {
+      {texts::all_down, given.live.empty()},
+      {texts::found_lost, !given.is_up(1) && single.missing > 0},
+      {texts::found_no_leaders, !given.is_up(1) && !given.is_up(3)},
+      {texts::found_blocked, is_blocked},
+      {texts::found_stranded, has(TrialResult::stranded)},
+      {texts::found_stalled, !given.is_up(1) && given.count() >= 3},
+      {texts::found_late_failover, !given.is_up(1) && single.latency < 1000000},
+      {texts::found_survived, !is_blocked},
+      {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
+      {texts::assumes_leaders_wait, single.latency == multi.latency},
+      {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
+      {texts::assumes_shared_reads, std::max(multi.busiest, peers.busiest) >= 10},
+      {texts::assumes_two_writers, multi.balance == 300 && !(given.is_up(1) && given.is_up(3))},
+      {texts::assumes_merge, peers.balance == 200},
+      {texts::assumes_far_leader, single.latency < 80000},
+      {texts::assumes_near_leader, multi.has_crossed_ocean},
+      {texts::assumes_near_quorum, peers.has_crossed_ocean},
+      {texts::found_own_writes, single.busiest == 10 && multi.busiest < 10},
+      {texts::found_merged, peers.balance == 300},
+      {texts::found_tokyo, single.has_crossed_ocean && !peers.has_crossed_ocean}};
+  int made = 0;
+  for (const auto& [sentence, is_true] : claims) {
+    if (!play::HasSentence(sentence).match(news)) continue;
+    CHECK(is_true);
+    ++made;
   }
-  const bool lacks_leader = !tally.answers && !is_leaderless && tally.leaders.empty();
-  CHECK(shows(texts::result_no_leader) == lacks_leader);
-  CHECK(shows(texts::why_no_failover) == lacks_leader);
-  CHECK(shows(given.row == TrialKind::reads ? texts::why_no_quorum : texts::why_too_few_copies) ==
-        (!tally.answers && !lacks_leader));
-  if (!tally.answers) return;
-  if (given.row == TrialKind::reads) {
-    CHECK(shows(texts::result_busiest, phrase({tally.busiest})));
-    CHECK(shows(texts::why_read_quorum) == (tally.reads == 30));
-    CHECK(shows(texts::why_one_reader) == (!given.is_switched && tally.leaders.size() == 1));
-    std::ptrdiff_t total = 0;
-    for (int count = 1; count <= tally.busiest; ++count)
-      total += count * std::ranges::count(labels, fill(texts::times_read, {{"count", count}}));
-    CHECK(total == tally.reads);
-    return;
-  }
-  if (given.row == TrialKind::conflicts) {
-    CHECK(std::ranges::count(labels, dollars_text(tally.balance)) == given.count());
-    CHECK(shows(texts::result_lost) == (tally.balance == 200));
-    CHECK(shows(texts::why_ordered) == !tally.has_conflict);
-    CHECK(shows(texts::why_merged) == (tally.has_conflict && given.is_switched));
-    return;
-  }
-  CHECK(shows(texts::result_acknowledged, ms_text(tally.latency)));
-  CHECK(shows(texts::result_copied, ms_text(tally.copied)));
-  CHECK(shows(texts::why_replicas) == (given.waits() && !is_leaderless));
-  CHECK(shows(is_leaderless ? texts::why_far_quorum : texts::why_far_leader) == tally.is_far());
-}
-
-// Each sentence of the status line, and whether it would be true.
-std::vector<std::pair<Text, bool>> claims_about(const Situation& given) {
-  const auto [single, multi, peers] = tallies_for(given);
-  const bool leaders_tie = single.latency == multi.latency;
-  const bool quorum_wins = peers.latency < std::min(single.latency, multi.latency);
-  const bool reads_tie = single.busiest == multi.busiest && multi.busiest == peers.busiest;
-  const bool two_conflict = !single.has_conflict && multi.has_conflict && peers.has_conflict;
-  const bool only_single_far = single.is_far() && !multi.is_far() && !peers.is_far();
-  const bool has_first_leaders = given.is_up(1) && given.is_up(3);
-  const bool is_read = given.row == TrialKind::reads;
-  return {{texts::all_down, given.live.empty()},
-          {texts::found_async, leaders_tie && single.latency == 2 * given.from_client(1)},
-          {texts::found_sync, quorum_wins},
-          {texts::found_own_writes, single.busiest == 10 && multi.busiest < 10},
-          {texts::found_stale, reads_tie},
-          {texts::found_overwritten, two_conflict && peers.balance == 200},
-          {texts::found_merged, two_conflict && peers.balance == 300},
-          {texts::found_tokyo, only_single_far},
-          {texts::found_new_york, !single.is_far() && peers.is_far()},
-          {texts::found_failover, given.count() >= 3 && !has_first_leaders},
-          {texts::found_leaders_up, has_first_leaders},
-          {texts::found_leaders_tie, leaders_tie && peers.answers},
-          {texts::found_quorum_fastest, quorum_wins},
-          {texts::found_relayed_copy, multi.leaders.size() == 2 && multi.latency > single.latency},
-          {texts::found_all_blocked,
-           given.waits() && !single.answers && !multi.answers && !peers.answers},
-          {texts::found_crowded_quorum, peers.busiest > 6},
-          {texts::found_no_spread, reads_tie && single.busiest == 10},
-          {texts::found_one_conflict, multi.leaders.size() == 1 && peers.has_conflict},
-          {texts::found_two_losses, multi.balance == 200 && peers.balance == 200},
-          {texts::found_both_kept, two_conflict && peers.balance == 300},
-          {texts::found_single_far, only_single_far},
-          {texts::found_quorum_far, peers.is_far()},
-          {texts::found_all_near, given.is_client_in_tokyo() && !single.is_far()},
-          {texts::found_all_far, single.is_far() && multi.is_far() && peers.is_far()},
-          {texts::found_stale_tie, reads_tie && peers.answers},
-          {texts::found_lone_leader, !is_read && given.is_up(1) && multi.answers && !peers.answers},
-          {texts::found_lone_reader, is_read && multi.answers && !peers.answers},
-          {texts::found_only_multi,
-           !is_read && !single.answers && multi.leaders == std::vector{3} && !peers.answers},
-          {texts::found_no_majority, !given.is_up(1) && !given.is_up(3) && !single.answers &&
-                                         !multi.answers && !peers.answers}};
-}
-
-std::size_t lines_on_phone(std::string_view sentence) {
-  DrawContext context;
-  context.set_pixel_ratio(1);
-  Tweens tweens;
-  Pointer pointer;
-  MessageHighlight highlight;
-  const Canvas canvas{Canvas::page(), light_theme(), context.fonts(), context.draw_list(),
-                      tweens,         pointer,       highlight,       false};
-  return canvas.wrap_lines(sentence, 340, TextSize::medium).size();
+  CHECK(made > 0);
+  CHECK(play::narrated(sim).response()->size() <= 220);
 }
 
 const ReplicationTopologyComparison& comparison_in(const play::Figure& figure) {
   return play::model_of<ReplicationTopologyComparison>(figure.session());
 }
 
+std::vector<bool> marks_in(const play::Figure& figure, TrialKind row) {
+  std::vector<bool> marks;
+  for (const TrialResult& result : *comparison_in(figure).results(row))
+    marks.push_back(result.contradicts_rating);
+  return marks;
+}
+
+std::string heard_from(const play::Figure& figure) {
+  return play::narrated(figure.session()).response().value_or("");
+}
+
 }  // namespace
 
-TEST_CASE("All 256 results of the scorecard match a tally, and their sentences are true",
+TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metrics and the words",
           "[replication-topology-comparison][trials]") {
-  std::set<const char*> used;
-  const std::vector<Situation> situations = all_situations();
-  REQUIRE(situations.size() == 256);
-  std::set<std::string> status_lines;
-  for (const Situation& given : situations) {
-    play::Figure figure{scorecard_sim, given.query()};
-    figure.wait(play::long_enough);
-    INFO(given.query() << ": " << figure.said());
-    const auto& model = comparison_in(figure);
-    const auto tallies = tallies_for(given);
-    for (std::size_t i = 0; i < tallies.size(); ++i) {
-      const float width = play::laptop_figure.x / 3;
-      check_panel(given, tallies[i], i == 2,
-                  figure.labels({width * static_cast<float>(i), 0, width, play::laptop_figure.y}));
-      std::vector<int> leaders;
-      for (const NodeId node : World::all) {
-        if (model.trial()->runs[i].leads(node)) leaders.push_back(static_cast<int>(node) + 1);
+  for (const int crash_at : crash_times) {
+    for (const Conditions& given : all_conditions(crash_at)) {
+      INFO(given.query() << ", crashing at " << crash_at << " ms");
+      ReplicationTopologyComparison sim{1};
+      run_trial(sim, given);
+      REQUIRE_FALSE(sim.moving());
+      const bool is_timed = sim.trial()->is_timed();
+      const Tally writes[] = {tally_single_write(given), tally_multi_write(given),
+                              tally_quorum_write(given)};
+      std::string state = play::state(sim);
+      int losses = 0;
+      for (const Topology topology : all_topologies) {
+        INFO(id_of(topology));
+        const auto index = static_cast<std::size_t>(topology);
+        const TrialResult& result = (*sim.results(given.row))[index];
+        check_against_run(sim, given, topology, result);
+        if (result.ending == TrialResult::overwritten) ++losses;
+        if (result.ending == TrialResult::lost) losses += result.missing == 300 ? 2 : 1;
+        state.erase(0, state.find("\"result\":") + 1);
+        CHECK(state.starts_with(phrase({"result\":\"", texts::endings[result.ending]})));
+        if (!is_timed && crash_at > 5) continue;
+
+        const Tally tally = is_timed ? writes[index] : tally_availability(given, topology);
+        CHECK(std::string{texts::endings[result.ending]} == texts::endings[tally.ending]);
+        if (!result.is_answered()) continue;
+        if (given.row == TrialKind::conflicts) CHECK(result.missing == tally.missing);
+        if (given.row == TrialKind::reads && crash_at == 0)
+          CHECK(result.busiest == tally_busiest(given, topology));
+        if (!is_timed) continue;
+        CHECK(result.latency == distributed::simulation::milliseconds(tally.latency));
+        CHECK(find_metric(sim.measured(topology), "clientLatencyMs").value == tally.latency);
       }
-      CHECK(leaders == tallies[i].leaders);
-    }
-    // A second leader never costs availability.
-    CHECK(model.trial()->runs[1].is_answered() >= model.trial()->runs[0].is_answered());
-    int claims = 0;
-    for (const auto& [sentence, is_true] : claims_about(given)) {
-      if (!play::HasSentence(sentence).match(figure.said())) continue;
-      CHECK(is_true);
-      used.insert(sentence.english());
-      ++claims;
-    }
-    CHECK(claims > 0);
-    if (status_lines.insert(figure.said()).second) CHECK(lines_on_phone(figure.said()) <= 2);
-    std::string ending = model.status_line().news;
-    if (given.count() >= 3 && !model.status_line().invitation) {
-      const Text next = texts::scores[given.row == TrialKind::latency ? 1 : 0].label;
-      append(ending, {" ", fill(texts::spoken_next, {{"row", next}})});
-    }
-    CHECK(model.response()->ends_with(ending));
-    CHECK(model.response()->size() <= 200);
-    for (const Message& message : model.record().messages())
-      REQUIRE(message.fate == Delivery::arrived);
-  }
-  CHECK(used.size() == claims_about(situations[0]).size());
-}
-
-TEST_CASE("A row's ratings and setup are spoken when it is chosen, and a rerun names the crashes",
-          "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  figure.use("test-conflicts");
-  const std::string heard = comparison_in(figure).response().value_or("");
-  CHECK(play::HasSentence(texts::spoken_ratings, {{"multi", "Required"}}).match(heard));
-  CHECK(heard.ends_with(texts::testing_conflicts.view()));
-  figure.wait(play::long_enough);
-  figure.use("node-1=false");
-  CHECK(comparison_in(figure).response() == "Node 1 is down.");
-}
-
-TEST_CASE("The history lists a test's replies in the order of their arrival",
-          "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  figure.use("test-latency");
-  figure.wait(play::long_enough);
-  std::vector<std::string> replies;
-  for (const auto& mark : comparison_in(figure).record().marks()) {
-    if (mark.id == "tested") replies.push_back(mark.words.substr(0, mark.words.find(':')));
-  }
-  CHECK(replies == std::vector<std::string>{"Single-Leader", "Multi-Leader", "Leaderless"});
-}
-
-TEST_CASE("After the last row, a listener is offered its switch once",
-          "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  const auto response_to = [&](const char* command) {
-    figure.use(command);
-    figure.wait(play::long_enough);
-    return comparison_in(figure).response().value_or("");
-  };
-  const play::HasSentence offer{texts::spoken_switch, {{"position", "Wait for 3"}}};
-  for (const char* row : {"test-geography", "test-conflicts", "test-reads"}) response_to(row);
-  CHECK(offer.match(response_to("test-latency")));
-  CHECK_FALSE(offer.match(response_to("leader-waits=yes")));
-}
-
-TEST_CASE("A trial's times are those of core's databases on the same links",
-          "[replication-topology-comparison][trials]") {
-  using namespace distributed::replication;
-  using distributed::simulation::Latency, distributed::simulation::milliseconds;
-  for (const Situation& given : all_situations()) {
-    const Trial trial{{given.row, static_cast<SwitchPosition>(given.is_switched)}};
-    if (given.count() < 5 || !trial.setup.is_timed()) continue;
-    const bool waits = trial.setup.waits_for_replicas();
-    const distributed::Generator rng{1};
-    // Replicas are equally far away, so waiting for two takes as long as waiting for all.
-    SingleLeader single{
-        {.mode = waits ? ReplicationMode::synchronous : ReplicationMode::asynchronous}, rng};
-    MultiLeader multi{{}, rng};
-    Leaderless peers{{}, rng};
-    const std::array<Database*, 3> databases{&single, &multi, &peers};
-    for (Database* database : databases) {
-      for (NodeId a = 0; a < 5; ++a) {
-        for (NodeId b = a + 1; b <= 5; ++b) {
-          const int node = static_cast<int>(a) + 1;
-          const int ms =
-              b == 5 ? given.from_client(node) : given.apart(node, static_cast<int>(b) + 1);
-          database->network().set_latency(a, b, Latency::constant(milliseconds(ms)));
-          database->network().set_latency(b, a, Latency::constant(milliseconds(ms)));
-        }
-      }
-    }
-    single.write(100);
-    multi.write(given.is_client_in_tokyo() ? 2 : 0, 100);
-    peers.write(100);
-    for (std::size_t i = 0; i < databases.size(); ++i) {
-      INFO(given.query() << ", panel " << i + 1);
-      databases[i]->advance_to(milliseconds(400));
-      const WriteRecord& write = databases[i]->writes().back();
-      CHECK(write.everywhere_at() == trial.runs[i].copied_at);
-      // Core's MultiLeader never waits.
-      if (!waits || databases[i] != &multi) CHECK(write.latency() == trial.runs[i].answered_at);
+      // With a design blocked, one acknowledged deposit can still lose to an unacknowledged one.
+      const auto& results = *sim.results(given.row);
+      if (results[0].is_answered() && results[1].is_answered() && results[2].is_answered())
+        CHECK(find_metric(sim.metrics(), "lostWrites").value == losses);
+      check_words(sim, given);
     }
   }
 }
 
-TEST_CASE("The smallest and largest boards show the chosen row with every result and reason",
+TEST_CASE("The smallest and largest boards show each result and reason, and each cell's result",
           "[replication-topology-comparison][trials]") {
-  for (const Situation& given : all_situations()) {
-    if (given.count() < 5 && given.live != std::vector{3, 5}) continue;
+  for (const Conditions& given : all_conditions(0)) {
+    if (given.count() < 5 && given.live != std::vector{3, 5} &&
+        given.live != std::vector{2, 3, 4, 5})
+      continue;
     for (const ImVec2 size : {ImVec2{335, 352}, {390, 560}, {600, 336}, {1000, 760}}) {
       play::Figure figure{scorecard_sim, given.query(), size};
       figure.wait(play::long_enough);
@@ -369,9 +308,11 @@ TEST_CASE("The smallest and largest boards show the chosen row with every result
       for (const Named& position : texts::switch_of(given.row).positions)
         CHECK(figure.shows(position.label));
       for (const Topology topology : all_topologies) {
-        const TrialResult result =
-            result_of(*comparison_in(figure).trial(), topology, distributed::simulation::never);
-        for (const TwoWordings& part : {result.headline, result.copied, result.reason}) {
+        const auto& model = comparison_in(figure);
+        const topology_sim::ResultWords words = topology_sim::result_words(model, topology);
+        const TrialResult& result = (*model.results(given.row))[static_cast<std::size_t>(topology)];
+        for (const auto& part :
+             {words.headline, words.reason, topology_sim::cell_text(given.row, result)}) {
           INFO(part.in_short);
           CHECK((figure.shows(part.in_full) || figure.shows(part.in_short)));
         }
@@ -380,49 +321,148 @@ TEST_CASE("The smallest and largest boards show the chosen row with every result
   }
 }
 
-TEST_CASE("A result depends on the row, its switch and the crashes, but not on earlier moves",
+TEST_CASE("A cell is marked where the run contradicts its rating, and the status line says why",
           "[replication-topology-comparison][trials]") {
-  for (std::uint32_t seed = 1; seed <= 4; ++seed) {
-    play::Figure figure{scorecard_sim};
-    figure.play_at_random(seed, 20);
-    figure.tap(trial_button(all_trials[seed - 1]));
+  using Marks = std::vector<bool>;
+  play::Figure figure{scorecard_sim};
+  for (const auto& [moves, row, marks, sentence] :
+       {std::tuple{"test-latency", TrialKind::latency, Marks{false, true, false},
+                   texts::assumes_leaders_wait},
+        {"leader-waits=yes", TrialKind::latency, Marks{true, false, false},
+         texts::assumes_no_waiting},
+        {"test-reads", TrialKind::reads, Marks{false, false, false}, texts::found_own_writes},
+        {"reads-see=stale", TrialKind::reads, Marks{true, false, false},
+         texts::assumes_leader_reads},
+        {"test-conflicts", TrialKind::conflicts, Marks{false, false, true}, texts::assumes_merge},
+        {"on-conflict=merge", TrialKind::conflicts, Marks{false, false, false},
+         texts::found_merged},
+        {"test-geography", TrialKind::geography, Marks{false, false, false}, texts::found_tokyo},
+        {"ben-in=new-york", TrialKind::geography, Marks{true, false, true},
+         texts::assumes_near_quorum}}) {
+    INFO(moves);
+    figure.use(moves);
     figure.settle();
-    play::Figure fresh{scorecard_sim, settings_query(figure.session())};
-    fresh.settle();
-    CHECK(figure.labels() == fresh.labels());
+    CHECK(marks_in(figure, row) == marks);
+    CHECK_THAT(figure.said(), play::HasSentence(sentence));
+  }
+  for (const TrialKind row : all_trials) CHECK(comparison_in(figure).results(row));
+  figure.use("node-5=false");
+  CHECK_FALSE(comparison_in(figure).results(TrialKind::latency));
+}
+
+TEST_CASE("A crash after a test takes a failover, which the next run counts",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  figure.use("test-latency");
+  figure.settle();
+  figure.tap("node-1");
+  figure.wait(1);
+  CHECK(comparison_in(figure).clusters().single().leader() == 0);
+  CHECK(figure.said() == texts::testing_failover.view());
+  figure.settle();
+  CHECK_THAT(heard_from(figure), play::HasSentence(texts::found_late_failover, {{"node", 2}}));
+  figure.accept_invitation();
+  CHECK(figure.said() == texts::found_stalled.view());
+  CHECK(figure.shows(texts::why_other_leader));
+  CHECK(marks_in(figure, TrialKind::latency) == std::vector{true, false, false});
+  CHECK_THAT(heard_from(figure), play::HasSentence(texts::elected, {{"node", "Node 2"}}));
+}
+
+TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  figure.use("test-latency");
+  figure.settle();
+  figure.follow_link();
+  figure.wait(play::long_enough);
+  CHECK_THAT(figure.said(), play::HasSentence(texts::dare_open));
+  figure.tap("node-5");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(texts::dare_missed));
+  figure.accept_invitation();
+  CHECK(figure.said() == texts::found_lost.view());
+  const auto& [single, multi, peers] = *comparison_in(figure).results(TrialKind::latency);
+  CHECK(single.ending == TrialResult::lost);
+  CHECK(multi.ending == TrialResult::stranded);
+  CHECK(peers.ending == TrialResult::answered);
+  CHECK(find_metric(comparison_in(figure).metrics(), "lostWrites").value == 1.);
+}
+
+TEST_CASE("A crash acts on Simulate Write's run, and starts no test",
+          "[replication-topology-comparison][trials]") {
+  for (const auto& [seconds, sentence] :
+       {std::pair{0.03, texts::answered_after_failover}, {0.3, texts::lost_for_good}}) {
+    play::Figure figure{scorecard_sim};
+    figure.use("simulate-write");
+    figure.wait(seconds);
+    figure.tap("node-1");
+    figure.settle();
+    CHECK_FALSE(comparison_in(figure).trial());
+    CHECK_THAT(figure.said(), play::HasSentence(sentence));
+    CHECK_THAT(heard_from(figure), play::HasSentence(texts::elected, {{"node", "Node 2"}}));
   }
 }
 
-TEST_CASE("The first tap on a node tests the crash, and Simulate Write keeps the same leaders",
+TEST_CASE("The tests and Simulate Write follow the same settings",
           "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  figure.tap("node-1");
-  figure.settle();
-  CHECK_THAT(figure.said(), play::HasSentence(texts::found_failover));
-  figure.use("topology=multi-leader,simulate-write");
-  figure.settle();
-  CHECK(comparison_in(figure).trial()->of(Topology::multi_leader).acknowledged_by[0][1]);
-  CHECK(comparison_in(figure).trial()->of(Topology::single_leader).hops.empty());
-  figure.tap("node-1");
-  figure.use("simulate-write");
-  CHECK(comparison_in(figure).clusters().multi().writes().size() == 1);
+  play::Figure figure{scorecard_sim, "?w=2&topology=leaderless"};
+  for (const char* moves :
+       {"test-latency", "node-1=false,node-2=false,node-3=false,test-latency", "simulate-write"}) {
+    figure.use(moves);
+    figure.settle();
+    CHECK(comparison_in(figure).clusters().leaderless().writes().back().confirmed);
+    CHECK(comparison_in(figure).clusters().leaderless().targets().size() == 2);
+  }
+  CHECK_THAT(heard_from(figure),
+             play::HasSentence(texts::spoken_receivers, {{"nodes", node_names({3, 4}, true)}}));
 
-  play::Figure authored{scorecard_sim, "?replication=semi-synchronous"};
-  authored.tap("node-1");
-  CHECK(comparison_in(authored).clusters().is_failover_pending());
-  CHECK(authored.session().page().lists("replication"));
-  CHECK_FALSE(figure.session().page().lists("replication"));
+  play::Figure siblings{scorecard_sim, "?conflicts=ask&replication=synchronous&test=conflicts"};
+  siblings.settle();
+  CHECK(siblings.shows(texts::why_two_versions));
+  siblings.use("test-latency");
+  siblings.settle();
+  CHECK(siblings.shows(fill(texts::why_copies, {{"count", 5}})));
 }
 
-TEST_CASE("After Reset, the lost deposit can be replayed, and the summary's table has it",
+TEST_CASE("The conflict test is slow enough to follow, and a phone still numbers its nodes",
+          "[replication-topology-comparison][trials]") {
+  ReplicationTopologyComparison sim{1};
+  play::press(sim, "test-conflicts");
+  double seconds = 0;
+  for (; sim.moving(); sim.run(5ms)) seconds += 0.005 / sim.time_scale();
+  CHECK(seconds > 6);
+  CHECK(seconds < 15);
+
+  play::Figure figure{scorecard_sim, "?test=conflicts", play::phone_figure};
+  figure.settle();
+  const std::vector<std::string> labels = figure.labels();
+  for (int node = 1; node <= 5; ++node)
+    CHECK(std::count(labels.begin(), labels.end(), phrase({node})) == 3);
+}
+
+TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the table has its results",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim};
-  figure.use("test-conflicts,on-conflict=merge,clear-run,test-conflicts");
+  figure.use("test-conflicts");
+  CHECK_THAT(heard_from(figure), play::HasSentence(texts::spoken_ratings, {{"multi", "Required"}}));
+  CHECK(heard_from(figure).ends_with(texts::testing_conflicts.view()));
   figure.settle();
-  const SummaryTable table = comparison_in(figure).summary().table;
-  REQUIRE(table.rows.size() == 5);
-  CHECK_THAT(table.rows[0][1], play::HasSentence(texts::result_kept));
-  CHECK_THAT(table.rows[0][3], play::HasSentence(texts::result_lost));
-  figure.accept_invitation();
-  CHECK_FALSE(comparison_in(figure).is_up(0));
+  const SummaryTable table = play::narrated(figure.session()).summary().table;
+  REQUIRE(table.rows.size() == 4);
+  CHECK(table.rows[2][1] == "None needed; measured: No loss");
+  CHECK(table.rows[2][3] == "Quorum-based, but measured: $100 lost");
+}
+
+TEST_CASE("After the last row, a listener is offered its switch once",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  const auto response_to = [&](const char* command) {
+    figure.use(command);
+    figure.wait(play::long_enough);
+    return heard_from(figure);
+  };
+  const play::HasSentence offer{texts::spoken_switch, {{"position", "New York"}}};
+  for (const char* row : {"test-latency", "test-conflicts", "test-reads"}) response_to(row);
+  CHECK(offer.match(response_to("test-geography")));
+  CHECK_FALSE(offer.match(response_to("ben-in=new-york")));
 }

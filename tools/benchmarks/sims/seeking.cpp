@@ -6,7 +6,7 @@
 
 #include "gossip_protocol_spread/model/model.hpp"
 #include "read_replica_load/model.hpp"
-#include "replication_topology_comparison/model.hpp"
+#include "replication_topology_comparison/model/model.hpp"
 #include "stage/session/link.hpp"
 
 using namespace microsims;

@@ -1,0 +1,155 @@
+#pragma once
+// The same write in three topologies: how long the client waits, how long the replicas lag, and
+// what happens when a node crashes or two clients write at once.
+//
+//   Simulate Write, the story ──┐                               ┌─► TopologyOutcome ─┐   view, narrator,
+//                               ├─► Clusters (core) ──► Ledger ─┤                    ├─► goals, state()
+//   a row's Trial ──────────────┘                               └─► TrialResults ────┘   and metrics
+
+#include <array>
+#include <bitset>
+#include <string>
+#include <vector>
+
+#include "replication_topology_comparison/model/clusters.hpp"
+#include "replication_topology_comparison/model/outcome.hpp"
+#include "replication_topology_comparison/model/text_lists.hpp"
+#include "stage/protocol/database_messages.hpp"
+#include "stage/protocol/protocol_model.hpp"
+#include "stage/protocol/requests.hpp"
+
+namespace microsims {
+
+/// Milliseconds of run time per millisecond on the network.
+inline constexpr int slow_motion = 15;
+
+/// The id that the controls and the state use: "single-leader".
+constexpr const char* id_of(Topology topology) {
+  return id_of(replication_topology_comparison_texts::topologies, topology);
+}
+/// "Single-Leader".
+constexpr Text title_of(Topology topology) {
+  return replication_topology_comparison_texts::topologies[static_cast<int>(topology)].label;
+}
+
+/// "Ann" or "Ben".
+constexpr Text name_of_client(std::size_t client) {
+  return client == 0 ? replication_topology_comparison_texts::ann
+                     : replication_topology_comparison_texts::ben;
+}
+/// The control with which a client takes a deposit to a node: "ann-to-3".
+std::string carry_id(std::size_t client, NodeId node);
+/// The button that a row of the scorecard is: "test-latency".
+std::string trial_button(TrialKind kind);
+
+/// The textbook's ratings of a topology.
+std::vector<Metric> scorecard_of(Topology topology);
+
+class ReplicationTopologyComparison
+    : public ProtocolModelOf<ReplicationTopologyComparison, Clusters> {
+ public:
+  explicit ReplicationTopologyComparison(std::uint64_t seed);
+
+  /// The highlighted topology.
+  Topology topology() const { return topology_; }
+  const World& world() const { return world_; }
+  /// The settings. A trial runs under clusters().rules(), which its switch can change.
+  const Rules& rules() const { return rules_; }
+  const Clusters& clusters() const { return protocol_; }
+  /// The trial that the clusters are running, if any.
+  const std::optional<Trial>& trial() const { return trial_; }
+  /// A row's latest results, until a crash or a setting makes them out of date.
+  const std::optional<TrialResults>& results(TrialKind row) const {
+    return results_[static_cast<std::size_t>(row)];
+  }
+  bool has_tested(TrialKind row) const { return tested_rows_[static_cast<std::size_t>(row)]; }
+  bool has_dared() const { return has_dared_; }
+  bool is_up(NodeId node) const { return protocol_.up(node); }
+  /// Whether all nodes are up and can reach each other.
+  bool is_healthy() const;
+  std::size_t write_count() const;
+  bool full() const { return write_count() >= request_limit; }
+  Ledger ledger(Topology topology) const { return {protocol_, topology}; }
+  TopologyOutcome outcome(Topology topology) const { return outcome_of(protocol_, topology); }
+  Clusters::Payload payload(const Message& message) const;
+  /// Why this node of the highlighted topology turned down a deposit, if that was the last event.
+  Clusters::Rejection rejection_by(NodeId node) const;
+  /// Whether a write would go to this node, from either client if none is given. For Leaderless, that
+  /// is a typical quorum, and only until the first write.
+  bool is_usual_receiver(Topology topology, NodeId node, std::optional<std::size_t> client) const;
+  /// Whether every bank has had no deposits, or only two concurrent ones.
+  bool has_only_the_race() const;
+  /// Whether all three have had those two, and have finished with them.
+  bool has_finished_race() const;
+
+  /// The panel's `note` in state(), which refers to writes by number. Empty if nothing is unusual.
+  std::string note(Topology topology) const;
+  /// The last write's latency, replication time and share of stale reads, with their expected
+  /// values.
+  std::vector<Metric> measured(Topology topology) const;
+
+  void state(Json& json) const override;
+  /// The highlighted topology's measurements, and how many acknowledged writes all three have lost.
+  std::vector<Metric> metrics() const override;
+  double time_scale() const override;
+
+  std::vector<Lane> lanes() const override;
+  std::vector<MessageKind> message_kinds() const override { return database_message_kinds(); }
+  std::optional<std::string> why_fault_not_allowed(const Message&, Fault) const override;
+
+ protected:
+  void reset_scene() override;
+  bool should_fast_forward() const override;
+  void declare() override;
+  void record_new_events(Milliseconds at) override;
+
+ private:
+  explicit ReplicationTopologyComparison(distributed::Generator rng);
+  ReplicationTopologyComparison(const World& world, distributed::Generator rng);
+  bool are_both_leaders_up() const;
+  void carry(std::size_t client, NodeId node);
+  void declare_hands_on();
+  Control& write_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
+  Control& race_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
+  void declare_writes();
+  void declare_released_writes();  // in released.cpp
+  void declare_settings();
+  void start_over(const Clusters::Seeds& seeds);
+  void use_clusters(const World& world, const Rules& rules, const Clusters::Seeds& seeds,
+                    std::bitset<World::nodes> down);
+  void act_on_clusters(Callback<void()> action);
+  void log_writes(Topology topology, Milliseconds at);
+  void log_conflicts(Topology topology, Milliseconds at);
+  void log_failover(Milliseconds at);
+
+  void declare_trials();
+  std::bitset<World::nodes> down_nodes() const;
+  void set_up(NodeId node, bool up);
+  void start_trial(const Trial& trial);
+  void start_trial(TrialKind kind);
+  void leave_trial();
+  void record_results(Milliseconds at);
+  Clusters::Seeds draw_seeds() { return {rng_(), rng_(), rng_()}; }
+
+  /// What has already been logged about the current clusters.
+  struct Logged {
+    std::vector<std::uint8_t> writes[3];  // for each topology, a set of bits per write
+    std::size_t conflicts[3]{};
+    bool undecided = false;
+    NodeId leader = 0;       // in the single-leader database
+    std::bitset<3> results;  // of the trial
+  };
+
+  Topology topology_ = Topology::single_leader;
+  distributed::Generator rng_;
+  World world_;
+  Rules rules_;
+  Logged logged_;
+  std::optional<Trial> trial_;
+  std::array<SwitchPosition, all_trials.size()> switches_{};
+  std::bitset<all_trials.size()> tested_rows_;
+  std::array<std::optional<TrialResults>, all_trials.size()> results_;
+  bool has_dared_ = false;
+};
+
+}  // namespace microsims

@@ -1,0 +1,211 @@
+#include "replication_topology_comparison/model/outcome.hpp"
+
+#include "replication_topology_comparison/texts.hpp"
+
+namespace microsims {
+
+namespace texts = replication_topology_comparison_texts;
+
+using distributed::replication::ConflictPolicy;
+using distributed::replication::WriteRecord;
+
+namespace {
+
+bool is_gone(DepositFate fate) {
+  return fate == DepositFate::lost || fate == DepositFate::stranded;
+}
+
+std::string loss_text(const Ledger& ledger) {
+  return fill(texts::fate_lost, {{"amount", dollars_text(ledger.total(DepositFate::lost))}});
+}
+
+Text cause_of_loss(const Clusters& clusters, Topology topology) {
+  if (topology != Topology::single_leader) return texts::fate_superseded;
+  const bool is_acknowledged = clusters.single().writes().back().acknowledged_at <= clusters.now();
+  return is_acknowledged ? texts::fate_in_failover : texts::fate_never_acknowledged;
+}
+
+std::string vector_text(const BalanceVersion& version) {
+  return phrase({"[", version.clock[0], ",", version.clock[1], "]"});
+}
+
+std::string balance_text(std::int64_t dollars) {
+  return fill(texts::fate_balance, {{"balance", dollars_text(dollars)}});
+}
+
+std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, Topology topology, const Ledger& ledger) {
+  if (const auto versions = clusters.undecided(topology); !versions.empty()) {
+    return TopologyOutcome{TopologyOutcome::conflict, Tone::bad, texts::fate_conflict,
+                           fill(texts::fate_vectors, {{"first", vector_text(versions[0])},
+                                                      {"second", vector_text(versions[1])}})};
+  }
+  const auto& deposits = clusters.deposits(topology);
+  const auto* conflict = clusters.last_conflict(topology);
+  if (!conflict || conflict->second != deposits.size()) return std::nullopt;
+
+  const std::string balance = balance_text(ledger.balance(conflict->found_by));
+  if (conflict->winner && ledger.fate(conflict->loser()) == DepositFate::lost)
+    return TopologyOutcome{TopologyOutcome::overwritten, Tone::bad, loss_text(ledger), balance};
+  if (clusters.rules().policy != ConflictPolicy::crdt) return std::nullopt;
+  return TopologyOutcome{TopologyOutcome::merged, Tone::good, texts::fate_merged, balance};
+}
+
+}  // namespace
+
+std::string dollars_text(std::int64_t dollars) {
+  return fill(texts::dollars, {{"dollars", dollars}});
+}
+
+std::string write_text(const Clusters& clusters, Topology topology, std::size_t write) {
+  const Deposit& deposit = clusters.deposits(topology)[write - 1];
+  if (deposit.amount == 0 || deposit.merge) return texts::the_resolution;
+  return fill(texts::the_deposit, {{"amount", dollars_text(deposit.amount)}});
+}
+
+std::string balances_text(const Clusters& clusters, Topology topology) {
+  const Ledger ledger{clusters, topology};
+  std::vector<std::int64_t> balances;
+  for (const NodeId node : World::all) {
+    balances.push_back(ledger.balance(node));
+    for (const BalanceVersion& version : clusters.siblings(topology, node))
+      balances.push_back(ledger.balance_after(version.write));
+  }
+  const auto [least, most] = std::minmax_element(balances.begin(), balances.end());
+  return fill(*least == *most ? texts::all_hold : texts::balance_range,
+              {{"least", dollars_text(*least)}, {"most", dollars_text(*most)}});
+}
+
+int live_copies(const Clusters& clusters, Topology topology) {
+  const Ledger ledger{clusters, topology};
+  int copies = 0;
+  for (const NodeId node : World::all) copies += ledger.has_latest(node);
+  return copies;
+}
+
+Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client) {
+  const std::size_t number = clusters.last_write_of(topology, client);
+  if (number == 0) return {.amount = Clusters::amounts[client], .remark = texts::says_please};
+  const WriteRecord& write = clusters.of(topology).writes()[number - 1];
+  const std::int64_t amount = clusters.deposits(topology)[number - 1].amount;
+  const bool is_leaderless = topology == Topology::leaderless;
+  // Until a failover, a write that only a crashed leader has could come back.
+  const bool is_pending = topology == Topology::single_leader && clusters.is_failover_pending();
+  const Ledger ledger{clusters, topology};
+  const bool is_lost = ledger.fate(number) == DepositFate::lost;
+  const bool is_stranded =
+      ledger.fate(number) == DepositFate::stranded && clusters.single().live() > 0;
+  const auto* conflict = clusters.last_conflict(topology);
+  Receipt receipt{.write = number,
+                  .amount = amount,
+                  .before = ledger.balance_before(number),
+                  .after = ledger.balance_after(number),
+                  .acks = is_leaderless ? clusters.acknowledgments(number) : 0,
+                  .is_in_hand = is_leaderless && clusters.unfinished_write(client) > 0 && !is_lost,
+                  .is_acknowledged = write.acknowledged_at <= clusters.now(),
+                  .is_gone = !is_pending && (is_lost || is_stranded),
+                  .has_won = conflict && conflict->winner == number};
+  const bool is_undecided = !clusters.undecided(topology).empty();
+  receipt.standing = Receipt::uncertain;
+  receipt.fate = is_leaderless ? texts::ticket_too_few : texts::ticket_waiting;
+  receipt.remark = texts::says_waiting;
+  receipt.entry = is_undecided ? texts::entry_kept : texts::entry_counted;
+  if (receipt.is_acknowledged) {
+    receipt.latency = write.latency();
+    if (!is_undecided) receipt.standing = Receipt::safe;
+    receipt.fate = texts::ticket_acknowledged;
+    receipt.remark = receipt.is_gone ? texts::says_lost : texts::says_saved;
+  }
+  if (receipt.has_won) {
+    receipt.fate = texts::ticket_wins;
+    receipt.entry = texts::entry_higher;
+  }
+  if (receipt.is_gone) {
+    receipt.standing = Receipt::wronged;
+    receipt.fate = texts::ticket_gone;
+  }
+  if (is_lost) receipt.entry = texts::entry_lower;
+  if (is_lost && conflict && conflict->winner) receipt.fate = texts::ticket_discarded;
+  return receipt;
+}
+
+Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node) {
+  const std::size_t number = clusters.last_write_of(topology, 0);
+  if (number == 0) return {};
+  const WriteRecord& write = clusters.of(topology).writes()[number - 1];
+  const bool is_only_copy = write.copies(clusters.now()) == 1;
+  if (!clusters.up(node) && write.had(node))
+    return is_only_copy ? texts::had_only_copy : texts::had_a_copy;
+  const bool has_taken_over =
+      topology == Topology::single_leader && node == clusters.single().leader();
+  return write.lost && is_only_copy && has_taken_over ? texts::took_over_without : Text{};
+}
+
+TopologyOutcome verdict_of(const Clusters& clusters, Topology topology) {
+  const Ledger ledger{clusters, topology};
+  std::int64_t missing = 0;
+  for (const WriteRecord& write : clusters.of(topology).writes()) {
+    const Deposit& deposit = clusters.deposits(topology)[write.number - 1];
+    if (write.confirmed && !deposit.merge && is_gone(ledger.fate(write.number)))
+      missing += deposit.amount;
+  }
+  if (missing > 0 &&
+      (receipt_of(clusters, topology, 0).is_gone || receipt_of(clusters, topology, 1).is_gone))
+    return {TopologyOutcome::lost, Tone::bad,
+            fill(texts::fate_lost, {{"amount", dollars_text(missing)}})};
+  if (const auto& all = clusters.deposits(topology); !all.empty() && all.back().merge) {
+    if (all.back().amount == 0) return {TopologyOutcome::merged, Tone::good, texts::no_loss};
+    return {TopologyOutcome::resolved, Tone::bad,
+            fill(texts::counted_twice, {{"amount", dollars_text(all.back().amount)}})};
+  }
+  if (const auto versions = clusters.undecided(topology); !versions.empty()) {
+    const std::int64_t first = ledger.balance_after(versions[0].write);
+    const std::int64_t second = ledger.balance_after(versions[1].write);
+    const Text question = first == second ? texts::fate_conflict : texts::either_balance;
+    return {TopologyOutcome::conflict, Tone::bad,
+            fill(question, {{"first", dollars_text(first)}, {"second", dollars_text(second)}})};
+  }
+  if (outcome_of(clusters, topology).kind != TopologyOutcome::merged ||
+      clusters.moving(topology))
+    return {};
+  return {TopologyOutcome::merged, Tone::good, texts::no_loss};
+}
+
+TopologyOutcome outcome_of(const Clusters& clusters, Topology topology) {
+  const auto& writes = clusters.of(topology).writes();
+  if (writes.empty()) return {};
+  const Ledger ledger{clusters, topology};
+  if (const auto outcome = conflict_outcome(clusters, topology, ledger)) return *outcome;
+
+  const auto& write = writes.back();
+  const Deposit& deposit = clusters.deposits(topology).back();
+  if (ledger.fate(write.number) == DepositFate::lost)
+    return {TopologyOutcome::lost, Tone::bad, loss_text(ledger), cause_of_loss(clusters, topology)};
+  const int copies = live_copies(clusters, topology);
+  const std::string where = fill(texts::fate_copies, {{"copies", copies}});
+  if (ledger.is_unanswered()) {
+    return {TopologyOutcome::unanswered, Tone::bad, texts::fate_unanswered, where};
+  }
+  if (write.copies(clusters.now()) == 0) return {};
+  if (copies == 0)
+    return {TopologyOutcome::stranded, Tone::plain, texts::fate_stranded, texts::fate_on_dead};
+  if (deposit.amount == 0 || deposit.merge) {
+    return {
+        TopologyOutcome::resolved, Tone::plain, texts::fate_resolved,
+        fill(texts::fate_kept, {{"balance", dollars_text(ledger.balance_after(write.number))}})};
+  }
+  if (deposit.is_concurrent) {
+    // Elsewhere, it is too early to say: no node has seen both writes yet.
+    if (topology != Topology::single_leader) return {};
+    if (ledger.fate(write.number - 1) == DepositFate::kept) {
+      return {TopologyOutcome::ordered, Tone::good, texts::fate_no_conflict,
+              balance_text(ledger.balance_after(write.number))};
+    }
+  }
+  if (copies == 1) {
+    return {TopologyOutcome::one_copy, Tone::plain, texts::fate_one_copy,
+            texts::fate_not_replicated};
+  }
+  return {TopologyOutcome::replicated, Tone::good, texts::fate_replicated, where};
+}
+
+}  // namespace microsims

@@ -1,0 +1,59 @@
+#pragma once
+// What has become of a database's latest write, or pair of writes. The scene, the status line and
+// the description all report this, so they can't disagree.
+
+#include <string>
+
+#include "replication_topology_comparison/model/ledger.hpp"
+#include "stage/model/metric.hpp"
+
+namespace microsims {
+
+struct TopologyOutcome {
+  enum Kind : std::uint8_t {
+    none,        // no write has reached a node yet
+    one_copy,    // exactly one live node has it
+    replicated,  // several live nodes have it
+    stranded,    // it can't spread until a crashed node restarts
+    lost,        // a failover discarded it
+    unanswered,  // the client will never get an acknowledgment
+    ordered,     // the single leader applied two concurrent writes one after the other
+    conflict,    // two versions are waiting for the application
+    overwritten,
+    merged,
+    resolved  // the application picked a version
+  } kind = none;
+  Tone tone = Tone::plain;
+  std::string headline{}, detail{};  // each short enough for a phone's column
+};
+
+/// A client's last deposit, as that client sees it.
+struct Receipt {
+  enum Standing : std::uint8_t { unsent, uncertain, safe, wronged } standing = unsent;
+  std::size_t write = 0;  // its number, or 0 if the client has yet to make one
+  std::int64_t amount = 0, before = 0, after = 0;
+  Time latency = 0;  // once it is acknowledged
+  std::size_t acks = 0;    // from leaderless nodes
+  bool is_in_hand = true;  // the client has more nodes to take it to
+  bool is_acknowledged = false, is_gone = false, has_won = false;
+  Text fate{}, remark{};  // what has become of it, and what the client says about that
+  Text entry{};           // its line in the ledger of a race
+};
+Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client);
+/// What a node had to do with losing or keeping Ann's deposit, if anything.
+Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node);
+/// Whether the two clients' money is lost, in conflict or merged. Otherwise its kind is `none`.
+TopologyOutcome verdict_of(const Clusters& clusters, Topology topology);
+
+TopologyOutcome outcome_of(const Clusters& clusters, Topology topology);
+
+/// "$100".
+std::string dollars_text(std::int64_t dollars);
+/// Names a write for use in a sentence: "the $100 deposit".
+std::string write_text(const Clusters& clusters, Topology topology, std::size_t write);
+/// The range of the nodes' balances: "$100 to $300".
+std::string balances_text(const Clusters& clusters, Topology topology);
+/// How many live nodes have the database's latest write.
+int live_copies(const Clusters& clusters, Topology topology);
+
+}  // namespace microsims

@@ -1,0 +1,150 @@
+#include "replication_topology_comparison/model/trial.hpp"
+
+#include <algorithm>
+
+#include "replication_topology_comparison/model/ledger.hpp"
+
+namespace microsims {
+namespace {
+
+using distributed::replication::ConflictPolicy;
+using distributed::replication::WriteRecord;
+using distributed::simulation::never;
+
+TrialResult::Ending ending_without_answer(const Clusters& clusters, Topology topology) {
+  if (clusters.moving(topology)) return TrialResult::pending;
+  const bool lacks_leader = topology != Topology::leaderless && !clusters.has_live_leader(topology);
+  return lacks_leader ? TrialResult::no_leader : TrialResult::too_few_nodes;
+}
+
+bool have_deposits_spread(const Clusters& clusters, Topology topology) {
+  for (const WriteRecord& write : clusters.of(topology).writes()) {
+    for (const NodeId node : World::all) {
+      if (clusters.up(node) && !write.had(node)) return !clusters.moving(topology);
+    }
+  }
+  return true;
+}
+
+TrialResult::Ending ending_of_writes(const Trial& trial, const Clusters& clusters,
+                                     Topology topology, const Ledger& ledger) {
+  for (const WriteRecord& write : clusters.of(topology).writes()) {
+    if (write.acknowledged_at == never) return ending_without_answer(clusters, topology);
+  }
+  if (!trial.is_timed() && !have_deposits_spread(clusters, topology)) return TrialResult::pending;
+  if (ledger.total(DepositFate::lost) > 0)
+    return topology == Topology::single_leader ? TrialResult::lost : TrialResult::overwritten;
+  if (ledger.total(DepositFate::stranded) > 0) return TrialResult::stranded;
+  if (trial.is_timed()) return TrialResult::answered;
+  if (clusters.conflicts(topology).empty()) return TrialResult::ordered;
+  return clusters.rules().policy == ConflictPolicy::crdt ? TrialResult::merged
+                                                         : TrialResult::two_versions;
+}
+
+TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology topology) {
+  TrialResult result;
+  result.has_waited_for_failover =
+      topology == Topology::single_leader && clusters.has_waited_for_failover();
+  if (trial.kind == TrialKind::reads) {
+    for (const NodeId node : World::all)
+      result.busiest = std::max(result.busiest, clusters.reads_served(topology, node));
+    result.ending = clusters.are_reads_answered(topology)
+                        ? TrialResult::answered
+                        : ending_without_answer(clusters, topology);
+    return result;
+  }
+  const Ledger ledger{clusters, topology};
+  result.ending = ending_of_writes(trial, clusters, topology, ledger);
+  result.balance = ledger.total(DepositFate::kept);
+  result.missing = ledger.total() - result.balance;
+  if (!trial.is_timed() || !result.is_answered()) return result;
+  result.latency = clusters.of(topology).writes().front().latency();
+  std::vector<NodeId> needed = clusters.receivers(topology, 1);
+  if (topology == Topology::leaderless) {
+    needed = clusters.leaderless().acknowledged_by(1);
+    needed.resize(clusters.rules().w);
+  }
+  for (const NodeId node : needed) result.has_crossed_ocean |= clusters.world().is_overseas(node);
+  return result;
+}
+
+// "Low" promises that nothing is faster, and "Medium" that Single-Leader is.
+bool contradicts_latency_rating(const TrialResults& results, Topology topology) {
+  const auto wait_in = [&](Topology each) {
+    const TrialResult& result = results[static_cast<std::size_t>(each)];
+    return result.is_answered() ? result.latency : never;
+  };
+  const Time single = wait_in(Topology::single_leader);
+  const bool is_single_beaten =
+      wait_in(Topology::multi_leader) < single || wait_in(Topology::leaderless) < single;
+  if (topology == Topology::single_leader) return is_single_beaten;
+  return !is_single_beaten && wait_in(topology) == single;
+}
+
+bool contradicts_rating(const Trial& trial, const TrialResults& results, Topology topology) {
+  const TrialResult& result = results[static_cast<std::size_t>(topology)];
+  const bool is_single = topology == Topology::single_leader;
+  // Without an answer, there is no measurement to compare.
+  if (!result.is_answered()) return false;
+  switch (trial.kind) {
+    case TrialKind::latency:
+      return contradicts_latency_rating(results, topology);
+    case TrialKind::reads:
+      // "High" promises that nodes share the reads. Two leaders in turn aren't sharing them.
+      return !result.has_waited_for_failover && (result.busiest < Clusters::reads) == is_single;
+    case TrialKind::conflicts:
+      if (topology == Topology::multi_leader) return result.ending == TrialResult::ordered;
+      return result.ending == TrialResult::overwritten;
+    case TrialKind::geography:
+      break;
+  }
+  // "Excellent" promises a wait that is shorter than a round trip across the ocean.
+  return (result.latency < 2 * World::ocean) == is_single;
+}
+
+}  // namespace
+
+World world_for(const Trial& trial, World world) {
+  world.regions = false;
+  world.site = World::Site::one_city;
+  if (trial.kind == TrialKind::geography) world.site = World::Site::tokyo;
+  if (trial.is_switched(TrialKind::geography)) world.site = World::Site::new_york;
+  return world;
+}
+
+Rules rules_for(const Trial& trial, Rules rules) {
+  rules.leaders_wait = trial.is_switched(TrialKind::latency);
+  rules.allows_stale_reads = trial.is_switched(TrialKind::reads);
+  if (trial.is_switched(TrialKind::conflicts)) rules.policy = ConflictPolicy::crdt;
+  rules.holds_copies = trial.is_dare;
+  rules.skips_down_nodes = true;
+  rules.clients_retry = true;
+  return rules;
+}
+
+void send_requests(const Trial& trial, Clusters& clusters) {
+  for (const Topology topology : all_topologies) {
+    if (trial.kind == TrialKind::reads) clusters.start_reads(topology);
+    if (trial.kind == TrialKind::conflicts) clusters.write_concurrently(topology);
+    if (trial.is_timed()) clusters.write_nearby(topology, trial.kind == TrialKind::geography);
+  }
+}
+
+bool are_decided(const TrialResults& results) {
+  return std::none_of(results.begin(), results.end(),
+                      [](const TrialResult& each) { return each.ending == TrialResult::pending; });
+}
+
+TrialResults results_of(const Trial& trial, const Clusters& clusters) {
+  TrialResults results;
+  for (const Topology topology : all_topologies)
+    results[static_cast<std::size_t>(topology)] = result_of(trial, clusters, topology);
+  if (!are_decided(results)) return results;
+  for (const Topology topology : all_topologies) {
+    results[static_cast<std::size_t>(topology)].contradicts_rating =
+        contradicts_rating(trial, results, topology);
+  }
+  return results;
+}
+
+}  // namespace microsims

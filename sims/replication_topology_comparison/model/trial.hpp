@@ -1,0 +1,70 @@
+#pragma once
+// A trial is the test behind one row of the scorecard. It gives the three databases the same requests,
+// the same links and an empty account, and its result is read from what they did.
+//
+// Nodes that are down have crashed just as the trial starts, so a failover counts. The reader can crash
+// more while it runs.
+
+#include <array>
+
+#include "replication_topology_comparison/model/clusters.hpp"
+
+namespace microsims {
+
+/// In the order of the scorecard's rows.
+enum class TrialKind : std::uint8_t { latency, reads, conflicts, geography };
+inline constexpr std::array all_trials{TrialKind::latency, TrialKind::reads, TrialKind::conflicts,
+                                       TrialKind::geography};
+
+/// Each row has a switch. Its second position overrides a setting.
+enum class SwitchPosition : std::uint8_t { first, second };
+
+struct Trial {
+  TrialKind kind = TrialKind::latency;
+  SwitchPosition position = SwitchPosition::first;
+  /// The dare holds the leaders' copies back, so that the reader has time to crash one.
+  bool is_dare = false;
+
+  bool is_switched(TrialKind row) const {
+    return kind == row && position == SwitchPosition::second;
+  }
+  bool is_timed() const { return kind == TrialKind::latency || kind == TrialKind::geography; }
+};
+
+World world_for(const Trial& trial, World world);
+Rules rules_for(const Trial& trial, Rules rules);
+void send_requests(const Trial& trial, Clusters& clusters);
+
+/// What one database did in a trial, so far.
+struct TrialResult {
+  enum Ending : std::uint8_t {
+    pending,
+    no_leader,
+    too_few_nodes,  // for a quorum, or for the copies that a leader waits for
+    answered,
+    lost,      // a failover discarded an acknowledged write
+    stranded,  // one can't spread until a crashed node restarts
+    ordered,   // the deposits didn't conflict
+    overwritten,
+    merged,
+    two_versions
+  } ending = pending;
+  Time latency = 0;          // of a timed write, once it is acknowledged
+  int busiest = 0;           // how many reads the busiest node has served
+  std::int64_t balance = 0;  // of the deposits that were kept
+  std::int64_t missing = 0;  // the others
+  bool has_waited_for_failover = false;
+  bool has_crossed_ocean = false;  // whether the client needed a node overseas
+  bool contradicts_rating = false;
+
+  bool is_answered() const { return ending >= answered; }
+  bool is_blocked() const { return ending == no_leader || ending == too_few_nodes; }
+};
+
+/// Indexed by Topology.
+using TrialResults = std::array<TrialResult, 3>;
+
+TrialResults results_of(const Trial& trial, const Clusters& clusters);
+bool are_decided(const TrialResults& results);
+
+}  // namespace microsims

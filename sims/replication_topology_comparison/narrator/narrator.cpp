@@ -1,0 +1,391 @@
+// Outside a trial, the client is next to a leader, so those sentences give no times, which would
+// flatter the leaders.
+
+#include "replication_topology_comparison/narrator/narrator.hpp"
+
+#include "replication_topology_comparison/narrator/situation.hpp"
+#include "replication_topology_comparison/narrator/summary.hpp"
+#include "replication_topology_comparison/narrator/trial_words.hpp"
+#include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
+
+namespace microsims::topology_sim {
+namespace {
+
+namespace texts = replication_topology_comparison_texts;
+using Comparison = ReplicationTopologyComparison;
+
+const TrialResults& current_results(const Comparison& model) {
+  return *model.results(model.trial()->kind);
+}
+
+// A node crashes in all three panels, so this covers them all, whichever is highlighted.
+std::string news_of_crashes(const Clusters& clusters) {
+  const int leaders = clusters.up(Clusters::leaders[0]) + clusters.up(Clusters::leaders[1]);
+  const std::size_t live = clusters.leaderless().live();
+  const std::size_t w = clusters.rules().w;
+  return joined(
+      fill(texts::leaders_up, {{"node", clusters.single().leader() + 1}, {"count", leaders}}),
+      fill(live < w ? texts::quorum_lost : texts::quorum_left, {{"w", w}, {"count", live}}));
+}
+
+std::string news_of_blocked(const Comparison& model) {
+  std::vector<std::string> names;
+  for (const Topology topology : all_topologies) {
+    if (current_results(model)[static_cast<std::size_t>(topology)].is_blocked())
+      names.push_back(title_of(topology));
+  }
+  return fill(texts::found_blocked,
+              {{"count", model.clusters().single().live()}, {"names", list_of(names)}});
+}
+
+// What the contradicted ratings assume. Only the sentences about geography are short enough to join.
+std::string conditions_of_ratings(const Comparison& model) {
+  const TrialKind kind = model.trial()->kind;
+  const TrialResults& results = current_results(model);
+  if (kind == TrialKind::latency && results[0].contradicts_rating &&
+      model.clusters().copies_needed(Topology::single_leader) > 1)
+    return texts::assumes_no_waiting;
+  std::string text;
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    if (!results[i].contradicts_rating || (!text.empty() && kind != TrialKind::geography)) continue;
+    text = joined(text, texts::rating_conditions[static_cast<int>(kind)][i]);
+  }
+  return text;
+}
+
+// Why a run agrees with all three ratings.
+Text confirmation_of_ratings(const Comparison& model) {
+  const Rules& rules = model.clusters().rules();
+  const TrialKind kind = model.trial()->kind;
+  if (kind == TrialKind::reads && rules.w + rules.r > World::nodes) return texts::found_own_writes;
+  if (current_results(model)[2].ending == TrialResult::merged) return texts::found_merged;
+  if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
+  return texts::found_as_rated;
+}
+
+std::string news_of(Situation situation, const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  const auto topology = static_cast<std::size_t>(model.topology());
+  const auto with_values = [&](Text sentence) {
+    const std::size_t writes = clusters.leaderless().writes().size();
+    return fill(sentence, {{"topology", title_of(model.topology())},
+                           {"description", texts::descriptions[topology]},
+                           {"node", clusters.single().leader() + 1},
+                           {"w", model.rules().w},
+                           {"count", clusters.leaderless().targets().size()},
+                           {"acks", writes == 0 ? 0 : clusters.acknowledgments(writes)}});
+  };
+  Text sentence;
+  switch (situation) {
+    case Situation::opening:
+      return texts::opening;
+    case Situation::run_full:
+      return full_run;
+    case Situation::deposit_rejected:
+      return as_sentence(model.record().marks().back().words);
+    case Situation::nodes_down:
+      return news_of_crashes(clusters);
+    case Situation::trial_blocked:
+      return news_of_blocked(model);
+    case Situation::trial_contradicts_rating:
+      return conditions_of_ratings(model);
+    case Situation::trial_confirms_ratings:
+      return confirmation_of_ratings(model);
+    case Situation::trial_running:
+      return texts::trial_tasks[static_cast<int>(model.trial()->kind)];
+    case Situation::single_leader_answered:
+      return texts::waited_for_replicas[static_cast<std::size_t>(model.rules().mode)];
+    case Situation::write_flowing:
+      sentence = texts::flows[topology];
+      break;
+    case Situation::started_over:
+      sentence = texts::started_over;
+      break;
+    case Situation::all_down:
+      sentence = texts::all_down;
+      break;
+    case Situation::cable_cut:
+      sentence = texts::cable_is_cut;
+      break;
+    case Situation::failing_over:
+      sentence = texts::leader_missing;
+      break;
+    case Situation::failover_lacks_majority:
+      sentence = texts::no_failover;
+      break;
+    case Situation::no_write_yet:
+      sentence = texts::status_idle;
+      break;
+    case Situation::messages_in_flight:
+      sentence = texts::write_goes;
+      break;
+    case Situation::anti_entropy_running:
+      sentence = texts::quorum_is_spreading;
+      break;
+    case Situation::copies_held:
+      sentence = texts::copies_wait;
+      break;
+    case Situation::multi_leader_answered:
+      sentence = texts::waited_locally;
+      break;
+    case Situation::quorum_answered:
+      sentence = texts::waited_for_w;
+      break;
+    case Situation::quorum_answered_and_synced:
+      sentence = texts::quorum_then_synced;
+      break;
+    case Situation::answered_with_nodes_down:
+      sentence = texts::one_answered;
+      break;
+    case Situation::answered_with_orphans:
+      sentence = texts::answered_with_orphans;
+      break;
+    case Situation::answered_after_failover:
+      sentence = texts::answered_after_failover;
+      break;
+    case Situation::too_few_nodes_up:
+      sentence = texts::too_few_up;
+      break;
+    case Situation::too_few_acks:
+      sentence = texts::too_few_acks;
+      break;
+    case Situation::sent_to_crashed_leader:
+      sentence = texts::leader_crashed;
+      break;
+    case Situation::reached_no_leader:
+      sentence = texts::reached_no_leader;
+      break;
+    case Situation::waiting_for_crashed_replica:
+      sentence = texts::waits_for_crashed;
+      break;
+    case Situation::unanswered:
+      sentence = texts::client_gets_no_answer;
+      break;
+    case Situation::write_stranded:
+      sentence = texts::write_is_stranded;
+      break;
+    case Situation::lost_in_failover:
+      sentence = texts::lost_for_good;
+      break;
+    case Situation::lost_unacknowledged:
+      sentence = texts::lost_unacknowledged;
+      break;
+    case Situation::three_fates:
+      sentence = texts::three_fates;
+      break;
+    case Situation::applied_in_turn:
+      sentence = texts::added_in_turn;
+      break;
+    case Situation::conflict_open:
+      sentence = texts::decide;
+      break;
+    case Situation::conflict_overwritten:
+      sentence = texts::conflict_lost;
+      break;
+    case Situation::leaders_overlapped:
+      sentence = texts::leaders_overlapped;
+      break;
+    case Situation::conflict_merged:
+      sentence = texts::conflict_merged_news;
+      break;
+    case Situation::conflict_resolved:
+      sentence = texts::conflict_kept;
+      break;
+    case Situation::trial_found_conflict:
+      sentence = texts::testing_found_conflict;
+      break;
+    case Situation::trial_failing_over:
+      sentence = texts::testing_failover;
+      break;
+    case Situation::trial_lost_write:
+      sentence = texts::found_lost;
+      break;
+    case Situation::trial_stranded_write:
+      sentence = texts::found_stranded;
+      break;
+    case Situation::trial_without_leaders:
+      sentence = texts::found_no_leaders;
+      break;
+    case Situation::trial_stalled:
+      sentence = texts::found_stalled;
+      break;
+    case Situation::trial_failed_over_late:
+      sentence = texts::found_late_failover;
+      break;
+    case Situation::trial_survived_crash:
+      sentence = texts::found_survived;
+      break;
+    case Situation::dare_open:
+      sentence = texts::dare_open;
+      break;
+    case Situation::dare_missed:
+      sentence = texts::dare_missed;
+      break;
+  }
+  return with_values(sentence);
+}
+
+// The row that hasn't been tested yet, or else the switch of the row on screen.
+void suggest_next_test(const Comparison& model, Narration& narration) {
+  StatusLine& status = narration.status;
+  const Trial& trial = *model.trial();
+  std::string suggestion;
+  for (const TrialKind kind : all_trials) {
+    if (!status.control.empty() || model.has_tested(kind)) continue;
+    status.control = trial_button(kind);
+    suggestion = fill(texts::spoken_next, {{"row", texts::scores[static_cast<int>(kind)].label}});
+  }
+  if (status.control.empty() && trial.position == SwitchPosition::first) {
+    const texts::RowSwitch& row = texts::switch_of(trial.kind);
+    status.control = row.id;
+    status.value = std::string{row.positions[1].id};
+    suggestion = fill(texts::spoken_switch, {{"position", row.positions[1].label}});
+  }
+  if (status.idea.label.empty()) narration.spoken = joined(*narration.spoken, suggestion);
+}
+
+std::string spoken_results(const Comparison& model) {
+  const TrialKind kind = model.trial()->kind;
+  const auto value = [&](std::size_t i) {
+    const TrialResult& result = current_results(model)[i];
+    if (kind == TrialKind::reads && result.is_answered()) return number_text(result.busiest);
+    return cell_text(kind, result).in_full;
+  };
+  return fill(kind == TrialKind::reads ? texts::spoken_reads : texts::spoken_results,
+              {{"single", value(0)}, {"multi", value(1)}, {"leaderless", value(2)}});
+}
+
+// A row's finding refers to its ratings and its setup, so they are spoken while its test runs.
+std::string spoken_setup(const Comparison& model) {
+  const TrialKind kind = model.trial()->kind;
+  const Mark* command = last_command(model.record());
+  if (!command || command->id != trial_button(kind)) return crashes_in_words(model);
+  const auto& ratings = texts::scores[static_cast<std::size_t>(kind)].ratings;
+  return joined(fill(texts::spoken_ratings,
+                     {{"single", ratings[0]}, {"multi", ratings[1]}, {"leaderless", ratings[2]}}),
+                joined(texts::trial_tasks[static_cast<int>(kind)], crashes_in_words(model)));
+}
+
+// The new leader, if one has taken over since the last command.
+std::string spoken_promotion(const Record& record) {
+  for (auto mark = record.marks().rbegin(); mark != record.marks().rend() && !mark->command;
+       ++mark) {
+    if (mark->id == "elected") return as_sentence(mark->words);
+  }
+  return {};
+}
+
+// The nodes that the arrows point to, after Simulate Write.
+std::string spoken_receivers(const Comparison& model) {
+  const Mark* command = last_command(model.record());
+  if (!command || command->id != "simulate-write") return {};
+  const Clusters& clusters = model.clusters();
+  std::vector<int> nodes;
+  for (const NodeId node :
+       clusters.receivers(model.topology(), clusters.deposits(model.topology()).size()))
+    nodes.push_back(static_cast<int>(node));
+  return fill(texts::spoken_receivers, {{"nodes", node_names(nodes, true)}});
+}
+
+Narration narrate_trial(Situation situation, const Comparison& model, std::string news) {
+  Narration narration{.status = {.news = news}};
+  if (model.moving()) {
+    narration.spoken = spoken_setup(model);
+    return narration;
+  }
+  const Mark* command = last_command(model.record());
+  if (command && command->id == "topology") {
+    narration.spoken = as_sentence(texts::descriptions[static_cast<std::size_t>(model.topology())]);
+    return narration;
+  }
+  narration.spoken = joined(spoken_promotion(model.record()), news);
+  StatusLine& status = narration.status;
+  switch (situation) {
+    case Situation::dare_open:
+    case Situation::dare_missed:
+      status.words = texts::invite_crash.view();
+      status.invitation = Command{node_id(0), false};
+      return narration;
+    case Situation::trial_failed_over_late:
+      narration.spoken = news;
+      [[fallthrough]];
+    case Situation::trial_survived_crash:
+      status.words = texts::invite_retest.view();
+      status.invitation = Command{trial_button(model.trial()->kind), {}};
+      return narration;
+    case Situation::trial_contradicts_rating:
+      if (model.trial()->kind == TrialKind::latency && !model.has_dared() &&
+          model.controls().find("dare")->is_enabled())
+        status.idea = {texts::dare, "dare"};
+      [[fallthrough]];
+    case Situation::trial_confirms_ratings:
+    case Situation::trial_stalled:
+      narration.spoken = joined(spoken_results(model), *narration.spoken);
+      break;
+    default:
+      return narration;
+  }
+  if (situation != Situation::trial_stalled) suggest_next_test(model, narration);
+  return narration;
+}
+
+class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
+  Situation situation_of(const Comparison& model) const override {
+    return topology_sim::situation_of(model);
+  }
+
+  Narration narrate(Situation situation, const Comparison& model) const override {
+    std::string news = news_of(situation, model);
+    if (model.trial()) return narrate_trial(situation, model, std::move(news));
+    Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
+    if (model.moving()) return narration;
+    narration.spoken =
+        joined(joined(news, spoken_receivers(model)), spoken_promotion(model.record()));
+    const bool is_plain_write = situation == Situation::multi_leader_answered ||
+                                situation == Situation::quorum_answered_and_synced ||
+                                (situation == Situation::single_leader_answered &&
+                                 model.clusters().copies_needed(Topology::single_leader) == 1);
+    if (is_plain_write && !model.has_tested(TrialKind::latency)) {
+      narration.status.words = texts::invite_test.view();
+      narration.status.invitation = Command{trial_button(TrialKind::latency), {}};
+    }
+    return narration;
+  }
+
+  SceneSummary summary_of(const Comparison& model) const override { return scene_summary(model); }
+
+  std::string description_of(const Comparison& model) const override {
+    std::string text = scene_summary(model).text();
+    for (const Topology topology : all_topologies)
+      text =
+          joined(text, labeled(title_of(topology), metrics_as_sentences(scorecard_of(topology))));
+    return text;
+  }
+
+  std::string experiment_results_of(const Comparison& model) const override {
+    std::string text;
+    for (const Topology topology : all_topologies)
+      text = joined(text, explanation_of(model.rules(), topology));
+    return text;
+  }
+};
+
+}  // namespace
+
+const Narrator& narrator() {
+  static constexpr TopologyNarrator only{};
+  return only;
+}
+
+std::string explanation_of(const Rules& rules, Topology topology) {
+  if (topology == Topology::single_leader)
+    return texts::explain_modes[static_cast<std::size_t>(rules.mode)];
+  if (topology == Topology::multi_leader)
+    return texts::explain_policies[static_cast<std::size_t>(rules.policy)];
+  const std::size_t sum = rules.w + rules.r;
+  return fill(sum > World::nodes ? texts::explain_overlap : texts::explain_no_overlap,
+              {{"sum", sum}});
+}
+
+}  // namespace microsims::topology_sim

@@ -1,0 +1,141 @@
+#include "replication_topology_comparison/narrator/trial_words.hpp"
+
+#include "stage/model/words.hpp"
+
+namespace microsims::topology_sim {
+namespace {
+
+namespace texts = replication_topology_comparison_texts;
+
+struct TwoTexts {
+  Text in_full{};
+  Text in_short = in_full;
+};
+
+TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topology topology,
+                           const TrialResult& result) {
+  const bool is_leaderless = topology == Topology::leaderless;
+  if (result.has_waited_for_failover) return {texts::why_failover, texts::why_failover_short};
+  if (trial.kind == TrialKind::reads) {
+    if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
+    if (is_leaderless) return {texts::why_read_quorum};
+    return {result.busiest == Clusters::reads ? texts::why_one_reader : texts::why_two_readers};
+  }
+  if (trial.kind == TrialKind::geography && is_leaderless) {
+    if (result.has_crossed_ocean) return {texts::why_far_quorum_short};
+    return {texts::why_near_quorum_short};
+  }
+  if (trial.kind == TrialKind::geography && clusters.copies_needed(topology) == 1)
+    return {result.has_crossed_ocean ? texts::why_far_leader_short : texts::why_near_leader_short};
+  if (topology == Topology::multi_leader && clusters.receivers(topology, 1).front() != 0)
+    return {texts::why_other_leader, texts::why_other_leader_short};
+  return {texts::why_copies, texts::why_copies_short};
+}
+
+TwoTexts reason_for(const Trial& trial, const Clusters& clusters, Topology topology,
+                    const TrialResult& result) {
+  const bool is_multi = topology == Topology::multi_leader;
+  switch (result.ending) {
+    case TrialResult::pending:
+      if (topology != Topology::single_leader || !clusters.is_failover_pending()) return {};
+      return {texts::why_failing_over};
+    case TrialResult::no_leader:
+      return {is_multi ? texts::why_both_leaders_down : texts::why_no_failover};
+    case TrialResult::too_few_nodes:
+      return {texts::why_too_few_up};
+    case TrialResult::lost:
+      return {texts::why_lost};
+    case TrialResult::stranded:
+      return {is_multi ? texts::why_no_leader_has_it : texts::why_no_node_has_it};
+    case TrialResult::ordered:
+      return {texts::why_ordered};
+    case TrialResult::overwritten:
+      return {texts::why_overwritten};
+    case TrialResult::merged:
+      return {texts::why_merged};
+    case TrialResult::two_versions:
+      return {texts::why_two_versions};
+    case TrialResult::answered:
+      break;
+  }
+  return reason_for_answer(trial, clusters, topology, result);
+}
+
+TwoTexts headline_for(const Trial& trial, const TrialResult& result) {
+  switch (result.ending) {
+    case TrialResult::pending:
+      if (trial.kind == TrialKind::conflicts) return {};
+      if (trial.is_timed()) return {texts::result_waiting};
+      break;
+    case TrialResult::no_leader:
+      return {texts::result_no_leader};
+    case TrialResult::too_few_nodes:
+      return {texts::result_no_quorum};
+    case TrialResult::lost:
+    case TrialResult::overwritten:
+      return {texts::fate_lost};
+    case TrialResult::stranded:
+      return {texts::sum_stranded_short, texts::fate_stranded};
+    case TrialResult::ordered:
+    case TrialResult::merged:
+      return {texts::result_kept, texts::no_loss};
+    case TrialResult::two_versions:
+      return {texts::fate_conflict};
+    case TrialResult::answered:
+      if (trial.is_timed()) return {texts::result_acknowledged, texts::result_acknowledged_short};
+  }
+  return {texts::result_busiest, texts::result_busiest_short};
+}
+
+}  // namespace
+
+std::string duration_text(Time time) {
+  const Time whole_ms = time / distributed::simulation::milliseconds(1);
+  const auto ms = static_cast<double>(whole_ms);
+  return ms < 1000 ? ms_text(ms) : seconds_text(ms / 1000);
+}
+
+TwoWordings cell_text(TrialKind row, const TrialResult& result) {
+  if (result.ending == TrialResult::pending) return {};
+  if (result.is_blocked()) return {texts::label_no_response, "–"};
+  std::string text = duration_text(result.latency);
+  if (row == TrialKind::reads) {
+    return {fill(texts::cell_reads, {{"count", result.busiest}}),
+            fill(texts::times_read, {{"count", result.busiest}})};
+  }
+  if (row != TrialKind::conflicts) return {text, text};
+  if (result.ending == TrialResult::two_versions) return {texts::fate_conflict, "?"};
+  if (result.missing == 0) return {texts::no_loss, dollars_text(result.balance)};
+  const Text loss =
+      result.ending == TrialResult::stranded ? texts::sum_stranded_short : texts::fate_lost;
+  text = dollars_text(result.missing);
+  return {fill(loss, {{"amount", text}}), phrase({"−", text})};
+}
+
+ResultWords result_words(const ReplicationTopologyComparison& model, Topology topology) {
+  const Trial& trial = *model.trial();
+  const Clusters& clusters = model.clusters();
+  const TrialResult& result = (*model.results(trial.kind))[static_cast<std::size_t>(topology)];
+  std::string value = duration_text(result.is_answered() ? result.latency : clusters.now());
+  if (trial.kind == TrialKind::reads) value = number_text(result.busiest);
+  if (trial.kind == TrialKind::conflicts) value = dollars_text(result.balance);
+  const std::size_t count =
+      trial.kind == TrialKind::reads ? clusters.rules().r : clusters.copies_needed(topology);
+  const auto filled = [&](Text text) -> std::string {
+    if (text.empty()) return {};
+    return fill(text,
+                {{"value", value}, {"count", count}, {"amount", dollars_text(result.missing)}});
+  };
+  const TwoTexts headline = headline_for(trial, result);
+  const TwoTexts reason = reason_for(trial, clusters, topology, result);
+  ResultWords words{{filled(headline.in_full), filled(headline.in_short)},
+                    {filled(reason.in_full), filled(reason.in_short)},
+                    Tone::bad};
+  if (result.ending == TrialResult::pending || result.ending == TrialResult::answered)
+    words.tone = Tone::plain;
+  if (result.ending == TrialResult::ordered || result.ending == TrialResult::merged)
+    words.tone = Tone::good;
+  return words;
+}
+
+}  // namespace microsims::topology_sim

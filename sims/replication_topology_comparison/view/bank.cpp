@@ -1,0 +1,464 @@
+// One bank that fills the board, and the people whose deposits it takes.
+
+#include <cmath>
+
+#include "replication_topology_comparison/narrator/trial_words.hpp"
+#include "replication_topology_comparison/view/diagram.hpp"
+#include "replication_topology_comparison/view/staging.hpp"
+#include "stage/model/words.hpp"
+
+namespace microsims::topology_scene {
+namespace {
+
+namespace texts = replication_topology_comparison_texts;
+using namespace cast;
+
+// Ann alone uses a tree or a row of peers. With Ben, it is a row of peers or two regions.
+enum class Shape { tree, peers, shared_peers, regions };
+
+// The places are Ann's. Ben's are their mirror images.
+struct ClientPlan {
+  Box ground;
+  Point feet;
+  float height;
+  Point deposit;
+  float riser;            // the x at which her wires run up or down
+  Side words;             // where her bubble or name goes
+  float words_width;      // of her bubble or ticket
+  Point ticket{};         // the middle of its top edge
+  float stamp_gap = 0;    // under her deposit, in ems
+  Flush fate_flush = {};  // of the label under her ticket
+  bool is_bust = true, has_title = true;
+};
+// A row of nodes, with any leaders above it.
+struct NodesPlan {
+  float radius, row_y, pitch, leader_y = 0;
+  float wires_y = 0;  // where Ann's wires run across
+  Flush stamp = Flush::start;
+};
+struct BankPlan {
+  ClientPlan alone, shared;
+  NodesPlan tree, peers, shared_peers, regions;
+  float west_x, east_x;  // of the two regions' leaders
+  Box region_gap;        // between the two regions' grounds
+  Seats choices;         // of the topology chips
+  bool tickets_cover_choices;
+  Side root_side;  // where the chip or label of a tree's root goes
+  Size title;
+  float reason_width, reads_pitch;
+};
+
+constexpr BankPlan wide_bank{
+    .alone = {.ground = {254, 8, 738, 534},
+              .feet = {84, 520},
+              .height = 277,
+              .deposit = {190, 304},
+              .riser = 276,
+              .words = Side::above,
+              .words_width = 180,
+              .stamp_gap = 4,
+              .is_bust = false},
+    .shared = {.ground = {215, 8, 570, 534},
+               .feet = {64, 180},
+               .height = 150,
+               .deposit = {168, 108},
+               .riser = 234,
+               .words = Side::below,
+               .words_width = 190,
+               .ticket = {105, 204}},
+    .tree = {.radius = 60, .row_y = 385, .pitch = 172, .leader_y = 135},
+    .peers = {.radius = 60, .row_y = 300, .pitch = 140, .wires_y = 175},
+    .shared_peers = {.radius = 50, .row_y = 240, .pitch = 109, .wires_y = 156},
+    .regions = {.radius = 58, .row_y = 424, .pitch = 164, .leader_y = 196, .wires_y = 94},
+    .west_x = 322,
+    .east_x = 632,
+    .region_gap = {405, 76, 70, 466},
+    .choices = {.first = {288, 42}, .step = {212, 0}},
+    .tickets_cover_choices = false,
+    .root_side = Side::right,
+    .title = Size::subhead,
+    .reason_width = 130,
+    .reads_pitch = 74};
+
+constexpr BankPlan narrow_bank{
+    .alone = {.ground = {2, 102, 386, 298},
+              .feet = {212, 92},
+              .height = 86,
+              .deposit = {318, 26},
+              .riser = 318,
+              .words = Side::left,
+              .words_width = 130,
+              .stamp_gap = 1.2f},
+    .shared = {.ground = {2, 144, 386, 258},
+               .feet = {28, 72},
+               .height = 68,
+               .deposit = {31, 98},
+               .riser = 31,
+               .words = Side::right,
+               .words_width = 122,
+               .ticket = {127, 2},
+               .fate_flush = Flush::end,
+               .has_title = false},
+    .tree = {.radius = 34, .row_y = 316, .pitch = 94, .leader_y = 168},
+    .peers = {.radius = 33, .row_y = 250, .pitch = 76, .wires_y = 182},
+    .shared_peers = {.radius = 29, .row_y = 232, .pitch = 76, .wires_y = 184},
+    .regions = {.radius = 34,
+                .row_y = 334,
+                .pitch = 118,
+                .leader_y = 204,
+                .wires_y = 152,
+                .stamp = Flush::end},
+    .west_x = 93,
+    .east_x = 284,
+    .region_gap = {140, 144, 42, 258},
+    .choices = {.first = {195, 24}, .step = {0, 42}},
+    .tickets_cover_choices = true,
+    .root_side = Side::left,
+    .title = Size::label,
+    .reason_width = 72,
+    .reads_pitch = 45};
+
+Shape shape_for(const Board& board, const ReplicationTopologyComparison& model) {
+  const Topology topology = model.topology();
+  const bool has_ben = board.shows(Part::ben) || model.clusters().last_write_of(topology, 1) > 0;
+  if (board.shows(Part::cable) || board.shows(Part::cities) || topology == Topology::multi_leader)
+    return Shape::regions;
+  if (topology == Topology::leaderless) return has_ben ? Shape::shared_peers : Shape::peers;
+  return has_ben ? Shape::regions : Shape::tree;
+}
+
+class Bank : Diagram {
+ public:
+  Bank(Board& board, const ReplicationTopologyComparison& model)
+      : Diagram(board, model, model.topology(), {.is_large = true, .shows_whose = true}) {
+    radius_ = nodes_.radius;
+    for (const NodeId node : World::all) seats_[node] = seat_of(static_cast<int>(node));
+  }
+
+  void draw() const {
+    const bool has_cities = board_.shows(Part::cities);
+    has_cities || board_.shows(Part::cable) ? draw_regions()
+                                            : draw_ground(board_, client_.ground, 1.3f * em_);
+    draw_heading();
+    draw_copy_wires();
+    // With two clients, these would cross their reads or bypass the cable.
+    const bool has_synced = is_alone_ && draw_anti_entropy_wires();
+    draw_write_wires();
+    for (const NodeId node : World::all) draw_node(node);
+    draw_held_copies();
+    for (const NodeId node : World::all) draw_reason(node);
+    if (topology_ == Topology::leaderless) draw_quorum(has_synced);
+    const std::size_t clients = is_alone_ ? 1 : 2;
+    const std::size_t first = has_cities ? 1 : 0;  // Ben is alone there
+    for (std::size_t client = first; client < clients; ++client) draw_customer(client);
+    draw_verdict();
+    if (board_.shows(Part::merges)) draw_merge_rules();
+    for (std::size_t client = first; client < clients; ++client) draw_deposit(client);
+    draw_messages();
+  }
+
+ private:
+  Mirror side_of(std::size_t client) const { return {board_.bounds(), client == 1}; }
+
+  Point seat_of(int node) const {
+    const Point middle{client_.ground.center().x, nodes_.row_y};
+    if (shape_ == Shape::tree)
+      return node == 0 ? Point{middle.x, nodes_.leader_y} : row(4, middle, nodes_.pitch)[node - 1];
+    if (shape_ != Shape::regions) return row(5, middle, nodes_.pitch)[node];
+    if (node < 2) return {plan_.west_x, node == 0 ? nodes_.leader_y : nodes_.row_y};
+    if (node == 2) return {plan_.east_x, nodes_.leader_y};
+    return row(2, {plan_.east_x, nodes_.row_y}, nodes_.pitch)[node - 3];
+  }
+
+  Route client_route(std::size_t client, NodeId node) const override {
+    const Mirror side = side_of(client);
+    const Point start = side(client_.deposit), seat = seats_[node];
+    const Point riser = side(Point{client_.riser, start.y});
+    const bool is_own_side =
+        shape_ == Shape::regions && World::is_in_region_b(node) == (client == 1);
+    if (is_own_side || shape_ == Shape::tree) {
+      const Point turn{riser.x, seat.y - (seat.y > seats_[0].y ? 1.7f * radius_ : 0)};
+      return Route{start, riser, turn, seat}.trimmed(0, radius_ + 3);
+    }
+    // It comes down on the client's side of the node, clear of a crown and of the other's wire.
+    const float y = nodes_.wires_y - (client == 1 ? 2.4f * wire_width(board_) : 0);
+    const float aside = is_alone_ ? 0 : (leads(node) ? 0.8f : 0.38f) * side.sign();
+    const Point rim = seat - Point{aside, std::sqrt(1 - aside * aside)} * (radius_ + 3);
+    return {start, riser, {riser.x, y}, {rim.x, y}, rim};
+  }
+
+  Route node_route(NodeId from, NodeId to) const override {
+    const Point start = seats_[from], end = seats_[to];
+    if (shape_ == Shape::regions) {
+      // Between two leaders, each direction has its own wire.
+      const Point aside{0, leads(from) && leads(to) ? (from < to ? -1.3f : 1.3f) * em_ : 0};
+      const float gap = std::sqrt(radius_ * radius_ - aside.y * aside.y);
+      return Route{start + aside, end + aside}.trimmed(gap, gap + 3);
+    }
+    if (shape_ != Shape::tree) {
+      const Point aside{0.3f * radius_, 0};
+      return via_height(start - aside, end + aside, under_row_).trimmed(radius_, 1.25f * radius_);
+    }
+    // The wires fan out under the leader, and the outer ones turn first.
+    const float across = (end.x - seats_[0].x) / (seats_[4].x - seats_[0].x);
+    const float drop = from == 0 ? 1.75f - 0.9f * std::abs(across) : 0.85f;
+    const float y = seats_[0].y + 1.24f * radius_ + drop * em_;
+    const Point fan{from == 0 ? 1.2f * across * em_ : 0, 0};
+    return via_height(start + fan, end, y).trimmed(radius_, radius_ + 2);
+  }
+
+  Point held_copy_at(NodeId from, NodeId to) const override {
+    if (shape_ == Shape::tree && to > 0) return seats_[to] - Point{0, radius_ + 2.2f * em_};
+    return node_route(from, to).at(leads(to) ? 0.47f : 0.52f);
+  }
+
+  void draw_regions() const {
+    Box ground = client_.ground;
+    cut_top(ground, plan_.region_gap.y - ground.y);
+    const Box west = cut_left(ground, plan_.region_gap.x - ground.x);
+    draw_ground(board_, west, 1.3f * em_);
+    cut_left(ground, plan_.region_gap.width);
+    draw_ground(board_, ground, 1.3f * em_);
+    if (board_.shows(Part::cities)) {
+      board_.text(inside(west, Side::below, 0.4f), texts::new_york);
+      board_.text(inside(ground, Side::below, 0.4f), texts::tokyo);
+      return;
+    }
+    const Route cable = Route{seats_[1], seats_[3]}.trimmed(radius_, radius_);
+    const bool is_cut = clusters_.is_cable_cut();
+    const ImU32 sheath = board_.theme().text_soft;
+    is_cut ? draw_link(board_, {.route = cable, .is_cut = true})
+           : board_.line(cable, sheath, wire_width(board_));
+    for (const Point plug : cable.points()) board_.disc(plug, 0.5f * em_, {sheath});
+    draw_text(board_, below(box_around(cable.at(0.5f), radius_), 0.3f), texts::cable,
+              is_cut ? Color::bad : Color::idle);
+  }
+
+  // The topology's name, or the chips that choose it.
+  void draw_heading() const {
+    const Command keep{"topology", Value{id_of(topology_)}};
+    const bool has_cities = board_.shows(Part::cities);
+    if (has_cities && topology_ != Topology::multi_leader) {
+      draw_chip(board_, client_.ticket + Point{0, 3 * em_},
+                {texts::try_two_leaders,
+                 {{"topology", Value{id_of(Topology::multi_leader)}}},
+                 Color::lead});
+    }
+    if (has_cities || !board_.allows(keep)) {
+      if (client_.has_title)
+        board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
+                    title_of(topology_), {plan_.title});
+      return;
+    }
+    // Any choice clears an attack away.
+    if (plan_.tickets_cover_choices && !database_.writes().empty())
+      return void(draw_chip(board_, inside(board_.bounds(), Side::below, 0.3f, Flush::start),
+                            {texts::redesign, {keep}}));
+    for (const Topology topology : all_topologies) {
+      const Box chip = draw_chip(board_, plan_.choices[static_cast<int>(topology)],
+                                 {title_of(topology), {{"topology", Value{id_of(topology)}}}});
+      if (topology == topology_)
+        draw_badge(board_, Icon::check, {chip.right(), chip.y + 3}, 0.6f * em_, Color::down);
+    }
+  }
+
+  void draw_node(NodeId node) const {
+    Server server = server_for(node);
+    const auto can_carry = [&](std::size_t client) {
+      return receipts_[client].is_in_hand && board_.allows({carry_id(client, node), {}});
+    };
+    // Undo brings a node back, so there is no Restart chip.
+    if (shape_ == Shape::tree && clusters_.up(node))
+      server.chips.all.push_back(crash_chip({node_id(node), false}, true, server.name));
+    // Once the deposit has been picked up, the nodes themselves are its targets.
+    if (is_alone_ && can_carry(0) && board_.canvas().input().gestures.picked.empty()) {
+      const std::string label = fill(texts::carry, {{"name", texts::ann}, {"node", node + 1}});
+      server.chips.all.push_back({texts::deliver, {{carry_id(0, node), {}}, label}, Color::write});
+    }
+    if (shape_ == Shape::tree && node == 0) server.chips.side = plan_.root_side;
+    if (!is_alone_ && (can_carry(0) || can_carry(1))) {
+      server.chips.is_owner_tappable = false;
+      touch::explain(board_.canvas(), board_.to_canvas(bounds_of(node)), texts::pick_a_deposit);
+    }
+    draw_server(board_, server);
+  }
+
+  // Why a node turned a deposit down, or what it had to do with losing or keeping one.
+  void draw_reason(NodeId node) const {
+    const Box token = bounds_of(node);
+    const bool is_root = shape_ == Shape::tree && node == 0;
+    const float width = is_root ? 8 * em_ : plan_.reason_width;
+    const Anchor aside = is_root ? beside(token, plan_.root_side, 1.2f) : below(token, 0.75f);
+    if (const auto rejection = model_.rejection_by(node); rejection != Clusters::Rejection::none) {
+      // It keeps clear of chips and of waiting copies.
+      if (is_alone_ && clusters_.copy_waits_at(topology_, node)) return;
+      const bool is_low = !is_alone_ && seats_[node].y > seats_[0].y;
+      draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f),
+                 fill(texts::rejections[static_cast<int>(rejection) - 1],
+                      {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),
+                 Color::bad, is_alone_ ? width : 0);
+    } else if (is_root && board_.shows(Part::roles) && !clusters_.has_had_crash()) {
+      draw_label(board_, aside, texts::role_of_leader, Color::lead, width);
+      draw_label(board_, below(bounds_of(2), 1.1f) + Point{nodes_.pitch / 2, 0},
+                 texts::role_of_replicas, Color::down);
+    } else if (shape_ == Shape::tree ||
+               (shape_ == Shape::regions && node == 0 && receipts_[0].is_gone)) {
+      const Text part = part_in_deposit(clusters_, topology_, node);
+      if (part.empty()) return;
+      if (clusters_.up(node)) return void(draw_label(board_, above(token, 1.7f), part, Color::bad));
+      draw_label(board_, aside, part, is_alone_ ? Color::down : Color::bad, width);
+    }
+  }
+
+  // The write quorum, anti-entropy, and the nodes that each client read.
+  void draw_quorum(bool has_synced) const {
+    const NamedValues names = {{"w", model_.rules().w}, {"acks", receipts_[0].acks}};
+    if (shape_ == Shape::regions) {
+      const Point at = between(seats_[0], seats_[2], 0.5f);
+      draw_stepper(board_, at, "w", Color::peer, 3 * em_);
+      return void(board_.text(at, fill(texts::badge_w, names), {Size::subhead}));
+    }
+    const Anchor foot =
+        is_alone_ ? inside(floor_, Side::below) : inside(floor_, Side::below, -0.5f, Flush::end);
+    if (board_.allows({"sync", {}}) && !(is_alone_ && receipts_[0].is_in_hand)) {
+      draw_chip(board_, foot, {texts::sync, {{"sync", {}}}, Color::peer});
+    } else if (has_synced) {
+      draw_label(board_, foot, texts::caught_up, Color::peer);
+    }
+    if (is_alone_) {
+      return void(draw_label(board_, {seats_[2].x, nodes_.wires_y - 2.3f * em_},
+                             fill(texts::quorum_count, names),
+                             receipts_[0].is_acknowledged ? Color::good : Color::write));
+    }
+    float y = bounds_of(0).bottom() + 0.8f * radius_;
+    for (const std::size_t write : clusters_.recent_writes(topology_, true)) {
+      const Text name = name_of_client(clusters_.deposits(topology_)[write - 1].client);
+      draw_text(board_, {bounds_of(0).x, y}, fill(texts::read_nodes, {{"name", name}}), Color::read,
+                {.align = Align::left});
+      for (const NodeId node : World::all) {
+        if (const auto balance = clusters_.deposits(topology_)[write - 1].read_results[node])
+          draw_tag(board_, {seats_[node].x, y + 1.5f * em_}, dollars_text(*balance), Color::read);
+      }
+      y += plan_.reads_pitch;
+    }
+  }
+
+  void draw_customer(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    const Mirror side = side_of(client);
+    const Box body = draw_person(board_, {.who = client == 0 ? Who::ann : Who::ben,
+                                          .feet = side(client_.feet),
+                                          .height = client_.height,
+                                          .mood = moods[receipt.standing],
+                                          .faces_left = client == 1,
+                                          .is_bust = client_.is_bust})
+                         .bounds;
+    const Anchor words = beside(body, side(client_.words), 1.2f);
+    if (is_alone_) {
+      const Point edge = outward(client_.words).scaled({body.width / 2, body.height / 2 + 6});
+      draw_bubble(board_, words, receipt.remark, edge + body.center(), client_.words_width);
+    } else if (receipt.write == 0) {
+      board_.text(words, name_of_client(client), {Size::subhead});
+    } else {
+      const Color color = receipt.is_gone           ? Color::bad
+                          : receipt.has_won         ? color_of(client)
+                          : receipt.is_acknowledged ? Color::good
+                                                    : Color::down;
+      const Box ticket = draw_ticket(client);
+      draw_label(board_, below(ticket, 0.05f, side(client_.fate_flush)), receipt.fate, color,
+                 0.92f * client_.words_width);
+    }
+  }
+
+  // What a client wrote, and what it started from.
+  Box draw_ticket(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    Paper ticket{.kind = Paper::Kind::ticket,
+                 .top = side_of(client)(client_.ticket),
+                 .width = client_.words_width,
+                 .title = fill(texts::ticket_title, {{"name", name_of_client(client)}}),
+                 .items = {{texts::ticket_before, dollars_text(receipt.before)},
+                           {texts::ticket_added, dollars_text(receipt.amount)}},
+                 .value = dollars_text(receipt.after),
+                 .color = color_of(client)};
+    if (topology_ == Topology::leaderless) {
+      ticket.items[0].label = texts::ticket_read;
+      ticket.items[1] = {texts::ticket_acks, fill(texts::client_acks, {{"acks", receipt.acks},
+                                                                       {"w", model_.rules().w}})};
+    }
+    if (board_.shows(Part::cities)) {
+      ticket.items = {{texts::ticket_added, dollars_text(receipt.amount)}};
+      ticket.value = receipt.is_acknowledged ? topology_sim::duration_text(receipt.latency) : "…";
+    }
+    if (shape_ == Shape::shared_peers) {
+      ticket.items.insert(ticket.items.begin() + 1,
+                          {texts::ticket_wrote, ticket.value, receipt.is_gone});
+      ticket.value = fill(texts::ticket_time, {{"minute", receipt.write % 10}});
+    }
+    return draw_paper(board_, ticket);
+  }
+
+  void draw_merge_rules() const {
+    const Seats seats =
+        row(3, Point{floor_.center().x, floor_.bottom() - 0.4f * em_}, floor_.width / 3);
+    for (int rule = 0; rule < 3; ++rule) {
+      const auto& [id, label] = texts::merge_rules[rule];
+      draw_chip(board_, seats[rule], {label, {{id, {}}}, Color::lead});
+    }
+  }
+
+  void draw_verdict() const {
+    const TopologyOutcome verdict = verdict_of(clusters_, topology_);
+    if (verdict.kind == TopologyOutcome::none) return;
+    if (board_.shows(Part::merges)) {
+      draw_stamp(board_, Point{floor_.center().x, (nodes_.leader_y + nodes_.row_y) / 2},
+                 verdict.headline, tone_color(verdict.tone, Color::down));
+      return;
+    }
+    const bool is_mutual = verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions &&
+                           !board_.shows(Part::cable);
+    draw_stamp(board_,
+               is_alone_ ? below(deposit_box(0), client_.stamp_gap)
+                         : inside(board_.bounds(), Side::below, 0.2f,
+                                  is_mutual ? Flush::center : nodes_.stamp),
+               verdict.headline, tone_color(verdict.tone, Color::down));
+  }
+
+  Box deposit_box(std::size_t client) const {
+    const Point size = envelope_size(board_, deposit_text(receipts_[client].amount));
+    return Box::around(side_of(client)(client_.deposit), size.x, size.y);
+  }
+
+  void draw_deposit(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    const Point at = deposit_box(client).center();
+    const std::string label = deposit_text(receipt.amount);
+    if (receipt.is_gone) return void(draw_dropped_envelope(board_, at, label));
+    // What remains of a deposit that has been handed over is the start of its wire.
+    if (!receipt.is_in_hand) return void(draw_tag(board_, at, label, color_of(client)));
+    draw_movable(
+        board_, deposit_in(deposit_box(client), client),
+        [&](const touch::Move&) { draw_flying_envelope(board_, at, label, color_of(client)); },
+        color_of(client));
+  }
+
+  const BankPlan& plan_ = board_.pick(wide_bank, narrow_bank);
+  Shape shape_ = shape_for(board_, model_);
+  bool is_alone_ = shape_ == Shape::tree || shape_ == Shape::peers;
+  const ClientPlan& client_ = is_alone_ ? plan_.alone : plan_.shared;
+  const NodesPlan& nodes_ = shape_ == Shape::tree      ? plan_.tree
+                            : shape_ == Shape::peers   ? plan_.peers
+                            : shape_ == Shape::regions ? plan_.regions
+                                                       : plan_.shared_peers;
+  Box floor_ = client_.ground.inset_by(0.6f * em_);
+  float under_row_ = nodes_.row_y + 2.12f * nodes_.radius;  // where the wires between peers run
+  Receipt receipts_[2] = {receipt_of(clusters_, topology_, 0), receipt_of(clusters_, topology_, 1)};
+};
+
+}  // namespace
+
+void draw_bank(Board& board, const ReplicationTopologyComparison& model) {
+  Bank{board, model}.draw();
+}
+
+}  // namespace microsims::topology_scene

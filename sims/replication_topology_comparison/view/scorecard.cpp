@@ -1,0 +1,162 @@
+// The scorecard under the panels. Each row is a button that runs its trial, and the chosen row has a
+// switch.
+
+#include "replication_topology_comparison/narrator/trial_words.hpp"
+#include "replication_topology_comparison/view/figure_panel.hpp"
+#include "stage/text/sentences.hpp"
+
+namespace microsims::topology_scene {
+namespace {
+
+namespace texts = replication_topology_comparison_texts;
+using namespace cast;
+
+struct ScorecardPlan {
+  Stretch row_pitch;
+  Stretch row_gap;
+  float switch_room;  // how much taller the chosen row is
+  /// The conflict row's ratings are long, so on a narrow board its results get a line of their own.
+  float result_line;
+};
+constexpr ScorecardPlan wide_scorecard{
+    .row_pitch = {48, 62}, .row_gap = {3, 7}, .switch_room = 17, .result_line = 0};
+constexpr ScorecardPlan narrow_scorecard{
+    .row_pitch = {34, 44}, .row_gap = {2, 5}, .switch_room = 12, .result_line = 14};
+
+// A switch's first position stands for the setting, which a URL may have changed.
+Text position_label(const Trial& trial, const Rules& rules, std::size_t position) {
+  if (position == 0 && trial.kind == TrialKind::conflicts)
+    return texts::policies[static_cast<int>(rules.policy)].label;
+  if (position == 0 && trial.kind == TrialKind::latency &&
+      rules.mode != distributed::replication::ReplicationMode::asynchronous)
+    return texts::modes[static_cast<int>(rules.mode)].label;
+  return texts::switch_of(trial.kind).positions[position].label;
+}
+
+// Draws it at the right end of the heading's line, and returns its left edge. Its two targets are as
+// tall as the row.
+float draw_row_switch(Board& board, const ReplicationTopologyComparison& model, const Box& row,
+                      Box line) {
+  const Trial& trial = *model.trial();
+  const texts::RowSwitch& control = texts::switch_of(trial.kind);
+  const Theme& theme = board.theme();
+  const auto width_of = [&](std::size_t i) {
+    return board.measure(position_label(trial, model.rules(), i)).x +
+           board.pick(1.4f, 1.f) * board.em();
+  };
+  Box track = cut_right(line, width_of(0) + width_of(1));
+  board.box(track, track.height, {theme.region, theme.text, 1.5f});
+  for (const std::size_t i : {0U, 1U}) {
+    const char* id = control.positions[i].id;
+    const Text label = position_label(trial, model.rules(), i);
+    const Box half = cut_left(track, width_of(i));
+    const bool is_on = i == static_cast<std::size_t>(trial.position);
+    std::string name = labeled(control.label, label);
+    if (is_on) name = fill(texts::switch_selected, {{"name", name}});
+    const touch::Feedback feedback = touch::tap(
+        board.canvas(), board.model(), board.to_canvas(Box{half.x, row.y, half.width, row.height}),
+        {{control.id, Value{id}}, name});
+    if (is_on || feedback.is_hovered)
+      board.box(half.inset_by(1), half.height, {is_on ? theme.text : theme.board});
+    board.text(half.center(), label, {.color = is_on ? theme.region : theme.text});
+  }
+  return line.right();
+}
+
+void draw_test_cue(Board& board, const Command& test, const Anchor& at) {
+  const Box word = draw_text(board, at, texts::test, Color::read);
+  board.invite(test, word);
+  const Pen::Scope placed = board.place(word.left_middle(), board.em() / 20);
+  board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
+}
+
+// A result that contradicts its rating follows a "not equal" sign.
+void draw_cell_result(Board& board, Box cell, TrialKind kind, const TrialResult& result) {
+  const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
+  const ImU32 color = result.contradicts_rating ? board.hue(Color::bad).text : board.theme().text;
+  if (result.contradicts_rating) {
+    const Pen::Scope placed = board.place(
+        cut_left(cell, board.pick(1.f, 0.7f) * board.em()).left_middle(), board.em() / 20);
+    board.line({{0, -2}, {11, -2}}, color, 1.8f);
+    board.line({{0, 3}, {11, 3}}, color, 1.8f);
+    board.line({{8, -6}, {3, 7}}, color, 1.8f);
+  }
+  const Type type{.color = color, .align = Align::left, .is_bold = false};
+  board.text(cell.left_middle(), board.fitting({in_full, in_short, ""}, cell.width, type), type);
+}
+
+void draw_cells(Board& board, const ReplicationTopologyComparison& model, const PanelPlan& panels,
+                TrialKind kind, const Box& row, const Box& ratings, float result_line) {
+  float free_from = row.x;  // a long rating pushes the next one aside
+  for (const Topology topology : all_topologies) {
+    const auto index = static_cast<std::size_t>(topology);
+    const Box column = third_of(row, topology, panels.gap);
+    const Point start{std::max(column.x + panels.margin, free_from), ratings.center().y};
+    const Box rating = board.text(right_of(box_around(start), 0),
+                                  texts::scores[static_cast<std::size_t>(kind)].ratings[index],
+                                  {.align = Align::left});
+    free_from = rating.right() + board.em() / 4;
+    if (!model.results(kind)) continue;
+    const float x =
+        result_line > 0 ? rating.x : rating.right() + board.pick(0.4f, 0.2f) * board.em();
+    const float end = std::min(row.right() - 1, column.right() + panels.gap + 0.5f * panels.margin);
+    draw_cell_result(board, {x, ratings.y + result_line, end - x, ratings.height}, kind,
+                     (*model.results(kind))[index]);
+  }
+}
+
+void draw_score_row(Board& board, const ReplicationTopologyComparison& model,
+                    const PanelPlan& panels, TrialKind kind, const Box& row, float result_line) {
+  const bool is_chosen = model.trial() && model.trial()->kind == kind;
+  const texts::Score& score = texts::scores[static_cast<std::size_t>(kind)];
+  const Theme& theme = board.theme();
+  const float em = board.em();
+  const touch::Action test = board.action_for({trial_button(kind), {}});
+  const ImU32 accent = board.hue(Color::read).text;
+  const float corner = 0.5f * em;
+
+  const float leading = board.stretch({0, 0.2f}) + (is_chosen ? 0.2f : 0);
+  Box line = Box::around(Point{row.center()} - Point{0, result_line / 2},
+                         row.width - 2 * panels.margin, ((is_chosen ? 2.7f : 2.1f) + leading) * em);
+  const Box ratings = cut_bottom(line, (is_chosen ? 1.15f : 1.1f) * em);
+  cut_bottom(line, leading * em);
+  Box button = row;
+  if (is_chosen) {
+    board.box(row, corner, {mixed(theme.region, accent, 0.1f), accent, 0.12f * em});
+    button.width = draw_row_switch(board, model, row, line.inset_by(0.05f * em)) - row.x;
+  }
+  const bool is_hovered =
+      touch::tap(board.canvas(), board.model(), board.to_canvas(button), test).is_hovered;
+  if (!is_chosen) {
+    board.box(row, corner, {is_hovered ? theme.board : 0, is_hovered ? accent : theme.rail, 1.2f});
+    if (board.offers(test.command))
+      draw_test_cue(board, test.command, inside(line, Side::right, 0));
+  }
+  draw_note(board, line.left_middle(),
+            board.fitting({score.label, ""}, button.right() - line.x, {.is_bold = false}),
+            Align::left);
+  draw_cells(board, model, panels, kind, row, ratings, result_line);
+}
+
+}  // namespace
+
+void draw_scorecard(Board& board, const ReplicationTopologyComparison& model,
+                    const PanelPlan& panels, Box& area) {
+  const ScorecardPlan& plan = board.pick(wide_scorecard, narrow_scorecard);
+  const float pitch = board.stretch(plan.row_pitch);
+  constexpr auto rows = static_cast<float>(all_trials.size());
+  const auto& trial = model.trial();
+  Box rest = cut_bottom(area, rows * pitch + plan.switch_room + plan.result_line);
+  for (const TrialKind kind : all_trials) {
+    const bool is_chosen = trial && trial->kind == kind;
+    const float result_line = kind == TrialKind::conflicts ? plan.result_line : 0;
+    float height = pitch + result_line;
+    if (is_chosen) height += plan.switch_room;
+    if (!trial) height += plan.switch_room / rows;
+    Box row = cut_top(rest, height);
+    cut_top(row, board.stretch(plan.row_gap));
+    draw_score_row(board, model, panels, kind, row, result_line);
+  }
+}
+
+}  // namespace microsims::topology_scene

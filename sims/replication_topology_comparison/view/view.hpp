@@ -1,0 +1,13 @@
+#pragma once
+// The scene's three layouts. See staging.hpp.
+
+#include "replication_topology_comparison/model/model.hpp"
+#include "stage/cast/cast.hpp"
+
+namespace microsims::topology_scene {
+
+void draw_comparison(cast::Board& board, const ReplicationTopologyComparison& model);
+void draw_bank(cast::Board& board, const ReplicationTopologyComparison& model);
+void draw_race(cast::Board& board, const ReplicationTopologyComparison& model);
+
+}  // namespace microsims::topology_scene
