@@ -56,6 +56,7 @@ void ReplicationTopologyComparison::use_clusters(const World& world, const Rules
     if (results && !are_decided(*results)) results.reset();
   }
   Clusters fresh{world, rules, seeds};
+  fresh.advance_to(protocol_.now());  // the clock on screen never goes back
   for (const NodeId node : World::all) fresh.set_up(node, !down[node]);
   replace(std::move(fresh));
   logged_ = {};
@@ -396,7 +397,7 @@ void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
   }
   logged_.undecided = undecided;
   log_failover(at);
-  if (trial_) record_results(at);
+  if (trial_) results_[static_cast<std::size_t>(trial_->kind)] = results_of(*trial_, protocol_);
 }
 
 }  // namespace microsims

@@ -128,7 +128,6 @@ class ReplicationTopologyComparison
   void start_trial(const Trial& trial);
   void start_trial(TrialKind kind);
   void leave_trial();
-  void record_results(Milliseconds at);
   Clusters::Seeds draw_seeds() { return {rng_(), rng_(), rng_()}; }
 
   /// What has already been logged about the current clusters.
@@ -136,8 +135,7 @@ class ReplicationTopologyComparison
     std::vector<std::uint8_t> writes[3];  // for each topology, a set of bits per write
     std::size_t conflicts[3]{};
     bool undecided = false;
-    NodeId leader = 0;       // in the single-leader database
-    std::bitset<3> results;  // of the trial
+    NodeId leader = 0;  // in the single-leader database
   };
 
   Topology topology_ = Topology::single_leader;

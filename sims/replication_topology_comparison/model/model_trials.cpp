@@ -74,6 +74,7 @@ void ReplicationTopologyComparison::start_trial(TrialKind kind) {
 void ReplicationTopologyComparison::start_trial(const Trial& trial) {
   use_clusters(world_for(trial, world_), rules_for(trial, rules_), draw_seeds(), down_nodes());
   trial_ = trial;
+  trial_->started_at = protocol_.now();
   tested_rows_[static_cast<std::size_t>(trial.kind)] = true;
   has_dared_ |= trial.is_dare;
   act([&] { send_requests(trial, protocol_); });
@@ -83,18 +84,6 @@ void ReplicationTopologyComparison::leave_trial() {
   if (!trial_) return;
   use_clusters(world_, rules_, draw_seeds(), down_nodes());
   act([] {});
-}
-
-void ReplicationTopologyComparison::record_results(Milliseconds at) {
-  const TrialResults results = results_of(*trial_, protocol_);
-  results_[static_cast<std::size_t>(trial_->kind)] = results;
-  for (const Topology topology : all_topologies) {
-    const auto index = static_cast<std::size_t>(topology);
-    if (logged_.results[index] || results[index].ending == TrialResult::pending) continue;
-    logged_.results[index] = true;
-    record_.mark(at, MarkKind::settled, "tested",
-                 fill(texts::tested, {{"topology", title_of(topology)}}));
-  }
 }
 
 std::optional<std::string> ReplicationTopologyComparison::why_fault_not_allowed(const Message&,

@@ -220,6 +220,10 @@ class Bank : Diagram {
     cut_left(ground, plan_.region_gap.width);
     draw_ground(board_, ground, 1.3f * em_);
     if (board_.shows(Part::cities)) {
+      // A rejection's label goes where these names are.
+      for (const NodeId node : World::all) {
+        if (model_.rejection_by(node) != Clusters::Rejection::none) return;
+      }
       board_.text(inside(west, Side::below, 0.4f), texts::new_york);
       board_.text(inside(ground, Side::below, 0.4f), texts::tokyo);
       return;
@@ -387,7 +391,6 @@ class Bank : Diagram {
                                                                        {"w", model_.rules().w}})};
     }
     if (board_.shows(Part::cities)) {
-      ticket.items = {{texts::ticket_added, dollars_text(receipt.amount)}};
       ticket.value = receipt.is_acknowledged ? topology_sim::duration_text(receipt.latency) : "…";
     }
     if (shape_ == Shape::shared_peers) {

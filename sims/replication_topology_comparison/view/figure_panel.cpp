@@ -75,7 +75,8 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
     server.number = board_.fitting({server.value, digits}, 2.12f * plan_.least_radius);
   }
   draw_server(board_, server);
-  if (is_crowded) {
+  // On the shortest boards, the tokens are too close together for that.
+  if (is_crowded && board_.bounds().height >= 470) {
     const Point rim = seats_[node] + Point{0, 1.05f * radius_};
     board_.disc(rim, 0.54f * em_, {board_.theme().board, board_.theme().rail, 1});
     board_.text(rim, number, {.is_bold = false});

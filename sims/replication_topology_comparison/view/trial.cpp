@@ -76,7 +76,8 @@ class TrialPanel : FigurePanel {
     const std::string abroad = is_in_tokyo
                                    ? board_.fitting({texts::new_york, texts::new_york_short}, room)
                                    : std::string{texts::tokyo};
-    draw_note(board_, beside(shore, is_in_tokyo ? Side::left : Side::right, 0.7f), abroad);
+    draw_if_free(board_, beside(shore, is_in_tokyo ? Side::left : Side::right, 0.7f), abroad,
+                 {.color = board_.theme().text_soft, .is_bold = false});
   }
 
   void draw_read_wires() const {
@@ -118,7 +119,8 @@ class TrialPanel : FigurePanel {
   }
 
   Time wait_of(const TrialResult& result) const {
-    return result.ending == TrialResult::pending ? clusters_.now() : result.latency;
+    return result.ending == TrialResult::pending ? clusters_.now() - trial_.started_at
+                                                 : result.latency;
   }
 
   // The client's wait, on a scale that all three panels share, or the busiest node's part of the reads.
