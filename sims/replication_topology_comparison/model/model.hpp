@@ -13,7 +13,7 @@
 
 #include "replication_topology_comparison/model/clusters.hpp"
 #include "replication_topology_comparison/model/outcome.hpp"
-#include "replication_topology_comparison/model/text_lists.hpp"
+#include "replication_topology_comparison/text_lists.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
