@@ -169,7 +169,7 @@ test('the dare waits for a crash, and the failover loses the write', async ({ pa
   await page.getByText(texts.dare, { exact: true }).click();
   await advance(page, 30);
   await target(page, 'node-1').click();
-  await advance(page, 30);
+  await advance(page, 60);
   expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-2', lostConfirmed: 1 } });
 });
 

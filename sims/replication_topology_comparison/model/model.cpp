@@ -56,7 +56,6 @@ void ReplicationTopologyComparison::use_clusters(const World& world, const Rules
     if (results && !are_decided(*results)) results.reset();
   }
   Clusters fresh{world, rules, seeds};
-  fresh.advance_to(protocol_.now());  // the clock on screen never goes back
   for (const NodeId node : World::all) fresh.set_up(node, !down[node]);
   replace(std::move(fresh));
   logged_ = {};
@@ -265,23 +264,15 @@ void ReplicationTopologyComparison::declare_settings() {
       .in_experiment(texts::ask_distance);
 }
 
-// While only a failover is left to wait for, its seconds pass in real time.
-bool ReplicationTopologyComparison::should_fast_forward() const {
-  if (!protocol_.rules().clients_retry || !protocol_.is_failover_pending()) return false;
-  for (const Topology topology : all_topologies) {
-    if (!protocol_.of(topology).in_flight().empty()) return false;
-  }
-  return protocol_.next_event() == protocol_.single().failover_due();
-}
-
 // A hop between a client and a nearby node would otherwise be over in 75 ms, and a leader takes
 // 7.5 s to resend a dropped message.
 double ReplicationTopologyComparison::time_scale() const {
   using Kind = distributed::replication::DatabaseMessageKind;
-  if (!moving() || pace().is_fast_forward()) return 1;
+  if (!moving()) return 1;
   const bool is_race = trial_ && trial_->kind == TrialKind::conflicts;
   const Milliseconds short_hop{(trial_ ? 20 : World::beside_ms) * slow_motion};
   double scale = protocol_.is_failover_pending() || protocol_.moving(Topology::leaderless) ? 2 : 3;
+  if (protocol_.rules().clients_retry && protocol_.is_failover_pending()) scale = 10;
   for (const Message& message : record_.messages()) {
     if (!message.is_in_flight()) continue;
     const Kind kind{message.kind};

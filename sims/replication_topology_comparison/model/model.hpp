@@ -99,7 +99,6 @@ class ReplicationTopologyComparison
 
  protected:
   void reset_scene() override;
-  bool should_fast_forward() const override;
   void declare() override;
   void record_new_events(Milliseconds at) override;
 

@@ -74,7 +74,6 @@ void ReplicationTopologyComparison::start_trial(TrialKind kind) {
 void ReplicationTopologyComparison::start_trial(const Trial& trial) {
   use_clusters(world_for(trial, world_), rules_for(trial, rules_), draw_seeds(), down_nodes());
   trial_ = trial;
-  trial_->started_at = protocol_.now();
   tested_rows_[static_cast<std::size_t>(trial.kind)] = true;
   has_dared_ |= trial.is_dare;
   act([&] { send_requests(trial, protocol_); });

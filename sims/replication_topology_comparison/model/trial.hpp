@@ -24,7 +24,6 @@ struct Trial {
   SwitchPosition position = SwitchPosition::first;
   /// The dare holds the leaders' copies back, so that the reader has time to crash one.
   bool is_dare = false;
-  Time started_at = 0;
 
   bool is_switched(TrialKind row) const {
     return kind == row && position == SwitchPosition::second;

@@ -116,8 +116,7 @@ ResultWords result_words(const ReplicationTopologyComparison& model, Topology to
   const Trial& trial = *model.trial();
   const Clusters& clusters = model.clusters();
   const TrialResult& result = (*model.results(trial.kind))[static_cast<std::size_t>(topology)];
-  std::string value =
-      duration_text(result.is_answered() ? result.latency : clusters.now() - trial.started_at);
+  std::string value = duration_text(result.is_answered() ? result.latency : clusters.now());
   if (trial.kind == TrialKind::reads) value = number_text(result.busiest);
   if (trial.kind == TrialKind::conflicts) value = dollars_text(result.balance);
   const std::size_t count =

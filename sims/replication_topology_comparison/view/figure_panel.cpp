@@ -65,22 +65,14 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
   } else {
     server.glows = touch::tap_also(canvas, model_, target, crash.command).is_hovered;
   }
-  // A small token has room for its number or a value, so the number moves to its rim.
-  const bool is_crowded = radius_ < 1.5f * em_ && is_up && !server.value.empty();
-  const std::string number = server.number;
-  if (is_crowded) {
-    server.group += number;  // keeps the nodes' animations apart
+  // A small token has room for a few digits, and its value says more than its number.
+  if (radius_ < 1.5f * em_ && is_up && !server.value.empty()) {
+    server.group += server.number;  // keeps the nodes' animations apart
     std::string digits = server.value;
     std::erase_if(digits, [](char letter) { return letter < '0' || letter > '9'; });
     server.number = board_.fitting({server.value, digits}, 2.12f * plan_.least_radius);
   }
   draw_server(board_, server);
-  // On the shortest boards, the tokens are too close together for that.
-  if (is_crowded && board_.bounds().height >= 470) {
-    const Point rim = seats_[node] + Point{0, 1.05f * radius_};
-    board_.disc(rim, 0.54f * em_, {board_.theme().board, board_.theme().rail, 1});
-    board_.text(rim, number, {.is_bold = false});
-  }
 }
 
 // On the upper corner that faces away from the arrows that end at this node.

@@ -119,8 +119,7 @@ class TrialPanel : FigurePanel {
   }
 
   Time wait_of(const TrialResult& result) const {
-    return result.ending == TrialResult::pending ? clusters_.now() - trial_.started_at
-                                                 : result.latency;
+    return result.ending == TrialResult::pending ? clusters_.now() : result.latency;
   }
 
   // The client's wait, on a scale that all three panels share, or the busiest node's part of the reads.

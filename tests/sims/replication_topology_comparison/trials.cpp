@@ -424,7 +424,7 @@ TEST_CASE("The tests and Simulate Write follow the same settings",
   CHECK(siblings.shows(fill(texts::why_copies, {{"count", 5}})));
 }
 
-TEST_CASE("The conflict test is slow enough to follow, and a phone still numbers its nodes",
+TEST_CASE("The conflict test is slow enough to follow",
           "[replication-topology-comparison][trials]") {
   ReplicationTopologyComparison sim{1};
   play::press(sim, "test-conflicts");
@@ -432,12 +432,6 @@ TEST_CASE("The conflict test is slow enough to follow, and a phone still numbers
   for (; sim.moving(); sim.run(5ms)) seconds += 0.005 / sim.time_scale();
   CHECK(seconds > 6);
   CHECK(seconds < 15);
-
-  play::Figure figure{scorecard_sim, "?test=conflicts", play::phone_figure};
-  figure.settle();
-  const std::vector<std::string> labels = figure.labels();
-  for (int node = 1; node <= 5; ++node)
-    CHECK(std::count(labels.begin(), labels.end(), phrase({node})) == 3);
 }
 
 TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the table has its results",
