@@ -41,13 +41,11 @@ for (const [id, before] of Object.entries(plainLoad)) {
         microsim.controls().map(({ id, kind, enabled, value }) => [id, [kind, enabled, ...(value === undefined ? [] : [value])]]),
       ),
     }));
-    // A story may gain steps, but keeps the released ones in their order.
-    const released = (all: typeof now.story) => ({ ...all, steps: all.steps.filter((step) => before.story.steps.some(({ id }) => id === step.id)) });
-    expect({ ...now, story: released(now.story) }).toMatchObject({ ...before, controls: { ...before.controls, ...NEW_DEFAULTS[id] } });
+    expect(now).toMatchObject({ ...before, controls: { ...before.controls, ...NEW_DEFAULTS[id] } });
 
     await storyAction(page).first().click();
     await expectView(page, 'story');
-    expect(released(await story(page))).toMatchObject(before.story);
+    expect(await story(page)).toMatchObject(before.story);
   });
 
   test(`${id}: the Simulation view is in the HTML, and story=1 opens the story`, async ({ page, request }) => {

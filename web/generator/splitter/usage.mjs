@@ -231,7 +231,7 @@ function playFirstMoves(engine, runFrame, open) {
     show();
   };
   begin();
-  const { controls, targets, view, settings } = JSON.parse(engine.page());
+  const { controls, targets, view, settings, unlisted } = JSON.parse(engine.page());
   engine.showChips(true);
   show();
   for (const gesture of gesturesFor(targets)) {
@@ -247,7 +247,9 @@ function playFirstMoves(engine, runFrame, open) {
     watch();
     begin();
   }
-  for (const control of controls.filter(isOfScene).filter(({ place }) => ['panel', 'picture'].includes(place))) {
+  // Only a script can use an unlisted control on a plain page, so it's never a reader's first move.
+  const isOnPage = ({ id, place }) => ['panel', 'picture'].includes(place) && !unlisted.includes(id);
+  for (const control of controls.filter(isOfScene).filter(isOnPage)) {
     engine.controls();
     engine.look(0, control.id, 0);
     if (control.value === undefined) engine.press(control.id);
