@@ -17,12 +17,10 @@ using tasks::Status;
 
 constexpr int outlive_crashes = 2;
 
-// The controls that reset the banks, apart from the conflict resolution rule.
-constexpr std::string_view resetting =
-    "replication,w,r,write-to-all,link,hold-copies,regions,between,client-in-b,test*,dare";
-
 bool was_reset(const Attempt& attempt) {
-  return attempt.count(resetting) + attempt.count("conflicts") > 0;
+  return attempt.count(
+             "replication,conflicts,w,r,write-to-all,link,hold-copies,regions,between,"
+             "client-in-b,test*,dare") > 0;
 }
 
 // What to say instead of judging a step that is about one bank, if anything.
@@ -67,30 +65,17 @@ Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
   return bank.live() < World::nodes ? tasks::miss(texts::crash_replica) : Status{};
 }
 
-Status distance_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
-  if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
-  if (const auto miss = rejected(attempt, "not-leader", texts::write_replica)) return *miss;
-  if (banks.topology() != Topology::multi_leader) return {};
-  const Receipt bens = receipt_of(banks.clusters(), Topology::multi_leader, 1);
-  if (bens.write == 0) return tasks::note(texts::distance_choose);
-  if (!bens.is_acknowledged) return {};
-  if (!World::is_in_region_b(banks.clusters().multi().takers()[bens.write - 1]))
-    return tasks::lost(texts::distance_far);
-  return tasks::won(texts::distance_result,
-                    {{"time", ms_text(distributed::simulation::to_milliseconds(bens.latency))}});
-}
-
-Status merge_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
-  if (const auto status = off_track(attempt, banks, Topology::multi_leader)) return *status;
-  if (attempt.count("simulate-write,write-*,concurrent-*,ann-to-*,ben-to-*,keep-*") > 0)
-    return tasks::lost(texts::other_deposits);
-  const std::optional<MergeRule> rule =
-      banks.clusters().deposits(Topology::multi_leader).back().merge;
-  if (!rule) return {};
-  if (rule == MergeRule::larger) return tasks::note(texts::merge_larger);
-  if (rule == MergeRule::sum) return tasks::note(texts::merge_sum);
-  const bool has_tried_all = attempt.count("merge-larger") > 0 && attempt.count("merge-sum") > 0;
-  return has_tried_all ? tasks::won(texts::merge_result) : tasks::note(texts::merge_try_others);
+// How long the first deposit took, which shows what a second leader is for.
+Status first_deposit_note(const Clusters& clusters) {
+  const std::size_t client = clusters.deposits(Topology::multi_leader).front().client;
+  const Receipt receipt = receipt_of(clusters, Topology::multi_leader, client);
+  if (!receipt.is_acknowledged || !clusters.world().regions) return {};
+  const NodeId leader = clusters.multi().takers().front();
+  return tasks::note(
+      leader == Clusters::leaders[client] ? texts::conflict_near : texts::conflict_far,
+      {{"name", name_of_client(client)},
+       {"node", leader + 1},
+       {"time", ms_text(distributed::simulation::to_milliseconds(receipt.latency))}});
 }
 
 Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
@@ -105,6 +90,7 @@ Status conflict_goal(const Attempt& attempt, const ReplicationTopologyComparison
   if (bank.writes().size() == 1 && bank.writes()[0].had(Clusters::leaders[0]) &&
       bank.writes()[0].had(Clusters::leaders[1]))
     return tasks::lost(texts::conflict_too_soon);
+  if (bank.writes().size() == 1) return first_deposit_note(banks.clusters());
   if (bank.writes().size() != 2) return {};
   if (!bank.writes()[0].confirmed || !bank.writes()[1].confirmed) return {};
   const std::vector<NodeId>& takers = bank.takers();
@@ -129,33 +115,28 @@ Status quorum_goal(const Attempt& attempt, const ReplicationTopologyComparison& 
   return copies + 1 == bank.live() ? tasks::note(texts::quorum_acknowledged) : Status{};
 }
 
-bool has_race_ended_in(const ReplicationTopologyComparison& banks, TopologyOutcome::Kind kind) {
-  return banks.has_finished_race() && banks.outcome(Topology::leaderless).kind == kind;
-}
-
 Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
   if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
-  return has_race_ended_in(banks, TopologyOutcome::overwritten) &&
+  return banks.has_finished_race() &&
+                 banks.outcome(Topology::leaderless).kind == TopologyOutcome::overwritten &&
                  banks.ledger(Topology::leaderless).acknowledged_losses() > 0
              ? tasks::won(texts::last_write_wins_result)
              : Status{};
 }
 
 Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
-  if (attempt.count(resetting) > 0) return tasks::lost(texts::changed_settings);
-  const Clusters& clusters = banks.clusters();
-  if (clusters.has_undecided() ||
-      banks.outcome(Topology::multi_leader).kind == TopologyOutcome::resolved)
-    return tasks::miss(texts::crdt_siblings);
-  if (!banks.has_only_the_race()) return tasks::miss(texts::other_deposits);
-  if (attempt.count("conflicts") == 0) return {};
-  if (clusters.single().writes().empty()) return tasks::note(texts::crdt_resend);
-  if (has_race_ended_in(banks, TopologyOutcome::merged)) return tasks::won(texts::crdt_result);
-  if (banks.moving()) return tasks::note(texts::race_running);
-  return has_race_ended_in(banks, TopologyOutcome::overwritten) ? tasks::miss(texts::crdt_discarded)
-                                                                : Status{};
+  if (const auto status = off_track(attempt, banks, Topology::multi_leader)) return *status;
+  if (attempt.count("simulate-write,write-*,concurrent-*,ann-to-*,ben-to-*,keep-*") > 0)
+    return tasks::lost(texts::other_deposits);
+  const std::optional<MergeRule> rule =
+      banks.clusters().deposits(Topology::multi_leader).back().merge;
+  if (!rule) return {};
+  if (rule == MergeRule::larger) return tasks::note(texts::crdt_larger);
+  if (rule == MergeRule::sum) return tasks::note(texts::crdt_sum);
+  const bool has_tried_all = attempt.count("merge-larger") > 0 && attempt.count("merge-sum") > 0;
+  return has_tried_all ? tasks::won(texts::crdt_result) : tasks::note(texts::crdt_try_others);
 }
 
 Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
@@ -259,28 +240,14 @@ const tasks::Story& replication_topology_comparison_story() {
             .hides_hand = true,
             .goal = goal<crash_goal>,
             .solution = "+500 node-1=false ..."},
-           {.texts = texts::tasks::distance(),
-            .settings = "regions=true&client-in-b=true",
-            .start = "ben-to-1 ...",
-            .controls = "topology,ben-to-*",
-            .shows = show(Layout::bank, Part::ben, Part::cities),
-            .goal = goal<distance_goal>,
-            .solution = "topology=multi-leader +900 ben-to-3 ..."},
            {.texts = texts::tasks::conflict(),
-            .settings = "topology=multi-leader&conflicts=ask&hold-copies=true&skip-down-nodes="
-                        "false&clients-retry=false",
+            .settings = "topology=multi-leader&conflicts=ask&hold-copies=true&regions=true",
+            .former_settings = "topology=multi-leader&conflicts=ask&hold-copies=true&"
+                               "skip-down-nodes=false&clients-retry=false",
             .controls = "ann-to-*,ben-to-*,deliver-*",
-            .shows = show(Layout::bank, Part::ben),
+            .shows = show(Layout::bank, Part::ben, Part::cities),
             .goal = goal<conflict_goal>,
-            .solution = "ann-to-1 ... +500 ben-to-3 ... +900 deliver-3 ..."},
-           {.texts = texts::tasks::merge(),
-            .settings = "topology=multi-leader&conflicts=ask",
-            .start = "ann-to-1 ... ann-to-1 ben-to-3 ...",
-            .controls = "merge-*",
-            .shows = show(Layout::bank, Part::ben, Part::merges),
-            .hides_hand = true,
-            .goal = goal<merge_goal>,
-            .solution = "merge-larger ... +1500 merge-sum ... +1500 merge-per-writer ..."},
+            .solution = "ben-to-3 ... +2500 ann-to-1 ... +900 deliver-3 ..."},
            {.texts = texts::tasks::quorum(),
             .settings =
                 "topology=leaderless&hold-copies=true&skip-down-nodes=false&clients-retry=false",
@@ -298,12 +265,13 @@ const tasks::Story& replication_topology_comparison_story() {
             .goal = goal<last_write_wins_goal>,
             .solution = "concurrent-all ..."},
            {.texts = texts::tasks::crdt(),
-            .settings = "skip-down-nodes=false&clients-retry=false",
-            .start = "concurrent-all ...",
-            .controls = "conflicts,concurrent-all",
-            .shows = show(Layout::race),
+            .settings = "topology=multi-leader&conflicts=ask",
+            .start = "ann-to-1 ... ann-to-1 ben-to-3 ...",
+            .controls = "merge-*",
+            .shows = show(Layout::bank, Part::ben, Part::merges),
+            .hides_hand = true,
             .goal = goal<crdt_goal>,
-            .solution = "conflicts=merge +900 concurrent-all ..."}},
+            .solution = "merge-larger ... +1500 merge-sum ... +1500 merge-per-writer ..."}},
       .puzzles =
           {{.texts = texts::tasks::outlive(),
             .settings = "replication=semi-synchronous&hold-copies=true&skip-down-nodes=false&"

@@ -82,7 +82,7 @@ Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds)
            .write_quorum = rules.w,
            .read_quorum = rules.r,
            .write_targets = write_targets(),
-           .anti_entropy_interval = milliseconds(world.site == World::Site::no_trial ? 80 : 40),
+           .anti_entropy_interval = milliseconds(world.site == World::Site::no_trial ? 80 : 50),
            .policy = rules.policy,
            .skips_down_nodes = rules.skips_down_nodes,
            .redirect_after = redirect_time(rules)},

@@ -77,7 +77,8 @@ bool Clusters::has_held_copies(Topology topology) const {
     for (NodeId peer = 0; topology == Topology::leaderless && peer < node; ++peer) {
       const bool is_held =
           !leaderless_.network().connected(node, peer) && !is_across_cut(node, peer);
-      if (is_held && up(node) && up(peer) && leaderless_.clock(node) != leaderless_.clock(peer)) return true;
+      if (is_held && up(node) && up(peer) && leaderless_.clock(node) != leaderless_.clock(peer))
+        return true;
     }
   }
   return false;

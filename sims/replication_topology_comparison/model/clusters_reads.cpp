@@ -11,7 +11,8 @@ using distributed::simulation::never;
 
 void Clusters::start_reads(Topology topology) {
   constexpr Time interval = milliseconds(8);
-  for (int i = 0; i < reads; ++i) load_of(topology).requests.push_back({.due = now() + i * interval});
+  for (int i = 0; i < reads; ++i)
+    load_of(topology).requests.push_back({.due = now() + i * interval});
   send_due_reads(topology);
 }
 
@@ -68,7 +69,8 @@ bool Clusters::are_reads_answered(Topology topology) const {
   for (const ReadRequest& request : load_of(topology).requests) {
     if (request.number == 0) return false;
     const std::size_t read = request.number - 1;
-    if (topology == Topology::single_leader && single_.reads()[read].latency() == never) return false;
+    if (topology == Topology::single_leader && single_.reads()[read].latency() == never)
+      return false;
     if (topology == Topology::multi_leader && multi_.reads()[read].latency() == never) return false;
     if (topology == Topology::leaderless && !leaderless_.reads()[read].done()) return false;
   }

@@ -39,7 +39,8 @@ void Ledger::find_parents() {
     // A write that was sent again may be in another place in an old leader's log.
     for (NodeId i = 1; i <= World::nodes; ++i) {
       std::size_t previous = 0;
-      for (const auto& entry : clusters_.single().log((clusters_.single().leader() + i) % World::nodes))
+      for (const auto& entry :
+           clusters_.single().log((clusters_.single().leader() + i) % World::nodes))
         entries_[entry.write].parent = std::exchange(previous, entry.write);
     }
     return;
@@ -89,7 +90,8 @@ NodeId Ledger::authority_on(const WriteRecord& write) const {
 
 DepositFate Ledger::find_fate(const WriteRecord& write) const {
   if (write.copies(clusters_.now()) == 0) {
-    if (clusters_.rules().clients_retry && clusters_.moving(topology_)) return DepositFate::in_flight;
+    if (clusters_.rules().clients_retry && clusters_.moving(topology_))
+      return DepositFate::in_flight;
     for (const auto& packet : database_.in_flight()) {
       if (packet.from >= Clusters::client && packet.sent_at == write.sent_at)
         return DepositFate::in_flight;

@@ -278,14 +278,16 @@ double ReplicationTopologyComparison::time_scale() const {
     const Kind kind{message.kind};
     const bool is_between_nodes =
         message.from % Clusters::lanes_each != 0 && message.to % Clusters::lanes_each != 0;
-    if (kind == Kind::anti_entropy) {
-      scale = std::min(scale, is_race ? 0.5 : 1);
+    if (is_race) {
+      scale = 0.2;
+    } else if (kind == Kind::anti_entropy) {
+      scale = std::min(scale, 1.0);
     } else if (kind == Kind::read || kind == Kind::reply) {
       scale = std::min(scale, 0.5);
     } else if (trial_ && kind == Kind::ack && is_between_nodes && !protocol_.rules().leaders_wait) {
       scale = std::min(scale, 1.0);
     } else if (message.due - message.sent <= short_hop) {
-      scale = std::min(scale, is_race ? 0.1 : 0.2);
+      scale = std::min(scale, 0.2);
     } else {
       scale = std::min(scale, rules_.holds_copies || trial_ ? 1 : 0.6);
     }

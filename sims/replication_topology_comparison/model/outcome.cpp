@@ -33,7 +33,8 @@ std::string balance_text(std::int64_t dollars) {
   return fill(texts::fate_balance, {{"balance", dollars_text(dollars)}});
 }
 
-std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, Topology topology, const Ledger& ledger) {
+std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, Topology topology,
+                                                const Ledger& ledger) {
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
     return TopologyOutcome{TopologyOutcome::conflict, Tone::bad, texts::fate_conflict,
                            fill(texts::fate_vectors, {{"first", vector_text(versions[0])},
@@ -164,8 +165,7 @@ TopologyOutcome verdict_of(const Clusters& clusters, Topology topology) {
     return {TopologyOutcome::conflict, Tone::bad,
             fill(question, {{"first", dollars_text(first)}, {"second", dollars_text(second)}})};
   }
-  if (outcome_of(clusters, topology).kind != TopologyOutcome::merged ||
-      clusters.moving(topology))
+  if (outcome_of(clusters, topology).kind != TopologyOutcome::merged || clusters.moving(topology))
     return {};
   return {TopologyOutcome::merged, Tone::good, texts::no_loss};
 }

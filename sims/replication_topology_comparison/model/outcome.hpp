@@ -32,7 +32,7 @@ struct Receipt {
   enum Standing : std::uint8_t { unsent, uncertain, safe, wronged } standing = unsent;
   std::size_t write = 0;  // its number, or 0 if the client has yet to make one
   std::int64_t amount = 0, before = 0, after = 0;
-  Time latency = 0;  // once it is acknowledged
+  Time latency = 0;        // once it is acknowledged
   std::size_t acks = 0;    // from leaderless nodes
   bool is_in_hand = true;  // the client has more nodes to take it to
   bool is_acknowledged = false, is_gone = false, has_won = false;

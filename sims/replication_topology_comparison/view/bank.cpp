@@ -2,7 +2,6 @@
 
 #include <cmath>
 
-#include "replication_topology_comparison/narrator/trial_words.hpp"
 #include "replication_topology_comparison/view/diagram.hpp"
 #include "replication_topology_comparison/view/staging.hpp"
 #include "stage/model/words.hpp"
@@ -136,9 +135,9 @@ class Bank : Diagram {
   }
 
   void draw() const {
-    const bool has_cities = board_.shows(Part::cities);
-    has_cities || board_.shows(Part::cable) ? draw_regions()
-                                            : draw_ground(board_, client_.ground, 1.3f * em_);
+    board_.shows(Part::cities) || board_.shows(Part::cable)
+        ? draw_regions()
+        : draw_ground(board_, client_.ground, 1.3f * em_);
     draw_heading();
     draw_copy_wires();
     // With two clients, these would cross their reads or bypass the cable.
@@ -149,11 +148,10 @@ class Bank : Diagram {
     for (const NodeId node : World::all) draw_reason(node);
     if (topology_ == Topology::leaderless) draw_quorum(has_synced);
     const std::size_t clients = is_alone_ ? 1 : 2;
-    const std::size_t first = has_cities ? 1 : 0;  // Ben is alone there
-    for (std::size_t client = first; client < clients; ++client) draw_customer(client);
+    for (std::size_t client = 0; client < clients; ++client) draw_customer(client);
     draw_verdict();
     if (board_.shows(Part::merges)) draw_merge_rules();
-    for (std::size_t client = first; client < clients; ++client) draw_deposit(client);
+    for (std::size_t client = 0; client < clients; ++client) draw_deposit(client);
     draw_messages();
   }
 
@@ -220,7 +218,8 @@ class Bank : Diagram {
     cut_left(ground, plan_.region_gap.width);
     draw_ground(board_, ground, 1.3f * em_);
     if (board_.shows(Part::cities)) {
-      // A rejection's label goes where these names are.
+      // A rejection's label and the verdict go where these names are.
+      if (verdict_of(clusters_, topology_).kind != TopologyOutcome::none) return;
       for (const NodeId node : World::all) {
         if (model_.rejection_by(node) != Clusters::Rejection::none) return;
       }
@@ -241,14 +240,7 @@ class Bank : Diagram {
   // The topology's name, or the chips that choose it.
   void draw_heading() const {
     const Command keep{"topology", Value{id_of(topology_)}};
-    const bool has_cities = board_.shows(Part::cities);
-    if (has_cities && topology_ != Topology::multi_leader) {
-      draw_chip(board_, client_.ticket + Point{0, 3 * em_},
-                {texts::try_two_leaders,
-                 {{"topology", Value{id_of(Topology::multi_leader)}}},
-                 Color::lead});
-    }
-    if (has_cities || !board_.allows(keep)) {
+    if (!board_.allows(keep)) {
       if (client_.has_title)
         board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
                     title_of(topology_), {plan_.title});
@@ -369,7 +361,12 @@ class Bank : Diagram {
                           : receipt.is_acknowledged ? Color::good
                                                     : Color::down;
       const Box ticket = draw_ticket(client);
-      draw_label(board_, below(ticket, 0.05f, side(client_.fate_flush)), receipt.fate, color,
+      std::string fate = receipt.fate;
+      if (board_.shows(Part::cities) && receipt.is_acknowledged && !receipt.is_gone) {
+        const double wait = distributed::simulation::to_milliseconds(receipt.latency);
+        fate = fill(texts::result_acknowledged_short, {{"value", ms_text(wait)}});
+      }
+      draw_label(board_, below(ticket, 0.05f, side(client_.fate_flush)), fate, color,
                  0.92f * client_.words_width);
     }
   }
@@ -389,9 +386,6 @@ class Bank : Diagram {
       ticket.items[0].label = texts::ticket_read;
       ticket.items[1] = {texts::ticket_acks, fill(texts::client_acks, {{"acks", receipt.acks},
                                                                        {"w", model_.rules().w}})};
-    }
-    if (board_.shows(Part::cities)) {
-      ticket.value = receipt.is_acknowledged ? topology_sim::duration_text(receipt.latency) : "…";
     }
     if (shape_ == Shape::shared_peers) {
       ticket.items.insert(ticket.items.begin() + 1,

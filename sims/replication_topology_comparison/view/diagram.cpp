@@ -155,6 +155,7 @@ std::optional<Flight> Diagram::flight_of(const Message& message) const {
     return Flight{client_route(client, from).reversed(), label(texts::message_ack), Color::good};
 
   const NodeId to = node_at(message.to);
+  if (model_.trial() && !clusters_.up(to)) return {};
   if (kind == DatabaseMessageKind::anti_entropy)
     return Flight{node_route(from, to), "", Color::peer};
   if (kind == DatabaseMessageKind::ack) {

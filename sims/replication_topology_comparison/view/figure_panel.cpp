@@ -1,5 +1,7 @@
 #include "replication_topology_comparison/view/figure_panel.hpp"
 
+#include <cmath>
+
 #include "stage/model/words.hpp"
 
 namespace microsims::topology_scene {
@@ -65,14 +67,27 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
   } else {
     server.glows = touch::tap_also(canvas, model_, target, crash.command).is_hovered;
   }
-  // A small token has room for a few digits, and its value says more than its number.
-  if (radius_ < 1.5f * em_ && is_up && !server.value.empty()) {
-    server.group += server.number;  // keeps the nodes' animations apart
-    std::string digits = server.value;
-    std::erase_if(digits, [](char letter) { return letter < '0' || letter > '9'; });
-    server.number = board_.fitting({server.value, digits}, 2.12f * plan_.least_radius);
+  // The panels have no room for chips, so Node Actions lights up the nodes, which are their own buttons.
+  server.glows |= !canvas.hides_chips && board_.offers(crash.command);
+  if (radius_ >= 1.5f * em_ || !is_up || server.value.empty()) {
+    draw_server(board_, server);
+    return;
   }
+  // A small token has room for only a few digits, so it shows its value.
+  const std::string number = server.number;
+  server.group += number;  // keeps the nodes' animations apart
+  std::string digits = server.value;
+  std::erase_if(digits, [](char letter) { return letter < '0' || letter > '9'; });
+  server.number = board_.fitting({server.value, digits}, 2.12f * plan_.least_radius);
   draw_server(board_, server);
+  if (!leads(node) || seats_[node].y > seats_[0].y) return;
+  // Only the leaders in the top row have room for their numbers too, on the rim.
+  const float inward = box_.center().x - seats_[node].x;
+  const Point place = inward == 0 ? Point{0, 1} : Point{std::copysign(0.95f, inward), 0.75f};
+  const Box rim = Box::around(seats_[node] + place * radius_, 1.1f * em_, 1.05f * em_);
+  const Pen::Scope piece = board_.piece(rim, server.color);
+  board_.box(rim, rim.height / 2, {board_.theme().region, board_.hue(server.color).edge, 1.2f});
+  board_.text(rim.center(), number, {.is_bold = false});
 }
 
 // On the upper corner that faces away from the arrows that end at this node.

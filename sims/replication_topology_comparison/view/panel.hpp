@@ -120,7 +120,7 @@ class Panel : protected Diagram {
   // Two leaders can each have a copy waiting between them.
   Point held_copy_at(NodeId from, NodeId to) const override {
     const float aside = leads(to) ? (from < to ? -0.7f : 0.7f) * em_ : 0;
-    return between(seats_[from], seats_[to], 0.5f) + Point{0, aside};
+    return between(seats_[from], seats_[to], leads(to) ? 0.5f : 0.46f) + Point{0, aside};
   }
 
   const PanelPlan& plan_;

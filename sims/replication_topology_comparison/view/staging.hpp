@@ -13,7 +13,7 @@ enum class Layout {
 enum class Part {
   ben,     ///< a second customer
   cable,   ///< two regions, and the cable between them
-  cities,  ///< New York and Tokyo, and how long Ben has waited
+  cities,  ///< New York and Tokyo
   merges,  ///< the rules for merging two versions
   roles    ///< what the leader and its replicas did with a deposit
 };

@@ -10,7 +10,11 @@ TEST_CASE("Every write that a failover loses is logged", "[replication-topology-
   using Comparison = ReplicationTopologyComparison;
   namespace texts = replication_topology_comparison_texts;
   int losses = 0;
-  play::wander<Comparison>("replication-topology-comparison", 200, [&](const Comparison& sim) {
+  play::wander<Comparison>("replication-topology-comparison", 200, [&](const Comparison& seen) {
+    // A failover takes longer than the pauses between moves, so let this one finish.
+    const auto finished = seen.copy();
+    if (seen.clusters().is_failover_pending()) finished->advance(play::long_enough);
+    const auto& sim = static_cast<const Comparison&>(*finished);
     if (sim.outcome(Topology::single_leader).kind != TopologyOutcome::lost) return;
     ++losses;
     const std::string write = write_text(sim.clusters(), Topology::single_leader,

@@ -108,7 +108,7 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
   CHECK(attempt("ann-to-3 ... ben-to-3 ...") == texts::conflict_same);
   CHECK(attempt("ann-to-1 ... deliver-3 ... ben-to-3 ...") == texts::conflict_too_soon);
   CHECK(banks_in(session.model()).ledger(Topology::multi_leader).balance(2) == 300);
-  CHECK(attempt("simulate-write ... simulate-write ...") == texts::conflict_unaware);
+  CHECK(attempt("simulate-write ... ben-to-3 ...") == texts::conflict_unaware);
   CHECK(attempt("ben-to-3 ... ann-to-1 ... deliver-1 ...") == texts::conflict_result);
   CHECK(attempt("ann-to-1 ... ben-to-3 ... deliver-3 ...") == texts::conflict_result);
   check_labels(session, texts::ticket_added, 2);
@@ -116,23 +116,21 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
 
 TEST_CASE("A second leader helps Ben only if he uses it",
           "[replication-topology-comparison][tasks]") {
-  play::check_outcomes(
-      topology_sim().id,
-      {{"distance", "ben-to-3", texts::write_replica},
-       {"distance", "topology=multi-leader ben-to-1 ...", texts::distance_far},
-       {"distance", "topology=multi-leader ben-to-3 ...", texts::distance_result, {ms_text(10)}}});
+  play::check_outcomes(topology_sim().id,
+                       {{"conflict", "ben-to-1 ...", texts::conflict_far, {ms_text(282)}},
+                        {"conflict", "ben-to-3 ...", texts::conflict_near, {ms_text(10)}}});
 }
 
 TEST_CASE("One merge rule loses money, one counts it twice, and one is right",
           "[replication-topology-comparison][tasks]") {
   Session session{topology_sim(), 1};
-  play::open_task(session, "merge");
+  play::open_task(session, "crdt");
   check_balances(session.model(), Topology::multi_leader, "200 | 300");
   for (const auto& [rule, sentence, balance] :
-       {std::tuple{"merge-per-writer ...", texts::merge_try_others, "400"},
-        {"merge-sum ...", texts::merge_sum, "500"},
-        {"merge-larger ...", texts::merge_larger, "300"},
-        {"merge-per-writer ...", texts::merge_result, "400"}}) {
+       {std::tuple{"merge-per-writer ...", texts::crdt_try_others, "400"},
+        {"merge-sum ...", texts::crdt_sum, "500"},
+        {"merge-larger ...", texts::crdt_larger, "300"},
+        {"merge-per-writer ...", texts::crdt_result, "400"}}) {
     CHECK(play::moves(session, rule) == sentence);
     check_balances(session.model(), Topology::multi_leader, balance);
   }
@@ -171,11 +169,7 @@ TEST_CASE("The race costs two banks a deposit, which a CRDT keeps",
     check_labels(session, hundred_lost(), 1);  // one stamp for both
     CHECK(play::scene_shows(session, texts::ledger_concurrent));
 
-    play::open_task(session, "crdt");
-    CHECK(play::moves(session, "conflicts=ask") == texts::crdt_resend);
-    CHECK(play::moves(session, "concurrent-all ...") == texts::crdt_siblings);
-    CHECK(Watched{session}.scene.targets().empty());
-    CHECK(play::moves(session, "conflicts=merge concurrent-all ...") == texts::crdt_result);
+    play::moves(session, "conflicts=merge concurrent-all ...");
     for (const Topology topology : all_topologies) check_balances(session.model(), topology, "300");
   }
 }
