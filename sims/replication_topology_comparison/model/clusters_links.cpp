@@ -10,6 +10,10 @@ bool Clusters::is_across_cut(NodeId a, NodeId b) const {
 
 bool Clusters::copies_to(Topology topology, NodeId from, NodeId to) const {
   if (from == to || of(topology).role(from) != distributed::replication::Role::leader) return false;
+  // A leader that waits for copies sends them to every node itself.
+  if (topology == Topology::multi_leader && rules_.leaders_wait && !multi_.takers().empty() &&
+      from == multi_.takers().back())
+    return true;
   return topology == Topology::single_leader || multi_.leader_of(to) == from ||
          multi_.leader_of(to) == to;
 }

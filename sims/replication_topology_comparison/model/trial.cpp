@@ -63,6 +63,13 @@ TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology top
   if (topology == Topology::leaderless) {
     needed = clusters.leaderless().acknowledged_by(1);
     needed.resize(clusters.rules().w);
+    Time slowest_round_trip = 0;
+    for (const NodeId node : needed) {
+      const std::size_t client = clusters.deposits(topology).front().client;
+      slowest_round_trip =
+          std::max(slowest_round_trip, 2 * clusters.world().from_client(node, client));
+    }
+    result.has_retried = result.latency > slowest_round_trip;
   }
   for (const NodeId node : needed) result.has_crossed_ocean |= clusters.world().is_overseas(node);
   return result;

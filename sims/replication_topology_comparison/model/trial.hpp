@@ -54,6 +54,7 @@ struct TrialResult {
   std::int64_t balance = 0;  // of the deposits that were kept
   std::int64_t missing = 0;  // the others
   bool has_waited_for_failover = false;
+  bool has_retried = false;        // whether a leaderless client timed out on a node that crashed
   bool has_crossed_ocean = false;  // whether the client needed a node overseas
   bool contradicts_rating = false;
 

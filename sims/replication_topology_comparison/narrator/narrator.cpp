@@ -64,6 +64,15 @@ Text confirmation_of_ratings(const Comparison& model) {
   return texts::found_as_rated;
 }
 
+// Only the latency rating is about a stall. The other rows have something else to explain.
+Text news_of_stall(const Comparison& model) {
+  const TrialKind kind = model.trial()->kind;
+  if (kind == TrialKind::latency) return texts::found_stalled;
+  if (kind == TrialKind::reads) return texts::found_stalled_reads;
+  const bool had_no_conflict = current_results(model)[1].ending == TrialResult::ordered;
+  return had_no_conflict ? texts::found_stalled_ordered : texts::found_stalled_alone;
+}
+
 std::string news_of(Situation situation, const Comparison& model) {
   const Clusters& clusters = model.clusters();
   const auto topology = static_cast<std::size_t>(model.topology());
@@ -202,13 +211,18 @@ std::string news_of(Situation situation, const Comparison& model) {
       sentence = texts::found_lost;
       break;
     case Situation::trial_stranded_write:
-      sentence = texts::found_stranded;
+      sentence = current_results(model)[1].ending == TrialResult::stranded
+                     ? texts::found_stranded_multi
+                     : texts::found_stranded;
       break;
     case Situation::trial_without_leaders:
       sentence = texts::found_no_leaders;
       break;
     case Situation::trial_stalled:
-      sentence = texts::found_stalled;
+      sentence = news_of_stall(model);
+      break;
+    case Situation::trial_quorum_retried:
+      sentence = texts::found_retried;
       break;
     case Situation::trial_failed_over_late:
       sentence = texts::found_late_failover;
@@ -320,6 +334,7 @@ Narration narrate_trial(Situation situation, const Comparison& model, std::strin
         status.idea = {texts::dare, "dare"};
       [[fallthrough]];
     case Situation::trial_confirms_ratings:
+    case Situation::trial_quorum_retried:
     case Situation::trial_stalled:
       narration.spoken = joined(spoken_results(model), *narration.spoken);
       break;

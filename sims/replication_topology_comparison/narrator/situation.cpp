@@ -159,6 +159,7 @@ Situation situation_of_trial(const Comparison& model) {
     return Situation::trial_blocked;
   if (has_any(TrialResult::stranded)) return Situation::trial_stranded_write;
   if (single.has_waited_for_failover) return Situation::trial_stalled;
+  if (leaderless.has_retried) return Situation::trial_quorum_retried;
   if (is_node_toggle(last_command(model.record(), "topology"))) {
     const bool is_new = clusters.failover() && !clusters.up(clusters.failover()->old_leader) &&
                         last_command(model.record(), "topology")->id ==

@@ -57,6 +57,7 @@ enum class Situation {
   trial_without_leaders,
   trial_blocked,
   trial_stalled,
+  trial_quorum_retried,
   trial_failed_over_late,
   trial_survived_crash,
   trial_contradicts_rating,

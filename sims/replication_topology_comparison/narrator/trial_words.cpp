@@ -16,17 +16,20 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
                            const TrialResult& result) {
   const bool is_leaderless = topology == Topology::leaderless;
   if (result.has_waited_for_failover) return {texts::why_failover, texts::why_failover_short};
+  if (result.has_retried) return {texts::why_retried};
   if (trial.kind == TrialKind::reads) {
     if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
     if (is_leaderless) return {texts::why_read_quorum};
     return {result.busiest == Clusters::reads ? texts::why_one_reader : texts::why_two_readers};
   }
   if (trial.kind == TrialKind::geography && is_leaderless) {
-    if (result.has_crossed_ocean) return {texts::why_far_quorum_short};
-    return {texts::why_near_quorum_short};
+    if (result.has_crossed_ocean) return {texts::why_far_quorum, texts::why_far_quorum_short};
+    return {texts::why_near_quorum, texts::why_near_quorum_short};
   }
-  if (trial.kind == TrialKind::geography && clusters.copies_needed(topology) == 1)
-    return {result.has_crossed_ocean ? texts::why_far_leader_short : texts::why_near_leader_short};
+  if (trial.kind == TrialKind::geography && clusters.copies_needed(topology) == 1) {
+    if (result.has_crossed_ocean) return {texts::why_far_leader, texts::why_far_leader_short};
+    return {texts::why_near_leader, texts::why_near_leader_short};
+  }
   if (topology == Topology::multi_leader && clusters.receivers(topology, 1).front() != 0)
     return {texts::why_other_leader, texts::why_other_leader_short};
   return {texts::why_copies, texts::why_copies_short};

@@ -70,14 +70,16 @@ void draw_test_cue(Board& board, const Command& test, const Anchor& at) {
   board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
 }
 
-// A result that contradicts its rating follows an exclamation mark.
+// A result that contradicts its rating follows an exclamation mark, whether it's better or worse. Red is for damage.
 void draw_cell_result(Board& board, Box cell, TrialKind kind, const TrialResult& result) {
   const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
-  const ImU32 color = result.contradicts_rating ? board.hue(Color::bad).text : board.theme().text;
+  const bool is_damage =
+      result.missing > 0 || result.is_blocked() || result.has_waited_for_failover;
+  const ImU32 color = is_damage ? board.hue(Color::bad).text : board.theme().text;
   if (result.contradicts_rating) {
     const Pen::Scope placed = board.place(
         cut_left(cell, board.pick(0.95f, 0.8f) * board.em()).left_middle(), board.em() / 20);
-    board.disc({7, 0}, 7, {color});
+    board.disc({7, 0}, 7, {board.theme().text});
     board.line({{7, -4.5f}, {7, 1}}, board.theme().region, 2.2f);
     board.disc({7, 3.8f}, 1.3f, {board.theme().region});
   }

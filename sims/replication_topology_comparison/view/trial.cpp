@@ -93,8 +93,13 @@ class TrialPanel : FigurePanel {
     if (trial_.kind == TrialKind::reads)
       server.value = fill(texts::times_read, {{"count", clusters_.reads_served(topology_, node)}});
     draw_node(node, server);
-    if (trial_.is_timed() && ledger_.has_tick(node))
+    if (!trial_.is_timed()) return;
+    if (ledger_.has_tick(node)) {
       draw_node_badge(node, Icon::check, Color::write);
+    } else if (clusters_.updated_by(node) && topology_ == Topology::leaderless &&
+               ledger_.has_latest(node)) {
+      draw_node_badge(node, Icon::check, Color::peer);  // by anti-entropy
+    }
   }
 
   // In the dare, they stay where they are until their leader crashes.

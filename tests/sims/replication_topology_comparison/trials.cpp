@@ -203,13 +203,19 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
     return std::count(endings.begin(), endings.end(), ending) > 0;
   };
   const bool is_blocked = has(TrialResult::no_leader) || has(TrialResult::too_few_nodes);
+  const bool has_stalled = !given.is_up(1) && given.count() >= 3;
   const std::pair<Text, bool> claims[] = {
       {texts::all_down, given.live.empty()},
       {texts::found_lost, !given.is_up(1) && single.missing > 0},
       {texts::found_no_leaders, !given.is_up(1) && !given.is_up(3)},
       {texts::found_blocked, is_blocked},
       {texts::found_stranded, has(TrialResult::stranded)},
-      {texts::found_stalled, !given.is_up(1) && given.count() >= 3},
+      {texts::found_stranded_multi, multi.ending == TrialResult::stranded},
+      {texts::found_stalled, has_stalled && given.row == TrialKind::latency},
+      {texts::found_stalled_reads, has_stalled && given.row == TrialKind::reads},
+      {texts::found_stalled_ordered, has_stalled && multi.balance == 300 && given.is_up(3)},
+      {texts::found_stalled_alone, has_stalled && multi.is_answered() && peers.is_answered()},
+      {texts::found_retried, given.count() < 5 && peers.latency > 50000},
       {texts::found_late_failover, !given.is_up(1) && single.latency < 1000000},
       {texts::found_survived, !is_blocked},
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
@@ -217,7 +223,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
       {texts::assumes_shared_reads, std::max(multi.busiest, peers.busiest) >= 10},
       {texts::assumes_two_writers, multi.balance == 300 && !(given.is_up(1) && given.is_up(3))},
-      {texts::assumes_merge, peers.balance == 200},
+      {texts::assumes_merge, peers.balance == 200 && multi.balance == 200},
       {texts::assumes_far_leader, single.latency < 80000},
       {texts::assumes_near_leader, multi.has_crossed_ocean},
       {texts::assumes_near_quorum, peers.has_crossed_ocean},
