@@ -328,6 +328,7 @@ void respond_to(std::string_view command, Narration& narration, const Consistent
   }
 }
 
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class RingNarrator final : public NarratorOf<ConsistentHashRing, Situation> {
   Situation situation_of(const ConsistentHashRing& model) const override {
     return situation_in(model);

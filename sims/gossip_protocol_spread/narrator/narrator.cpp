@@ -354,6 +354,7 @@ std::string trial_results(const GossipProtocolSpread& model) {
   return text;
 }
 
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> {
   Situation situation_of(const GossipProtocolSpread& model) const override {
     return situation_in(model.outcome());

@@ -403,6 +403,7 @@ bool has_changed_option(const Model& model) {
   return last && last->declared_effect && !last->is_main;
 }
 
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
   Situation situation_of(const QuorumCalculator& model) const override {
     return situation_in(model.outcome());

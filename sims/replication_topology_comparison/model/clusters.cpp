@@ -15,7 +15,6 @@ using distributed::Generator;
 using distributed::simulation::Happening;
 using distributed::simulation::Latency;
 using distributed::simulation::milliseconds;
-using distributed::simulation::never;
 
 void set_link_latency(Database& database, NodeId a, NodeId b, Time one_way) {
   database.network().set_latency(a, b, Latency::constant(one_way));
@@ -35,7 +34,7 @@ void set_latencies(Database& database, const World& world, Topology topology) {
 }
 
 Time redirect_time(const Rules& rules) {
-  return rules.clients_retry ? milliseconds(Clusters::redirect_ms) : never;
+  return rules.clients_retry ? milliseconds(Clusters::redirect_ms) : distributed::simulation::never;
 }
 
 SingleLeaderOptions single_leader_options(const Rules& rules) {
@@ -435,11 +434,11 @@ std::vector<distributed::simulation::TraceEvent<DatabaseMessageKind>> Clusters::
 }
 
 bool Clusters::moving(Topology topology) const {
-  return !of(topology).settled() || next_read(topology) != never;
+  return !of(topology).settled() || next_read(topology) != distributed::simulation::never;
 }
 
 Time Clusters::next_event() const {
-  Time next = never;
+  Time next = distributed::simulation::never;
   for (const Topology topology : all_topologies) {
     const Database& database = of(topology);
     if (!database.settled()) next = std::min(next, database.next_event());

@@ -7,7 +7,6 @@
 namespace microsims {
 
 using distributed::simulation::milliseconds;
-using distributed::simulation::never;
 
 void Clusters::start_reads(Topology topology) {
   constexpr Time interval = milliseconds(8);
@@ -58,7 +57,7 @@ void Clusters::abandon_reads_to(Topology topology, NodeId node) {
 }
 
 Time Clusters::next_read(Topology topology) const {
-  Time next = never;
+  Time next = distributed::simulation::never;
   for (const ReadRequest& request : load_of(topology).requests) {
     if (request.due > now()) next = std::min(next, request.due);
   }
@@ -69,9 +68,12 @@ bool Clusters::are_reads_answered(Topology topology) const {
   for (const ReadRequest& request : load_of(topology).requests) {
     if (request.number == 0) return false;
     const std::size_t read = request.number - 1;
-    if (topology == Topology::single_leader && single_.reads()[read].latency() == never)
+    if (topology == Topology::single_leader &&
+        single_.reads()[read].latency() == distributed::simulation::never)
       return false;
-    if (topology == Topology::multi_leader && multi_.reads()[read].latency() == never) return false;
+    if (topology == Topology::multi_leader &&
+        multi_.reads()[read].latency() == distributed::simulation::never)
+      return false;
     if (topology == Topology::leaderless && !leaderless_.reads()[read].done()) return false;
   }
   return true;

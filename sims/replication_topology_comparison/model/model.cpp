@@ -278,14 +278,14 @@ double ReplicationTopologyComparison::time_scale() const {
     const Kind kind{message.kind};
     const bool is_between_nodes =
         message.from % Clusters::lanes_each != 0 && message.to % Clusters::lanes_each != 0;
+    const bool is_unawaited_ack =
+        trial_ && kind == Kind::ack && is_between_nodes && !protocol_.rules().leaders_wait;
     if (is_race) {
       scale = 0.2;
-    } else if (kind == Kind::anti_entropy) {
+    } else if (kind == Kind::anti_entropy || is_unawaited_ack) {
       scale = std::min(scale, 1.0);
     } else if (kind == Kind::read || kind == Kind::reply) {
       scale = std::min(scale, 0.5);
-    } else if (trial_ && kind == Kind::ack && is_between_nodes && !protocol_.rules().leaders_wait) {
-      scale = std::min(scale, 1.0);
     } else if (message.due - message.sent <= short_hop) {
       scale = std::min(scale, 0.2);
     } else {

@@ -302,7 +302,7 @@ std::string spoken_receivers(const Comparison& model) {
   return fill(texts::spoken_receivers, {{"nodes", node_names(nodes, true)}});
 }
 
-Narration narrate_trial(Situation situation, const Comparison& model, std::string news) {
+Narration narrate_trial(Situation situation, const Comparison& model, const std::string& news) {
   Narration narration{.status = {.news = news}};
   if (model.moving()) {
     narration.spoken = spoken_setup(model);
@@ -345,6 +345,7 @@ Narration narrate_trial(Situation situation, const Comparison& model, std::strin
   return narration;
 }
 
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
   Situation situation_of(const Comparison& model) const override {
     return topology_sim::situation_of(model);
@@ -352,7 +353,7 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
 
   Narration narrate(Situation situation, const Comparison& model) const override {
     std::string news = news_of(situation, model);
-    if (model.trial()) return narrate_trial(situation, model, std::move(news));
+    if (model.trial()) return narrate_trial(situation, model, news);
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     if (model.moving()) return narration;
     narration.spoken =

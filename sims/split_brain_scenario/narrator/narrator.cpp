@@ -466,6 +466,7 @@ void add_next_step(StatusLine& line, const Outcome& outcome, const Controls& con
   line.invitation = Command{cut_id(0, 1), {}};
 }
 
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation> {
   Situation situation_of(const SplitBrainScenario& model) const override {
     return situation_in(model.outcome());

@@ -42,6 +42,7 @@ class Oven : public ModelOf<Oven> {
 
 enum class OvenSituation { empty, full };
 
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class OvenNarrator final : public NarratorOf<Oven, OvenSituation> {
   OvenSituation situation_of(const Oven& oven) const override {
     return oven.loaves == 0 ? OvenSituation::empty : OvenSituation::full;
