@@ -77,11 +77,13 @@ void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopology
   lines = {texts::scorecard_finding, texts::scorecard_links, texts::scorecard_failover};
   table = {{{""}}};
   for (const Topology topology : all_topologies) table[0].push_back({title_of(topology)});
-  for (const texts::Score& score : texts::scores) {
+  for (std::size_t row = 0; row < all_trials.size(); ++row) {
+    const texts::Score& score = texts::scores[row];
     table.push_back({{score.label}});
     for (std::size_t i = 0; i < all_topologies.size(); ++i) {
       table.back().push_back(
-          {fill(texts::score_said, {{"rating", score.ratings[i]}, {"reason", score.reasons[i]}})});
+          {fill(texts::score_said,
+                {{"rating", score.ratings[i]}, {"reason", texts::rating_reasons[row][i]}})});
     }
   }
 }

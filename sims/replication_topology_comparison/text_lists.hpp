@@ -31,29 +31,31 @@ constexpr const char* endings[] = {"pending", "no-leader",   "too-few-nodes", "a
                                    "merged",  "two-versions"};
 constexpr Named keeps[] = {{"keep-first", button_keep_first}, {"keep-second", button_keep_second}};
 
-/// A row of the scorecards, with a rating and its reason for each topology.
+/// A row of the scorecards, with a rating for each topology.
 struct Score {
   const char* id;
-  Text label, ratings[3], reasons[3];
+  Text label, ratings[3];
 };
 constexpr Score scores[] = {
     {"writeLatency",
      score_write_latency,
-     {score_single_latency, score_multi_latency, score_leaderless_latency},
-     {about_single_latency, about_multi_latency, about_leaderless_latency}},
+     {score_single_latency, score_multi_latency, score_leaderless_latency}},
     {"readScalability",
      score_read_scalability,
-     {score_single_reads, score_multi_reads, score_leaderless_reads},
-     {about_single_reads, about_multi_reads, about_leaderless_reads}},
+     {score_single_reads, score_multi_reads, score_leaderless_reads}},
     {"conflictHandling",
      score_conflict_handling,
-     {score_single_conflicts, score_multi_conflicts, score_leaderless_conflicts},
-     {about_single_conflicts, about_multi_conflicts, about_leaderless_conflicts}},
+     {score_single_conflicts, score_multi_conflicts, score_leaderless_conflicts}},
     {"geographicDistribution",
      score_geographic_distribution,
-     {score_single_regions, score_multi_regions, score_leaderless_regions},
-     {about_single_regions, about_multi_regions, about_leaderless_regions}}};
+     {score_single_regions, score_multi_regions, score_leaderless_regions}}};
 
+/// Indexed by TrialKind, and then by Topology.
+constexpr Text rating_reasons[][3] = {
+    {about_single_latency, about_multi_latency, about_leaderless_latency},
+    {about_single_reads, about_multi_reads, about_leaderless_reads},
+    {about_single_conflicts, about_multi_conflicts, about_leaderless_conflicts},
+    {about_single_regions, about_multi_regions, about_leaderless_regions}};
 /// Indexed by TrialKind.
 constexpr Text trial_tasks[] = {testing_latency, testing_reads, testing_conflicts,
                                 testing_geography};

@@ -35,8 +35,12 @@ std::string news_of_blocked(const Comparison& model) {
     if (current_results(model)[static_cast<std::size_t>(topology)].is_blocked())
       names.push_back(title_of(topology));
   }
+  const Clusters& clusters = model.clusters();
+  if (names.size() == 1 && current_results(model)[2].is_blocked() && model.trial()->is_timed() &&
+      clusters.copies_needed(Topology::single_leader) == 1)
+    return fill(texts::found_no_quorum, {{"w", clusters.rules().w}});
   return fill(texts::found_blocked,
-              {{"count", model.clusters().single().live()}, {"names", list_of(names)}});
+              {{"count", clusters.single().live()}, {"names", list_of(names)}});
 }
 
 // What the contradicted ratings assume. Only the sentences about geography are short enough to join.

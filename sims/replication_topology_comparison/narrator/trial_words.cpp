@@ -32,6 +32,8 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
   }
   if (topology == Topology::multi_leader && clusters.receivers(topology, 1).front() != 0)
     return {texts::why_other_leader, texts::why_other_leader_short};
+  if (!is_leaderless && clusters.copies_needed(topology) == 1)
+    return {texts::why_alone, texts::why_alone_short};
   return {texts::why_copies, texts::why_copies_short};
 }
 

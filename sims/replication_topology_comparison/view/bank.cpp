@@ -7,7 +7,6 @@
 #include "stage/model/words.hpp"
 
 namespace microsims::topology_scene {
-namespace {
 
 namespace texts = replication_topology_comparison_texts;
 using namespace cast;
@@ -451,8 +450,6 @@ class Bank : Diagram {
   float under_row_ = nodes_.row_y + 2.12f * nodes_.radius;  // where the wires between peers run
   Receipt receipts_[2] = {receipt_of(clusters_, topology_, 0), receipt_of(clusters_, topology_, 1)};
 };
-
-}  // namespace
 
 void draw_bank(Board& board, const ReplicationTopologyComparison& model) {
   Bank{board, model}.draw();

@@ -7,7 +7,6 @@
 #include "stage/model/words.hpp"
 
 namespace microsims::topology_scene {
-namespace {
 
 namespace texts = replication_topology_comparison_texts;
 using namespace cast;
@@ -200,8 +199,6 @@ class ComparedPanel : FigurePanel {
     }
   }
 };
-
-}  // namespace
 
 void draw_comparison(Board& board, const ReplicationTopologyComparison& model) {
   const PanelPlan& plan = board.pick(wide_figure, narrow_figure);

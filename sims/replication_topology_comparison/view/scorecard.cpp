@@ -73,8 +73,8 @@ void draw_test_cue(Board& board, const Command& test, const Anchor& at) {
 // A result that contradicts its rating follows an exclamation mark, whether it's better or worse. Red is for damage.
 void draw_cell_result(Board& board, Box cell, TrialKind kind, const TrialResult& result) {
   const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
-  const bool is_damage =
-      result.missing > 0 || result.is_blocked() || result.has_waited_for_failover;
+  const bool shows_stall = result.has_waited_for_failover && kind != TrialKind::conflicts;
+  const bool is_damage = result.missing > 0 || result.is_blocked() || shows_stall;
   const ImU32 color = is_damage ? board.hue(Color::bad).text : board.theme().text;
   if (result.contradicts_rating) {
     const Pen::Scope placed = board.place(

@@ -4,7 +4,6 @@
 #include "replication_topology_comparison/view/figure_panel.hpp"
 
 namespace microsims::topology_scene {
-namespace {
 
 namespace texts = replication_topology_comparison_texts;
 using namespace cast;
@@ -164,8 +163,6 @@ class TrialPanel : FigurePanel {
 
   const Trial& trial_ = *model_.trial();
 };
-
-}  // namespace
 
 void draw_trial_panel(Board& board, const ReplicationTopologyComparison& model, Topology topology,
                       const PanelPlan& plan, const Box& all) {

@@ -209,6 +209,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::found_lost, !given.is_up(1) && single.missing > 0},
       {texts::found_no_leaders, !given.is_up(1) && !given.is_up(3)},
       {texts::found_blocked, is_blocked},
+      {texts::found_no_quorum, given.count() < 3 && !given.waits() && !single.is_blocked()},
       {texts::found_stranded, has(TrialResult::stranded)},
       {texts::found_stranded_multi, multi.ending == TrialResult::stranded},
       {texts::found_stalled, has_stalled && given.row == TrialKind::latency},
