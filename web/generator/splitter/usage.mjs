@@ -250,7 +250,9 @@ function playFirstMoves(engine, runFrame, open) {
   // Only a script can use an unlisted control on a plain page, so it's never a reader's first move.
   const isOnPage = ({ id, place }) => ['panel', 'picture'].includes(place) && !unlisted.includes(id);
   for (const control of controls.filter(isOfScene).filter(isOnPage)) {
-    engine.controls();
+    // A step draws only the controls that it needs, and the others belong to later steps.
+    const { rect } = JSON.parse(engine.controls()).find(({ id }) => id === control.id) ?? {};
+    if (view === 'story' && control.place === 'picture' && !rect) continue;
     engine.look(0, control.id, 0);
     if (control.value === undefined) engine.press(control.id);
     else if (view === 'simulation' && control.id in settings)
