@@ -68,6 +68,10 @@ Text confirmation_of_ratings(const Comparison& model) {
   return texts::found_as_rated;
 }
 
+bool has_only_multi_leader_stranded(const TrialResults& results) {
+  return results[0].ending != TrialResult::stranded && results[2].ending != TrialResult::stranded;
+}
+
 // Only the latency rating is about a stall. The other rows have something else to explain.
 Text news_of_stall(const Comparison& model) {
   const TrialKind kind = model.trial()->kind;
@@ -212,10 +216,10 @@ std::string news_of(Situation situation, const Comparison& model) {
       sentence = texts::testing_failover;
       break;
     case Situation::trial_lost_write:
-      sentence = texts::found_lost;
+      sentence = model.is_healthy() ? texts::found_lost_for_good : texts::found_lost;
       break;
     case Situation::trial_stranded_write:
-      sentence = current_results(model)[1].ending == TrialResult::stranded
+      sentence = has_only_multi_leader_stranded(current_results(model))
                      ? texts::found_stranded_multi
                      : texts::found_stranded;
       break;

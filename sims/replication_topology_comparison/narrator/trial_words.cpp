@@ -17,10 +17,12 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
   const bool is_leaderless = topology == Topology::leaderless;
   if (result.has_waited_for_failover) return {texts::why_failover, texts::why_failover_short};
   if (result.has_retried) return {texts::why_retried};
+  if (trial.is_dare && clusters.has_had_crash()) return {texts::why_survived};
   if (trial.kind == TrialKind::reads) {
     if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
     if (is_leaderless) return {texts::why_read_quorum};
-    return {result.busiest == Clusters::reads ? texts::why_one_reader : texts::why_two_readers};
+    if (result.busiest < Clusters::reads) return {texts::why_two_readers};
+    return {topology == Topology::multi_leader ? texts::why_changed_leader : texts::why_one_reader};
   }
   if (trial.kind == TrialKind::geography && is_leaderless) {
     if (result.has_crossed_ocean) return {texts::why_far_quorum, texts::why_far_quorum_short};

@@ -239,12 +239,15 @@ class Bank : Diagram {
   // The topology's name, or the chips that choose it.
   void draw_heading() const {
     const Command keep{"topology", Value{id_of(topology_)}};
-    if (!board_.allows(keep)) {
-      if (client_.has_title)
-        board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
-                    title_of(topology_), {plan_.title});
-      return;
+    if (board_.allows(keep)) {
+      draw_topology_chips(keep);
+    } else if (client_.has_title) {
+      board_.text(inside(floor_, Side::above, 0.2f, is_alone_ ? Flush::start : Flush::center),
+                  title_of(topology_), {plan_.title});
     }
+  }
+
+  void draw_topology_chips(const Command& keep) const {
     // Any choice clears an attack away.
     if (plan_.tickets_cover_choices && !database_.writes().empty())
       return void(draw_chip(board_, inside(board_.bounds(), Side::below, 0.3f, Flush::start),
@@ -355,19 +358,24 @@ class Bank : Diagram {
     } else if (receipt.write == 0) {
       board_.text(words, name_of_client(client), {Size::subhead});
     } else {
-      const Color color = receipt.is_gone           ? Color::bad
-                          : receipt.has_won         ? color_of(client)
-                          : receipt.is_acknowledged ? Color::good
-                                                    : Color::down;
-      const Box ticket = draw_ticket(client);
-      std::string fate = receipt.fate;
-      if (board_.shows(Part::cities) && receipt.is_acknowledged && !receipt.is_gone) {
-        const double wait = distributed::simulation::to_milliseconds(receipt.latency);
-        fate = fill(texts::result_acknowledged_short, {{"value", ms_text(wait)}});
-      }
-      draw_label(board_, below(ticket, 0.05f, side(client_.fate_flush)), fate, color,
-                 0.92f * client_.words_width);
+      draw_ticket_and_fate(client);
     }
+  }
+
+  void draw_ticket_and_fate(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    const Color color = receipt.is_gone           ? Color::bad
+                        : receipt.has_won         ? color_of(client)
+                        : receipt.is_acknowledged ? Color::good
+                                                  : Color::down;
+    const Box ticket = draw_ticket(client);
+    std::string fate = receipt.fate;
+    if (board_.shows(Part::cities) && receipt.is_acknowledged && !receipt.is_gone) {
+      const double wait = distributed::simulation::to_milliseconds(receipt.latency);
+      fate = fill(texts::result_acknowledged_short, {{"value", ms_text(wait)}});
+    }
+    draw_label(board_, below(ticket, 0.05f, side_of(client)(client_.fate_flush)), fate, color,
+               0.92f * client_.words_width);
   }
 
   // What a client wrote, and what it started from.

@@ -393,6 +393,15 @@ TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
   CHECK(multi.ending == TrialResult::stranded);
   CHECK(peers.ending == TrialResult::answered);
   CHECK(find_metric(comparison_in(figure).metrics(), "lostWrites").value == 1.);
+  CHECK(figure.shows(texts::why_survived));
+
+  figure.tap("node-1");
+  figure.tap("node-5");
+  figure.settle();
+  CHECK(figure.said() == texts::found_lost_for_good.view());
+  const TrialResults& after = *comparison_in(figure).results(TrialKind::latency);
+  CHECK(after[0].ending == TrialResult::lost);
+  CHECK(after[1].ending == TrialResult::answered);
 }
 
 TEST_CASE("A crash acts on Simulate Write's run, and starts no test",
