@@ -163,6 +163,7 @@ using Comparison = std::array<PolicyResult, policy_count>;
 /// Each policy's latest result with the current nodes and sides, if it has been run.
 using PastResults = std::array<std::optional<PolicyResult>, policy_count>;
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): a run has only one
 struct Outcome {
   Settings settings;
   Journal journal;
