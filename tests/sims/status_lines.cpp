@@ -119,8 +119,9 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
   }
 }
 
-TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives no command",
-          "[all-sims][touch]") {
+TEST_CASE(
+    "A tap on a figure's node gives no command, and shows its chips alone until the next move",
+    "[all-sims][touch]") {
   for (const Sim* sim : tested_sims()) {
     if (!sim->is_specified) continue;
     INFO(sim->id);
@@ -138,8 +139,23 @@ TEST_CASE("A figure hides its chips until a node is tapped, and that tap gives n
       if (same->box.width == target.box.width && same->box.y == target.box.y) continue;
       Watched tapped{*session};
       const bool gives_nothing = tapped.click(same->box.center()).empty();
-      if (!tapped.scene.shows_chips) continue;
+      if (tapped.scene.pointer(scene_pane).gestures.reached.empty()) continue;
       CHECK(gives_nothing);
+      // Only the targets that were on this node have left their places.
+      const auto moved_from = [&] {
+        std::set<std::pair<float, float>> places;
+        tapped.frame();
+        for (const Canvas::Target& now : tapped.scene.targets()) {
+          for (const Canvas::Target& then : before) {
+            if (now.id == then.id && (now.box.y != then.box.y || now.box.width != then.box.width))
+              places.emplace(then.box.x, then.box.y);
+          }
+        }
+        return places;
+      };
+      CHECK(moved_from() == std::set{std::pair{same->box.x, same->box.y}});
+      session->reset();
+      CHECK(moved_from().empty());
       ++chips;
     }
     // Nothing hangs on the nodes of Gossip or Topology.

@@ -77,7 +77,7 @@ export class Targets {
     this.element.addEventListener('focusin', ({ target }) => {
       if (target === this.element) return;
       this.makeTabStop(target as HTMLElement);
-      if ((target as Element).matches(':focus-visible')) engine.showChips(true);
+      if ((target as Element).matches(':focus-visible')) engine.reachFor((target as HTMLElement).dataset.target ?? '');
     });
   }
 

@@ -601,6 +601,10 @@ void show_chips(bool is_shown) {
   if (stage) stage->show_chips(is_shown);
 }
 
+void reach_for(const std::string& target) {
+  if (stage) stage->reach_for(target);
+}
+
 std::string follow_idea() {
   return command_result(session->follow(Presenter{*session}.idea()));
 }
@@ -785,6 +789,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("activate", &activate_target);
   function("spotlight", &set_spotlight);
   function("showChips", &show_chips);
+  function("reachFor", &reach_for);
   function("followIdea", &follow_idea);
   function("addCaption", &add_caption);
   function("pinStory", &pin_story);

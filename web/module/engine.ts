@@ -145,8 +145,10 @@ export interface Engine {
   activate(target: string): void;
   /** Highlights the objects of a colored noun, such as 'write'. An empty string clears the highlight. */
   spotlight(color: string): void;
-  /** Shows or hides a figure's chips. */
+  /** Shows or hides all of a figure's chips. */
   showChips(isShown: boolean): void;
+  /** Shows the chips of the thing that this target is on, until the next move. */
+  reachFor(target: string): void;
   /** Does what Page.idea says. */
   followIdea(): string;
   /** Makes the replay that tell() has started wait for this caption to be read. Add them in order. */

@@ -33,7 +33,9 @@ void conceal_chips(Board& board, const Box& owner, const Chips& chips) {
   const Box box = board.to_canvas(owner);
   for (const Chip& chip : chips.all)
     touch::conceal(board.canvas(), board.model(), box, action_of(chip), chips.is_owner_tappable);
-  touch::reveal_chips_on_tap(board.canvas(), box);
+  const auto is_offered = [&](const Chip& chip) { return board.offers(chip.action.command); };
+  if (chips.is_owner_tappable && std::none_of(chips.all.begin(), chips.all.end(), is_offered))
+    board.explain_inert(owner);
 }
 
 void draw_face(Board& board, const Box& box, const Chip& chip, const touch::Feedback& feedback) {
@@ -79,13 +81,16 @@ float stagger(const Board& board, float pitch, int index) {
   return size.x > pitch && index % 2 == 1 ? size.y + 4 : 0;
 }
 
+bool shows_chips(const Board& board, const Chips& chips) {
+  const Canvas& canvas = board.canvas();
+  const auto is_wanted = [&](const Chip& chip) {
+    return canvas.hand == chip.action.command || touch::is_reached(canvas, chip.action.command);
+  };
+  return !canvas.hides_chips || std::any_of(chips.all.begin(), chips.all.end(), is_wanted);
+}
+
 void hang_chips(Board& board, const Box& owner, const Chips& chips) {
-  if (Canvas& canvas = board.canvas(); canvas.hides_chips) {
-    const auto is_invited = [&](const Chip& chip) { return canvas.hand == chip.action.command; };
-    if (std::none_of(chips.all.begin(), chips.all.end(), is_invited))
-      return conceal_chips(board, owner, chips);
-    canvas.wants_chips = true;
-  }
+  if (!shows_chips(board, chips)) return conceal_chips(board, owner, chips);
   const Point out = outward(chips.side);
   const Point along{out.y * out.y, out.x * out.x};
   const float gap = 0.5f * board.em();

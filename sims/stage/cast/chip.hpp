@@ -1,8 +1,8 @@
 #pragma once
 // The cast's buttons. A chip is one labeled action, and hangs on the thing that it affects. A chip is
 // left out if its control isn't offered, and is grayed out if the control is disabled. In a figure,
-// hanging chips stay hidden until the reader reaches into the scene, or the hand points at one of
-// them (Canvas::hides_chips).
+// a thing's chips stay hidden until the reader taps or focuses it, or the hand points at one of them.
+// They leave with the next move.
 //
 //   hang_chips(board, client, {{{texts::write, {{"send-write"}}, Color::write}}, Side::right});
 
@@ -37,6 +37,9 @@ Chip crash_chip(Command command, bool is_up, std::string_view node);
 /// The `reach` for the chip of a row's member. If the row is too tight for a Restart chip on each,
 /// every other chip hangs lower.
 float stagger(const Board& board, float pitch, int index);
+
+/// Whether these chips, which hang on one thing, are drawn in this frame.
+bool shows_chips(const Board& board, const Chips& chips);
 
 /// Hangs chips on one side of a piece that has been drawn.
 void hang_chips(Board& board, const Box& owner, const Chips& chips);

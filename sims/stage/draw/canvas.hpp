@@ -145,8 +145,8 @@ class Canvas {
   bool is_figure = false;
   /// Turns true when the reader first has the scene in view, and never in a still picture.
   bool has_been_seen = false;
-  /// Whether hanging chips are hidden, and whether a tap in this frame has asked for them.
-  bool hides_chips = false, wants_chips = false;
+  /// Whether a thing's chips are hidden until the reader reaches for it. See cast::shows_chips().
+  bool hides_chips = false;
   /// The command that the pointing hand invites, if any.
   std::optional<Command> hand;
   /// What to tell someone who touches a piece that offers no action. Empty outside the story.

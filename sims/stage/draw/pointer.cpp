@@ -117,7 +117,10 @@ void Pointer::activate(std::string_view key) {
 }
 
 void Pointer::begin_frame() {
-  if (pressed_ && captured_key_.empty()) gestures.picked.clear();
+  if (pressed_ && captured_key_.empty()) {
+    gestures.picked.clear();
+    gestures.reached.clear();
+  }
   if (released_) end_gesture();
   if (has_moved_) stroke_.erase(stroke_.begin(), stroke_.end() - 1);
   pressed_ = released_ = is_over_backdrop_ = false;

@@ -106,6 +106,9 @@ class Pointer {
   struct Gestures {
     /// The object that was tapped and now waits for a spot. A press on nothing puts it down.
     std::string picked;
+    /// The id of a hidden chip whose owner was tapped or focused, and so shows its chips. A press on
+    /// nothing hides them again, and so does the next move.
+    std::string reached;
     /// The keys of the things that the stroke in progress has crossed.
     std::vector<std::string> sliced;
     /// Whether this frame, and the one before it, has a link that can be cut.

@@ -27,6 +27,7 @@ class SelfNarrating {
 /// The narrator that passes on the words of a SelfNarrating model.
 template <typename M>
 const Narrator& narrator_in_model() {
+  // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
   class NarratorInModel final : public Narrator {
     static const SelfNarrating& own(const Model& model) { return static_cast<const M&>(model); }
 

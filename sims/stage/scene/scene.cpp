@@ -100,6 +100,10 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
     canvas.hand = Presenter{session_}.invitation();
   // An author who lists controls in `only` wants each of them seen.
   canvas.hides_chips = canvas.is_figure && !shows_chips && session_.page().offers_everything();
+  if (const std::uint64_t changes = session_.counters().changes; changes != drawn_changes_) {
+    drawn_changes_ = changes;
+    panes_[scene_pane].pointer.gestures.reached.clear();
+  }
   std::vector<std::string_view> hidden_controls;
   for (const Control* control : session_.controls()) {
     if (!session_.page().offers(*control) || !session_.tasks().offers_in_scene(control->id))
@@ -114,7 +118,6 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   if (pane == scene_pane) {
     view_->draw(canvas, box, session_.model());
     if (pointer.gestures.shows_trail) touch::draw_trail(canvas);
-    shows_chips |= canvas.wants_chips;
     control_bounds_ = canvas.take_control_bounds();
     targets_ = canvas.take_targets();
     std::string& picked = pointer.gestures.picked;
@@ -133,6 +136,11 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
     refusal = {};
   answer = std::move(canvas.answer());
   return canvas.take_commands();
+}
+
+void Scene::reach_for(std::string_view target) {
+  drawn_changes_ = session_.counters().changes;
+  panes_[scene_pane].pointer.gestures.reached = target;
 }
 
 void Scene::refuse_gesture(std::string_view why) {
@@ -154,8 +162,10 @@ HitResult Scene::hit_test(Pane pane, const RenderOptions& options, DrawContext& 
   };
   // Draw once to collect the hotspots, and again with the pointer on the target to get its tooltip.
   const int rebound_count = pointer.gestures.rebound_count;
+  std::string reached = std::move(pointer.gestures.reached);
   pointer = {};
   pointer.gestures.rebound_count = rebound_count;
+  pointer.gestures.reached = std::move(reached);
   std::vector<Box> hotspot_boxes;
   pointer.hotspots = &hotspot_boxes;
   draw_again();

@@ -72,6 +72,8 @@ class Scene {
   std::vector<Command> draw(Pane pane, const Box& box, const RenderOptions& options,
                             DrawContext& context);
 
+  /// Shows the chips of the thing that this target is on, as a tap on it would.
+  void reach_for(std::string_view target);
   /// Says why the commands that draw() has just returned weren't all carried out.
   void refuse_gesture(std::string_view why);
 
@@ -102,7 +104,7 @@ class Scene {
   MessageHighlight message_highlight;
   /// See Canvas::spotlight().
   std::string spotlight;
-  /// Whether a figure shows its chips. A tap on a node turns this on.
+  /// Whether a figure shows every thing's chips at once.
   bool shows_chips = false;
   /// See Canvas::has_been_seen.
   bool has_been_seen = false;
@@ -121,7 +123,8 @@ class Scene {
   Canvas::ControlBounds control_bounds_;
   std::vector<Canvas::Target> targets_;
   std::vector<Canvas::OccupiedArea> occupied_areas_;
-  Pane menu_pane_ = scene_pane;  // the pane in which a message's menu was last opened
+  std::uint64_t drawn_changes_ = 0;  // Session::Counters::changes as of the last frame
+  Pane menu_pane_ = scene_pane;      // the pane in which a message's menu was last opened
 };
 
 /// Returns the text and table that accompany a pane's chart. It draws the pane offscreen to get

@@ -62,13 +62,13 @@ void conceal(Canvas& canvas, const Model& model, const Box& owner, const Action&
                                   Canvas::Target::Kind::tap, allowed);
   const Interaction touch = canvas.input().reach(
       {thing.key, owner, takes_taps ? Area::Layer::thing : Area::Layer::backdrop});
-  canvas.wants_chips |= touch.clicked;
-  if (touch.clicked && !touch.held) attempt(canvas, model, thing, action.command);
+  if (!touch.clicked) return;
+  canvas.input().gestures.reached = target_id_of(action.command);
+  if (!touch.held) attempt(canvas, model, thing, action.command);
 }
 
-void reveal_chips_on_tap(Canvas& canvas, const Box& box) {
-  const std::string key = canvas.input().unnamed_key("reveal");
-  canvas.wants_chips |= canvas.input().reach({key, box, Area::Layer::backdrop}).clicked;
+bool is_reached(const Canvas& canvas, const Command& command) {
+  return canvas.input().gestures.reached == target_id_of(command);
 }
 
 void explain(Canvas& canvas, const Box& box, std::string_view why) {

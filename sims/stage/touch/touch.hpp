@@ -55,12 +55,12 @@ Feedback tap_also(Canvas& canvas, const Model& model, const Box& box, const Comm
 /// every target.
 void explain(Canvas& canvas, const Box& box, std::string_view why);
 
-/// Stands in for a hidden chip, over the thing that it would hang on. A tap only reveals the chips, but
-/// activating its element gives the command too. Unless it `takes_taps`, it yields to every target.
+/// Stands in for a hidden chip, over the thing that it would hang on. A tap only reveals that thing's
+/// chips, but activating its element gives the command. Unless it `takes_taps`, it yields to every target.
 void conceal(Canvas& canvas, const Model& model, const Box& owner, const Action& action,
              bool takes_taps);
-/// Makes a tap on this box reveal the hidden chips. It has no element, and yields to every target.
-void reveal_chips_on_tap(Canvas& canvas, const Box& box);
+/// Whether the reader has tapped or focused the thing that stands in for this command's chip.
+bool is_reached(const Canvas& canvas, const Command& command);
 
 /// A waiting message. A tap delivers it, and so does a drag toward `destination`. A stroke through
 /// it drops it, unless the scene has a link that can be cut. Its Drop chip is a separate tap().

@@ -38,10 +38,7 @@ void Stage::frame() {
   scene_.begin_frame(seconds);
   if (frames_to_draw_ > 0) --frames_to_draw_;
   drawn_changes_ = session_.counters().changes;
-  drawn_with_chips_ = scene_.shows_chips;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
-  // An invitation can reveal the chips in the last frame of an animation.
-  if (scene_.shows_chips != drawn_with_chips_) frames_to_draw_ = std::max(frames_to_draw_, 1);
   // A tween needs one frame with the old value to start from.
   scene_.has_been_seen = has_been_seen_;
   ++frame_count_;
@@ -113,6 +110,11 @@ void Stage::set_spotlight(std::string_view color) {
 
 void Stage::show_chips(bool is_shown) {
   scene_.shows_chips = is_shown;
+  wake();
+}
+
+void Stage::reach_for(std::string_view target) {
+  scene_.reach_for(target);
   wake();
 }
 

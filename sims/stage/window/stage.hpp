@@ -55,6 +55,8 @@ class Stage {
   void set_spotlight(std::string_view color);
   /// See Scene::shows_chips.
   void show_chips(bool is_shown);
+  /// See Scene::reach_for().
+  void reach_for(std::string_view target);
   /// See Canvas::has_been_seen.
   void mark_seen();
   /// Closes a message's context menu. Returns false if none was open.
@@ -108,7 +110,6 @@ class Stage {
   std::uint64_t drawn_changes_ = 0, notified_changes_ = 0;
   bool notified_running_ = false;  // Session::running() as of the last notification
   std::string notified_targets_;   // their ids, labels and states
-  bool drawn_with_chips_ = false;  // Scene::shows_chips as of the start of the last frame
   bool was_animating_ = false;     // Scene::moving() as of the last frame
   // The scene's size now and at the last notification.
   ImVec2 scene_size_{0, 0}, notified_scene_size_{0, 0};
