@@ -38,6 +38,7 @@ void Stage::frame() {
   scene_.begin_frame(seconds);
   if (frames_to_draw_ > 0) --frames_to_draw_;
   drawn_changes_ = session_.counters().changes;
+  drawn_chips_ = scene_.shows_chips ? "all" : scene_.pointer(scene_pane).gestures.reached;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
   // A tween needs one frame with the old value to start from.
   scene_.has_been_seen = has_been_seen_;
@@ -207,7 +208,7 @@ void Stage::notify_changes() {
   const bool controls_moved =
       positions_before_command_ && *positions_before_command_ != control_positions();
   positions_before_command_.reset();
-  std::string targets = drawn_with_chips_ ? "chips" : "";  // showing them moves their targets
+  std::string targets = drawn_chips_;  // showing chips moves their targets
   for (const Canvas::Target& target : scene_.targets())
     append(targets,
            {target.id, target.label, target.is_refused ? "-" : "", target.has_hand ? "+" : ""});
