@@ -44,7 +44,6 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
     spare_ = {model.spare(), 0, 0, 0, dock};
     if (invites_spare()) spare_->at = dial.center;
     offer_drag(*spare_);
-    board.canvas().wants_chips |= spare_->is_lifted && !invites_spare();
   }
 }
 
