@@ -50,10 +50,13 @@ def task_texts(texts: dict) -> list:
         def numbered(part: str, count: int) -> str:
             return "{" + ", ".join(text(f"{part}_{i + 1}") for i in range(count)) + "}"
 
-        members = [*map(text, ("title", "setup", "task", "result", "why_question", "why", "question")),
-                   numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
-        sentences = f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
-        lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {sentences}}}; }}')
+        def function(members: list) -> str:
+            return f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
+
+        outline = [*map(text, ("title", "setup", "task", "result", "why_question", "why", "question"))]
+        rest = [numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
+        functions = f"{function(outline + rest)}, {function(outline + ['{}', '{}', '{}', 'Text{}', text('broke')])}"
+        lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {functions}}}; }}')
     return [*lines, "}"]
 
 

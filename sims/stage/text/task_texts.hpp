@@ -29,6 +29,8 @@ struct Texts {
   const char* id;  // kebab-case
   /// A function, so that a page doesn't have to load the whole story before its first frame.
   Sentences (*sentences)() = [] { return Sentences{}; };
+  /// Only what the list of tasks and its terms need: no answers, explanations, hints or budget.
+  Sentences (*outline)() = [] { return Sentences{}; };
 };
 
 }  // namespace microsims::tasks
