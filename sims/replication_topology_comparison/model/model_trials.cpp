@@ -60,8 +60,10 @@ void ReplicationTopologyComparison::set_up(NodeId node, bool up) {
   results_ = {};
   act([&] {
     protocol_.set_up(node, up);
+    if (!trial_ || !trial_->is_dare || node != Clusters::leaders[0]) return;
+    // The crash has decided the dare, so the peers needn't wait any longer.
+    if (!up) return protocol_.sync(Topology::leaderless);
     // Once the leader is back, the dare is over and its copies go out.
-    if (!trial_ || !trial_->is_dare || !up || node != Clusters::leaders[0]) return;
     trial_->is_dare = false;
     for (const Topology topology : all_topologies) protocol_.sync(topology);
   });

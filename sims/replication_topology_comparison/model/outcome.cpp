@@ -125,6 +125,7 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
     receipt.fate = texts::ticket_gone;
   }
   if (is_lost) receipt.entry = texts::entry_lower;
+  if (is_lost && clusters.deposits(topology).back().merge) receipt.fate = texts::ticket_left_out;
   if (is_lost && conflict && conflict->winner) receipt.fate = texts::ticket_discarded;
   return receipt;
 }

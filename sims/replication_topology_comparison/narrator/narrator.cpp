@@ -19,6 +19,10 @@ const TrialResults& current_results(const Comparison& model) {
   return *model.results(model.trial()->kind);
 }
 
+const TrialResult& result_in(const Comparison& model, Topology topology) {
+  return current_results(model)[static_cast<std::size_t>(topology)];
+}
+
 // A node crashes in all three panels, so this covers them all, whichever is highlighted.
 std::string news_of_crashes(const Clusters& clusters) {
   const int leaders = clusters.up(Clusters::leaders[0]) + clusters.up(Clusters::leaders[1]);
@@ -32,30 +36,30 @@ std::string news_of_crashes(const Clusters& clusters) {
 std::string news_of_blocked(const Comparison& model) {
   std::vector<std::string> names;
   for (const Topology topology : all_topologies) {
-    if (current_results(model)[static_cast<std::size_t>(topology)].is_blocked())
-      names.push_back(title_of(topology));
+    if (result_in(model, topology).is_blocked()) names.push_back(title_of(topology));
   }
   const Clusters& clusters = model.clusters();
-  if (names.size() == 1 && current_results(model)[2].is_blocked() && model.trial()->is_timed() &&
-      clusters.copies_needed(Topology::single_leader) == 1)
+  if (names.size() == 1 && result_in(model, Topology::leaderless).is_blocked() &&
+      model.trial()->is_timed() && clusters.copies_needed(Topology::single_leader) == 1)
     return fill(texts::found_no_quorum, {{"w", clusters.rules().w}});
   return fill(texts::found_blocked,
               {{"count", clusters.single().live()}, {"names", list_of(names)}});
 }
 
-// What the contradicted ratings assume. Only the sentences about geography are short enough to join.
+// What the first contradicted rating assumes. Only geography's sentences are short enough for two.
 std::string conditions_of_ratings(const Comparison& model) {
   const TrialKind kind = model.trial()->kind;
-  const TrialResults& results = current_results(model);
-  if (kind == TrialKind::latency && results[0].contradicts_rating &&
-      model.clusters().copies_needed(Topology::single_leader) > 1)
+  const auto& [single, multi, leaderless] = current_results(model);
+  const auto& [of_single, of_multi, of_leaderless] =
+      texts::rating_conditions[static_cast<int>(kind)];
+  Text of_others;
+  if (leaderless.contradicts_rating) of_others = of_leaderless;
+  if (multi.contradicts_rating) of_others = of_multi;
+  if (!single.contradicts_rating) return of_others;
+  if (kind == TrialKind::geography) return joined(of_single, of_others);
+  if (kind == TrialKind::latency && model.clusters().copies_needed(Topology::single_leader) > 1)
     return texts::assumes_no_waiting;
-  std::string text;
-  for (std::size_t i = 0; i < results.size(); ++i) {
-    if (!results[i].contradicts_rating || (!text.empty() && kind != TrialKind::geography)) continue;
-    text = joined(text, texts::rating_conditions[static_cast<int>(kind)][i]);
-  }
-  return text;
+  return of_single;
 }
 
 // Why a run agrees with all three ratings.
@@ -63,13 +67,10 @@ Text confirmation_of_ratings(const Comparison& model) {
   const Rules& rules = model.clusters().rules();
   const TrialKind kind = model.trial()->kind;
   if (kind == TrialKind::reads && rules.w + rules.r > World::nodes) return texts::found_own_writes;
-  if (current_results(model)[2].ending == TrialResult::merged) return texts::found_merged;
+  if (result_in(model, Topology::leaderless).ending == TrialResult::merged)
+    return texts::found_merged;
   if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
   return texts::found_as_rated;
-}
-
-bool has_only_multi_leader_stranded(const TrialResults& results) {
-  return results[0].ending != TrialResult::stranded && results[2].ending != TrialResult::stranded;
 }
 
 // Only the latency rating is about a stall. The other rows have something else to explain.
@@ -77,7 +78,8 @@ Text news_of_stall(const Comparison& model) {
   const TrialKind kind = model.trial()->kind;
   if (kind == TrialKind::latency) return texts::found_stalled;
   if (kind == TrialKind::reads) return texts::found_stalled_reads;
-  const bool had_no_conflict = current_results(model)[1].ending == TrialResult::ordered;
+  const bool had_no_conflict =
+      result_in(model, Topology::multi_leader).ending == TrialResult::ordered;
   return had_no_conflict ? texts::found_stalled_ordered : texts::found_stalled_alone;
 }
 
@@ -109,6 +111,10 @@ std::string news_of(Situation situation, const Comparison& model) {
       return conditions_of_ratings(model);
     case Situation::trial_confirms_ratings:
       return confirmation_of_ratings(model);
+    case Situation::trial_survived_crash:
+      return fill(texts::found_survived, {{"node", *last_toggled_node(model) + 1}});
+    case Situation::trial_node_restarted:
+      return fill(texts::found_restarted, {{"node", *last_toggled_node(model) + 1}});
     case Situation::trial_running:
       return texts::trial_tasks[static_cast<int>(model.trial()->kind)];
     case Situation::single_leader_answered:
@@ -219,9 +225,13 @@ std::string news_of(Situation situation, const Comparison& model) {
       sentence = model.is_healthy() ? texts::found_lost_for_good : texts::found_lost;
       break;
     case Situation::trial_stranded_write:
-      sentence = has_only_multi_leader_stranded(current_results(model))
-                     ? texts::found_stranded_multi
-                     : texts::found_stranded;
+      sentence = texts::found_stranded;
+      break;
+    case Situation::trial_stranded_on_leader:
+      sentence = texts::found_stranded_multi;
+      break;
+    case Situation::trial_stranded_on_replica:
+      sentence = texts::found_stranded_on_replica;
       break;
     case Situation::trial_without_leaders:
       sentence = texts::found_no_leaders;
@@ -235,8 +245,8 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::trial_failed_over_late:
       sentence = texts::found_late_failover;
       break;
-    case Situation::trial_survived_crash:
-      sentence = texts::found_survived;
+    case Situation::trial_overwritten_despite_crash:
+      sentence = texts::found_overwritten;
       break;
     case Situation::dare_open:
       sentence = texts::dare_open;
@@ -333,8 +343,9 @@ Narration narrate_trial(Situation situation, const Comparison& model, const std:
       narration.spoken = news;
       [[fallthrough]];
     case Situation::trial_survived_crash:
-      status.words = texts::invite_retest.view();
-      status.invitation = Command{trial_button(model.trial()->kind), {}};
+    case Situation::trial_node_restarted:
+    case Situation::trial_overwritten_despite_crash:
+      status.idea = {texts::test_again, trial_button(model.trial()->kind)};
       return narration;
     case Situation::trial_contradicts_rating:
       if (model.trial()->kind == TrialKind::latency && !model.has_dared() &&

@@ -136,14 +136,21 @@ Situation situation_with_nodes_down(const Comparison& model) {
                                         : Situation::failover_lacks_majority;
 }
 
+bool has_replica_with_stranded_write(const Clusters& clusters) {
+  const Ledger ledger{clusters, Topology::multi_leader};
+  for (const auto& write : clusters.multi().writes()) {
+    if (ledger.fate(write.number) != DepositFate::stranded) continue;
+    for (const NodeId node : World::all) {
+      if (clusters.up(node) && write.had(node)) return true;
+    }
+  }
+  return false;
+}
+
 Situation situation_of_trial(const Comparison& model) {
   const Clusters& clusters = model.clusters();
   const TrialResults& results = *model.results(model.trial()->kind);
   const auto& [single, multi, leaderless] = results;
-  const auto has_any = [&](TrialResult::Ending ending) {
-    return std::any_of(results.begin(), results.end(),
-                       [&](const TrialResult& each) { return each.ending == ending; });
-  };
   if (clusters.is_failover_pending() && clusters.single().in_flight().empty())
     return Situation::trial_failing_over;
   if (!are_decided(results)) {
@@ -157,14 +164,21 @@ Situation situation_of_trial(const Comparison& model) {
     return Situation::trial_without_leaders;
   if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
     return Situation::trial_blocked;
-  if (has_any(TrialResult::stranded)) return Situation::trial_stranded_write;
+  if (single.ending == TrialResult::stranded || leaderless.ending == TrialResult::stranded)
+    return Situation::trial_stranded_write;
+  if (multi.ending == TrialResult::stranded) {
+    return has_replica_with_stranded_write(clusters) ? Situation::trial_stranded_on_replica
+                                                     : Situation::trial_stranded_on_leader;
+  }
   if (single.has_waited_for_failover) return Situation::trial_stalled;
   if (leaderless.has_retried) return Situation::trial_quorum_retried;
-  if (is_node_toggle(last_command(model.record(), "topology"))) {
-    const bool is_new = clusters.failover() && !clusters.up(clusters.failover()->old_leader) &&
-                        last_command(model.record(), "topology")->id ==
-                            node_id(static_cast<int>(clusters.failover()->old_leader));
-    return is_new ? Situation::trial_failed_over_late : Situation::trial_survived_crash;
+  if (const std::optional<NodeId> node = last_toggled_node(model)) {
+    const bool is_down = !clusters.up(*node);
+    if (is_down && clusters.failover() && clusters.failover()->old_leader == *node)
+      return Situation::trial_failed_over_late;
+    if (multi.ending == TrialResult::overwritten || leaderless.ending == TrialResult::overwritten)
+      return Situation::trial_overwritten_despite_crash;
+    return is_down ? Situation::trial_survived_crash : Situation::trial_node_restarted;
   }
   return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating
              ? Situation::trial_contradicts_rating
@@ -178,6 +192,14 @@ const Mark* last_command(const Record& record, std::string_view except) {
     if (mark->command && mark->id != except) return &*mark;
   }
   return nullptr;
+}
+
+std::optional<NodeId> last_toggled_node(const Comparison& model) {
+  const Mark* command = last_command(model.record(), "topology");
+  for (const NodeId node : World::all) {
+    if (command && command->id == node_id(static_cast<int>(node))) return node;
+  }
+  return std::nullopt;
 }
 
 Situation situation_of(const Comparison& model) {

@@ -54,17 +54,24 @@ enum class Situation {
   trial_failing_over,
   trial_lost_write,
   trial_stranded_write,
+  trial_stranded_on_leader,
+  trial_stranded_on_replica,
   trial_without_leaders,
   trial_blocked,
   trial_stalled,
   trial_quorum_retried,
   trial_failed_over_late,
   trial_survived_crash,
+  trial_node_restarted,
+  trial_overwritten_despite_crash,
   trial_contradicts_rating,
   trial_confirms_ratings,
   dare_open,
   dare_missed,
 };
+
+/// The node that the last move crashed or restarted, not counting a choice of topology.
+std::optional<NodeId> last_toggled_node(const ReplicationTopologyComparison& model);
 
 Situation situation_of(const ReplicationTopologyComparison& model);
 

@@ -17,7 +17,8 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
   const bool is_leaderless = topology == Topology::leaderless;
   if (result.has_waited_for_failover) return {texts::why_failover, texts::why_failover_short};
   if (result.has_retried) return {texts::why_retried};
-  if (trial.is_dare && clusters.has_had_crash()) return {texts::why_survived};
+  if (trial.is_dare && clusters.has_had_crash())
+    return {texts::why_survived, texts::why_survived_short};
   if (trial.kind == TrialKind::reads) {
     if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
     if (is_leaderless) return {texts::why_read_quorum};
@@ -57,7 +58,7 @@ TwoTexts reason_for(const Trial& trial, const Clusters& clusters, Topology topol
     case TrialResult::ordered:
       return {texts::why_ordered};
     case TrialResult::overwritten:
-      return {texts::why_overwritten};
+      return {texts::why_overwritten, texts::why_overwritten_short};
     case TrialResult::merged:
       return {texts::why_merged};
     case TrialResult::two_versions:

@@ -20,11 +20,11 @@ struct ClientPlan {
   Point feet;
   float height;
   Point deposit;
-  float riser;            // the x at which her wires run up or down
-  Side words;             // where her bubble or name goes
-  float words_width;      // of her bubble or ticket
-  Point ticket{};         // the middle of its top edge
-  float stamp_gap = 0;    // under her deposit, in ems
+  float riser;          // the x at which her wires run up or down
+  Side words;           // where her bubble or name goes
+  float words_width;    // of her bubble or ticket
+  Point ticket{};       // the middle of its top edge
+  float stamp_gap = 0;  // under her deposit if she's alone, or else above the board's foot, in ems
   Flush fate_flush = {};  // of the label under her ticket
   bool is_bust = true, has_title = true;
 };
@@ -63,7 +63,8 @@ constexpr BankPlan wide_bank{
                .riser = 234,
                .words = Side::below,
                .words_width = 190,
-               .ticket = {105, 204}},
+               .ticket = {105, 204},
+               .stamp_gap = 3.2f},
     .tree = {.radius = 60, .row_y = 385, .pitch = 172, .leader_y = 135},
     .peers = {.radius = 60, .row_y = 300, .pitch = 140, .wires_y = 175},
     .shared_peers = {.radius = 50, .row_y = 240, .pitch = 109, .wires_y = 156},
@@ -95,6 +96,7 @@ constexpr BankPlan narrow_bank{
                .words = Side::right,
                .words_width = 122,
                .ticket = {127, 2},
+               .stamp_gap = 0.2f,
                .fate_flush = Flush::end,
                .has_title = false},
     .tree = {.radius = 34, .row_y = 316, .pitch = 94, .leader_y = 168},
@@ -130,6 +132,7 @@ class Bank : Diagram {
   Bank(Board& board, const ReplicationTopologyComparison& model)
       : Diagram(board, model, model.topology(), {.is_large = true, .shows_whose = true}) {
     radius_ = nodes_.radius;
+    hides_replicas_ = board.shows(Part::merges);
     for (const NodeId node : World::all) seats_[node] = seat_of(static_cast<int>(node));
   }
 
@@ -142,7 +145,9 @@ class Bank : Diagram {
     // With two clients, these would cross their reads or bypass the cable.
     const bool has_synced = is_alone_ && draw_anti_entropy_wires();
     draw_write_wires();
-    for (const NodeId node : World::all) draw_node(node);
+    for (const NodeId node : World::all) {
+      if (is_drawn(node)) draw_node(node);
+    }
     draw_held_copies();
     for (const NodeId node : World::all) draw_reason(node);
     if (topology_ == Topology::leaderless) draw_quorum(has_synced);
@@ -163,6 +168,7 @@ class Bank : Diagram {
       return node == 0 ? Point{middle.x, nodes_.leader_y} : row(4, middle, nodes_.pitch)[node - 1];
     if (shape_ != Shape::regions) return row(5, middle, nodes_.pitch)[node];
     if (node < 2) return {plan_.west_x, node == 0 ? nodes_.leader_y : nodes_.row_y};
+    if (hides_replicas_) return side_of(1)(Point{plan_.west_x, nodes_.leader_y});
     if (node == 2) return {plan_.east_x, nodes_.leader_y};
     return row(2, {plan_.east_x, nodes_.row_y}, nodes_.pitch)[node - 3];
   }
@@ -226,13 +232,15 @@ class Bank : Diagram {
       board_.text(inside(ground, Side::below, 0.4f), texts::tokyo);
       return;
     }
-    const Route cable = Route{seats_[1], seats_[3]}.trimmed(radius_, radius_);
+    // It joins the two grounds, because every message between them depends on it.
+    const float y = west.bottom() - 1.1f * em_;
+    const Route cable{{west.right() - 0.9f * em_, y}, {ground.x + 0.9f * em_, y}};
     const bool is_cut = clusters_.is_cable_cut();
     const ImU32 sheath = board_.theme().text_soft;
     is_cut ? draw_link(board_, {.route = cable, .is_cut = true})
            : board_.line(cable, sheath, wire_width(board_));
     for (const Point plug : cable.points()) board_.disc(plug, 0.5f * em_, {sheath});
-    draw_text(board_, below(box_around(cable.at(0.5f), radius_), 0.3f), texts::cable,
+    draw_text(board_, above(box_around(cable.at(0.5f)), 0.7f), texts::cable,
               is_cut ? Color::bad : Color::idle);
   }
 
@@ -255,9 +263,12 @@ class Bank : Diagram {
     for (const Topology topology : all_topologies) {
       const Box chip = draw_chip(board_, plan_.choices[static_cast<int>(topology)],
                                  {title_of(topology), {{"topology", Value{id_of(topology)}}}});
-      if (topology == topology_)
-        draw_badge(board_, Icon::check, {chip.right(), chip.y + 3}, 0.6f * em_, Color::down);
+      if (topology == topology_) draw_check_on(chip);
     }
+  }
+
+  void draw_check_on(const Box& chip) const {
+    draw_badge(board_, Icon::check, {chip.right(), chip.y + 3}, 0.6f * em_, Color::down);
   }
 
   void draw_node(NodeId node) const {
@@ -362,20 +373,23 @@ class Bank : Diagram {
     }
   }
 
+  Color fate_color(std::size_t client) const {
+    const Receipt& receipt = receipts_[client];
+    if (receipt.is_gone) return Color::bad;
+    if (receipt.has_won) return color_of(client);
+    return receipt.is_acknowledged ? Color::good : Color::down;
+  }
+
   void draw_ticket_and_fate(std::size_t client) const {
     const Receipt& receipt = receipts_[client];
-    const Color color = receipt.is_gone           ? Color::bad
-                        : receipt.has_won         ? color_of(client)
-                        : receipt.is_acknowledged ? Color::good
-                                                  : Color::down;
     const Box ticket = draw_ticket(client);
     std::string fate = receipt.fate;
     if (board_.shows(Part::cities) && receipt.is_acknowledged && !receipt.is_gone) {
       const double wait = distributed::simulation::to_milliseconds(receipt.latency);
       fate = fill(texts::result_acknowledged_short, {{"value", ms_text(wait)}});
     }
-    draw_label(board_, below(ticket, 0.05f, side_of(client)(client_.fate_flush)), fate, color,
-               0.92f * client_.words_width);
+    draw_label(board_, below(ticket, 0.05f, side_of(client)(client_.fate_flush)), fate,
+               fate_color(client), 0.92f * client_.words_width);
   }
 
   // What a client wrote, and what it started from.
@@ -403,29 +417,33 @@ class Bank : Diagram {
   }
 
   void draw_merge_rules() const {
-    const Seats seats =
-        row(3, Point{floor_.center().x, floor_.bottom() - 0.4f * em_}, floor_.width / 3);
+    const Seats seats = row(3, Point{floor_.center().x, nodes_.row_y}, floor_.width / 3);
+    const std::vector<Deposit>& deposits = clusters_.deposits(topology_);
     for (int rule = 0; rule < 3; ++rule) {
       const auto& [id, label] = texts::merge_rules[rule];
-      draw_chip(board_, seats[rule], {label, {{id, {}}}, Color::lead});
+      const Box chip = draw_chip(board_, seats[rule], {label, {{id, {}}}, Color::lead});
+      std::size_t write = deposits.size();  // the last one that this rule made
+      while (write > 0 && deposits[write - 1].merge != static_cast<MergeRule>(rule)) --write;
+      if (write == 0) continue;
+      draw_tag(board_, below(chip, 0.5f), dollars_text(ledger_.balance_after(write)), Color::down);
+      if (write == deposits.size()) draw_check_on(chip);
     }
+  }
+
+  Anchor place_of(const TopologyOutcome& verdict) const {
+    if (is_alone_) return below(deposit_box(0), client_.stamp_gap);
+    if (board_.shows(Part::merges))
+      return Point{floor_.center().x, (nodes_.leader_y + nodes_.row_y) / 2};
+    const bool is_mutual = verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions &&
+                           !board_.shows(Part::cable);
+    if (is_mutual) return inside(board_.bounds(), Side::below, 0.2f, Flush::center);
+    return inside(board_.bounds(), Side::below, client_.stamp_gap, nodes_.stamp);
   }
 
   void draw_verdict() const {
     const TopologyOutcome verdict = verdict_of(clusters_, topology_);
     if (verdict.kind == TopologyOutcome::none) return;
-    if (board_.shows(Part::merges)) {
-      draw_stamp(board_, Point{floor_.center().x, (nodes_.leader_y + nodes_.row_y) / 2},
-                 verdict.headline, tone_color(verdict.tone, Color::down));
-      return;
-    }
-    const bool is_mutual = verdict.kind == TopologyOutcome::conflict && shape_ == Shape::regions &&
-                           !board_.shows(Part::cable);
-    draw_stamp(board_,
-               is_alone_ ? below(deposit_box(0), client_.stamp_gap)
-                         : inside(board_.bounds(), Side::below, 0.2f,
-                                  is_mutual ? Flush::center : nodes_.stamp),
-               verdict.headline, tone_color(verdict.tone, Color::down));
+    draw_stamp(board_, place_of(verdict), verdict.headline, tone_color(verdict.tone, Color::down));
   }
 
   Box deposit_box(std::size_t client) const {

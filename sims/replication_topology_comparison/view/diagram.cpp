@@ -88,7 +88,7 @@ void Diagram::draw_copy_wires(bool shows_flow) const {
   for (const bool colored : {false, true}) {
     for (const NodeId from : World::all) {
       for (const NodeId to : World::all) {
-        if (!clusters_.copies_to(topology_, from, to)) continue;
+        if (!clusters_.copies_to(topology_, from, to) || !is_drawn(to)) continue;
         // A new leader's wire to the old one would run along its other wires.
         if (style_.is_large && to == 0 && !clusters_.up(to) && !leads(to)) continue;
         const auto client = shows_flow
@@ -156,6 +156,7 @@ std::optional<Flight> Diagram::flight_of(const Message& message) const {
 
   const NodeId to = node_at(message.to);
   if (model_.trial() && !clusters_.up(to)) return {};
+  if (!is_drawn(from) || !is_drawn(to)) return {};
   if (kind == DatabaseMessageKind::anti_entropy)
     return Flight{node_route(from, to), "", Color::peer};
   if (kind == DatabaseMessageKind::ack) {

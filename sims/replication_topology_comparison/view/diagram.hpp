@@ -40,6 +40,7 @@ class Diagram {
   virtual Point held_copy_at(NodeId from, NodeId to) const = 0;
 
   bool leads(NodeId node) const;
+  bool is_drawn(NodeId node) const { return !hides_replicas_ || leads(node); }
   Color color_of(std::size_t client) const;
   Box bounds_of(NodeId node) const;
   cast::Server server_for(NodeId node) const;
@@ -63,6 +64,7 @@ class Diagram {
   Topology topology_;
   Style style_;
   Places seats_{};
+  bool hides_replicas_ = false;
   float radius_ = 0, em_ = board_.em();
 
  private:

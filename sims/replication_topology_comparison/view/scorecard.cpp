@@ -23,6 +23,13 @@ constexpr ScorecardPlan wide_scorecard{
 constexpr ScorecardPlan narrow_scorecard{
     .row_pitch = {34, 44}, .row_gap = {2, 5}, .switch_room = 12, .result_line = 14};
 
+// The heights of a row's heading and ratings, in ems.
+struct RowLines {
+  float both, ratings, leading;
+};
+constexpr RowLines plain_row{.both = 2.1f, .ratings = 1.1f, .leading = 0};
+constexpr RowLines chosen_row{.both = 2.7f, .ratings = 1.15f, .leading = 0.2f};
+
 // A switch's first position stands for the setting, which a URL may have changed.
 Text position_label(const Trial& trial, const Rules& rules, std::size_t position) {
   if (position == 0 && trial.kind == TrialKind::conflicts)
@@ -63,47 +70,78 @@ float draw_row_switch(Board& board, const ReplicationTopologyComparison& model, 
   return line.right();
 }
 
-void draw_test_cue(Board& board, const Command& test, const Anchor& at) {
-  const Box word = draw_text(board, at, texts::test, Color::read);
+void draw_test_cue(Board& board, const Command& test, Text label, const Anchor& at) {
+  const Box word = draw_text(board, at, label, Color::read);
   board.invite(test, word);
   const Pen::Scope placed = board.place(word.left_middle(), board.em() / 20);
   board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
 }
 
-// A result that contradicts its rating follows an exclamation mark, whether it's better or worse. Red is for damage.
+float mark_width(const Board& board) {
+  return board.pick(0.95f, 0.8f) * board.em();
+}
+
+float least_width_of(const Board& board, TrialKind kind, const TrialResult& result) {
+  const float text =
+      board.measure(topology_sim::cell_text(kind, result).in_short, {.is_bold = false}).x;
+  return result.contradicts_rating ? mark_width(board) + text : text;
+}
+
+// Takes the mark's room from the cell. Where "but" would crowd out the result, it is an exclamation mark.
+void draw_contradiction_mark(Board& board, Box& cell, std::string_view result) {
+  const float word = board.measure(texts::cell_but).x + 0.3f * board.em();
+  if (word + board.measure(result, {.is_bold = false}).x + board.em() / 2 <= cell.width) {
+    board.text(cut_left(cell, word).left_middle(), texts::cell_but, {.align = Align::left});
+    return;
+  }
+  const Pen::Scope placed =
+      board.place(cut_left(cell, mark_width(board)).left_middle(), board.em() / 20);
+  board.disc({7, 0}, 7, {board.theme().text});
+  board.line({{7, -4.5f}, {7, 1}}, board.theme().region, 2.2f);
+  board.disc({7, 3.8f}, 1.3f, {board.theme().region});
+}
+
+// A result that contradicts its rating is marked, whether it's better or worse. Red is for damage.
 void draw_cell_result(Board& board, Box cell, TrialKind kind, const TrialResult& result) {
   const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
   const bool shows_stall = result.has_waited_for_failover && kind != TrialKind::conflicts;
   const bool is_damage = result.missing > 0 || result.is_blocked() || shows_stall;
   const ImU32 color = is_damage ? board.hue(Color::bad).text : board.theme().text;
-  if (result.contradicts_rating) {
-    const Pen::Scope placed = board.place(
-        cut_left(cell, board.pick(0.95f, 0.8f) * board.em()).left_middle(), board.em() / 20);
-    board.disc({7, 0}, 7, {board.theme().text});
-    board.line({{7, -4.5f}, {7, 1}}, board.theme().region, 2.2f);
-    board.disc({7, 3.8f}, 1.3f, {board.theme().region});
-  }
+  if (result.contradicts_rating) draw_contradiction_mark(board, cell, in_full);
   const Type type{.color = color, .align = Align::left, .is_bold = false};
   board.text(cell.left_middle(), board.fitting({in_full, in_short, ""}, cell.width, type), type);
 }
 
 void draw_cells(Board& board, const ReplicationTopologyComparison& model, const PanelPlan& panels,
                 TrialKind kind, const Box& row, const Box& ratings, float result_line) {
-  float free_from = row.x;  // a long rating pushes the next one aside
+  const auto& words = texts::scores[static_cast<std::size_t>(kind)].ratings;
+  const std::optional<TrialResults>& results = model.results(kind);
+  const float gap = board.pick(0.4f, 0.2f) * board.em();
+  const float spacing = board.em() / 4;
+  std::array<float, 3> widths{};  // the least that each cell needs on the ratings' line
+  float needed = 0;               // by the cells that have yet to be drawn
+  for (std::size_t i = 0; i < widths.size(); ++i) {
+    widths[i] = board.measure(words[i]).x + spacing;
+    if (results && result_line == 0) widths[i] += gap + least_width_of(board, kind, (*results)[i]);
+    needed += widths[i];
+  }
+  // A cell leaves its column's edge rather than lose its result.
+  float free_from = row.x;
   for (const Topology topology : all_topologies) {
-    const auto index = static_cast<std::size_t>(topology);
+    const auto i = static_cast<std::size_t>(topology);
     const Box column = third_of(row, topology, panels.gap);
-    const Point start{std::max(column.x + panels.margin, free_from), ratings.center().y};
-    const Box rating = board.text(right_of(box_around(start), 0),
-                                  texts::scores[static_cast<std::size_t>(kind)].ratings[index],
+    const float start =
+        std::max(free_from, std::min(column.x + panels.margin, row.right() - needed));
+    const Box rating = board.text(right_of(box_around({start, ratings.center().y}), 0), words[i],
                                   {.align = Align::left});
-    free_from = rating.right() + board.em() / 4;
-    if (!model.results(kind)) continue;
-    const float x =
-        result_line > 0 ? rating.x : rating.right() + board.pick(0.4f, 0.2f) * board.em();
-    const float end = std::min(row.right() - 1, column.right() + panels.gap + 0.5f * panels.margin);
+    free_from = start + widths[i];
+    needed -= widths[i];
+    if (!results) continue;
+    const float x = result_line > 0 ? rating.x : rating.right() + gap;
+    const float column_end = column.right() + panels.gap + 0.5f * panels.margin;
+    const float end = std::min(std::max(column_end, free_from), row.right() - needed) - 1;
     draw_cell_result(board, {x, ratings.y + result_line, end - x, ratings.height}, kind,
-                     (*model.results(kind))[index]);
+                     (*results)[i]);
   }
 }
 
@@ -117,10 +155,11 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model,
   const ImU32 accent = board.hue(Color::read).text;
   const float corner = 0.5f * em;
 
-  const float leading = board.stretch({0, 0.2f}) + (is_chosen ? 0.2f : 0);
+  const RowLines& lines = is_chosen ? chosen_row : plain_row;
+  const float leading = board.stretch({0, 0.2f}) + lines.leading;
   Box line = Box::around(Point{row.center()} - Point{0, result_line / 2},
-                         row.width - 2 * panels.margin, ((is_chosen ? 2.7f : 2.1f) + leading) * em);
-  const Box ratings = cut_bottom(line, (is_chosen ? 1.15f : 1.1f) * em);
+                         row.width - 2 * panels.margin, (lines.both + leading) * em);
+  const Box ratings = cut_bottom(line, lines.ratings * em);
   cut_bottom(line, leading * em);
   Box button = row;
   if (is_chosen) {
@@ -131,8 +170,11 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model,
       touch::tap(board.canvas(), board.model(), board.to_canvas(button), test).is_hovered;
   if (!is_chosen) {
     board.box(row, corner, {is_hovered ? theme.board : 0, is_hovered ? accent : theme.rail, 1.2f});
-    if (board.offers(test.command))
-      draw_test_cue(board, test.command, inside(line, Side::right, 0));
+    const bool is_out_of_date = model.has_tested(kind) && !model.results(kind);
+    if (board.offers(test.command)) {
+      draw_test_cue(board, test.command, is_out_of_date ? texts::test_again : texts::test,
+                    inside(line, Side::right, 0));
+    }
   }
   draw_note(board, line.left_middle(),
             board.fitting({score.label, ""}, button.right() - line.x, {.is_bold = false}),

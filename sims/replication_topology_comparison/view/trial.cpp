@@ -72,11 +72,14 @@ class TrialPanel : FigurePanel {
         board_, beside(shore, is_in_tokyo ? Side::right : Side::left, board_.pick(0.5f, 0.2f)),
         board_.fitting({fill(texts::ben_in, {{"city", home}}), home}, room), Color::down);
     outlets_[1] = Point{ben.bottom_middle()} + Point{0, 0.2f * em_};
-    const std::string abroad = is_in_tokyo
-                                   ? board_.fitting({texts::new_york, texts::new_york_short}, room)
-                                   : std::string{texts::tokyo};
-    draw_if_free(board_, beside(shore, is_in_tokyo ? Side::left : Side::right, 0.7f), abroad,
-                 {.color = board_.theme().text_soft, .is_bold = false});
+    const Type quiet{.color = board_.theme().text_soft, .is_bold = false};
+    const std::string abroad =
+        is_in_tokyo ? board_.fitting({texts::new_york, texts::new_york_short, ""}, room, quiet)
+                    : board_.fitting({texts::tokyo, ""}, room, quiet);
+    const Anchor far_shore = beside(shore, is_in_tokyo ? Side::left : Side::right, 0.7f);
+    if (board_.canvas().is_free(
+            board_.to_canvas(board_.box_at(far_shore, board_.measure(abroad, quiet)))))
+      board_.text(far_shore, abroad, quiet);
   }
 
   void draw_read_wires() const {
@@ -92,13 +95,8 @@ class TrialPanel : FigurePanel {
     if (trial_.kind == TrialKind::reads)
       server.value = fill(texts::times_read, {{"count", clusters_.reads_served(topology_, node)}});
     draw_node(node, server);
-    if (!trial_.is_timed()) return;
-    if (ledger_.has_tick(node)) {
+    if (trial_.is_timed() && clusters_.up(node) && database_.version(node) > 0)
       draw_node_badge(node, Icon::check, Color::write);
-    } else if (clusters_.updated_by(node) && topology_ == Topology::leaderless &&
-               ledger_.has_latest(node)) {
-      draw_node_badge(node, Icon::check, Color::peer);  // by anti-entropy
-    }
   }
 
   // In the dare, they stay where they are until their leader crashes.

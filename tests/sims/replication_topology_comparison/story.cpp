@@ -266,7 +266,7 @@ TEST_CASE("Each panel gives its total, so that unequal balances don't look like 
 TEST_CASE("The board shows what decides each puzzle", "[replication-topology-comparison][tasks]") {
   play::check_outcomes(topology_sim().id, {{"ghost",
                                             "ann-to-2 ... ben-to-1 ...",
-                                            texts::ghost_progress,
+                                            texts::ghost_progress_both,
                                             {fill(texts::read_nodes, {{"name", texts::ben}}),
                                              fill(texts::ticket_time, {{"minute", 1}}),
                                              fill(texts::ticket_time, {{"minute", 2}})}},

@@ -204,6 +204,11 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
   };
   const bool is_blocked = has(TrialResult::no_leader) || has(TrialResult::too_few_nodes);
   const bool has_stalled = !given.is_up(1) && given.count() >= 3;
+  const bool has_replica_got_all =
+      std::ranges::all_of(sim.clusters().multi().writes(), [&](const auto& write) {
+        return std::ranges::any_of(World::all,
+                                   [&](NodeId node) { return sim.is_up(node) && write.had(node); });
+      });
   const std::pair<Text, bool> claims[] = {
       {texts::all_down, given.live.empty()},
       {texts::found_lost, !given.is_up(1) && single.missing > 0},
@@ -211,14 +216,17 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::found_blocked, is_blocked},
       {texts::found_no_quorum, given.count() < 3 && !given.waits() && !single.is_blocked()},
       {texts::found_stranded, has(TrialResult::stranded)},
-      {texts::found_stranded_multi, multi.ending == TrialResult::stranded},
+      {texts::found_stranded_multi, multi.ending == TrialResult::stranded && !has_replica_got_all},
+      {texts::found_stranded_on_replica,
+       multi.ending == TrialResult::stranded && has_replica_got_all},
       {texts::found_stalled, has_stalled && given.row == TrialKind::latency},
       {texts::found_stalled_reads, has_stalled && given.row == TrialKind::reads},
       {texts::found_stalled_ordered, has_stalled && multi.balance == 300 && given.is_up(3)},
       {texts::found_stalled_alone, has_stalled && multi.is_answered() && peers.is_answered()},
       {texts::found_retried, given.count() < 5 && peers.latency > 50000},
       {texts::found_late_failover, !given.is_up(1) && single.latency < 1000000},
-      {texts::found_survived, !is_blocked},
+      {texts::found_survived, !is_blocked && given.count() < 5},
+      {texts::found_overwritten, has(TrialResult::overwritten) && single.missing == 0},
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
       {texts::assumes_leaders_wait, single.latency == multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
@@ -318,11 +326,16 @@ TEST_CASE("The smallest and largest boards show each result and reason, and each
         const auto& model = comparison_in(figure);
         const topology_sim::ResultWords words = topology_sim::result_words(model, topology);
         const TrialResult& result = (*model.results(given.row))[static_cast<std::size_t>(topology)];
-        for (const auto& part :
-             {words.headline, words.reason, topology_sim::cell_text(given.row, result)}) {
+        for (const auto& part : {words.headline, words.reason}) {
           INFO(part.in_short);
           CHECK((figure.shows(part.in_full) || figure.shows(part.in_short)));
         }
+        // A whole label, because the panel's headline contains the same value.
+        const auto cell = topology_sim::cell_text(given.row, result);
+        INFO(cell.in_short);
+        CHECK(std::ranges::any_of(figure.labels(), [&](const std::string& label) {
+          return label == cell.in_full || label == cell.in_short;
+        }));
       }
     }
   }
@@ -355,6 +368,7 @@ TEST_CASE("A cell is marked where the run contradicts its rating, and the status
   for (const TrialKind row : all_trials) CHECK(comparison_in(figure).results(row));
   figure.use("node-5=false");
   CHECK_FALSE(comparison_in(figure).results(TrialKind::latency));
+  CHECK(figure.shows(texts::test_again));
 }
 
 TEST_CASE("A crash after a test takes a failover, which the next run counts",
@@ -368,11 +382,23 @@ TEST_CASE("A crash after a test takes a failover, which the next run counts",
   CHECK(figure.said() == texts::testing_failover.view());
   figure.settle();
   CHECK_THAT(heard_from(figure), play::HasSentence(texts::found_late_failover, {{"node", 2}}));
-  figure.accept_invitation();
+  figure.follow_link();
+  figure.settle();
   CHECK(figure.said() == texts::found_stalled.view());
   CHECK(figure.shows(texts::why_other_leader));
   CHECK(marks_in(figure, TrialKind::latency) == std::vector{true, false, false});
   CHECK_THAT(heard_from(figure), play::HasSentence(texts::elected, {{"node", "Node 2"}}));
+}
+
+TEST_CASE("After a test, the status line answers a replica's crash and its restart",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim, "?test=latency"};
+  figure.settle();
+  for (const Text sentence : {texts::found_survived, texts::found_restarted}) {
+    figure.tap("node-5");
+    figure.settle();
+    CHECK_THAT(figure.said(), play::HasSentence(sentence, {{"node", 5}}));
+  }
 }
 
 TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
@@ -393,7 +419,8 @@ TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
   CHECK(multi.ending == TrialResult::stranded);
   CHECK(peers.ending == TrialResult::answered);
   CHECK(find_metric(comparison_in(figure).metrics(), "lostWrites").value == 1.);
-  CHECK(figure.shows(texts::why_survived));
+  CHECK(figure.shows(fill(texts::why_survived, {{"count", 3}})));
+  CHECK(live_copies(comparison_in(figure).clusters(), Topology::leaderless) == 3);
 
   figure.tap("node-1");
   figure.tap("node-5");
