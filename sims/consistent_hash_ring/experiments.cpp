@@ -20,15 +20,16 @@ void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing
   for (const distributed::MethodMoves& method : model.methods()) {
     const bool is_ring = bars.empty(), is_hash_mod = bars.size() + 1 == model.methods().size();
     const double share = static_cast<double>(method.moved) / max_keys;
+    auto hue = theme.teal;
+    if (is_hash_mod) hue = theme.red;
+    if (is_ring) hue = theme.orange;
     bars.push_back({.label = method_name(bars.size()),
                     .value = share,
-                    .hue = is_ring       ? theme.orange
-                           : is_hash_mod ? theme.red
-                                         : theme.teal,
+                    .hue = hue,
                     .expected = is_hash_mod ? change.hash_mod_law() : change.least(),
                     .value_label = percent_text(share, 1)});
   }
-  canvas.answer().lines = {describe_methods(model), texts::methods_note};
+  canvas.answer().lines = {describe_methods(model), texts::methods_note, texts::methods_explained};
   if (model.settings().has_limit()) canvas.answer().lines.push_back(texts::without_limit);
   const float height = std::min(box.height - 24, 180.f);
   draw_bar_rows(canvas, {box.x, box.y, box.width, height}, bars);

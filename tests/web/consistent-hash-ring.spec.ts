@@ -2,8 +2,8 @@
 
 import { expect, test, type Page } from './shared-tab';
 import {
-  advance, button, controls, described, frames, paint, pressAndAdvance, pressBy, settle, showChips, simPage, slideBy,
-  target, type Part,
+  advance, button, controls, described, frames, middleOf, paint, pressAndAdvance, pressBy, settle, showChips, simPage,
+  slideBy, target, type Part,
 } from './sim';
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
@@ -120,24 +120,37 @@ test('dragging the new node onto the ring takes keys from one neighbor', async (
   expect(nodes.map(({ keys }) => keys)).toEqual([2, 1, 2, 3, 2, 2]);
 });
 
-test('at two virtual nodes, the tour hands over to the slider', async ({ page }) => {
-  await open(page, '?seed=1&do=add-node@0,compare-hash-mod@5&at=20');
-  await page.getByRole('button', { name: texts.idea_two_vnodes }).press('Enter');
-  await expect(page.locator('#sentence')).toContainText(texts.move_slider);
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('End');
-  await expect(page.locator('.idea')).toHaveText(texts.idea_by_hand);
+test('from the first screen, a dragged node takes the keys that it passes', async ({ page }) => {
+  await open(page);
+  const [from, center] = [await middleOf(page, 'place-2'), await middleOf(page, 'follow-key')];
+  const radius = Math.hypot(from.x - center.x, from.y - center.y);
+  const angle = (250 * Math.PI) / 180;
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(center.x + radius * Math.sin(angle), center.y - radius * Math.cos(angle), { steps: 12 });
+  await page.mouse.up();
+  await expect.poll(async () => (await state(page)).nodes[1]!.tokens[0]).toBeCloseTo(250);
+  await advance(page, 10);
+  await expect(page.locator('#sentence')).toContainText(sentence(texts.placed, { node: 'B', count: 3, all: 10 }));
 });
 
-test('the invited node can be placed, and placed again, with the keyboard', async ({ page }) => {
-  await open(page, '?seed=1&do=add-node@0,vnodes=50@5,vnodes=1@5&at=5');
-  for (const [degrees, answer] of [[310, texts.relief_wrong_arc], [160, texts.relieved]] as const) {
-    await target(page, 'place-7').press('Enter');
-    await target(page, `place-7=${degrees}`).press('Enter');
-    await expect.poll(async () => (await state(page)).nodes[6]?.tokens[0]).toBeCloseTo(degrees);
+test('the dare can be played to its verdict with the keyboard', async ({ page }) => {
+  const line = page.locator('#sentence');
+  await open(page, '?seed=1&do=add-node@0,place-2=140@5&at=10');
+  await expect(line).toContainText(texts.dare_goal);
+  for (const [node, degrees, answer] of [[3, 280, texts.dare_goal], [4, 330, texts.dare_even]] as const) {
+    await target(page, `place-${node}`).press('Enter');
+    await target(page, `place-${node}=${degrees}`).press('Enter');
+    await expect.poll(async () => (await state(page)).nodes[node - 1]!.tokens[0]).toBeCloseTo(degrees);
     await advance(page, 10);
-    await expect(page.locator('#sentence')).toContainText(sentence(answer, { node: 'G' }));
+    await expect(line).toContainText(answer);
   }
+  await target(page, 'remove-node-3').press('Enter');
+  await expect.poll(async () => (await state(page)).nodes.length).toBe(5);
+  await advance(page, 10);
+  await expect(line).toContainText(sentence(texts.dare_hot_spot, { gone: 'C', node: 'D' }));
+  await page.getByRole('slider', { name: texts.vnodes, exact: true }).press('End');
+  await expect(line).toContainText(sentence(texts.dare_lost, { gone: 'C' }));
 });
 
 test.describe('with a finger', () => {

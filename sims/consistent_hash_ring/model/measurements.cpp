@@ -14,17 +14,6 @@ double sample_keys_in(const distributed::Share& share) {
   return std::round(share.share * max_keys);
 }
 
-Relief relief_in(const Sample& sample, const Change& change) {
-  const double taken = sample.keys[change.node];
-  const double had = sample.keys[change.neighbor] + taken;
-  // Half of a very long arc can still be the longest, so a roughly even split always counts.
-  auto verdict = Relief::Verdict::relieved;
-  if (sample.most > had) verdict = Relief::Verdict::wrong_arc;
-  if (sample.busiest == change.neighbor && taken < had / 3) verdict = Relief::Verdict::too_little;
-  if (sample.busiest == change.node && taken > 2 * had / 3) verdict = Relief::Verdict::too_much;
-  return {verdict, had, taken};
-}
-
 }  // namespace
 
 const Sample& ConsistentHashRing::sample() const {
@@ -36,13 +25,22 @@ Sample ConsistentHashRing::measure_sample() const {
   const Change& change = outcome_.change;
   Sample sample;
   sample.keys.resize(max_nodes + 1);
-  for (const Key& key : placed_keys(max_keys)) ++sample.keys[key.owner];
+  sample.gains.resize(max_nodes + 1);
+  const std::vector<Key> keys = placed_keys(ring_, bound_, max_keys);
+  const std::vector<Key> earlier =
+      change.kind == Kind::none ? keys : placed_keys(earlier_ring_, earlier_bound_, max_keys);
+  const bool has_gains = change.is_membership() || outcome_.dare.has_lost_node();
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    ++sample.keys[keys[i].owner];
+    sample.moved += keys[i].owner != earlier[i].owner;
+    if (!has_gains) continue;
+    ++sample.gains[keys[i].owner];
+    --sample.gains[earlier[i].owner];
+  }
   const auto most = std::max_element(sample.keys.begin(), sample.keys.end());
   sample.busiest = static_cast<NodeId>(most - sample.keys.begin());
   sample.most = *most;
   sample.peak_load = sample.most * static_cast<double>(nodes().size()) / max_keys;
-  if (change.is_by_hand && change.handover) sample.relief = relief_in(sample, change);
-  sample.gains = sample_gains(sample);
 
   const bool has_split =
       change.kind == Kind::vnodes && settings_.vnodes > 1 && !settings_.has_limit();
@@ -59,51 +57,23 @@ Sample ConsistentHashRing::measure_sample() const {
   return sample;
 }
 
-std::vector<double> ConsistentHashRing::sample_gains(const Sample& sample) const {
-  const Change& change = outcome_.change;
-  std::vector<double> gains(sample.keys.size());
-  if (sample.relief) {
-    gains[change.node] = sample.relief->taken;
-    gains[change.neighbor] = -sample.relief->taken;
-  } else if (change.is_membership() && !settings_.has_limit()) {
-    gains = sample.keys;
-    const distributed::Balance before = key_balance(compared_.before, key_names());
-    for (const distributed::Share& had : before.shares) gains[had.node] -= sample_keys_in(had);
-  }
-  return gains;
-}
-
 double ConsistentHashRing::share_of_ring(NodeId node) const {
   if (!nodes().contains(node)) return 0;
   return distributed::arc_balance(ring_).shares[nodes().index(node)].share;
 }
 
-distributed::Ring ConsistentHashRing::ring_with(NodeId node, unsigned token, int degrees) const {
-  Placements placements = placements_;
-  distributed::Nodes members = nodes();
-  if (!members.contains(node)) {
-    members.add({.id = node, .name = names_[node]});
-    placements.degrees[node - 1] = {};
-  }
-  placements.degrees[node - 1][token] = degrees;
-  return placements.ring_of(members, settings_.vnodes);
-}
-
-std::size_t ConsistentHashRing::moved_by(const Ring& other) const {
-  std::size_t moved = 0;
-  for (const Key& key : outcome_.keys) moved += other.next(key.point).owner != key.owner;
-  return moved;
-}
-
-std::vector<Pile> ConsistentHashRing::piles_on(const Ring& planned, NodeId placed) {
-  std::vector<Pile> piles;
-  const distributed::Balance balance = distributed::key_balance(planned, key_names());
-  for (const distributed::Share& each : balance.shares)
-    piles.push_back({.node = each.node, .kept = sample_keys_in(each)});
-  Pile& own = piles[planned.nodes().index(placed)];
-  std::swap(own.kept, own.gained);
-  piles[planned.nodes().index(arc_of(planned, placed).neighbor)].lost = own.gained;
-  return piles;
+const ConsistentHashRing& ConsistentHashRing::preview(NodeId node, unsigned token,
+                                                      int degrees) const {
+  const std::string move = phrase({placement_id(node, token), "=", degrees});
+  if (preview_ && previewed_move_ == move) return *preview_;
+  auto moved = std::make_shared<ConsistentHashRing>(*this);
+  // Only the drop takes up the dare, so that the bars count the same keys throughout a drag.
+  if (outcome_.dare.stage == Dare::Stage::offered) moved->outcome_.dare = {};
+  moved->place(node, token, degrees);
+  moved->simulate(moved->outcome_.ends - moved->outcome_.clock);
+  preview_ = std::move(moved);
+  previewed_move_ = move;
+  return *preview_;
 }
 
 std::vector<Owners> ConsistentHashRing::hash_mod_owners() const {

@@ -94,9 +94,8 @@ void ConsistentHashRing::declare_removals() {
   for (NodeId node = 1; node <= default_max_nodes; ++node) {
     const auto is_here = [this, node] { return nodes().contains(node); };
     controls_
-        .button(phrase({"remove-node-", node}),
-                fill(texts::remove_this, {{"node", node_label(node)}}), MarkKind::cut,
-                [this, node] { change_nodes(Kind::left, node); })
+        .button(removal_id(node), fill(texts::remove_this, {{"node", node_label(node)}}),
+                MarkKind::cut, [this, node] { remove(node); })
         .shown(Shown::in_scene)
         .when([this, is_here] { return can_remove() && is_here(); },
               [is_here] { return is_here() ? texts::ring_is_small : texts::not_on_ring; });
@@ -109,19 +108,22 @@ void ConsistentHashRing::declare_options() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] {
         settings_.counted = Settings::Counted::shown;  // the sample isn't replicated
-        outcome_.change.keeps_sample = false;
+        leave_dare();
         note_piles();
       });
   controls_.choice("bound", texts::limit, settings_.limit, load_limits)
       .in_experiment(texts::ask_limit)
       .effect(Effect::applies_from_now_on)
-      .on_change([this] { rebuild_ring(Kind::bound); });
+      .on_change([this] {
+        rebuild_ring(Kind::bound);
+        leave_dare();
+      });
   // Declared after the controls that change it, so that a link's value wins.
   controls_.choice("histogram", texts::histogram, settings_.counted, counted_keys)
       .effect(Effect::changes_view)
       .on_change([this] {
         slider_chose_sample_ = false;
-        outcome_.change.keeps_sample = false;
+        leave_dare();
       });
 }
 
@@ -196,6 +198,8 @@ void ConsistentHashRing::restart() {
   for (NodeId number = 1; number <= settings_.nodes; ++number)
     members.add({.id = number, .name = names_[number]});
   ring_ = placements_.ring_of(members, settings_.vnodes);
+  earlier_ring_ = ring_;
+  outcome_.dare = {};
   outcome_.has_changed_nodes = false;
   preview_join();
   spreads_.clear();
@@ -218,12 +222,14 @@ void ConsistentHashRing::change_vnodes() {
     settings_.counted = Settings::Counted::shown;
     outcome_.change.keeps_sample = !settings_.has_limit();
   }
+  follow_dare_to_slider();
 }
 
 void ConsistentHashRing::add_node() {
   const NodeId number = spare();
   if (placements_.has(number)) placements_.degrees[number - 1] = {};
   change_nodes(Kind::joined, number);
+  offer_dare();
 }
 
 // Picks a random node that is not fixed. Those sort after the fixed ones.
@@ -231,7 +237,18 @@ void ConsistentHashRing::remove_node() {
   const auto first = std::find_if(nodes().begin(), nodes().end(),
                                   [](const Node& node) { return !is_fixed(node.id); });
   const auto count = static_cast<std::uint32_t>(nodes().end() - first);
-  change_nodes(Kind::left, first[distributed::uniform_below(rng_, count)].id);
+  remove(first[distributed::uniform_below(rng_, count)].id);
+}
+
+void ConsistentHashRing::remove(NodeId node) {
+  const bool is_dared = awaits_removal();
+  change_nodes(Kind::left, node);
+  if (!is_dared) {
+    offer_dare();
+    return;
+  }
+  outcome_.dare = {.stage = Dare::Stage::node_left, .gone = node, .heir = outcome_.change.neighbor};
+  outcome_.change.keeps_sample = true;
 }
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
@@ -241,14 +258,17 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
     if (degrees == 0) return;
     chosen = {degrees, 0};
     change_nodes(Kind::joined, node);
+    leave_dare();
     outcome_.change.keeps_sample = keeps_sample;
     return;
   }
   if (chosen[token] == degrees) return;
   chosen[token] = degrees;
+  note_earlier_ring();
   ring_ = ring_with(settings_.vnodes);
   if (!outcome_.has_changed_nodes) preview_join();
   outcome_.change = {.kind = Kind::placed, .node = node, .keeps_sample = keeps_sample};
+  follow_dare_to_drag();
   start_migration();
 }
 
@@ -282,10 +302,16 @@ void ConsistentHashRing::end_comparison() {
   outcome_.change.was_compared = true;
 }
 
+void ConsistentHashRing::note_earlier_ring() {
+  earlier_ring_ = ring_;
+  earlier_bound_ = bound_;
+}
+
 // `kind` is `joined` or `left`.
 void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
   const Node node{.id = number, .name = names_[number]};
   outcome_.has_changed_nodes = true;
+  note_earlier_ring();
   compare(ring_, node, kind);
   ring_ = compared_.after;
   settings_.nodes = static_cast<NodeId>(nodes().size());
@@ -306,7 +332,10 @@ void ConsistentHashRing::rebuild_ring(Kind why) {
   Change& change = outcome_.change;
   // Dragging the slider issues many commands, which count as one change.
   const bool is_dragging = why == Kind::vnodes && change.kind == why;
-  if (!is_dragging) change.vnodes_before = static_cast<int>(ring_.scheme().vnodes);
+  if (!is_dragging) {
+    change.vnodes_before = static_cast<int>(ring_.scheme().vnodes);
+    note_earlier_ring();
+  }
   change = {.kind = why, .vnodes_before = change.vnodes_before};
   ring_ = ring_with(settings_.vnodes);
   // Keep the experiments in step with the slider.
@@ -328,17 +357,17 @@ void ConsistentHashRing::preview_join() {
   compare(ring_, {.id = spare(), .name = names_[spare()]}, Kind::joined);
 }
 
-std::vector<Key> ConsistentHashRing::placed_keys(std::size_t count) const {
+std::vector<Key> ConsistentHashRing::placed_keys(const Ring& ring, double bound,
+                                                 std::size_t count) {
   std::optional<distributed::BoundedLoads<>> bounded;
   const auto names = key_names(count);
-  if (settings_.has_limit())
-    bounded.emplace(ring_, settings_.bound()).add({names.begin(), names.end()});
+  if (bound > 0) bounded.emplace(ring, bound).add({names.begin(), names.end()});
   std::vector<Key> keys;
   keys.reserve(count);
   for (const std::string& name : names) {
-    const Hash point = ring_.scheme().of_key(name);
-    const NodeId owner = bounded ? bounded->owner(name) : ring_.owner_of_hash(point);
-    keys.push_back({point, ring_.table().points()[ring_.next_of(owner, point)], owner, owner});
+    const Hash point = ring.scheme().of_key(name);
+    const NodeId owner = bounded ? bounded->owner(name) : ring.owner_of_hash(point);
+    keys.push_back({point, ring.table().points()[ring.next_of(owner, point)], owner, owner});
   }
   return keys;
 }
@@ -346,12 +375,14 @@ std::vector<Key> ConsistentHashRing::placed_keys(std::size_t count) const {
 // Assigns the keys on the current ring, and returns how many changed owners.
 int ConsistentHashRing::place_keys(Since since) {
   sample_.reset();
+  preview_.reset();
   outcome_.example.reset();
   outcome_.picked = outcome_.missed = 0;
   outcome_.demo = Demo::lookup;
   outcome_.clock = outcome_.ends = outcome_.demo_left = 0ms;
   outcome_.arrived = 0;
-  std::vector<Key> keys = placed_keys(outcome_.keys.size());
+  bound_ = settings_.bound();
+  std::vector<Key> keys = placed_keys(ring_, bound_, outcome_.keys.size());
   int changed = 0;
   for (std::size_t i = 0; i < keys.size() && outcome_.change.kind != Kind::none; ++i) {
     const Key& old = outcome_.keys[i];
@@ -366,7 +397,6 @@ int ConsistentHashRing::place_keys(Since since) {
 void ConsistentHashRing::start_migration() {
   Change& change = outcome_.change;
   spreads_.clear();
-  change.is_by_hand = change.kind != Kind::left && placements_.has(change.node);
   change.moved = place_keys(Since::last_change);
   outcome_.total_migrated += change.moved;
   schedule_moves();
@@ -405,9 +435,11 @@ void ConsistentHashRing::simulate(Milliseconds time) {
   note_landings(before);
 }
 
-// A long migration plays faster, so that nobody waits more than three seconds for its result.
+// A long migration plays faster, so that nobody waits more than three seconds for its result. The dare
+// takes several drags, and draws no keys in flight.
 double ConsistentHashRing::time_scale() const {
-  return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / 2.8) : 1;
+  const double longest_wait = outcome_.dare.is_on() ? 0.5 : 2.8;
+  return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / longest_wait) : 1;
 }
 
 void ConsistentHashRing::note_example() {
@@ -518,12 +550,17 @@ bool ConsistentHashRing::compares_evenness() const {
 }
 
 bool ConsistentHashRing::has_moved_slider() const {
-  return outcome_.change.kind == Kind::vnodes && !record_.marks().empty();
+  const auto is_slide = [](const Mark& mark) { return mark.id == "vnodes"; };
+  return outcome_.change.kind == Kind::vnodes &&
+         std::any_of(record_.marks().begin(), record_.marks().end(), is_slide);
 }
 
-bool ConsistentHashRing::awaits_new_node() const {
-  return has_moved_slider() && settings_.vnodes == 1 && compares_evenness() &&
-         outcome_.has_named_keys() && nodes().size() < default_max_nodes;
+Turnover ConsistentHashRing::turnover() const {
+  const Change& change = outcome_.change;
+  const int all = counts_sample() ? max_keys : static_cast<int>(outcome_.keys.size());
+  if (change.kind == Kind::vnodes && !has_moved_slider()) return {0, all};
+  if (counts_sample()) return {sample().moved, all};
+  return {change.node == 0 ? change.reassigned : outcome_.arrived, all};
 }
 
 bool ConsistentHashRing::is_overloaded(NodeId node, int limit) const {

@@ -11,9 +11,10 @@
 // that it can be watched. Changing the virtual nodes or the load limit rebuilds the ring and
 // reassigns its keys instantly.
 //
-// model.cpp has the controls and what they do, outcome.hpp what happened, measurements.cpp what is worked out
-// only on demand, and report.cpp the metrics and state().
+// model.cpp has the controls and what they do, outcome.hpp what happened, dare.cpp the figure's dare,
+// measurements.cpp what is worked out only on demand, and report.cpp the metrics and state().
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -70,6 +71,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   // The ring's geometry.
 
   const Ring& ring() const { return ring_; }
+  /// The ring before the last change, or before the removal that the dare is about.
+  const Ring& earlier_ring() const { return earlier_ring_; }
   const distributed::Nodes& nodes() const { return ring_.nodes(); }
   const Placements& placements() const { return placements_; }
   /// The position of one of a node's tokens. The node is drawn at its first.
@@ -97,14 +100,12 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   const std::vector<Pile>& piles() const {
     return counts_sample() ? sample().piles : outcome_.piles;
   }
-  /// The sample's relief, if the bars show it.
-  std::optional<Relief> relief() const { return counts_sample() ? sample().relief : std::nullopt; }
+  /// The last change in the keys that it counts. A key on the ring is counted when it lands.
+  Turnover turnover() const;
   /// Whether the bars are compared with those for one virtual node.
   bool compares_evenness() const;
   /// Whether the last change was to the virtual nodes, and not just as an initial setting.
   bool has_moved_slider() const;
-  /// Whether the slider is back at 1, with the bars to show how uneven that is and a node to spare.
-  bool awaits_new_node() const;
   /// Whether a node stores more than `limit` keys once they have all landed. 0 means no limit.
   bool is_overloaded(NodeId node, int limit) const;
   /// The most that a node may own of this many keys, if there is a load limit.
@@ -112,16 +113,25 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The same for the keys that the bars count.
   std::optional<int> capacity() const;
 
+  // The dare.
+
+  /// Whether every node can be dragged, one can be spared, and only their positions decide the load.
+  bool suits_dare() const;
+  /// Whether a drag would take it up, or go on with it.
+  bool offers_dare() const;
+  /// The most that a node of an even ring has of the sample, while the dare is played by hand.
+  std::optional<int> even_load() const;
+  bool exceeds_even_load(NodeId node) const;
+  /// Whether the reader has evened out the ring, so that a removal comes next.
+  bool awaits_removal() const;
+
   // Previews of a move.
 
   /// The ring as it would be with another number of virtual nodes.
   Ring ring_with(int vnodes) const { return placements_.ring_of(nodes(), vnodes); }
-  /// The ring as it would be with this token at `degrees`. The node joins if it has to.
-  Ring ring_with(NodeId node, unsigned token, int degrees) const;
-  /// How many keys would change owners on another ring.
-  std::size_t moved_by(const Ring& other) const;
-  /// The sample's piles on a ring that has one token per node, one of which is being placed.
-  static std::vector<Pile> piles_on(const Ring& planned, NodeId placed);
+  /// The model as it would be with this token at `degrees`, once the keys have landed. The node joins
+  /// if it has to. The preview has no controls, and lasts until the next call.
+  const ConsistentHashRing& preview(NodeId node, unsigned token, int degrees) const;
 
   // Comparisons with other schemes and other rings.
 
@@ -169,17 +179,25 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void change_vnodes();
   void add_node();
   void remove_node();
+  void remove(NodeId node);
   void place(NodeId node, unsigned token, int degrees);
   void pick(NodeId node);
   void start_demo(Demo demo);
   void end_comparison();
 
+  // dare.cpp
+  void offer_dare();
+  void leave_dare();
+  void follow_dare_to_drag();
+  void follow_dare_to_slider();
+
+  void note_earlier_ring();
   void change_nodes(Kind kind, NodeId number);
   void rebuild_ring(Kind why);
   void compare(const Ring& before, const Node& node, Kind kind);
   void preview_join();
-  /// The first `count` keys on the current ring, at rest.
-  std::vector<Key> placed_keys(std::size_t count) const;
+  /// The first `count` keys on a ring, at rest. `bound` is as in Settings.
+  static std::vector<Key> placed_keys(const Ring& ring, double bound, std::size_t count);
   int place_keys(Since since);
   void start_migration();
   void schedule_moves();
@@ -191,7 +209,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // measurements.cpp
   Sample measure_sample() const;
-  std::vector<double> sample_gains(const Sample& sample) const;
 
   Settings settings_;
   Outcome outcome_;
@@ -203,10 +220,15 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   bool slider_chose_sample_ = false;
   Placements placements_;
   Ring ring_;
+  double bound_ = 0;  // under which the keys were last placed
+  Ring earlier_ring_;
+  double earlier_bound_ = 0;
   distributed::MembershipChange compared_;
 
   // Computed on demand, since each one hashes 10,000 keys.
   mutable std::optional<Sample> sample_;
+  mutable std::shared_ptr<const ConsistentHashRing> preview_;
+  mutable std::string previewed_move_;
   mutable std::vector<distributed::MethodMoves> methods_;
   mutable std::vector<distributed::Balance> spreads_;  // indexed by the number of virtual nodes
 };

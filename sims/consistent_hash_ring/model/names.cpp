@@ -26,6 +26,10 @@ std::string placement_id(NodeId node, unsigned token) {
   return phrase({"place-", node, token == 0 ? "" : "b"});
 }
 
+std::string removal_id(NodeId node) {
+  return phrase({"remove-node-", node});
+}
+
 Text method_name(std::size_t method) {
   constexpr Text names[] = {texts::this_ring, texts::method_rendezvous, texts::method_maglev,
                             texts::method_jump, texts::method_hash_mod};
@@ -36,10 +40,8 @@ std::string degrees_text(Hash point) {
   return phrase({number_text(distributed::Ring::degrees(point), 0), "°"});
 }
 
-std::string counter_text(const Outcome& outcome) {
-  const Change& change = outcome.change;
-  const int moved = change.kind == Kind::bound ? change.reassigned : outcome.arrived;
-  return fill(texts::counter, {{"moved", moved}, {"all", outcome.keys.size()}});
+std::string counter_text(Turnover turnover) {
+  return fill(texts::counter, {{"moved", turnover.moved}, {"all", turnover.all}});
 }
 
 std::string describe_move(Text sentence, const Outcome& outcome, std::size_t index) {

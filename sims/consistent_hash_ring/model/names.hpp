@@ -18,13 +18,14 @@ std::string key_label(std::size_t index);
 std::span<const std::string> key_names(std::size_t count = max_keys);
 /// The id of the slider that places a token: "place-5", or "place-5b" for a second token.
 std::string placement_id(NodeId node, unsigned token);
+/// The id of the button that removes a node: "remove-node-5".
+std::string removal_id(NodeId node);
 /// The name of the scheme at this index in ConsistentHashRing::methods().
 Text method_name(std::size_t method);
 /// A position on the ring in whole degrees: "142°".
 std::string degrees_text(Hash point);
-/// "Keys migrated: 3 / Total keys: 10". It counts the last change's keys as they land. Another number
-/// of virtual nodes makes a different ring, which isn't a migration.
-std::string counter_text(const Outcome& outcome);
+/// "Keys migrated: 3 / Total keys: 10"
+std::string counter_text(Turnover turnover);
 /// Fills in a sentence about the key at this index, and its owners before and after the last change.
 std::string describe_move(Text sentence, const Outcome& outcome, std::size_t index);
 

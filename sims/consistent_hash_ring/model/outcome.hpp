@@ -64,8 +64,7 @@ struct Change {
 
   // If a node joined, left or was placed.
   NodeId node = 0;
-  int moved = 0;            // keys that migrate as a result
-  bool is_by_hand = false;  // the node is at a position that the user chose
+  int moved = 0;  // keys that migrate as a result
   /// Its arc, and the next node clockwise. There are none with virtual nodes or a load limit.
   std::optional<Handover> handover{};
   NodeId neighbor = 0;
@@ -80,7 +79,7 @@ struct Change {
   int reassigned = 0;  // keys that got a new owner, relative to vnodes_before
   int vnodes_before = 0;
 
-  /// The slider is back at 1, and its bars stay while nodes are dragged.
+  /// The bars count the sample whatever the setting says: in the dare, or with the slider back at 1.
   bool keeps_sample = false;
 
   bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
@@ -114,9 +113,31 @@ struct Probe {
   NodeId owner;
 };
 
+/// The figure's dare: even out 10,000 keys by hand, lose a node, and see whether virtual nodes do better.
+struct Dare {
+  enum class Stage {
+    unset,      ///< the reader has yet to add or remove a node, or to move the slider
+    offered,    ///< the next drag takes it up, if the ring suits it
+    balancing,  ///< nodes are being dragged
+    node_left,  ///< one was removed from the even ring
+    judged,     ///< the slider has reached its end since then
+    over        ///< the ring has changed after the verdict
+  };
+  /// A ring is even if no node has more than this multiple of the average load.
+  static constexpr double tolerance = 1.25;
+
+  Stage stage = Stage::unset;
+  NodeId gone = 0;  // the node that left
+  NodeId heir = 0;  // the one that inherited its only arc
+
+  bool has_lost_node() const { return stage == Stage::node_left || stage == Stage::judged; }
+  bool is_on() const { return stage == Stage::balancing || has_lost_node(); }
+};
+
 struct Outcome {
   std::vector<Key> keys;
   Change change;
+  Dare dare;
   bool has_changed_nodes = false;  // by any join or removal
   int total_migrated = 0;
 
@@ -158,28 +179,25 @@ struct Outcome {
   float demo_progress(Demo which) const;
 };
 
-/// What a node that was placed by hand does for the load, compared with the same ring without it.
-struct Relief {
-  enum class Verdict { wrong_arc, too_little, too_much, relieved };
-  Verdict verdict;
-  double had;    // the sample keys of Change::neighbor without the placed node
-  double taken;  // how many of those the placed node has
+/// How many keys changed owners, and out of how many.
+struct Turnover {
+  int moved;
+  int all;
 };
 
 /// The last change's outcome for 10,000 keys, which are enough to show how even the load is. They don't
 /// migrate, and they aren't replicated.
 struct Sample {
   std::vector<double> keys;  // how many each node owns, indexed by node number
-  /// How many each gained in a join, a removal or a relief, without a load limit. A loss is negative.
+  /// How many each gained in a join or a removal. A loss is negative.
   std::vector<double> gains;
   std::vector<Pile> piles;  // for the same nodes as Outcome::piles
+  int moved = 0;            // keys that changed owners
   NodeId busiest = 0;
   double most = 0;       // the busiest node's keys
   double peak_load = 0;  // the same, as a multiple of the average
   /// What `most` would be with one virtual node. It is 0 unless the last change chose several, without a limit.
   double most_without_vnodes = 0;
-  /// There is one if the last change placed a node's only token.
-  std::optional<Relief> relief;
 };
 
 /// A key's owners before and after a change.

@@ -31,6 +31,7 @@ enum class Situation {
   joining_without_keys,
   leaving,
   leaving_without_keys,
+  moving,
   keys_migrating,
 
   // It has joined or left.
@@ -42,13 +43,18 @@ enum class Situation {
   left_during_migration,
   left_arcs_to_several,
   keys_moved_within_limit,
-  no_keys_moved_within_limit,
   compared_with_hash_mod,
 
-  // It was placed by hand.
+  // It was moved by hand.
   node_placed,
-  busiest_relieved,
-  relief_missed,
+
+  // The dare.
+  ring_uneven,
+  ring_even,
+  heir_overloaded,
+  heir_had_room,
+  virtual_nodes_won,
+  hand_held_its_own,
 };
 
 Situation situation_after_slider(const ConsistentHashRing& model) {
@@ -61,28 +67,39 @@ Situation situation_after_slider(const ConsistentHashRing& model) {
 
 Situation situation_during_migration(const Change& change, const Settings& settings) {
   const bool has_joined = change.kind == Kind::joined;
-  if (change.kind == Kind::placed)
-    return change.moved > 0 ? Situation::keys_migrating : Situation::node_placed;
+  if (change.kind == Kind::placed) return Situation::moving;
   if (change.moved == 0)
     return has_joined ? Situation::joining_without_keys : Situation::leaving_without_keys;
   if (settings.has_limit()) return Situation::keys_migrating;
   return has_joined ? Situation::joining : Situation::leaving;
 }
 
-Situation situation_after_migration(const Change& change, const Settings& settings) {
+Situation situation_after_migration(const ConsistentHashRing& model) {
+  const Change& change = model.outcome().change;
+  const Settings& settings = model.settings();
   const bool has_joined = change.kind == Kind::joined;
-  const bool has_moved_keys = change.moved > 0;
+  const bool has_moved_keys = model.turnover().moved > 0;
   if (change.kind == Kind::placed) return Situation::node_placed;
-  if (settings.has_limit()) {
-    return has_moved_keys ? Situation::keys_moved_within_limit
-                          : Situation::no_keys_moved_within_limit;
-  }
+  if (settings.has_limit() && has_moved_keys) return Situation::keys_moved_within_limit;
   if (settings.vnodes > 1)
     return has_joined ? Situation::took_arcs_from_several : Situation::left_arcs_to_several;
   if (has_joined)
     return has_moved_keys ? Situation::took_keys_from_neighbor : Situation::took_no_keys;
   if (has_moved_keys) return Situation::left_keys_to_neighbor;
   return change.already_leaving > 0 ? Situation::left_during_migration : Situation::left_no_keys;
+}
+
+Situation situation_in_dare(const ConsistentHashRing& model) {
+  const Dare& dare = model.outcome().dare;
+  const int vnodes = model.settings().vnodes;
+  if (!dare.has_lost_node())
+    return model.awaits_removal() ? Situation::ring_even : Situation::ring_uneven;
+  if (vnodes == 1)
+    return model.exceeds_even_load(dare.heir) ? Situation::heir_overloaded
+                                              : Situation::heir_had_room;
+  if (vnodes < max_vnodes) return Situation::sample_with_several_arcs_each;
+  return model.sample().most < model.sample().most_without_vnodes ? Situation::virtual_nodes_won
+                                                                  : Situation::hand_held_its_own;
 }
 
 Situation situation_in(const ConsistentHashRing& model) {
@@ -93,14 +110,11 @@ Situation situation_in(const ConsistentHashRing& model) {
   if (change.kind == Kind::none)
     return outcome.example && model.moving() ? Situation::rule_shown : Situation::opening;
   if (change.kind == Kind::bound) return Situation::limit_removed;
-  if (change.kind == Kind::vnodes) return situation_after_slider(model);
   if (outcome.is_comparing()) return Situation::compared_with_hash_mod;
   if (outcome.is_migrating()) return situation_during_migration(change, settings);
-  if (const auto relief = model.relief()) {
-    return relief->verdict == Relief::Verdict::relieved ? Situation::busiest_relieved
-                                                        : Situation::relief_missed;
-  }
-  return situation_after_migration(change, settings);
+  if (outcome.dare.is_on()) return situation_in_dare(model);
+  if (change.kind == Kind::vnodes) return situation_after_slider(model);
+  return situation_after_migration(model);
 }
 
 // A screen reader adds the reason that the picture shows.
@@ -119,8 +133,8 @@ std::string about_change(Text sentence, const ConsistentHashRing& model) {
   const Change& change = outcome.change;
   const std::string neighbor = change.handover ? node_label(change.neighbor) : "";
   std::string news = fill(sentence, {{"node", node_label(change.node)},
-                                     {"count", change.moved},
-                                     {"all", outcome.keys.size()},
+                                     {"count", model.turnover().moved},
+                                     {"all", model.turnover().all},
                                      {"giver", neighbor},
                                      {"heir", neighbor},
                                      {"givers", change.neighbors},
@@ -131,9 +145,10 @@ std::string about_change(Text sentence, const ConsistentHashRing& model) {
 }
 
 // "k5 and k10", or "7 keys" if there are too many to remember by ear.
-std::string migrated_keys_text(const Outcome& outcome) {
+std::string migrated_keys_text(const ConsistentHashRing& model) {
   constexpr int most_named = 4;
-  if (const int count = outcome.change.moved; count > most_named)
+  const Outcome& outcome = model.outcome();
+  if (const int count = model.turnover().moved; count > most_named || model.counts_sample())
     return fill(texts::count_keys, {{"count", count}});
   std::vector<std::string> labels;
   for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
@@ -147,8 +162,8 @@ Narration handed_over(Text status, Text spoken, const ConsistentHashRing& model)
   return {.status = {.news = about_change(status, model)},
           .spoken = fill(spoken, {{"node", node_label(change.node)},
                                   {"neighbor", node_label(change.neighbor)},
-                                  {"keys", migrated_keys_text(model.outcome())},
-                                  {"count", change.moved}})};
+                                  {"keys", migrated_keys_text(model)},
+                                  {"count", model.turnover().moved}})};
 }
 
 std::string about_example(const Outcome& outcome) {
@@ -171,6 +186,23 @@ std::string about_hash_mod(const Outcome& outcome) {
   return fill(texts::versus_hash_mod, {{"count", outcome.change.by_hash_mod},
                                        {"moved", outcome.change.moved},
                                        {"all", outcome.keys.size()}});
+}
+
+std::string about_balance(Text sentence, const ConsistentHashRing& model) {
+  return fill(sentence, {{"node", node_label(model.sample().busiest)},
+                         {"most", number_text(model.sample().most, 0)},
+                         {"goal", model.even_load().value_or(0)}});
+}
+
+std::string about_removal(Text sentence, const ConsistentHashRing& model) {
+  const Dare& dare = model.outcome().dare;
+  const Sample& sample = model.sample();
+  return fill(sentence, {{"gone", node_label(dare.gone)},
+                         {"node", node_label(dare.heir)},
+                         {"count", number_text(sample.keys[dare.heir], 0)},
+                         {"heirs", model.compared_change().heirs()},
+                         {"most", number_text(sample.most, 0)},
+                         {"before", number_text(sample.most_without_vnodes, 0)}});
 }
 
 // A load limit makes exceptions to the rule.
@@ -209,100 +241,137 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return pending(about_change(texts::leaves, model));
     case Situation::leaving_without_keys:
       return pending(about_change(texts::node_leaves, model));
+    case Situation::moving:
+      return pending(about_change(texts::node_moves, model));
     case Situation::keys_migrating:
       return pending(texts::makes_move);
 
     case Situation::took_keys_from_neighbor:
       return handed_over(texts::few_joined, texts::heard_joined, model);
     case Situation::took_no_keys:
-      return explained(about_change(texts::none_joined, model), texts::why_owner);
+      return explained(about_change(texts::none_joined, model), ownership_rule(settings));
     case Situation::took_arcs_from_several:
-      return explained(about_change(texts::many_joined, model), texts::why_virtual);
+      return explained(about_change(texts::many_joined, model), ownership_rule(settings));
     case Situation::left_keys_to_neighbor:
       return handed_over(texts::all_left, texts::heard_left, model);
     case Situation::left_no_keys:
-      return explained(about_change(texts::none_left, model), texts::why_owner);
+      return explained(about_change(texts::none_left, model), ownership_rule(settings));
     case Situation::left_during_migration:
-      return explained(about_change(texts::left_before, model), texts::why_owner);
+      return explained(about_change(texts::left_before, model), ownership_rule(settings));
     case Situation::left_arcs_to_several:
-      return explained(about_change(texts::shared_out, model), texts::why_virtual);
+      return explained(about_change(texts::shared_out, model), ownership_rule(settings));
     case Situation::keys_moved_within_limit:
       return explained(about_change(texts::moved_in_limits, model));
-    case Situation::no_keys_moved_within_limit:
-      return explained(about_change(texts::limited, model));
     case Situation::compared_with_hash_mod:
       return explained(about_hash_mod(outcome), texts::why_remainders);
 
     case Situation::node_placed:
-      return explained(about_change(texts::placed, model), ownership_rule(settings));
-    case Situation::busiest_relieved:
-    case Situation::relief_missed:
-      if (const auto relief = model.relief()) return explained(describe_relief(model, *relief));
-      break;
+      return {.status = {.news = describe_placement(model)},
+              .spoken =
+                  joined(model.counts_sample() ? describe_placement(model) : describe_change(model),
+                         ownership_rule(settings))};
+
+    case Situation::ring_uneven:
+      return {
+          .status = {.news = about_balance(texts::dare_uneven, model)},
+          .spoken = joined(about_balance(texts::heard_uneven, model), about_busiest_arc(model))};
+    case Situation::ring_even:
+      return {.status = {.news = texts::dare_even},
+              .spoken = about_balance(texts::heard_even, model)};
+    case Situation::heir_overloaded:
+      return explained(about_removal(texts::dare_hot_spot, model), texts::why_owner);
+    case Situation::heir_had_room:
+      return explained(about_removal(texts::dare_had_room, model), texts::why_owner);
+    case Situation::virtual_nodes_won:
+      return explained(about_removal(texts::dare_lost, model));
+    case Situation::hand_held_its_own:
+      return explained(about_removal(texts::dare_held, model));
   }
   return {};
 }
 
-// The tour leads from one change to hash % N and two virtual nodes, and the reader slides on to fifty.
-// It ends back at one, because dragging one of fifty virtual nodes would hardly change the load.
-Idea next_idea(const ConsistentHashRing& model) {
-  const Outcome& outcome = model.outcome();
-  const Settings& settings = model.settings();
-  const Change& change = outcome.change;
-  if (model.awaits_new_node() || model.relief()) return {stage_texts::story_start, "story"};
-  if (settings.vnodes == 1) {
-    const bool has_compared = outcome.is_comparing() || change.was_compared;
-    if (change.is_membership() && !has_compared && model.can_show_hash_mod())
-      return {texts::compare_hash_mod, "compare-hash-mod"};
-    // The bars go on counting the same keys, so that only one thing changes.
-    return {texts::idea_two_vnodes,
-            model.counts_sample() ? "vnodes=2" : "vnodes=2,histogram=shown"};
+// The next move that spaces the nodes evenly, for a script that follows the status line. A reader
+// sees only which node the hand is on.
+Command spacing_move(const ConsistentHashRing& model) {
+  const std::size_t count = model.nodes().size();
+  for (std::size_t place = count; place > 0; --place) {
+    const NodeId node = model.nodes().begin()[place - 1].id;
+    const int degrees = static_cast<int>(360 / Placements::step * place / count) * Placements::step;
+    if (model.placements().degrees[node - 1][0] != degrees)
+      return {placement_id(node, 0), static_cast<double>(degrees)};
   }
-  if (settings.vnodes < max_vnodes) return {};
-  const std::size_t nodes = model.nodes().size();
-  if (!model.counts_sample() || !outcome.has_named_keys() || nodes > default_max_nodes)
-    return {stage_texts::story_start, "story"};
-  // A full ring has no spare, so one of its nodes comes off for the reader to put back.
-  if (nodes == default_max_nodes) return {texts::idea_move_node, "remove-node,vnodes=1"};
-  return {texts::idea_by_hand, "vnodes=1"};
+  return {placement_id(model.nodes().begin()->id, 0), double{Placements::step}};
+}
+
+void invite_removal(StatusLine& line, const ConsistentHashRing& model) {
+  line.words = texts::invite_removal;
+  line.control = "remove-node";
+  line.invitation = Command{removal_id(model.nodes().end()[-1].id), {}};
 }
 
 void invite_slide(StatusLine& line, const ConsistentHashRing& model) {
-  line.words = model.counts_sample() ? texts::slide_on : texts::move_slider;
+  line.words = model.settings().vnodes == 1 ? texts::invite_slide : texts::slide_on;
   line.control = "vnodes";
   line.value = double{max_vnodes};
   line.invitation = Command{line.control, line.value};
 }
 
-// The hand rests on the node. Its command needs an angle, which is arbitrary so as not to be a hint.
-void invite_drag(StatusLine& line, const ConsistentHashRing& model) {
-  line.words = fill(texts::invite_drag, {{"node", node_label(model.spare())},
-                                         {"busiest", node_label(model.sample().busiest)}});
-  line.invitation = Command{placement_id(model.spare(), 0), 360.0};
-}
-
-void invite_another_drag(StatusLine& line, const ConsistentHashRing& model) {
-  const NodeId node = model.outcome().change.node;
-  const bool is_at_top = model.placements().degrees[node - 1][0] == 360;
-  line.words = fill(texts::invite_again, {{"node", node_label(node)}});
-  line.invitation = Command{placement_id(node, 0), is_at_top ? 180.0 : 360.0};
-}
-
-void add_next_step(StatusLine& line, Situation situation, const ConsistentHashRing& model) {
-  const Outcome& outcome = model.outcome();
-  const Settings& settings = model.settings();
-  line.control = model.can_add() ? "add-node" : "remove-node";
-  if (model.moving() || outcome.change.kind == Kind::none) return;
-  const bool is_on_tour = !settings.has_limit() && settings.replicas() == 1;
-  if (is_on_tour) line.idea = next_idea(model);
-  if (situation == Situation::compared_with_hash_mod || !outcome.has_named_keys()) return;
-  if (is_on_tour && settings.vnodes > 1 && settings.vnodes < max_vnodes) {
+void lead_through_dare(StatusLine& line, const ConsistentHashRing& model) {
+  const Dare::Stage stage = model.outcome().dare.stage;
+  if (stage == Dare::Stage::judged) {
+    line.idea = {stage_texts::story_start, "story"};
+  } else if (stage == Dare::Stage::node_left) {
     invite_slide(line, model);
-  } else if (model.awaits_new_node()) {
-    invite_drag(line, model);
-  } else if (situation == Situation::relief_missed) {
-    invite_another_drag(line, model);
+  } else if (model.awaits_removal()) {
+    invite_removal(line, model);
+  } else {
+    const Command move = spacing_move(model);
+    line.words = texts::dare_goal;
+    line.control = move.id;
+    line.value = move.value;
   }
+}
+
+// After a join the dare comes first, since there is room for only one offer.
+bool offers_hash_mod(const ConsistentHashRing& model) {
+  const Change& change = model.outcome().change;
+  if (change.kind == Kind::joined && model.offers_dare()) return false;
+  const Settings& settings = model.settings();
+  return change.is_membership() && !change.was_compared && model.can_show_hash_mod() &&
+         !model.counts_sample() && !settings.has_limit() && settings.replicas() == 1;
+}
+
+void lead_to_dare(StatusLine& line, const ConsistentHashRing& model) {
+  const Dare::Stage stage = model.outcome().dare.stage;
+  if (offers_hash_mod(model)) {
+    line.idea = {texts::compare_hash_mod, "compare-hash-mod"};
+  } else if (model.offers_dare()) {
+    line.words = texts::invite_drag;
+    line.invitation = spacing_move(model);
+  } else if (stage == Dare::Stage::over) {
+    line.idea = {stage_texts::story_start, "story"};
+  } else if (stage == Dare::Stage::offered && model.suits_dare()) {
+    line.idea = {texts::idea_by_hand, "vnodes=1"};
+  } else if (model.can_add() && (stage == Dare::Stage::unset || !model.can_remove())) {
+    line.words = texts::try_adding;
+  }
+}
+
+void add_next_step(Narration& narration, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  StatusLine& line = narration.status;
+  line.control = model.can_add() ? "add-node" : "remove-node";
+  if (model.moving() || outcome.change.kind == Kind::none || outcome.is_comparing()) return;
+  if (outcome.dare.is_on()) {
+    lead_through_dare(line, model);
+    return;
+  }
+  lead_to_dare(line, model);
+  // Remove Node has just been disabled.
+  if (outcome.change.kind == Kind::left && !model.can_remove())
+    line.words = joined(texts::at_minimum, line.words);
+  // The Announcer adds only invitations and links.
+  if (!line.invitation) narration.spoken = joined(narration.spoken.value_or(""), line.words);
 }
 
 std::string_view last_command_in(const Record& record) {
@@ -336,7 +405,7 @@ class RingNarrator final : public NarratorOf<ConsistentHashRing, Situation> {
 
   Narration narrate(Situation situation, const ConsistentHashRing& model) const override {
     Narration narration = words_for(situation, model);
-    add_next_step(narration.status, situation, model);
+    add_next_step(narration, model);
     if (model.outcome().is_migrating()) {
       narration.spoken = "";
     } else if (const std::string_view command = last_command_in(model.record()); !command.empty()) {

@@ -97,54 +97,8 @@ Text sentence_for(Kind kind) {
   return kind == Kind::left ? texts::node_left : texts::node_moved;
 }
 
-Text sentence_for(Relief::Verdict verdict) {
-  switch (verdict) {
-    case Relief::Verdict::wrong_arc:
-      return texts::relief_wrong_arc;
-    case Relief::Verdict::too_little:
-      return texts::relief_too_little;
-    case Relief::Verdict::too_much:
-      return texts::relief_too_much;
-    case Relief::Verdict::relieved:
-      break;
-  }
-  return texts::relieved;
-}
-
-std::string describe_change(const ConsistentHashRing& model) {
-  const Outcome& outcome = model.outcome();
-  const Change& change = outcome.change;
-  if (change.kind == Kind::none) return "";
-  const int reassigned = change.reassigned;
-  if (change.kind == Kind::vnodes) {
-    return fill(reassigned ? texts::vnodes_moved_some : texts::vnodes_moved_none,
-                {{"vnodes", model.settings().vnodes},
-                 {"count", reassigned},
-                 {"before", change.vnodes_before}});
-  }
-  if (change.kind == Kind::bound && !model.settings().has_limit()) {
-    return fill(reassigned ? texts::no_limit_moved_some : texts::no_limit_moved_none,
-                {{"count", reassigned}});
-  }
-  if (change.kind == Kind::bound) {
-    return fill(reassigned ? texts::limit_moved_some : texts::limit_moved_none,
-                {{"times", model.settings().bound()}, {"count", reassigned}});
-  }
-  const std::string event = fill(sentence_for(change.kind), {{"node", node_label(change.node)}});
-  if (change.moved == 0) return fill(texts::no_key_moves, {{"change", event}});
-  if (outcome.is_migrating())
-    return fill(texts::under_way, {{"change", event}, {"count", change.moved}});
-  if (change.moved > max_named_keys)
-    return fill(texts::many_moves, {{"change", event}, {"count", change.moved}});
-  std::vector<std::string> moves;
-  for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
-    if (outcome.keys[i].migrates()) moves.push_back(describe_move(texts::move_in_list, outcome, i));
-  }
-  return fill(texts::these_moves, {{"change", event}, {"moves", list_of(moves)}});
-}
-
 std::string describe_sample_change(const ConsistentHashRing& model) {
-  if (const auto result = model.relief()) return describe_relief(model, *result);
+  if (model.outcome().change.kind == Kind::placed) return describe_placement(model);
   if (model.compares_evenness()) return describe_evenness(model);
   const double gain = model.sample().gains[model.outcome().change.node];
   if (gain == 0) return "";
@@ -163,8 +117,8 @@ std::vector<std::string> summary_items(const ConsistentHashRing& model) {
                                      {"all", model.outcome().keys.size()}}));
   // The story draws the sample in place of the keys on the ring, so their counts would mislead.
   add(model.counts_sample() ? describe_sample_change(model) : describe_change(model));
-  if (!model.counts_sample() && !model.has_moved_slider())
-    add(as_sentence(counter_text(model.outcome())));
+  if (!model.counts_sample()) add(as_sentence(counter_text(model.turnover())));
+  if (const auto most = model.even_load()) add(fill(texts::even_means, {{"count", *most}}));
   if (const auto key = model.settings().followed()) add(describe_key(model, *key));
   add(joined(fill(model.counts_sample() ? texts::ring_of_sample : texts::ring_now,
                   {{"nodes", model.nodes().size()}, {"keys", model.outcome().keys.size()}}),
@@ -234,6 +188,38 @@ std::string describe_key(const ConsistentHashRing& model, std::size_t index) {
   return words;
 }
 
+std::string describe_change(const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  const Change& change = outcome.change;
+  if (change.kind == Kind::none) return "";
+  const int reassigned = change.reassigned;
+  if (change.kind == Kind::vnodes) {
+    return fill(reassigned ? texts::vnodes_moved_some : texts::vnodes_moved_none,
+                {{"vnodes", model.settings().vnodes},
+                 {"count", reassigned},
+                 {"before", change.vnodes_before}});
+  }
+  if (change.kind == Kind::bound && !model.settings().has_limit()) {
+    return fill(reassigned ? texts::no_limit_moved_some : texts::no_limit_moved_none,
+                {{"count", reassigned}});
+  }
+  if (change.kind == Kind::bound) {
+    return fill(reassigned ? texts::limit_moved_some : texts::limit_moved_none,
+                {{"times", model.settings().bound()}, {"count", reassigned}});
+  }
+  const std::string event = fill(sentence_for(change.kind), {{"node", node_label(change.node)}});
+  if (change.moved == 0) return fill(texts::no_key_moves, {{"change", event}});
+  if (outcome.is_migrating())
+    return fill(texts::under_way, {{"change", event}, {"count", change.moved}});
+  if (change.moved > max_named_keys)
+    return fill(texts::many_moves, {{"change", event}, {"count", change.moved}});
+  std::vector<std::string> moves;
+  for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
+    if (outcome.keys[i].migrates()) moves.push_back(describe_move(texts::move_in_list, outcome, i));
+  }
+  return fill(texts::these_moves, {{"change", event}, {"moves", list_of(moves)}});
+}
+
 std::string describe_range(const ConsistentHashRing& model) {
   double fewest = max_keys;
   double most = 0;
@@ -247,13 +233,14 @@ std::string describe_range(const ConsistentHashRing& model) {
               {{"fewest", number_text(fewest, 0)}, {"most", number_text(most, 0)}});
 }
 
-std::string describe_relief(const ConsistentHashRing& model, const Relief& relief) {
-  return fill(sentence_for(relief.verdict),
-              {{"node", node_label(model.outcome().change.node)},
-               {"neighbor", node_label(model.outcome().change.neighbor)},
-               {"busiest", node_label(model.sample().busiest)},
-               {"had", number_text(relief.had, 0)},
-               {"taken", number_text(relief.taken, 0)}});
+std::string describe_placement(const ConsistentHashRing& model) {
+  const auto [moved, all] = model.turnover();
+  Text sentence = moved > 0 ? texts::placed : texts::placed_past_none;
+  if (model.settings().vnodes > 1) sentence = texts::placed_one_of_many;
+  return fill(sentence, {{"node", node_label(model.outcome().change.node)},
+                         {"vnodes", model.settings().vnodes},
+                         {"count", moved},
+                         {"all", all}});
 }
 
 // Quotes only numbers that the slider and the histogram show.

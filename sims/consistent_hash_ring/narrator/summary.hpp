@@ -18,9 +18,12 @@ std::string describe_findings(const ConsistentHashRing& model);
 
 /// The way from a key's hash to its owner and its replicas.
 std::string describe_key(const ConsistentHashRing& model, std::size_t index);
+/// The last change, and the keys on the ring that it moved.
+std::string describe_change(const ConsistentHashRing& model);
 /// The lowest and the tallest bar.
 std::string describe_range(const ConsistentHashRing& model);
-std::string describe_relief(const ConsistentHashRing& model, const Relief& relief);
+/// The move that a node made by hand, once its keys have landed.
+std::string describe_placement(const ConsistentHashRing& model);
 /// Requires compares_evenness().
 std::string describe_evenness(const ConsistentHashRing& model);
 

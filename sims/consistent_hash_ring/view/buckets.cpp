@@ -2,7 +2,6 @@
 
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
-#include "hash/xxh64.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_sim {
@@ -61,21 +60,22 @@ void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from)
 
 // "hash % 5 = 4 (E)", which never wraps.
 std::string division_text(const distributed::Nodes& nodes, NodeId owner) {
-  return phrase({"hash\u00a0%\u00a0", nodes.size(), "\u00a0=\u00a0", nodes.index(owner), "\u00a0(",
-                 node_label(owner), ")"});
+  return fill(
+      texts::division,
+      {{"count", nodes.size()}, {"remainder", nodes.index(owner)}, {"node", node_label(owner)}});
 }
 
-// The arithmetic for the first key that moves. A hash has too many digits to go on every card.
+// The arithmetic for the first key that moves. The hash itself has too many digits to read.
 std::string worked_example(const ConsistentHashRing& model, std::span<const Owners> all) {
   std::size_t key = 0;
   while (key + 1 < all.size() && all[key].before == all[key].after) ++key;
   const auto owners = all[key];
   const auto& change = model.compared_change();
-  const std::string hash = std::to_string(distributed::xxh64(key_names(key + 1).back()));
-  std::string words = fill(texts::full_hash, {{"key", key_label(key)}, {"hash", hash}});
-  append(words, {"  ", division_text(change.before.nodes(), owners.before)});
+  std::string words = fill(
+      texts::worked_example,
+      {{"key", key_label(key)}, {"division", division_text(change.before.nodes(), owners.before)}});
   if (model.outcome().has_changed_nodes)
-    append(words, {"\u00a0→\u00a0", division_text(change.after.nodes(), owners.after)});
+    append(words, {" →\u00a0", division_text(change.after.nodes(), owners.after)});
   return words;
 }
 

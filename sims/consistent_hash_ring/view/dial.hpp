@@ -56,6 +56,8 @@ class Outskirts {
   /// `most` away from it.
   std::optional<Box> claim(cast::Point anchor, cast::Point size, float least, float most);
   void take(const Box& box) { taken_.push_back(box); }
+  /// Leaves this much more room around the band from now on.
+  void widen_band(float by) { dial_.radius += by; }
   bool is_free(const Box& box) const;
   /// Whether a line through these points crosses no text and no piece.
   bool is_clear(std::span<const cast::Point> points) const;

@@ -123,8 +123,8 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
                           return Command{id, static_cast<double>(*degrees)};
                         },
                         .why_not_there = texts::drop_on_ring};
-  const SpotNames names =
-      model.counts_sample() ? spots_between(others) : spots_after_keys(model, others);
+  const bool has_few_keys = !model.counts_sample() && model.outcome().has_named_keys();
+  const SpotNames names = has_few_keys ? spots_after_keys(model, others) : spots_between(others);
   std::vector<int> spots;
   for (int degrees = snap; degrees <= 360; degrees += snap) {
     const std::string& name = names[degrees % 360 / snap];
@@ -136,10 +136,14 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
   }
   const touch::Move move = draw_movable(board, std::move(object), [](const touch::Move&) {});
   const Point at = home + move.offset;
-  return {at - Point{0, move.is_hovered || move.is_lifted ? 0.1f * dial.token : 0}, move.is_lifted,
-          move.is_dragged ? degrees_at(at)
-          : move.spot     ? std::optional{spots[*move.spot]}
-                          : std::nullopt};
+  const float lift = move.is_hovered || move.is_lifted ? 0.1f * dial.token : 0;
+  TokenDrag drag{.at = at - Point{0, lift},
+                 .is_lifted = move.is_lifted,
+                 .is_dragged = move.is_dragged,
+                 .degrees = {}};
+  if (move.spot) drag.degrees = spots[*move.spot];
+  if (move.is_dragged) drag.degrees = degrees_at(at);
+  return drag;
 }
 
 }  // namespace microsims::ring_sim

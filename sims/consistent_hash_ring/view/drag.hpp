@@ -6,8 +6,9 @@
 namespace microsims::ring_sim {
 
 struct TokenDrag {
-  cast::Point at;              // where to draw the node
-  bool is_lifted = false;      // it is being dragged, or waits for a spot
+  cast::Point at;          // where to draw the node
+  bool is_lifted = false;  // it is being dragged, or waits for a spot
+  bool is_dragged = false;
   std::optional<int> degrees;  // where it would land
 };
 

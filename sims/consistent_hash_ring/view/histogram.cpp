@@ -33,8 +33,9 @@ Reference reference_of(const Board& board, const ConsistentHashRing& model, doub
   if (const int limit = key_limit(board); limit > 0 && !model.counts_sample())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
   if (shows_outlines(board, model)) return {0, texts::with_one_each, board.theme().text};
-  // Placing a node is about the tallest bar, not the average.
-  if (mean == 0 || model.awaits_new_node() || model.relief()) return {};
+  if (const auto most = model.even_load())
+    return {static_cast<double>(*most), fill(texts::most, {{"count", *most}}), red};
+  if (mean == 0) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
 }
@@ -75,9 +76,8 @@ struct Histogram {
       const bool is_copy = level >= pile.kept + pile.gained;
       const bool is_orange =
           !is_copy && (is_figure ? model.outcome().is_moving(key) : key.migrates());
-      const Hue hue = is_copy     ? pale(owner_hue(board.theme(), key.owner))
-                      : is_orange ? board.hue(Color::write)
-                                  : own;
+      Hue hue = is_orange ? board.hue(Color::write) : own;
+      if (is_copy) hue = pale(owner_hue(board.theme(), key.owner));
       Box block = span(x, level, 1);
       cut_top(block, std::max(1.f, 0.09f * unit));
       // Virtual nodes below the ring leave a short figure no room for labels, so no figure has them.
@@ -177,6 +177,11 @@ struct Histogram {
     }
   }
 
+  ImU32 label_color(NodeId node, const Hue& own) const {
+    if (model.is_overloaded(node, key_limit(board))) return board.hue(Color::bad).text;
+    return model.nodes().contains(node) ? own.text : board.theme().text_soft;
+  }
+
   void draw(const Pile& pile, float x, bool has_blocks) const {
     const Hue own = owner_hue(board.theme(), pile.node);
     if (pile.lost > 0) {
@@ -195,11 +200,9 @@ struct Histogram {
     }
     if (!has_blocks) label_inside(pile, x, own);
     const std::string node = node_label(pile.node);
-    write(below(span(x, 0, 0), 0.25f),
-          has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node,
-          model.is_overloaded(pile.node, key_limit(board)) ? board.hue(Color::bad).text
-          : model.nodes().contains(pile.node)              ? own.text
-                                                           : board.theme().text_soft);
+    const std::string label =
+        has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node;
+    write(below(span(x, 0, 0), 0.25f), label, label_color(pile.node, own));
   }
 };
 
@@ -252,8 +255,8 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
 
 }  // namespace
 
-void draw_histogram(Board& board, const ConsistentHashRing& model, std::vector<Pile> piles,
-                    const Box& legend, Box plot) {
+void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& legend, Box plot) {
+  std::vector<Pile> piles = model.piles();
   // In the figure, a new node's bar takes the node's color once its keys have landed.
   if (board.has_layout(Layout::specified) && !model.outcome().is_migrating()) {
     for (Pile& pile : piles) {
@@ -277,8 +280,10 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, std::vector<P
   cut_bottom(plot, 1.45f * em);
   // In a story, headroom holds the scale still while the bars change, if the chart can spare it.
   const bool has_headroom = !board.has_layout(Layout::specified) && plot.height > 6 * em;
-  const double top = std::max(
-      {tallest, tallest_outline, reference.keys, has_headroom && !has_blocks ? 0.47 * total : 0});
+  double top = std::max({tallest, tallest_outline, reference.keys});
+  if (has_headroom && !has_blocks) top = std::max(top, 0.47 * total);
+  // The dare's line holds still while a drag changes the bars, unless one outgrows the chart.
+  if (model.even_load()) top = std::max(top, 1.45 * reference.keys);
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
                             .model = model,
@@ -288,20 +293,23 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, std::vector<P
                             .evened = board.phase("evened", model.counts_sample())};
 
   draw_legend(board, model, legend, reference);
-  if (const float y = histogram.span(0, 0, reference.keys).y; reference.keys > 0)
-    board.dashes({{plot.x, y}, {plot.right(), y}}, reference.color, 1.5f, 0.2f * em, 0.3f * em);
+  const auto draw_reference = [&](float width) {
+    const float y = histogram.span(0, 0, reference.keys).y;
+    board.dashes({{plot.x, y}, {plot.right(), y}}, reference.color, width, 0.2f * em, 0.3f * em);
+  };
+  if (reference.keys > 0 && !model.even_load()) draw_reference(1.5f);
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
     histogram.draw(piles[i], middle.x, has_blocks);
     // The status line quotes the tallest outline.
     if (shows_outlines(board, model) && piles[i].without_vnodes == tallest_outline)
       histogram.label_outline(piles[i], middle.x, tallest_outline);
-    if (model.relief())
-      histogram.label_outline(piles[i], middle.x, piles[i].stored() + piles[i].lost);
     touch::explain(board.canvas(),
                    board.to_canvas(Box::around(middle, histogram.pitch, whole.height)),
                    node_tooltip(model, piles[i].node));
   }
+  // A goal goes over the bars, to show which ones it cuts.
+  if (model.even_load()) draw_reference(2.5f);
   board.line({{plot.x, plot.bottom() + 1}, {plot.right(), plot.bottom() + 1}},
              board.theme().text_soft, 1.5f);
 }

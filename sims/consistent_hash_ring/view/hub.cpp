@@ -26,14 +26,17 @@ Box write_hash(Board& board, const Dial& dial, std::size_t key, Hash hash) {
                fill(texts::hash_of, {{"key", key_label(key)}}));
 }
 
-void write_count(Board& board, const Dial& dial, std::size_t count, std::size_t all, Text what) {
+void write_count(Board& board, const Dial& dial, Turnover keys, Text what) {
   const Pen::Scope noun = board.as_noun(Color::write);
-  write(board, dial, fill(texts::count_of, {{"count", count}, {"all", all}}), Side::below, what,
-        board.hue(Color::write).text);
+  write(board, dial, fill(texts::count_of, {{"count", keys.moved}, {"all", keys.all}}), Side::below,
+        what, board.hue(Color::write).text);
 }
 
 void draw_positions(Board& board, const Dial& dial, int now) {
-  const int more = now < 2 ? 2 : now < 5 ? 5 : now < 15 ? 15 : 50;
+  int more = max_vnodes;
+  for (const int step : {15, 5, 2}) {
+    if (now < step) more = step;
+  }
   const Chip split{
       fill(texts::split, {{"count", more}}),
       {{"vnodes", static_cast<double>(more)}, fill(texts::split_to, {{"count", more}})}};
@@ -51,7 +54,7 @@ void draw_positions(Board& board, const Dial& dial, int now) {
 
 // The counter breaks after its slash, in the languages that have one. Returns its first line's bounds.
 Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float width) {
-  const std::string counter = counter_text(model.outcome());
+  const std::string counter = counter_text(model.turnover());
   const std::size_t slash = counter.find("/ ");
   std::size_t half = slash == counter.npos ? slash : slash + 1;
   // In a small ring, the slash would wrap onto a line of its own.
@@ -61,36 +64,19 @@ Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float
   const ImU32 color = model.outcome().change.moved > 0 ? board.hue(Color::write).text : 0;
   Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
   type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
-  // Beside 10,000 keys the ring is small and has no note, so the counter's two parts share the middle.
-  const bool is_raised =
-      model.counts_sample() && !model.settings().followed() && half != counter.npos;
-  if (is_raised) at.y -= board.measure(first, type).y / 2;
   const Box box = board.text(at, first, type);
   if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
   return box;
 }
 
-// The number that the last move was about. Returns its first line's bounds.
-Box write_result(Board& board, const ConsistentHashRing& model, Point at, float width) {
-  const auto write_number = [&](double count, std::string_view unit, ImU32 color) {
-    const Box number =
-        board.text(at - Point{0, model.settings().followed() ? 0 : 0.9f * board.em()},
-                   number_text(count, 0), {Size::heading, color});
-    board.text(below(number, 0), unit, {.color = color, .width = width});
-    return number;
-  };
-  if (model.has_moved_slider())
-    return write_number(model.settings().vnodes,
-                        fill(texts::vnodes_each, {{"count", model.settings().vnodes}}), 0);
-  // The bars and the status line count 10,000 keys, so a count out of ten would contradict them.
-  if (const auto relief = model.relief()) {
-    return write_number(
-        relief->taken,
-        fill(texts::keys_from, {{"count", number_text(relief->taken, 0)},
-                                {"node", node_label(model.outcome().change.neighbor)}}),
-        board.hue(Color::write).text);
-  }
-  return write_counter(board, model, at, width);
+// Beside 10,000 keys, the ring is too small for the counter's full wording. Returns the number's bounds.
+Box write_short_counter(Board& board, Turnover keys, Point at, float width) {
+  const ImU32 color = keys.moved > 0 ? board.hue(Color::write).text : 0;
+  const Box number = board.text(at - Point{0, 0.7f * board.em()}, number_text(keys.moved, 0),
+                                {Size::heading, color});
+  board.text(below(number, 0), fill(texts::of_all_migrated, {{"all", keys.all}}),
+             {.width = std::min(width, 6.5f * board.em()), .is_bold = false});
+  return number;
 }
 
 }  // namespace
@@ -98,9 +84,8 @@ Box write_result(Board& board, const ConsistentHashRing& model, Point at, float 
 void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& picture) {
   const Dial& dial = picture.dial();
   const auto& change = model.outcome().change;
-  const std::size_t all = model.outcome().keys.size();
-  if (const auto& planned = picture.planned())
-    return write_count(board, dial, model.moved_by(*planned), all, texts::would_move);
+  if (const ConsistentHashRing* preview = picture.preview())
+    return write_count(board, dial, preview->turnover(), texts::would_move);
   if (picture.has_spare() && !board.has_layout(Layout::specified)) return;
   if (const auto& probe = picture.probe()) {
     const Box hash = write_hash(board, dial, probe->index, probe->point);
@@ -124,7 +109,9 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
                fill(texts::count_keys, {{"count", model.outcome().stored_at(node)}}),
                {.is_bold = false});
   } else if (change.kind != Kind::none && change.kind != Kind::vnodes) {
-    write_count(board, dial, picture.migrated_keys().size(), all,
+    write_count(board, dial,
+                {static_cast<int>(picture.migrated_keys().size()),
+                 static_cast<int>(model.outcome().keys.size())},
                 model.settings().replicas() > 1 ? texts::changed_owners : texts::keys_migrated);
   } else {
     write(board, dial, "0–360°", Side::above, texts::hash_space);
@@ -133,14 +120,13 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
 
 void draw_counter(Board& board, const ConsistentHashRing& model, const RingPicture& picture,
                   Text note) {
-  if (picture.invites_spare()) return;
-  if (picture.planned()) {
-    if (!model.relief()) draw_hub(board, model, picture);
-    return;
-  }
+  // During a drag, it counts what the drop would move.
+  const ConsistentHashRing& shown = picture.shown();
   const Dial& dial = picture.dial();
   const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
-  const Box box = write_result(board, model, dial.center, width);
+  const Box box = model.counts_sample()
+                      ? write_short_counter(board, shown.turnover(), dial.center, width)
+                      : write_counter(board, shown, dial.center, width);
   std::string above_it = note;
   if (const auto key = model.settings().followed()) {
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
@@ -148,7 +134,7 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   }
   if (!above_it.empty()) {
     draw_note(board, above(box, 0.2f), above_it, Align::center, width);
-  } else if (!model.counts_sample() && !model.has_moved_slider()) {
+  } else if (!model.counts_sample()) {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");

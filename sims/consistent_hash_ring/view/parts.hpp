@@ -5,7 +5,7 @@
 
 namespace microsims::ring_sim {
 
-/// The middle of the figure's ring: the counter, or the slider's value if that changed last. Above it
+/// The middle of the figure's ring: the counter. Above it
 /// is `note`, or else the name of the hash space if the ring has its full size.
 void draw_counter(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture,
                   Text note);
@@ -13,8 +13,8 @@ void draw_counter(cast::Board& board, const ConsistentHashRing& model, const Rin
 void draw_hub(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture);
 
 /// How many keys each node holds: a block for each labeled key, or else a bar.
-void draw_histogram(cast::Board& board, const ConsistentHashRing& model, std::vector<Pile> piles,
-                    const Box& legend, Box plot);
+void draw_histogram(cast::Board& board, const ConsistentHashRing& model, const Box& legend,
+                    Box plot);
 
 /// The same keys without a ring: each is in the pile of the node that hash % N picks.
 void draw_buckets(cast::Board& board, const ConsistentHashRing& model);

@@ -7,6 +7,7 @@
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/drag.hpp"
 #include "stage/draw/easing.hpp"
+#include "stage/touch/outcome.hpp"
 
 namespace microsims::ring_sim {
 
@@ -14,9 +15,8 @@ using namespace cast;
 namespace texts = consistent_hash_ring_texts;
 
 int key_limit(const Board& board) {
-  return board.shows(Part::limit_three)  ? even_share
-         : board.shows(Part::limit_four) ? most_keys
-                                         : 0;
+  if (board.shows(Part::limit_three)) return even_share;
+  return board.shows(Part::limit_four) ? most_keys : 0;
 }
 
 RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Dial& dial,
@@ -25,7 +25,8 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
       model_(model),
       outcome_(model.outcome()),
       dial_(dial),
-      shows_sample_(board.shows(Part::sample) && model.counts_sample()),
+      shows_sample_(model.counts_sample() &&
+                    (board.shows(Part::sample) || model.outcome().dare.is_on())),
       labels_keys_(!shows_sample_ && outcome_.has_named_keys()) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
@@ -34,17 +35,38 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
   place_tokens();
   place_keys();
   board.disc(dial.center, dial.radius, {board.theme().board});
-  if (!labels_keys_) return;
-  for (Token& token : tokens_) {
-    const bool can_try_again = token.node == outcome_.change.node && model.relief();
-    if ((board.shows(Part::movable) || can_try_again) && model.nodes().contains(token.node))
-      offer_drag(token);
-  }
-  if (board.allows({placement_id(model.spare(), 0), {}})) {
+  if (board.shows(Part::movable) || board.has_layout(Layout::specified)) offer_drags();
+  // A figure needs no spare node, unless its author has left out Add Node.
+  const bool needs_spare = !board.canvas().is_figure || !board.offers({"add-node", {}});
+  if (needs_spare && labels_keys_ && board.allows({placement_id(model.spare(), 0), {}})) {
     spare_ = {model.spare(), 0, 0, 0, dock};
-    if (invites_spare()) spare_->at = dial.center;
     offer_drag(*spare_);
   }
+}
+
+// In the figure, a tap both lifts a node and reveals its chip, and the two end together.
+void RingPicture::offer_drags() {
+  const bool hides_chips = board_.canvas().hides_chips;
+  Pointer::Gestures& gestures = board_.canvas().input().gestures;
+  if (hides_chips && gestures.reached.empty()) gestures.picked.clear();
+  const std::string was_picked = gestures.picked;
+  for (Token& token : tokens_) {
+    if (model_.nodes().contains(token.node)) offer_drag(token);
+  }
+  if (!hides_chips || gestures.picked == was_picked) return;
+  gestures.reached = gestures.picked;
+  for (const Token& token : tokens_) {
+    if (token.index == 0 && gestures.picked == placement_id(token.node, 0)) answer_tap(token);
+  }
+}
+
+void RingPicture::answer_tap(const Token& token) const {
+  Canvas& canvas = board_.canvas();
+  const Command remove{removal_id(token.node), {}};
+  canvas.input().gestures.reached = remove.id;
+  // The keyboard has an element for each of the two moves, so only a pointer takes this shortcut.
+  if (model_.awaits_removal() && canvas.input().is_captured())
+    touch::attempt(canvas, model_, {remove.id, board_.to_canvas(dial_.face(token.at))}, remove);
 }
 
 void RingPicture::place_tokens() {
@@ -81,7 +103,8 @@ void RingPicture::place_keys() {
 Box RingPicture::tag_at(float angle, std::size_t key) const {
   const float em = board_.em(), height = 1.4f * em;
   const bool has_long_names = std::max(model_.nodes().end()[-1].id, outcome_.change.node) > 8;
-  const float width = ((key < 9 ? 2.6f : 3.05f) + (has_long_names ? 0.6f : 0)) * em;
+  const float short_width = key < 9 ? 2.6f : 3.05f;
+  const float width = (has_long_names ? short_width + 0.6f : short_width) * em;
   const float depth = (std::abs(std::sin(angle)) * width + std::abs(std::cos(angle)) * height) / 2;
   return Box::around(dial_.at(angle, dial_.radius - dial_.band() - 0.25f * em - depth), width,
                      height);
@@ -93,17 +116,9 @@ void RingPicture::offer_drag(Token& token) {
   token.at = drag.at;
   token.is_movable = true;
   token.is_lifted = drag.is_lifted;
+  token.is_dragged = drag.is_dragged;
   if (drag.is_lifted) lifted_ = token.node;
-  if (drag.degrees) planned_ = model_.ring_with(token.node, token.index, *drag.degrees);
-}
-
-std::vector<Pile> RingPicture::piles() const {
-  if (planned_ && (model_.awaits_new_node() || model_.relief()))
-    return ConsistentHashRing::piles_on(*planned_, lifted_);
-  std::vector<Pile> piles = model_.piles();
-  // An empty place for the new node keeps the other bars still. Every lower number is in use.
-  if (invites_spare()) piles.insert(piles.begin() + model_.spare() - 1, Pile{model_.spare()});
-  return piles;
+  if (drag.degrees) preview_ = &model_.preview(token.node, token.index, *drag.degrees);
 }
 
 const Token* RingPicture::token_of(NodeId node) const {
@@ -113,7 +128,8 @@ const Token* RingPicture::token_of(NodeId node) const {
 }
 
 bool RingPicture::has_migrated(const Key& key) const {
-  return board_.shows(Part::newcomer) ? key.owner == outcome_.change.node : key.migrates();
+  if (preview_ || !board_.shows(Part::newcomer)) return key.migrates();
+  return key.owner == outcome_.change.node;
 }
 
 std::vector<std::string> RingPicture::migrated_keys() const {
@@ -126,8 +142,7 @@ std::vector<std::string> RingPicture::migrated_keys() const {
 }
 
 std::optional<Handover> RingPicture::handover() const {
-  const bool is_shown =
-      outcome_.change.is_membership() || model_.relief() || board_.shows(Part::newcomer);
+  const bool is_shown = outcome_.change.is_membership() || board_.shows(Part::newcomer);
   return is_shown && lifted_ == 0 ? outcome_.change.handover : std::nullopt;
 }
 
@@ -199,11 +214,11 @@ void RingPicture::draw_band() const {
   // Colored arcs would give away the rule that the learner is about to find.
   if (probe_ && !board_.shows(Part::rule))
     return board_.disc(dial_.center, dial_.radius, {0, board_.theme().rail, dial_.band()});
-  draw_arcs(planned_ ? *planned_ : model_.ring());
+  draw_arcs(shown().ring());
 }
 
 bool RingPicture::is_in_flight(const Key& key) const {
-  return outcome_.is_moving(key) && outcome_.clock >= key.departs &&
+  return !preview_ && outcome_.is_moving(key) && outcome_.clock >= key.departs &&
          !board_.canvas().reduced_motion();
 }
 
@@ -220,10 +235,12 @@ void RingPicture::draw_key_dots() const {
   const auto most = static_cast<std::size_t>(7 * dial_.radius);
   const auto names = key_names(shows_sample_ ? most : std::min(most, outcome_.keys.size()));
   const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
-  const auto& now = model_.ring();
-  const auto& before = outcome_.change.is_membership() ? model_.compared_change().before : now;
+  const Outcome& outcome = shown().outcome();
+  const auto& now = shown().ring();
+  const bool marks_moves = outcome.change.is_membership() || outcome.dare.has_lost_node();
+  const auto& before = marks_moves ? shown().earlier_ring() : now;
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const Key* key = shows_sample_ ? nullptr : &outcome_.keys[i];
+    const Key* key = shows_sample_ ? nullptr : &outcome.keys[i];
     const Hash hash = key ? key->point : now.scheme().of_key(names[i]);
     const NodeId owner = key ? key->owner : now.next(hash).owner;
     const bool moves = key ? key->migrates() : before.next(hash).owner != owner;
@@ -248,20 +265,19 @@ void RingPicture::draw_stem(Hash hash, const Box& tag, ImU32 color) const {
 
 void RingPicture::draw_keys() const {
   const Hue& orange = board_.hue(Color::write);
-  for (std::size_t i = 0; i < outcome_.keys.size(); ++i) {
-    const Key& key = outcome_.keys[i];
-    const bool is_marked = !planned_ && has_migrated(key);
+  const Outcome& outcome = shown().outcome();
+  for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
+    const Key& key = outcome.keys[i];
+    const bool is_marked = has_migrated(key);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
     draw_stem(key.point, tag_at(key_angles_[i], i),
               is_marked ? orange.fill : owner_hue(board_.theme(), key.owner).fill);
   }
-  for (std::size_t i = 0; i < outcome_.keys.size(); ++i) {
-    const Key& key = outcome_.keys[i];
-    const bool moves =
-        planned_ ? planned_->next(key.point).owner != key.owner : outcome_.is_moving(key);
-    const bool is_followed = model_.settings().followed() == i,
-               is_marked = !planned_ && has_migrated(key);
-    const Hue hue = moves ? orange : owner_hue(board_.theme(), key.owner);
+  for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
+    const Key& key = outcome.keys[i];
+    const bool is_followed = model_.settings().followed() == i;
+    const bool is_marked = has_migrated(key);
+    const Hue hue = outcome.is_moving(key) ? orange : owner_hue(board_.theme(), key.owner);
     const Pen::Scope noun = board_.as_noun(is_marked ? Color::write : Color::idle);
     const Box box = tag_at(key_angles_[i], i);
     const touch::Action select{
@@ -277,7 +293,7 @@ void RingPicture::draw_keys() const {
     if (is_in_flight(key)) {
       board_.box(box, 4, {board_.theme().board});
     } else {
-      draw_key(board_, box, key_label(i), hue, is_marked, node_label(outcome_.holder(key)));
+      draw_key(board_, box, key_label(i), hue, is_marked, node_label(outcome.holder(key)));
     }
   }
 }
@@ -300,35 +316,41 @@ void RingPicture::draw_probe() const {
            is_owned ? node_label(owner) : "?");
 }
 
+Health RingPicture::health_of(NodeId node) const {
+  if (!model_.nodes().contains(node))
+    return board_.shows(Part::failure) ? Health::down : Health::up;
+  // A puzzle doesn't give its verdict during the drag, but the dare does.
+  if (!preview_ && model_.is_overloaded(node, key_limit(board_))) return Health::overloaded;
+  return shown().exceeds_even_load(node) ? Health::overloaded : Health::up;
+}
+
 Box RingPicture::draw_node(const Token& token) const {
   const Theme& theme = board_.theme();
   const bool is_spare = spare_ && &token == &*spare_;
   const bool is_removed = !is_spare && !model_.nodes().contains(token.node);
-  const bool has_failed = is_removed && board_.shows(Part::failure);
   const Hue hue = is_removed ? Hue{theme.board, theme.rail, theme.text_soft, theme.rail}
                              : owner_hue(theme, token.node);
-  const bool is_hot = !planned_ && model_.is_overloaded(token.node, key_limit(board_));
+  const Health health = is_spare ? Health::up : health_of(token.node);
+  const bool is_hot = health == Health::overloaded;
+  Color color = token.node == outcome_.change.node ? Color::write : Color::idle;
+  if (is_hot) color = Color::bad;
   const Box bounds =
       draw_server(board_, {.at = token.at,
                            .radius = dial_.token,
                            .number = node_label(token.node),
-                           .color = is_hot                               ? Color::bad
-                                    : token.node == outcome_.change.node ? Color::write
-                                                                         : Color::idle,
-                           .health = has_failed ? Health::down
-                                     : is_hot   ? Health::overloaded
-                                                : Health::up,
+                           .color = color,
+                           .health = health,
                            .glows = token.is_movable && !is_hot && board_.shows(Part::movable),
                            .chips = {.is_owner_tappable = false},
                            .hue = &hue,
                            .group = is_spare ? "spare" : ""});
-  return bounds.inset_by(is_hot || has_failed ? -0.3f * dial_.token : 0);
+  return bounds.inset_by(health == Health::up ? 0 : -0.3f * dial_.token);
 }
 
 void RingPicture::draw() {
   draw_band();
   for (const Token& token : tokens_) {
-    if (token.is_lifted && planned_) continue;
+    if (token.is_lifted && preview_) continue;
     const bool is_here = model_.nodes().contains(token.node);
     const Pen::Scope noun = board_.as_noun(Color::idle);
     board_.line({dial_.at(token.exact, dial_.radius - 0.7f * dial_.band()),
@@ -339,15 +361,10 @@ void RingPicture::draw() {
   labels_keys_ ? draw_keys() : draw_key_dots();
   if (probe_) draw_probe();
   for (Token& token : tokens_) {
-    if (!token.is_lifted) token.bounds = draw_node(token);
+    token.bounds =
+        token.is_lifted ? dial_.face(dial_.at(token.angle, dial_.orbit())) : draw_node(token);
   }
   if (!spare_ || spare_->is_lifted) return;
-  if (invites_spare()) {
-    draw_note(board_, above(draw_node(*spare_), 0.2f), texts::new_node);
-    return;
-  }
-  // The specification doesn't name the spare node, so a figure shows it along with the chips.
-  if (board_.canvas().hides_chips) return;
   const bool is_back = outcome_.change.kind == Kind::left && outcome_.change.node == spare_->node;
   const float room = 2 * (board_.bounds().width - spare_->at.x);
   draw_note(board_, below(draw_node(*spare_), 0.1f),

@@ -15,7 +15,9 @@ struct Token {
   float exact, angle;  // its hash, and where it stands once it has made room for its neighbors
   cast::Point at{};
   Box bounds{};  // once it is drawn, including its badge or rays
-  bool is_movable = false, is_lifted = false;
+  bool is_movable = false;
+  bool is_lifted = false;
+  bool is_dragged = false;
 };
 
 /// The most keys that a node may store in this scene, or 0 if there is no limit.
@@ -37,12 +39,10 @@ class RingPicture {
   const std::vector<Token>& tokens() const { return tokens_; }
   const Token* token_of(NodeId node) const;
   bool has_spare() const { return spare_.has_value(); }
-  /// Whether the spare node waits in the middle of the ring, with the hand on it.
-  bool invites_spare() const { return spare_ && model_.awaits_new_node() && board_.canvas().hand; }
-  /// The ring as it would be if the lifted node were put down now.
-  const std::optional<distributed::Ring>& planned() const { return planned_; }
-  /// The histogram, which previews that move if it is about relieving a node.
-  std::vector<Pile> piles() const;
+  /// The model as it would be if the lifted node were put down now, if it can be.
+  const ConsistentHashRing* preview() const { return preview_; }
+  /// That preview, or else the model itself.
+  const ConsistentHashRing& shown() const { return preview_ ? *preview_ : model_; }
   /// The key whose owner the learner is looking for.
   const std::optional<Probe>& probe() const { return probe_; }
   bool shows_sample() const { return shows_sample_; }
@@ -54,7 +54,9 @@ class RingPicture {
  private:
   void place_tokens();
   void place_keys();
+  void offer_drags();
   void offer_drag(Token& token);
+  void answer_tap(const Token& token) const;
   bool has_migrated(const Key& key) const;
   Box tag_at(float angle, std::size_t key) const;
   bool is_in_flight(const Key& key) const;
@@ -68,6 +70,7 @@ class RingPicture {
   void draw_stem(Hash hash, const Box& tag, ImU32 color) const;
   void draw_keys() const;
   void draw_probe() const;
+  cast::Health health_of(NodeId node) const;
   Box draw_node(const Token& token) const;
 
   cast::Board& board_;
@@ -80,7 +83,7 @@ class RingPicture {
   std::vector<float> key_angles_;  // the probe's is last
   std::optional<Token> spare_;
   std::optional<Probe> probe_;
-  std::optional<distributed::Ring> planned_;
+  const ConsistentHashRing* preview_ = nullptr;
 };
 
 }  // namespace microsims::ring_sim

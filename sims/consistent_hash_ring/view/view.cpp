@@ -110,17 +110,21 @@ struct RingScene {
   bool is_figure = board.has_layout(Layout::specified);
   RingPicture picture{board, model, dial, plan.dock};
   Outskirts outskirts{board, dial, plan.zone};
+  NodeId chip_in_hub = 0;  // the node whose chip has no room beside it
 
   Chip chip_of(NodeId node) const {
-    const bool picks = board.shows(Part::lookup);
-    return {picks ? texts::pick : texts::remove,
-            {{phrase({picks ? "pick-" : "remove-node-", node}), {}},
-             fill(picks ? texts::pick_this : texts::remove_this, {{"node", node_label(node)}})}};
+    const std::string name = node_label(node);
+    if (board.shows(Part::lookup))
+      return {texts::pick,
+              {{phrase({"pick-", node}), {}}, fill(texts::pick_this, {{"node", name}})}};
+    return {texts::remove, {{removal_id(node), {}}, fill(texts::remove_this, {{"node", name}})}};
   }
 
   // Hangs a chip on each of these nodes, or on none if one of them has no room.
   bool hang_chips_on(std::span<const Token* const> tokens) {
     Outskirts rest = outskirts;
+    // A tap near the band would go to one of the lifted node's spots.
+    if (tokens[0]->is_lifted) rest.widen_band(0.8f * em);
     std::vector<Box> places;
     for (const Token* token : tokens) {
       const auto place = rest.claim(token->at, chip_size(board, chip_of(token->node).text),
@@ -141,6 +145,28 @@ struct RingScene {
     return true;
   }
 
+  // A figure shows only the chip of the node that the reader has reached for.
+  void offer_hidden_chip(const Token& token) {
+    const Box home = dial.face(dial.at(token.angle, dial.orbit()));
+    if (!model.nodes().contains(token.node)) {
+      board.explain_inert(home, texts::not_on_ring);
+      return;
+    }
+    if (token.index > 0) return;
+    const Chip chip = chip_of(token.node);
+    if (!token.is_dragged && board.offers(chip.action.command) &&
+        shows_chips(board, {.all = {chip}})) {
+      const Token* const owner[] = {&token};
+      if (hang_chips_on(owner)) return;
+      if (chip_in_hub == 0) {
+        chip_in_hub = token.node;
+        return;
+      }
+    }
+    touch::conceal(board.canvas(), model, board.to_canvas(home), chip.action, !token.is_movable);
+    if (!token.is_movable && !board.offers(chip.action.command)) board.explain_inert(home);
+  }
+
   // Gives each node its action. If there is no room for chips, returns what touching a node does.
   Text offer_actions() {
     std::vector<const Token*> tokens;
@@ -148,7 +174,7 @@ struct RingScene {
       const Chip chip = chip_of(token.node);
       const Box face = dial.face(token.at);
       if (board.canvas().hides_chips) {
-        hang_chips(board, face, {.all = {chip}, .is_owner_tappable = !token.is_movable});
+        offer_hidden_chip(token);
       } else if (!board.offers(chip.action.command)) {
         board.explain_inert(face);
       } else {
@@ -167,7 +193,7 @@ struct RingScene {
         touch::tap(board.canvas(), model, face, action);
       }
     }
-    if (!board.allows(chip_of(tokens[0]->node).action.command)) return {};
+    if (tokens[0]->is_movable || !board.allows(chip_of(tokens[0]->node).action.command)) return {};
     return board.shows(Part::lookup) ? texts::select_to_pick : texts::select_to_remove;
   }
 
@@ -178,6 +204,23 @@ struct RingScene {
       if (!outskirts.is_free(corner)) continue;
       draw_note(board, inside(corner, Side::below, 0), words, Align::left, corner.width);
       return;
+    }
+  }
+
+  void name_fixed_nodes() const {
+    const Type type{.color = board.theme().text_soft,
+                    .align = Align::left,
+                    .width = board.pick(9.f, 5.5f) * em,
+                    .is_bold = false};
+    const Point size = board.measure(texts::fixed_nodes, type);
+    for (const Flush flush : {Flush::start, Flush::end}) {
+      for (const Side side : {Side::left, Side::right}) {
+        const Anchor corner =
+            inside(plan.zone.inset_by(board.pick(0.6f, 0.3f) * em), side, 0, flush);
+        if (!outskirts.is_free(board.box_at(corner, size))) continue;
+        board.text(corner, texts::fixed_nodes, type);
+        return;
+      }
     }
   }
 
@@ -193,10 +236,9 @@ struct RingScene {
     if (way.length() < 4 * wire_width(board) || !outskirts.is_clear(way.points())) return;
     draw_wire(board, is_clockwise ? way : way.reversed(), Color::write);
 
-    const std::string label = keys.size() == 1 ? keys[0]
-                              : keys.size() == 2
-                                  ? phrase({keys[0], ", ", keys[1]})
-                                  : fill(texts::count_keys, {{"count", keys.size()}});
+    std::string label = fill(texts::count_keys, {{"count", keys.size()}});
+    if (keys.size() == 1) label = keys[0];
+    if (keys.size() == 2) label = phrase({keys[0], ", ", keys[1]});
     const Point size = envelope_size(board, label);
     // On a short wire the envelope would hide the arrowhead, so it goes beside the wire.
     std::optional<Box> envelope;
@@ -224,8 +266,12 @@ struct RingScene {
     if (box.width == 0) return;
     const float side = box.center().x - dial.center.x;
     // Beside the ring, the lines are flush on the side that faces it.
-    const Align align = side > 1 ? Align::left : side < -1 ? Align::right : Align::center;
-    const Flush flush = side > 1 ? Flush::start : side < -1 ? Flush::end : Flush::center;
+    Align align = Align::center;
+    Flush flush = Flush::center;
+    if (std::abs(side) > 1) {
+      align = side > 0 ? Align::left : Align::right;
+      flush = side > 0 ? Flush::start : Flush::end;
+    }
     const Box top = board.text(inside(box, Side::above, 0, flush), headline,
                                {.color = color, .align = align, .width = box.width});
     // A strip of one line has no room for a reason that would wrap.
@@ -290,19 +336,25 @@ struct RingScene {
       // In the figure, the piles reach up to the ring, or to a node that stands below it.
       Box piles = plan.piles;
       if (is_figure) cut_top(piles, lowest + 0.5f * em - piles.y);
-      draw_histogram(board, model, picture.piles(), plan.legend, piles);
+      // A puzzle's bars wait for the drop, or a drag around the ring would solve it.
+      draw_histogram(board, is_figure ? picture.shown() : model, plan.legend, piles);
     }
-    if (picture.probe() || picture.handover() || picture.shows_sample()) explain();
+    if (picture.probe() || picture.handover() || (picture.shows_sample() && !is_figure)) explain();
     draw_zero();
     const Text instruction = offer_actions();
-    const bool is_in_hub = is_figure && !picture.invites_spare() && dial.radius > 10.5f * em;
-    if (is_figure) {
+    const bool is_in_hub = is_figure && dial.radius > 10.5f * em;
+    if (chip_in_hub != 0) {
+      const Box chip = draw_chip(board, dial.center, chip_of(chip_in_hub));
+      board.text(above(chip, 0.2f), fill(texts::node_name, {{"node", node_label(chip_in_hub)}}));
+    } else if (is_figure) {
       draw_counter(board, model, picture, is_in_hub ? instruction : Text{});
     } else {
       draw_hub(board, model, picture);
       if (const auto arc = picture.handover()) draw_transfer(*arc);
     }
     if (!is_in_hub && !instruction.view().empty()) write_in_corner(instruction);
+    if (is_figure && board.offers({"remove-node", {}}) && !model.counts_sample())
+      name_fixed_nodes();
     picture.draw_moving_things();
   }
 };

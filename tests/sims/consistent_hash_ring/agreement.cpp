@@ -28,6 +28,12 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
     ++shared;
     int moved = 0;
     for (const auto& each : sim.outcome().keys) moved += each.from != each.owner;
+    if (sim.counts_sample()) {
+      const distributed::Ring& before = sim.compared_change().before;
+      moved = 0;
+      for (const std::string& name : key_names())
+        moved += before.next(before.scheme().of_key(name)).owner == sim.outcome().change.node;
+    }
     CHECK_THAT(status.news, play::HasSentence(key::shared_out, {{"count", moved}}));
   });
   CHECK(std::min(evened, shared) > 0);

@@ -101,9 +101,10 @@ TEST_CASE("The status line says where a removed node's keys went", "[consistent-
   CHECK(play::narrated(sim).status_line().news ==
         fill(sentence::all_left, {{"count", 2}, {"node", "D"}, {"heir", "A"}}));
   set(sim, "vnodes", "50");
+  const auto had = static_cast<int>(sim.sample().keys[3]);
   press_and_wait(sim, "remove-node-3", long_enough);
   CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", 5}}));
+             HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", had}, {"all", max_keys}}));
 }
 
 TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs",
@@ -163,6 +164,11 @@ TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-r
         if (!key.migrates()) continue;
         from.insert(key.from);
         to.insert(key.owner);
+      }
+      // The status line counts the keys that the bars count.
+      for (NodeId node = 1; sim.counts_sample() && node <= max_nodes; ++node) {
+        if (sim.sample().gains[node] < 0) from.insert(node);
+        if (sim.sample().gains[node] > 0) to.insert(node);
       }
       const std::set changed{sim.outcome().change.node};
       const bool landed = sim.outcome().arrived == sim.outcome().change.moved;

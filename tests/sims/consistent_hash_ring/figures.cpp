@@ -82,7 +82,7 @@ TEST_CASE("The histogram shows how many keys each node owns", "[consistent-hash-
 TEST_CASE("The piles and the arc say what a change moved", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   CHECK_FALSE(sim.outcome().change.handover);
-  CHECK(sim.moved_by(sim.ring_with(6, 0, 200)) == 2);
+  CHECK(sim.preview(6, 0, 200).turnover().moved == 2);
   press_and_wait(sim, "add-node", long_enough);
   CHECK((sim.piles()[2].kept == 1 && sim.piles()[2].lost == 2));
   CHECK(sim.piles()[5].keys == std::vector<std::size_t>{4, 9});

@@ -179,21 +179,21 @@ TEST_CASE("The counter shows how many keys the last change moved", "[consistent-
   const auto counter = [](int moved) {
     return fill(sentence::counter, {{"moved", moved}, {"all", 10}});
   };
-  CHECK(counter_text(sim.outcome()) == counter(0));
+  CHECK(counter_text(sim.turnover()) == counter(0));
   press(sim, "add-node");
   const int joined = sim.outcome().change.moved;
   REQUIRE(joined == 2);
-  CHECK(counter_text(sim.outcome()) == counter(0));  // still in flight
+  CHECK(counter_text(sim.turnover()) == counter(0));  // still in flight
   // The state has the new owners right away.
   CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2)"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("owner":"node-6","moving":true)"));
   sim.advance(long_enough);
   CHECK_THAT(state(sim), ContainsSubstring(R"("owner":"node-6","moving":false)"));
-  CHECK(counter_text(sim.outcome()) == counter(2));
+  CHECK(counter_text(sim.turnover()) == counter(2));
   CHECK_THAT(play::narrated(sim).describe(), ContainsSubstring(counter(2)));
   CHECK_THAT(state(sim), ContainsSubstring(R"("migrated":2,"totalKeys":10)"));
   press_and_wait(sim, "remove-node", long_enough);
-  CHECK(counter_text(sim.outcome()) == counter(sim.outcome().change.moved));
+  CHECK(counter_text(sim.turnover()) == counter(sim.outcome().change.moved));
   CHECK_THAT(
       state(sim),
       ContainsSubstring(phrase({"\"migratedInAll\":", joined + sim.outcome().change.moved, ","})));
@@ -266,7 +266,8 @@ TEST_CASE("Changing the virtual nodes reassigns keys at once, which isn't a migr
   CHECK(sim.outcome().change.reassigned > 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
-  CHECK(counter_text(sim.outcome()) == fill(sentence::counter, {{"moved", 0}, {"all", 10}}));
+  // Without a session, this is an initial setting and not a move.
+  CHECK(counter_text(sim.turnover()) == fill(sentence::counter, {{"moved", 0}, {"all", max_keys}}));
   for (const Key& key : sim.outcome().keys) CHECK_FALSE(sim.outcome().is_moving(key));
   set(sim, "histogram", "shown");
   CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence::vnodes_moved_some));

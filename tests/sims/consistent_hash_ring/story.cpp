@@ -167,7 +167,7 @@ TEST_CASE("The board says why, and agrees with the text by any route",
 
 TEST_CASE("The key to look up isn't counted against a total", "[consistent-hash-ring][tasks]") {
   const Session session{ring_figure(), 1};
-  CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).outcome())));
+  CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).turnover())));
 }
 
 TEST_CASE("Under hash % N, a key is in the pile of its remainder, and says where it came from",
@@ -213,7 +213,7 @@ TEST_CASE("Virtual nodes even out the bars roughly, and the step says why 5 beat
         fill(ring_texts::virtual_nodes_result,
              {{"times", number_text(with_50, 2)}, {"before", number_text(with_one, 2)}}));
   // The counter is about ten keys, and the bars are not.
-  CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).outcome())));
+  CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).turnover())));
 }
 
 TEST_CASE("With 50 virtual nodes, every survivor gains keys from any removal",
@@ -249,7 +249,7 @@ TEST_CASE("The steps with 10,000 keys describe the counts that they draw",
       if (has_moved) play::moves(session, move);
       const ConsistentHashRing& ring = ring_in(session.model());
       CHECK_THAT(play::narrated(ring).describe(),
-                 !ContainsSubstring("k1") && !ContainsSubstring(counter_text(ring.outcome())));
+                 !ContainsSubstring("k1") && !ContainsSubstring(counter_text(ring.turnover())));
       for (const auto& load : ring.piles()) {
         if (!ring.nodes().contains(load.node)) continue;
         const std::string count = number_text(load.owned(), 0);
@@ -313,6 +313,6 @@ TEST_CASE("In the figure, the comparison with hash % N stays until the ring chan
                                   "?seed=1&do=add-node@0,compare-hash-mod@20&at=60");
   const std::string heading = fill(ring_texts::hash_mod, {{"count", 6}});
   CHECK(play::scene_shows(*session, heading));
-  REQUIRE_FALSE(session->follow(play::narrated(*session).status_line().idea));
+  REQUIRE_FALSE(session->set("vnodes", 2.0));
   CHECK_FALSE(play::scene_shows(*session, heading));
 }

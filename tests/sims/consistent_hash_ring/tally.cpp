@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <map>
+#include <set>
+#include <utility>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -18,6 +20,10 @@ using namespace microsims::ring_sim;
 namespace {
 
 namespace ring_words = consistent_hash_ring_texts;
+
+std::string sample_counter(int moved) {
+  return phrase({number_text(moved, 0), " ", fill(ring_words::of_all_migrated, {{"all", 10'000}})});
+}
 
 // Takes only the nodes and their positions from the model, and works out the rest.
 class RingTally {
@@ -45,10 +51,9 @@ class RingTally {
     return play::model_of<ConsistentHashRing>(figure_.session());
   }
 
-  Owners owners_with(unsigned vnodes, char without = 0) const {
+  Owners owners_with(unsigned vnodes, const distributed::Nodes& nodes) const {
     std::map<std::uint64_t, char> tokens;
-    for (const auto& node : model().nodes()) {
-      if (node_label(node.id)[0] == without) continue;
+    for (const auto& node : nodes) {
       for (unsigned i = 0; i < vnodes; ++i)
         tokens[model().home_of(node, i)] = node_label(node.id)[0];
     }
@@ -62,7 +67,7 @@ class RingTally {
 
   void recount() {
     now_ = {};
-    now_.on_ring = owners_with(vnodes_);
+    now_.on_ring = owners_with(vnodes_, model().nodes());
     for (const auto& node : model().nodes()) now_.nodes += node_label(node.id);
     for (const std::string& key : key_names(shown))
       now_.by_remainder += now_.nodes[distributed::xxh64(key) % now_.nodes.size()];
@@ -78,28 +83,23 @@ class RingTally {
       screen_ = Screen::ring;
       return;
     }
-    if (command.id == "histogram") {
-      is_sampled_ = false;
-      return;
-    }
-    screen_ = command.id == "vnodes" ? Screen::slider : Screen::ring;
-    placed_ = command.id.starts_with("place-") ? node_label(command.id[6] - '0')[0] : '\0';
-    if (screen_ == Screen::slider) {
+    const bool is_slide = command.id == "vnodes";
+    if (is_slide) {
       const auto vnodes = static_cast<unsigned>(std::get<double>(*command.value));
-      is_sampled_ |= vnodes > 1 && vnodes != vnodes_;
-      vnodes_ = vnodes;
-    } else if (vnodes_ == 1 && placed_ == 0) {
-      is_sampled_ = false;
+      if (std::exchange(vnodes_, vnodes) == vnodes) return;
     }
-    before_ = now_;
+    // A run of slides is one change.
+    if (!is_slide || screen_ != Screen::slider) before_ = now_;
+    screen_ = is_slide ? Screen::slider : Screen::ring;
+    if (!is_slide) nodes_before_ = std::exchange(nodes_now_, model().nodes());
     recount();
     if (command.id == "add-node") CHECK(now_.nodes.size() == before_.nodes.size() + 1);
     if (command.id.starts_with("remove")) CHECK(now_.nodes.size() == before_.nodes.size() - 1);
   }
 
-  static int differences(const Owners& before, const Owners& after) {
+  static int differences(const Owners& before, const Owners& after, int keys = shown) {
     int count = 0;
-    for (int i = 0; i < shown; ++i) count += before[i] != after[i];
+    for (int i = 0; i < keys; ++i) count += before[i] != after[i];
     return count;
   }
 
@@ -130,70 +130,92 @@ class RingTally {
     return {*std::max_element(now_.nodes.begin(), now_.nodes.end(), has_fewer)};
   }
 
+  // The legend says which keys are counted, and the dare has no tags.
+  bool is_sampled() const { return figure_.shows("10,000"); }
+  bool is_in_dare() const { return !figure_.labels().at(1).starts_with('k'); }
+
   void check_bars() const {
-    const Owners tags = tagged_owners();
     for (const char node : now_.nodes) {
-      CHECK(figure_.shows(is_sampled_ ? number_text(held(now_.on_ring, node), 0)
-                                      : phrase({std::string(1, node), ": ", held(tags, node)})));
+      CHECK(figure_.shows(is_sampled()
+                              ? number_text(held(now_.on_ring, node), 0)
+                              : phrase({std::string(1, node), ": ", held(tagged_owners(), node)})));
     }
   }
 
-  void check_relief() const {
-    const Owners without = owners_with(1, placed_);
-    const int taken = held(now_.on_ring, placed_);
-    if (taken == 0) return;
-    const char giver = without[now_.on_ring.find(placed_)];
-    const int had = held(without, giver);
+  void check_counter(int moved) const {
+    const std::string counter = fill(ring_words::counter, {{"moved", moved}, {"all", shown}});
+    CHECK(figure_.shows(is_sampled() ? sample_counter(moved) : counter));
+    for (const Text result :
+         {ring_words::few_joined, ring_words::many_joined, ring_words::shared_out,
+          ring_words::placed, ring_words::placed_one_of_many}) {
+      if (play::HasSentence(result).match(figure_.said()))
+        CHECK_THAT(figure_.said(), play::HasSentence(result, {{"count", moved}}));
+    }
+  }
+
+  // Each of the gone node's keys has an heir.
+  void check_verdict() const {
+    const auto is_gone = [&](const auto& node) { return !model().nodes().contains(node.id); };
+    const auto gone = std::find_if(nodes_before_.begin(), nodes_before_.end(), is_gone);
+    REQUIRE(gone != nodes_before_.end());
+    const Owners before = owners_with(vnodes_, nodes_before_);
+    check_counter(differences(before, now_.on_ring, sampled));
+    if (model().moving() || (vnodes_ > 1 && vnodes_ < 50)) return;
+    const char heir = now_.on_ring[before.find(node_label(gone->id))];
     const int most = busiest(now_.on_ring);
-    CHECK(held(now_.on_ring, giver) == had - taken);
-    CHECK(figure_.shows(
-        phrase({taken, " ",
-                fill(ring_words::keys_from, {{"count", taken}, {"node", std::string{giver}}})})));
-    Text expected = ring_words::relieved;
-    if (had < busiest(without)) expected = ring_words::relief_wrong_arc;
-    if (most == had - taken && most > 2 * taken) expected = ring_words::relief_too_little;
-    if (most == taken && most > 2 * (had - taken)) expected = ring_words::relief_too_much;
-    CHECK(figure_.said().starts_with(fill(expected, {{"node", std::string{placed_}},
-                                                     {"neighbor", std::string{giver}},
-                                                     {"busiest", busiest_node()},
-                                                     {"had", had},
-                                                     {"taken", taken}})));
-    CHECK(figure_.offers_story() == (expected.view() == ring_words::relieved.view()));
-    CHECK(figure_.invitation().has_value() != figure_.offers_story());
+    const int by_hand = busiest(owners_with(1, model().nodes()));
+    Text expected = most < by_hand ? ring_words::dare_lost : ring_words::dare_held;
+    if (vnodes_ == 1)
+      expected = is_over_line(held(now_.on_ring, heir)) ? ring_words::dare_hot_spot
+                                                        : ring_words::dare_had_room;
+    std::set<char> heirs;
+    for (int i = 0; i < sampled; ++i) {
+      if (before[i] != now_.on_ring[i]) heirs.insert(now_.on_ring[i]);
+    }
+    CHECK(figure_.said().starts_with(fill(expected, {{"node", std::string{heir}},
+                                                     {"gone", node_label(gone->id)},
+                                                     {"count", held(now_.on_ring, heir)},
+                                                     {"heirs", heirs.size()},
+                                                     {"most", most},
+                                                     {"before", by_hand}})));
+  }
+
+  bool is_over_line(int keys) const {
+    return 4 * keys * static_cast<int>(now_.nodes.size()) > 5 * sampled;
+  }
+
+  void check_dare() const {
+    CHECK(is_sampled());
+    check_bars();
+    if (nodes_before_.size() > now_.nodes.size()) {
+      check_verdict();
+      return;
+    }
+    check_counter(differences(before_.on_ring, now_.on_ring, sampled));
+    if (model().moving()) return;
+    const int most = busiest(now_.on_ring);
+    CHECK(figure_.said().starts_with(
+        fill(is_over_line(most) ? ring_words::dare_uneven : ring_words::dare_even,
+             {{"node", busiest_node()}, {"most", most}})));
   }
 
   void check_ring() const {
     const Owners tags = tagged_owners();
-    const int landed = differences(before_.on_ring, tags);
     if (!model().moving()) CHECK(tags == now_.on_ring.substr(0, shown));
-    const bool is_relief = is_sampled_ && vnodes_ == 1;
-    if (!is_relief && !figure_.shows(ring_words::would_move))
-      CHECK(figure_.shows(fill(ring_words::counter, {{"moved", landed}, {"all", shown}})));
-    for (const Text result :
-         {ring_words::few_joined, ring_words::many_joined, ring_words::shared_out}) {
-      if (play::HasSentence(result).match(figure_.said()))
-        CHECK_THAT(figure_.said(), play::HasSentence(result, {{"count", landed}}));
-    }
+    check_counter(is_sampled() ? differences(before_.on_ring, now_.on_ring, sampled)
+                               : differences(before_.on_ring, tags));
     check_bars();
-    if (is_relief && !model().moving()) check_relief();
   }
 
   void check_slider() const {
-    CHECK(tagged_owners() == now_.on_ring.substr(0, shown));
-    for (int moved = 0; moved <= shown; ++moved)
-      CHECK_FALSE(figure_.shows(fill(ring_words::counter, {{"moved", moved}, {"all", shown}})));
-    check_bars();
-    if (!is_sampled_) {
-      CHECK(figure_.said().starts_with(fill(ring_words::arc_per_vnode, {{"count", vnodes_}})));
-      return;
-    }
+    check_ring();
+    REQUIRE(is_sampled());
     if (vnodes_ == 1) {
       CHECK(figure_.said().starts_with(fill(ring_words::busiest_is, {{"node", busiest_node()}})));
-      CHECK(figure_.invitation().has_value() == (now_.nodes.size() < 8));
       return;
     }
     const int most = busiest(now_.on_ring);
-    const int before = busiest(owners_with(1));
+    const int before = busiest(owners_with(1, model().nodes()));
     Text expected = ring_words::busiest_has;
     if (most < before) expected = ring_words::busiest_fell;
     if (most > before) expected = ring_words::busiest_rose;
@@ -213,7 +235,8 @@ class RingTally {
     std::size_t key = 0;
     while (key + 1 < shown && before_.by_remainder[key] == now_.by_remainder[key]) ++key;
     const std::uint64_t hash = distributed::xxh64(key_names(shown)[key]);
-    CHECK(figure_.shows(std::to_string(hash)));
+    CHECK(figure_.shows(
+        fill(ring_words::worked_example, {{"key", key_label(key)}, {"division", ""}})));
     for (const Cluster* cluster : {&before_, &now_}) {
       const std::size_t count = cluster->nodes.size();
       CHECK(figure_.shows(phrase({count, "\u00a0=\u00a0", static_cast<int>(hash % count), "\u00a0(",
@@ -223,6 +246,10 @@ class RingTally {
   }
 
   void check() const {
+    if (screen_ != Screen::remainders && is_in_dare()) {
+      check_dare();
+      return;
+    }
     switch (screen_) {
       case Screen::ring:
         check_ring();
@@ -238,12 +265,22 @@ class RingTally {
 
   play::Figure& figure_;
   unsigned vnodes_ = 1;
-  bool is_sampled_ = false;
-  char placed_ = 0;  // the node that the last move placed by hand
+  distributed::Nodes nodes_now_ = model().nodes();
+  distributed::Nodes nodes_before_ = nodes_now_;  // the last join, removal or drag
   Screen screen_ = Screen::ring;
   Cluster before_;
   Cluster now_;
 };
+
+// Spaces the nodes evenly.
+void space_evenly(play::Figure& figure) {
+  const distributed::Nodes nodes = play::model_of<ConsistentHashRing>(figure.session()).nodes();
+  for (const auto& node : nodes) {
+    const std::size_t step = 36 * (nodes.index(node.id) + 1) / nodes.size();
+    figure.use(phrase({placement_id(node.id, 0), "=", 10 * step}));
+  }
+  figure.settle();
+}
 
 }  // namespace
 
@@ -256,49 +293,66 @@ TEST_CASE("The ring's counter, tags, bars and status line agree with a tally in 
     // The slider seldom returns to 1 by chance.
     for (std::uint32_t round = 0; round < 3; ++round) {
       figure.play_at_random(3 * seed + round, 8);
-      figure.follow_tour();
+      CHECK(figure.follow_tour().size() <= 2);
       figure.use("vnodes=2,vnodes=1");
     }
   }
 }
 
-TEST_CASE("The ring's tour ends by inviting a drag, and every angle gets a true answer",
+TEST_CASE("The ring's dare has a true verdict for any seed, size and removal",
           "[consistent-hash-ring]") {
-  play::Figure figure{"consistent-hash-ring"};
-  RingTally tally{figure};
-  figure.use("add-node");
-  CHECK(figure.follow_tour() ==
-        play::Ids{ring_words::compare_hash_mod, ring_words::idea_two_vnodes});
-  CHECK(figure.said().ends_with(ring_words::move_slider.view()));
-  figure.use("vnodes=50");
-  CHECK(figure.follow_tour() == play::Ids{ring_words::idea_by_hand});
-  CHECK_THAT(figure.said(),
-             play::HasSentence(ring_words::invite_drag, {{"node", "G"}, {"busiest", "F"}}));
-  std::string answers;
-  for (int degrees = 10; degrees <= 360; degrees += 10) {
-    figure.use(phrase({"place-7=", degrees}));
-    figure.wait(play::long_enough);
-    answers += figure.said();
+  int wins_of_virtual_nodes = 0;
+  const int seeds = MICROSIMS_SANITIZED ? 2 : 12;
+  for (int seed = 1; seed <= seeds; ++seed) {
+    play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed}),
+                        seed % 2 == 0 ? play::phone_figure : play::laptop_figure};
+    RingTally tally{figure};
+    for (int added = 0; added <= seed % 3; ++added) figure.use("add-node");
+    CHECK(figure.follow_tour().empty());
+    CHECK(figure.said().ends_with(ring_words::invite_drag.view()));
+    space_evenly(figure);
+    CHECK(figure.said().ends_with(ring_words::invite_removal.view()));
+    figure.use(removal_id(static_cast<NodeId>(1 + seed % 6)));
+    figure.settle();
+    CHECK_THAT(figure.said(), play::HasSentence(ring_words::dare_hot_spot));
+    figure.use("vnodes=7,vnodes=1");
+    figure.use("vnodes=7");
+    figure.accept_invitation();
+    wins_of_virtual_nodes += play::HasSentence(ring_words::dare_lost).match(figure.said());
+    CHECK(figure.offers_story());
+    figure.use("vnodes=1,add-node");
+    CHECK(figure.follow_tour() == play::Ids{ring_words::compare_hash_mod});
   }
-  for (const Text answer : {ring_words::relieved, ring_words::relief_wrong_arc,
-                            ring_words::relief_too_little, ring_words::relief_too_much})
-    CHECK_THAT(answers, play::HasSentence(answer));
+  CHECK(wins_of_virtual_nodes == seeds);
 }
 
-TEST_CASE("The tour leads from hash % N to the invitation however many nodes were added",
-          "[consistent-hash-ring]") {
-  for (const char* presses : {"add-node,add-node", "add-node,add-node,add-node"}) {
-    play::Figure figure{"consistent-hash-ring"};
-    RingTally tally{figure};
-    figure.use(presses);
-    CHECK(figure.follow_tour().at(0) == std::string{ring_words::compare_hash_mod});
-    figure.use("vnodes=50");
-    figure.follow_tour();
-    CHECK(figure.invitation().has_value());
-  }
+TEST_CASE("A reader who plans for the removal can beat virtual nodes", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  RingTally tally{figure};
+  figure.use("add-node,place-1=70,place-2=140,place-3=210,place-4=280,place-5=350,place-6=360");
+  figure.use("remove-node-6");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(ring_words::dare_had_room));
+  figure.accept_invitation();
+  CHECK_THAT(figure.said(), play::HasSentence(ring_words::dare_held));
+}
+
+TEST_CASE("A removal from an uneven ring leaves the dare open", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  RingTally tally{figure};
+  figure.use("add-node,place-1=10,remove-node");
+  CHECK(figure.follow_tour() == play::Ids{ring_words::compare_hash_mod});
+  figure.tap("show-ring");
+  CHECK(figure.said().ends_with(ring_words::invite_drag.view()));
+  figure.use("vnodes=50");
+  CHECK(figure.follow_tour() == play::Ids{ring_words::idea_by_hand});
+  CHECK(figure.said().ends_with(ring_words::invite_drag.view()));
 }
 
 TEST_CASE("A ring that opens with virtual nodes has migrated no keys", "[consistent-hash-ring]") {
-  const play::Figure figure{"consistent-hash-ring", "?vnodes=50"};
-  CHECK(figure.shows(fill(ring_words::counter, {{"moved", 0}, {"all", 10}})));
+  play::Figure figure{"consistent-hash-ring", "?vnodes=50"};
+  const std::string counter = sample_counter(0);
+  CHECK(figure.shows(counter));
+  figure.tap("follow-key=1");
+  CHECK(figure.shows(counter));
 }

@@ -1,0 +1,308 @@
+// The figure's gestures and its dare, by eye and by ear.
+
+#include <algorithm>
+#include <catch2/catch_test_macros.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "../figure_play.hpp"
+#include "../has_sentence.hpp"
+#include "../narrated.hpp"
+#include "consistent_hash_ring/model/model.hpp"
+#include "consistent_hash_ring/texts.hpp"
+#include "stage/cast/layout.hpp"
+
+using namespace microsims;
+using namespace microsims::ring_sim;
+using Catch::Matchers::ContainsSubstring;
+
+namespace {
+
+namespace figure_words = consistent_hash_ring_texts;
+
+std::string heard_from_ring(const play::Figure& figure) {
+  return play::narrated(figure.session()).response().value_or("no response");
+}
+
+// Lifts a node as the keyboard does.
+std::vector<Canvas::Target> ring_spots_for(play::Figure& figure, std::string_view node) {
+  figure.tap(node);
+  std::vector<Canvas::Target> spots = figure.targets();
+  std::erase_if(spots, [](const auto& each) { return each.kind != Canvas::Target::Kind::spot; });
+  return spots;
+}
+
+// The figure under a pointer, with its chips hidden as they are in a page.
+struct HeldRing {
+  HeldRing(std::string_view query, ImVec2 size)
+      : session(play::open(*find_sim("consistent-hash-ring"), query)) {
+    watched.options.size = size;
+    look();
+  }
+
+  void look() {
+    watched.frame();
+    watched.frame(10);
+  }
+  void give(const std::vector<Command>& commands) {
+    for (const Command& each : commands)
+      REQUIRE_FALSE((each.value ? session->set(each.id, *each.value) : session->press(each.id)));
+    REQUIRE_FALSE(session->advance(play::long_enough));
+    look();
+  }
+  ImVec2 center_of(std::string_view control) const {
+    const Box* box = watched.scene.place_of(control);
+    REQUIRE(box);
+    return box ? box->center() : ImVec2{};
+  }
+  void carry(NodeId node, float degrees) {
+    const cast::Point center = center_of("follow-key");
+    const cast::Point home = center_of(placement_id(node, 0));
+    watched.point(home);
+    watched.scene.pointer(scene_pane).press();
+    watched.frame();
+    watched.point(
+        cast::polar(center, (home - center).length(), (degrees - 90) / 360 * cast::full_turn));
+    look();
+  }
+  void drop() {
+    watched.scene.pointer(scene_pane).release();
+    give(watched.frame());
+  }
+  std::string words() const {
+    std::string all = " ";
+    for (const auto& area : watched.scene.occupied_areas()) {
+      if (!area.words.empty()) append(all, {area.words, " "});
+    }
+    return all;
+  }
+  int chips() const {
+    const auto& areas = watched.scene.occupied_areas();
+    return static_cast<int>(std::count_if(areas.begin(), areas.end(), [&](const auto& area) {
+      return area.words == figure_words::remove.view() && area.piece.width > 0;
+    }));
+  }
+  const ConsistentHashRing& model() const { return play::model_of<ConsistentHashRing>(*session); }
+  std::string said() const { return play::narrated(*session).status_line().text(); }
+
+  std::unique_ptr<Session> session;
+  Watched watched{*session};
+};
+
+constexpr ImVec2 figure_boards[] = {play::laptop_figure, play::phone_figure};
+
+}  // namespace
+
+TEST_CASE("The comparison with hash % N has a way back, which changes nothing",
+          "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("add-node,remove-node");
+  figure.settle();
+  const auto before = figure.labels();
+  figure.follow_link();
+  CHECK(figure.shows(figure_words::show_ring));
+  figure.tap("show-ring");
+  CHECK(figure.labels() == before);
+  CHECK(figure.invitation().has_value());
+}
+
+TEST_CASE("From the first screen, keys change owners as a dragged node passes them",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    HeldRing ring{"", size};
+    // B is at 106°, and C owns the three keys from there to 240°.
+    ring.carry(2, 120);
+    CHECK_THAT(ring.words(), ContainsSubstring(" C k5 ") && ContainsSubstring(" C: 3 "));
+    ring.drop();
+    CHECK_THAT(ring.said(), play::HasSentence(figure_words::placed_past_none, {{"node", "B"}}));
+    ring.carry(2, 250);
+    CHECK_THAT(ring.words(), ContainsSubstring(" B k5 ") && ContainsSubstring(" C: 0 "));
+    CHECK(ring.model().outcome().owned_by(3) == 3);
+    ring.drop();
+    CHECK_THAT(ring.said(), play::HasSentence(figure_words::placed, {{"count", 3}, {"all", 10}}));
+  }
+}
+
+TEST_CASE("A tap lifts a node and shows its own chip, until the next move",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    for (const char* query : {"", "?vnodes=50", "?nodes=8&vnodes=2"}) {
+      HeldRing ring{query, size};
+      for (NodeId node = 1; node <= 5; ++node) {
+        INFO(size.x << query << " node " << node);
+        CHECK(ring.watched.click(ring.center_of(placement_id(node, 0))).empty());
+        ring.look();
+        CHECK(ring.watched.scene.pointer(scene_pane).gestures.picked == placement_id(node, 0));
+        CHECK(ring.chips() == 1);
+        CHECK(ring.watched.click(ring.center_of(removal_id(node))) ==
+              std::vector<Command>{{removal_id(node), {}}});
+        ring.watched.click(ring.center_of(placement_id(node, 0)));
+        ring.session->reset();
+        ring.look();
+        CHECK(ring.watched.scene.pointer(scene_pane).gestures.picked.empty());
+        CHECK(ring.chips() == 0);
+      }
+    }
+  }
+}
+
+TEST_CASE("The dare can be played with three drags and a tap", "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    HeldRing ring{"", size};
+    ring.give({{"add-node", {}}});
+    ring.carry(2, 140);
+    CHECK_THAT(ring.words(), ContainsSubstring(" F k5 "));
+    ring.drop();
+    CHECK_THAT(ring.said(), play::HasSentence(figure_words::dare_goal));
+    ring.carry(3, 280);
+    const std::string previewed = number_text(ring.model().preview(3, 0, 280).sample().keys[4], 0);
+    CHECK_THAT(ring.words(), ContainsSubstring(previewed));
+    ring.drop();
+    CHECK(number_text(ring.model().sample().keys[4], 0) == previewed);
+    ring.carry(4, 330);
+    ring.drop();
+    CHECK_THAT(ring.said(), play::HasSentence(figure_words::dare_even));
+    ring.give(ring.watched.click(ring.center_of("place-3")));
+    CHECK_THAT(ring.said(),
+               play::HasSentence(figure_words::dare_hot_spot, {{"gone", "C"}, {"node", "D"}}));
+  }
+}
+
+// Each move is the one that makes the arcs most alike.
+TEST_CASE("The keyboard's spots are enough to even out any ring", "[consistent-hash-ring]") {
+  for (int seed = 1; seed <= 9; ++seed) {
+    INFO(seed);
+    play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed})};
+    for (int added = 0; added <= seed % 3; ++added) figure.use("add-node");
+    const auto model = [&]() -> const ConsistentHashRing& {
+      return play::model_of<ConsistentHashRing>(figure.session());
+    };
+    for (int moves = 0; moves < 20 && !model().awaits_removal(); ++moves) {
+      double least = 1e9;
+      std::pair<std::string, std::string> best;
+      for (NodeId node = 1; node <= model().nodes().size(); ++node) {
+        for (const Canvas::Target& spot : ring_spots_for(figure, placement_id(node, 0))) {
+          const auto& preview = model().preview(node, 0, play::whole_numbers_in(spot.id).back());
+          double squares = 0;
+          for (const auto& each : preview.nodes())
+            squares += preview.share_of_ring(each.id) * preview.share_of_ring(each.id);
+          if (squares >= least) continue;
+          least = squares;
+          best = {spot.control, spot.id};
+        }
+        figure.tap(placement_id(node, 0));
+      }
+      figure.tap(best.first);
+      figure.tap(best.second);
+      figure.settle();
+    }
+    CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::heard_even));
+  }
+}
+
+TEST_CASE("The figure names its fixed nodes, and says why no more can be removed",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    CHECK(figure.shows(figure_words::fixed_nodes));
+    figure.use("remove-node");
+    figure.settle();
+    CHECK_THAT(figure.said(), play::HasSentence(figure_words::at_minimum));
+    CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::at_minimum));
+  }
+}
+
+TEST_CASE("A move's count waits for its animation, and a join under a load limit is reported",
+          "[consistent-hash-ring]") {
+  play::Figure moved{"consistent-hash-ring"};
+  moved.use("place-4=350");
+  CHECK(moved.said() == fill(figure_words::node_moves, {{"node", "D"}}));
+  play::Figure limited{"consistent-hash-ring", "?seed=4&bound=1.25"};
+  limited.use("add-node");
+  limited.settle();
+  CHECK(heard_from_ring(limited) == fill(figure_words::none_joined, {{"node", "F"}, {"all", 10}}));
+}
+
+TEST_CASE("A listener hears the sample's size and where the busiest arc is",
+          "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("add-node,vnodes=50");
+  figure.settle();
+  CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::heard_sample));
+  figure.use("vnodes=1");
+  figure.settle();
+  CHECK_THAT(heard_from_ring(figure),
+             play::HasSentence(figure_words::heard_arc, {{"before", "B"}, {"node", "F"}}));
+}
+
+TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size :
+       {ImVec2{335, 352}, {358, 450}, {390, 560}, {600, 336}, {688, 490}, {1000, 760}}) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    for (const char* moves :
+         {"add-node,vnodes=50",
+          "vnodes=1,place-2=140,place-3=280,place-4=330,remove-node-3,vnodes=50"}) {
+      figure.use(moves);
+      figure.settle();
+      INFO(size.x << " x " << size.y << ": " << figure.said());
+      const std::vector<int> numbers = play::whole_numbers_in(figure.said());
+      CHECK(numbers.size() >= 2);
+      // The slider shows its own value, and the heirs are counted by their bars.
+      for (const int number : numbers)
+        CHECK((number <= max_vnodes || figure.shows(phrase({number}))));
+    }
+  }
+}
+
+TEST_CASE("A listener hears which keys moved and why, once they have landed",
+          "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("add-node");
+  CHECK(heard_from_ring(figure).empty());
+  figure.settle();
+  CHECK(heard_from_ring(figure) ==
+        fill(figure_words::heard_joined,
+             {{"node", "F"}, {"keys", "k5 and k10"}, {"neighbor", "C"}, {"count", 2}}));
+  figure.use("remove-node-4");
+  figure.settle();
+  CHECK(heard_from_ring(figure) ==
+        fill(figure_words::heard_left, {{"node", "D"}, {"keys", "k1 and k8"}, {"neighbor", "A"}}));
+  figure.use("follow-key=1");
+  CHECK_THAT(heard_from_ring(figure),
+             play::HasSentence(figure_words::way_of_key, {{"owner", "A"}}));
+  figure.use("replicas=2");
+  CHECK(heard_from_ring(figure) == fill(figure_words::heard_replicas, {{"count", 2}}));
+}
+
+TEST_CASE("The summary has the last change first, and the nodes in clockwise order",
+          "[consistent-hash-ring]") {
+  ConsistentHashRing ring{1};
+  play::press_and_wait(ring, "add-node", play::long_enough);
+  const SceneSummary summary = play::narrated(ring).summary();
+  CHECK_THAT(summary.items.front(), play::HasSentence(figure_words::node_joined, {{"node", "F"}}));
+  CHECK(summary.items.back() ==
+        fill(figure_words::clockwise_order, {{"nodes", "A, E, B, F, C and D"}}));
+  std::string rows;
+  for (const auto& row : summary.table.rows) append(rows, {row[0], " ", row[1], " ", row[2], "; "});
+  CHECK(rows == "A 28° 2; E 76° 2; B 106° 1; F 214° 2; C 272° 1; D 353° 2; ");
+}
+
+TEST_CASE("The worked example of hash % N is a key that moves", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring", "?seed=1"};
+  figure.use("add-node,remove-node-1");
+  figure.settle();
+  figure.follow_link();
+  figure.settle();
+  const auto owners =
+      static_cast<const ConsistentHashRing&>(figure.session().model()).hash_mod_owners();
+  REQUIRE(owners[0].before == owners[0].after);
+  int examples = 0;
+  for (std::size_t key = 0; key < owners.size(); ++key) {
+    if (!figure.shows(
+            fill(figure_words::worked_example, {{"key", key_label(key)}, {"division", ""}})))
+      continue;
+    CHECK(owners[key].before != owners[key].after);
+    ++examples;
+  }
+  CHECK(examples == 1);
+}
