@@ -161,7 +161,7 @@ test('the arrow keys visit only a node that was picked up and the places where i
 });
 
 test('Shift+Tab retraces the way through an offered link', async ({ page }) => {
-  await openPlain(page, '', RING);
+  await openPlain(page, '?vnodes=2', RING);
   const [add, link, remove] = [control(page, 'add-node'), page.locator('.idea'), control(page, 'remove-node')];
   await add.press('Enter');
   await finishAnimation(page);
@@ -179,7 +179,7 @@ test('Shift+Tab retraces the way through an offered link', async ({ page }) => {
 
 test('an object to drag says which keys move it', async ({ page }) => {
   await openPlain(page, '?seed=1&do=add-node@0,vnodes=50@5,vnodes=1@5&at=5', RING);
-  await expect(target(page, 'place-7')).toHaveAccessibleDescription(controls.how_to_move);
-  await target(page, 'place-7').press('Enter');
+  await expect(target(page, 'place-6')).toHaveAccessibleDescription(controls.how_to_move);
+  await target(page, 'place-6').press('Enter');
   await expect(page.locator('[data-kind=spot]:focus')).toHaveCount(1);
 });
