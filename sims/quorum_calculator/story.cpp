@@ -155,8 +155,8 @@ Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
 Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
   const Outcome outcome = model.outcome();
   const std::vector<Sale>& sales = outcome.journal.sales;
-  if (sales.size() == 2 && sales[1].went_back) return won(texts::rewind_result);
-  if (outcome.last_write->succeeded) return doomed(texts::rewind_finished);
+  if (sales.size() == 2 && sales[1].went_back()) return won(texts::rewind_result);
+  if (outcome.last_write->succeeded) return lost(texts::rewind_finished);
   if (sales.empty()) return {};
   if (sales[0].version == 1) return lost(texts::rewind_first_old);
   return sales.size() == 2 ? lost(texts::rewind_second_new) : note(texts::rewind_first_new);
@@ -186,6 +186,7 @@ const tasks::Story& story() {
                  .carry = [](const QuorumCalculator& model) { return same_write_quorum(model); },
                  .controls = "r,ask-*",
                  .shows = show(Layout::cafe, Part::prices, Part::bars, Part::steppers),
+                 .hides_hand = true,
                  .goal = goal<shrink_goal>,
                  .solution = "r=2 +900 simulate-worst-read ..."},
                 {.texts = texts::tasks::crash(),

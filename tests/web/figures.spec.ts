@@ -4,7 +4,7 @@ import { expect, test, type Frame, type Page } from './shared-tab';
 import { PNG } from 'pngjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
-import { fill } from '../sentence.mjs';
+import { sentence } from '../sentence.mjs';
 import texts from '../../web/controls/texts.json';
 import { commands, openHost, openPlain, openSettings, QUORUM, settle, showChips, SITE, SPECIFIED, state, target, untilReady, widget } from './sim';
 import { isDark } from './site';
@@ -57,7 +57,9 @@ for (const [id, specified] of Object.entries(SPECIFIED)) {
 test('chips appear after a tap on a node, a Tab into the scene or a choice in the menu, and with only=', async ({ page }) => {
   const chip = target(page, 'node-2-down');
   const isChip = async () => (await chip.boundingBox())!.height < 50;
-  for (const reach of [() => chip.click(), () => chip.press('Shift'), () => showChips(page)]) {
+  // A node's hidden chips all have their targets on it.
+  const tapNode = () => chip.click({ force: true });
+  for (const reach of [tapNode, () => chip.press('Shift'), () => showChips(page)]) {
     await openPlain(page);
     expect(await isChip()).toBe(false);
     await reach();
@@ -73,34 +75,34 @@ test('chips appear after a tap on a node, a Tab into the scene or a choice in th
   expect(await isChip()).toBe(true);
 });
 
-test('the status line leads through a tour of links, and then invites a move in the scene', async ({ page }) => {
+test('one link leads to the dare, which is played in the scene, and another sets it again', async ({ page }) => {
   await openPlain(page, '?paused=1');
-  const idea = page.locator('.idea');
-  await expect(idea).toHaveCount(0);
-  await widget(page, 'simulate-write').click();
-  for (let links = 0; links < 2; ++links) {
-    await page.evaluate(() => microsim.advance(10));
-    await settle(page);
-    await idea.click();
-  }
-  expect(await state(page)).toMatchObject({ consistent: false, lastRead: { stale: true } });
-
+  const [idea, status] = [page.locator('.idea'), page.locator('#sentence')];
   const finish = async () => {
     await page.evaluate(() => microsim.advance(10));
     await settle(page);
   };
+  const read = async (...numbers: number[]) => {
+    await expect(status).toContainText(quorum.dare);
+    await expect(idea).toHaveCount(0);
+    for (const number of numbers) {
+      await target(page, `ask-${number}`).click();
+      await settle(page);
+    }
+    await finish();
+  };
+  await expect(idea).toHaveCount(0);
+  await widget(page, 'simulate-write').click();
   await finish();
   await idea.click();
   await finish();
-  await expect(page.locator('#sentence')).toContainText(quorum.invite_crashes);
-  for (const number of [1, 2, 3]) {
-    await expect(idea).toHaveCount(0);
-    await target(page, `node-${number}-down`).click();
-    await expect(page.locator('#sentence')).toContainText(fill(quorum.node_crashed, { number }));
-    await idea.click();
-    await finish();
-  }
-  expect(await state(page)).toMatchObject({ outcome: 'write-failed' });
+  await read(3, 4, 5); // the write reached nodes 1, 2 and 4
+  await expect(status).toContainText(sentence(quorum.dare_impossible));
+
+  await idea.click();
+  await read(3, 5);
+  await expect(status).toContainText(sentence(quorum.dare_won));
+  expect(await state(page)).toMatchObject({ consistent: false, lastRead: { stale: true } });
   await expect(idea).toHaveText(stage.story_start);
 });
 

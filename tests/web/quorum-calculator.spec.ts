@@ -53,12 +53,14 @@ test('a mouse drags a slider, also when it leaves the track', async ({ page }) =
 });
 
 test('nodes with the write glow orange, nodes that were read blue, and nodes in both sets green', async ({ page }) => {
+  let nodes: Part[] = [];
   const discs = async () => {
-    const [count, nodes] = [await paint(page), await placesOfNodes(page)];
+    const count = await paint(page);
     const seen = (color: number) => nodes.filter((node) => count(color, node) > (node[2] * node[3]) / 4).length;
     return { orange: seen(ORANGE!.fill), blue: seen(BLUE!.fill), green: seen(GREEN!.fill) };
   };
   await open(page, '?paused=1&w=2&r=2');
+  nodes = await placesOfNodes(page); // now, because a dare has no Crash chips
   expect(await discs()).toEqual({ orange: 0, blue: 0, green: 0 });
   await pressAndAdvance(page, 'simulate-stale-read', 60);
   expect(await discs()).toEqual({ orange: 2, blue: 2, green: 0 });

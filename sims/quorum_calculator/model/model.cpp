@@ -1,6 +1,7 @@
 #include "quorum_calculator/model/model.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "quorum_calculator/texts.hpp"
 
@@ -41,6 +42,7 @@ void QuorumCalculator::declare() {
   declare_presets();
   declare_experiments();
   declare_crashes();
+  declare_chosen_writes();
 }
 
 void QuorumCalculator::declare_quorum() {
@@ -145,23 +147,38 @@ void QuorumCalculator::declare_crashes() {
   }
 }
 
+void QuorumCalculator::declare_chosen_writes() {
+  for (int node = 0; node < most_replicas; ++node) {
+    controls_
+        .button(phrase({"write-", node + 1}), fill(texts::write_to, {{"number", node + 1}}),
+                MarkKind::write, [this, node] { write_to(node); })
+        .shown(Shown::in_scene)
+        .when([this, node] { return node < quorum().n; }, texts::no_such_node);
+  }
+}
+
 void QuorumCalculator::fit_quorums() {
   auto& [n, w, r] = settings_.quorum;
   w = std::min(w, n);
   r = std::min(r, n);
 }
 
-// The replicas keep their data.
-void QuorumCalculator::change_quorum() {
+void QuorumCalculator::forget_picks() {
   journal_.rejection.reset();
   journal_.picked.clear();
+  journal_.is_daring = false;
+}
+
+// The replicas keep their data.
+void QuorumCalculator::change_quorum() {
+  forget_picks();
   if (has_begun()) note_event(Event::quorum_change);
   store_.forget_read();
 }
 
 void QuorumCalculator::reset_scene() {
-  journal_.rejection.reset();
-  journal_.picked.clear();
+  forget_picks();
+  journal_.last_version_read = 1;
   journal_.sales.clear();
   if (has_begun()) note_event(Event::resize);
   catch_up();
@@ -182,8 +199,7 @@ void QuorumCalculator::set_down(int node, bool is_down) {
 void QuorumCalculator::begin_request() {
   finish_request();
   note_event(Event::request);
-  journal_.rejection.reset();
-  journal_.picked.clear();
+  forget_picks();
 }
 
 // Returns false if it rejected the request instead, because too few replicas are up.
@@ -218,6 +234,12 @@ void QuorumCalculator::write_held() {
   sync_clocks({.origin = -ahead_});
 }
 
+// The reader delivers the rest of its messages.
+void QuorumCalculator::write_to(int node) {
+  write_held();
+  if (!journal_.rejection) deliver(node);
+}
+
 // Before the first write, this sends one.
 void QuorumCalculator::deliver(int node) {
   if (!store_.last_write()) write_held();
@@ -230,6 +252,7 @@ void QuorumCalculator::deliver(int node) {
 }
 
 void QuorumCalculator::ask(int node) {
+  const Outcome before = outcome();
   std::vector<int> picked = journal_.picked;
   picked.push_back(node);
   const bool is_complete = std::ssize(picked) == quorum().r;
@@ -239,6 +262,7 @@ void QuorumCalculator::ask(int node) {
   if (!can_wait && !try_to_begin(Operation::read)) return;
   store_.forget_read();
   journal_.rejection.reset();
+  journal_.is_daring = before.is_dare_open() || before.dare == Dare::picking;
   note_event(Event::request);
   if (!is_complete) {
     journal_.picked = std::move(picked);
@@ -340,10 +364,7 @@ void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
   note_event(Event::request);
   if (request.is_write && request.succeeded)
     return mark(MarkKind::settled, "write-acknowledged", texts::write_acknowledged);
-  if (request.is_write) {
-    journal_.has_failed_from_crashes |= std::ssize(store_.live()) < request.needed;
-    return mark(MarkKind::lost, "write-failed", texts::write_failed_mark);
-  }
+  if (request.is_write) return mark(MarkKind::lost, "write-failed", texts::write_failed_mark);
   if (!request.succeeded) return mark(MarkKind::lost, "read-failed", texts::read_failed_mark);
 
   std::vector<Sale>& sales = journal_.sales;
@@ -351,10 +372,12 @@ void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
                   .version = request.version,
                   .is_stale = request.stale(),
                   .is_unacknowledged = request.unacknowledged(),
-                  .went_back = !sales.empty() && sales.back().version > request.version};
+                  .earlier_version = std::exchange(journal_.last_version_read, request.version)};
   if (sales.size() == 2) sales.erase(sales.begin());
   sales.push_back(sale);
   journal_.has_read_stale |= sale.is_stale;
+  journal_.has_read_write |= request.waited_for > 0;
+  if (journal_.is_daring) journal_.has_met_overlap |= outcome().dare == Dare::impossible;
   if (sale.is_stale) return mark(MarkKind::conflict, "stale-read", texts::read_stale);
   mark(MarkKind::settled, "fresh-read", texts::read_fresh);
 }
@@ -362,7 +385,6 @@ void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
 void QuorumCalculator::note_rejection(const Rejection& rejection) {
   const bool is_write = rejection.operation == Operation::write;
   journal_.rejection = rejection;
-  journal_.has_failed_from_crashes |= is_write;
   record_.mark(
       now(), MarkKind::lost, is_write ? "write-refused" : "read-refused",
       fill(is_write ? texts::write_refused_mark : texts::read_refused_mark,

@@ -75,8 +75,10 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void declare_presets();  // released.cpp
   void declare_experiments();
   void declare_crashes();
+  void declare_chosen_writes();
 
   void fit_quorums();
+  void forget_picks();
   void change_quorum();
   void set_down(int node, bool is_down);
   bool try_to_begin(Operation operation);
@@ -84,6 +86,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void clear_previous_write();
   void write();
   void write_held();
+  void write_to(int node);
   void deliver(int node);
   void ask(int node);
   void read();

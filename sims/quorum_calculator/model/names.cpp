@@ -9,7 +9,10 @@ namespace microsims::quorum_sim {
 namespace texts = quorum_calculator_texts;
 
 std::string price_of(int version) {
-  return fill(texts::price, {{"dollars", version + 3}});
+  constexpr int first_prices[] = {4, 5, 3};
+  int dollars = version % 2 == 0 ? version + 3 : version + 1;
+  if (version >= 1 && version <= 3) dollars = first_prices[version - 1];
+  return fill(texts::price, {{"dollars", dollars}});
 }
 
 std::string node_numbers(std::vector<int> nodes) {

@@ -10,7 +10,8 @@
 
 namespace microsims::quorum_sim {
 
-/// The price that a version stores, such as "$4". Each write adds a dollar.
+/// The price that a version stores, such as "$4". Prices rise and fall in turn, so that the newest
+/// isn't always the highest, and none comes twice.
 std::string price_of(int version);
 /// Lists zero-based replicas by their numbers on screen: "1, 3 and 4".
 std::string node_numbers(std::vector<int> nodes);

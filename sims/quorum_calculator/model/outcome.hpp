@@ -27,6 +27,17 @@ enum class Verdict {
   overlap          ///< some lack it, but it shares a replica with the write quorum
 };
 
+/// The dare: to read the old price from replicas that the reader picks.
+enum class Dare {
+  none,
+  open,
+  picking,
+  won,
+  missed,      ///< other picks would have won, so it is open again
+  impossible,  ///< W + R > N
+  too_late     ///< the delayed writes were delivered meanwhile
+};
+
 /// A write or a read, as the Store records it.
 struct Request {
   bool is_write = false;
@@ -59,7 +70,9 @@ struct Sale {
   int version;
   bool is_stale;
   bool is_unacknowledged;
-  bool went_back;  // the customer before saw a newer version
+  int earlier_version;  // what the customer before saw
+
+  bool went_back() const { return version < earlier_version; }
 };
 
 /// What the model notes as the reader plays. The Store has the rest.
@@ -72,7 +85,10 @@ struct Journal {
   std::size_t customers = 0;           // how many sales there have been in all
   bool has_discarded_write = false;    // by changing N
   bool has_read_stale = false;
-  bool has_failed_from_crashes = false;
+  int last_version_read = 1;
+  bool has_read_write = false;   // an acknowledged one, after which the dare can be set
+  bool is_daring = false;        // the picks, or the last read, answer the dare
+  bool has_met_overlap = false;  // a dare has proved impossible
 };
 
 enum class Progress {
@@ -131,7 +147,9 @@ struct Outcome {
   bool awaits_next_write = false;
   /// Whether a read can be made to miss a write.
   bool can_read_stale = false;
+  Dare dare = Dare::none;
 
+  bool is_dare_open() const { return dare == Dare::open || dare == Dare::missed; }
   bool has_write_failed() const { return write == Progress::failed || write == Progress::rejected; }
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.

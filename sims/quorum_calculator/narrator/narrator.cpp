@@ -30,6 +30,7 @@ enum class Situation {
   // A write.
   write_rejected,
   write_in_flight,
+  write_held,
   write_before_stale_read,
   write_survived_crashes,
   write_failed_from_crashes,
@@ -54,10 +55,16 @@ enum class Situation {
   read_of_failed_write,
   read_of_unfinished_write,
   lucky_read,
-  guaranteed_read,  // the end of the tour
+  read_went_back,
   read_of_price_everywhere,
   read_with_nothing_newer,
   read_through_overlap,
+
+  // A read that answered the dare.
+  dare_won,
+  dare_missed,
+  dare_impossible,
+  dare_too_late,
 };
 
 // Whether the last thing that happened was the end of a write.
@@ -99,18 +106,13 @@ Situation situation_after_write(const Outcome& outcome, const Request& write) {
   return missed > 0 ? Situation::write_not_everywhere : Situation::write_everywhere;
 }
 
-bool is_at_end_of_tour(const Outcome& outcome) {
-  const bool is_guaranteed =
-      outcome.write == Progress::succeeded && outcome.quorum.consistent() && outcome.must_overlap;
-  // With W = N, there is no stale read to show first.
-  const bool has_seen_the_rest =
-      outcome.journal.has_read_stale || outcome.quorum.w == outcome.quorum.n;
-  return is_guaranteed && has_seen_the_rest && outcome.journal.last_event == Event::request &&
-         outcome.down == 0;
-}
-
 Situation situation_after_read(const Outcome& outcome) {
-  if (is_at_end_of_tour(outcome) && outcome.sale) return Situation::guaranteed_read;
+  if (outcome.dare == Dare::won) return Situation::dare_won;
+  if (outcome.dare == Dare::missed) return Situation::dare_missed;
+  if (outcome.dare == Dare::impossible) return Situation::dare_impossible;
+  if (outcome.dare == Dare::too_late) return Situation::dare_too_late;
+  if (outcome.sale && outcome.sale->went_back() && !outcome.sale->is_stale)
+    return Situation::read_went_back;
   switch (outcome.verdict) {
     case Verdict::none:
       break;
@@ -165,7 +167,9 @@ Situation situation_in(const Outcome& outcome) {
     return read->over ? situation_after_read(outcome) : Situation::read_in_flight;
   const auto& write = outcome.last_write;
   if (!write) return situation_before_writes(outcome);
-  if (!write->over) return Situation::write_in_flight;
+  if (!write->over)
+    return write->is_held && outcome.delayed_writes > 0 ? Situation::write_held
+                                                        : Situation::write_in_flight;
   return write->succeeded ? situation_after_write(outcome, *write)
                           : situation_after_failed_write(outcome, *write);
 }
@@ -241,15 +245,22 @@ Narration failed_write(Text sentence, const Outcome& outcome) {
           .spoken = joined(status, about_holders(texts::told_kept, outcome, version))};
 }
 
+std::string read_status(Text sentence, const Outcome& outcome) {
+  const Request& read = *outcome.last_read;
+  return fill(sentence, {{"price", price_of(std::max(read.version, read.confirmed))},
+                         {"old", price_of(read.version)},
+                         {"earlier", price_of(outcome.sale ? outcome.sale->earlier_version : 1)},
+                         {"w", read.waited_for},
+                         {"r", read.needed},
+                         {"n", outcome.quorum.n},
+                         {"count", outcome.overlap.size()},
+                         {"numbers", node_numbers(outcome.overlap)}});
+}
+
 // A listener also hears which replicas were asked, and then `more`.
 Narration successful_read(Text sentence, const Outcome& outcome, std::string_view more) {
   const Request& read = *outcome.last_read;
-  const std::string status =
-      fill(sentence, {{"price", price_of(std::max(read.version, read.confirmed))},
-                      {"old", price_of(read.version)},
-                      {"w", read.waited_for},
-                      {"count", outcome.overlap.size()},
-                      {"numbers", node_numbers(outcome.overlap)}});
+  const std::string status = read_status(sentence, outcome);
   if (outcome.journal.last_event != Event::request) return plain(status);
   return {.status = {status},
           .spoken = joined(joined(status, about_replicas(texts::told_asked, read.asked)), more)};
@@ -257,6 +268,13 @@ Narration successful_read(Text sentence, const Outcome& outcome, std::string_vie
 
 Narration fresh_read(Text sentence, const Outcome& outcome) {
   return successful_read(sentence, outcome, about_overlap(outcome));
+}
+
+Narration picked_replica(const Outcome& outcome) {
+  const int node = outcome.journal.picked.back();
+  return plain(joined(
+      about_replicas(texts::told_holders, {node}, outcome.replicas[node].version),
+      fill(texts::picking, {{"count", outcome.quorum.r - std::ssize(outcome.journal.picked)}})));
 }
 
 Narration words_for(Situation situation, const Outcome& outcome) {
@@ -285,6 +303,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(texts::write_refused);
     case Situation::write_in_flight:
       return plain(write_status(texts::write_goes, outcome));
+    case Situation::write_held:
+      return plain(write_status(texts::write_held, outcome));
     case Situation::write_before_stale_read:
       return plain(write_status(texts::new_write_first, outcome));
     case Situation::write_survived_crashes:
@@ -316,8 +336,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::read_rejected:
       return plain(texts::read_refused);
     case Situation::picking_replicas:
-      return plain(
-          fill(texts::picking, {{"count", outcome.quorum.r - std::ssize(outcome.journal.picked)}}));
+      return picked_replica(outcome);
     case Situation::read_in_flight:
       return plain(fill(texts::read_goes, {{"r", outcome.last_read->needed}}));
     case Situation::read_failed:
@@ -330,14 +349,25 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return fresh_read(texts::unfinished_but_read, outcome);
     case Situation::lucky_read:
       return fresh_read(is_consistent ? texts::lucky_earlier_w : texts::fresh_by_luck, outcome);
-    case Situation::guaranteed_read:
-      return fresh_read(texts::fresh_again, outcome);
+    case Situation::read_went_back:
+      return successful_read(texts::went_back, outcome, {});
     case Situation::read_of_price_everywhere:
       return fresh_read(texts::fresh_everywhere, outcome);
     case Situation::read_with_nothing_newer:
       return fresh_read(texts::fresh_among_confirmed, outcome);
     case Situation::read_through_overlap:
       return successful_read(texts::fresh_by_rule, outcome, {});
+
+    case Situation::dare_won:
+      return plain(read_status(texts::dare_won, outcome));
+    case Situation::dare_missed:
+      return plain(read_status(texts::dare_missed, outcome));
+    case Situation::dare_impossible:
+      return {
+          .status = {read_status(texts::dare_impossible, outcome)},
+          .spoken = joined(read_status(texts::dare_impossible, outcome), about_overlap(outcome))};
+    case Situation::dare_too_late:
+      return plain(read_status(texts::dare_too_late, outcome));
   }
   return {};
 }
@@ -354,46 +384,51 @@ std::string response_to_quorum(const Outcome& outcome, std::string_view status) 
                                                     {"reads", outcome.quorum.read_tolerance()}}));
 }
 
-// The tour: a fresh read, a stale one, and the R that fixes it. Then the reader crashes replicas until a write fails.
-Idea next_idea(Situation situation, const Outcome& outcome) {
-  const auto& [n, w, r] = outcome.quorum;
-  if (outcome.is_busy || outcome.are_delayed_writes_arriving || !outcome.journal.picked.empty())
-    return {};
-  if (situation == Situation::node_crashed || situation == Situation::node_restarted)
-    return outcome.down > 0 ? Idea{texts::idea_write, "simulate-write"} : Idea{};
-  if (situation == Situation::write_failed_from_crashes) return {stage_texts::story_start, "story"};
-  // The other links are about a healthy cluster.
-  if (outcome.down > 0 || outcome.journal.rejection || outcome.write == Progress::failed) return {};
-  if (outcome.verdict == Verdict::stale) {
-    // The read has to overlap the last write, which may have used a smaller W.
-    const int safe_r = n - std::min(w, outcome.last_read->waited_for) + 1;
-    return {fill(texts::idea_raise_r, {{"r", safe_r}}),
-            phrase({"r=", safe_r, ",simulate-worst-read"})};
-  }
-  if (outcome.can_read_stale) return {texts::idea_stale, "simulate-stale-read"};
-  if (outcome.write == Progress::none) return {};
-  if (outcome.read != Progress::succeeded) return {texts::idea_read, "simulate-read"};
-  if (outcome.journal.has_read_stale || w == n) return {stage_texts::story_start, "story"};
-  return {fill(texts::idea_miss, {{"r", n - w}}), phrase({"r=", n - w, ",simulate-stale-read"})};
+// One link leads to a read, and so to the dare. The other sets the dare again, on the other side of W + R > N.
+Idea next_idea(const Outcome& outcome) {
+  const int w = outcome.quorum.w;
+  const Journal& journal = outcome.journal;
+  if (outcome.is_busy || outcome.are_delayed_writes_arriving || !journal.picked.empty()) return {};
+  if (outcome.down > 0 || journal.rejection || outcome.write != Progress::succeeded) return {};
+  if (!outcome.sale) return {texts::idea_read, "simulate-read"};
+  if (outcome.acknowledged_w != w) return {};
+  const auto try_with = [&outcome](int size) {
+    if (size == outcome.quorum.r) return Idea{texts::idea_read, "simulate-read"};
+    return Idea{fill(texts::idea_other_r, {{"r", size}}), phrase({"r=", size})};
+  };
+  if (!journal.has_met_overlap) return try_with(outcome.quorum.n - w + 1);
+  if (!journal.has_read_stale && outcome.lagging > 0) return try_with(outcome.lagging);
+  return {stage_texts::story_start, "story"};
 }
 
-Text invitation_in(Situation situation, const Journal& journal) {
-  if (journal.has_failed_from_crashes) return {};
-  if (situation == Situation::guaranteed_read) return texts::invite_crashes;
-  if (situation == Situation::write_survived_crashes && journal.has_read_stale)
-    return texts::invite_another_crash;
-  return {};
+// The control of the first replica for which `is_wanted` is true, or else of node 1.
+std::string first_control(std::string_view prefix, const Outcome& outcome, const auto& is_wanted) {
+  const std::vector<int> nodes = outcome.replicas_where(is_wanted);
+  return phrase({prefix, nodes.empty() ? 1 : nodes.front() + 1});
+}
+
+// Where the dare can't be won, it begins with the best try. Otherwise that would be the answer.
+Command first_move_of_dare(const Outcome& outcome) {
+  const auto is_best_try = [&](const Replica& replica) {
+    return outcome.quorum.consistent() && replica.version < outcome.latest_version;
+  };
+  return {first_control("ask-", outcome, is_best_try), {}};
 }
 
 void add_next_step(StatusLine& line, Situation situation, const Outcome& outcome) {
   line.control = outcome.last_write ? "simulate-read" : "simulate-write";
-  line.idea = next_idea(situation, outcome);
-  const Text invitation = invitation_in(situation, outcome.journal);
-  if (invitation.empty()) return;
-  line.words = invitation.view();
-  const int first_up =
-      outcome.replicas_where([](const Replica& each) { return each.is_up; }).front();
-  line.invitation = Command{phrase({node_id(first_up), "-down"}), true};
+  if (situation == Situation::write_held) {
+    line.control = first_control("deliver-", outcome,
+                                 [](const Replica& each) { return each.is_awaiting_write; });
+  } else if (situation == Situation::picking_replicas) {
+    line.control = first_control("ask-", outcome,
+                                 [](const Replica& each) { return each.is_up && !each.is_asked; });
+  } else if (outcome.is_dare_open()) {
+    line.words = (outcome.dare == Dare::missed ? texts::dare_again : texts::dare).view();
+    line.invitation = first_move_of_dare(outcome);
+  } else {
+    line.idea = next_idea(outcome);
+  }
 }
 
 // Whether the last move changed a setting other than N, W and R, which has no result until the next request.

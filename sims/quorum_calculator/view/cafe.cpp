@@ -89,7 +89,7 @@ void draw_progress(Board& board, const Outcome& outcome, const Box& ticket) {
 
 Text complaint_of_dev(const Outcome& outcome) {
   if (!outcome.sale) return {};
-  if (outcome.sale->is_stale) return texts::dev_raised;
+  if (outcome.sale->is_stale) return texts::dev_changed;
   return outcome.has_write_failed() ? texts::dev_failed : Text{};
 }
 
@@ -148,7 +148,7 @@ Receipt receipt_for(const Sale* sale, const Outcome& outcome) {
   if (!sale && outcome.has_read_failed()) return {Color::idle, texts::failed, Mood::wronged};
   if (!sale) return {};
   if (sale->is_stale) return {Color::bad, texts::stale_stamp, Mood::pleased};
-  if (sale->went_back) return {Color::bad, texts::older_stamp, Mood::pleased};
+  if (sale->went_back()) return {Color::bad, texts::older_stamp, Mood::pleased};
   return {Color::read, {}, Mood::pleased};
 }
 

@@ -16,15 +16,15 @@ struct Shelf {
 void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
                    const Shelf& shelf);
 
-/// A row each for W, N and R. Their bars show the least that the two quorums can overlap. While
-/// replicas are down, the figure's show instead whether each quorum fits among the rest.
+/// A row each for W, N and R. The two quorums are pushed to opposite ends of N, which shows the least that
+/// they can overlap. While replicas are down, the figure's show instead whether each fits among the rest.
 void draw_quorums(cast::Board& board, const Outcome& outcome, Box box, bool has_bars);
 
 inline cast::Color verdict_color(const Outcome& outcome) {
   return outcome.quorum.consistent() ? cast::Color::good : cast::Color::bad;
 }
 
-/// While the figure invites a crash, it shows no other chips.
+/// While the figure sets its dare, it shows only the chips for that.
 inline bool is_inviting(const cast::Board& board) {
   return board.canvas().is_figure && board.canvas().hand;
 }

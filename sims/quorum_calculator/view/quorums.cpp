@@ -1,4 +1,5 @@
-// The rule as a diagram: W cells counted from the left, and R cells from the right.
+// The rule as a diagram: W measured from the left, and R from the right. It has lengths and no cells,
+// which readers would take for the replicas above.
 
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
@@ -10,14 +11,15 @@ namespace {
 using namespace cast;
 namespace texts = quorum_calculator_texts;
 
-// The space between two cells, in board units.
-constexpr float cell_gap = 4;
+// The part of a row that is `length` long and begins at `start`, if the whole row is `all`.
+Box part_of(const Box& row, int all, float start, float length) {
+  const float unit = row.width / static_cast<float>(all);
+  return {row.x + start * unit, row.y + 0.1f * row.height, length * unit, 0.8f * row.height};
+}
 
-// `count` cells of a row that has `all`, from the one at `first`.
-Box cells_of(const Box& row, int all, float first, float count) {
-  const float width = row.width / static_cast<float>(all);
-  return {row.x + first * width + cell_gap / 2, row.y + 0.1f * row.height,
-          std::max(0.f, count * width - cell_gap), 0.8f * row.height};
+// The last `length` of a row.
+Box end_of(const Box& row, int all, int length) {
+  return part_of(row, all, static_cast<float>(all - length), static_cast<float>(length));
 }
 
 void draw_bar(Board& board, const Box& bar, Color color, std::string_view words,
@@ -28,29 +30,36 @@ void draw_bar(Board& board, const Box& bar, Color color, std::string_view words,
              {.color = board.hue(color).ink});
 }
 
-// A quorum's bar over the replicas that are up, and an empty outline for each one that it lacks.
+// A quorum's bar over the replicas that are up, and an empty outline for those that it lacks.
 void draw_needed(Board& board, const Outcome& outcome, const Box& row, int needed, Color color,
                  Text name, Text short_name) {
   const int n = outcome.quorum.n;
   const int found = std::min(needed, outcome.up);
-  for (int i = n - needed; i < n - found; ++i) {
-    board.dashed_box(cells_of(row, n, static_cast<float>(i), 1).inset_by(1),
-                     board.hue(Color::bad).text, 0.12f * board.em());
-  }
+  if (found < needed)
+    board.dashed_box(end_of(row, n, needed).inset_by(1), board.hue(Color::bad).text,
+                     0.12f * board.em());
   if (found == 0) return;
-  const Box bar = cells_of(row, n, static_cast<float>(n - found), static_cast<float>(found));
+  const Box bar = end_of(row, n, found);
   if (found == needed) return draw_bar(board, bar, color, name, short_name);
   draw_bar(board, bar, color, fill(texts::count_only, {{"count", found}, {"needed", needed}}), {});
 }
 
 void draw_survivors(Board& board, const Outcome& outcome, const Box& row) {
-  for (int i = 0; i < outcome.quorum.n; ++i) {
-    const bool is_down = i < outcome.down;
-    const Box cell = cells_of(row, outcome.quorum.n, static_cast<float>(i), 1);
-    draw_bar(board, cell, is_down ? Color::down : Color::idle, {}, {});
-    if (is_down)
-      draw_icon(board, Icon::cross, cell.center(), 0.7f * board.em(), board.hue(Color::down).ink);
-  }
+  const int n = outcome.quorum.n;
+  draw_bar(board, part_of(row, n, 0, static_cast<float>(outcome.down)), Color::down,
+           fill(texts::bar_down, {{"count", outcome.down}}), number_text(outcome.down));
+  if (outcome.up == 0) return;
+  draw_bar(board, end_of(row, n, outcome.up), Color::idle,
+           fill(texts::bar_up, {{"count", outcome.up}}), number_text(outcome.up));
+}
+
+// A dimension line, as in a technical drawing.
+void draw_span(Board& board, const Box& row) {
+  const ImU32 color = board.theme().text_soft;
+  const float y = row.center().y;
+  board.line({{row.x, y}, {row.right(), y}}, color, 2);
+  for (const float x : {row.x + 1, row.right() - 1})
+    board.line({{x, y - 0.3f * row.height}, {x, y + 0.3f * row.height}}, color, 2);
 }
 
 }  // namespace
@@ -80,30 +89,30 @@ void draw_quorums(Board& board, const Outcome& outcome, Box box, bool has_bars) 
 
   // The figure's bars explain the verdict beside them, so they too follow from the settings alone.
   const int written = board.has_layout(Layout::calculator) ? w : outcome.write_quorum_met;
-  const auto eased = [&](const char* key, int cells) {
-    return board.canvas().tween(key, static_cast<float>(cells));
+  const auto eased = [&](const char* key, int length) {
+    return board.canvas().tween(key, static_cast<float>(length));
   };
-  const Box write_bar = cells_of(writes, n, 0, eased("written", written));
+  const Box write_bar = part_of(writes, n, 0, eased("written", written));
   if (written < w) {
     const NamedValues counts = {{"count", written}, {"needed", w}};
-    board.box(cells_of(writes, n, 0, eased("w", w)), 5, {0, board.hue(Color::write).fill});
+    board.box(part_of(writes, n, 0, eased("w", w)), 5, {0, board.hue(Color::write).fill});
     draw_bar(board, write_bar, Color::write, fill(texts::count_acknowledged, counts),
              fill(texts::count_only, counts));
   } else {
     draw_bar(board, write_bar, Color::write, texts::write_quorum, texts::write);
   }
-  draw_bar(board, cells_of(reads, n, eased("unread", n - r), eased("r", r)), Color::read,
+  draw_bar(board, part_of(reads, n, eased("unread", n - r), eased("r", r)), Color::read,
            texts::read_quorum, texts::read);
-  for (int i = 0; i < n; ++i) {
-    const bool is_shared = i < written && i >= n - r;
-    const Box cell = cells_of(replicas, n, static_cast<float>(i), 1);
-    draw_bar(board, cell, is_shared ? Color::good : Color::idle, {}, {});
-    if (is_shared)
-      draw_icon(board, Icon::check, cell.center(), 0.8f * em, board.hue(Color::good).ink);
+  draw_span(board, replicas);
+  const int shared = written + r - n;
+  if (shared > 0) {
+    const NamedValues count = {{"count", shared}};
+    const Box band = part_of(replicas, n, eased("unread", n - r), eased("shared", shared));
+    draw_bar(board, {band.x, write_bar.bottom(), band.width, 1.2f * height}, Color::good,
+             fill(texts::bar_shared, count), fill(texts::bar_at_least, count));
+    return;
   }
-  if (written + r > n) return;
-  const float seam =
-      cells_of(replicas, n, static_cast<float>(written + n - r) / 2, 0).x - cell_gap / 2;
+  const float seam = part_of(replicas, n, static_cast<float>(written + n - r) / 2, 0).x;
   board.dashes({{seam, writes.y}, {seam, reads.bottom()}}, board.hue(Color::bad).text, 0.15f * em,
                0.25f * em, 0.35f * em);
 }

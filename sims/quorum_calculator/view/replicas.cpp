@@ -1,5 +1,7 @@
 // The part of the scene that every layout has: the replicas, their wires and the messages on them.
 
+#include <algorithm>
+
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "quorum_calculator/view/parts.hpp"
@@ -87,7 +89,8 @@ struct Replicas {
     if (!has_write(node)) return {};
     if (sale.is_unacknowledged && outcome.has_write_failed() && is_asked(node))
       return texts::not_rolled_back;
-    return sale.went_back && !sale.is_stale ? texts::not_read : Text{};
+    if (!sale.went_back() || sale.is_stale) return {};
+    return board.has_layout(Layout::calculator) ? texts::not_asked : texts::not_read;
   }
 
   void draw_reasons() const {
@@ -132,20 +135,110 @@ struct Replicas {
 
   static Command deliver_to(int node) { return {phrase({"deliver-", node + 1}), {}}; }
 
-  // A replica can be crashed where that is offered, and otherwise read.
-  Chips chips_of(int node) const {
+  Chip crash_chip_of(int node) const {
     const bool is_up = replica(node).is_up;
-    const Chip crash =
-        crash_chip({phrase({node_id(node), "-down"}), is_up}, is_up, node_name(node));
+    return crash_chip({phrase({node_id(node), "-down"}), is_up}, is_up, node_name(node));
+  }
+
+  Chip read_chip_of(int node) const {
+    const std::string label =
+        replica(node).is_up
+            ? fill(texts::ask_which_has,
+                   {{"number", node + 1}, {"price", price_of(replica(node).version)}})
+            : fill(texts::ask_which_is_down, {{"number", node + 1}});
+    return {texts::read, {{phrase({"ask-", node + 1}), {}}, label}, Color::read};
+  }
+
+  // In the figure, a replica that is up has several actions, which appear when the reader reaches for it.
+  std::vector<Chip> actions_of(int node) const {
+    if (!board.has_layout(Layout::calculator) || !replica(node).is_up) return {};
+    std::vector<Chip> actions;
+    // While a write waits, its envelopes are the way to deliver it.
+    if (outcome.write != Progress::waiting) {
+      actions.push_back(
+          {fill(texts::write_price, {{"price", price_of(outcome.latest_version + 1)}}),
+           board.action_for({phrase({"write-", node + 1}), {}}), Color::write});
+    }
+    actions.push_back(read_chip_of(node));
+    actions.push_back(crash_chip_of(node));
+    std::erase_if(actions, [this](const Chip& chip) { return !board.offers(chip.action.command); });
+    if (actions.size() < 2) actions.clear();
+    return actions;
+  }
+
+  // The chip that stands for a replica's actions: Crash where that is offered, and otherwise Read.
+  Chips chips_of(int node) const {
+    const Chip crash = crash_chip_of(node);
     if (board.offers(crash.action.command))
       return {{crash}, Side::below, stagger(board, pitch, node)};
-    const std::string label =
-        is_up ? fill(texts::ask_which_has,
-                     {{"number", node + 1}, {"price", price_of(replica(node).version)}})
-              : fill(texts::ask_which_is_down, {{"number", node + 1}});
-    const Command read{phrase({"ask-", node + 1}), {}};
-    return {.all = {{texts::read, {read, label}, Color::read}},
-            .is_owner_tappable = board.offers(read) || !board.allows(deliver_to(node))};
+    const Chip read = read_chip_of(node);
+    return {
+        .all = {read},
+        .is_owner_tappable = board.offers(read.action.command) || !board.allows(deliver_to(node))};
+  }
+
+  // The replica whose actions are on show, if any.
+  int reached_replica() const {
+    for (int node = 0; node < count; ++node) {
+      for (const Chip& chip : actions_of(node)) {
+        // A chip that is on show anyway can take the focus without bringing out the others.
+        const bool is_on_show = !board.canvas().hides_chips &&
+                                chip.action.command == crash_chip_of(node).action.command;
+        if (!is_on_show && touch::is_reached(board.canvas(), chip.action.command)) return node;
+      }
+    }
+    return nobody;
+  }
+
+  // Unlike hang_chips(), this never hides them, and moves the row as a whole to keep it on the board.
+  void hang_row(const Box& token, const std::vector<Chip>& chips, float reach) const {
+    const float gap = 0.5f * board.em();
+    Point size{-gap, chip_size(board, "").y};
+    for (const Chip& chip : chips) size.x += chip_size(board, chip.text).x + gap;
+    const Point knot = token.bottom_middle();
+    Box rest = board.kept_inside({knot.x - size.x / 2, knot.y + gap + reach, size.x, size.y});
+    const ImU32 string = board.theme().text;
+    const float y = rest.center().y;
+    board.line({knot, {knot.x, y}}, string, 2);
+    board.line({{rest.x + gap, y}, {rest.right() - gap, y}}, string, 2);
+    for (const Chip& chip : chips) {
+      draw_chip(board, Point{cut_left(rest, chip_size(board, chip.text).x).center()}, chip);
+      cut_left(rest, gap);
+    }
+  }
+
+  void draw_actions(int node, const Box& token, int reached) const {
+    Canvas& canvas = board.canvas();
+    const Box area = board.to_canvas(token);
+    // During the dare, and once a read has its first replica, a tap reads at once, as in the story.
+    if (board.has_layout(Layout::calculator) &&
+        (is_inviting(board) || !outcome.journal.picked.empty())) {
+      const Chip read = read_chip_of(node);
+      if (!board.offers(read.action.command)) return;
+      hang_row(token, {read}, stagger(board, pitch, node));
+      touch::tap_also(canvas, model, area, read.action.command);
+      return;
+    }
+    std::vector<Chip> actions = actions_of(node);
+    if (node == reached) {
+      hang_row(token, actions, 0);
+      touch::explain(canvas, area, stage_texts::choose_action);
+      return;
+    }
+    Chips chips = chips_of(node);
+    if (reached != nobody) {
+      if (actions.empty()) actions = chips.all;
+    } else if (actions.empty()) {
+      hang_chips(board, token, chips);
+      // A replica without an action of its own takes the envelope that waits for it.
+      if (!chips.is_owner_tappable) touch::tap_also(canvas, model, area, deliver_to(node));
+    } else if (!canvas.hides_chips) {
+      // A row of replicas has room for only one chip on each.
+      chips.is_owner_tappable = false;
+      hang_chips(board, token, chips);
+      actions.pop_back();
+    }
+    for (const Chip& chip : actions) touch::conceal(canvas, model, area, chip.action, true);
   }
 
   Health health_of(int node) const {
@@ -165,11 +258,10 @@ struct Replicas {
     board.text(box.center(), version);
   }
 
-  void draw_replica(int node) const {
+  void draw_replica(int node, int reached) const {
     const std::string version = fill(texts::version, {{"version", replica(node).version}});
-    const bool is_compact = board.has_layout(Layout::calculator) && board.pick(false, true);
+    const bool is_compact = board.pick(false, true);
     const bool has_price = board.shows(Part::prices);
-    const Chips chips = chips_of(node);
     const Hue hue = hue_of(node);
     if (has_halos) draw_halo(node);
     const Box token = draw_server(board, {.at = seats[node],
@@ -177,15 +269,12 @@ struct Replicas {
                                           .number = number_text(node + 1),
                                           .name = is_compact ? "" : node_name(node),
                                           .value = has_price ? price_of(replica(node).version) : "",
-                                          .detail = version,
+                                          .detail = is_compact ? "" : version,
                                           .color = color_of(node),
                                           .health = health_of(node),
-                                          .chips = chips,
                                           .hue = &hue});
-    if (is_compact && replica(node).is_up) draw_version_on_rim(node, version);
-    // A replica without an action of its own takes the envelope that waits for it.
-    if (!chips.is_owner_tappable)
-      touch::tap_also(board.canvas(), model, board.to_canvas(token), deliver_to(node));
+    draw_actions(node, token, reached);
+    if (is_compact && has_price && replica(node).is_up) draw_version_on_rim(node, version);
   }
 
   void draw_waiting_write(int node, int version, Command drop) const {
@@ -264,7 +353,8 @@ struct Replicas {
                     pitch * static_cast<float>(count - 1) + std::min(height, 1.3f * pitch), height),
         height / 2);
     draw_wires();
-    for (int node = 0; node < count; ++node) draw_replica(node);
+    const int reached = reached_replica();
+    for (int node = 0; node < count; ++node) draw_replica(node, reached);
     if (!are_requests_past) draw_reasons();
     draw_delayed_writes();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });

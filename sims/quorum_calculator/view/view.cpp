@@ -27,7 +27,7 @@ constexpr CalculatorPlan wide_calculator{.radius = {54, 80},
                                          .has_lines_under_bars = false};
 constexpr CalculatorPlan narrow_calculator{.radius = {30, 30},
                                            .shelf_drop = -9,
-                                           .panel_height = {144, 204},
+                                           .panel_height = {136, 184},
                                            .bars_width = 232,
                                            .has_lines_under_bars = true};
 
@@ -46,10 +46,28 @@ void draw_sum(Board& board, const Outcome& outcome, const Box& row) {
                {Size::figure, board.hue(verdict_color(outcome)).text});
 }
 
-// The two fault tolerances, the verdict and its condition.
+// The verdict's condition.
+struct Condition {
+  Text words, in_short;
+  bool is_unmet = false;  // by the write in the picture, which then seems to contradict the verdict
+};
+
+Condition condition_of(const Outcome& outcome) {
+  const bool is_consistent = outcome.quorum.consistent();
+  if (outcome.awaits_next_write)
+    return {texts::condition_next_write, texts::remark_next_write, true};
+  if (!is_consistent) return {texts::condition_can_miss, texts::remark_can_miss};
+  if (outcome.write == Progress::failed || (outcome.sale && outcome.write == Progress::waiting))
+    return {texts::condition_unacknowledged, texts::remark_acknowledged, true};
+  return {texts::condition_acknowledged, texts::remark_acknowledged};
+}
+
+// The two fault tolerances, the verdict and its condition. A phone has the condition only while it is unmet.
 void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome& outcome, Box box) {
   const std::vector<Metric> metrics = model.metrics();
-  const float height = box.height;
+  const Condition condition = condition_of(outcome);
+  const bool has_condition = condition.is_unmet || board.pick(true, false);
+  const float height = has_condition ? box.height : box.height / 0.8f;
   // Both lines get the same size, which a count of nodes doesn't change.
   const Type tolerance =
       board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
@@ -62,19 +80,11 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
   }
   draw_readout(board, cut_top(box, 0.3f * height), label_for(find_metric(metrics, "consistent")),
                {Size::heading, board.hue(verdict_color(outcome)).text});
-  Text condition = texts::condition_can_miss;
-  Text in_short = texts::remark_can_miss;
+  if (!has_condition) return;
   Type note{.color = board.theme().text_soft, .is_bold = false};
-  if (outcome.awaits_next_write) {
-    condition = texts::condition_next_write;
-    in_short = texts::remark_next_write;
-    // A reader who overlooked this would see the picture contradict the verdict.
-    note = {.color = board.hue(Color::write).text};
-  } else if (outcome.quorum.consistent()) {
-    condition = texts::condition_acknowledged;
-    in_short = texts::remark_acknowledged;
-  }
-  draw_readout(board, box, board.fitting({condition, in_short}, box.width, note), note);
+  if (condition.is_unmet) note = {.color = board.hue(Color::write).text};
+  draw_readout(board, box, board.fitting({condition.words, condition.in_short}, box.width, note),
+               note);
 }
 
 std::string caption_of_bars(const Outcome& outcome) {
@@ -93,11 +103,13 @@ void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outc
     Box top = cut_top(box, 0.45f * box.height);
     draw_quorums(board, outcome, cut_left(top, plan.bars_width), true);
     cut_left(top, 0.7f * board.em());
-    draw_sum(board, outcome, cut_top(top, 0.42f * top.height));
-    // A third line would cover the fault tolerances, and the bars make the same point.
-    const std::string caption = caption_of_bars(outcome);
-    if (board.measure(caption, {.width = top.width, .is_bold = false}).y < 3 * board.em())
-      draw_note(board, inside(top, Side::left, 0), caption, Align::left, top.width);
+    draw_sum(board, outcome, cut_top(top, 0.55f * top.height));
+    if (outcome.down == 0 && outcome.quorum.consistent()) {
+      const std::string legend =
+          fill(texts::bar_shared, {{"count", least_overlap(outcome.quorum)}});
+      draw_note(board, inside(top, Side::left, 0), board.fitting({legend, ""}, top.width),
+                Align::left);
+    }
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
@@ -157,8 +169,16 @@ Box draw_reader(Board& board, const Outcome& outcome, const Box& area) {
   const std::optional<Sale>& sale = outcome.sale;
   const Box client = draw_client(board, inside(area, Side::below, 0.5f),
                                  sale ? with_price(texts::reader, sale->version) : texts::reader);
-  if (sale ? sale->is_stale : outcome.has_read_failed()) {
-    draw_result(board, client, sale ? texts::stale_stamp : texts::failed, Color::bad);
+  if (!outcome.journal.picked.empty()) {
+    draw_result(board, client,
+                fill(texts::count_picked,
+                     {{"count", outcome.journal.picked.size()}, {"r", outcome.quorum.r}}),
+                Color::read);
+  } else if (outcome.has_read_failed()) {
+    draw_result(board, client, texts::failed, Color::bad);
+  } else if (sale && (sale->is_stale || sale->went_back())) {
+    draw_result(board, client, sale->is_stale ? texts::stale_stamp : texts::older_stamp,
+                Color::bad);
   } else if (sale) {
     draw_result(board, client, fill(texts::consulted, {{"count", outcome.last_read->needed}}),
                 Color::read);
@@ -172,6 +192,9 @@ void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome&
   Box area = board.bounds();
   draw_panel(board, model, outcome, plan,
              cut_bottom(area, board.stretch(plan.panel_height)).middle(area.width, 0.8f * em));
+  // Where the dare can be won, the hand would give the answer away or mislead, so it stays off the board.
+  if (is_inviting(board) && !outcome.quorum.consistent())
+    board.invite(*board.canvas().hand, moved(area, {-2 * area.width, 0}));
   const Box writer = draw_writer(board, outcome, area), reader = draw_reader(board, outcome, area);
   draw_replicas(board, model, outcome,
                 {.writer = writer.bottom_middle(),

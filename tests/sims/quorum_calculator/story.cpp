@@ -193,6 +193,33 @@ TEST_CASE("Time turns back only while the write is unacknowledged",
   });
 }
 
+TEST_CASE("Delivering the write to a quorum loses the last puzzle at once",
+          "[quorum-calculator][puzzles]") {
+  Session session{calculator_sim(), 1};
+  play::open_task(session, "rewind");
+  CHECK(play::moves(session, "deliver-1 deliver-2 ...") == texts::rewind_finished);
+  CHECK_FALSE(session.tasks().hides_loss());
+}
+
+TEST_CASE("The hand doesn't say that R has to be lowered", "[quorum-calculator][tasks]") {
+  Session session{calculator_sim(), 1};
+  play::open_task(session, "shrink");
+  CHECK_FALSE(session.tasks().hand().has_value());
+}
+
+TEST_CASE("Both boards show the versions while the newest wins", "[quorum-calculator][tasks]") {
+  Session session{calculator_sim(), 1};
+  play::open_task(session, "read");
+  play::moves(session, "ask-3 ask-4 ask-5 ...");
+  for (const ImVec2 size : {ImVec2{1000, 560}, {600, 336}, {390, 410}, {335, 352}}) {
+    const auto areas = taken_in_scene(session, size);
+    const auto is_version = [](const auto& area) {
+      return area.words == "v1" || area.words == "v2";
+    };
+    CHECK(std::count_if(areas.begin(), areas.end(), is_version) == 5);
+  }
+}
+
 TEST_CASE("A waiting write is drawn above its own replica", "[quorum-calculator]") {
   const auto session = play::open(calculator_sim(), "?n=7&w=1&do=simulate-write@0&at=5");
   for (const ImVec2 size : play::scene_sizes) {

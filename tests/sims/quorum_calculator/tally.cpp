@@ -7,6 +7,7 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
+#include "quorum_calculator/model/names.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/cast/board.hpp"
 
@@ -16,9 +17,17 @@ namespace {
 
 namespace quorum_words = quorum_calculator_texts;
 
+// The version whose price comes first in these words.
+int version_in(std::string_view words) {
+  const std::string price = phrase({"$", play::whole_numbers_in(words).at(0)});
+  int version = 1;
+  while (quorum_sim::price_of(version) != price) ++version;
+  return version;
+}
+
 struct DrawnReplica {
   Box face;
-  int price = 0;
+  int version = 0;
   ImU32 fill = 0;
 
   bool is(cast::Color color) const {
@@ -33,7 +42,7 @@ std::vector<DrawnReplica> drawn_replicas(play::Figure& figure) {
     const Box& face = area.piece;
     if (!area.words.starts_with('$') || std::abs(face.width - face.height) > 0.1f) continue;
     replicas.push_back(
-        {face, play::whole_numbers_in(area.words).at(0),
+        {face, version_in(area.words),
          figure.color_at({face.x + 0.1f * face.width, face.y + 0.45f * face.height})});
   }
   return replicas;
@@ -50,8 +59,6 @@ class QuorumTally {
   int reads_checked() const { return reads_checked_; }
 
  private:
-  static constexpr int first_price = 4;
-
   bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
 
   void note(const Command& command) {
@@ -62,7 +69,7 @@ class QuorumTally {
       n_ = number();
       w_ = std::min(w_, n_);
       r_ = std::min(r_, n_);
-      price_ = first_price;
+      version_ = 1;
       down_.clear();
     }
     if (command.id.ends_with("-down")) {
@@ -74,17 +81,17 @@ class QuorumTally {
             play::whole_numbers_in(command.id).at(0));
     }
     // A stale read may write first, but only if it says so.
-    if (command.id == "simulate-write" ||
+    if (command.id == "simulate-write" || command.id.starts_with("write-") ||
         (command.id == "simulate-stale-read" && says(quorum_words::new_write_first))) {
-      ++price_;
+      ++version_;
       written_w_ = w_;
     }
   }
 
-  // The price beside a client's name, or 0.
-  int price_at(Text client) const {
+  // The version of the price beside a client's name, or 0.
+  int version_at(Text client) const {
     for (const std::string& label : figure_.labels()) {
-      if (label.starts_with(phrase({client, ":"}))) return play::whole_numbers_in(label).at(0);
+      if (label.starts_with(phrase({client, ":"}))) return version_in(label);
     }
     return 0;
   }
@@ -101,6 +108,8 @@ class QuorumTally {
     for (int count = 1; count <= n_; ++count) {
       if (figure_.shows(fill(quorum_words::worst_overlap, {{"count", count}})))
         CHECK(count == shared);
+      if (figure_.shows(fill(quorum_words::bar_at_least, {{"count", count}})))
+        CHECK(count == shared);
     }
   }
 
@@ -108,10 +117,10 @@ class QuorumTally {
     CHECK_FALSE((says(quorum_words::write_failed) || says(quorum_words::failed_but_read)));
     int colored = 0;
     for (const DrawnReplica& replica : replicas) {
-      if (replica.is(cast::Color::idle)) CHECK(replica.price < price_);
+      if (replica.is(cast::Color::idle)) CHECK(replica.version < version_);
       if (!replica.is(cast::Color::write) && !replica.is(cast::Color::good)) continue;
       ++colored;
-      CHECK(replica.price == price_);
+      CHECK(replica.version == version_);
     }
     // A replica that has crashed since has lost its color.
     CHECK(colored <= written_w_);
@@ -127,19 +136,23 @@ class QuorumTally {
       if (replicas[i].is(cast::Color::good)) green.push_back(i + 1);
       if (!replicas[i].is(cast::Color::read) && !replicas[i].is(cast::Color::good)) continue;
       ++asked;
-      newest = std::max(newest, replicas[i].price);
+      newest = std::max(newest, replicas[i].version);
     }
     CHECK(asked == r_);
-    CHECK(price_at(quorum_words::reader) == newest);
+    CHECK(version_at(quorum_words::reader) == newest);
     if (!is_acknowledged()) return;
-    CHECK(figure_.shows(quorum_words::stale_stamp) == (newest < price_));
+    CHECK(figure_.shows(quorum_words::stale_stamp) == (newest < version_));
     CHECK(std::ssize(green) >= written_w_ + r_ - n_);
-    if (says(quorum_words::fresh_again)) CHECK(w_ + r_ > n_);
+    if (says(quorum_words::dare_impossible)) CHECK((w_ + r_ > n_ && !green.empty()));
+    if (says(quorum_words::dare_won)) CHECK((w_ + r_ <= n_ && newest < version_));
+    if (says(quorum_words::dare_missed)) CHECK((w_ + r_ <= n_ && newest == version_));
     if (!says(quorum_words::fresh_by_rule)) return;
-    std::vector<int> price_and_nodes{newest};
+    std::vector<int> price_and_nodes{dollars()};
     for (const int node : green) price_and_nodes.push_back(node);
     CHECK(play::whole_numbers_in(figure_.said()) == price_and_nodes);
   }
+
+  int dollars() const { return play::whole_numbers_in(quorum_sim::price_of(version_)).at(0); }
 
   bool is_acknowledged() const {
     return figure_.shows(quorum_words::acknowledged) ||
@@ -173,22 +186,22 @@ class QuorumTally {
     if (says(quorum_words::fresh_by_luck)) CHECK(w_ + r_ <= n_);
     if (says(quorum_words::written_some))
       CHECK(play::whole_numbers_in(figure_.said()) ==
-            std::vector{written_w_, price_, n_ - written_w_});
-    CHECK(price_at(quorum_words::writer) == (price_ == first_price ? 0 : price_));
+            std::vector{written_w_, dollars(), n_ - written_w_});
+    CHECK(version_at(quorum_words::writer) == (version_ == 1 ? 0 : version_));
     const std::vector<DrawnReplica> replicas = drawn_replicas(figure_);
     REQUIRE(std::ssize(replicas) + std::ssize(down_) == n_);
-    for (const DrawnReplica& replica : replicas) CHECK(replica.price <= price_);
+    for (const DrawnReplica& replica : replicas) CHECK(replica.version <= version_);
     // An envelope in flight can cover a replica's color.
     if (figure_.session().model().moving()) return;
     if (is_acknowledged()) check_acknowledged_write(replicas);
-    if (price_at(quorum_words::reader) > 0 && down_.empty()) check_read(replicas);
+    if (version_at(quorum_words::reader) > 0 && down_.empty()) check_read(replicas);
   }
 
   play::Figure& figure_;
   int n_ = 5;
   int w_ = 3;
   int r_ = 3;
-  int price_ = first_price;
+  int version_ = 1;
   int written_w_ = 0;
   std::set<std::string> down_;
   int reads_checked_ = 0;
@@ -212,44 +225,55 @@ TEST_CASE("The quorums' colors, prices and sums agree with a tally in random pla
   CHECK(reads > 0);
 }
 
-TEST_CASE("With any W and R, the tour changes only R, ends on a fresh read and invites a crash",
+TEST_CASE("With any W and R, the dare comes after one link, and its verdict follows from W + R",
           "[quorum-calculator]") {
   for (int w = 1; w <= 5; ++w) {
     for (int r = 1; r <= 5; ++r) {
       play::Figure figure{"quorum-calculator"};
       QuorumTally tally{figure};
+      // Reads the replicas with the oldest prices.
+      const auto try_hardest = [&](int size) {
+        REQUIRE(figure.invitation().has_value());
+        const std::vector<DrawnReplica> replicas = drawn_replicas(figure);
+        for (const int version : {1, 2}) {
+          for (int node = 0; node < 5; ++node) {
+            if (replicas[node].version == version && size-- > 0)
+              figure.tap(phrase({"ask-", node + 1}));
+          }
+        }
+        figure.settle();
+      };
       figure.use(phrase({"w=", w, ",r=", r, ",simulate-write"}));
-      figure.follow_tour();
-      CHECK(figure.invitation().has_value());
+      std::size_t links = 0;
+      for (int dare = 0; dare < 2 && !figure.offers_story(); ++dare) {
+        links += figure.follow_tour().size();
+        const int size = static_cast<int>(figure.session().find("r")->number());
+        try_hardest(size);
+        CHECK_THAT(figure.said(), play::HasSentence(w + size > 5 ? quorum_words::dare_impossible
+                                                                 : quorum_words::dare_won));
+      }
+      CHECK(links <= 2);
+      CHECK(figure.offers_story());
       CHECK(figure.session().find("w")->number() == w);
       CHECK(play::count_events(figure.session().model(), "stale-read") == (w < 5 ? 1U : 0U));
-      CHECK_THAT(figure.said(), play::HasSentence(quorum_words::fresh_again));
     }
   }
 }
 
-TEST_CASE("The invitations lead to a failed write after N - W + 1 crashes, and then to the story",
+TEST_CASE("A write fails after N - W + 1 crashes, and the picture counts its acknowledgments",
           "[quorum-calculator]") {
-  const auto is_hand = [](const auto& area) { return area.sign == Canvas::Sign::hand; };
   for (int n = 3; n <= 7; ++n) {
     for (int w = 1; w <= n; ++w) {
       CAPTURE(n, w);
-      play::Figure figure{"quorum-calculator", "",
+      play::Figure figure{"quorum-calculator", phrase({"?n=", n, "&w=", w}),
                           w % 2 == 0 ? ImVec2{600, 336} : ImVec2{335, 352}};
-      figure.use(phrase({"n=", n, ",w=", w, ",simulate-write"}));
-      figure.follow_tour();
       int crashes = 0;
-      while (figure.invitation()) {
-        CHECK(std::any_of(figure.drawn().begin(), figure.drawn().end(), is_hand));
-        CHECK(figure.shows(quorum_words::acknowledged));
-        figure.accept_invitation();
-        ++crashes;
-        figure.follow_link();
+      while (!figure.shows(quorum_words::failed)) {
+        figure.use(phrase({"node-", ++crashes, "-down=true,simulate-write"}));
         figure.settle();
       }
       CHECK(crashes == n - w + 1);
       CHECK(figure.shows(fill(quorum_words::count_acks, {{"count", w - 1}, {"needed", w}})));
-      CHECK(figure.offers_story());
     }
   }
 }
@@ -315,11 +339,11 @@ TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum
   }
 }
 
-TEST_CASE("A phone says that the bars are the worst case, and why a failed write is still stored",
+TEST_CASE("A phone's bars give the least overlap, and it says why a failed write is still stored",
           "[quorum-calculator]") {
   play::Figure figure{"quorum-calculator", "", play::phone_figure};
   figure.use("w=4,r=2");
-  CHECK(figure.shows(fill(quorum_words::worst_overlap, {{"count", 1}})));
+  CHECK(figure.shows(fill(quorum_words::bar_at_least, {{"count", 1}})));
   figure.use("node-1-down=true,node-2-down=true,simulate-write");
   figure.settle();
   CHECK_THAT(figure.said(), play::HasSentence(quorum_words::too_many_crashes));
