@@ -189,6 +189,9 @@ Status budget_goal(const Attempt&, const GossipProtocolSpread& model) {
   const std::uint64_t left = message_budget - run.exchanges();
   const std::uint32_t least =
       std::max(missing, outcome.settings.fanout * std::min(run.informed(), missing));
+  // With fewer messages left than nodes, the counter and the meter show the loss.
+  if (missing > left)
+    return lost(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", missing}});
   if (least > left)
     return doomed(texts::budget_short, {{"left", left}, {"missing", missing}, {"least", least}});
   return note(texts::budget_round, {{"round", run.round()}, {"cost", cost}, {"gain", gain}});

@@ -22,18 +22,19 @@ std::string fanout_name(std::uint32_t fanout) {
 }
 
 Curve current_curve(const Outcome& outcome, std::string name) {
-  Curve curve = curve_of(std::move(name), outcome.spread.history(), outcome.spread.live());
+  Curve curve = curve_of(std::move(name), outcome.spread.history(), outcome.settings.live());
   curve.converged_in = outcome.converged_in();  // not until the last message has arrived
+  if (curve.converged_in) curve.informed.resize(*curve.converged_in + 1);
   curve.is_current = true;
   return curve;
 }
 
 std::optional<Curve> previous_curve(const Outcome& outcome) {
   if (outcome.results.earlier && outcome.results.earlier->history.size() > 1)
-    return curve_of(texts::before, outcome.results.earlier->history, outcome.spread.live());
+    return curve_of(texts::before, outcome.results.earlier->history, outcome.settings.live());
   if (!outcome.results.other_style) return std::nullopt;
   return curve_of(label_of(outcome.results.other_style->exchange),
-                  outcome.results.other_style->history, outcome.spread.live());
+                  outcome.results.other_style->history, outcome.settings.live());
 }
 
 // The theory waits for the first run, so that it can't spoil a prediction. Between runs, it follows the settings.
@@ -42,16 +43,16 @@ std::optional<Curve> expected_band(const Outcome& outcome) {
     return std::nullopt;
   if (!outcome.has_started || outcome.has_untried_settings()) {
     return Curve{.name = fill(texts::expected_with, {{"fanout", outcome.settings.fanout}}),
-                 .informed = until_level(outcome.theory.expected, outcome.spread.live()),
+                 .informed = until_level(outcome.theory.expected, outcome.settings.live()),
                  .is_expected = true,
-                 .live = outcome.spread.live()};
+                 .live = outcome.settings.live()};
   }
   if (outcome.expected.size() <= 1) return std::nullopt;
   return Curve{.name = texts::predicted,
                .informed = outcome.expected,
                .from = outcome.expected_from,
                .is_expected = true,
-               .live = outcome.spread.live()};
+               .live = outcome.settings.live()};
 }
 
 std::vector<Curve> curves_by_size(const Outcome& outcome) {
@@ -78,10 +79,11 @@ std::vector<Curve> curves_of(const Outcome& outcome) {
   std::vector<Curve> all = curves_by_fanout(outcome);
   const bool has_earlier_run =
       std::any_of(all.begin(), all.end(), [](const Curve& curve) { return !curve.is_current; });
-  if (outcome.shown_informed() > 0 && !outcome.run_fanout)
+  if (outcome.has_noticed() && !outcome.run_fanout)
     all.insert(all.begin(), current_curve(outcome, texts::this_run));
   if (auto previous = previous_curve(outcome); previous && !has_earlier_run) {
-    if (!all.empty()) all.front().name = texts::this_run.view();
+    // Once the slider has moved on, the status line calls this run by its fanout.
+    if (!all.empty() && !outcome.has_untried_settings()) all.front().name = texts::this_run.view();
     all.push_back(std::move(*previous));
   }
   // With more runs, the chart has no room for the theory.
@@ -94,11 +96,11 @@ std::vector<Curve> curves_of(const Outcome& outcome) {
 std::vector<Curve> curves_by_fanout(const Outcome& outcome) {
   std::vector<Curve> all;
   for (std::uint32_t fanout = 1; fanout <= outcome.results.by_fanout.size(); ++fanout) {
-    const bool is_current = fanout == outcome.run_fanout && outcome.shown_informed() > 0;
+    const bool is_current = fanout == outcome.run_fanout && outcome.has_noticed();
     if (!is_current && outcome.results.with_fanout(fanout).empty()) continue;
     all.push_back(is_current ? current_curve(outcome, fanout_name(fanout))
                              : curve_of(fanout_name(fanout), outcome.results.with_fanout(fanout),
-                                        outcome.spread.live()));
+                                        outcome.settings.live()));
     all.back().fanout = fanout;
     all.back().series = fanout;
   }
@@ -110,7 +112,7 @@ std::vector<Curve> curves_of_smaller_clusters(const Outcome& outcome) {
   std::vector<Curve> all;
   if (fanout != outcome.settings.fanout || outcome.fanout_to_compare_with(fanout)) return all;
   for (const auto& history : outcome.results.by_size[fanout - 1]) {
-    if (history.back() >= outcome.spread.live()) break;
+    if (history.back() >= outcome.settings.live()) break;
     all.push_back(curve_of({}, history, history.back()));
     all.back().fanout = fanout;
   }

@@ -42,6 +42,8 @@ void GossipProtocolSpread::declare() {
   declare_topic();
   declare_experiments();
   declare_scene_controls();
+  declare_sources();
+  declare_crashes();
 }
 
 void GossipProtocolSpread::declare_main_controls() {
@@ -113,14 +115,7 @@ void GossipProtocolSpread::declare_scene_controls() {
   Control& trace = controls_.slider("trace", texts::trace, outcome_.traced_number, {});
   trace.range = [this] { return Range{0, static_cast<double>(settings().nodes), 1}; };
   trace.shown(Shown::never)
-      .on_change([this] { select(outcome_.traced_number); })
       .when([this] { return outcome_.has_started; }, texts::start_first);
-}
-
-// Other moves select 0, so that the status line can answer them.
-void GossipProtocolSpread::select(std::uint32_t number) {
-  outcome_.traced_number = number;
-  if (outcome_.has_toured() && !outcome_.is_running()) outcome_.tour.has_moved_since_end = true;
 }
 
 // Discards all results, since they no longer match the settings.
@@ -129,6 +124,7 @@ void GossipProtocolSpread::reset_scene() {
   if (!settings().fits_links()) outcome_.settings.is_flood = false;
   outcome_.cuts = 0;
   outcome_.results.by_fanout = {};
+  outcome_.dare.won_in.reset();
   clear_run();
   outcome_.results.earlier.reset();
   outcome_.results.other_style = std::exchange(style_to_keep_, std::nullopt);
@@ -151,7 +147,7 @@ void GossipProtocolSpread::keep_other_style() {
 
 // Makes every node uninformed again, and keeps the run for comparison.
 void GossipProtocolSpread::clear_run() {
-  select(0);
+  outcome_.traced_number = 0;
   end_messages();
   if (outcome_.has_started)
     outcome_.results.earlier = Earlier{outcome_.spread.history(), outcome_.run_fanout};
@@ -159,6 +155,9 @@ void GossipProtocolSpread::clear_run() {
   outcome_.has_started = false;
   outcome_.spread = GossipRun{settings().options()};
   outcome_.picks.clear();
+  outcome_.crashes.clear();
+  outcome_.too_late.reset();
+  outcome_.dare.head_start.reset();
   outcome_.drops_used = 0;
   outcome_.arrivals.clear();
   outcome_.most_sent = 0;
@@ -175,7 +174,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   run_exchange_ = settings().exchange;
   outcome_.tried_fanout = settings().fanout;
   outcome_.tried_loss_percent = settings().loss_percent;
-  if (settings().nodes == specified_nodes) outcome_.tour.has_run_specified = true;
+  if (settings().nodes == specified_nodes) outcome_.has_run_specified = true;
   outcome_.spread = GossipRun{settings().options()};
   if (source) outcome_.spread.inform(*source);
   outcome_.source = source ? *source : outcome_.spread.inform_random(rng_);
@@ -199,12 +198,12 @@ void GossipProtocolSpread::start_or_resume() {
   const bool restarts = settings().start_restarts && outcome_.spread.complete();
   if (!outcome_.is_running() || restarts) return start();
   outcome_.is_paused = false;
-  select(0);
+  outcome_.traced_number = 0;
 }
 
 // The first step is round 0, in which a node notices the crash.
 void GossipProtocolSpread::step() {
-  select(0);
+  outcome_.traced_number = 0;
   if (!outcome_.has_started) {
     start();
     outcome_.is_paused = true;
@@ -248,12 +247,14 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   release_messages();
   outcome_.clock = std::max(outcome_.clock, messages_end);
   record_progress(at);
+  if (!outcome_.crashes.empty()) outcome_.spread.switch_to(settings().options());
   if (settings().is_flood) {
     outcome_.spread.run_round(flood_pushes());
   } else {
     outcome_.spread.run_round(rng_, outcome_.source, outcome_.picks);
   }
   outcome_.picks.clear();
+  if (outcome_.dare.head_start == outcome_.spread.round()) outcome_.is_paused = true;
   const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
                        settings().exchange};
   if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
@@ -310,10 +311,11 @@ void GossipProtocolSpread::change_loss() {
 
 // A run in progress switches to the new settings in its next round, and so does the expected curve.
 void GossipProtocolSpread::apply_settings() {
-  select(0);
+  outcome_.traced_number = 0;
   if (settings().is_flood && !settings().fits_links()) return reset_scene();
   outcome_.picks.clear();
   outcome_.results.other_style.reset();
+  outcome_.dare.won_in.reset();
   measurements_.forget_trials();
   update_theory();
   if (outcome_.is_running()) {
@@ -321,7 +323,8 @@ void GossipProtocolSpread::apply_settings() {
     outcome_.spread.set_loss(settings().loss());
     if (!outcome_.spread.complete()) {
       const bool waits_for_first_round = outcome_.spread.round() == 0 && !outcome_.is_ticking();
-      outcome_.run_fanout = waits_for_first_round ? settings().fanout : 0;
+      outcome_.run_fanout =
+          waits_for_first_round && outcome_.crashes.empty() ? settings().fanout : 0;
       outcome_.tried_fanout = settings().fanout;
       outcome_.tried_loss_percent = settings().loss_percent;
     }
@@ -334,7 +337,7 @@ void GossipProtocolSpread::apply_settings() {
 // A small cluster gets the exact distribution, and a large one the mean-field approximation.
 void GossipProtocolSpread::update_theory() {
   const Exchange exchange = settings().exchange;
-  const std::uint32_t live = settings().nodes - 1;
+  const std::uint32_t live = settings().live();
   const std::uint32_t fanout = settings().fanout;
   const double loss = settings().loss();
   outcome_.theory =
@@ -366,7 +369,7 @@ double GossipProtocolSpread::time_scale() const {
                           (1 + settings().loss() / 2);
     return std::max(2.5, 0.7 * rounds);
   }
-  return settings().is_small() ? 1 : 2;
+  return settings().is_small() && outcome_.crashes_left() > 0 ? 1 : 2;
 }
 
 void GossipProtocolSpread::simulate(Milliseconds time) {
@@ -399,7 +402,12 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
       record_.mark(at, MarkKind::write, "heard", heard_in_words(outcome_, i), lane);
     }
   }
+  const std::uint32_t round = outcome_.spread.round();
+  const bool was_in_reach = !outcome_.too_late || outcome_.too_late->round == round;
+  if (known > most_crashes && was_in_reach && outcome_.crashes.empty())
+    outcome_.too_late = TooLate{round, known};
   if (known == live) {
+    if (outcome_.dare.head_start && outcome_.too_late) outcome_.dare.is_settled = true;
     record_.mark(at, MarkKind::settled, "all", texts::all_heard);
     keep_result();
   } else if (2 * recorded_ < live && 2 * known >= live) {
@@ -415,6 +423,7 @@ void GossipProtocolSpread::keep_result() {
       std::max(outcome_.results.largest_converged, settings().nodes);
   if (!outcome_.run_fanout) return;
   outcome_.results.by_fanout[outcome_.run_fanout - 1] = outcome_.spread.history();
+  outcome_.results.messages_by_fanout[outcome_.run_fanout - 1] = outcome_.messages_to_converge();
   if (settings().is_flood) return;
   // A run is compared only with smaller clusters: the smallest and the nearest.
   auto& runs = outcome_.results.by_size[outcome_.run_fanout - 1];

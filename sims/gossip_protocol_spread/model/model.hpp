@@ -9,7 +9,7 @@
 // its messages are also recorded, and injecting a fault into one revises that outcome.
 //
 // outcome.hpp has the settings and what happened, model.cpp the controls and the rounds, steering.cpp the moves
-// that the story adds, traffic.cpp the messages, and report.cpp the metrics and state().
+// that the story adds, crashes.cpp those of the figure, traffic.cpp the messages, and report.cpp the metrics and state().
 
 #include <optional>
 #include <vector>
@@ -92,12 +92,20 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   bool should_hold_messages() const;
   void release_messages();
 
+  // crashes.cpp
+  void declare_sources();
+  void declare_crashes();
+  Text why_not_crash(std::uint32_t node) const;
+  void start_at(std::uint32_t node);
+  void crash(std::uint32_t node);
+
   // traffic.cpp
   InFlight& send(std::uint32_t from, std::uint32_t to, Kind kind, Milliseconds leaves,
                  Milliseconds takes);
   void send_round(Milliseconds at);
   void move_messages(Milliseconds at);
   void end_messages();
+  void undo_contact(std::size_t contact);
   std::size_t index_of(const Message& message) const;  // in Outcome::in_flight
 
   // released.cpp

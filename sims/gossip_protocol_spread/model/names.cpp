@@ -8,6 +8,14 @@ std::string name_of(std::uint32_t node) {
   return node_name(static_cast<int>(node));
 }
 
+std::string start_at_id(std::uint32_t node) {
+  return phrase({"start-at-", node + 1});
+}
+
+std::string crash_id(std::uint32_t node) {
+  return phrase({"crash-", node + 1});
+}
+
 std::string cut_id(const Link& link) {
   return phrase({"cut-", link.from + 1, "-", link.to + 1});
 }

@@ -19,6 +19,9 @@ inline Text label_of(Exchange exchange) {
 }
 /// "Node 1" for node 0.
 std::string name_of(std::uint32_t node);
+/// The ids of the controls that start the news at a node, and that crash it.
+std::string start_at_id(std::uint32_t node);
+std::string crash_id(std::uint32_t node);
 /// The id of the control that cuts a link.
 std::string cut_id(const Link& link);
 /// "Node 2 heard the news from Node 5"

@@ -44,8 +44,9 @@ std::uint32_t Results::rounds_with(std::uint32_t fanout) const {
 
 bool Outcome::is_running() const {
   if (settings.is_flood) return !arrivals.empty();
+  if (spread.informed() == 0) return false;
   const bool passes_on = settings.exchange != Exchange::pull && !settings.stops_at_convergence;
-  return has_started && (!spread.complete() || (!arrivals.empty() && passes_on));
+  return !spread.complete() || (!arrivals.empty() && passes_on);
 }
 
 Ending Outcome::ending() const {
@@ -55,7 +56,17 @@ Ending Outcome::ending() const {
 
 std::optional<std::uint32_t> Outcome::converged_in() const {
   if (shown_informed() < spread.live()) return std::nullopt;
-  return rounds_until(spread.live(), spread.history());
+  // Before the last crash, as many informed nodes weren't all of them.
+  std::uint32_t round = crashes.empty() ? 0 : crashes.back().round;
+  while (spread.history()[round] != spread.live()) ++round;
+  return round;
+}
+
+bool Outcome::converged_despite_loss() const {
+  std::uint64_t losses = spread.losses();
+  for (const GossipRun::Contact& contact : spread.contacts())
+    losses -= contact.lost && is_past_convergence();
+  return run_fanout != 0 && settings.loss_percent > 0 && losses > 0;
 }
 
 std::uint64_t Outcome::messages_to_converge() const {
@@ -152,7 +163,7 @@ Calls Outcome::shown_calls() const {
         settings.holds_messages() && settings.is_small() && clock >= held_at && !message_of(i);
     all -= clock < delivered_at(i) && !has_ended;
   }
-  return {all, shown_informed()};
+  return {all, shown_informed() + crashed_with_news()};
 }
 
 Reach Outcome::gossip_reach() const {
@@ -178,7 +189,9 @@ std::optional<std::uint32_t> Outcome::traced() const {
 }
 
 std::optional<std::uint32_t> Outcome::teller_of(std::uint32_t node) const {
-  if (!knows(node) || node == source) return std::nullopt;
+  const Crash* crash = crash_of(node);
+  const bool has_heard = crash ? crash->had_news : knows(node);
+  if (!has_heard || node == source) return std::nullopt;
   return nodes[node].heard_from;
 }
 
@@ -197,16 +210,6 @@ std::uint32_t Outcome::last_to_hear() const {
   std::uint32_t last = source;
   for (std::uint32_t node = 0; node < nodes.size(); ++node) {
     if (knows(node) && when(node) > when(last)) last = node;
-  }
-  return last;
-}
-
-// It is low in the crowd, near the status line, and heard late enough to have a path worth seeing.
-std::uint32_t Outcome::node_to_invite() const {
-  const std::uint32_t last = last_to_hear();
-  const std::size_t long_path = path_to(last).size() - 1;
-  for (std::uint32_t node = settings.nodes * 7 / 9; node < settings.nodes; ++node) {
-    if (node != last && path_to(node).size() >= long_path) return node;
   }
   return last;
 }
@@ -239,10 +242,51 @@ std::vector<Link> Outcome::detours() const {
   return all;
 }
 
+// --- Crashing nodes
+
+const Crash* Outcome::crash_of(std::uint32_t node) const {
+  for (const Crash& crash : crashes) {
+    if (crash.node == node) return &crash;
+  }
+  return nullptr;
+}
+
+std::uint32_t Outcome::crashed_with_news() const {
+  std::uint32_t count = 0;
+  for (const Crash& crash : crashes) count += crash.had_news;
+  return count;
+}
+
+bool Outcome::is_in_head_start() const {
+  if (!dare.head_start || spread.round() > *dare.head_start) return false;
+  return spread.round() < *dare.head_start || !is_between_rounds();
+}
+
+Verdict Outcome::verdict() const {
+  if (!is_over() || (crashes.empty() && !dare.head_start)) return Verdict::none;
+  // A delayed message can still bring the news back.
+  if (spread.informed() == 0) return in_flight.empty() ? Verdict::stopped : Verdict::none;
+  return too_late ? Verdict::too_late : Verdict::survivor;
+}
+
+std::uint32_t Outcome::first_survivor() const {
+  std::uint32_t first = 0;
+  for (std::uint32_t node = 0; node < nodes.size(); ++node) {
+    if (!knows(first) || (knows(node) && nodes[node].heard_round < nodes[first].heard_round))
+      first = node;
+  }
+  return first;
+}
+
+bool Outcome::offers_dare() const {
+  return is_over() && in_flight.empty() && !dare.is_settled && settings.is_playable() &&
+         settings.exchange == Exchange::push && !has_untried_settings() && !traced();
+}
+
 // --- Comparisons
 
 bool Outcome::has_untried_settings() const {
-  return converged_in() &&
+  return (converged_in() || verdict() == Verdict::stopped) &&
          (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
 }
 

@@ -25,6 +25,7 @@ using History = std::vector<std::uint32_t>;
 constexpr std::uint32_t specified_nodes = 12;
 constexpr std::uint32_t largest_drawn = 24;  // larger clusters record no messages
 constexpr std::uint32_t highest_fanout = 4;
+constexpr std::uint32_t most_crashes = 3;  // by the reader, in one run
 
 constexpr Milliseconds round_time = 1500ms;    // between automatic rounds
 constexpr Milliseconds messages_end = 1100ms;  // into a round
@@ -51,8 +52,12 @@ struct Settings {
 
   /// The crashed node's index.
   std::uint32_t down() const { return down_number - 1; }
+  /// How many nodes are up when a run starts.
+  std::uint32_t live() const { return nodes - 1; }
   double loss() const { return loss_percent / 100.0; }
   bool is_small() const { return nodes <= largest_drawn; }
+  /// Whether the reader can choose the source, and crash nodes.
+  bool is_playable() const { return nodes == specified_nodes && !is_flood && drop_budget == 0; }
   bool holds_messages() const { return drop_budget > 0 && !is_flood; }
   /// Whether this is the cluster that the fixed links were laid out for.
   bool fits_links() const;
@@ -153,6 +158,7 @@ struct Results {
   std::optional<OtherStyle> other_style;
   /// For each fanout, the latest run that converged.
   std::array<History, highest_fanout> by_fanout;
+  std::array<std::uint64_t, highest_fanout> messages_by_fanout{};  // what those runs took
   /// For each fanout, the latest run of up to three cluster sizes, smallest first.
   std::array<std::vector<History>, highest_fanout> by_size;
   std::uint32_t largest_converged = 0;  // in nodes
@@ -163,15 +169,29 @@ struct Results {
   std::uint32_t rounds_with(std::uint32_t fanout) const;
 };
 
-/// What the reader has seen of the figure's tour. It grows the cluster about tenfold twice, because two points
-/// can't show a logarithm.
-struct Tour {
-  static constexpr std::uint32_t middle_nodes = 100;
-  static constexpr std::uint32_t last_nodes = 1000;
-
-  bool has_run_specified = false;
-  bool has_moved_since_end = false;
+/// A node that the reader crashed.
+struct Crash {
+  std::uint32_t node;
+  std::uint32_t round;
+  bool had_news;
 };
+
+/// The round in which more nodes knew than the reader can crash.
+struct TooLate {
+  std::uint32_t round;
+  std::uint32_t informed;
+};
+
+/// The figure dares the reader to stop the news, and gives it a longer head start after each success.
+struct Dare {
+  /// The round after which this run waits for the reader, if it is an attempt at the dare.
+  std::optional<std::uint32_t> head_start;
+  std::optional<std::uint32_t> won_in;  // the round of the last success with these settings
+  bool is_settled = false;              // an attempt has come too late
+};
+
+/// What came of the reader's crashes, or of the dare.
+enum class Verdict { none, stopped, too_late, survivor };
 
 /// How a run ended.
 enum class Ending {
@@ -183,7 +203,8 @@ enum class Ending {
 struct Outcome {
   Settings settings;
   Results results;
-  Tour tour;
+  Dare dare;
+  bool has_run_specified = false;  // with 12 nodes
 
   // --- The run
 
@@ -216,11 +237,13 @@ struct Outcome {
   bool is_past_convergence() const {
     return converged_in().value_or(spread.round()) < spread.round();
   }
+  /// Whether it converged under one loss rate, which cost it some messages.
+  bool converged_despite_loss() const;
   /// As in the experiments, that extra round's messages don't count.
   std::uint64_t messages_to_converge() const;
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }
-  Calls calls() const { return {spread.exchanges(), spread.informed()}; }
+  Calls calls() const { return {spread.exchanges(), spread.informed() + crashed_with_news()}; }
   /// Whether every message that brought no news went to a node that already had it.
   bool is_all_waste_redundant() const {
     return spread.losses() == 0 && settings.exchange == Exchange::push;
@@ -260,6 +283,8 @@ struct Outcome {
   NodeStatus shown(std::uint32_t node) const;
   bool knows(std::uint32_t node) const { return shown(node) >= NodeStatus::fresh; }
   std::uint32_t shown_informed() const;
+  /// Whether the source's ping has timed out.
+  bool has_noticed() const { return shown_informed() > 0 || !crashes.empty(); }
   Calls shown_calls() const;
   Reach gossip_reach() const;
   /// Null until the broadcast has landed.
@@ -270,13 +295,11 @@ struct Outcome {
   std::uint32_t traced_number = 0;  // the selected node, from 1, or 0 for none
 
   std::optional<std::uint32_t> traced() const;
-  /// The peer that told a node first. Null for the source, and for a node that doesn't know.
+  /// The peer that told a node first. Null for the source, and for a node that never heard.
   std::optional<std::uint32_t> teller_of(std::uint32_t node) const;
   /// The nodes that the news first passed through, from the source to this one. Empty if it hasn't heard.
   std::vector<std::uint32_t> path_to(std::uint32_t node) const;
   std::uint32_t last_to_hear() const;
-  /// The node that the hand points at when the tour ends.
-  std::uint32_t node_to_invite() const;
 
   // --- The reader's hand in the run
 
@@ -299,6 +322,26 @@ struct Outcome {
   /// The cut links whose receivers got the news from another peer.
   std::vector<Link> detours() const;
 
+  // --- Crashing nodes
+
+  std::vector<Crash> crashes;
+  std::optional<TooLate> too_late;  // only if that came before the first crash
+
+  std::uint32_t crashes_left() const {
+    return most_crashes - static_cast<std::uint32_t>(crashes.size());
+  }
+  /// Null unless the reader crashed this node.
+  const Crash* crash_of(std::uint32_t node) const;
+  std::uint32_t crashed_with_news() const;
+  bool is_in_head_start() const;
+  /// Whether the news is out, but hasn't reached every live node.
+  bool is_spreading() const { return is_running() && has_noticed() && !converged_in(); }
+  Verdict verdict() const;
+  /// The live node that has known the longest. Some live node must know.
+  std::uint32_t first_survivor() const;
+  /// Whether choosing a source now begins an attempt at the dare.
+  bool offers_dare() const;
+
   // --- Comparisons
 
   distributed::gossip::SpreadLaw theory;  // for the current settings
@@ -306,14 +349,13 @@ struct Outcome {
   std::vector<double> expected;
   std::uint32_t expected_from = 0;
 
-  /// Whether the fanout or the loss rate has changed since the run converged.
+  /// Whether the fanout or the loss rate has changed since the run converged or was stopped.
   bool has_untried_settings() const;
   /// A fanout other than this one that has a finished run, preferably the latest.
   std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;
   /// The messages in a round in which every node that can make contact does. This is what a higher
   /// fanout costs, since the total until convergence depends more on luck.
   std::uint32_t peak_messages(std::uint32_t live, std::uint32_t fanout) const;
-  bool has_toured() const { return results.largest_converged >= Tour::last_nodes; }
 };
 
 /// When one of a round's contacts starts, on that round's clock.

@@ -6,6 +6,22 @@ namespace microsims::gossip_sim {
 
 using namespace distributed::gossip;
 
+Status GossipRun::status(std::uint32_t node) const {
+  const bool has_crashed = std::count(crashed_.begin(), crashed_.end(), node) > 0;
+  return has_crashed ? Status::down : Dissemination::status(node);
+}
+
+std::uint32_t GossipRun::informed() const {
+  std::uint32_t count = Dissemination::informed();
+  for (const std::uint32_t node : crashed_) count -= Dissemination::status(node) >= Status::fresh;
+  return count;
+}
+
+void GossipRun::crash(std::uint32_t node) {
+  crashed_.push_back(node);
+  history_.back() = informed();
+}
+
 void GossipRun::inform(std::uint32_t node) {
   Dissemination::inform(node);
   history_.back() = informed();
@@ -55,7 +71,8 @@ void GossipRun::run_round(std::vector<Contact> pushes) {
   add_round(std::move(pushes));
 }
 
-void GossipRun::switch_to(const Options& options) {
+void GossipRun::switch_to(Options options) {
+  for (const std::uint32_t node : crashed_) options.down.push_back(node);
   Dissemination next{options};
   for (std::uint32_t node = 0; node < nodes(); ++node) {
     if (status(node) >= Status::fresh) next.inform(node);

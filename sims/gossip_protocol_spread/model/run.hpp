@@ -1,6 +1,6 @@
 #pragma once
-// One run of gossip. It adds three ways of steering a round to the core's Dissemination: choosing one
-// node's peers, switching the gossip style, and following fixed links.
+// One run of gossip. It adds four ways of steering a round to the core's Dissemination: choosing one
+// node's peers, switching the gossip style, following fixed links, and crashing nodes.
 
 #include <vector>
 
@@ -13,11 +13,16 @@ class GossipRun : private distributed::gossip::Dissemination {
   using Contact = distributed::gossip::Contact;
   using Options = distributed::gossip::DisseminationOptions;
 
-  /// The options must record contacts.
+  /// The options must record contacts, and have one node down.
   explicit GossipRun(const Options& options) : Dissemination(options) {}
 
-  using Dissemination::complete, Dissemination::informed, Dissemination::live, Dissemination::nodes,
-      Dissemination::set_fanout, Dissemination::set_loss, Dissemination::status;
+  using Dissemination::nodes, Dissemination::set_fanout, Dissemination::set_loss;
+  distributed::gossip::Status status(std::uint32_t node) const;
+  std::uint32_t live() const { return nodes() - 1 - static_cast<std::uint32_t>(crashed_.size()); }
+  /// Only live nodes count.
+  std::uint32_t informed() const;
+  bool complete() const { return informed() == live(); }
+
   void inform(std::uint32_t node);
   std::uint32_t inform_random(distributed::Generator& rng);
   /// Only for a round of random contacts.
@@ -30,7 +35,9 @@ class GossipRun : private distributed::gossip::Dissemination {
   /// A round of exactly these pushes. No round of random contacts can follow it.
   void run_round(std::vector<Contact> pushes);
   /// Uses other options from now on. Run a round right afterward.
-  void switch_to(const Options& options);
+  void switch_to(Options options);
+  /// Takes a live node down, with its news. Call switch_to() before the next round.
+  void crash(std::uint32_t node);
 
   std::uint32_t round() const { return static_cast<std::uint32_t>(history_.size() - 1); }
   const std::vector<std::uint32_t>& history() const { return history_; }
@@ -44,6 +51,7 @@ class GossipRun : private distributed::gossip::Dissemination {
 
   std::vector<std::uint32_t> history_{0};
   std::vector<Contact> contacts_;
+  std::vector<std::uint32_t> crashed_;
   std::uint64_t exchanges_ = 0, losses_ = 0;
 };
 

@@ -13,7 +13,7 @@ constexpr std::size_t most_held = 20;  // two from each of ten informed nodes
 
 bool can_pick(const Outcome& outcome, std::uint32_t node) {
   if (outcome.settings.nodes != specified_nodes || outcome.settings.exchange != Exchange::push ||
-      node == outcome.settings.down())
+      node == outcome.settings.down() || !outcome.crashes.empty())
     return false;
   if (!outcome.has_started || outcome.settings.is_flood) return true;
   return outcome.is_running() && !outcome.is_ticking() && node != outcome.source &&

@@ -56,12 +56,13 @@ void GossipProtocolSpread::move_messages(Milliseconds at) {
   for (std::size_t i = 0; i < outcome_.in_flight.size(); ++i) {
     Message& leaving = outcome_.in_flight[i].message;
     if (!leaving.number && leaving.sent <= at) leaving.number = record_.send(leaving);
-    const auto [message, round, contact, reply, lost] = outcome_.in_flight[i];
+    const auto [message, round, contact, reply, is_doomed] = outcome_.in_flight[i];
     if (!message.number || message.due > at) continue;
-    record_.end(message.number, lost ? Delivery::lost : Delivery::arrived, message.due);
-    if (lost) continue;
     const auto from = static_cast<std::uint32_t>(message.from);
     const auto to = static_cast<std::uint32_t>(message.to);
+    const bool lost = is_doomed || outcome_.crash_of(to);
+    record_.end(message.number, lost ? Delivery::lost : Delivery::arrived, message.due);
+    if (lost) continue;
     if (message.kind == news_message && !contact &&
         outcome_.spread.status(to) == NodeStatus::unknown) {
       outcome_.spread.inform(to);
@@ -128,7 +129,11 @@ void GossipProtocolSpread::inject_fault(const Message& message, Fault fault) {
     outcome_.drops_used += outcome_.is_waiting();
     if (outcome_.drops_left() == 0) release_messages();
   }
-  if (!undoes_contact || !outcome_.spread.lose_contact(contact)) return;
+  if (undoes_contact) undo_contact(contact);
+}
+
+void GossipProtocolSpread::undo_contact(std::size_t contact) {
+  if (!outcome_.spread.lose_contact(contact)) return;
   // The receiver may still hear the news from another peer.
   const Contact& lost = outcome_.spread.contacts()[contact];
   if (lost.news == News::none) return;

@@ -36,14 +36,23 @@ enum class Situation {
   all_know,
   all_know_after_crowded_round,
 
+  // The reader tries to stop it.
+  head_start,
+  readers_turn,
+  crashed_informed_node,
+  crashed_uninformed_node,
+  out_of_crashes,
+  stopped,
+  too_late,
+  survivor,
+
   // Its result.
   flood_missed_nodes,
   higher_fanout_faster,
-  higher_fanout_no_faster,
+  fanouts_compared,
   sizes_show_logarithm,
   sizes_compared,
   converged_with_loss,
-  converged_with_tree,
   converged,
 };
 
@@ -71,26 +80,50 @@ Situation situation_after_sizes(const Outcome& outcome) {
 
 Situation situation_after_run(const Outcome& outcome) {
   const Settings& settings = outcome.settings;
+  switch (outcome.verdict()) {
+    case Verdict::stopped:
+      return Situation::stopped;
+    case Verdict::too_late:
+      return Situation::too_late;
+    case Verdict::survivor:
+      return Situation::survivor;
+    case Verdict::none:
+      break;
+  }
+  if (!outcome.crashes.empty()) return Situation::round_in_flight;
   if (outcome.ending() == Ending::died_out) return Situation::flood_missed_nodes;
   if (const auto pair = compared_fanouts(outcome)) {
     const bool is_faster =
         outcome.results.rounds_with(pair->higher) < outcome.results.rounds_with(pair->lower);
-    return is_faster ? Situation::higher_fanout_faster : Situation::higher_fanout_no_faster;
+    // Pull stops once all know, so it has no steady rate to weigh.
+    return is_faster && settings.exchange != Exchange::pull ? Situation::higher_fanout_faster
+                                                            : Situation::fanouts_compared;
   }
-  const Comparison comparison = comparison_in(outcome);
-  if (comparison == Comparison::sizes) return situation_after_sizes(outcome);
-  if (settings.loss_percent > 0) return Situation::converged_with_loss;
-  const bool has_room_for_note = settings.is_small() && comparison == Comparison::none &&
-                                 settings.exchange == Exchange::push && !settings.is_flood;
-  return has_room_for_note ? Situation::converged_with_tree : Situation::converged;
+  if (comparison_in(outcome) == Comparison::sizes) return situation_after_sizes(outcome);
+  return outcome.converged_despite_loss() ? Situation::converged_with_loss : Situation::converged;
+}
+
+std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
+  if (outcome.is_ticking() && outcome.crashes_left() == 0) return Situation::out_of_crashes;
+  if (outcome.converged_in()) return std::nullopt;
+  if (outcome.is_in_head_start()) return Situation::head_start;
+  if (outcome.is_ticking()) return std::nullopt;
+  if (!outcome.crashes.empty() && outcome.crashes.back().round == outcome.spread.round()) {
+    return outcome.crashes.back().had_news ? Situation::crashed_informed_node
+                                           : Situation::crashed_uninformed_node;
+  }
+  if (outcome.dare.head_start && outcome.crashes_left() > 0 && outcome.is_between_rounds())
+    return Situation::readers_turn;
+  return std::nullopt;
 }
 
 Situation situation_in_run(const Outcome& outcome) {
   if (outcome.is_waiting()) return Situation::messages_held;
+  if (const auto situation = situation_of_crashes(outcome)) return *situation;
   if (outcome.is_ticking()) return Situation::automatic_run;
   if (outcome.settings.is_flood) return Situation::stepped_flood;
   if (!outcome.is_running()) return Situation::round_in_flight;
-  if (outcome.shown_informed() == 0) return Situation::pinging;
+  if (!outcome.has_noticed()) return Situation::pinging;
   const bool pushes = outcome.settings.exchange == Exchange::push;
   const bool is_crowded = outcome.is_round_crowded();
   if (outcome.converged_in())
@@ -190,10 +223,14 @@ Narration run_result(const std::string& status, const Outcome& outcome) {
   return {.status = {status}, .spoken = joined(status, about_curve(outcome))};
 }
 
-Narration result_with_tree(const Outcome& outcome) {
-  Narration narration = run_result(about_cost(outcome), outcome);
-  narration.status.news = joined(narration.status.news, texts::tree_note);
-  return narration;
+// A listener needs the informed nodes' names to choose among them, once the round's messages have arrived.
+Narration readers_move(Text sentence, const Outcome& outcome) {
+  const std::uint32_t latest = outcome.crashes.empty() ? 0 : outcome.crashes.back().node;
+  const std::string status = fill(sentence, {{"node", name_of(latest)},
+                                             {"count", outcome.shown_informed()},
+                                             {"left", outcome.crashes_left()}});
+  if (!outcome.is_between_rounds()) return {.status = {status}, .spoken = ""};
+  return {.status = {status}, .spoken = joined(status, about_informed(outcome))};
 }
 
 Narration fanouts_result(Text sentence, const Outcome& outcome) {
@@ -202,7 +239,6 @@ Narration fanouts_result(Text sentence, const Outcome& outcome) {
   const std::uint32_t live = outcome.spread.live();
   return run_result(
       fill(sentence, {{"higher", higher},
-                      {"lower", lower},
                       {"saved", results.rounds_with(lower) - results.rounds_with(higher)},
                       {"more", outcome.peak_messages(live, higher)},
                       {"fewer", outcome.peak_messages(live, lower)},
@@ -259,11 +295,31 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::all_know_after_crowded_round:
       return round_news(texts::crowded_last_round, outcome);
 
+    case Situation::head_start:
+      if (outcome.dare.head_start == 0U) return plain(source_status(texts::no_answer, outcome));
+      return plain(fill(texts::head_start,
+                        {{"node", name_of(outcome.source)}, {"rounds", *outcome.dare.head_start}}));
+    case Situation::readers_turn:
+      return readers_move(texts::your_turn, outcome);
+    case Situation::crashed_informed_node:
+      return readers_move(texts::crashed_informed, outcome);
+    case Situation::crashed_uninformed_node:
+      return readers_move(texts::crashed_uninformed, outcome);
+    case Situation::out_of_crashes:
+      return plain(texts::out_of_crashes);
+    case Situation::stopped:
+      return plain(fill(texts::stopped, {{"round", outcome.spread.round()}}));
+    case Situation::too_late:
+      return plain(fill(texts::too_late, {{"round", outcome.too_late->round},
+                                          {"count", outcome.too_late->informed}}));
+    case Situation::survivor:
+      return plain(fill(texts::survivor, {{"node", name_of(outcome.first_survivor())}}));
+
     case Situation::flood_missed_nodes:
       return plain(fill(texts::rumor_died, {{"count", outcome.uninformed()}}));
     case Situation::higher_fanout_faster:
       return fanouts_result(texts::faster_but_busier, outcome);
-    case Situation::higher_fanout_no_faster:
+    case Situation::fanouts_compared:
       return fanouts_result(texts::compared_by_chance, outcome);
     case Situation::sizes_show_logarithm:
       return sizes_result(texts::sizes_show_log, outcome);
@@ -272,46 +328,57 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::converged_with_loss:
       // The line has no room for the note on replies, but the summary has it.
       return run_result(about_cost(outcome), outcome);
-    case Situation::converged_with_tree:
-      return result_with_tree(outcome);
     case Situation::converged:
       return run_result(with_note_on_replies(about_cost(outcome), outcome), outcome);
   }
   return {};
 }
 
-// The tour compares two fanouts, and ends on scale, which is why gossip matters.
+// Scale is why gossip matters.
 Idea next_idea(const Outcome& outcome) {
+  constexpr std::uint32_t many_nodes = 1000;
   const Settings& settings = outcome.settings;
   // Reset keeps the cluster's size, whose slider is out of sight.
-  if (!outcome.has_started && !settings.is_small() && outcome.tour.has_run_specified)
+  if (!outcome.has_started && !settings.is_small() && outcome.has_run_specified)
     return {texts::idea_back, "nodes=12"};
   if (!outcome.is_over() || outcome.has_untried_settings()) return {};
-  if (outcome.has_toured() || settings.is_flood) return {stage_texts::story_start, "story"};
-  if (outcome.results.largest_converged >= Tour::middle_nodes)
-    return {texts::idea_scale, phrase({"nodes=", Tour::last_nodes, ",start"})};
-  if (outcome.fanout_to_compare_with(outcome.run_fanout))
-    return {texts::idea_hundred, phrase({"nodes=", Tour::middle_nodes, ",start"})};
-  const int fanout = settings.fanout > 2 ? 1 : 4;
-  return {fill(texts::idea_fanout, {{"fanout", fanout}}), phrase({"fanout=", fanout, ",start"})};
+  if (outcome.results.largest_converged >= many_nodes || settings.is_flood)
+    return {stage_texts::story_start, "story"};
+  return {texts::idea_scale, phrase({"nodes=", many_nodes, ",start"})};
 }
 
-bool invites_trace(const Outcome& outcome) {
-  return outcome.has_toured() && !outcome.tour.has_moved_since_end &&
-         !outcome.settings.is_small() && outcome.is_over() && !outcome.traced() &&
-         !outcome.has_untried_settings();
+std::string dare_after(Situation situation) {
+  if (situation == Situation::stopped) return texts::dare_later;
+  if (situation == Situation::too_late || situation == Situation::survivor)
+    return texts::dare_again;
+  // Only the shortest result leaves room to say how. The hand always shows it.
+  const std::string dare = fill(texts::dare, {{"count", most_crashes}});
+  return situation == Situation::converged ? joined(dare, texts::pick_source) : dare;
 }
 
-void add_next_step(StatusLine& line, const Outcome& outcome) {
+// Any source will do, so the hand points near the middle.
+std::uint32_t source_to_invite(const Outcome& outcome) {
+  std::uint32_t node = 5;
+  while (outcome.shown(node) == NodeStatus::down) ++node;
+  return node;
+}
+
+void add_next_step(StatusLine& line, Situation situation, const Outcome& outcome) {
+  const std::uint32_t fanout = outcome.settings.fanout;
   if (!outcome.is_ticking()) line.control = outcome.is_running() ? "next-round" : "start";
-  line.idea = next_idea(outcome);
-  if (!invites_trace(outcome)) return;
-  line.words = texts::invite_trace.view();
-  line.invitation = Command{"trace", outcome.node_to_invite() + 1.};
+  if (outcome.offers_dare()) {
+    line.words = dare_after(situation);
+    line.invitation = Command{start_at_id(source_to_invite(outcome)), {}};
+  } else if (situation == Situation::too_late && !outcome.fanout_to_compare_with(fanout)) {
+    line.words = texts::invite_fanout.view();
+    line.invitation = Command{"fanout", fanout > 2 ? 1. : 4.};
+  } else {
+    line.idea = next_idea(outcome);
+  }
 }
 
 // What the reader's last command did, which decides what a listener needs to hear.
-enum class LastMove { cleared_scene, changed_rule, played, other };
+enum class LastMove { cleared_scene, changed_rule, chose_source, played, other };
 
 LastMove last_move_in(const Model& model) {
   const std::vector<Mark>& marks = model.record().marks();
@@ -319,7 +386,9 @@ LastMove last_move_in(const Model& model) {
       std::find_if(marks.rbegin(), marks.rend(), [](const Mark& mark) { return mark.command; });
   const Control* control = last == marks.rend() ? nullptr : model.controls().find(last->id);
   if (!control) return LastMove::other;
-  if (is_listed(control->id, "start,next-round,auto,trace")) return LastMove::played;
+  if (control->id.starts_with("start-at-")) return LastMove::chose_source;
+  if (is_listed(control->id, "start,next-round,auto,trace") || control->id.starts_with("crash-"))
+    return LastMove::played;
   if (control->declared_effect == Effect::resets_scene ||
       is_listed(control->id, "down-node,clear-run"))
     return LastMove::cleared_scene;
@@ -331,6 +400,8 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
   // The Announcer has the words for experiments and for faults.
   if (move == LastMove::other) return std::nullopt;
   if (move == LastMove::cleared_scene && !outcome.has_started) return cluster_and_rule(outcome);
+  if (move == LastMove::chose_source && situation == Situation::automatic_run)
+    return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
   if (situation == Situation::tracing || situation == Situation::messages_held)
     return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
@@ -363,7 +434,7 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
   Narration narrate(Situation situation, const GossipProtocolSpread& model) const override {
     const Outcome& outcome = model.outcome();
     Narration narration = words_for(situation, outcome);
-    add_next_step(narration.status, outcome);
+    add_next_step(narration.status, situation, outcome);
     narration.spoken = response_to(last_move_in(model), situation, narration, outcome);
     return narration;
   }

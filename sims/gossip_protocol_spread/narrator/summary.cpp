@@ -37,12 +37,21 @@ std::string counter_at(std::uint32_t informed, const GossipRun& spread) {
               {{"round", spread.round()}, {"informed", informed}, {"live", spread.live()}});
 }
 
+std::string about_crashes(const Outcome& outcome) {
+  std::vector<int> nodes;
+  for (const Crash& crash : outcome.crashes) nodes.push_back(static_cast<int>(crash.node));
+  return fill(texts::you_crashed, {{"nodes", node_names(nodes)}});
+}
+
 std::vector<std::string> about_run(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.traced()) items.push_back(about_trace(outcome, longest_spoken_list));
   // Held messages may still be dropped, so their round has no result yet.
   const std::uint32_t informed =
       outcome.is_waiting() ? outcome.shown_informed() : outcome.spread.informed();
+  if (!outcome.crashes.empty()) items.push_back(about_crashes(outcome));
+  if (outcome.settings.is_playable() && outcome.is_spreading() && outcome.is_between_rounds())
+    items.push_back(about_informed(outcome));
   if (!outcome.is_past_convergence()) items.push_back(counter_at(informed, outcome.spread));
   if (outcome.converged_in()) {
     items.push_back(
@@ -98,16 +107,27 @@ std::string about_cluster(const Outcome& outcome) {
 }
 
 std::string about_broadcast(const Outcome& outcome) {
+  if (!outcome.broadcast_reach())
+    return as_sentence(fill(texts::broadcast_sent, {{"node", name_of(outcome.broadcast->sender)}}));
   const Reach& reach = outcome.broadcast->reach;
   return fill(
       texts::broadcast_result,
       {{"sent", reach.messages}, {"reached", reach.informed}, {"live", outcome.spread.live()}});
 }
 
+std::string about_informed(const Outcome& outcome) {
+  std::vector<int> nodes;
+  for (std::uint32_t node = 0; node < outcome.nodes.size(); ++node) {
+    if (outcome.knows(node)) nodes.push_back(static_cast<int>(node));
+  }
+  if (nodes.empty()) return {};
+  return fill(texts::who_knows, {{"nodes", node_names(nodes)}, {"count", nodes.size()}});
+}
+
 std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
   const std::uint32_t node = *outcome.traced();
   const std::string name = name_of(node);
-  if (node == outcome.settings.down()) return fill(texts::pick_down, {{"node", name}});
+  if (outcome.shown(node) == NodeStatus::down) return fill(texts::pick_down, {{"node", name}});
   if (!outcome.knows(node)) return fill(texts::trace_unaware, {{"node", name}});
   if (node == outcome.source)
     return fill(texts::trace_source, {{"node", name}, {"down", outcome.settings.down_number}});
@@ -129,10 +149,8 @@ std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
 }
 
 std::string about_cost(const Outcome& outcome) {
-  const int loss = outcome.settings.loss_percent;
-  const bool had_that_loss = outcome.run_fanout != 0 && loss > 0;
-  return fill(had_that_loss ? texts::despite_loss : texts::converged,
-              {{"loss", loss},
+  return fill(outcome.converged_despite_loss() ? texts::despite_loss : texts::converged,
+              {{"loss", outcome.settings.loss_percent},
                {"live", outcome.spread.live()},
                {"rounds", *outcome.converged_in()},
                {"messages", outcome.messages_to_converge()}});
@@ -141,7 +159,7 @@ std::string about_cost(const Outcome& outcome) {
 // The summary's table has the values of a curve that is too long to read out.
 std::string about_curve(const Outcome& outcome) {
   const auto rounds = outcome.converged_in();
-  if (!rounds) return {};
+  if (!rounds || !outcome.crashes.empty()) return {};
   const std::vector<int> values(outcome.spread.history().begin(),
                                 outcome.spread.history().begin() + *rounds + 1);
   const auto bend = flattens_after(values);

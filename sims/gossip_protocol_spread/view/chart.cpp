@@ -35,6 +35,24 @@ struct Plot {
   }
 };
 
+// The current run as far as it can be seen. It drops where the reader crashed informed nodes.
+Route current_route(const Board& board, const Plot& plot, const Curve& curve,
+                    const Outcome& outcome) {
+  // A round's point appears once its messages have arrived.
+  const bool is_in_flight = outcome.spread.round() > 0 && !curve.converged_in &&
+                            !board.canvas().reduced_motion() && outcome.clock < request_latency;
+  Route route;
+  for (std::uint32_t round = 0; round + is_in_flight < curve.informed.size(); ++round) {
+    const double informed =
+        round + 1 < curve.informed.size() ? curve.informed[round] : outcome.shown_informed();
+    int crashed = 0;
+    for (const Crash& crash : outcome.crashes) crashed += crash.round == round && crash.had_news;
+    if (crashed > 0) route.add(plot.at(round, informed + crashed));
+    route.add(plot.at(round, informed));
+  }
+  return route;
+}
+
 // Each fanout keeps its color, whichever one ran last.
 Color curve_color(const Curve& curve) {
   constexpr Color by_series[] = {Color::conflict, Color::good, Color::read, Color::write};
@@ -71,14 +89,10 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
   const Pen::Scope noun = board.as_noun(curve_color(curve));
   const ImU32 color = ink_of(board, curve);
   const float em = board.em(), width = (curve.is_current ? 0.6f : 0.45f) * wire_width(board);
-  Route route = plot.route(curve, curve.is_current);
+  const Route route =
+      curve.is_current ? current_route(board, plot, curve, outcome) : plot.route(curve);
   // A band still shows when a run follows it exactly.
   if (curve.is_expected) return board.line(route, board.theme().rail, 0.62f * em);
-  // A round's point appears once its messages have arrived.
-  const bool is_in_flight = outcome.spread.round() > 0 && !curve.converged_in &&
-                            !board.canvas().reduced_motion() && outcome.clock < request_latency;
-  if (curve.is_current && !is_in_flight)
-    route.add(plot.at(static_cast<double>(curve.informed.size() - 1), outcome.shown_informed()));
   board.line(route, color, width);
   for (const Point point : route.points()) {
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
@@ -86,7 +100,7 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
   draw_point(board, curve, route.at(1), 0.34f * em);
   if (!curve.converged_in) return;
   const Point foot = plot.at(*curve.converged_in, 0);
-  board.dashes({plot.at(*curve.converged_in, plot.live), foot}, color, 1.5f, 3, 6);
+  board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }
 
 // Puts the words beside the point of `route` where they are clearest of the curves, and ties them to it.
@@ -153,8 +167,11 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const bool compares_sizes = comparison_in(outcome) == Comparison::sizes;
   const std::vector<Curve> curves = compares_sizes ? curves_of(outcome) : curves_by_fanout(outcome);
   const auto value_of = [&](const Curve& curve) {
-    return static_cast<float>(compares_sizes ? curve.informed.size() - 1
-                                             : outcome.peak_messages(curve.live, curve.fanout));
+    if (compares_sizes) return static_cast<float>(curve.informed.size() - 1);
+    if (curve.is_current)
+      return static_cast<float>(
+          std::min(outcome.shown_calls().all, outcome.messages_to_converge()));
+    return static_cast<float>(outcome.results.messages_by_fanout[curve.fanout - 1]);
   };
   float most = 1;
   float name_width = 0;
@@ -165,9 +182,7 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const float value_width = board.measure(number_text(most)).x + 0.5f * em;
 
   cut_left(box, 0.04f * box.width);
-  const bool pulls = outcome.settings.exchange == Exchange::pull;
-  const Text traffic = pulls ? texts::bars_messages_pull : texts::bars_messages;
-  const Text title = compares_sizes ? texts::bars_rounds : traffic;
+  const Text title = compares_sizes ? texts::bars_rounds : texts::bars_messages;
   const Anchor corner = inside(box, Side::above, 0, Flush::start);
   cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
   // If there is room, a bar gets a line of its own and can be twice as long.
@@ -188,7 +203,7 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
 }
 
 void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
-  const float em = board.em(), live = static_cast<float>(outcome.spread.live());
+  const float em = board.em(), live = static_cast<float>(outcome.settings.live());
   const std::vector<Curve> curves =
       board.shows(Part::fanouts) ? curves_by_fanout(outcome) : curves_of(outcome);
   const Comparison comparison = comparison_in(outcome);
@@ -199,19 +214,33 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     rounds = std::max(rounds, curve.from + curve.informed.size() - 1);
 
   const Box ticks = cut_bottom(box, 1.7f * em);
-  const std::string top = comparison == Comparison::sizes ? texts::axis_all : number_text(live);
+  const bool is_relative = comparison == Comparison::sizes;
+  const float highest = is_relative ? 100 : live;
+  const auto tick_text = [&](float value) {
+    return is_relative ? fill(texts::axis_share, {{"share", number_text(value)}})
+                       : number_text(value);
+  };
   const Box unit = draw_note(board, inside(ticks, Side::left, 0.2f), texts::fact_round);
   const Box title = draw_note(board, inside(box, Side::left, 0.2f), texts::axis_informed_short);
-  cut_left(box, std::max({unit.width + 0.7f * em, title.width, board.measure(top).x + 0.2f * em}) +
-                    0.6f * em);
+  // Only the levels near the middle have to fit beside the title.
+  const float level_width = board.measure(tick_text(std::ceil(0.7f * highest))).x;
+  cut_left(box, std::max(unit.width, title.width + level_width) + 0.9f * em);
   Room room{box.inset_by(-1)};
   cut_top(box, unit.height / 2);
   cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
                   .live = live};
-  draw_note(board, plot.at(0, 0) - Point{0.5f * em, 0}, "0", Align::right);
-  draw_note(board, plot.at(0, live) - Point{0.5f * em, 0}, top, Align::right);
+  const auto draw_level = [&](float value) {
+    const Point start = plot.at(0, value * live / highest);
+    board.line({start, Point{box.right(), start.y}}, board.theme().board_edge, 1.5f);
+    draw_note(board, start - Point{0.4f * em, 0}, tick_text(value), Align::right);
+  };
+  // A level that is too close to the top is left out.
+  const float level_step = tick_step(highest, 3);
+  for (int level = 0; static_cast<float>(level) * level_step <= 0.8f * highest; ++level)
+    draw_level(static_cast<float>(level) * level_step);
+  draw_level(highest);
 
   // The rounds in which runs converged come first, and other numbers make way for them.
   const auto draw_tick = [&](std::uint32_t round, const Type& type) {
@@ -227,7 +256,6 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
       static_cast<std::uint32_t>(std::max(1.f, tick_step(plot.last_round, most_ticks)));
   for (std::uint32_t round = 0; static_cast<float>(round) <= plot.last_round + 0.01f; round += step)
     draw_tick(round, {.color = board.theme().text_soft, .is_bold = false});
-  board.line({box.top_left(), plot.at(plot.last_round, live)}, board.theme().board_edge, 1.5f);
   board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)

@@ -33,7 +33,7 @@ Text why_not_pick(const Outcome& outcome, std::uint32_t node) {
 
 // What a node knows, and how it found out.
 std::string tooltip_of(const Outcome& outcome, std::uint32_t node) {
-  if (node == outcome.settings.down()) return about_node(texts::tip_down, node);
+  if (outcome.shown(node) == NodeStatus::down) return about_node(texts::tip_down, node);
   if (!outcome.knows(node)) return about_node(texts::tip_unknown, node);
   if (const Broadcast* sent = outcome.active_broadcast()) {
     return fill(node == sent->sender ? texts::broadcast_sent : texts::heard,
@@ -70,6 +70,20 @@ Chips pick_chips(const Drawing& drawing, Room& room, std::uint32_t node) {
   return {{chip}, side};
 }
 
+// In the figure, a node starts the news between runs, and can be crashed during one. A tap does that
+// at once, since a round is over before a chip could be found, and a phone has no room for one.
+void offer_move(const Drawing& drawing, std::uint32_t node) {
+  const auto& [board, plan, grid, outcome] = drawing;
+  const Box token = grid.token(node);
+  if (node == outcome.settings.down())
+    return board.explain_inert(token, about_node(texts::pick_down, node));
+  // A node that has just crashed keeps its element, and a second tap on it doesn't begin a new run.
+  const bool starts = !outcome.is_running() && !outcome.crash_of(node);
+  const Command command{starts ? start_at_id(node) : crash_id(node), {}};
+  touch::tap(board.canvas(), board.model(), board.to_canvas(token), board.action_for(command));
+  board.invite(command, token);
+}
+
 void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   constexpr const char* signs[] = {"", "?", "!", " "};  // indexed by NodeStatus
   Board& board = drawing.board;
@@ -77,13 +91,11 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   const Point at = drawing.grid.center(node);
   const float radius = drawing.grid.radius();
   const bool is_guarded = board.shows(Part::secret) && node == guarded_node;
-  const bool was_missed =
-      drawing.outcome.ending() == Ending::died_out && !board.shows(Part::secret);
+  const bool was_missed = drawing.outcome.has_flood_ended() && !board.shows(Part::secret);
   Color color = color_of(status);
   if (status == NodeStatus::unknown && was_missed) color = Color::bad;
   if (status == NodeStatus::unknown && is_guarded) color = Color::read;
   const bool is_traced = drawing.outcome.traced() == node;
-  const bool shows_round = shows_rounds_heard(drawing) && drawing.outcome.knows(node);
   if (is_traced) draw_selection(board, drawing.grid.token(node).center(), 1.16f * radius);
   if (is_marked_first(drawing, node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
@@ -91,7 +103,7 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   draw_server(board, {.at = at,
                       .radius = radius,
                       .number = phrase({node + 1}),
-                      .value = shows_round ? " " : signs[static_cast<std::size_t>(status)],
+                      .value = signs[static_cast<std::size_t>(status)],
                       .color = color,
                       .health = status == NodeStatus::down ? Health::down : Health::up,
                       .chips = pick_chips(drawing, room, node)});
@@ -104,9 +116,6 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
     if (status != NodeStatus::unknown)
       draw_badge(board, status == NodeStatus::fresh ? Icon::alert : Icon::check, corner,
                  0.5f * radius, color);
-  } else if (shows_round) {
-    draw_round_heard(board, at + Point{0, 0.36f * radius}, drawing.outcome.nodes[node].heard_round,
-                     0.68f * board.em());
   } else if (status == NodeStatus::spread) {
     draw_icon(board, Icon::check, at + Point{0, 0.3f * radius}, 0.62f * radius,
               board.hue(color).ink);
@@ -193,7 +202,7 @@ void label_redundancy(const Drawing& drawing, Room& room) {
   if (best) draw_label(drawing.board, best->center(), label, Color::down);
 }
 
-// What became of a flood, once it has ended.
+// What became of a flood, or of news that the reader stopped.
 void label_outcome(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
   if (drawing.board.shows(Part::secret)) {
@@ -205,8 +214,9 @@ void label_outcome(const Drawing& drawing, Room& room) {
   const std::uint32_t missed = outcome.uninformed();
   const std::string words =
       missed > 1 ? fill(texts::never_heard_many, {{"count", missed}}) : texts::never_heard;
+  const Color color = outcome.settings.is_flood ? Color::bad : Color::down;
   for (std::uint32_t node = 0; node < drawing.grid.size(); ++node) {
-    if (outcome.shown(node) == NodeStatus::unknown && pin(drawing, room, node, words, Color::bad))
+    if (outcome.shown(node) == NodeStatus::unknown && pin(drawing, room, node, words, color))
       return;
   }
 }
@@ -216,8 +226,10 @@ void draw_labels(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
   for (const std::uint32_t peer : outcome.picks)
     pin(drawing, room, peer, texts::picked, Color::write);
-  if (outcome.settings.is_flood) {
-    if (outcome.has_flood_ended()) label_outcome(drawing, room);
+  if (outcome.settings.is_flood || outcome.verdict() == Verdict::stopped) {
+    if (outcome.is_over()) label_outcome(drawing, room);
+  } else if (outcome.verdict() == Verdict::survivor) {
+    pin(drawing, room, outcome.first_survivor(), texts::survivor_label, Color::bad);
   } else if (outcome.spread.round() == 0 || board.shows(Part::ping)) {
     if (outcome.knows(outcome.source))
       pin(drawing, room, outcome.source, texts::got_no_reply, Color::read);
@@ -246,13 +258,12 @@ Color color_of(NodeStatus status) {
 bool is_marked_first(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   return board.shows(Part::details) && outcome.has_started && node == outcome.source &&
-         outcome.knows(node);
+         outcome.has_noticed();
 }
 
-bool shows_rounds_heard(const Drawing& drawing) {
+bool offers_moves(const Drawing& drawing) {
   const auto& [board, plan, grid, outcome] = drawing;
-  if (!board.shows(Part::details) || !outcome.is_over()) return false;
-  return !outcome.settings.is_small() || grid.radius() >= 1.5f * board.em();
+  return outcome.settings.is_playable() && board.offers({crash_id(0), {}});
 }
 
 void draw_cluster(const Drawing& drawing, const Box& area) {
@@ -272,6 +283,8 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
     for (std::uint32_t node = 0; node < grid.size(); ++node) draw_node(drawing, room, node);
     if (board.shows(Part::details)) {
       if (outcome.has_started) offer_traces(drawing, area);
+      for (std::uint32_t node = 0; node < grid.size() && offers_moves(drawing); ++node)
+        offer_move(drawing, node);
       draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad,
                   outcome.settings.down(), [](std::uint32_t node) {
                     return Command{"down-node", node + 1.};

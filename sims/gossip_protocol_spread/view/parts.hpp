@@ -21,6 +21,8 @@ cast::Color color_of(NodeStatus status);
 /// Whether the node is marked as the one that noticed the crash.
 bool is_marked_first(const Drawing& drawing, std::uint32_t node);
 
+/// Whether touching a node starts the news there or crashes it.
+bool offers_moves(const Drawing& drawing);
 /// A small cluster's nodes and messages, and labels that say why, which stay within `area`.
 void draw_cluster(const Drawing& drawing, const Box& area);
 
@@ -36,14 +38,12 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
 void draw_selection(cast::Board& board, cast::Point at, float radius);
 /// A disc with the round in which a node heard the news.
 void draw_round_heard(cast::Board& board, cast::Point at, std::uint32_t round, float radius);
-/// Whether any node has such a disc.
-bool shows_rounds_heard(const Drawing& drawing);
 /// Whether the selected node heard from another, so that everything off its path recedes.
 bool has_traced_path(const Outcome& outcome);
 bool is_on_traced_path(const Outcome& outcome, std::uint32_t node);
 /// An arrow to each informed node of a small cluster, from the peer that told it first.
 void draw_tree(const Drawing& drawing);
-/// Lets the user select a node of a small cluster, or touch the ground to select none.
+/// Lets the user select a node of a small cluster that has no moves, or touch the ground to select none.
 void offer_traces(const Drawing& drawing, const Box& ground);
 /// The path to the selected dot of the crowd in `box`, or else to the last one that heard.
 void draw_crowd_trace(const Drawing& drawing, const Box& box);

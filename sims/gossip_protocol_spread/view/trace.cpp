@@ -62,13 +62,8 @@ void offer_dots(const Drawing& drawing, const Box& box, const Dots& dots) {
     // Unlike touch::tap(), it leaves its neighbors within the pointer's reach.
     if (canvas.input().reach({thing.key, thing.box, Area::Layer::backdrop}).clicked)
       canvas.set("trace", node + 1.);
-    board.invite(action.command, dot);
-    if (canvas.hand == action.command) draw_selection(board, dot.center(), dots.radius());
   };
-  if (outcome.is_over()) {
-    offer(outcome.node_to_invite());
-    offer(outcome.last_to_hear());
-  }
+  if (outcome.is_over()) offer(outcome.last_to_hear());
   constexpr std::uint32_t sampled = 6;
   for (std::uint32_t i = 1; i <= sampled; ++i) offer(i * outcome.settings.nodes / (sampled + 1));
 
@@ -142,7 +137,6 @@ void draw_crowd_path(const Drawing& drawing, const Box& box, const Dots& dots, s
   for (std::size_t i = 0; i < path.size(); ++i)
     draw_round_heard(board, seats[i], outcome.nodes[path[i]].heard_round, radius);
 
-  if (board.canvas().hand) room.take(box_around(dots.center(outcome.node_to_invite()), board.em()));
   const std::string name = outcome.traced() ? name_of(end) : texts::last_to_hear;
   // A selected dot may have the focus ring around it.
   label_path(board, room, box_around(seats.back(), outcome.traced() ? 2.2f * radius : radius),
@@ -196,7 +190,7 @@ void draw_tree(const Drawing& drawing) {
 void offer_traces(const Drawing& drawing, const Box& ground) {
   const auto& [board, plan, grid, outcome] = drawing;
   Canvas& canvas = board.canvas();
-  for (std::uint32_t node = 0; node < grid.size(); ++node)
+  for (std::uint32_t node = 0; node < grid.size() && !offers_moves(drawing); ++node)
     touch::tap(canvas, board.model(), board.to_canvas(grid.token(node)), trace_action(node));
   if (outcome.traced() &&
       canvas.input().reach({"ground", board.to_canvas(ground), Area::Layer::backdrop}).clicked)

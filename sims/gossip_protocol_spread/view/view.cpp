@@ -60,9 +60,12 @@ std::string counter_text(const Outcome& outcome) {
                 {{"live", outcome.spread.live()}, {"rounds", *outcome.converged_in()}});
   }
   const Broadcast* sent = outcome.active_broadcast();
+  std::uint32_t informed = outcome.shown_informed();
+  for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
+    informed += outcome.knows(node);
   return fill(sent ? texts::broadcast_counter : texts::counter,
               {{"round", outcome.spread.round()},
-               {"informed", sent ? sent->reach.informed : outcome.shown_informed()},
+               {"informed", informed},
                {"live", outcome.spread.live()}});
 }
 
@@ -93,36 +96,63 @@ void draw_drop_controls(const Drawing& drawing, const Box& line) {
 
 // --- The figure
 
+// Returns whether the run has a verdict.
+bool draw_verdict(const Drawing& drawing, const Box& line) {
+  constexpr Text stamps[] = {{}, texts::stopped_stamp, texts::too_late_stamp, texts::survivor_stamp};
+  const Verdict verdict = drawing.outcome.verdict();
+  if (verdict == Verdict::none) return false;
+  draw_stamp(drawing.board, line.center(), stamps[static_cast<std::size_t>(verdict)],
+             verdict == Verdict::stopped ? Color::good : Color::bad);
+  return true;
+}
+
+// The key has room for three entries, so it explains only what is in the scene.
 void draw_key(const Drawing& drawing, Box line) {
   Board& board = drawing.board;
+  const Outcome& outcome = drawing.outcome;
   const float em = board.em();
-  const auto draw_entry = [&](Icon icon, Color color, Text words) {
-    const Box sign = cut_left(line, 1.4f * em);
-    if (!board.fits(words, line.width, {.is_bold = false})) return;
-    draw_badge(board, icon, sign.center(), 0.6f * em, color);
-    // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && (drawing.outcome.settings.is_small() || drawing.outcome.is_over()))
-      board.disc(sign.center(), 0.32f * em, {board.theme().region});
+  const bool is_small = outcome.settings.is_small();
+  // Writes an entry's words, and returns the place for its sign.
+  const auto add_entry = [&](Text words, float sign_width) -> std::optional<Box> {
+    const Box sign = cut_left(line, sign_width * em);
+    if (!board.fits(words, line.width, {.is_bold = false})) return std::nullopt;
     cut_left(line, draw_note(board, right_of(sign, 0.1f), words).width + 0.7f * em);
+    return sign;
   };
-  if (shows_rounds_heard(drawing)) {
-    const Box sign = cut_left(line, 1.6f * em);
-    draw_round_heard(board, sign.center(), 1, 0.68f * em);
-    cut_left(line, draw_note(board, right_of(sign, 0.1f), texts::key_round).width + 0.9f * em);
-  } else {
+  const auto draw_entry = [&](Icon icon, Color color, Text words) {
+    const auto sign = add_entry(words, 1.4f);
+    if (!sign) return;
+    draw_badge(board, icon, sign->center(), 0.6f * em, color);
+    // A token is marked with a ring, and a dot with its color.
+    if (icon == Icon::none && (is_small || outcome.is_over()))
+      board.disc(sign->center(), 0.32f * em, {board.theme().region});
+  };
+  if (!outcome.is_over() || outcome.settings.is_flood) {
     draw_entry(Icon::alert, Color::write, texts::key_fresh);
     draw_entry(Icon::check, Color::good, texts::key_spread);
+  } else if (const auto sign = add_entry(is_small ? texts::key_tree : texts::key_round, 1.6f)) {
+    if (is_small) draw_branch(board, {sign->left_middle(), sign->right_middle()});
+    if (!is_small) draw_round_heard(board, sign->center(), 1, 0.68f * em);
   }
-  draw_entry(Icon::none, Color::read, texts::key_first);
+  const bool has_envelopes =
+      is_small && !outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over();
+  if (!has_envelopes) return draw_entry(Icon::none, Color::read, texts::key_first);
+  if (const auto sign = add_entry(texts::key_no_news, 1.6f)) {
+    const Pen::Scope reduced =
+        board.place(sign->center(), 1.3f * em / envelope_size(board, "").x);
+    draw_flying_envelope(board, Point{}, "", Color::idle);
+  }
 }
 
 void draw_figure(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
   draw_nodes(drawing, cut_top(area, board.stretch(plan.figure.ground_height)),
              board.stretch(plan.figure.radius));
-  if (plan.figure.key_width == 0) draw_key(drawing, cut_top(area, 1.5f * board.em()));
+  const bool has_own_line = plan.figure.key_width == 0;
+  Box key = cut_top(area, has_own_line ? 1.5f * board.em() : 0);
   Box line = cut_top(area, 0.9f * plan.counter_height);
-  if (plan.figure.key_width > 0) draw_key(drawing, cut_right(line, plan.figure.key_width));
+  if (!has_own_line) key = cut_right(line, plan.figure.key_width);
+  if (!draw_verdict(drawing, key)) draw_key(drawing, key);
   draw_counter(drawing, line);
   if (outcome.settings.holds_messages())
     draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));

@@ -24,6 +24,8 @@ struct PencilTally {
   int senders = 0;
   int messages = 0;
   int messages_to_converge = 0;
+  std::set<std::uint32_t> crashed;
+  std::set<std::uint32_t> knew_before;  // this round
   int final_round = 0;  // 0 until every node knows
   std::set<int> fanouts_used;
   std::map<int, std::set<int>> rounds_by_fanout;
@@ -31,6 +33,8 @@ struct PencilTally {
   int count() const { return static_cast<int>(informed.size()); }
 
   void clear() {
+    live += static_cast<int>(crashed.size());
+    crashed.clear();
     informed.clear();
     fanouts_used.clear();
     round = 0;
@@ -38,9 +42,18 @@ struct PencilTally {
     messages_to_converge = 0;
   }
 
+  void crash(std::uint32_t node) {
+    crashed.insert(node);
+    informed.erase(node);
+    knew_before.erase(node);
+    --live;
+    final_round = count() == live ? round : 0;
+  }
+
   void add_round(const std::vector<gossip_sim::GossipRun::Contact>& contacts) {
     const std::set<std::uint32_t> before = informed;
     ++round;
+    knew_before = informed;
     senders = count();
     messages = senders * fanout;
     REQUIRE(std::ssize(contacts) == messages);
@@ -52,7 +65,7 @@ struct PencilTally {
     fanouts_used.insert(fanout);
     if (count() < live) return;
     final_round = round;
-    if (fanouts_used.size() == 1) rounds_by_fanout[fanout].insert(round);
+    if (fanouts_used.size() == 1 && crashed.empty()) rounds_by_fanout[fanout].insert(round);
   }
 };
 
@@ -73,11 +86,15 @@ class GossipReader {
   void note(const Command& command) {
     const int number = command.value ? static_cast<int>(std::get<double>(*command.value)) : 0;
     if (command.id == "fanout") tally_.fanout = number;
-    if (command.id == "nodes") tally_.live = number - 1;
     if (is_listed(command.id, "nodes,down-node")) tally_.rounds_by_fanout.clear();
-    const bool restarts = command.id == "start" && tally_.final_round > 0;
+    const bool picks_source = command.id.starts_with("start-at-");
+    const bool has_ended = tally_.final_round > 0 || tally_.informed.empty();
+    const bool restarts = picks_source || (command.id == "start" && has_ended);
     if (restarts || is_listed(command.id, "nodes,down-node,clear-run")) tally_.clear();
-    if (is_listed(command.id, "start,next-round") && tally_.informed.empty()) {
+    if (command.id == "nodes") tally_.live = number - 1;
+    if (command.id.starts_with("crash-")) {
+      tally_.crash(static_cast<std::uint32_t>(play::whole_numbers_in(command.id)[0] - 1));
+    } else if (restarts || (command.id == "next-round" && tally_.informed.empty())) {
       tally_.informed = {model().outcome().source};
     } else if (command.id == "next-round") {
       tally_.add_round(model().outcome().spread.contacts());
@@ -124,7 +141,7 @@ class GossipReader {
     }
     if (!has_landed || !model().settings().is_small()) return;
     std::set<std::uint32_t> colored = nodes_in(cast::Color::good);
-    if (tally_.round > 0) CHECK(std::ssize(colored) == tally_.senders);
+    if (tally_.round > 0) CHECK(colored == tally_.knew_before);
     colored.merge(nodes_in(cast::Color::write));
     CHECK(colored == tally_.informed);
   }
@@ -142,6 +159,11 @@ class GossipReader {
             {{"senders", tally_.senders}, {"messages", tally_.messages}, {"count", gain}});
     if_said(texts::crowded_last_round,
             {{"count", gain}, {"messages", tally_.messages}, {"live", tally_.count()}});
+    for (const Text turn : {texts::your_turn, texts::crashed_informed, texts::crashed_uninformed}) {
+      if_said(turn, {{"left", 3 - tally_.crashed.size()}});
+      if (model().outcome().is_between_rounds()) if_said(turn, {{"count", tally_.count()}});
+    }
+    if (HasSentence(texts::stopped).match(said)) CHECK(tally_.informed.empty());
     if_said(texts::newest_tell, {{"live", tally_.count()}});
     if_said(texts::converged, {{"live", tally_.count()},
                                {"rounds", tally_.final_round},
@@ -162,7 +184,6 @@ class GossipReader {
         const int saved = (rounds - tally_.final_round) * (other == lower ? 1 : -1);
         const HasSentence claim{texts::faster_but_busier,
                                 {{"higher", higher},
-                                 {"lower", lower},
                                  {"saved", saved},
                                  {"more", higher * tally_.live},
                                  {"fewer", lower * tally_.live}}};

@@ -219,7 +219,13 @@ TEST_CASE("One pair of cuts keeps the secret", "[gossip-protocol-spread]") {
 
 TEST_CASE("Every way to meet the budget pushes first and pulls last", "[gossip-protocol-spread]") {
   const play::Proof proof = play::search_puzzle(story_sim(), "budget", [](const auto& ending) {
-    if (!ending.is_won()) return;
+    if (!ending.is_won()) {
+      // A costly pull is announced as a loss before it can break the budget.
+      const auto& outcome = cluster_in(ending.model).outcome();
+      if (gossip_sim::is_over_budget(outcome.spread.exchanges()))
+        CHECK(outcome.costliest.exchange == gossip_sim::Exchange::push);
+      return;
+    }
     CHECK(cluster_in(ending.model).outcome().spread.exchanges() <= gossip_sim::message_budget);
     CHECK(ending.moves.rfind("push") < ending.moves.find("pull"));
     CHECK(ending.attempt.count("pull-round") > 0);
@@ -232,22 +238,17 @@ TEST_CASE("The budget puzzle ends as soon as it can't be won", "[gossip-protocol
   play::open_task(session, "budget");
   CHECK(play::moves(session, "pull-round") == texts::budget_sending);
   CHECK(play::moves(session, "...") == texts::budget_short);
+  CHECK(session.tasks().status().kind == tasks::Status::Kind::lost);
 }
 
 TEST_CASE("Going over the budget is blamed on the most expensive round",
           "[gossip-protocol-spread]") {
   Session session{story_sim(), 1};
   play::open_task(session, "budget");
-  play::moves(session, "pull-round ... pull-round ...");
-  CHECK(play::scene_shows(session, texts::over_budget));
-  while (!spread_of(session).complete()) play::moves(session, "pull-round ...");
-  CHECK(session.tasks().status().sentence ==
-        fill(texts::budget_over_pulling, {{"round", 1}, {"cost", 2 * 998}}));
-
-  session.act_in_task(&TaskPlayer::restart);
   while (spread_of(session).exchanges() <= gossip_sim::message_budget)
     play::moves(session, "push-round ...");
   const auto& run = spread_of(session);
+  CHECK(play::scene_shows(session, texts::over_budget));
   CHECK(
       session.tasks().status().sentence ==
       fill(texts::budget_over_pushing, {{"round", run.round()}, {"cost", run.contacts().size()}}));

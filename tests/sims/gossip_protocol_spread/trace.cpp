@@ -52,26 +52,9 @@ TEST_CASE("Each hop of a path is a message that arrived in the round in which it
   }
 }
 
-TEST_CASE("A finished run shows when each node heard", "[gossip-protocol-spread]") {
-  for (const ImVec2 size : {play::laptop_figure, ImVec2{335, 352}}) {
-    play::Figure figure{"gossip-protocol-spread", "", size};
-    CHECK(figure.targets().size() == 1);  // the DOWN label
-    figure.use("start");
-    figure.settle();
-    std::multiset<std::string> rounds;
-    for (const auto& target : figure.targets()) {
-      if (target.control == "trace" && target.id != "trace=4")
-        rounds.insert(figure.labels(target.box).back());
-    }
-    // The curve is 1, 3, 6, 10 and 11.
-    CHECK(rounds ==
-          std::multiset<std::string>{"0", "1", "1", "2", "2", "2", "3", "3", "3", "3", "4"});
-  }
-}
-
 TEST_CASE("The status line answers every selection, until the next move",
           "[gossip-protocol-spread]") {
-  play::Figure figure{"gossip-protocol-spread"};
+  play::Figure figure{"gossip-protocol-spread", "?nodes=13"};
   const Gossip& model = play::model_of<Gossip>(figure.session());
   figure.use("next-round,next-round,next-round");
   figure.settle();
@@ -108,15 +91,5 @@ TEST_CASE("In a crowd, a touch selects the dot that is drawn there", "[gossip-pr
     REQUIRE(commands.size() == 1);
     CHECK(commands[0] ==
           Command{"trace", play::model_of<Gossip>(figure.session()).outcome().source + 1.});
-  }
-}
-
-TEST_CASE("Any move ends the invitation", "[gossip-protocol-spread]") {
-  for (const char* move : {"trace=7", "start", "fanout=3", "clear-run"}) {
-    play::Figure figure{"gossip-protocol-spread", "?nodes=1000&do=start@0&at=30"};
-    REQUIRE(play::narrated(figure.session()).status_line().invitation);
-    figure.use(move);
-    figure.wait(30);
-    CHECK_FALSE(play::narrated(figure.session()).status_line().invitation);
   }
 }

@@ -142,14 +142,14 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
         const std::string text = play::scene_text(*session, size);
         INFO(play::link_to(*session) << " at " << size.x << ": " << text);
         for (const auto& curve : curves) CHECK(text.find(curve.name) != text.npos);
-        for (const Text entry : {texts::key_round, texts::key_first})
+        for (const Text entry : {*query ? texts::key_round : texts::key_tree, texts::key_first})
           CHECK(text.find(entry.view()) != text.npos);
       }
     }
   }
 }
 
-TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace and to the story",
+TEST_CASE("After the dare come another fanout, 1,000 nodes and the story",
           "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   const auto follow = [&](const std::string& label, Text outcome) {
@@ -169,20 +169,21 @@ TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace 
       }
     }
   };
-  const auto fanout_bar = [](int fanout) {
-    return phrase({" ", fill(texts::with_fanout, {{"fanout", fanout}}), " ", 11 * fanout});
+  const auto fanout_bar = [](int fanout, int messages) {
+    return phrase({" ", fill(texts::with_fanout, {{"fanout", fanout}}), " ", messages});
   };
   std::string size_bars = texts::bars_rounds;
   const auto add_size_bar = [&](int nodes) {
     append(size_bars, {" ", fill(texts::with_nodes, {{"nodes", nodes}}), " ",
                        model_in(*session).outcome().converged_in().value_or(0)});
   };
-  play::moves(*session, "start ...");
-  follow(fill(texts::idea_fanout, {{"fanout", 4}}), texts::faster_but_busier);
-  check_every_frame(phrase({texts::bars_messages, fanout_bar(2), fanout_bar(4)}));
+  // The curves are 1, 3, 6, 10, 11 and 1, 5, 11.
+  play::moves(*session, "start ... fanout=4 start ...");
+  check_every_frame(phrase({texts::bars_messages, fanout_bar(2, 2 * (1 + 3 + 6 + 10)), fanout_bar(4, 4 * (1 + 5))}));
   add_size_bar(12);
-  follow(texts::idea_hundred, texts::sizes_compared);
-  add_size_bar(100);
+  play::moves(*session, "start-at-1 ... crash-12 crash-11 next-round ... start ...");
+  CHECK(Presenter{*session}.idea().label.empty());
+  play::moves(*session, "start-at-1 ... next-round ... crash-1 crash-2 crash-3 ...");
   follow(texts::idea_scale, texts::sizes_show_log);
   add_size_bar(1000);
   check_every_frame(size_bars);
@@ -190,7 +191,6 @@ TEST_CASE("The tour leads to another fanout, to 100 and 1,000 nodes, to a trace 
   CHECK_THAT(play::narrated(*session).status_line().news,
              HasSentence(texts::sizes_show_log, {{"many", 1000}, {"few", 12}, {"earlier", 2}}));
   Watched watched{*session};
-  REQUIRE(watched.scene.targets().at(0).has_hand);
   activate(*session, watched, std::string{watched.scene.targets().at(0).id});
   CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(texts::trace_hops));
   CHECK(Presenter{*session}.idea().commands == story_command);
@@ -328,7 +328,7 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
   CHECK(model_in(*session).outcome().spread.round() == 0);
   play::moves(*session, "...");
   CHECK_THAT(play::narrated(*session).status_line().news,
-             HasSentence(texts::faster_but_busier, {{"lower", 2}}));
+             HasSentence(texts::faster_but_busier, {{"higher", 4}}));
 }
 
 TEST_CASE("Links to tasks from before start-restarts still open them", "[gossip-protocol-spread]") {

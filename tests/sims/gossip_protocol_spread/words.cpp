@@ -1,7 +1,9 @@
 // The status line and screen reader text.
 
 #include <catch2/catch_test_macros.hpp>
+#include <set>
 
+#include "../figure_play.hpp"
 #include "../listener.hpp"
 #include "played.hpp"
 #include "stage/narration/presenter.hpp"
@@ -53,7 +55,7 @@ TEST_CASE("The status line compares runs that differ only in their fanout",
   press_and_wait(sim, "start", 60);
   CHECK_THAT(play::narrated(sim).status_line().news,
              HasSentence(texts::faster_but_busier,
-                         {{"lower", 2},
+                         {{"higher", 4},
                           {"saved", 5 - sim.outcome().converged_in().value_or(0)},
                           {"more", 44},
                           {"fewer", 22}}));
@@ -157,7 +159,7 @@ TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-
                                               {"4", "11", "11", "11"}});
 }
 
-TEST_CASE("Pull's traffic is quoted at its peak, since it stops once all know",
+TEST_CASE("Pull has no steady rate, since it stops once all know",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
   set(sim, "exchange", "pull");
@@ -165,6 +167,39 @@ TEST_CASE("Pull's traffic is quoted at its peak, since it stops once all know",
     set(sim, "fanout", fanout);
     press_and_wait(sim, "start", 60);
   }
-  CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::compared_by_chance));
+  for (const int peak : {10, 40})
+    CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::compared_run_pull, {{"peak", peak}}));
+}
+
+TEST_CASE("A broadcast counts only the messages that have arrived", "[gossip-protocol-spread]") {
+  play::Figure figure{"gossip-protocol-spread"};
+  figure.use("broadcast");
+  CHECK_THAT(figure.said(), HasSentence(texts::broadcast_sent));
+  CHECK(figure.shows(fill(texts::broadcast_counter, {{"informed", 1}, {"live", 11}})));
+  figure.settle();
+  CHECK_THAT(figure.said(), HasSentence(texts::broadcast_result, {{"reached", 11}}));
+  CHECK(figure.shows(fill(texts::broadcast_counter, {{"informed", 11}, {"live", 11}})));
+}
+
+TEST_CASE("A result mentions loss only if that one rate lost messages before all knew",
+          "[gossip-protocol-spread]") {
+  std::set<bool> seen;
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    Gossip sim{seed};
+    set(sim, "loss", "5");
+    start_by_hand(sim);
+    while (!sim.outcome().spread.complete()) press(sim, "next-round");
+    const bool has_lost = sim.outcome().spread.losses() > 0;
+    press_and_wait(sim, "next-round", 2);
+    CHECK(HasSentence(texts::despite_loss).match(play::narrated(sim).status_line().news) == has_lost);
+    seen.insert(has_lost);
+  }
+  CHECK(seen.size() == 2);
+
+  Gossip changed{1};
+  press_and_wait(changed, "start", 2);
+  set(changed, "loss", "60");
+  changed.advance(120);
+  CHECK_THAT(play::narrated(changed).status_line().news, HasSentence(texts::converged));
 }
