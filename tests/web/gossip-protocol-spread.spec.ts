@@ -115,16 +115,49 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await settle(page);
 });
 
-test('after convergence, the status line leads to another fanout, larger clusters, a trace and the story', async ({ page }) => {
+test('the dare is won after one round and lost after two, by mouse and by keyboard', async ({ page }) => {
   await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
-  await pressAndAdvance(page, 'start', 60);
-  for (const [idea, total] of [[sentence(texts.idea_fanout, { fanout: 4 }), 11], [texts.idea_hundred, 99], [texts.idea_scale, 999]] as const) {
-    await page.getByRole('button', { name: idea, exact: true }).click();
-    await expect.poll(async () => (await state(page)).total).toBe(total);
+  const status = page.locator('#sentence');
+  const finish = async () => {
     await advance(page, 60);
-    expect(await state(page)).toMatchObject({ informed: total, running: false });
+    await settle(page);
+  };
+  const informed = async () =>
+    (await state(page)).nodes.flatMap((node, i) => (node.status === 'new' || node.status === 'spread' ? [i + 1] : []));
+  await pressAndAdvance(page, 'start', 60);
+  await expect(status).toContainText(sentence(texts.dare, { count: 3 }));
+
+  await target(page, 'start-at-6').click();
+  await settle(page); // the scene handles a click in a later frame
+  await finish();
+  for (const number of await informed()) {
+    await target(page, `crash-${number}`).click();
+    await settle(page);
   }
-  await expect(page.getByText(texts.invite_trace).first()).toBeVisible();
+  await expect(status).toContainText(sentence(texts.stopped, { round: 1 }));
+
+  await target(page, 'start-at-1').press('Enter');
+  await settle(page);
+  await finish();
+  const knew = await informed();
+  for (const number of knew.slice(0, 3)) {
+    await target(page, `crash-${number}`).press('Enter');
+    await settle(page);
+  }
+  await finish();
+  await expect(status).toContainText(sentence(texts.too_late, { round: 2, count: knew.length }));
+});
+
+test('after the dare, one link leads to 1,000 nodes, whose news can be traced, and one to the story', async ({ page }) => {
+  await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
+  for (const control of ['start', 'start-at-6', 'start']) await pressAndAdvance(page, control, 60);
+  await expect(page.locator('#sentence')).toContainText(texts.invite_fanout);
+  await page.evaluate(() => microsim.set('fanout', 4));
+  await pressAndAdvance(page, 'start', 60);
+  await button(page, texts.idea_scale).click();
+  await expect.poll(async () => (await state(page)).total).toBe(999);
+  await advance(page, 60);
+  expect(await state(page)).toMatchObject({ informed: 999, running: false });
   await settle(page);
   await page.getByRole('button', { name: sentence(texts.touch_trace) }).first().press('Enter');
   await expect.poll(async () => (await state(page)).trace?.length ?? 0).toBeGreaterThan(1);

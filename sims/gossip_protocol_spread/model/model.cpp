@@ -114,8 +114,7 @@ void GossipProtocolSpread::declare_scene_controls() {
 
   Control& trace = controls_.slider("trace", texts::trace, outcome_.traced_number, {});
   trace.range = [this] { return Range{0, static_cast<double>(settings().nodes), 1}; };
-  trace.shown(Shown::never)
-      .when([this] { return outcome_.has_started; }, texts::start_first);
+  trace.shown(Shown::never).when([this] { return outcome_.has_started; }, texts::start_first);
 }
 
 // Discards all results, since they no longer match the settings.

@@ -63,10 +63,9 @@ std::string counter_text(const Outcome& outcome) {
   std::uint32_t informed = outcome.shown_informed();
   for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
     informed += outcome.knows(node);
-  return fill(sent ? texts::broadcast_counter : texts::counter,
-              {{"round", outcome.spread.round()},
-               {"informed", informed},
-               {"live", outcome.spread.live()}});
+  return fill(
+      sent ? texts::broadcast_counter : texts::counter,
+      {{"round", outcome.spread.round()}, {"informed", informed}, {"live", outcome.spread.live()}});
 }
 
 void draw_counter(const Drawing& drawing, const Box& line) {
@@ -98,10 +97,13 @@ void draw_drop_controls(const Drawing& drawing, const Box& line) {
 
 // Returns whether the run has a verdict.
 bool draw_verdict(const Drawing& drawing, const Box& line) {
-  constexpr Text stamps[] = {{}, texts::stopped_stamp, texts::too_late_stamp, texts::survivor_stamp};
+  constexpr Text stamps[] = {
+      {}, texts::stopped_stamp, texts::too_late_stamp, texts::survivor_stamp};
   const Verdict verdict = drawing.outcome.verdict();
   if (verdict == Verdict::none) return false;
-  draw_stamp(drawing.board, line.center(), stamps[static_cast<std::size_t>(verdict)],
+  // The stamp is taller than the line, and on a phone the counter is right below it.
+  const Point at = Point{line.center()} - Point{0, 0.25f * drawing.board.em()};
+  draw_stamp(drawing.board, at, stamps[static_cast<std::size_t>(verdict)],
              verdict == Verdict::stopped ? Color::good : Color::bad);
   return true;
 }
@@ -138,9 +140,11 @@ void draw_key(const Drawing& drawing, Box line) {
       is_small && !outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over();
   if (!has_envelopes) return draw_entry(Icon::none, Color::read, texts::key_first);
   if (const auto sign = add_entry(texts::key_no_news, 1.6f)) {
-    const Pen::Scope reduced =
-        board.place(sign->center(), 1.3f * em / envelope_size(board, "").x);
-    draw_flying_envelope(board, Point{}, "", Color::idle);
+    // An envelope keeps itself on the board, so it can't be centered on the origin.
+    const Point size = envelope_size(board, "");
+    const float scale = 1.3f * em / size.x;
+    const Pen::Scope reduced = board.place(Point{sign->center()} - size * scale, scale);
+    draw_flying_envelope(board, size, "", Color::idle);
   }
 }
 

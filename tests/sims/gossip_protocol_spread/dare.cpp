@@ -182,3 +182,21 @@ TEST_CASE("The key explains gray envelopes, and the chart has a level between 0 
     CHECK(std::count(axis.begin(), axis.end(), "5") == 1);
   }
 }
+
+TEST_CASE("The keyboard's targets win the dare, and an early crash waits for the head start",
+          "[gossip-protocol-spread]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{"gossip-protocol-spread", "", size};
+    figure.tap("start-at-2");
+    figure.settle();
+    figure.tap("start-at-6");
+    figure.tap("crash-6");
+    figure.settle();
+    REQUIRE_THAT(figure.said(), HasSentence(texts::crashed_informed, {{"count", 2}, {"left", 2}}));
+    const auto& outcome = play::model_of<Gossip>(figure.session()).outcome();
+    for (std::uint32_t node = 0; node < 12; ++node) {
+      if (outcome.knows(node)) figure.tap(gossip_sim::crash_id(node));
+    }
+    CHECK_THAT(figure.said(), HasSentence(texts::stopped, {{"round", 1}}));
+  }
+}

@@ -26,7 +26,7 @@ struct PencilTally {
   int messages_to_converge = 0;
   std::set<std::uint32_t> crashed;
   std::set<std::uint32_t> knew_before;  // this round
-  int final_round = 0;  // 0 until every node knows
+  int final_round = 0;                  // 0 until every node knows
   std::set<int> fanouts_used;
   std::map<int, std::set<int>> rounds_by_fanout;
 

@@ -179,7 +179,8 @@ TEST_CASE("After the dare come another fanout, 1,000 nodes and the story",
   };
   // The curves are 1, 3, 6, 10, 11 and 1, 5, 11.
   play::moves(*session, "start ... fanout=4 start ...");
-  check_every_frame(phrase({texts::bars_messages, fanout_bar(2, 2 * (1 + 3 + 6 + 10)), fanout_bar(4, 4 * (1 + 5))}));
+  check_every_frame(phrase(
+      {texts::bars_messages, fanout_bar(2, 2 * (1 + 3 + 6 + 10)), fanout_bar(4, 4 * (1 + 5))}));
   add_size_bar(12);
   play::moves(*session, "start-at-1 ... crash-12 crash-11 next-round ... start ...");
   CHECK(Presenter{*session}.idea().label.empty());

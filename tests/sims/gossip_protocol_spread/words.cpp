@@ -159,8 +159,7 @@ TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-
                                               {"4", "11", "11", "11"}});
 }
 
-TEST_CASE("Pull has no steady rate, since it stops once all know",
-          "[gossip-protocol-spread]") {
+TEST_CASE("Pull has no steady rate, since it stops once all know", "[gossip-protocol-spread]") {
   Gossip sim{1};
   set(sim, "exchange", "pull");
   for (const char* fanout : {"1", "4"}) {
@@ -169,7 +168,8 @@ TEST_CASE("Pull has no steady rate, since it stops once all know",
   }
   CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::compared_by_chance));
   for (const int peak : {10, 40})
-    CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::compared_run_pull, {{"peak", peak}}));
+    CHECK_THAT(play::narrated(sim).describe(),
+               HasSentence(texts::compared_run_pull, {{"peak", peak}}));
 }
 
 TEST_CASE("A broadcast counts only the messages that have arrived", "[gossip-protocol-spread]") {
@@ -192,7 +192,8 @@ TEST_CASE("A result mentions loss only if that one rate lost messages before all
     while (!sim.outcome().spread.complete()) press(sim, "next-round");
     const bool has_lost = sim.outcome().spread.losses() > 0;
     press_and_wait(sim, "next-round", 2);
-    CHECK(HasSentence(texts::despite_loss).match(play::narrated(sim).status_line().news) == has_lost);
+    CHECK(HasSentence(texts::despite_loss).match(play::narrated(sim).status_line().news) ==
+          has_lost);
     seen.insert(has_lost);
   }
   CHECK(seen.size() == 2);
