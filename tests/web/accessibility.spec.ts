@@ -208,9 +208,12 @@ test('the keyboard can stop the nodes that a mouse can stop', async ({ page }) =
   await openSim(page);
   const node = downBox(page, 3);
   const { x, y } = await centerOf(node);
-  await tabTo(page, downBox(page, 1));
-  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
-  await expect(node).toBeFocused();
+  await tabTo(page, target(page, 'write-1'));
+  for (const id of ['ask-1', 'node-1-down', 'write-2', 'ask-2', 'node-2-down', 'write-3', 'ask-3', 'node-3-down']) {
+    await settle(page); // the focused node's chips move off it
+    await page.keyboard.press('ArrowRight');
+    await expect(target(page, id)).toBeFocused();
+  }
   await expect(node).toHaveAccessibleName(tip(3));
   await page.keyboard.press('Space');
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: true });
@@ -271,7 +274,7 @@ test('if nothing in the scene has a tooltip, Tab skips the details slider, and i
 test('a notice does not hide the part of the scene that has the focus', async ({ page }) => {
   await openSim(page, '?w=9');
   await expect(page.locator('.notice')).toBeVisible();
-  await tabTo(page, downBox(page, 1));
+  await tabTo(page, target(page, 'write-1'));
   await expect(page.locator('.notices')).toHaveCSS('opacity', '0');
   await tabTo(page, button(page, texts.simulate_write));
   await expect(page.locator('.notices')).toHaveCSS('opacity', '1');

@@ -76,7 +76,12 @@ test('a tour can be followed to its invitation with Tab and Enter, and each offe
   await expect(spoken).toContainText((await page.locator('#sentence .question').textContent())!);
   await page.keyboard.press('Tab');
   await expect(page.locator('[data-invited]')).toBeFocused();
+});
 
+test('a crash by keyboard leaves the focus on a new Restart button', async ({ page }) => {
+  await openPlain(page);
+  await target(page, 'node-3-down').press('Shift');
+  await settle(page);
   const crash = await page.evaluateHandle(() => document.activeElement!);
   await page.keyboard.press('Enter');
   await expect.poll(() => crash.evaluate(({ isConnected }) => isConnected), 'Restart is a new button').toBe(false);

@@ -182,7 +182,7 @@ test('the topologies play as specified, and their status line stays true', async
 });
 
 test('the Quorum Calculator plays as specified, and its status line stays true', async ({ page }) => {
-  const priceOf = (version: number) => fill(quorum.price, { dollars: version + 3 });
+  const priceOf = (version: number) => fill(quorum.price, { dollars: [4, 5, 3][version - 1]! });
   const sim = await openSpecified<QuorumState & { latestVersion: number }>(page, 'quorum-calculator', (state, isSettled) => {
     const { n, w, r, nodes, lastRead, latestVersion } = state;
     const price = priceOf(latestVersion);
@@ -200,6 +200,7 @@ test('the Quorum Calculator plays as specified, and its status line stays true',
       sentence(quorum.written_some, { w: acknowledged, price, late }),
       isFresh && sentence(quorum.fresh_by_rule, { price, count: both.length, numbers: new Intl.ListFormat('en-GB').format(both.map(String)) }),
       isFresh && acknowledged + r > n && sentence(quorum.fresh_among_confirmed, { price }),
+      isFresh && sentence(quorum.dare),
       lastRead?.stale && !both.length && sentence(quorum.stale, { old: priceOf(lastRead.version), price }),
     ];
   });
@@ -295,7 +296,8 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       informed === 11 && sentence(gossip.crowded_last_round, { count: 11 - senders, messages: fanout * senders, live: 11 }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
       isOver && sentence(gossip.converged, { live: 11, rounds, messages: messages - 11 * fanout }),
-      isOver && sentence(gossip.tree_note),
+      isOver && sentence(gossip.dare, { count: 3 }),
+      isOver && sentence(gossip.pick_source),
       isOver && earlier && sentence(gossip.faster_but_busier, {
         saved: Math.abs(rounds - convergedIn(earlier)),
         more: 11 * Math.max(fanout, earlier.fanout),

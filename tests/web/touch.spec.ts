@@ -13,13 +13,14 @@ async function swipe(page: Page, from: Point, dx: number, dy: number) {
   await settle(page);
 }
 
-test('a first tap on a node shows its chip, and a second stops it', async ({ page }) => {
+test('a tap on a node shows its chips, and a tap on Crash stops it', async ({ page }) => {
   await openSim(page);
   const { x, y } = await middleOf(page, 'node-3-down');
   await page.touchscreen.tap(x, y);
   await expect.poll(async () => (await middleOf(page, 'node-3-down')).y).toBeGreaterThan(y + 20);
   expect((await state(page)).nodes[2]).toMatchObject({ down: false });
-  await page.touchscreen.tap(x, y);
+  const chip = await middleOf(page, 'node-3-down');
+  await page.touchscreen.tap(chip.x, chip.y);
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: true });
 });
 

@@ -99,7 +99,10 @@ export class Targets {
     );
     const stepper =
       asksForValue && targets.filter(({ id, control }) => !this.buttons.has(id) && prompts[control]).at(-1);
-    this.targets = inKeyboardOrder(targets);
+    // Hidden chips move off their owner when one gets the focus. Sorting again would send the arrow keys in circles.
+    const inSameOrder = this.targets.flatMap(({ id }) => targets.filter((target) => target.id === id));
+    const keepsOrder = focused && targets.length === this.targets.length && targets.length === inSameOrder.length;
+    this.targets = keepsOrder ? inSameOrder : inKeyboardOrder(targets);
     setHidden(this.element, !targets.length);
     for (const [id, button] of this.buttons) {
       if (targets.some((target) => target.id === id && !hasFlipped(target))) continue;
