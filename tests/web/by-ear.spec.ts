@@ -182,6 +182,74 @@ test('Shift+Tab retraces the way through an offered link', async ({ page }) => {
   }
 });
 
+/** Presses a key several times, and returns where the focus was before the first press and after each. */
+async function walk(page: Page, key: string, presses: number): Promise<string[]> {
+  const focused = () =>
+    page.evaluate(() => {
+      const each = document.activeElement!;
+      return each.ariaLabel ?? (each.closest('label') ?? each).textContent!;
+    });
+  const stops = [await focused()];
+  for (let i = 0; i < presses; ++i) {
+    await page.keyboard.press(key);
+    stops.push(await focused());
+  }
+  return stops;
+}
+
+async function expectRetraced(page: Page, presses: number): Promise<void> {
+  const forward = await walk(page, 'Tab', presses);
+  expect(new Set(forward).size, `every Tab reaches something new: ${forward.join(', ')}`).toBe(presses + 1);
+  expect(await walk(page, 'Shift+Tab', presses)).toEqual([...forward].reverse());
+  expect(await walk(page, 'Tab', presses)).toEqual(forward);
+}
+
+test('Shift+Tab retraces any number of Tabs past an offer, also from a row of sliders', async ({ page }) => {
+  await openPlain(page);
+  await target(page, 'node-3-down').focus();
+  await page.evaluate(() => microsim.press('simulate-write'));
+  await finishAnimation(page);
+  await expectRetraced(page, 5);
+});
+
+test('from the heading, Tab visits the scene once, and Shift+Tab leads back', async ({ page }) => {
+  await openStory(page, '?task=failed');
+  await storyAction(page).nth(1).press('Enter');
+  await expect(heading(page)).toBeFocused();
+  await settle(page);
+  await expectRetraced(page, 4);
+});
+
+test("Tab doesn't visit an offer again when it comes to the offer's own place", async ({ page }) => {
+  await openPlain(page, '', '/sims/replication-topology-comparison/main.html');
+  await page.evaluate(() =>
+    document.body.append(Object.assign(document.createElement('button'), { textContent: 'End' })),
+  );
+  await control(page, 'simulate-write').press('Enter');
+  await finishAnimation(page);
+  const stops = await walk(page, 'Tab', 8);
+  const toEnd = stops.slice(0, stops.indexOf('End') + 1);
+  expect(toEnd.length).toBeGreaterThan(2);
+  expect(new Set(toEnd).size, toEnd.join(', ')).toBe(toEnd.length);
+});
+
+test('after a cut, an arrow key goes to another link instead of offering to heal this one', async ({ page }) => {
+  await openPlain(page, '', '/sims/split-brain-scenario/main.html');
+  await target(page, 'cut-1-2').press('Enter');
+  await expect(page.locator('.targets')).toBeFocused();
+  await settle(page);
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('[data-target^=cut]:focus')).toHaveCount(1);
+});
+
+test("the heading that takes the focus from a pressed link doesn't repeat the page's title", async ({ page }) => {
+  await openPlain(page);
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 700 });
+    await expect(heading(page)).toHaveAccessibleName('Simulation');
+  }
+});
+
 test('an object to drag says which keys move it', async ({ page }) => {
   await openPlain(page, '?seed=1&do=add-node@0,vnodes=50@5,vnodes=1@5&at=5', RING);
   await expect(target(page, 'place-6')).toHaveAccessibleDescription(controls.how_to_move);

@@ -1,8 +1,8 @@
-// The five figures where people read them: half scrolled into a window, on a sideways phone and on paper.
+// The five figures where people read them: in a wide window, half scrolled into one, on a sideways phone and on paper.
 
 import { expect, test, type Frame, type Page } from './shared-tab';
 import texts from '../../web/controls/texts.json';
-import { openDialog, openHost, openPlain, openSettings, openTab, SITE, SPECIFIED } from './sim';
+import { openDialog, openHost, openPlain, openSettings, openTab, pressAndAdvance, SITE, SPECIFIED } from './sim';
 
 const WHOLE = { ratio: 0.99 }; // an edge may fall between two pixels
 
@@ -30,6 +30,105 @@ const printout = (page: Page) =>
     dispatchEvent(new Event('afterprint'));
     return { shape: paper.height / paper.width, pixels: paper.toDataURL() };
   });
+
+const MAIN_BUTTONS = {
+  'consistent-hash-ring': 'add-node',
+  'gossip-protocol-spread': 'start',
+  'quorum-calculator': 'simulate-write',
+  'replication-topology-comparison': 'simulate-write',
+  'split-brain-scenario': 'partition',
+};
+
+const places = (page: Page) =>
+  page.locator('#canvas, .controls > *').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+
+const overflowOf = (page: Page, selector: string) =>
+  page
+    .locator(selector)
+    .evaluate((each) => [each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight]);
+
+/** The labels that don't fit in their controls. A list doesn't report that, so its longest option is measured. */
+const cutLabels = (page: Page) =>
+  page.locator('.page :is(h1, .views button, .control, .control :is(button, select, span))').evaluateAll((all) => {
+    const neededWidth = (box: Element) => {
+      if (!box.matches('select')) return box.scrollWidth;
+      const free = box.cloneNode(true) as HTMLElement;
+      free.style.cssText = 'position: fixed; width: auto; min-width: 0; max-width: none';
+      box.after(free);
+      const width = free.clientWidth;
+      free.remove();
+      return width;
+    };
+    const isCut = (box: Element) =>
+      neededWidth(box) > box.clientWidth + 1 ||
+      box.getBoundingClientRect().right > innerWidth + 0.5 ||
+      (box.matches('h1') && box.scrollHeight > box.clientHeight + 2);
+    return all
+      .filter((box) => box.checkVisibility() && box.clientWidth && !box.closest('.spots') && isCut(box))
+      .map((box) => box.textContent);
+  });
+
+for (const [id, button] of Object.entries(MAIN_BUTTONS)) {
+  test(`in a wide window, ${id} has its words and controls beside a scene that keeps its place`, async ({ page }) => {
+    for (const [width, height] of [
+      [1366, 700],
+      [1920, 1080],
+      [1280, 585],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await openPlain(page, '', `/sims/${id}/main.html`);
+      await expectControlsBesideScene(page);
+      const [scene, column] = [
+        (await page.locator('#canvas').boundingBox())!,
+        (await page.locator('.controls').boundingBox())!,
+      ];
+      expect(column.x + column.width - scene.x).toBeGreaterThan(0.9 * width);
+      expect(scene.width).toBeGreaterThan(0.66 * width);
+
+      const [before, opening] = [await places(page), await page.locator('#sentence').textContent()];
+      await pressAndAdvance(page, button, 60);
+      await expect(page.locator('#sentence')).not.toHaveText(opening!);
+      expect(await places(page)).toEqual(before);
+      for (const part of ['.page', '.words'])
+        expect(await overflowOf(page, part), `${part} at ${width} px`).toEqual([0, 0]);
+
+      await openSettings(page);
+      await expect(page.locator('#settings')).toBeInViewport(WHOLE);
+      expect(await page.locator('#canvas').boundingBox()).toEqual(scene);
+      const [words, settings] = [
+        (await page.locator('#sentence').boundingBox())!,
+        (await page.locator('#settings').boundingBox())!,
+      ];
+      expect(settings.x).toBeGreaterThanOrEqual(scene.x + scene.width);
+      expect(settings.y).toBeGreaterThanOrEqual(words.y + words.height);
+    }
+  });
+
+  test(`with WCAG's text spacing, ${id} cuts off no label`, async ({ page }) => {
+    await openPlain(page, '', `/sims/${id}/main.html`);
+    await page.evaluate(() => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(
+        '* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important } p { margin-bottom: 2em !important }',
+      );
+      document.adoptedStyleSheets = [sheet];
+    });
+    for (const [width, height] of [
+      [1366, 700],
+      [1093, 560],
+      [688, 642],
+      [844, 390],
+      [390, 664],
+      [320, 640],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      expect.soft(await cutLabels(page), `at ${width} px`).toEqual([]);
+      await openSettings(page);
+      expect.soft(await cutLabels(page), `in Settings at ${width} px`).toEqual([]);
+      await page.keyboard.press('Escape');
+    }
+  });
+}
 
 test.describe('on a sideways phone', () => {
   const size = { width: 844, height: 390 };

@@ -54,6 +54,34 @@ test('a sim alone in a large window fills it, including text and controls', asyn
   }
 });
 
+for (const [width, height] of [[1920, 1080], [1366, 700]] as const) {
+  test(`at ${width} px, the browser's zoom enlarges a figure's text and scene, also after a reload`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openSim(page);
+    const inDevicePixels = () =>
+      page.evaluate(() => ({
+        text: devicePixelRatio * parseFloat(getComputedStyle(document.querySelector('.controls button')!).fontSize),
+        scene: devicePixelRatio * document.querySelector('#canvas')!.clientWidth,
+      }));
+    const before = await inDevicePixels();
+    const expectEnlarged = async () => {
+      await settle(page);
+      const { text, scene } = await inDevicePixels();
+      expect(text / before.text).toBeCloseTo(1.25);
+      expect(scene / before.scene).toBeGreaterThan(1.05);
+      await expect(page.locator('.controls')).toBeInViewport({ ratio: 0.99 });
+    };
+    // To a page, zooming is a smaller window with a higher pixel ratio, whose outer size stays the same.
+    const zoomed = { width: Math.round(width / 1.25), height: height / 1.25, deviceScaleFactor: 1.25, mobile: false };
+    const client = await page.context().newCDPSession(page);
+    await client.send('Emulation.setDeviceMetricsOverride', zoomed);
+    await expectEnlarged();
+    await page.addInitScript((outer) => void Object.assign(window, outer), { outerWidth: width, outerHeight: height + 90 });
+    await openSim(page);
+    await expectEnlarged();
+  });
+}
+
 test('in a frame a sim is as large as its address says', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   const high = FRAME.replace(/height="\d+"/, 'height="900"');

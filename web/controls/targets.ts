@@ -47,8 +47,10 @@ function nearestVertically(targets: Target[], from: Target, direction: number): 
 function successorOf(gone: Target, targets: Target[]): Target | undefined {
   const distance = (to: Target) => Math.hypot(centerOf(to).x - centerOf(gone).x, centerOf(to).y - centerOf(gone).y);
   const byDistance = targets.filter(({ isRefused }) => !isRefused).sort((a, b) => distance(a) - distance(b));
-  // It may come back once its move is over, but the next decision is usually another one.
-  return byDistance.find(({ id, kind }) => kind === gone.kind && id !== gone.id) ?? byDistance[0];
+  // It may come back once its move is over, and a cut link becomes its own Heal, but the next decision is elsewhere.
+  const isSameThing = (target: Target) =>
+    target.id === gone.id || (gone.kind === 'link' && distance(target) < ROW_HEIGHT);
+  return byDistance.find((target) => target.kind === gone.kind && !isSameThing(target)) ?? byDistance[0];
 }
 
 export class Targets {

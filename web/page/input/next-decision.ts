@@ -1,11 +1,16 @@
 // Makes Tab reach the next decision. A question, an invitation or a link usually appears above the control that caused it,
 // where Tab would never find it. So the next Tab visits it, and if the user passes it by, Tab goes on from where they were.
+// Shift+Tab takes the same way back.
 
 import type { Page } from '../../module/engine';
 import type { Narration } from '../story/narration';
 
-/** Places that have their own use for Tab. Sliders in a row are set together, so a decision waits for the last. */
-const SELF_CONTAINED = 'dialog, :popover-open, .workbench, .slider:has(+ .slider)';
+/** Places that have their own use for Tab. */
+const SELF_CONTAINED = 'dialog, :popover-open, .workbench';
+/** Sliders in a row are set together, so a decision waits for the last. */
+const UNFINISHED_ROW = '.slider:has(+ .slider)';
+/** The browser's Tab skips these, whatever their tabIndex says. */
+const SKIPPED = ':disabled, [type=radio]:not(:checked)';
 const HEADING = '.card, .card h2';
 
 interface Decision {
@@ -30,17 +35,26 @@ function decisionOf(page: Page, { kind, state, eyebrow, actions }: Narration): D
   return { name: page.idea, selector: '.idea' };
 }
 
+const isVisible = (element: Element) => element.checkVisibility({ visibilityProperty: true });
+
+/** Everything that Tab reaches, in the browser's order, along with `others` that it would skip. */
+const tabStops = (others: Element[]) =>
+  [...document.querySelectorAll<HTMLElement>('body *')].filter(
+    (each) => others.includes(each) || (each.tabIndex >= 0 && !each.matches(SKIPPED) && isVisible(each)),
+  );
+
 export class NextDecision {
   private decision: Decision | undefined;
   private isNew = false;
-  /** A visit to the choices: where the user came from, which choice Tab has reached, and whether it has just left that. */
-  private visit: { origin: HTMLElement; choice: HTMLElement; hasLeft?: boolean } | undefined;
+  /** Where Tab left for the choices. As long as the user only tabs, they follow it in the tab order. */
+  private origin: HTMLElement | undefined;
 
   constructor() {
     addEventListener('keydown', (event) => {
       if (event.key === 'Tab' && !event.ctrlKey && !event.altKey && !event.metaKey) this.handleTab(event);
+      else if (event.key !== 'Shift') this.origin = undefined;
     });
-    for (const type of ['click', 'blur']) addEventListener(type, () => (this.visit = undefined));
+    for (const type of ['click', 'blur']) addEventListener(type, () => (this.origin = undefined));
   }
 
   show(page: Page, narration: Narration): void {
@@ -48,38 +62,34 @@ export class NextDecision {
     this.decision = decisionOf(page, narration);
     if (!before || before.name === this.decision.name) return;
     this.isNew = !!this.decision.name;
-    this.visit = undefined;
+    this.origin = undefined;
   }
 
   private handleTab(event: KeyboardEvent): void {
     const focused = document.activeElement as HTMLElement;
-    if (!this.decision || focused.closest(SELF_CONTAINED)) return;
-    const choices = [...document.querySelectorAll<HTMLElement>(this.decision.selector)].filter((choice) =>
-      choice.checkVisibility({ visibilityProperty: true }),
-    );
-    const { isNew, visit } = this;
-    this.isNew = false;
-    this.visit = undefined;
-    const goTo = (choice: HTMLElement, origin: HTMLElement) => {
-      event.preventDefault();
-      choice.focus();
-      // Going back to the heading would lead through the card's buttons a second time.
-      if (!(origin.matches(HEADING) && choice.closest('.card'))) this.visit = { origin, choice };
-    };
+    if (!this.decision || focused.closest(SELF_CONTAINED)) {
+      this.origin = undefined;
+      return;
+    }
+    const choices = [...document.querySelectorAll<HTMLElement>(this.decision.selector)].filter(isVisible);
+    if (!focused.closest(UNFINISHED_ROW)) {
+      const isDrawn = (this.isNew || focused.matches(HEADING)) && !event.shiftKey;
+      if (isDrawn && focused !== document.body && !choices.includes(focused)) this.origin = focused;
+      this.isNew = false;
+    }
+    const { origin } = this;
+    if (!origin?.isConnected || !choices.length) return;
 
-    if (visit?.hasLeft) {
-      if (event.shiftKey && !choices.includes(focused)) goTo(visit.choice, visit.origin);
-    } else if (visit?.choice === focused) {
-      const next = choices[choices.indexOf(focused) + (event.shiftKey ? -1 : 1)];
-      if (next) return goTo(next, visit.origin);
-      // The browser's own Tab then moves on from there.
-      visit.origin.focus({ preventScroll: !event.shiftKey });
-      // Either way, the opposite key leads back to the choices.
-      this.isNew = event.shiftKey;
-      if (event.shiftKey) event.preventDefault();
-      else this.visit = { ...visit, hasLeft: true };
-    } else if (choices[0] && !event.shiftKey && focused !== document.body && !choices.includes(focused)) {
-      if (isNew || focused.matches(HEADING)) goTo(choices[0], focused);
+    const usual = tabStops([origin, focused]);
+    const stops = usual.filter((stop) => stop === origin || !choices.includes(stop));
+    stops.splice(stops.indexOf(origin) + 1, 0, ...choices.filter((choice) => choice !== origin));
+    const next = stops[stops.indexOf(focused) + (event.shiftKey ? -1 : 1)];
+    if (next) {
+      event.preventDefault();
+      next.focus();
+    } else {
+      // Only the browser can leave the page, which it does from either end of its own order.
+      usual.at(event.shiftKey ? 0 : -1)!.focus({ preventScroll: true });
     }
   }
 }
