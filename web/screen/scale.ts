@@ -25,7 +25,7 @@ export function parseScale(text: string): number | undefined {
 let measured = { pixels: [0, 0], width: 0, height: 0 };
 
 /** Zooming makes the window seem smaller. Scaling down to fit that would undo the zoom. */
-function unzoomedWindow(): { width: number; height: number } {
+function unzoomedWindow(): typeof measured {
   const pixels = [innerWidth * devicePixelRatio, innerHeight * devicePixelRatio];
   if (pixels.every((length, i) => Math.abs(length - measured.pixels[i]!) <= ROUNDING_ERROR)) return measured;
   // Except in Firefox, the outer size ignores the zoom. Toolbars add to only one of its sides.
