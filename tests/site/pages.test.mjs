@@ -13,6 +13,7 @@ import { escapeHtml } from '../../web/generator/common/template.mjs';
 import { openLink } from '../../web/generator/engine/engine.mjs';
 import { LAST_BUILD } from '../../web/generator/i18n/translating.mjs';
 import { conceptData } from '../../web/generator/site/concept-data.mjs';
+import { puzzlesOf } from '../../web/generator/site/homework.mjs';
 import { missingItems } from './author-checklist.mjs';
 import { newEngine, sims } from './play.mjs';
 
@@ -110,6 +111,16 @@ test('lessons lead to each other in the order of the front page, which names the
 test('every term has a diagram or a link to a moment in a sim', () => {
   for (const { id } of conceptData()) {
     assert.match(readFileSync(`dist/concepts/${id}.html`, 'utf8'), /<div class="diagram">|<figure>.*href="..\/sims\/[\w-]+\/main\.html\?.*<\/figure>/s, id);
+  }
+});
+
+test("no page shows a puzzle's solution unasked", () => {
+  const pictures = json(LAST_BUILD).sims.flatMap((sim) => puzzlesOf(sim).map(({ id }) => [sim.id, `story-${id}.png`]));
+  assert.ok(pictures.length > SIMS.length);
+  for (const file of readdirSync('dist', { recursive: true }).filter((name) => /\.(html|md)$/.test(name) && !name.endsWith('offline.html'))) {
+    const unfolded = readFileSync(join('dist', file), 'utf8').replace(/<details class="answer">.*?<\/details>/gs, '');
+    const shown = [...unfolded.matchAll(/<img src="(.*?)"/g)].map(([, url]) => join(dirname(file), url));
+    for (const [id, name] of pictures) assert.ok(!shown.some((path) => path.startsWith(`sims/${id}/`) && path.endsWith(`/${name}`)), `${file} shows ${id}'s ${name}`);
   }
 });
 

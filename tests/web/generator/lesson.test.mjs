@@ -34,10 +34,11 @@ test('a scenario has its summary and a link that plays it', () => {
 });
 
 const STEP = { id: 'shrink', title: 'Shrink R', setup: 'Now W + R < N.', question: 'Is it stale?', result: 'Yes: a [[stale read]].', link: '?r=2&do=read@0&at=1' };
+const PUZZLE = { id: 'fool', title: 'Fool it', setup: 'It says YES.', task: 'Get a stale read.', result: 'Resize.', link: '?at=1', isPuzzle: true };
 const RECAP = { rule: 'Overlap.', tradeOff: 'Latency.', finePrint: 'No more.', realSystems: 'Many.', question: 'Why?', answer: 'Because.' };
 
 test('a story becomes a storyboard, in which each step has a picture, its sentences and a link', () => {
-  const sim = { ...SIM, story: { steps: [STEP], recap: RECAP }, hasPictures: true };
+  const sim = { ...SIM, story: { steps: [STEP, PUZZLE], recap: RECAP }, hasPictures: true };
   const text = lessonHtml(sim, ABOUT);
   const [item] = /<ol class="storyboard">.*?<\/ol>/s.exec(text);
   assert.match(item, /<img src="runs\/story-shrink\.png" width="400"/);
@@ -46,6 +47,13 @@ test('a story becomes a storyboard, in which each step has a picture, its senten
   assert.match(text, /<div class="recap">[\s\S]*Overlap\.[\s\S]*Many\./);
   assert.doesNotMatch(lessonHtml({ ...sim, hasPictures: false }, ABOUT), /<img/);
   assert.doesNotMatch(page, /storyboard/);
+});
+
+test("a storyboard folds a puzzle's picture and result away, but not its task", () => {
+  const text = lessonHtml({ ...SIM, story: { steps: [STEP, PUZZLE], recap: RECAP }, hasPictures: true }, ABOUT);
+  const unfolded = text.replace(/<details class="answer">.*?<\/details>/gs, '');
+  for (const solution of ['story-fool.png', 'Resize.']) assert.ok(text.includes(solution) && !unfolded.includes(solution), solution);
+  for (const shown of ['story-shrink.png', 'It says YES.']) assert.ok(unfolded.includes(shown), shown);
 });
 
 test('an incident has its events, its aftermath and its source', () => {

@@ -5,6 +5,7 @@ import { escapeHtml } from '../common/template.mjs';
 import { scenarioShot, sceneHtml, stepShot } from '../images/scenes.mjs';
 import { conceptData } from './concept-data.mjs';
 import { figureHtml } from './figure.mjs';
+import { puzzlesOf } from './homework.mjs';
 import { requireSim, simsInOrder } from './path.mjs';
 import { storyMarkdown } from './storyboard.mjs';
 
@@ -18,13 +19,15 @@ import { storyMarkdown } from './storyboard.mjs';
  */
 
 /**
- * The step of a sim's story that marks a term, preferring one whose result names it.
+ * The step of a sim's story that marks a term, preferring one whose result names it. A puzzle doesn't count, because
+ * its picture, its caption and its link would give away the solution.
  * @type {(concept: ConceptData, sim: Sim) => Shot | undefined}
  */
 function storyShot({ term, also }, sim) {
   const spellings = [term, ...also].map((spelling) => spelling.toLowerCase());
   const isSpelling = (marked) => spellings.includes(marked.toLowerCase());
-  const steps = sim.story?.steps ?? [];
+  const puzzles = puzzlesOf(sim);
+  const steps = (sim.story?.steps ?? []).filter((step) => !puzzles.includes(step));
   const step =
     steps.find(({ resultTerms }) => resultTerms.some(isSpelling)) ?? steps.find(({ terms }) => terms.some(isSpelling));
   return step && stepShot(sim, step);
