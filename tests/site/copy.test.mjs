@@ -66,6 +66,13 @@ test("the iframes and the lessons follow the textbook's order, and embed code ha
   if (text('dist/sims/paxos/index.md').includes('YOUR-SITE')) assert.match(site.read('paxos/index.md'), /src="https:\/\/example.org\/book\/sims\/paxos/);
 });
 
+test('a figure leads to the next one only if the copy has it, and never to the chapter', () => {
+  const site = newSite();
+  site.copy('--sims=quorum-calculator,consistent-hash-ring,gossip-protocol-spread');
+  const next = (id) => /<a class="next" href="(.*?)"/.exec(site.read(`${id}/main.html`))?.[1];
+  assert.deepEqual(['quorum-calculator', 'consistent-hash-ring', 'gossip-protocol-spread'].map(next), ['../consistent-hash-ring/main.html', undefined, undefined]);
+});
+
 test("it follows a book's settings, and warns about a folder that the book doesn't publish", () => {
   const { stdout } = newSite('text', 'docs_dir: text').attempt('.', '--sims=paxos');
   assert.match(stdout, /Warning: .* "text" instead of "\."/);

@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { advance, openSim, SIMS, storyAction, target, untilReady } from './sim';
 import { complaints, isDark, ROOT } from './site';
+import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 import incidents from '../../shell-html/data/incidents.json';
 import site from '../../shell-html/texts.json';
 import glossary from '../../sims/glossary.json';
@@ -57,6 +58,11 @@ for (const viewport of [PHONE, LAPTOP]) {
       expect(await boxes()).toEqual(before);
       expect(await cluster.locator('.words').evaluate((words) => words.scrollHeight - words.clientHeight)).toBe(0);
 
+      // The step counts, but the reader has opened no sim that could be continued.
+      await expect(page.locator('#split-brain-scenario')).toHaveClass(/played/);
+      await expect(page.locator('#continue')).toHaveText(site['gallery.start']);
+      await expect(page.locator('#resume')).toBeHidden();
+
       await storyAction(cluster).click();
       await expect(page).toHaveURL(/\/sims\/split-brain-scenario\/main\.html/);
       await untilReady(page);
@@ -89,6 +95,17 @@ for (const viewport of [PHONE, LAPTOP]) {
     await expect(page).toHaveURL('/sims/replication-lag/main.html?task=vanish');
   });
 
+  test(`at ${viewport.width} px, the first screen leads to the five figures and the chapter, in every language`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    for (const suffix of ['.de', '.es', '.zh', '']) {
+      await page.goto(`/index${suffix}.html`);
+      for (const url of [`chapter${suffix}.html`, ...SPECIFIED.map((id) => `sims/${id}/main.html`)])
+        await expect(page.locator(`.hero a[href^="${url}"]:not(#continue)`)).toBeInViewport({ ratio: 1 });
+    }
+    await page.locator('.figures').getByRole('link', { name: 'Quorum' }).click();
+    await expect(page.locator('.as-figure h1')).toHaveText(quorum.title);
+  });
+
   test(`at ${viewport.width} px, every sim has a station, and every picture is sharp on a dense screen`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.goto('/#begin');
@@ -99,6 +116,13 @@ for (const viewport of [PHONE, LAPTOP]) {
     }
   });
 }
+
+test('the stations of the five, and no others, are marked with a link to their figure', async ({ page }) => {
+  await page.goto('/');
+  await expect(page.locator('.path .figure')).toHaveCount(SPECIFIED.length);
+  for (const id of SPECIFIED)
+    await expect(page.locator(`#${id}`).getByRole('link', { name: site['gallery.figure'] })).toHaveAttribute('href', `sims/${id}/main.html`);
+});
 
 test('the cluster follows the theme and language of the page, and so does its sim', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });

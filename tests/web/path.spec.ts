@@ -1,7 +1,8 @@
 // The learning path: its order, the progress that the front page shows along it, and Clear progress.
 
 import { expect, type Page, test } from './shared-tab';
-import { advance, commands, openRecap, openStory, storyAction, takeTurn, target, untilReady } from './sim';
+import { advance, commands, openHost, openRecap, openStory, storyAction, takeTurn, target, untilReady } from './sim';
+import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 import { fill } from '../sentence.mjs';
 import path from '../../shell-html/data/path.json';
 import site from '../../shell-html/texts.json';
@@ -49,6 +50,32 @@ test('each recap ends with the problem that the next sim solves, and leads there
     const next = PATH[i + 1];
     await expect(page.locator('.next-up a')).toHaveAttribute('href', next ? `../${next.id}/main.html?story=1` : '../shared/results.html');
   }
+});
+
+for (const [width, height] of [[1366, 700], [390, 664]] as const) {
+  test(`at ${width} px, each figure leads to the next in the reader's language, and the last one to the chapter`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const figures = PATH.filter(({ id }) => SPECIFIED.includes(id));
+    await page.goto(`/sims/${figures[0]!.id}/main.html?lang=de`);
+    for (const { id } of figures) {
+      await expect(page).toHaveURL(`/sims/${id}/main.html?lang=de`);
+      await untilReady(page);
+      if (width === 390) await page.locator('.dots').click();
+      await page.locator('header').getByRole('link', { name: /^Weiter/ }).click();
+    }
+    await expect(page).toHaveURL('/chapter.de.html');
+  });
+}
+
+test('neither a story nor a figure in a frame leads to the next figure', async ({ page, baseURL }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openStory(page);
+  await page.locator('.dots').click();
+  await expect(page.locator('.next:visible')).toHaveCount(0);
+  const frame = await openHost(page, `<iframe src="${baseURL}/sims/quorum-calculator/main.html" width="1000" height="642"></iframe>`);
+  await frame.locator('.as-figure .dots').click();
+  await expect(frame.locator('#menu')).toBeVisible();
+  await expect(frame.locator('.next:visible')).toHaveCount(0);
 });
 
 test('a finished step shows on the front page, and Continue opens the next one', async ({ page }) => {

@@ -8,6 +8,7 @@ import { startSearch } from './search';
 
 const frame = requireElement<HTMLIFrameElement>('.hero iframe');
 const continueLink = requireElement<HTMLAnchorElement>('#continue');
+const resume = requireElement('#resume');
 const startLabel = continueLink.textContent;
 const outlines = readOutlines();
 
@@ -45,12 +46,15 @@ function showMarks({ id, item, step, puzzle }: Station): void {
   item.classList.toggle('played', !!text || countDone(puzzle) > 0);
 }
 
-/** The first unfinished step from where the learner left off or, once there is none, the first unsolved puzzle. */
-function findNextTask(stations: Station[]) {
-  // Trying the live cluster doesn't skip ahead to its sim.
-  const latest = recentWork()
+/** The sim that the learner last worked in. Trying the live cluster doesn't count, because it opens no sim. */
+const latestSim = () =>
+  recentWork()
     .find((entry) => entry !== frame.dataset.step)
     ?.split('/')[0];
+
+/** The first unfinished step from where the learner left off or, once there is none, the first unsolved puzzle. */
+function findNextTask(stations: Station[]) {
+  const latest = latestSim();
   const start = Math.max(
     0,
     stations.findIndex(({ id }) => id === latest),
@@ -67,7 +71,6 @@ function findNextTask(stations: Station[]) {
 }
 
 function showContinue(next: ReturnType<typeof findNextTask>): void {
-  const resume = requireElement('#resume');
   if (!next) {
     continueLink.href = requireElement<HTMLAnchorElement>('nav a[href^="sims/shared/results"]').href;
     return resume.replaceChildren(say('gallery.script.all_done'));
@@ -91,9 +94,11 @@ function showProgress(): void {
   setHidden(requireElement('#played'), !hasProgress);
   const tally = score(stations.flatMap(({ puzzle }) => puzzle));
   if (tally.count) requireElement('#tally').replaceChildren(star(true), say('gallery.script.tally', tally));
-  continueLink.textContent = hasProgress ? say('gallery.script.continue') : startLabel;
+  const hasStarted = hasProgress && !!latestSim();
+  continueLink.textContent = hasStarted ? say('gallery.script.continue') : startLabel;
+  setHidden(resume, !hasStarted);
   // A quick build lists no tasks, and keeps the link to the first sim.
-  if (next || hasProgress) showContinue(next);
+  if (next || hasStarted) showContinue(next);
 }
 
 requireElement('#played button').addEventListener('click', () => {

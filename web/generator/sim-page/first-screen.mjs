@@ -8,6 +8,7 @@ import { json } from '../common/files.mjs';
 import { TRANSLATED_TAGS, useLanguage } from '../i18n/languages.mjs';
 import { completeTable } from '../i18n/tables.mjs';
 import { escapeHtml, fill } from '../common/template.mjs';
+import { nextFigure } from './next-figure.mjs';
 import { workbenchHtml, WRITE_A_NODE } from './workbench.mjs';
 
 /** The height that a page asks for at a width of 700 px. It matches --tall in web/page/layout.css. */
@@ -100,6 +101,7 @@ function prerenderedStrings(engine, id) {
   const stringsFor = (language) =>
     openingsOf(engine, id, language).flatMap(({ strings, controls, stops, eyebrow, sentence, question, labels }) => [
       completeTable(id, language).title,
+      nextFigure(id, language)?.label ?? '',
       ...[sentence, question].map(withoutMarkup),
       ...[eyebrow, ...stops.map(({ title }) => title), ...labels],
       ...controls.flatMap(({ label, valueText = '', optionLabels = [] }) => [label, valueText, ...optionLabels]),
@@ -199,9 +201,11 @@ export function firstScreen(engine, { id, title, about }) {
       ? `<template id="first-step">${storyHtml(firstStep)}${controlsHtml(firstStep)}</template>`
       : '',
   };
+  const next = nextFigure(id, 'en');
   const links = {
     home: element('a', { class: 'home', href: '../../index.html' }, element('span', {}, strings.early_home)).html,
     lesson: element('a', { class: 'lesson', href: '.' }, strings.early_lesson).html,
+    next: next ? element('a', { class: 'next', href: next.href }, next.label).html : '',
   };
   const height = isSpecified ? TALL_FRAME_HEIGHT : FRAME_HEIGHT;
   return {
@@ -211,6 +215,6 @@ export function firstScreen(engine, { id, title, about }) {
     early: { ...strings, opening: withoutMarkup(sentence || question) },
     earlyWords,
     page: (withLinks) =>
-      fill('first-screen.html', { ...values, ...(withLinks ? links : { home: '', lesson: '' }) }).trimEnd(),
+      fill('first-screen.html', { ...values, ...(withLinks ? links : { home: '', lesson: '', next: '' }) }).trimEnd(),
   };
 }

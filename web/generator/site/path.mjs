@@ -1,6 +1,7 @@
 // The learning path (shell-html/data/path.json): the one order of the sims, which the front page, the recaps, the
 // lessons and the chapter follow.
 
+import { SPECIFIED } from '../../package/npm/copy/select.mjs';
 import { ENGLISH } from '../i18n/locale.mjs';
 import { json } from '../common/files.mjs';
 import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
@@ -20,6 +21,11 @@ import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
  * @typedef {Sim & { question: string, aliases?: string[] }} PathEntry  `aliases` are other names that people search for.
  * @typedef {{ previous?: PathEntry, next?: PathEntry }} Neighbors
  */
+
+/** The five specified sims, which open as figures, in the order of the path and the chapter. */
+export const FIGURE_IDS = json('shell-html/data/path.json')
+  .flatMap(({ sims }) => sims.map(({ id }) => id))
+  .filter((id) => SPECIFIED.includes(id));
 
 /**
  * The sections of the learning path. Sims that the file doesn't list go in a final section, and sims that
