@@ -5,9 +5,13 @@
 const nodes = (color, ...centers) =>
   centers.map(([x, y]) => `<circle class="${color}-line" cx="${x}" cy="${y}" r="4.5"/>`).join('');
 
+/** @param {string} path */
 const links = (path) => `<path d="${path}"/>`;
 
-/** Each is a miniature of its scene, 40 units wide and 32 high. */
+/**
+ * Each is a miniature of its scene, 40 units wide and 32 high.
+ * @type {Record<string, string[]>}
+ */
 const ICONS = {
   'replication-topology-comparison': [
     links('M20 7 7 25M20 7v18M20 7l13 18'),
