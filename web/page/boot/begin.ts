@@ -4,7 +4,7 @@
 
 import { element, setHidden } from '../../common/element';
 import { initFirstScreen } from './early';
-import { localizedPage } from '../../common/language';
+import { language, localizedPage } from '../../common/language';
 import { isTranslated, translateEarly } from './language';
 import { simsAhead } from './neighbors';
 import { meta } from '../../module/meta';
@@ -44,6 +44,9 @@ function begin(): void {
     document.documentElement.classList.add('failed');
   });
   // MicroSim validators require the Lesson link to be "." in the HTML, but that page has the answers.
-  for (const link of document.querySelectorAll('main header a'))
-    link.setAttribute('href', localizedPage(link.getAttribute('href')!.replace(/^\.$/, 'students.html')));
+  for (const link of document.querySelectorAll('main header a')) {
+    const href = link.getAttribute('href')!.replace(/^\.$/, 'students.html');
+    // A sim has one page for all languages.
+    link.setAttribute('href', href.endsWith('main.html') ? `${href}?lang=${language()}` : localizedPage(href));
+  }
 }

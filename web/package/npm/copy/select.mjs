@@ -127,6 +127,7 @@ function adaptPage(page, folder, paths, omitted) {
       )
       // A sim's header and recap. The link home leads out of the sims folder, so no copy has it.
       .replace(/<a class="home".*?<\/a>/, '')
+      .replace(/<a class="next" href="(.*?)">.*?<\/a>/g, unlessDead(''))
       .replace(/ <a href="(offline\.html)">.*?<\/a>/, unlessDead(''))
       .replace(/(<a class="lesson" href=)"\."(.*?<\/a>)/, has(lessonUrl) ? `$1"${lessonUrl}"$2` : '')
       .replace(/(?<=<template id="next-sim") data-id="(.*?)"/, (attribute, id) =>
