@@ -5,6 +5,7 @@ import { join, parse } from 'node:path';
 import { bundle, HOST_BROWSERS } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName, stampBuildId, hashedName, withHashedNames } from '../common/hashed-names.mjs';
+import { privateNamePattern } from '../common/private-names.mjs';
 import { fill } from '../common/template.mjs';
 import { linkedFontRules, webFonts } from '../common/typeface.mjs';
 import { SIM_IDS } from '../i18n/tables.mjs';
@@ -38,14 +39,19 @@ const compiledEagerly = (script) => `//# allFunctionsCalledOnLoad\n${script}`;
 
 /**
  * Bundles a script that a page needs before its first move. Terser is too slow for the others, but after Brotli its
- * output is about 4% smaller than esbuild's.
+ * output is about 5% smaller than esbuild's.
  * @type {typeof bundle}
  */
 async function bundleStartupScript(path, options) {
   const script = await bundle(path, options);
   if (!options.minify) return compiledEagerly(script);
   const terser = await import('terser');
-  const { code } = await terser.minify(script, { module: options.format === 'esm', ecma: 2020 });
+  const { code } = await terser.minify(script, {
+    module: options.format === 'esm',
+    ecma: 2020,
+    compress: { passes: 2 },
+    mangle: { properties: { regex: privateNamePattern() } },
+  });
   return compiledEagerly(code);
 }
 
