@@ -8,6 +8,7 @@ import controls from '../../web/controls/texts.json';
 import split from '../../sims/split_brain_scenario/texts.json';
 
 const RING = '/sims/consistent-hash-ring/main.html';
+const SPLIT_BRAIN = '/sims/split-brain-scenario/main.html';
 
 const heading = (page: Page) => page.locator('.card h2');
 const control = (page: Page, id: string) => page.locator(`.controls [data-id="${id}"] button`);
@@ -234,7 +235,7 @@ test("Tab doesn't visit an offer again when it comes to the offer's own place", 
 });
 
 test('after a cut, an arrow key goes to another link instead of offering to heal this one', async ({ page }) => {
-  await openPlain(page, '', '/sims/split-brain-scenario/main.html');
+  await openPlain(page, '', SPLIT_BRAIN);
   await target(page, 'cut-1-2').press('Enter');
   await expect(page.locator('.targets')).toBeFocused();
   await settle(page);
@@ -243,9 +244,13 @@ test('after a cut, an arrow key goes to another link instead of offering to heal
 });
 
 test("the heading that takes the focus from a pressed link doesn't repeat the page's title", async ({ page }) => {
-  await openPlain(page);
   for (const width of [1366, 390]) {
     await page.setViewportSize({ width, height: 700 });
+    await openPlain(page, '', SPLIT_BRAIN);
+    await control(page, 'partition').press('Enter');
+    await finishAnimation(page);
+    await page.locator('.idea').press('Enter');
+    await expect(heading(page)).toBeFocused();
     await expect(heading(page)).toHaveAccessibleName('Simulation');
   }
 });
