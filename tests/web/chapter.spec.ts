@@ -67,7 +67,7 @@ test('the chapter opens where one left it, unless the address names a place', as
   await expect(page.locator('#parts [aria-current]')).toHaveText('Leader election with Raft');
   expect(await page.locator('progress').evaluate((bar: HTMLProgressElement) => bar.value)).toBeGreaterThan(0.4);
   await page.goto('/');
-  await page.getByRole('link', { name: 'Chapter', exact: true }).click();
+  await page.getByRole('link', { name: 'Read the chapter', exact: true }).click();
   await expect(page.locator('#long-live-the-leader')).toBeInViewport();
   await page.getByRole('button', { name: site['chapter.again'] }).click();
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
