@@ -174,10 +174,9 @@ test('a window that moves to a screen with another pixel ratio stays sharp', asy
   await expect.poll(width).toBe(2 * before);
 });
 
-test('the header links home and to the next figure, and its menu also to the student page', async ({ page }) => {
+test('the header links home, and its menu to the next figure and the student page', async ({ page }) => {
   await openSim(page);
   await page.locator('.dots').click();
   const paths = await page.locator('header a:visible').evaluateAll((all) => all.map((each) => (each as HTMLAnchorElement).pathname));
-  const next = '/sims/consistent-hash-ring/main.html';
-  expect(paths).toEqual(['/index.html', next, next, '/sims/quorum-calculator/students.html']);
+  expect(paths).toEqual(['/index.html', '/sims/consistent-hash-ring/main.html', '/sims/quorum-calculator/students.html']);
 });
