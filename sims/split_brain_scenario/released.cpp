@@ -10,11 +10,9 @@ Released released() {
   return {.only_first = "partition,heal,reset"};
 }
 
-// Sim::defaults turns these two on. Stored links and the story's replays need them off.
+// Sim::defaults turns the retries on. Only stored links have trials.
 void SplitBrainScenario::declare_released_options() {
-  const auto restart = [this] {
-    if (!is_fresh() || is_cutting()) start_over();
-  };
+  const auto restart = [this] { start_over_if_begun(); };
   controls_.toggle("retry-writes", texts::retry_writes, settings_.has_retries)
       .shown(Shown::never)
       .on_change(restart);

@@ -37,7 +37,7 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, SceneView>(
      .questions = questions,
      .tasks = story,
      .moments = moments,
-     .defaults = "retry-writes=true&replay-cuts=true",
+     .defaults = "retry-writes=true&free-play=true",
      .has_board = true,
      .shows = show(Layout::specified, Part::client_a, Part::client_b),
      .is_specified = true});

@@ -85,12 +85,12 @@ Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   if (outcome.in_conflict()) return note(texts::resolve_choose);
   if (!outcome.is_resolved()) return progress(attempt, model, outcome);
   const std::int64_t balance = outcome.stored_balance;
-  if (balance == balance_of_both) return won(texts::resolve_result_merged);
+  if (balance == balance_of_both) return won(texts::resolve_result);
   if (outcome.journal.resolution == Resolution::manual)
-    return lost(texts::resolve_wrong, {{"balance", money(balance)}});
-  return won(texts::resolve_result,
-             {{"balance", money(balance)},
-              {"write", texts::transactions[outcome.first_loser.value_or(0)]}});
+    return miss(texts::resolve_wrong, {{"balance", money(balance)}});
+  return miss(texts::resolve_dropped,
+              {{"balance", money(balance)},
+               {"write", texts::transactions[outcome.first_loser.value_or(0)]}});
 }
 
 Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
@@ -160,8 +160,8 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
     return won(texts::lose_result, {{"leader", new_leader(outcome)}, {"nodes", names_of(nodes)}});
   }
   if (!outcome.nodes[1].log.empty() && !outcome.nodes[2].log.empty())
-    return doomed(texts::lose_replicated);
-  if (outcome.is_cutting && !outcome.can_start_timeout) return doomed(texts::lose_wasted);
+    return lost(texts::lose_replicated);
+  if (outcome.is_cutting && !outcome.can_start_timeout) return lost(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
     return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model, outcome);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
@@ -176,13 +176,13 @@ const tasks::Story& story() {
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::split(),
-            .settings = "hold-writes=true&eager-timer=true&retry-writes=false&replay-cuts=false",
+            .settings = "hold-writes=true&eager-timer=true&retry-writes=false&free-play=false",
             .controls = "cut-*,heal,heal-*",
             .shows = show(Layout::nodes),
             .goal = goal<split_goal>,
             .solution = "cut-1-2 +500 cut-1-3 @elected +1400"},
            {.texts = texts::tasks::diverge(),
-            .settings = "by-hand=true&retry-writes=false&replay-cuts=false",
+            .settings = "by-hand=true&retry-writes=false&free-play=false",
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+12000"); },
@@ -192,56 +192,56 @@ const tasks::Story& story() {
             .goal = goal<diverge_goal>,
             .solution = "write-a ... +600 write-b ..."},
            {.texts = texts::tasks::resolve(),
-            .settings = "retry-writes=false&replay-cuts=false",
+            .settings = "retry-writes=false&free-play=false",
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+17000"); },
-            .controls = "heal,heal-*,resolve-*,manual-balance",
+            .controls = "heal,heal-*,resolve-*,manual-balance,choose-again",
             .shows = show(Layout::bank, Part::client_a, Part::client_b, Part::heal_chip),
             .goal = goal<resolve_goal>,
-            .solution = "heal ... +600 resolve-lww ..."},
+            .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600 manual-balance=650 "
+                        "+600 resolve-manual ..."},
            {.texts = texts::tasks::majority(),
-            .settings = "promotion=majority&hold-writes=true&retry-writes=false&replay-cuts=false",
-            .former_settings = "promotion=majority&retry-writes=false&replay-cuts=false",
+            .settings = "promotion=majority&hold-writes=true&retry-writes=false&free-play=false",
+            .former_settings = "promotion=majority&retry-writes=false&free-play=false",
             .controls = "cut-*,heal,heal-*,write-*",
             .shows = show(Layout::bank, Part::client_a, Part::client_b),
             .correct = 2,
             .goal = goal<majority_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ... write-b ..."},
            {.texts = texts::tasks::fence(),
-            .settings = "promotion=fencing&hold-writes=true&retry-writes=false&replay-cuts=false",
-            .former_settings = "promotion=fencing&retry-writes=false&replay-cuts=false",
+            .settings = "promotion=fencing&hold-writes=true&retry-writes=false&free-play=false",
+            .former_settings = "promotion=fencing&retry-writes=false&free-play=false",
             .controls = "cut-*,heal,heal-*,write-a",
             .shows = show(Layout::bank, Part::client_a),
             .correct = 2,
             .goal = goal<fence_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
-      .puzzles =
-          {{.texts = texts::tasks::depose(),
-            .settings =
-                "promotion=majority&nodes=5&by-hand=true&retry-writes=false&replay-cuts=false",
-            .controls = "cut-*,start-timeout",
-            .shows = show(Layout::nodes),
-            .goal = goal<depose_goal>,
-            .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
-            .budget = {"cut-*", cuts_among_five},
-            .depth = 4},
-           {.texts = texts::tasks::triple(),
-            .settings = "nodes=5&by-hand=true&retry-writes=false&replay-cuts=false",
-            .controls = "cut-*,start-timeout",
-            .shows = show(Layout::nodes),
-            .goal = goal<triple_goal>,
-            .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
-            .budget = {"cut-*", cuts_among_five},
-            .depth = 4},
-           {.texts = texts::tasks::lose(),
-            .settings = "promotion=fencing&by-hand=true&retry-writes=false&replay-cuts=false",
-            .controls = "cut-*,write-a,start-timeout,heal",
-            .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
-            .goal = goal<lose_goal>,
-            .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
-            .budget = {"cut-*", 1},
-            .depth = 5}},
+      .puzzles = {{.texts = texts::tasks::depose(),
+                   .settings =
+                       "promotion=majority&nodes=5&by-hand=true&retry-writes=false&free-play=false",
+                   .controls = "cut-*,start-timeout",
+                   .shows = show(Layout::nodes),
+                   .goal = goal<depose_goal>,
+                   .solution = "cut-1-2 +600 cut-1-3 +600 cut-1-4 +900 start-timeout ...",
+                   .budget = {"cut-*", cuts_among_five},
+                   .depth = 4},
+                  {.texts = texts::tasks::triple(),
+                   .settings = "nodes=5&by-hand=true&retry-writes=false&free-play=false",
+                   .controls = "cut-*,start-timeout",
+                   .shows = show(Layout::nodes),
+                   .goal = goal<triple_goal>,
+                   .solution = "cut-1-2 +600 cut-1-4 +600 cut-2-4 +900 start-timeout ...",
+                   .budget = {"cut-*", cuts_among_five},
+                   .depth = 4},
+                  {.texts = texts::tasks::lose(),
+                   .settings = "promotion=fencing&by-hand=true&retry-writes=false&free-play=false",
+                   .controls = "cut-*,write-a,start-timeout,heal",
+                   .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
+                   .goal = goal<lose_goal>,
+                   .solution = "cut-1-2 +700 write-a ... +700 start-timeout ... +2000 heal ...",
+                   .budget = {"cut-*", 1},
+                   .depth = 5}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .drawn_controls = "heal,resolve-lww,resolve-manual,manual-balance"};

@@ -27,6 +27,7 @@ constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},
                                     {"sync", message_sync, MarkKind::conflict}};
 constexpr Named writes[] = {{"A", write_a}, {"B", write_b}};
 constexpr const char* send_ids[] = {"write-a", "write-b"};
+constexpr const char* keep_ids[] = {"resolve-a", "resolve-b"};
 constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {"down", role_down}};
 constexpr Text fates[] = {fate_unsent, fate_under_way, fate_confirmed, fate_refused,
                           fate_unanswered};

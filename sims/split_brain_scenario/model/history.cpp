@@ -11,46 +11,51 @@ void SplitBrainScenario::record_new_events(Milliseconds at) {
   const auto once = [&](bool happened, MarkKind kind, const char* id, const std::string& words,
                         int lane = nobody, std::string_view about = "") {
     const std::string event = phrase({"[", id, " ", lane, " ", about, "]"});
-    if (happened && episode_.events.find(event) == event.npos) {
-      episode_.events += event;
-      record_.mark(at, kind, id, words, lane);
-    }
+    if (!happened || episode_.events.find(event) != event.npos) return false;
+    episode_.events += event;
+    record_.mark(at, kind, id, words, lane);
+    return true;
   };
+  const std::string round = phrase({episode_.round});
   const NodeId first = journal_.timed_node;
   once(protocol_.split() && timer() >= heartbeat_timeout, MarkKind::act, "timeout",
-       fill(texts::heard_no_heartbeat, {{"node", node_name(first)}}), lane_of_node(first));
+       fill(texts::heard_no_heartbeat, {{"node", node_name(first)}}), lane_of_node(first), round);
   record_role_changes(at);
   if (const auto elected = protocol_.elected()) {
     once(true, MarkKind::elected, "elected",
-         fill(texts::was_elected, {{"node", node_name(*elected)}}), lane_of_node(*elected));
+         fill(texts::was_elected, {{"node", node_name(*elected)}}), lane_of_node(*elected), round);
   }
   for (const ClientWrite& write : writes()) {
-    const auto& [client, is_retry, name, node, balance, fate, lost] = write;
-    const char* id = texts::writes[client].id;
+    const auto& [number, client, is_retry, name, node, balance, fate, lost] = write;
+    const std::string id = phrase({number});
     const std::string taker = node_name(node);
     const int lane = lane_of_node(node);
-    once(
+    bool is_news = once(
         fate == Fate::confirmed, MarkKind::write, "write-confirmed",
         fill(texts::has_confirmed, {{"node", taker}, {"write", name}, {"balance", money(balance)}}),
         lane, id);
-    once(fate == Fate::refused, MarkKind::lost, "write-refused",
-         fill(texts::event_refused, {{"node", taker}, {"write", name}}), lane, id);
-    once(fate == Fate::unanswered, MarkKind::lost, "write-unanswered",
-         fill(texts::event_unanswered, {{"write", name}}), client, name);
+    is_news |= once(fate == Fate::refused, MarkKind::lost, "write-refused",
+                    fill(texts::event_refused, {{"node", taker}, {"write", name}}), lane, id);
+    is_news |= once(fate == Fate::unanswered, MarkKind::lost, "write-unanswered",
+                    fill(texts::event_unanswered, {{"write", name}}), client, id);
+    if (is_news) journal_.latest_writer = client;
     once(lost, MarkKind::lost, "write-lost", fill(texts::event_lost, {{"write", name}}), nobody,
          id);
   }
-  once(is_decided() && !protocol_.elected(), MarkKind::lost, "not-elected",
-       fill(texts::was_not_elected, {{"node", node_name(first)}}), lane_of_node(first));
+  const bool has_stood = !journal_.is_live || (journal_.waiting.any() && is_leaderless(first));
+  once(is_decided() && has_stood && !protocol_.elected(), MarkKind::lost, "not-elected",
+       fill(texts::was_not_elected, {{"node", node_name(first)}}), lane_of_node(first), round);
   once(in_conflict(), MarkKind::conflict, "conflict",
-       fill(texts::contradict, {{"nodes", names_of(protocol_.contradiction())}}));
+       fill(texts::contradict, {{"nodes", names_of(protocol_.contradiction())}}), nobody, round);
   if (!is_over()) return;
-  once(protocol_.caught_up(), MarkKind::settled, "settled",
+  // In free play, this would only repeat each write's acknowledgment.
+  const bool is_recovery = !journal_.is_live || !journal_.latest_writer;
+  once(is_recovery && protocol_.caught_up(), MarkKind::settled, "settled",
        fill(texts::agree_on, {{"nodes", names_of(nodes_up_to(settings_.nodes()))},
                               {"balance", money(protocol_.value(0))}}),
-       nobody, phrase({protocol_.value(0)}));
+       nobody, phrase({round, " ", protocol_.value(0)}));
   // Only the standard episode can be compared across policies.
-  if (!journal_.is_custom && !settings_.writes_by_hand())
+  if (!journal_.is_custom && !journal_.is_live && !settings_.writes_by_hand())
     past_results_[static_cast<std::size_t>(settings_.promotion)] = result();
 }
 
@@ -65,7 +70,9 @@ void SplitBrainScenario::record_role_changes(Milliseconds at) {
     const Role role = protocol_.role(node);
     const Role before = std::exchange(episode_.roles[node], role);
     if (role == before) continue;
+    journal_.latest_writer.reset();
     if (role == Role::down) {
+      episode_.fencers[node] = protocol_.elected().value_or(0);
       mark(MarkKind::cut, "powered-off", texts::powered_off);
     } else if (before == Role::down) {
       mark(MarkKind::heal, "powered-on", texts::powered_on);
@@ -74,6 +81,16 @@ void SplitBrainScenario::record_role_changes(Milliseconds at) {
                                            : mark(MarkKind::act, "followed", texts::follows);
     }
   }
+  if (2 * std::count(episode_.roles.begin(), episode_.roles.end(), Role::down) > settings_.nodes())
+    journal_.has_fenced_majority = true;
+}
+
+std::size_t SplitBrainScenario::latest_write_to(NodeId node) const {
+  std::size_t latest = 0;
+  for (const LogCluster::Write& write : protocol_.writes()) {
+    if (write.at == node) latest = write.number;
+  }
+  return latest;
 }
 
 std::vector<Lane> SplitBrainScenario::lanes() const {
@@ -82,7 +99,7 @@ std::vector<Lane> SplitBrainScenario::lanes() const {
 
 int SplitBrainScenario::lane_of(NodeId node, NodeId other) const {
   if (node != protocol_.client()) return lane_of_node(node);
-  return client_of(protocol_.writes().size(), other);
+  return client_of(journal_.is_live ? latest_write_to(other) : protocol_.writes().size(), other);
 }
 
 std::vector<MessageKind> SplitBrainScenario::message_kinds() const {
@@ -92,6 +109,7 @@ std::vector<MessageKind> SplitBrainScenario::message_kinds() const {
 bool SplitBrainScenario::refused(const Message& message) const {
   const auto& writes = protocol_.writes();
   if (message.kind != static_cast<int>(LogClusterMessage::Kind::write)) return false;
+  if (journal_.is_live) return writes[latest_write_to(node_of_lane(message.to)) - 1].refused;
   if (latest_retrier()) return writes.back().refused;
   return std::any_of(writes.begin(), writes.end(), [&](const LogCluster::Write& write) {
     return write.refused && lane_of_node(write.at) == message.to;

@@ -4,30 +4,9 @@
 
 #include <algorithm>
 
+#include "split_brain_scenario/model/timing.hpp"
+
 namespace microsims::split_brain {
-
-namespace {
-
-using simulation::seconds, simulation::to_seconds;
-
-// Each replica waits `stagger` longer than the previous one, which leaves that one enough time to
-// request votes, collect them and announce the result.
-constexpr Time shortest_link = seconds(0.8), longest_link = seconds(0.95);
-constexpr Time shortest_client_link = seconds(0.9), longest_client_link = seconds(1.1);
-constexpr Time timeout = seconds(heartbeat_timeout), stagger = seconds(3);
-constexpr Time answer_timeout = seconds(2), fencing_delay = seconds(2), repeat_after = seconds(2);
-static_assert(3 * longest_link < stagger && 2 * longest_link < answer_timeout);
-static_assert(2 * longest_link < repeat_after);
-
-// An election that has no winner by this time has failed.
-constexpr Time final_timeout = timeout + seconds(4);
-constexpr Time pause_before_writes = seconds(1.5), pause_between_writes = seconds(0.6);
-// Keeps the model active until just after its last message arrives.
-constexpr Time margin = seconds(0.1);
-// How long the model keeps showing leaders that compete for a replica.
-constexpr Time longest_rivalry = seconds(4);
-
-}  // namespace
 
 SplitBrainScenario::SplitBrainScenario(std::uint64_t seed)
     : SplitBrainScenario(distributed::Generator{seed}) {}
@@ -49,6 +28,7 @@ void SplitBrainScenario::declare() {
   declare_link_heals();
   declare_second_choice();
   declare_released_options();
+  declare_free_play();
 }
 
 void SplitBrainScenario::declare_cluster() {
@@ -84,13 +64,32 @@ void SplitBrainScenario::declare_story_options() {
       .shown(Shown::never);
 }
 
+// Sim::defaults turns this on. Stored links and the story need it off.
+void SplitBrainScenario::declare_free_play() {
+  controls_.toggle("free-play", texts::free_play, settings_.has_free_play)
+      .shown(Shown::never)
+      .on_change([this] { start_over_if_begun(); });
+  for (const int client : {0, 1}) {
+    controls_
+        .button(texts::keep_ids[client],
+                fill(texts::keep_write, {{"write", texts::writes[client].label}}),
+                [this, client] { resolve(protocol_.value(target_of(client))); })
+        .shown(Shown::in_scene)
+        .when([this] { return in_conflict(); }, texts::no_conflict);
+  }
+}
+
+void SplitBrainScenario::start_over_if_begun() {
+  if (!is_fresh() || is_cutting()) start_over();
+}
+
 Text SplitBrainScenario::why_not_change_sides(NodeId node) const {
   if (node >= settings_.nodes()) return texts::no_such_node;
   if (in_conflict()) return texts::decide_first;
   return protocol_.split() ? texts::heal_first : Text{};
 }
 
-// A new policy faces the cuts that the reader has made.
+// In a trial, a new policy faces the cuts that the reader has made.
 void SplitBrainScenario::reset_scene() {
   const bool is_new_policy = settings_.promotion != journal_.policy;
   if (is_new_policy && settings_.runs_trials() && journal_.is_custom && !cuts().empty())
@@ -121,6 +120,7 @@ void SplitBrainScenario::begin_episode(distributed::Generator rng) {
   }
   replace(cluster_of(settings_, rng));
   episode_ = {};
+  dare_ = {.has_ended = dare_.has_ended || dare_.is_spent()};
   journal_ = {.policy = settings_.promotion, .sides = settings_.sides()};
 }
 
@@ -136,10 +136,9 @@ void SplitBrainScenario::partition() {
 void SplitBrainScenario::start_timeout() {
   act([this] {
     // The protocol rewires the links as it starts its timers, so put those back.
-    const simulation::Network before = protocol_.network();
+    const std::vector<NodePair> real_cuts = cuts();
     start_timer();
-    for (const auto& [a, b] : links_among(settings_.nodes()))
-      before.connected(a, b) ? protocol_.network().restore(a, b) : protocol_.network().cut(a, b);
+    set_cuts(real_cuts);
   });
 }
 
@@ -147,11 +146,13 @@ void SplitBrainScenario::start_timer() {
   const std::vector<NodeId> across = journal_.sides.across();
   protocol_.partition({journal_.sides.with_node_1(), across});
   journal_.timed_node = across.front();
+  for (const NodeId node : across) journal_.waiting[node] = true;
   episode_.began = protocol_.now();
   episode_.ends = episode_.began + final_timeout + seconds(1);
 }
 
 void SplitBrainScenario::send_write(int client) {
+  if (settings_.plays_freely()) return play_write(client);
   act([this, client] {
     const NodeId node = target_of(client);
     protocol_.write(node, protocol_.value(node) + change_by(client));
@@ -166,9 +167,13 @@ void SplitBrainScenario::record_messages() {
     if (holds(node, 0)) journal_.had_a[node] = true;
   }
   if (protocol_.split()) {
-    if (!settings_.writes_by_hand()) send_due_writes();
     journal_.most_leaders = std::max(journal_.most_leaders, protocol_.leaders().size());
-    decide_election_if_due();
+    if (journal_.is_live) {
+      continue_play();
+    } else {
+      if (!settings_.writes_by_hand()) send_due_writes();
+      decide_election_if_due();
+    }
   }
   retry_if_idle();
   ProtocolModelOf::record_messages();
@@ -206,6 +211,7 @@ void SplitBrainScenario::resolve(std::optional<std::int64_t> balance) {
   act([this, &balance] {
     if (!(balance ? protocol_.keep(*balance) : protocol_.keep_last_write())) return;
     journal_.resolution = balance ? Resolution::manual : Resolution::last_write_wins;
+    if (balance) episode_.manual_decisions.push_back(protocol_.now());
     episode_.ends = protocol_.now() + 2 * longest_link + margin;
   });
 }
@@ -220,15 +226,16 @@ void SplitBrainScenario::reopen_conflict() {
   journal_ = last_conflict_->journal;
 }
 
-// True before the timeout, and again once both writes have finished.
+// An episode that runs by itself can't be healed between the timeout and the end of both writes.
 bool SplitBrainScenario::can_heal() const {
+  if (journal_.is_live) return protocol_.split();
   return is_cutting() ||
          (protocol_.split() && (answered() || protocol_.now() < episode_.began + timeout));
 }
 
 bool SplitBrainScenario::is_idle() const {
   const Time now = protocol_.now();
-  if (now < episode_.ends) return false;
+  if (now < episode_.ends || is_electing()) return false;
   if (!journal_.is_custom || !protocol_.split()) return protocol_.quiet() && protocol_.caught_up();
   // Leaders that share a replica would resend their logs to it forever.
   return protocol_.quiet() || (now >= episode_.ends + longest_rivalry && answered());
@@ -238,6 +245,7 @@ Time SplitBrainScenario::next_event_time() const {
   if (is_idle()) return simulation::never;
   const Time now = protocol_.now();
   Time next = protocol_.next_event();
+  if (is_electing()) next = std::min(next, round_ends_at());
   if (journal_.is_custom && now < episode_.ends + longest_rivalry)
     next = std::min(next, episode_.ends + longest_rivalry);
   for (const Time due : {episode_.ends, episode_.began + final_timeout, episode_.writes_at,
@@ -258,6 +266,7 @@ Time SplitBrainScenario::second_write_at() const {
 }
 
 Time SplitBrainScenario::answered_at() const {
+  if (journal_.is_live) return 0;
   if (settings_.writes_by_hand()) return episode_.writes_at;
   const bool counts = settings_.promotion == Promotion::majority;
   return second_write_at() + longest_client_link + (counts ? 2 * longest_link : 0);
@@ -265,6 +274,7 @@ Time SplitBrainScenario::answered_at() const {
 
 double SplitBrainScenario::timer() const {
   if (!is_decided() && !protocol_.split()) return 0;
+  if (journal_.is_live && journal_.waiting.none()) return 0;
   return to_seconds(
       std::min(std::min(protocol_.now(), protocol_.elected_at()) - episode_.began, final_timeout));
 }

@@ -10,11 +10,13 @@
 //
 // One pass through these phases is an episode, and each has a new LogCluster.
 //
-// Links can also be cut one at a time. The "other side" is then the nodes that have lost their link to
-// Node 1. In the figure, each new set of cuts starts an episode of its own, called a trial.
+// In the figure, the reader's first move in the scene makes the episode live. It then follows no script:
+// see play.cpp.
 //
-// In the story and in older links, the heartbeat timeout instead waits until the network is in two
-// parts, or until the user starts it (but see Settings::times_first_cut()).
+// The story and older links cut links one at a time within the script. The "other side" is then the nodes
+// that have lost their link to Node 1. The heartbeat timeout waits until the network is in two parts, or
+// until the user starts it (but see Settings::times_first_cut()). In the links of 0.10.0, each new set of
+// cuts starts an episode of its own, called a trial.
 // Links can be healed one at a time too. After an election, the nodes sync once the last one is back.
 //
 // model.cpp has the settings and the course of an episode, moves.cpp the buttons and when they work, and
@@ -82,8 +84,18 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     Time writes_at = never;
     std::bitset<std::size_t{max_nodes} * max_nodes> healed{};  // indexed by link_index()
     std::array<std::size_t, 2> retries{};  // the number of each client's second write, or 0
+    std::vector<Time> manual_decisions{};  // when a conflict was resolved by hand
+
+    // Once it is live.
+    std::vector<int> senders{};        // the client of each write
+    std::size_t settled_writes = 0;    // how many came before Journal::opening_balance
+    std::array<bool, 2> owes_write{};  // Partition Network has yet to send this client's
+    int round = 0;
+    bool is_rewired = false;                 // a link has changed since this round began
+    std::optional<NodeId> earlier_winner{};  // of an earlier round in the same partition
 
     // What the history has so far.
+    std::array<NodeId, max_nodes> fencers{};  // who last powered off each node
     std::string events{};  // "[id lane about]" of each event that is marked only once
     std::array<Role, max_nodes> roles{Role::leader, Role::replica, Role::replica, Role::replica,
                                       Role::replica};
@@ -102,10 +114,12 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_cluster();
   void declare_story_options();
   void declare_released_options();  // released.cpp
+  void declare_free_play();
   Text why_not_change_sides(NodeId node) const;
   static LogCluster cluster_of(const Settings& settings, distributed::Generator rng);
   void begin_episode(distributed::Generator rng);
   void start_over() { begin_episode(rng_.split()); }
+  void start_over_if_begun();
   void partition();
   void start_timeout();
   void start_timer();
@@ -126,6 +140,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   // moves.cpp: the buttons, and cutting or healing one link at a time.
   void declare_partition();
   void declare_decision();
+  Range balance_range() const;
   void declare_cuts();
   void declare_writes();
   void declare_link_heals();
@@ -146,6 +161,30 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void update_sides();
   static std::size_t link_index(NodeId a, NodeId b) { return std::size_t{a} * max_nodes + b; }
 
+  // play.cpp
+  void take_over();
+  void open_statement();
+  void play_write(int client);
+  /// Makes these the links that are cut.
+  void play_cuts(const std::vector<NodePair>& cuts);
+  void continue_play();
+  void write_now(int client);
+  void set_cuts(const std::vector<NodePair>& cuts);
+  void start_round();
+  void end_round();
+  void stay_active_for(Time time);
+  Time round_ends_at() const;
+  bool is_electing() const { return journal_.is_live && protocol_.split() && !is_decided(); }
+  bool needs_another_round() const;
+  bool was_just_deposed() const;
+  /// The node itself if it leads, and otherwise the newest leader that it would follow.
+  std::optional<NodeId> leader_heard_by(NodeId node) const;
+  bool is_leaderless(NodeId node) const { return protocol_.up(node) && !leader_heard_by(node); }
+  bool has_leader_without_majority() const;
+  NodeId home_of(int client) const;
+  NodeId recipient_of(int client) const;
+  Text why_not_write(int client) const;
+
   // retries.cpp
   std::optional<int> next_to_retry() const;
   void retry_if_idle();
@@ -163,6 +202,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
 
   // history.cpp
   void record_role_changes(Milliseconds at);
+  /// The number of the latest write that was sent to a node, or 0.
+  std::size_t latest_write_to(NodeId node) const;
 
   // outcome.cpp: the facts that the rules share with outcome(), which explains them.
   bool is_fresh() const { return episode_.ends == 0; }
@@ -177,10 +218,13 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   }
   bool is_over() const;
   Phase phase() const;
+  std::optional<NodeId> elected() const;
+  bool lacks_majority(NodeId node) const;
   std::vector<NodePair> cuts() const;
   NodeId target_of(int client) const;
   /// Whether a node's log has an entry that `leader` wrote.
   bool holds(NodeId node, NodeId leader) const;
+  Text name_of(std::size_t write, NodeId node) const;
   std::vector<ClientWrite> writes() const;
   std::int64_t stored_balance() const { return protocol_.value(protocol_.leaders().front()); }
   std::int64_t correct_balance() const;
@@ -195,6 +239,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Settings settings_;
   Episode episode_;
   Journal journal_;
+  Dare dare_;
   std::shared_ptr<const Conflict> last_conflict_;  // shared, because checkpoints copy the model
   PastResults past_results_;
   mutable std::optional<Comparison> comparison_;  // a cache, unless rerun_comparison() has set it

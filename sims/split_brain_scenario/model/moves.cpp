@@ -8,7 +8,9 @@ namespace microsims::split_brain {
 
 void SplitBrainScenario::declare_partition() {
   const auto begin = [this] {
+    const bool has_other_balance = protocol_.value(0) != initial_balance;
     if (!is_fresh()) start_over();
+    journal_.has_restarted = has_other_balance;
     has_just_compared_ = false;
     partition();
   };
@@ -16,7 +18,9 @@ void SplitBrainScenario::declare_partition() {
       .shown(Shown::main)
       .when([this] { return settings_.sides().splits() && can_begin(); },
             [this] { return settings_.sides().splits() ? why_not_begin() : texts::all_together; });
-  controls_.button("heal", texts::heal, MarkKind::heal, [this] { heal(); })
+  controls_
+      .button("heal", texts::heal, MarkKind::heal,
+              [this] { journal_.is_live ? play_cuts({}) : heal(); })
       .shown(Shown::main)
       .when([this] { return can_heal(); }, [this] { return why_not_heal(); });
 }
@@ -45,9 +49,17 @@ void SplitBrainScenario::declare_decision() {
   balance.shown(Shown::main)
       .when([this] { return (is_fresh() && settings_.sides().splits()) || in_conflict(); },
             texts::no_conflict);
+  balance.range = [this] { return balance_range(); };
   balance.value_text = [this] { return money(settings_.manual_balance); };
   balance.prompt = prompt;
   controls_.group("");
+}
+
+// Free play can lead to a right balance that lies outside the two specified ones.
+Range SplitBrainScenario::balance_range() const {
+  const std::int64_t right = journal_.is_live ? correct_balance() : initial_balance;
+  const auto [least, most] = std::minmax({balance_a, balance_b, right, settings_.manual_balance});
+  return {static_cast<double>(least), static_cast<double>(most), 1};
 }
 
 void SplitBrainScenario::declare_cuts() {
@@ -56,6 +68,7 @@ void SplitBrainScenario::declare_cuts() {
     const NodeId b = link.second;
     const auto why_not = [this, b] {
       if (b >= settings_.nodes()) return texts::no_such_node;
+      if (settings_.plays_freely()) return in_conflict() ? texts::decide_first : texts::link_is_cut;
       return can_begin() ? texts::link_is_cut : why_not_begin();
     };
     controls_
@@ -120,12 +133,14 @@ Text SplitBrainScenario::why_not_heal() const {
 }
 
 bool SplitBrainScenario::can_send(int client) const {
+  if (settings_.plays_freely()) return why_not_write(client).empty();
   if (latest_write_of(client, writes()) || is_healing()) return false;
   if (settings_.by_hand) return protocol_.split() || (client == 0 && is_fresh());
   return settings_.holds_writes && protocol_.split() && is_decided();
 }
 
 Text SplitBrainScenario::why_not_send(int client) const {
+  if (settings_.plays_freely()) return why_not_write(client);
   if (!settings_.writes_by_hand()) return texts::clients_write_alone;
   if (latest_write_of(client, writes())) return texts::already_sent;
   if (is_healing()) return texts::finish_healing;
@@ -135,12 +150,14 @@ Text SplitBrainScenario::why_not_send(int client) const {
 
 bool SplitBrainScenario::can_cut_link(NodeId a, NodeId b) const {
   if (b >= settings_.nodes() || is_cut(a, b)) return false;
+  if (settings_.plays_freely()) return !in_conflict();
   if (settings_.runs_trials()) return !in_conflict() && !is_syncing();
   if (is_healing()) return episode_.healed[link_index(a, b)];
   return can_begin() || (settings_.times_first_cut() && protocol_.split() && !is_disconnected());
 }
 
 bool SplitBrainScenario::can_heal_link(NodeId a, NodeId b) const {
+  if (settings_.plays_freely()) return is_cut(a, b);
   return is_cut(a, b) && (can_heal() || (journal_.is_trial && cuts().size() > 1));
 }
 
@@ -155,11 +172,10 @@ void SplitBrainScenario::cut_link(NodeId a, NodeId b) {
     episode_.healed[link_index(a, b)] = false;
     return act([this, a, b] { protocol_.network().cut(a, b); });
   }
-  if (settings_.runs_trials()) {
-    auto more = cuts();
-    more.emplace_back(a, b);
-    return run_trial(more);
-  }
+  auto more = cuts();
+  more.emplace_back(a, b);
+  if (settings_.plays_freely()) return play_cuts(more);
+  if (settings_.runs_trials()) return run_trial(more);
   if (protocol_.split()) return cut_after_timer_start(a, b);
   if (!is_fresh()) start_over();
   cut_before_timeout({{a, b}});
@@ -198,6 +214,7 @@ void SplitBrainScenario::cut_before_timeout(const std::vector<NodePair>& cuts) {
 void SplitBrainScenario::heal_link(NodeId a, NodeId b) {
   auto rest = cuts();
   std::erase(rest, std::pair{a, b});
+  if (settings_.plays_freely()) return play_cuts(rest);
   const bool has_writes = !protocol_.writes().empty();
   if (rest.empty()) return protocol_.split() || has_writes ? heal() : start_over();
   if (journal_.is_trial || (settings_.runs_trials() && !is_decided())) return run_trial(rest);

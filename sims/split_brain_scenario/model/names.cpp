@@ -44,16 +44,16 @@ std::string about_sides(Text sentence, const Sides& sides) {
               {{"here", names_of(sides.with_node_1())}, {"there", names_of(sides.across())}});
 }
 
-std::string full_entry(const LogEntry& entry, Resolution resolution) {
+std::string full_entry(const LogEntry& entry) {
   const Text decision =
-      resolution == Resolution::manual ? texts::manual_resolution : texts::last_write_wins;
+      entry.resolution == Resolution::manual ? texts::manual_resolution : texts::last_write_wins;
   return fill(texts::write_of,
               {{"write", entry.client ? entry.name : decision}, {"balance", money(entry.balance)}});
 }
 
-std::string brief_entry(const LogEntry& entry, Resolution resolution) {
+std::string brief_entry(const LogEntry& entry) {
   const Text decision =
-      resolution == Resolution::manual ? texts::manual_brief : texts::last_write_wins_brief;
+      entry.resolution == Resolution::manual ? texts::manual_brief : texts::last_write_wins_brief;
   return brief_entry(entry.client ? entry.name : decision, entry.balance);
 }
 

@@ -32,9 +32,9 @@ std::string names_of(const std::vector<NodeId>& nodes);
 std::string about_sides(Text sentence, const Sides& sides);
 
 /// "Write A: user balance = $500"
-std::string full_entry(const LogEntry& entry, Resolution resolution);
+std::string full_entry(const LogEntry& entry);
 /// "Write A: $500"
-std::string brief_entry(const LogEntry& entry, Resolution resolution);
+std::string brief_entry(const LogEntry& entry);
 std::string brief_entry(Text name, std::int64_t balance);
 
 /// A result as the metrics leaders, electedAfter, a, b and lost.

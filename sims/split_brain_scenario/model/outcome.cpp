@@ -22,14 +22,21 @@ Fate fate_seen_by_client(const ClientWrite& write, const Record& record) {
 }
 
 std::optional<NodeId> fencer_of(NodeId node, const LogCluster& cluster) {
-  if (!cluster.up(node)) return cluster.elected();
   const auto& fencing = cluster.fencing();
   if (!fencing || fencing->by == node || cluster.connected(fencing->by, node)) return {};
   return fencing->by;
 }
 
-Time last_written_at(const LogCluster::Log& log) {
-  return log.empty() ? 0 : log.back().written_at;
+bool has_write(const LogCluster::Log& log, std::uint32_t number) {
+  return std::any_of(log.begin(), log.end(),
+                     [number](const LogClusterEntry& entry) { return entry.write == number; });
+}
+
+DareStage stage_of_dare(const Outcome& outcome) {
+  if (outcome.dare.has_ended) return DareStage::ended;
+  const bool is_set = outcome.settings.plays_freely() && outcome.has_policy(Promotion::majority);
+  if (!is_set || outcome.is_fresh || outcome.is_moving || outcome.rerun) return DareStage::unset;
+  return outcome.dare.is_spent() ? DareStage::verdict : DareStage::open;
 }
 
 bool has_leaderless_replica(const Outcome& outcome) {
@@ -47,6 +54,7 @@ void add_ending(Outcome& outcome) {
   }
   if (!outcome.is_over) return;
   outcome.has_changed_history = outcome.result.lost > 0 || outcome.is_resolved();
+  if (outcome.journal.is_live) return;
   const bool has_failed =
       outcome.clients[0].has_failed() || outcome.clients[1].has_failed() || outcome.retrier;
   outcome.has_failed_safely = has_failed && outcome.surplus == 0 && !outcome.is_retrying;
@@ -94,11 +102,18 @@ std::vector<NodeId> Outcome::nodes_in(Role role) const {
   return members;
 }
 
+bool Outcome::is_counting() const {
+  const NodeId node = journal.timed_node;
+  return is_split && !is_decided && journal.waiting[node] && nodes[node].role == Role::replica &&
+         !leader_of(node);
+}
+
 bool Outcome::are_linked(NodeId a, NodeId b) const {
   return std::count(nodes[a].reaches.begin(), nodes[a].reaches.end(), b) > 0;
 }
 
 bool Outcome::has_heartbeat(NodeId from, NodeId to) const {
+  if (journal.is_live && nodes[from].term < nodes[to].term) return false;
   return !is_syncing && are_linked(from, to) && nodes[from].leads() &&
          nodes[to].role == Role::replica;
 }
@@ -112,9 +127,21 @@ std::optional<NodeId> Outcome::leader_of(NodeId node) const {
 
 Phase SplitBrainScenario::phase() const {
   if (in_conflict()) return Phase::conflict;
-  if (protocol_.split()) return protocol_.elected() ? Phase::elected : Phase::partitioned;
+  if (protocol_.split()) return elected() ? Phase::elected : Phase::partitioned;
+  if (journal_.is_live && is_syncing()) return Phase::elected;
   if (protocol_.settled()) return Phase::resolved;
   return protocol_.elected_apart() ? Phase::elected : Phase::healthy;
+}
+
+std::optional<NodeId> SplitBrainScenario::elected() const {
+  return protocol_.elected() ? protocol_.elected() : episode_.earlier_winner;
+}
+
+bool SplitBrainScenario::lacks_majority(NodeId node) const {
+  NodeId reached = 0;
+  for (NodeId other = 0; other < protocol_.size(); ++other)
+    reached += other == node || protocol_.connected(node, other);
+  return settings_.promotion == Promotion::majority && 2 * reached <= settings_.nodes();
 }
 
 bool SplitBrainScenario::is_over() const {
@@ -129,6 +156,7 @@ std::vector<NodePair> SplitBrainScenario::cuts() const {
 }
 
 NodeId SplitBrainScenario::target_of(int client) const {
+  if (journal_.is_live) return home_of(client);
   if (client == 0) return 0;
   for (const LogCluster::Write& write : protocol_.writes()) {
     if (write.at != 0 && !retrier_of(write.number)) return write.at;
@@ -151,27 +179,35 @@ Fate SplitBrainScenario::fate_of(const LogCluster::Write& write) const {
   return is_reply_due && !protocol_.pending(write) ? Fate::unanswered : Fate::under_way;
 }
 
+Text SplitBrainScenario::name_of(std::size_t write, NodeId node) const {
+  const int client = client_of(write, node);
+  return retrier_of(write) ? texts::retries[client] : texts::writes[client].label;
+}
+
 std::vector<ClientWrite> SplitBrainScenario::writes() const {
-  const bool both_count = protocol_.value(0) == balance_of_both;
+  const bool all_count = journal_.is_live ? journal_.resolution == Resolution::manual &&
+                                                protocol_.value(target_of(1)) == correct_balance()
+                                          : protocol_.value(0) == balance_of_both;
   std::vector<ClientWrite> all;
   for (const LogCluster::Write& write : protocol_.writes()) {
-    const int client = client_of(write.number, write.at);
-    const bool is_retry = retrier_of(write.number).has_value();
-    all.push_back({.client = client,
-                   .is_retry = is_retry,
-                   .name = is_retry ? texts::retries[client] : texts::writes[client].label,
+    if (write.number <= episode_.settled_writes) continue;
+    all.push_back({.number = write.number,
+                   .client = client_of(write.number, write.at),
+                   .is_retry = retrier_of(write.number).has_value(),
+                   .name = name_of(write.number, write.at),
                    .at = write.at,
                    .balance = write.value,
                    .fate = fate_of(write),
-                   .lost = write.confirmed && write.lost && !both_count});
+                   .lost = write.confirmed && write.lost && !all_count});
   }
   return all;
 }
 
 std::int64_t SplitBrainScenario::correct_balance() const {
-  std::int64_t balance = initial_balance;
-  for (const ClientWrite& write : writes()) {
-    if (write.fate == Fate::confirmed) balance += change_by(write.client);
+  std::int64_t balance = journal_.opening_balance;
+  for (const LogCluster::Write& write : protocol_.writes()) {
+    if (write.confirmed && write.number > episode_.settled_writes)
+      balance += change_by(client_of(write.number, write.at));
   }
   return balance;
 }
@@ -189,23 +225,30 @@ PolicyResult SplitBrainScenario::result() const {
 
 NodeState SplitBrainScenario::node_state(NodeId node,
                                          const std::vector<ClientWrite>& writes) const {
-  NodeState state{.role = protocol_.role(node),
-                  .balance = protocol_.value(node),
-                  .term = protocol_.epoch(node),
-                  .is_timing_out = protocol_.silence(node) > 0,
-                  .has_rolled_back = journal_.had_a[node] && !holds(node, 0),
-                  .fencer = fencer_of(node, protocol_)};
+  NodeState state{
+      .role = protocol_.role(node),
+      .balance = protocol_.value(node),
+      .term = protocol_.epoch(node),
+      .lacks_majority = lacks_majority(node),
+      .is_timing_out = protocol_.silence(node) > 0,
+      .has_rolled_back = journal_.had_a[node] && !holds(node, 0),
+      .fencer = protocol_.up(node) ? fencer_of(node, protocol_) : episode_.fencers[node]};
   for (const LogClusterEntry& entry : protocol_.log(node)) {
     LogEntry& logged = state.log.emplace_back(LogEntry{{}, {}, entry.value});
-    if (entry.write == 0) continue;
-    logged.client = writes[entry.write - 1].client;
-    logged.name = writes[entry.write - 1].name;
+    if (entry.write == 0) {
+      const auto& manual = episode_.manual_decisions;
+      const bool is_manual = std::count(manual.begin(), manual.end(), entry.written_at) > 0;
+      logged.resolution = is_manual ? Resolution::manual : Resolution::last_write_wins;
+      continue;
+    }
+    logged.client = client_of(entry.write, entry.node);
+    logged.name = name_of(entry.write, entry.node);
+    for (const ClientWrite& write : writes)
+      logged.is_lost |= write.number == entry.write && write.lost;
   }
   for (NodeId other = 0; other < protocol_.size(); ++other) {
     if (other == node || protocol_.connected(node, other)) state.reaches.push_back(other);
   }
-  state.lacks_majority =
-      settings_.promotion == Promotion::majority && 2 * state.reaches.size() <= settings_.nodes();
   return state;
 }
 
@@ -213,14 +256,14 @@ void SplitBrainScenario::add_election(Outcome& outcome) const {
   outcome.timer = timer();
   if (const auto& fencing = protocol_.fencing()) outcome.fencer = fencing->by;
   outcome.leaders = protocol_.leaders();
-  outcome.elected = protocol_.elected();
+  outcome.elected = elected();
   outcome.was_elected_apart = protocol_.elected_apart();
-  if (outcome.elected)
+  if (protocol_.elected())
     outcome.since_election = simulation::to_seconds(protocol_.now() - protocol_.elected_at());
   outcome.is_decided = is_decided();
   if (!outcome.is_decided) return;
-  const bool is_takeover_pending = journal_.is_custom && outcome.is_split && outcome.is_moving &&
-                                   protocol_.now() < last_takeover_at() &&
+  const bool is_takeover_pending = journal_.is_custom && !journal_.is_live && outcome.is_split &&
+                                   outcome.is_moving && protocol_.now() < last_takeover_at() &&
                                    has_leaderless_replica(outcome);
   outcome.is_election_over = !is_takeover_pending;
 }
@@ -233,13 +276,18 @@ void SplitBrainScenario::add_clients(Outcome& outcome) const {
     if (!state.write) continue;
     state.fate = fate_seen_by_client(*state.write, record_);
     state.has_retried = state.write->is_retry;
-    state.is_lost = state.write->lost;
+  }
+  for (const ClientWrite& write : outcome.writes) {
+    ClientState& state = outcome.clients[write.client];
+    state.is_lost = state.is_lost || write.lost;
+    if (write.fate == Fate::confirmed) state.total += change_by(write.client);
   }
   for (const int client : {0, 1}) {
     ClientState& state = outcome.clients[client];
     const ClientState& other = outcome.clients[1 - client];
     state.has_missed = outcome.is_split && outcome.node_of(client).leads() &&
-                       other.fate == Fate::confirmed && !holds(state.target, other.target);
+                       other.fate == Fate::confirmed &&
+                       !has_write(protocol_.log(state.target), other.write->number);
   }
   const auto& [ann, ben] = outcome.clients;
   outcome.has_diverged = ann.has_missed && ben.has_missed;
@@ -248,11 +296,16 @@ void SplitBrainScenario::add_clients(Outcome& outcome) const {
 }
 
 void SplitBrainScenario::add_recovery(Outcome& outcome) const {
-  const auto& [ann, ben] = outcome.clients;
   outcome.conflicting = protocol_.contradiction();
-  if (last_written_at(protocol_.log(ann.target)) > last_written_at(protocol_.log(ben.target)))
-    outcome.last_writer = 0;
-  outcome.retrier = latest_retrier();
+  Time latest = 0;
+  for (const NodeId leader : outcome.conflicting) {
+    if (protocol_.log(leader).empty()) continue;
+    const LogClusterEntry& entry = protocol_.log(leader).back();
+    if (entry.write == 0 || entry.written_at < latest) continue;
+    latest = entry.written_at;
+    outcome.last_writer = client_of(entry.write, entry.node);
+  }
+  if (!journal_.is_live) outcome.retrier = latest_retrier();
   outcome.is_retrying = outcome.is_moving && (outcome.retrier || next_to_retry());
   outcome.is_over = is_over();
   outcome.correct_balance = correct_balance();
@@ -283,6 +336,8 @@ Outcome SplitBrainScenario::outcome() const {
   add_clients(outcome);
   add_recovery(outcome);
   add_ending(outcome);
+  outcome.dare = dare_;
+  outcome.dare_stage = stage_of_dare(outcome);
   return outcome;
 }
 

@@ -61,6 +61,7 @@ struct Settings {
   bool has_eager_timer = false;
   bool has_retries = false;
   bool has_trials = false;
+  bool has_free_play = false;
 
   /// Whether the timeout starts as soon as a replica loses Node 1. A second cut can then come while it
   /// runs, and only in this simplest cluster does that cut need no timeout of its own.
@@ -71,6 +72,7 @@ struct Settings {
   bool writes_by_hand() const { return by_hand || holds_writes; }
   bool retries_writes() const { return has_retries && !writes_by_hand(); }
   bool runs_trials() const { return has_trials && !writes_by_hand(); }
+  bool plays_freely() const { return has_free_play && !has_trials && !writes_by_hand(); }
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
   /// The sides that Partition Network makes.
   Sides sides() const { return {nodes(), beside}; }
@@ -100,9 +102,34 @@ struct Journal {
   std::size_t most_leaders = 1;
   bool had_leader_at_heal = false;
   Resolution resolution = Resolution::none;
+  bool has_restarted = false;        // Partition Network took back an earlier balance
+  bool has_fenced_majority = false;  // more than half of the nodes have been powered off
+  std::bitset<max_nodes> waiting{};  // the nodes whose heartbeat timeouts were started last
+
+  bool is_live = false;                            // the reader has made a move of free play
+  std::int64_t opening_balance = initial_balance;  // before the first of Outcome::writes
+  std::optional<int> latest_writer{};              // the client whose write is the latest news
 };
 
+/// The reader's attempt to have two leaders accept writes under a majority quorum.
+struct Dare {
+  static constexpr int most_moves = 6;
+
+  int moves = 0;
+  bool has_cut = false;                // the reader has changed the links, and some are cut
+  std::array<bool, 2> have_written{};  // since then
+  bool has_ended = false;              // the reader has moved on from the verdict
+
+  /// Whether it has had a fair try.
+  bool is_spent() const {
+    return moves >= most_moves || (has_cut && have_written[0] && have_written[1]);
+  }
+};
+
+enum class DareStage : std::uint8_t { unset, open, verdict, ended };
+
 struct ClientWrite {
+  std::uint32_t number;
   int client;
   bool is_retry;
   Text name;  ///< "Write A" or "Retry A"
@@ -118,6 +145,8 @@ struct LogEntry {
   std::optional<int> client;  ///< none for the entry that resolves a conflict
   Text name;                  ///< of the client's write
   std::int64_t balance;
+  Resolution resolution = Resolution::none;
+  bool is_lost = false;
 };
 
 struct NodeState {
@@ -140,7 +169,8 @@ struct ClientState {
   std::optional<ClientWrite> write{};  // its latest
   Fate fate = Fate::unsent;            // as far as it knows, which lags by the reply's latency
   bool has_retried = false;
-  bool is_lost = false;
+  bool is_lost = false;    // at least one of its acknowledged writes is
+  std::int64_t total = 0;  // of its acknowledged writes, which is negative for Ann
   /// Whether its node leads during a partition without the other client's acknowledged write.
   bool has_missed = false;
   /// Whether its write has failed, or the loss of its write has left the account short.
@@ -191,7 +221,7 @@ struct Outcome {
   std::vector<NodeId> leaders;
 
   // The writes.
-  std::vector<ClientWrite> writes;  // in order, including retries
+  std::vector<ClientWrite> writes;  // since the opening balance, in order, including retries
   bool have_replies_arrived = false;
   bool has_diverged = false;  // each client's leader lacks the other client's acknowledged write
 
@@ -212,6 +242,9 @@ struct Outcome {
   bool has_changed_history = false;                // a write was lost or a conflict resolved
   bool has_failed_safely = false;  // the retries are over too, and a failure left the balance right
 
+  Dare dare;
+  DareStage dare_stage = DareStage::unset;
+
   PolicyResult result;
   PastResults past_results;
   /// The comparison, if rerunning it is the latest news.
@@ -223,6 +256,8 @@ struct Outcome {
   }
   bool in_conflict() const { return phase == Phase::conflict; }
   bool is_resolved() const { return journal.resolution != Resolution::none; }
+  /// Whether a replica is waiting out its heartbeat timeout, or is running for leader.
+  bool is_counting() const;
   bool has_timed_out() const { return timer >= heartbeat_timeout; }
   /// The node that a client writes to during the partition.
   const NodeState& node_of(int client) const { return nodes[clients[client].target]; }

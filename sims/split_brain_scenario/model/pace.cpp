@@ -24,6 +24,15 @@ double pace_by_hand(const Outcome& outcome, const LogCluster& cluster) {
   return outcome.has_policy(Promotion::timeout_only) ? 4 : 6;
 }
 
+// A countdown leaves time for another move, and so does a leader that is about to step down.
+double live_pace(const Outcome& outcome, const LogCluster& cluster) {
+  if (outcome.clients[0].fate == Fate::under_way || outcome.clients[1].fate == Fate::under_way)
+    return 1.5;
+  if (outcome.is_decided) return cluster.quiet() ? 5 : 2;
+  if (!outcome.journal.is_custom) return automatic_pace(outcome);
+  return cluster.quiet() && !outcome.fencer ? 3.5 : 2;
+}
+
 }  // namespace
 
 double SplitBrainScenario::time_scale() const {
@@ -31,8 +40,9 @@ double SplitBrainScenario::time_scale() const {
   if (outcome.is_syncing) return 0.4;
   if (!outcome.is_split) {
     if (outcome.leaders.empty() && protocol_.quiet()) return 5;
-    return outcome.is_retrying ? 1.5 : 1;
+    return outcome.is_retrying || journal_.is_live ? 1.5 : 1;
   }
+  if (journal_.is_live) return live_pace(outcome, protocol_);
   if (journal_.is_trial) return protocol_.quiet() || outcome.have_replies_arrived ? 5 : 2;
   return settings_.writes_by_hand() ? pace_by_hand(outcome, protocol_) : automatic_pace(outcome);
 }

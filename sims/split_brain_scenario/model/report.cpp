@@ -63,8 +63,7 @@ void SplitBrainScenario::state(Json& json) const {
     json.member("balance", node.balance);
     json.member("term", node.term);
     json.member("besideNode1", outcome.journal.sides.beside[id]);
-    json.values("log", node.log,
-                [&](const LogEntry& entry) { return full_entry(entry, resolution); });
+    json.values("log", node.log, full_entry);
   });
   write_conflict(json, outcome);
   json.member("resolution", resolution_id(resolution));

@@ -9,6 +9,7 @@ namespace microsims::split_brain {
 // A write that got no reply may have been applied anyway, and a retry would then count it twice. So
 // the clients retry only if the balance shows that it wasn't.
 std::optional<int> SplitBrainScenario::next_to_retry() const {
+  if (journal_.is_live) return {};
   if (!settings_.retries_writes() || !is_over() || stored_balance() != correct_balance()) return {};
   for (const ClientWrite& write : writes()) {
     if (is_failure(write.fate) && episode_.retries[write.client] == 0) return write.client;
@@ -32,6 +33,7 @@ std::optional<int> SplitBrainScenario::retrier_of(std::size_t write) const {
 }
 
 int SplitBrainScenario::client_of(std::size_t write, NodeId node) const {
+  if (write > 0 && write <= episode_.senders.size()) return episode_.senders[write - 1];
   return retrier_of(write).value_or(node == 0 ? 0 : 1);
 }
 

@@ -42,6 +42,7 @@ enum class Situation {
   majority_kept,
   leader_stepped_down,
   leader_fenced,
+  majority_fenced,
 
   // The writes.
   write_acknowledged,
@@ -73,10 +74,23 @@ enum class Situation {
   turned_away,
   one_acknowledged,
   nothing_lost,
+
+  // Free play.
+  write_in_flight,
+  write_uncommitted,
+  stale_leader,
+  leader_without_majority,
+  vote_refused,
+  sole_majority,
+  all_follow,
+  whole_again,
+  dare_verdict,
 };
 
-// The first write that isn't acknowledged, or else the last one. Requires a write.
+// In free play, the latest news. Otherwise the first write that isn't acknowledged, or else the last one.
+// Requires a write.
 const ClientWrite& write_to_report(const Outcome& outcome) {
+  if (outcome.journal.is_live) return *outcome.clients[*outcome.journal.latest_writer].write;
   for (const ClientWrite& write : outcome.writes) {
     if (write.fate != Fate::confirmed) return write;
   }
@@ -87,15 +101,24 @@ bool is_handling_early_write(const Outcome& outcome) {
   return outcome.is_moving && outcome.clients[0].write;
 }
 
+Situation situation_of_failure(const ClientWrite& write, const Outcome& outcome) {
+  const NodeState& node = outcome.nodes[write.at];
+  if (write.fate == Fate::refused)
+    return node.lacks_majority ? Situation::write_without_majority : Situation::write_to_replica;
+  if (!node.is_up()) return Situation::write_to_fenced_node;
+  return node.leads() && node.lacks_majority ? Situation::write_uncommitted
+                                             : Situation::write_unanswered;
+}
+
+bool is_majority_off(const Outcome& outcome) {
+  return 2 * outcome.nodes_in(Role::down).size() > outcome.nodes.size();
+}
+
 Situation situation_of_writes(const Outcome& outcome) {
   if (outcome.clients[0].has_failed() && outcome.clients[1].has_failed())
     return Situation::both_failed;
   const ClientWrite& write = write_to_report(outcome);
-  const NodeState& node = outcome.nodes[write.at];
-  if (write.fate == Fate::refused)
-    return node.lacks_majority ? Situation::write_without_majority : Situation::write_to_replica;
-  if (write.fate != Fate::confirmed)
-    return node.is_up() ? Situation::write_unanswered : Situation::write_to_fenced_node;
+  if (write.fate != Fate::confirmed) return situation_of_failure(write, outcome);
   const bool is_split_brain = outcome.writes.size() == 2 && outcome.leaders.size() > 1;
   return is_split_brain ? Situation::both_acknowledged : Situation::write_acknowledged;
 }
@@ -130,7 +153,7 @@ Situation situation_after_election(const Outcome& outcome) {
     case Promotion::majority:
       return Situation::leader_stepped_down;
     case Promotion::fencing:
-      return Situation::leader_fenced;
+      return is_majority_off(outcome) ? Situation::majority_fenced : Situation::leader_fenced;
     case Promotion::bully:
       return Situation::bully_elected;
     case Promotion::timeout_only:
@@ -142,9 +165,10 @@ Situation situation_after_election(const Outcome& outcome) {
 Situation situation_while_split(const Outcome& outcome) {
   if (outcome.is_healing) return Situation::partly_healed;
   if (!outcome.is_election_over) return situation_during_election(outcome);
-  // A trial asks who leads, and Bully differs from a plain timeout only in its election.
-  const bool is_about_leaders =
-      outcome.journal.is_trial || (outcome.has_policy(Promotion::bully) && outcome.has_diverged);
+  // A trial asks who leads, a fenced majority matters more than any write, and Bully differs from a plain
+  // timeout only in its election.
+  const bool is_about_leaders = outcome.journal.is_trial || is_majority_off(outcome) ||
+                                (outcome.has_policy(Promotion::bully) && outcome.has_diverged);
   if (is_about_leaders || outcome.writes.empty() || !outcome.have_replies_arrived)
     return situation_after_election(outcome);
   return situation_of_writes(outcome);
@@ -153,15 +177,14 @@ Situation situation_while_split(const Outcome& outcome) {
 Situation situation_at_end(const Outcome& outcome) {
   const PolicyResult& result = outcome.result;
   if (outcome.rerun) return Situation::comparison_rerun;
-  if (result.lost > 1) return Situation::both_lost;
-  if (result.lost == 1) {
+  if (outcome.clients[0].is_lost && outcome.clients[1].is_lost) return Situation::both_lost;
+  if (result.lost > 0) {
     return outcome.has_policy(Promotion::bully) ? Situation::write_lost_under_bully
                                                 : Situation::write_lost;
   }
   if (outcome.retrier) return Situation::retries_over;
   const int acknowledged = (result.a == Fate::confirmed) + (result.b == Fate::confirmed);
-  if (acknowledged == 2 && outcome.journal.resolution == Resolution::manual)
-    return Situation::merged_by_hand;
+  if (outcome.journal.resolution == Resolution::manual) return Situation::merged_by_hand;
   if (acknowledged != 1) return Situation::nothing_lost;
   const bool is_by_quorum =
       outcome.has_policy(Promotion::majority) && !outcome.settings.writes_by_hand();
@@ -182,9 +205,74 @@ Situation situation_after_heal(const Outcome& outcome) {
   return outcome.is_syncing ? Situation::leaders_syncing : Situation::catching_up;
 }
 
+// A node that a candidate reaches, but that refuses to vote because it hears a leader.
+std::optional<NodeId> loyal_voter(const Outcome& outcome) {
+  const NodeId candidate = outcome.journal.timed_node;
+  const bool has_lost = outcome.journal.waiting[candidate] && !outcome.nodes[candidate].leads() &&
+                        !outcome.leader_of(candidate);
+  if (!has_lost) return {};
+  for (const NodeId node : outcome.nodes[candidate].reaches) {
+    if (outcome.leader_of(node)) return node;
+  }
+  return {};
+}
+
+// The leader with the oldest term. Requires a leader.
+NodeId oldest_leader(const Outcome& outcome) {
+  return *std::min_element(outcome.leaders.begin(), outcome.leaders.end(), [&](NodeId a, NodeId b) {
+    return outcome.nodes[a].term < outcome.nodes[b].term;
+  });
+}
+
+Situation situation_of_live_leaders(const Outcome& outcome) {
+  const std::vector<NodeId>& leaders = outcome.leaders;
+  if (leaders.empty()) return Situation::no_leader;
+  if (outcome.has_policy(Promotion::majority)) {
+    if (leaders.size() > 1) return Situation::stale_leader;
+    if (outcome.nodes[leaders[0]].lacks_majority) return Situation::leader_without_majority;
+    return loyal_voter(outcome) ? Situation::vote_refused : Situation::sole_majority;
+  }
+  if (leaders.size() > 2) return Situation::many_leaders;
+  if (leaders.size() == 2) {
+    if (outcome.are_linked(leaders[0], leaders[1])) return Situation::partly_healed;
+    return Situation::two_leaders;
+  }
+  if (is_majority_off(outcome)) return Situation::majority_fenced;
+  if (!outcome.nodes_in(Role::down).empty()) return Situation::leader_fenced;
+  return outcome.nodes[leaders[0]].reaches.size() == outcome.nodes.size()
+             ? Situation::all_follow
+             : Situation::bully_deferred;
+}
+
+Situation situation_of_live_write(const Outcome& outcome) {
+  const ClientWrite& write = write_to_report(outcome);
+  if (outcome.clients[write.client].fate == Fate::under_way) return Situation::write_in_flight;
+  if (write.fate != Fate::confirmed) return situation_of_failure(write, outcome);
+  return outcome.has_diverged ? Situation::both_acknowledged : Situation::write_acknowledged;
+}
+
+Situation situation_of_live_recovery(const Outcome& outcome) {
+  if (outcome.leaders.empty()) return situation_after_heal(outcome);
+  if (outcome.is_syncing) return Situation::leaders_syncing;
+  if (outcome.has_changed_history) return situation_after_heal(outcome);
+  if (outcome.journal.latest_writer) return situation_of_live_write(outcome);
+  return outcome.is_moving ? Situation::catching_up : Situation::whole_again;
+}
+
+Situation situation_in_play(const Outcome& outcome) {
+  if (outcome.rerun) return Situation::comparison_rerun;
+  if (!outcome.is_split) return situation_of_live_recovery(outcome);
+  if (outcome.journal.latest_writer) return situation_of_live_write(outcome);
+  if (!outcome.is_counting()) return situation_of_live_leaders(outcome);
+  if (outcome.has_timed_out()) return situation_during_election(outcome);
+  return outcome.journal.had_leader_at_heal ? Situation::deposed_by_term : Situation::no_heartbeats;
+}
+
 Situation situation_in(const Outcome& outcome) {
   if (outcome.in_conflict())
     return outcome.settings.writes_by_hand() ? Situation::conflict_by_hand : Situation::conflict;
+  if (outcome.dare_stage == DareStage::verdict) return Situation::dare_verdict;
+  if (outcome.journal.is_live) return situation_in_play(outcome);
   if (outcome.is_split) return situation_while_split(outcome);
   return outcome.is_fresh ? situation_before_timeout(outcome) : situation_after_heal(outcome);
 }
@@ -222,30 +310,50 @@ std::string about_cuts(Text sentence, const Outcome& outcome) {
 
 // A listener who didn't choose the links also hears where the network is cut.
 Narration countdown(Text sentence, const Outcome& outcome) {
-  const std::string status = about_cuts(sentence, outcome);
+  std::string status = about_cuts(sentence, outcome);
   if (outcome.journal.is_custom) return plain(status);
+  if (outcome.journal.has_restarted)
+    status = joined(fill(texts::starting_over, {{"balance", money(initial_balance)}}), status);
   return {.status = {status}, .spoken = joined(about_network(outcome), status)};
 }
 
 // A listener waits for any writes that are on the way or about to be sent.
 Narration election_news(const std::string& status, const Outcome& outcome) {
+  if (outcome.journal.is_live) return plain(status);
   const bool is_up_to_user = outcome.settings.writes_by_hand() && outcome.writes.empty();
   return is_up_to_user || outcome.have_replies_arrived ? plain(status) : pending(status);
 }
 
 Narration new_leader_news(Text sentence, const Outcome& outcome) {
-  return election_news(fill(sentence, {{"leader", node_name(outcome.leaders.back())},
+  const NodeId old = oldest_leader(outcome);
+  const NodeId leader =
+      old == outcome.leaders.back() ? outcome.leaders.front() : outcome.leaders.back();
+  return election_news(fill(sentence, {{"leader", node_name(leader)},
+                                       {"old", node_name(old)},
+                                       {"reached", outcome.nodes[leader].reaches.size()},
+                                       {"count", outcome.nodes.size()},
                                        {"nodes", names_of(outcome.nodes_in(Role::down))}}),
                        outcome);
 }
 
-// The highest node that lost Node 1 defers to the highest node that it reaches.
+Narration refusal_news(const Outcome& outcome) {
+  return plain(fill(texts::vote_refused, {{"first", node_name(outcome.journal.timed_node)},
+                                          {"node", node_name(*loyal_voter(outcome))},
+                                          {"leader", node_name(outcome.leaders.front())}}));
+}
+
+// The highest node that lost the leader defers to the highest node that it reaches.
 Narration deferral_news(const Outcome& outcome) {
-  const NodeId candidate = outcome.journal.sides.across().back();
+  const NodeId leader = outcome.leaders.front();
+  NodeId candidate = 0;
+  for (const NodeId node : outcome.all_nodes()) {
+    if (!outcome.are_linked(leader, node)) candidate = node;
+  }
   const NodeId highest = outcome.nodes[candidate].reaches.back();
-  return election_news(
-      fill(texts::bully_deferred, {{"node", node_name(candidate)}, {"higher", node_name(highest)}}),
-      outcome);
+  return election_news(fill(texts::bully_deferred, {{"node", node_name(candidate)},
+                                                    {"higher", node_name(highest)},
+                                                    {"leader", node_name(leader)}}),
+                       outcome);
 }
 
 Narration write_news(Text sentence, const Outcome& outcome) {
@@ -254,17 +362,23 @@ Narration write_news(Text sentence, const Outcome& outcome) {
   return plain(fill(sentence, {{"node", node_name(write.at)},
                                {"nodes", names_of(fenced)},
                                {"count", fenced.size()},
+                               {"balance", money(write.balance)},
                                {"write", texts::transactions[write.client]}}));
 }
 
 // A listener hears the two balances, which the status line leaves to the picture.
 Narration conflict_news(Text sentence, const Outcome& outcome) {
-  const Text last_writer = texts::people[outcome.last_writer];
-  return {.status = {fill(sentence, {{"client", last_writer}})},
-          .spoken = fill(texts::heard_conflict, {{"first", money(outcome.node_of(0).balance)},
-                                                 {"node", node_name(outcome.clients[1].target)},
-                                                 {"second", money(outcome.node_of(1).balance)},
-                                                 {"client", last_writer}})};
+  const auto& [ann, ben] = outcome.clients;
+  const std::string status = fill(sentence, {{"balance", money(outcome.journal.opening_balance)},
+                                             {"out", money(-ann.total)},
+                                             {"in", money(ben.total)},
+                                             {"client", texts::people[outcome.last_writer]}});
+  const std::string balances =
+      fill(texts::heard_conflict, {{"leader", node_name(ann.target)},
+                                   {"first", money(outcome.node_of(0).balance)},
+                                   {"node", node_name(ben.target)},
+                                   {"second", money(outcome.node_of(1).balance)}});
+  return {.status = {status}, .spoken = joined(balances, status)};
 }
 
 // A listener hears the statement instead.
@@ -275,7 +389,9 @@ Narration loss_news(Text sentence, const Outcome& outcome) {
                                                     {"balance", money(outcome.stored_balance)},
                                                     {"correct", money(outcome.correct_balance)}});
   const std::string cost = about_cost(outcome);
-  return {.status = {joined(fill(sentence, {{"client", texts::people[client]}}), cost)},
+  return {.status = {joined(
+              fill(sentence, {{"client", texts::people[client]}, {"count", outcome.result.lost}}),
+              cost)},
           .spoken = joined(loss, cost)};
 }
 
@@ -331,9 +447,12 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return new_leader_news(texts::old_one_stood_down, outcome);
     case Situation::leader_fenced:
       return new_leader_news(texts::one_leads, outcome);
+    case Situation::majority_fenced:
+      return new_leader_news(texts::fenced_majority, outcome);
 
     case Situation::write_acknowledged:
-      return write_news(texts::write_taken, outcome);
+      return write_news(outcome.journal.is_live ? texts::write_taken_at : texts::write_taken,
+                        outcome);
     case Situation::both_acknowledged:
       return plain(texts::both_confirmed);
     case Situation::write_unanswered:
@@ -367,7 +486,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::conflict_by_hand:
       return conflict_news(texts::cannot_both_stay, outcome);
     case Situation::replicating_decision:
-      return pending(texts::leaders_agreed);
+      return pending(fill(texts::leaders_agreed, {{"balance", money(outcome.node_of(1).balance)}}));
     case Situation::catching_up:
       return pending(texts::nodes_catch_up);
 
@@ -378,7 +497,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::both_lost:
       return plain(joined(texts::both_lost, about_cost(outcome)));
     case Situation::merged_by_hand:
-      return plain(texts::added_by_hand);
+      return plain(fill(texts::added_by_hand, {{"balance", money(outcome.stored_balance)}}));
     case Situation::retries_over:
       return plain(about_retries(outcome));
     case Situation::turned_away:
@@ -388,14 +507,37 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(texts::only_one_told);
     case Situation::nothing_lost:
       return plain(texts::no_data_lost);
+
+    case Situation::write_in_flight:
+      return pending(write_news(texts::write_sent, outcome).status.news);
+    case Situation::write_uncommitted:
+      return write_news(texts::not_committed, outcome);
+    case Situation::stale_leader:
+      return new_leader_news(texts::stale_leader, outcome);
+    case Situation::leader_without_majority:
+      return new_leader_news(texts::lost_majority, outcome);
+    case Situation::vote_refused:
+      return refusal_news(outcome);
+    case Situation::sole_majority:
+      return new_leader_news(texts::sole_majority, outcome);
+    case Situation::all_follow:
+      return new_leader_news(texts::all_follow, outcome);
+    case Situation::whole_again:
+      return plain(fill(texts::whole_again, {{"leader", node_name(outcome.leaders.front())},
+                                             {"balance", money(outcome.stored_balance)}}));
+    // A listener also hears how the last move turned out, which the picture shows.
+    case Situation::dare_verdict:
+      return {.status = {texts::dare_verdict},
+              .spoken = joined(words_for(situation_in_play(outcome), outcome).status.news,
+                               texts::dare_verdict)};
   }
   return {};
 }
 
 // Whether the partition has played out, and waits to be healed.
 bool is_failover_over(const Outcome& outcome) {
-  return outcome.is_split && !outcome.is_healing && outcome.is_election_over &&
-         outcome.have_replies_arrived;
+  return outcome.is_split && !outcome.is_healing && !outcome.journal.is_live &&
+         outcome.is_election_over && outcome.have_replies_arrived;
 }
 
 Text reply_text(Fate fate) {
@@ -428,29 +570,48 @@ bool was_last_command(const Record& record, std::string_view id) {
   return last != marks.rend() && last->id == id;
 }
 
-// The tour heals a split brain, replays the partition with a majority quorum, and heals that too.
+// Two links lead to the dare: one heals a split brain, and one replays it with a majority quorum.
 Idea next_idea(const Outcome& outcome) {
   if (outcome.rerun || !outcome.settings.sides().splits()) return {};
-  const bool has_seen_quorum =
-      outcome.has_policy(Promotion::majority) || outcome.past_result(Promotion::majority);
-  if (is_failover_over(outcome) && outcome.writes.size() == 2) {
-    // The same cuts under the simplest policy show what this one prevented.
-    if (outcome.journal.is_trial && outcome.leaders.size() < 2)
-      return {texts::idea_timeout, "promotion=timeout"};
-    if (outcome.journal.is_trial && has_seen_quorum) return {stage_texts::story_start, "story"};
-    return {texts::idea_heal, "heal"};
-  }
+  if (outcome.dare_stage == DareStage::verdict) return {stage_texts::story_start, "story"};
+  const bool is_majority = outcome.has_policy(Promotion::majority);
+  if (is_majority && outcome.dare_stage == DareStage::ended && !outcome.is_moving)
+    return {stage_texts::story_start, "story"};
+  const bool has_played_out = is_failover_over(outcome) && outcome.writes.size() == 2;
+  if (!is_majority && (has_played_out || outcome.has_diverged)) return {texts::idea_heal, "heal"};
   if (outcome.is_moving || !outcome.is_over) return {};
-  if (has_seen_quorum) return {stage_texts::story_start, "story"};
+  if (outcome.journal.is_live && !outcome.has_changed_history) return {};
+  if (is_majority || outcome.dare_stage == DareStage::ended)
+    return {stage_texts::story_start, "story"};
   return {texts::idea_majority, "promotion=majority,partition"};
 }
 
-bool invites_cuts(const Outcome& outcome) {
-  if (!outcome.has_policy(Promotion::majority) || !outcome.settings.runs_trials()) return false;
-  return !outcome.journal.is_trial && !outcome.rerun && !outcome.is_moving && outcome.is_over;
+void invite_write(StatusLine& line, Text words, int client) {
+  line.words = fill(words, {{"client", texts::people[client]}});
+  line.invitation = Command{texts::send_ids[client], {}};
 }
 
-const char* next_control(const Controls& controls) {
+// A client who has yet to write to one of the two leaders that the reader has made.
+std::optional<int> idle_client(const Outcome& outcome) {
+  if (!outcome.journal.is_live || !outcome.is_split || outcome.leaders.size() < 2) return {};
+  for (const int client : {0, 1}) {
+    if (outcome.clients[client].fate != Fate::confirmed) return client;
+  }
+  return {};
+}
+
+// The dare can't be won, so the hand shows only its two gestures.
+void add_dare(StatusLine& line, const Outcome& outcome) {
+  if (outcome.dare.has_cut)
+    return invite_write(line, texts::dare_write, outcome.dare.have_written[0] ? 1 : 0);
+  line.words = texts::dare;
+  const auto [a, b] = outcome.cuts.empty() ? NodePair{0, 1} : outcome.cuts.back();
+  line.invitation = Command{outcome.cuts.empty() ? cut_id(a, b) : heal_id(a, b), {}};
+}
+
+const char* next_control(const Controls& controls, const Settings& settings) {
+  // The clients can always write in free play, but the next step there is to heal.
+  if (settings.plays_freely() && controls.find("heal")->is_enabled()) return "heal";
   for (const char* id :
        {"resolve-lww", "start-timeout", "partition", "write-a", "write-b", "heal"}) {
     if (controls.find(id)->is_enabled()) return id;
@@ -459,11 +620,12 @@ const char* next_control(const Controls& controls) {
 }
 
 void add_next_step(StatusLine& line, const Outcome& outcome, const Controls& controls) {
+  if (outcome.is_moving && outcome.journal.is_live) return;
+  if (!outcome.is_moving) line.control = next_control(controls, outcome.settings);
+  if (outcome.dare_stage == DareStage::open) return add_dare(line, outcome);
+  if (const auto client = idle_client(outcome))
+    return invite_write(line, texts::invite_write, *client);
   line.idea = next_idea(outcome);
-  if (!outcome.is_moving) line.control = next_control(controls);
-  if (!invites_cuts(outcome)) return;
-  line.words = texts::invite_cuts;
-  line.invitation = Command{cut_id(0, 1), {}};
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
@@ -474,7 +636,7 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
 
   Narration narrate(Situation situation, const SplitBrainScenario& model) const override {
     const Outcome outcome = model.outcome();
-    const bool is_automatic = !outcome.settings.writes_by_hand();
+    const bool is_automatic = !outcome.settings.writes_by_hand() && !outcome.journal.is_live;
     Narration narration = words_for(situation, outcome);
     add_next_step(narration.status, outcome, model.controls());
     // Playback would otherwise hold up the writes for each sentence about the election.

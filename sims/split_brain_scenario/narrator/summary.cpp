@@ -59,8 +59,9 @@ std::string resolution_in_words(const Outcome& outcome) {
       fill(texts::balance_remains,
            {{"how", is_manual ? texts::manual_resolution : texts::last_write_wins},
             {"balance", money(outcome.stored_balance)}});
-  if (outcome.stored_balance == balance_of_both) return joined(remains, texts::both_count);
-  if (outcome.result.lost == 2) return joined(remains, texts::both_lost);
+  if (outcome.result.lost == 0) return joined(remains, texts::both_count);
+  if (outcome.clients[0].is_lost && outcome.clients[1].is_lost)
+    return joined(remains, texts::both_lost);
   return joined(remains, loss_in_words(outcome));
 }
 
@@ -82,12 +83,14 @@ std::string fates_in_words(const PolicyResult& result) {
 SceneSummary summarize(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.in_conflict()) items.push_back(conflict_in_words(outcome));
-  if (outcome.is_over && !outcome.is_retrying)
+  if (outcome.dare_stage == DareStage::verdict) items.emplace_back(texts::heard_overlap);
+  const bool has_ending = !outcome.journal.is_live || outcome.has_changed_history;
+  if (outcome.is_over && !outcome.is_retrying && has_ending)
     items.push_back(joined(verdict(outcome), about_cost(outcome)));
   items.push_back(balances_in_words(outcome));
   for (auto write = outcome.writes.rbegin(); write != outcome.writes.rend(); ++write)
     items.push_back(write_in_words(*write));
-  if (outcome.is_split && !outcome.is_decided)
+  if (outcome.journal.is_live ? outcome.is_counting() : outcome.is_split && !outcome.is_decided)
     items.push_back(fill(texts::seconds_without, {{"seconds", seconds_text(outcome.timer)}}));
   items.push_back(roles_in_words(outcome));
   items.push_back(about_network(outcome));
@@ -146,6 +149,7 @@ std::string about_retries(const Outcome& outcome) {
   std::string retried =
       fill(texts::retried, {{"client", texts::people[*outcome.retrier]}, {"balance", balance}});
   if (outcome.result.leaders > 1) return retried;
+  if (outcome.journal.has_fenced_majority) return joined(retried, texts::fencing_needs_quorum);
   return joined(outcome.has_policy(Promotion::fencing) ? texts::was_fenced : texts::no_split_brain,
                 retried);
 }

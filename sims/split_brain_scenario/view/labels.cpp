@@ -4,6 +4,13 @@ namespace microsims::split_brain {
 
 namespace {
 
+Reason share_of(NodeId node, const Outcome& outcome) {
+  const NodeState& state = outcome.nodes[node];
+  return {fill(state.lacks_majority ? texts::why_minority : texts::why_majority,
+               {{"count", state.reaches.size()}, {"nodes", outcome.nodes.size()}}),
+          state.lacks_majority ? Tone::bad : Tone::good};
+}
+
 Reason reason_under_majority(NodeId node, const Outcome& outcome) {
   const NodeState& state = outcome.nodes[node];
   const bool has_majority = !state.lacks_majority;
@@ -11,14 +18,14 @@ Reason reason_under_majority(NodeId node, const Outcome& outcome) {
     if (!outcome.is_decided || node != outcome.clients[1].target) return {};
     if (has_majority) return {outcome.elected ? Text{} : texts::why_not_elected, Tone::bad};
   }
-  return {fill(has_majority ? texts::why_majority : texts::why_minority,
-               {{"count", state.reaches.size()}, {"nodes", outcome.nodes.size()}}),
-          has_majority ? Tone::good : Tone::bad};
+  return share_of(node, outcome);
 }
 
 // The partition is gone by now, so these labels recall why it never had two leaders.
 Reason reason_for_safety(NodeId node, const Outcome& outcome) {
   if (!outcome.was_elected_apart || outcome.result.leaders > 1) return {};
+  if (outcome.journal.has_fenced_majority)
+    return {outcome.elected == node ? texts::why_fenced_majority : Text{}, Tone::bad};
   const bool by_votes = outcome.has_policy(Promotion::majority);
   if (node == 0) return {by_votes ? texts::why_stepped_down : texts::why_was_fenced, Tone::good};
   if (by_votes && node == 1 && outcome.elected == node) return {texts::why_won_vote, Tone::good};
@@ -42,11 +49,27 @@ Reason reason_for_leader(NodeId node, const Outcome& outcome) {
   return {is_bully ? texts::elected_new_leader : texts::why_took_over};
 }
 
+// In free play, any node may be the old leader or the new one.
+Reason reason_in_play(NodeId node, const Outcome& outcome) {
+  const NodeState& state = outcome.nodes[node];
+  if (state.leads()) {
+    if (outcome.has_policy(Promotion::majority)) return share_of(node, outcome);
+    if (outcome.elected == node) return {texts::elected_new_leader};
+    return {outcome.leaders.size() == 2 ? texts::why_still_leads : Text{}};
+  }
+  const bool is_home = node == 0 || node == outcome.clients[1].target;
+  if (!is_home || outcome.leader_of(node) || !outcome.has_policy(Promotion::majority)) return {};
+  if (state.lacks_majority) return share_of(node, outcome);
+  const bool has_stood = outcome.is_decided && outcome.journal.waiting[node];
+  return {has_stood ? texts::why_not_elected : Text{}, Tone::bad};
+}
+
 Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) {
   const NodeState& state = outcome.nodes[node];
   const bool is_specified = wording == Wording::specified;
   if (!state.is_up())
     return {fill(texts::why_fenced, {{"node", node_name(state.fencer.value_or(0))}}), Tone::bad};
+  if (outcome.journal.is_live && outcome.journal.is_custom) return reason_in_play(node, outcome);
   if (state.leads() && node > 0 && is_specified) return {texts::elected_new_leader};
   if (outcome.has_policy(Promotion::majority))
     return outcome.is_healing ? Reason{} : reason_under_majority(node, outcome);
@@ -63,6 +86,7 @@ Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) 
 Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
   // The story has moved on to the writes.
   if (wording == Wording::story && outcome.has_diverged) return {};
+  if (outcome.dare_stage == DareStage::verdict) return {};  // the two majorities have the labels
   if (outcome.nodes[node].has_rolled_back) return {texts::why_rolled_back, Tone::bad};
   if (outcome.is_cutting && outcome.has_policy(Promotion::majority) && node == 0)
     return reason_under_majority(node, outcome);
@@ -73,6 +97,8 @@ Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
 }
 
 Reason audit_of(const Outcome& outcome) {
+  if (outcome.surplus == 0 && outcome.journal.has_fenced_majority)
+    return {texts::had_no_quorum, Tone::bad};
   if (outcome.surplus == 0) return {texts::is_correct, Tone::good};
   // Whoever merged the writes by hand will want another try.
   if (outcome.journal.resolution == Resolution::manual) return {texts::is_wrong, Tone::bad};

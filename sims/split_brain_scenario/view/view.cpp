@@ -3,6 +3,8 @@
 #include "split_brain_scenario/view/view.hpp"
 
 #include <algorithm>
+#include <cstdlib>
+#include <utility>
 
 #include "split_brain_scenario/staging.hpp"
 #include "split_brain_scenario/view/labels.hpp"
@@ -22,10 +24,13 @@ constexpr double flash_seconds = 1.4;
 
 // For Ann, and for Ben.
 constexpr Text sends[] = {texts::ann_sends, texts::ben_sends};
-constexpr Text amounts[] = {texts::ann_amount, texts::ben_amount};
+constexpr Text tap_names[] = {texts::ann_tap, texts::ben_tap};
+constexpr Text amounts[] = {texts::amount_out, texts::amount_in};
 constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
 constexpr Text claims[] = {texts::ann_claims, texts::ben_claims};
 constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
+constexpr Text majorities[] = {texts::one_majority, texts::other_majority};
+constexpr Color majority_colors[] = {Color::peer, Color::conflict};
 constexpr Text missed[] = {texts::missed_ann, texts::missed_ben};
 
 const Plan& plan_for(const Board& board, const Outcome& outcome) {
@@ -52,6 +57,7 @@ struct Picture {
   const Wording wording = is_figure ? Wording::specified : Wording::story;
   const bool is_planning = outcome.is_fresh && !outcome.is_cutting && !outcome.settings.by_hand &&
                            board.allows({"beside-2", true});
+  const bool shows_overlap = outcome.dare_stage == DareStage::verdict;
   const bool shows_damage = board.shows(Part::damage);
   const bool ends_well = is_figure && outcome.has_failed_safely;
   const bool has_receipt = plan.receipt && (ends_well || outcome.has_changed_history ||
@@ -63,11 +69,14 @@ struct Picture {
 
   void draw() const {
     draw_partition();
+    if (shows_overlap) draw_majorities();
     for (const auto& [a, b] : links_among(outcome.settings.nodes())) draw_link_between(a, b);
-    if (!has_receipt || (is_figure && !five && !plan.legend)) label_heartbeats();
+    const bool has_room = !has_receipt || (is_figure && !five && !plan.legend);
+    if (has_room && !shows_overlap) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : outcome.all_nodes()) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
+    if (shows_overlap) label_majorities();
     draw_countdown();
     if (board.shows(Part::heal_chip)) draw_heal_chip();
     if (has_verdict) draw_verdict();
@@ -127,9 +136,51 @@ struct Picture {
     draw_chip(board, beside(owner, side), chip);
   }
 
+  Chips side_chips(NodeId node) const {
+    if (!is_planning || node == 0) return {};
+    const bool is_beside = outcome.settings.beside[node];
+    const touch::Action move{
+        {phrase({"beside-", node + 1}), !is_beside},
+        fill(is_beside ? texts::move_across : texts::move_beside, {{"node", node_name(node)}})};
+    Side side = five && node != 3 ? Side::below : Side::left;
+    if (node == 1) side = Side::above;
+    return {{{texts::switch_sides, move}}, side};
+  }
+  // The planned cut comes with a node's chip, and stays once the reader has moved it.
+  bool shows_planned_cut() const {
+    return outcome.settings.sides() != Sides{} || shows_chips(board, side_chips(1)) ||
+           shows_chips(board, side_chips(2));
+  }
+
+  // Two of the smallest majorities, as far apart as they can be.
+  NodeId shared_node() const { return five ? 3 : 2; }
+  void draw_majorities() const {
+    for (const NodeId top : {0U, 1U}) {
+      Route band{at(top)};
+      if (five) band.add(at(top == 0 ? 4U : 2U));
+      band.add(at(shared_node()));
+      const ImU32 color = board.hue(majority_colors[top]).fill;
+      const float width = radius * (top == 0 ? 2.9f : 2.5f);
+      board.line(band, color, width);
+      board.line(band, mixed(board.theme().board, color, 0.25f), width - 0.3f * em);
+    }
+  }
+  void label_majorities() const {
+    for (const NodeId top : {0U, 1U})
+      draw_tag(board, above_top_node(top, 1.6f * radius), majorities[top], majority_colors[top],
+               plan.label_width);
+    const Box ring = Box::around(at(shared_node()), 2.9f * radius, 2.9f * radius);
+    draw_label(board, beside(ring, Side::left, 0.2f), texts::in_both, Color::lead,
+               plan.low_label_width);
+  }
+  Anchor above_top_node(NodeId node, float rise) const {
+    return above(Mirror{board.bounds(), node == 1}(Box{plan.label_x, at(node).y - rise, 0, 0}),
+                 0.2f);
+  }
+
   // The ground tears if Node 1 is cut off. Any other partition of three nodes gets only the line.
   void draw_partition() const {
-    const bool is_torn = !five && outcome.nodes[0].reaches.size() == 1;
+    const bool is_torn = !five && !shows_overlap && outcome.nodes[0].reaches.size() == 1;
     Box ground = board.bounds().inset_by(0.15f * em);
     cut_bottom(ground, 0.5f * em);
     Route line{ground.top_middle(), ground.bottom_middle()};
@@ -144,7 +195,8 @@ struct Picture {
       if (is_planning ? sides[a] != sides[b] : !outcome.are_linked(a, b))
         cuts.push_back(link_route(a, b).at(0.5f));
     }
-    if (five || cuts.size() != 2 || (is_planning && board.canvas().hides_chips)) return;
+    if (five || cuts.size() != 2 || shows_overlap) return;
+    if (is_planning && !shows_planned_cut()) return;
     const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 1.7f) * em);
     if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
     if (is_planning) {
@@ -183,7 +235,8 @@ struct Picture {
     const Text why_inert = is_cut && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
     draw_link(board, {shown, is_cut, toggle, 0.5f * route.length() / shown.length(),
                       has_heartbeat(a, b) ? Color::good : Color::idle, why_inert});
-    if (outcome.in_conflict() && a == 0 && b == outcome.clients[1].target) {
+    const NodePair rivals{outcome.clients[0].target, outcome.clients[1].target};
+    if (outcome.in_conflict() && rivals == NodePair{a, b}) {
       // The middle of the diagonal is too close to the prompt.
       const Point middle = route.at(!five && b - a == 2 ? 0.68f : 0.5f);
       for (const float end : {0.f, 1.f})
@@ -219,27 +272,19 @@ struct Picture {
     const double flash = outcome.since_election / flash_seconds;
     const bool is_between_flashes =
         static_cast<int>(3 * std::min(flash, 1.0)) == 1 && !board.canvas().reduced_motion();
-    Server server{.at = at(node),
-                  .radius = radius,
-                  .number = number_text(node + 1),
-                  .name = name,
-                  .value = !is_bare ? money(outcome.nodes[node].balance)
-                           : five   ? ""
-                                    : job,
-                  .detail = is_bare ? "" : job,
-                  .color = role == Role::leader ? Color::lead : Color::idle,
-                  .health = role == Role::down ? Health::down : Health::up,
-                  .has_crown = role == Role::leader,
-                  .glows = outcome.elected == node && flash < 1 && !is_between_flashes};
-    if (const bool is_beside = outcome.settings.beside[node]; is_planning && node > 0) {
-      const touch::Action move{
-          {phrase({"beside-", node + 1}), !is_beside},
-          fill(is_beside ? texts::move_across : texts::move_beside, {{"node", name}})};
-      server.chips = {{{texts::switch_sides, move}},
-                      node == 1           ? Side::above
-                      : five && node != 3 ? Side::below
-                                          : Side::left};
-    }
+    const Server server{.at = at(node),
+                        .radius = radius,
+                        .number = number_text(node + 1),
+                        .name = name,
+                        .value = !is_bare ? money(outcome.nodes[node].balance)
+                                 : five   ? ""
+                                          : job,
+                        .detail = is_bare ? "" : job,
+                        .color = role == Role::leader ? Color::lead : Color::idle,
+                        .health = role == Role::down ? Health::down : Health::up,
+                        .has_crown = role == Role::leader,
+                        .glows = outcome.elected == node && flash < 1 && !is_between_flashes,
+                        .chips = side_chips(node)};
     const Box token = draw_server(board, server);
     if (const auto by = outcome.nodes[node].fencer) draw_power_cut(*by, node);
     const int client = node == 0 ? 0 : 1;
@@ -257,8 +302,8 @@ struct Picture {
     if (node < 2) {
       const float crown =
           (is_bare || outcome.nodes[node].role == Role::leader ? 0.58f : 0.2f) * radius;
-      const Box top = Mirror{board.bounds(), node == 1}(Box{plan.label_x, token.y - crown, 0, 0});
-      draw_label(board, above(top, 0.2f), why.words, color, plan.label_width);
+      draw_label(board, above_top_node(node, at(node).y - token.y + crown), why.words, color,
+                 plan.label_width);
       return;
     }
     // Five nodes with clients leave room for only one label below the top two.
@@ -287,7 +332,9 @@ struct Picture {
     const bool has_room =
         is_bare || (is_figure && !five && !plan.has_low_logs && outcome.clients[1].target == 1 &&
                     reason_for(2, outcome, wording).words.empty());
-    if (outcome.is_split && !outcome.is_healing && (has_room || !outcome.is_decided)) {
+    const bool is_scripted_timer =
+        outcome.is_split && !outcome.is_healing && (has_room || !outcome.is_decided);
+    if (outcome.journal.is_live ? outcome.is_counting() : is_scripted_timer) {
       const double seconds = std::min(outcome.timer, heartbeat_timeout);
       const Box dial = draw_timer(board, at(plan.timer), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
@@ -303,7 +350,7 @@ struct Picture {
   }
 
   std::string logged_write(const LogEntry& entry) const {
-    std::string named = brief_entry(entry, outcome.journal.resolution);
+    std::string named = brief_entry(entry);
     // Above the banner, an entry has no room for a second line.
     const bool fits = !plan.logs_replace_writes || board.fits(named, plan.log_width - 0.9f * em);
     if (!entry.client || (is_figure && fits)) return named;
@@ -321,10 +368,9 @@ struct Picture {
     // The nodes' labels need the third entry's room.
     const std::size_t most = plan.logs_replace_writes && ends_well ? 2 : plan.log_entries;
     for (const LogEntry& entry : outcome.nodes[node].log) {
-      const bool is_lost = entry.client && outcome.clients[*entry.client].is_lost;
       log.entries.push_back({logged_write(entry),
-                             is_lost || outcome.in_conflict() ? Color::bad : Color::write,
-                             is_lost ? Icon::cross : Icon::none});
+                             entry.is_lost || outcome.in_conflict() ? Color::bad : Color::write,
+                             entry.is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > most) log.entries.erase(log.entries.begin());
     }
     draw_log(board, log);
@@ -343,16 +389,23 @@ struct Picture {
     return fate == Fate::unsent ? Mood::calm : Mood::waiting;
   }
 
+  bool is_write_past(int client) const {
+    if (!outcome.journal.is_live) return !is_figure && outcome.is_over;
+    const bool is_current =
+        outcome.journal.latest_writer == client || outcome.clients[client].fate == Fate::under_way;
+    return !is_current && !outcome.has_diverged;
+  }
+
   void draw_writer(int client) const {
     if (!shows(client)) return;
     const Mirror side = side_of(client);
     const Fate fate = outcome.clients[client].fate;
     const bool is_sent = fate != Fate::unsent;
     // One client's retry is the only thing to watch.
-    const bool is_bystander = outcome.clients[1 - client].has_retried && fate != Fate::under_way;
-    const bool shows_write = !is_bystander && !(is_figure && has_statement);
+    const bool is_bystander = outcome.retrier == 1 - client && fate != Fate::under_way;
+    const bool shows_write = !is_bystander && !shows_overlap && !(is_figure && has_statement);
     if (is_sent && shows_write && !outcome.is_syncing && !plan.logs_replace_writes)
-      draw_wire(board, client_route(client), Color::write, !is_figure && outcome.is_over);
+      draw_wire(board, client_route(client), Color::write, is_write_past(client));
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const DrawnPerson person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
                                                    .feet = side(at(plan.client.feet)),
@@ -360,17 +413,27 @@ struct Picture {
                                                    .mood = mood_of(client),
                                                    .faces_left = client == 1,
                                                    .is_bust = plan.client.is_bust});
+    if (outcome.settings.plays_freely()) offer_write(client, person.bounds);
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
     if (client == 0 && fate == Fate::confirmed) draw_cash(person);
     if (plan.logs_replace_writes) return;
     if (is_sent && shows_write) return draw_write(client, person);
     if (is_sent) {
       if (has_statement) draw_speech(client, person, remark_of(client));
+      if (shows_overlap)
+        draw_reply(client, beside(person.bounds, side(plan.client.bubble_side), 0.5f));
       return;
     }
     if (!outcome.settings.writes_by_hand()) return;
     offer(person.bounds, {sends[client], {{texts::send_ids[client], {}}}, Color::write},
           side(plan.client.bubble_side));
+  }
+
+  // A client has only one action, so a tap takes it at once, without a chip.
+  void offer_write(int client, const Box& person) const {
+    const touch::Action write{{texts::send_ids[client], {}}, tap_names[client]};
+    touch::tap(board.canvas(), board.model(), board.to_canvas(person), write);
+    board.invite(write.command, person);
   }
 
   // Ann keeps her cash, whatever becomes of her write.
@@ -417,9 +480,13 @@ struct Picture {
         fill(texts::write_request, {{"write", write->name}, {"balance", money(write->balance)}});
     const Box bubble = draw_speech(client, person, is_figure ? request : remark_of(client));
     if (fate == Fate::under_way || outcome.is_syncing) return;
+    draw_reply(client, plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f));
+  }
+
+  void draw_reply(int client, const Anchor& reply) const {
+    const Fate fate = outcome.clients[client].fate;
     // The specified request gives only the new balance, so the reply says what the money did.
     const Text receipt = is_figure ? receipts[client] : texts::screen_confirmed;
-    const Anchor reply = plan.client.reply ? side(at(plan.client.reply)) : above(bubble, 0.2f);
     if (outcome.clients[client].has_failed()) {
       draw_stamp(board, reply,
                  fate == Fate::refused ? texts::screen_refused : texts::screen_unanswered);
@@ -444,13 +511,21 @@ struct Picture {
     Paper paper{.top = at(plan.receipt),
                 .width = 8.4f * em,
                 .title = texts::right_balance,
-                .items = {{texts::start, money(initial_balance)}},
+                .items = {{texts::start, money(outcome.journal.opening_balance)}},
                 .value = texts::unknown_balance};
+    // A client's acknowledged writes take one line, or two if only some of them were lost.
+    std::int64_t sums[2][2] = {};
     for (const ClientWrite& write : outcome.writes) {
-      if (is_turned_away(write.client) && !write.is_retry)
-        paper.items.push_back({texts::people[write.client], money(0)});
+      if (write.fate == Fate::confirmed)
+        sums[write.client][write.lost] += std::abs(change_by(write.client));
+    }
+    for (const ClientWrite& write : outcome.writes) {
+      const Text name = texts::people[write.client];
+      if (is_turned_away(write.client) && !write.is_retry) paper.items.push_back({name, money(0)});
       if (write.fate != Fate::confirmed) continue;
-      paper.items.push_back({texts::people[write.client], amounts[write.client], write.lost});
+      if (const std::int64_t sum = std::exchange(sums[write.client][write.lost], 0); sum > 0)
+        paper.items.push_back(
+            {name, fill(amounts[write.client], {{"amount", money(sum)}}), write.lost});
     }
     if (!outcome.is_over) {
       draw_paper(board, paper);
@@ -460,8 +535,9 @@ struct Picture {
     paper.title = texts::statement;
     paper.value = money(outcome.stored_balance);
     paper.footer = 0.7f * em;
-    paper.color = audit.tone == Tone::good ? Color::good : Color::bad;
-    draw_stamp(board, draw_paper(board, paper).bottom_middle(), audit.words, paper.color);
+    paper.color = outcome.surplus == 0 ? Color::good : Color::bad;
+    draw_stamp(board, draw_paper(board, paper).bottom_middle(), audit.words,
+               tone_color(audit.tone));
   }
 
   void draw_prompt() const {
@@ -471,11 +547,12 @@ struct Picture {
     const Box question =
         board.text(at(plan.prompt), texts::which_wins,
                    board.shrunk_to_fit(texts::which_wins, 2 * plan.prompt.x - em, {Size::subhead}));
-    const std::string either = fill(texts::either, {{"first", money(outcome.nodes[0].balance)},
+    const std::string either = fill(texts::either, {{"first", money(outcome.node_of(0).balance)},
                                                     {"second", money(outcome.node_of(1).balance)}});
-    const Box values = draw_text(board, below(question, 0), either, Color::bad, {Size::heading});
-    const Box newest =
-        draw_chip(board, below(values), {texts::last_write_wins, {{"resolve-lww", {}}}});
+    const Box values = board.box_at(below(question, 0), board.measure(either, {Size::heading}));
+    if (!asks_balance) draw_text(board, values.center(), either, Color::bad, {Size::heading});
+    const Box newest = draw_chip(board, below(values, asks_balance ? 0.7f : 0.4f),
+                                 {texts::last_write_wins, {{"resolve-lww", {}}}});
     const touch::Action save{{"resolve-manual", {}}};
     if (!asks_balance && board.offers(save.command)) {
       asks_balance = draw_asking_chip(board, below(newest, 0.7f), {texts::manual_resolution, save});
@@ -489,6 +566,16 @@ struct Picture {
       board.text(stepper.center(), balance, {Size::subhead});
     }
     draw_chip(board, below(stepper), {fill(texts::save_balance, {{"balance", balance}}), save});
+    if (!asks_balance) return;
+    for (const int client : {0, 1}) {
+      const std::string kept = money(outcome.node_of(client).balance);
+      const Box middle = Box::around(values.center() + Point{0, 0.1f * em}, 0, 0);
+      draw_chip(board, beside(middle, client == 0 ? Side::left : Side::right, 0.3f),
+                {kept,
+                 {{texts::keep_ids[client], {}},
+                  fill(texts::keep_balance,
+                       {{"node", node_name(outcome.clients[client].target)}, {"balance", kept}})}});
+    }
   }
 
   std::optional<Flight> flight_of(const Message& message) const {
@@ -505,6 +592,8 @@ struct Picture {
     const Route route = link_route(from, node_of_lane(message.to));
     // Two syncs cross, so each keeps to its own side of the link.
     const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);
+    // The leaders compare their logs only once every link is healed.
+    if (kind == Kind::sync && outcome.journal.is_live && outcome.is_split) return {};
     if (kind == Kind::sync)
       return Flight{{route.at(0) + aside, route.at(1) + aside}, label, Color::read};
     if (kind == Kind::request_vote && !five)

@@ -167,11 +167,9 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == 750);
       REQUIRE(sim.cluster().log(node).size() == 3);
-      CHECK(full_entry(sim.outcome().nodes[node].log[0], sim.outcome().journal.resolution) ==
-            log_line(texts::write_a, 500));
-      CHECK(full_entry(sim.outcome().nodes[node].log[1], sim.outcome().journal.resolution) ==
-            log_line(texts::write_b, 750));
-      CHECK(full_entry(sim.outcome().nodes[node].log.back(), sim.outcome().journal.resolution) ==
+      CHECK(full_entry(sim.outcome().nodes[node].log[0]) == log_line(texts::write_a, 500));
+      CHECK(full_entry(sim.outcome().nodes[node].log[1]) == log_line(texts::write_b, 750));
+      CHECK(full_entry(sim.outcome().nodes[node].log.back()) ==
             log_line(texts::last_write_wins, 750));
     }
     CHECK((sim.outcome().writes[0].lost && !sim.outcome().writes[1].lost));
@@ -185,18 +183,18 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
 
 TEST_CASE("Manual Resolution lets the user pick the balance, and the logs of both nodes show it",
           "[split-brain-scenario]") {
-  for (const int balance : {500, 625, 650, 750}) {
+  for (const auto& [balance, lost] : {std::pair{500, 1}, {625, 2}, {650, 0}, {750, 1}}) {
     SplitBrainScenario sim{1};
     play_to_conflict(sim);
     set(sim, "manual-balance", std::to_string(balance));
     press(sim, "resolve-manual");
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == balance);
-      CHECK(full_entry(sim.outcome().nodes[node].log.back(), sim.outcome().journal.resolution) ==
+      CHECK(full_entry(sim.outcome().nodes[node].log.back()) ==
             log_line(texts::manual_resolution, balance));
     }
     CHECK_THAT(state(sim), ContainsSubstring(R"("resolution":"manual")"));
-    CHECK(sim.outcome().result.lost == (balance == 650 ? 0 : balance == 625 ? 2 : 1));
+    CHECK(sim.outcome().result.lost == lost);
     CHECK_THAT(play::narrated(sim).describe(),
                HasSentence(texts::balance_remains,
                            {{"how", texts::manual_resolution}, {"balance", money(balance)}}));

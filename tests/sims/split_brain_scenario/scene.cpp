@@ -153,7 +153,7 @@ TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain
   CHECK(scene.model().settings().manual_balance == balance_b);
   for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
   scene.activate("resolve-manual");
-  CHECK(scene.status() == texts::resolve_result_merged);
+  CHECK(scene.status() == texts::resolve_result);
 }
 
 TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {

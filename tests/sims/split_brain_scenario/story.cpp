@@ -168,11 +168,11 @@ TEST_CASE("The writes diverge in either order, but only with two leaders",
 TEST_CASE("Each way to resolve the conflict gets its own sentence",
           "[split-brain-scenario][tasks]") {
   CHECK(outcome_of("resolve", "heal ...") == texts::resolve_choose);
-  CHECK(outcome_of("resolve", "heal ... resolve-lww") == texts::resolve_result);
+  CHECK(outcome_of("resolve", "heal ... resolve-lww") == texts::resolve_dropped);
   CHECK(outcome_of("resolve", "heal ... manual-balance=750 resolve-manual") ==
         texts::resolve_wrong);
   CHECK(outcome_of("resolve", "heal ... manual-balance=650 resolve-manual") ==
-        texts::resolve_result_merged);
+        texts::resolve_result);
 }
 
 TEST_CASE("Both predictions hold however the network is cut in two",

@@ -73,14 +73,14 @@ TEST_CASE("The status line describes the sync and then the resolution", "[split-
 TEST_CASE("A log entry has a full and a brief form", "[split-brain-scenario]") {
   const LogEntry a{0, texts::write_a, 500};
   const LogEntry b{1, texts::write_b, 750};
-  const LogEntry decided{{}, {}, 640};
-  CHECK(full_entry(a, Resolution::none) == log_line(texts::write_a, 500));
-  CHECK(brief_entry(b, Resolution::none) == log_line(texts::write_b, 750, texts::write_brief));
-  CHECK(full_entry(decided, Resolution::last_write_wins) == log_line(texts::last_write_wins, 640));
-  CHECK(brief_entry(decided, Resolution::last_write_wins) ==
+  CHECK(full_entry(a) == log_line(texts::write_a, 500));
+  CHECK(brief_entry(b) == log_line(texts::write_b, 750, texts::write_brief));
+  CHECK(full_entry({{}, {}, 640, Resolution::last_write_wins}) ==
+        log_line(texts::last_write_wins, 640));
+  CHECK(brief_entry({{}, {}, 640, Resolution::last_write_wins}) ==
         log_line(texts::last_write_wins_brief, 640, texts::write_brief));
-  CHECK(full_entry(decided, Resolution::manual) == log_line(texts::manual_resolution, 640));
-  CHECK(brief_entry(decided, Resolution::manual) ==
+  CHECK(full_entry({{}, {}, 640, Resolution::manual}) == log_line(texts::manual_resolution, 640));
+  CHECK(brief_entry({{}, {}, 640, Resolution::manual}) ==
         log_line(texts::manual_brief, 640, texts::write_brief));
 }
 

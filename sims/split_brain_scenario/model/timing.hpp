@@ -1,0 +1,27 @@
+#pragma once
+// How long everything takes, in protocol time.
+
+#include "split_brain_scenario/model/model.hpp"
+
+namespace microsims::split_brain {
+
+using simulation::seconds, simulation::to_seconds;
+
+// Each replica waits `stagger` longer than the previous one, which leaves that one enough time to
+// request votes, collect them and announce the result.
+constexpr Time shortest_link = seconds(0.8), longest_link = seconds(0.95);
+constexpr Time shortest_client_link = seconds(0.9), longest_client_link = seconds(1.1);
+constexpr Time timeout = seconds(heartbeat_timeout), stagger = seconds(3);
+constexpr Time answer_timeout = seconds(2), fencing_delay = seconds(2), repeat_after = seconds(2);
+static_assert(3 * longest_link < stagger && 2 * longest_link < answer_timeout);
+static_assert(2 * longest_link < repeat_after);
+
+// An election that has no winner by this time has failed.
+constexpr Time final_timeout = timeout + seconds(4);
+constexpr Time pause_before_writes = seconds(1.5), pause_between_writes = seconds(0.6);
+// Keeps the model active until just after its last message arrives.
+constexpr Time margin = seconds(0.1);
+// How long the model keeps showing leaders that compete for a replica.
+constexpr Time longest_rivalry = seconds(4);
+
+}  // namespace microsims::split_brain
