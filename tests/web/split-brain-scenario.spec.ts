@@ -54,7 +54,17 @@ test('tapping a cut link heals that link, and the leaders sync once both are hea
   expect((await state(page)).phase).toBe('conflict');
 });
 
-test('one cut starts a run of its own, and another policy replays it', async ({ page }) => {
+test('Ann writes at the first tap, and a cut continues the run', async ({ page }) => {
+  await target(page, 'write-a').click();
+  await expect.poll(() => commands(page)).toBe(1);
+  await advance(page, 10);
+  await target(page, 'cut-1-2').press('Enter');
+  await expect.poll(() => commands(page)).toBe(2);
+  await advance(page, 30);
+  expect((await state(page)).nodes).toMatchObject([{ role: 'leader', balance: 500 }, { role: 'leader', balance: 500 }, { balance: 500 }]);
+});
+
+test('with replay-cuts, one cut starts a run of its own, and another policy replays it', async ({ page }) => {
   await open(page, '?paused=1&replay-cuts=true');
   const roles = async () => (await state(page)).nodes.map(({ role }) => role);
   await target(page, 'cut-1-2').click();

@@ -15,6 +15,14 @@ using play::HasSentence;
 
 namespace {
 
+std::string withdrawal() {
+  return fill(texts::amount_out, {{"amount", money(100)}});
+}
+
+std::string deposit() {
+  return fill(texts::amount_in, {{"amount", money(150)}});
+}
+
 // It knows only the reader's moves, and never looks at the model.
 struct BankTally {
   std::string policy = "timeout";
@@ -36,6 +44,8 @@ struct BankTally {
     chosen = 0;
     if (id == "resolve-lww") chosen = 600 + 150;  // Ben writes last
     if (id == "resolve-manual") chosen = stepper;
+    if (id == "resolve-a") chosen = 600 - 100;
+    if (id == "resolve-b") chosen = 600 + 150;
   }
 
   void count_setting(const std::string& id, const std::string& value) {
@@ -91,8 +101,8 @@ int sum_of_acknowledged(const play::Figure& figure) {
   int balance = 600;
   // The statement takes the place of the replies.
   if (figure.shows(texts::statement)) {
-    if (figure.shows(texts::ann_amount)) balance -= 100;
-    if (figure.shows(texts::ben_amount)) balance += 150;
+    if (figure.shows(withdrawal())) balance -= 100;
+    if (figure.shows(deposit())) balance += 150;
     return balance;
   }
   if (figure.shows(texts::ann_withdrew)) balance -= 100;
@@ -115,18 +125,18 @@ std::string finding_for(int balance, const std::string& policy) {
   if (policy == "bully" && (balance == 500 || balance == 750)) return texts::bully_failed;
   switch (balance) {
     case 600 - 100 + 150:
-      return texts::added_by_hand;
+      return fill(texts::added_by_hand, {{"balance", money(650)}});
     case 600 + 150:
-      return fill(texts::one_is_gone, {{"client", texts::ann}});
+      return fill(texts::one_is_gone, {{"client", texts::ann}, {"count", 1}});
     case 600 - 100:
-      return fill(texts::one_is_gone, {{"client", texts::ben}});
+      return fill(texts::one_is_gone, {{"client", texts::ben}, {"count", 1}});
     default:
       return texts::both_lost;
   }
 }
 
 void check_resolved(const play::Figure& figure, int chosen, const std::string& policy) {
-  CHECK(figure.shows(phrase({texts::ben_amount, " ", money(chosen)})));  // the statement's total
+  CHECK(figure.shows(phrase({deposit(), " ", money(chosen)})));  // the statement's total
   CHECK(figure.shows(texts::is_correct) == (chosen == 650));
   if (figure.session().model().moving()) return;
   check_agreement(figure, chosen);
@@ -168,7 +178,8 @@ TEST_CASE("Split-Brain's links, balances and losses match the reader's tally",
           "[split-brain-scenario][at-random]") {
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 4 : 40); ++seed) {
     const ImVec2 size = seed % 2 == 0 ? play::laptop_figure : play::phone_figure;
-    play::Figure figure{"split-brain-scenario", phrase({"?seed=", seed}), size};
+    // Here each run has two writes. free_play.cpp tests any number of them.
+    play::Figure figure{"split-brain-scenario", phrase({"?replay-cuts=true&seed=", seed}), size};
     BankTally tally;
     figure.after_command = [&](const Command& command) { tally.count(command); };
     figure.check = [&] { check_bank(figure, tally); };
@@ -183,9 +194,9 @@ TEST_CASE("Split-Brain's links, balances and losses match the reader's tally",
   }
 }
 
-TEST_CASE("Split-Brain's tour ends at $650, and invites a cut that only a quorum survives",
+TEST_CASE("Two links lead to Split-Brain's dare, which ends with a verdict and its reason",
           "[split-brain-scenario]") {
-  for (const char* answer : {"resolve-lww", "resolve-manual"}) {
+  for (const char* answer : {"resolve-lww", "resolve-manual", "resolve-a", "resolve-b"}) {
     play::Figure figure{"split-brain-scenario"};
     const auto follow = [&](Text label) {
       figure.settle();
@@ -197,20 +208,24 @@ TEST_CASE("Split-Brain's tour ends at $650, and invites a cut that only a quorum
     follow(texts::idea_heal);
     figure.use(answer);
     follow(texts::idea_majority);
-    follow(texts::idea_heal);
-    check_agreement(figure, 650);
-    CHECK(figure.shows(texts::is_correct));
-    CHECK_FALSE(figure.shows(texts::screen_refused));
-    CHECK_THAT(figure.said(), HasSentence(texts::retried, {{"client", texts::ann}}));
-    CHECK_THAT(figure.said(), HasSentence(texts::invite_cuts));
-    figure.accept_invitation();
-    figure.settle();
-    CHECK_THAT(figure.said(), HasSentence(texts::kept_majority, {{"reached", 2}}));
-    follow(texts::idea_timeout);
-    CHECK(drawn_balances(figure, texts::role_leader) == std::vector{500, 750});
-    CHECK_THAT(figure.said(), HasSentence(texts::one_cut_is_enough));
+    CHECK_THAT(figure.said(), HasSentence(texts::dare));
+    for (int move = 0; move < 3; ++move) figure.accept_invitation();
+    CHECK(figure.said() == texts::dare_verdict.view());
+    CHECK(figure.shows(texts::in_both));
     CHECK(figure.offers_story());
   }
+}
+
+TEST_CASE("Healing a majority quorum's partition ends at $650", "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", "?promotion=majority"};
+  for (const char* button : {"partition", "heal"}) {
+    figure.use(button);
+    figure.settle();
+  }
+  check_agreement(figure, 650);
+  CHECK(figure.shows(texts::is_correct));
+  CHECK_FALSE(figure.shows(texts::screen_refused));
+  CHECK_THAT(figure.said(), HasSentence(texts::retried, {{"client", texts::ann}}));
 }
 
 TEST_CASE("Choose Again returns to the conflict at once", "[split-brain-scenario]") {
@@ -238,7 +253,7 @@ TEST_CASE("Split-Brain's proof is in the picture at every width and height",
         texts::elected_new_leader}},
       {"heal",
        {texts::which_wins, brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750)}},
-      {"resolve-lww", {texts::ann_amount, fill(texts::should_be, {{"balance", money(650)}})}},
+      {"resolve-lww", {withdrawal(), fill(texts::should_be, {{"balance", money(650)}})}},
       {"promotion=majority,partition",
        {texts::screen_refused, fill(texts::why_minority, {{"count", 1}, {"nodes", 3}})}},
       {"heal",

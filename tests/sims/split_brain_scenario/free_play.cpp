@@ -1,0 +1,160 @@
+// Writing, cutting and healing at any time.
+
+#include <set>
+
+#include "../figure_play.hpp"
+#include "../sanitized.hpp"
+#include "played.hpp"
+#include "random/distributions.hpp"
+
+using namespace microsims;
+using namespace microsims::split_brain;
+using play::HasSentence;
+
+namespace {
+
+using Balances = std::vector<std::int64_t>;
+
+void make_moves(SplitBrainScenario& sim, std::initializer_list<const char*> moves) {
+  for (const char* move : moves) play::press_and_wait(sim, move, 60);
+}
+
+void start_free_play(const SplitBrainScenario& sim, const char* policy) {
+  play::set(sim, "promotion", policy);
+  play::set(sim, "free-play", "true");
+}
+
+Balances balances_of(const SplitBrainScenario& sim) {
+  Balances balances;
+  for (const NodeState& node : sim.outcome().nodes) balances.push_back(node.balance);
+  return balances;
+}
+
+std::string news_of(const SplitBrainScenario& sim) {
+  return play::narrated(sim).status_line().news;
+}
+
+void check_what_policy_promises(const SplitBrainScenario& sim) {
+  const Outcome outcome = sim.outcome();
+  CHECK_FALSE(news_of(sim).empty());
+  if (outcome.has_policy(Promotion::fencing)) CHECK(outcome.leaders.size() <= 1);
+  if (!outcome.has_policy(Promotion::majority)) return;
+  CHECK_FALSE(outcome.has_diverged);
+  CHECK_FALSE(outcome.in_conflict());
+  for (const auto& write : sim.cluster().writes()) CHECK_FALSE((write.confirmed && write.lost));
+}
+
+void make_random_move(const SplitBrainScenario& sim, distributed::Generator& rng) {
+  std::vector<std::string> moves{"write-a", "write-b", "write-a", "write-b", "heal", "resolve-lww"};
+  for (const auto& [a, b] : links_among(sim.settings().nodes()))
+    moves.push_back(sim.cluster().connected(a, b) ? cut_id(a, b) : heal_id(a, b));
+  std::erase_if(moves,
+                [&](const std::string& id) { return !sim.controls().find(id)->is_enabled(); });
+  const std::string move =
+      moves.at(distributed::uniform_below(rng, static_cast<std::uint32_t>(moves.size())));
+  UNSCOPED_INFO(move);
+  play::press(sim, move);
+}
+
+}  // namespace
+
+TEST_CASE("Ann and Ben write as often as they are asked", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  start_free_play(sim, "timeout");
+  make_moves(sim, {"write-a", "write-b", "write-b"});
+  CHECK(balances_of(sim) == Balances{800, 800, 800});
+}
+
+TEST_CASE("Another cut keeps a write that a majority has", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  start_free_play(sim, "majority");
+  make_moves(sim, {"cut-1-2", "write-a", "cut-1-3"});
+  CHECK(sim.cluster().leaders() == std::vector<NodeId>{2});
+  make_moves(sim, {"write-b", "heal"});
+  CHECK(balances_of(sim) == Balances{650, 650, 650});
+}
+
+TEST_CASE("A conflict counts every write since the nodes last agreed", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  start_free_play(sim, "timeout");
+  make_moves(sim, {"write-b", "cut-1-2", "cut-1-3", "write-a", "write-a", "write-b", "heal"});
+  REQUIRE(sim.outcome().in_conflict());
+  CHECK(sim.outcome().correct_balance == 600 + 150 - 100 - 100 + 150);
+  make_moves(sim, {"resolve-lww"});
+  CHECK(balances_of(sim) == Balances{900, 900, 900});
+  CHECK(sim.outcome().result.lost == 2);
+}
+
+TEST_CASE("A lone node that fences the majority gets a warning", "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", "?promotion=fencing&beside-3=true"};
+  figure.use("partition");
+  figure.settle();
+  CHECK_THAT(figure.said(), HasSentence(texts::fenced_majority));
+  figure.use("heal");
+  figure.settle();
+  CHECK(figure.shows(texts::had_no_quorum));
+  CHECK_FALSE(figure.shows(texts::is_correct));
+}
+
+TEST_CASE("The dare ends for a reader who only cuts and heals", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  start_free_play(sim, "majority");
+  make_moves(sim, {"cut-1-2", "cut-1-3", "cut-2-3", "heal-1-2", "heal-1-3"});
+  CHECK(news_of(sim) != texts::dare_verdict.view());
+  make_moves(sim, {"cut-1-2"});
+  CHECK(news_of(sim) == texts::dare_verdict.view());
+}
+
+TEST_CASE("No moves beat a majority quorum, and every healed cluster comes to agree",
+          "[split-brain-scenario][at-random]") {
+  constexpr std::array pauses{0.0, 0.5, 2.0, 6.0, 11.0, 40.0};
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 16 : 400); ++seed) {
+    INFO("seed " << seed);
+    SplitBrainScenario sim{seed};
+    start_free_play(sim, texts::promotions[seed % 4].id);
+    play::set(sim, "nodes", seed % 8 < 4 ? "3" : "5");
+    distributed::Generator rng{seed};
+    for (int move = 0; move < 20; ++move) {
+      if (sim.outcome().is_syncing) sim.advance(10);
+      make_random_move(sim, rng);
+      sim.advance(pauses[distributed::uniform_below(rng, pauses.size())]);
+      check_what_policy_promises(sim);
+    }
+    sim.advance(120);
+    REQUIRE_FALSE(sim.moving());
+    if (sim.outcome().is_split) make_moves(sim, {"heal"});
+    if (sim.outcome().in_conflict()) make_moves(sim, {"resolve-lww"});
+    CHECK(sim.cluster().leaders().size() == 1);
+    const Balances balances = balances_of(sim);
+    CHECK(std::set(balances.begin(), balances.end()).size() == 1);
+  }
+}
+
+TEST_CASE("The figure draws the reader's cuts, and never takes one back",
+          "[split-brain-scenario][at-random]") {
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 4 : 24); ++seed) {
+    play::Figure figure{"split-brain-scenario",
+                        phrase({"?seed=", seed, "&promotion=", texts::promotions[seed % 4].id}),
+                        seed % 8 < 4 ? play::laptop_figure : play::phone_figure};
+    std::set<std::string> cuts;
+    figure.after_command = [&](const Command& command) {
+      const std::string& id = command.id;
+      if (id == "heal") cuts.clear();
+      if (id == "partition") cuts = {"1-2", "1-3"};
+      if (id.starts_with("heal-")) cuts.erase(id.substr(5));
+      if (id.starts_with("cut-")) cuts.insert(id.substr(4));
+    };
+    figure.check = [&] {
+      std::set<std::string> drawn;
+      for (const Canvas::Target& target : figure.targets()) {
+        if (target.id.starts_with("heal-")) drawn.insert(target.id.substr(5));
+      }
+      CHECK(drawn == cuts);
+      CHECK(figure.said().size() <= 140);
+    };
+    figure.tap("write-a");
+    figure.controls = {"write-a", "write-b", "cut-1-2",    "cut-1-3",
+                       "cut-2-3", "heal",    "resolve-lww"};
+    figure.play_at_random(seed, 40);
+  }
+}
