@@ -8,9 +8,9 @@ namespace microsims::split_brain {
 
 void SplitBrainScenario::declare_partition() {
   const auto begin = [this] {
-    const bool has_other_balance = protocol_.value(0) != initial_balance;
+    const bool has_played = journal_.is_live && !protocol_.writes().empty();
     if (!is_fresh()) start_over();
-    journal_.has_restarted = has_other_balance;
+    journal_.has_restarted = has_played;
     has_just_compared_ = false;
     partition();
   };

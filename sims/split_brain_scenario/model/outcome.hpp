@@ -102,7 +102,7 @@ struct Journal {
   std::size_t most_leaders = 1;
   bool had_leader_at_heal = false;
   Resolution resolution = Resolution::none;
-  bool has_restarted = false;        // Partition Network took back an earlier balance
+  bool has_restarted = false;        // Partition Network took back the reader's own writes
   bool has_fenced_majority = false;  // more than half of the nodes have been powered off
   std::bitset<max_nodes> waiting{};  // the nodes whose heartbeat timeouts were started last
 

@@ -43,6 +43,7 @@ enum class Situation {
   leader_stepped_down,
   leader_fenced,
   majority_fenced,
+  quorum_held,
 
   // The writes.
   write_acknowledged,
@@ -79,9 +80,8 @@ enum class Situation {
   write_in_flight,
   write_uncommitted,
   stale_leader,
-  leader_without_majority,
   vote_refused,
-  sole_majority,
+  sole_leader,
   all_follow,
   whole_again,
   dare_verdict,
@@ -165,6 +165,8 @@ Situation situation_after_election(const Outcome& outcome) {
 Situation situation_while_split(const Outcome& outcome) {
   if (outcome.is_healing) return Situation::partly_healed;
   if (!outcome.is_election_over) return situation_during_election(outcome);
+  if (outcome.dare_stage == DareStage::open && outcome.leaders.size() == 1)
+    return Situation::quorum_held;
   // A trial asks who leads, a fenced majority matters more than any write, and Bully differs from a plain
   // timeout only in its election.
   const bool is_about_leaders = outcome.journal.is_trial || is_majority_off(outcome) ||
@@ -229,8 +231,7 @@ Situation situation_of_live_leaders(const Outcome& outcome) {
   if (leaders.empty()) return Situation::no_leader;
   if (outcome.has_policy(Promotion::majority)) {
     if (leaders.size() > 1) return Situation::stale_leader;
-    if (outcome.nodes[leaders[0]].lacks_majority) return Situation::leader_without_majority;
-    return loyal_voter(outcome) ? Situation::vote_refused : Situation::sole_majority;
+    return loyal_voter(outcome) ? Situation::vote_refused : Situation::sole_leader;
   }
   if (leaders.size() > 2) return Situation::many_leaders;
   if (leaders.size() == 2) {
@@ -334,6 +335,11 @@ Narration new_leader_news(Text sentence, const Outcome& outcome) {
                                        {"count", outcome.nodes.size()},
                                        {"nodes", names_of(outcome.nodes_in(Role::down))}}),
                        outcome);
+}
+
+Narration sole_leader_news(const Outcome& outcome) {
+  const bool lacks_majority = outcome.nodes[outcome.leaders.front()].lacks_majority;
+  return new_leader_news(lacks_majority ? texts::lost_majority : texts::sole_majority, outcome);
 }
 
 Narration refusal_news(const Outcome& outcome) {
@@ -449,6 +455,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return new_leader_news(texts::one_leads, outcome);
     case Situation::majority_fenced:
       return new_leader_news(texts::fenced_majority, outcome);
+    case Situation::quorum_held:
+      return new_leader_news(texts::quorum_held, outcome);
 
     case Situation::write_acknowledged:
       return write_news(outcome.journal.is_live ? texts::write_taken_at : texts::write_taken,
@@ -514,12 +522,10 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return write_news(texts::not_committed, outcome);
     case Situation::stale_leader:
       return new_leader_news(texts::stale_leader, outcome);
-    case Situation::leader_without_majority:
-      return new_leader_news(texts::lost_majority, outcome);
     case Situation::vote_refused:
       return refusal_news(outcome);
-    case Situation::sole_majority:
-      return new_leader_news(texts::sole_majority, outcome);
+    case Situation::sole_leader:
+      return sole_leader_news(outcome);
     case Situation::all_follow:
       return new_leader_news(texts::all_follow, outcome);
     case Situation::whole_again:

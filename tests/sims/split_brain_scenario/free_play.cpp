@@ -124,6 +124,7 @@ TEST_CASE("No moves beat a majority quorum, and every healed cluster comes to ag
     REQUIRE_FALSE(sim.moving());
     if (sim.outcome().is_split) make_moves(sim, {"heal"});
     if (sim.outcome().in_conflict()) make_moves(sim, {"resolve-lww"});
+    CHECK_FALSE(sim.moving());
     CHECK(sim.cluster().leaders().size() == 1);
     const Balances balances = balances_of(sim);
     CHECK(std::set(balances.begin(), balances.end()).size() == 1);
@@ -157,4 +158,15 @@ TEST_CASE("The figure draws the reader's cuts, and never takes one back",
                        "cut-2-3", "heal",    "resolve-lww"};
     figure.play_at_random(seed, 40);
   }
+}
+
+TEST_CASE("Healing the specified partition link by link leads to the same conflict",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  start_free_play(sim, "timeout");
+  play::press_and_wait(sim, "partition", 20);
+  play::press(sim, "heal-1-2");
+  play::press_and_wait(sim, "heal-1-3", 5);
+  CHECK(sim.outcome().in_conflict());
+  CHECK(balances_of(sim) == Balances{500, 750, 750});
 }

@@ -132,7 +132,7 @@ TEST_CASE("No step or puzzle makes the learner wait more than three seconds",
   const std::vector<std::vector<const char*>> plays{
       {"split", "cut-1-2", "cut-1-3"},
       {"diverge", "write-a", "write-b"},
-      {"resolve", "heal", "resolve-lww"},
+      {"resolve", "heal", "resolve-lww", "choose-again", "manual-balance=650", "resolve-manual"},
       {"majority", "cut-1-2", "cut-1-3", "write-a", "write-b"},
       {"majority", "cut-1-3", "cut-2-3", "write-b", "write-a"},
       {"fence", "cut-1-2", "cut-1-3", "write-a"},
@@ -147,8 +147,9 @@ TEST_CASE("No step or puzzle makes the learner wait more than three seconds",
     for (std::size_t next = 1; next <= moves.size(); ++next) {
       INFO(moves[0] << ", before move " << next);
       const auto is_ready = [&] {
-        return next < moves.size() ? session.find(moves[next])->is_enabled()
-                                   : session.tasks().status().is_final();
+        if (next == moves.size()) return session.tasks().status().is_final();
+        const std::string move = moves[next];
+        return session.find(move.substr(0, move.find('=')))->is_enabled();
       };
       for (int frame = 0; frame < 150 && !is_ready(); ++frame) session.tick(0.02);
       REQUIRE(is_ready());

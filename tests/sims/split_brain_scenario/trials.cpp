@@ -56,8 +56,9 @@ HasSentence majority_answer(const Wiring& wiring, const std::vector<NodeId>& lea
 HasSentence fencing_answer(const Wiring& wiring, const std::vector<NodeId>& leaders) {
   const NodeId first = wiring.cut_off_from(0).front();
   CHECK(leaders == std::vector{first});
+  const bool is_minority = !wiring.has_majority(first);
   return HasSentence{
-      texts::one_leads,
+      is_minority ? texts::fenced_majority : texts::one_leads,
       {{"leader", names_of({first})}, {"nodes", names_of(wiring.cut_off_from(first))}}};
 }
 

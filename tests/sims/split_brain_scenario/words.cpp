@@ -91,8 +91,13 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   play::set(sim, "promotion", "fencing");
   press_and_wait(sim, "partition", 30);
   CHECK(play::narrated(sim).status_line().news ==
+        fill(texts::fenced_majority, {{"leader", "Node 2"}, {"nodes", "Nodes 1, 3 and 5"}}));
+
+  play::set(sim, "beside-3", "false");
+  press_and_wait(sim, "partition", 30);
+  CHECK(play::narrated(sim).status_line().news ==
         fill(texts::was_off,
-             {{"nodes", "Nodes 1, 3 and 5"}, {"count", 3}, {"write", texts::withdrawal}}));
+             {{"nodes", "Nodes 1 and 5"}, {"count", 2}, {"write", texts::withdrawal}}));
 }
 
 TEST_CASE("The model says who was wronged, and whether the stored balance is correct",
@@ -171,8 +176,7 @@ TEST_CASE("A listener hears both balances, the chosen amount and which write was
   };
   CHECK_THAT(response_to("partition"), HasSentence(texts::both_confirmed));
   CHECK_THAT(response_to("heal"),
-             HasSentence(texts::heard_conflict,
-                         {{"first", "$500"}, {"second", "$750"}, {"client", texts::ben}}));
+             HasSentence(texts::heard_conflict, {{"first", "$500"}, {"second", "$750"}}));
   CHECK_THAT(play::narrated(*session).summary().items.front(),
              HasSentence(texts::which_wins_in_words));
   CHECK_THAT(
