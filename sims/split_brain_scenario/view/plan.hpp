@@ -106,7 +106,7 @@ constexpr Plans narrow_plans{
     .bank = {.node_1 = {116, 106}, .node_3 = {274, 258}, .radius = {38, 38},
              .label_x = 100, .label_width = 160, .low_label_width = 160,
              .timer = {262, 24}, .idle_timer = {282, 338}, .banner = {195, 26}, .prompt = {102, 200},
-             .receipt = {118, 184}, .choose_again = {306, 344},
+             .receipt = {118, 184}, .choose_again = {274, 321},
              .client = {.feet = {33, 392}, .height = {64, 64}, .is_bust = true,
                         .bubble_side = Side::right, .bubble_width = 80,
                         .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},

@@ -93,9 +93,11 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   CHECK(play::narrated(sim).status_line().news ==
         fill(texts::fenced_majority, {{"leader", "Node 2"}, {"nodes", "Nodes 1, 3 and 5"}}));
 
-  play::set(sim, "beside-3", "false");
-  press_and_wait(sim, "partition", 30);
-  CHECK(play::narrated(sim).status_line().news ==
+  SplitBrainScenario minority{1};
+  play::set(minority, "nodes", "5");
+  play::set(minority, "promotion", "fencing");
+  press_and_wait(minority, "partition", 30);
+  CHECK(play::narrated(minority).status_line().news ==
         fill(texts::was_off,
              {{"nodes", "Nodes 1 and 5"}, {"count", 2}, {"write", texts::withdrawal}}));
 }
