@@ -18,6 +18,15 @@ election::LogPosition end_of(const LogCluster::Log& log) {
   return {log.empty() ? 0 : log.back().epoch, static_cast<std::uint32_t>(log.size())};
 }
 
+// Whatever powers nodes off also issues the epochs, as it would fencing tokens. A node that has missed
+// a takeover could otherwise lead in an epoch that the restarted nodes won't follow.
+std::uint32_t latest_epoch_in(const LogCluster& cluster) {
+  std::uint32_t latest = 0;
+  for (NodeId node = 0; node < cluster.size(); ++node)
+    latest = std::max(latest, cluster.epoch(node));
+  return latest;
+}
+
 }  // namespace
 
 void LogCluster::timer(NodeId node, std::uint64_t token) {
@@ -39,7 +48,7 @@ void LogCluster::timer(NodeId node, std::uint64_t token) {
     case Timer::fence:
       if (hears_leader(node)) break;
       power_off_unreachable(node);
-      promote(node, self.epoch + 1);
+      promote(node, latest_epoch_in(*this) + 1);
       break;
     case Timer::repeat:
       repeat(node);

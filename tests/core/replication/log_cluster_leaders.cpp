@@ -157,3 +157,22 @@ TEST_CASE(
     CHECK(elections > 200);
   }
 }
+
+TEST_CASE("A node that missed one fenced takeover leads the next in a later epoch",
+          "[replication]") {
+  LogCluster story = cluster(Promotion::fencing);
+  story.partition({{1}, {0, 2}});
+  story.advance_to(seconds(13));
+  REQUIRE(story.leaders() == std::vector<NodeId>{1});
+  story.write(1, 750);
+  story.advance_to(seconds(15));
+  // The others restart, but are cut off again before they hear from the new leader.
+  story.heal();
+  story.partition({{1}, {0, 2}});
+  story.advance_to(seconds(40));
+  REQUIRE(story.leaders() == std::vector<NodeId>{0});
+  CHECK(story.epoch(0) > story.epoch(1));
+  story.heal();
+  story.advance_to(seconds(60));
+  CHECK(story.log(1) == story.log(0));
+}
