@@ -9,6 +9,7 @@ import plainLoad from './plain-load.json';
 /** The controls that have changed since then. Stored links keep the old defaults. */
 const NEW_DEFAULTS: Record<string, object> = {
   'quorum-calculator': { 'write-anyway': ['toggle', true, true] },
+  'split-brain-scenario': { 'write-a': ['button', true], 'write-b': ['button', true] },
   'gossip-protocol-spread': { 'next-round': ['button', true] },
 };
 
