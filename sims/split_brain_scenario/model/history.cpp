@@ -81,8 +81,8 @@ void SplitBrainScenario::record_role_changes(Milliseconds at) {
                                            : mark(MarkKind::act, "followed", texts::follows);
     }
   }
-  if (2 * std::count(episode_.roles.begin(), episode_.roles.end(), Role::down) > settings_.nodes())
-    journal_.has_fenced_majority = true;
+  const auto down = std::count(episode_.roles.begin(), episode_.roles.end(), Role::down);
+  if (2 * static_cast<std::size_t>(down) > settings_.nodes()) journal_.has_fenced_majority = true;
 }
 
 std::size_t SplitBrainScenario::latest_write_to(NodeId node) const {
