@@ -1,6 +1,8 @@
-// Declares Two-Phase Commit: its view, its controls and its timeline moments.
+// Two-Phase Commit: can a transfer across shards be all or nothing when nodes crash?
 
-#include "stage/draw/view.hpp"
+#include "two_phase_commit/narrator/narrator.hpp"
+#include "two_phase_commit/released.hpp"
+#include "two_phase_commit/story.hpp"
 #include "two_phase_commit/view.hpp"
 
 namespace microsims {
@@ -12,15 +14,8 @@ constexpr Named moments[] = {
     {"blocked", texts::moment_blocked},     {"learned", texts::moment_learned},
     {"alone", texts::moment_alone},         {"half", texts::moment_half}};
 
-class TwoPhaseCommitView : public ViewOf<TwoPhaseCommit> {
-  void draw(Canvas& canvas, const Box& area, const TwoPhaseCommit& model) override {
-    draw_commit_scene(canvas, area, model);
-  }
-};
-
 std::array<Text, 3> things_to_try() {
-  return {two_phase_commit_texts::try_1, two_phase_commit_texts::try_2,
-          two_phase_commit_texts::try_3};
+  return {texts::try_1, texts::try_2, texts::try_3};
 }
 
 }  // namespace
@@ -33,11 +28,9 @@ const Sim two_phase_commit =
         .title = two_phase_commit_texts::title,
         .texts = two_phase_commit_texts::all_texts,
         .step = 0.2,
-        .first = "begin,reset,coordinator,node-1,node-2,node-3,node-4,node-5",
-        .first_screen_override = "begin,refuse,abort-alone,reset",
-        .settings = {.replay_moves = "refuse,abort-alone,ask-peers"},
-        .unlisted = "time-out",
-        .tasks = two_phase_commit_story,
+        .narrator = two_phase_commit_sim::narrator,
+        .released = two_phase_commit_sim::released,
+        .tasks = two_phase_commit_sim::story,
         .moments = two_phase_commit_sim::moments,
         .has_board = true,
         .things_to_try = two_phase_commit_sim::things_to_try,

@@ -1,10 +1,11 @@
 // The story: the learner delivers the coordinator's messages, and chooses who crashes and when.
 
+#include "two_phase_commit/story.hpp"
+
 #include "two_phase_commit/model.hpp"
 #include "two_phase_commit/staging.hpp"
 
-namespace microsims {
-namespace two_phase_commit_sim {
+namespace microsims::two_phase_commit_sim {
 namespace {
 
 using tasks::lost, tasks::miss, tasks::note, tasks::won;
@@ -83,13 +84,10 @@ tasks::Status silence_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& 
 }
 
 }  // namespace
-}  // namespace two_phase_commit_sim
 
-const tasks::Story& two_phase_commit_story() {
-  using namespace two_phase_commit_sim;
+const tasks::Story& story() {
   using tasks::goal;
-  namespace texts = two_phase_commit_texts;
-  static const tasks::Story story{
+  static const tasks::Story all{
       .steps = {{.texts = texts::tasks::commit(),
                  .controls = "deliver-*",
                  .goal = goal<commit_goal>,
@@ -144,7 +142,7 @@ const tasks::Story& two_phase_commit_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .drawn_controls = "time-out"};
-  return story;
+  return all;
 }
 
-}  // namespace microsims
+}  // namespace microsims::two_phase_commit_sim

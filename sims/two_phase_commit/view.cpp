@@ -1,6 +1,7 @@
 #include "two_phase_commit/view.hpp"
 
 #include "stage/cast/cast.hpp"
+#include "two_phase_commit/narrator/labels.hpp"
 #include "two_phase_commit/staging.hpp"
 
 namespace microsims::two_phase_commit_sim {
@@ -67,7 +68,7 @@ struct CommitScene {
   const TwoPhaseCommit& bank;
 
   const CommitPlan& plan = board.pick(wide_commit, narrow_commit);
-  const CommitNode& coordinator = bank.node(0);
+  const CommitNode& transfer = bank.node(coordinator);
   float em = board.em();
   int shards = static_cast<int>(bank.size()) - 1;
   float pitch = plan.plates.width / static_cast<float>(std::max(3, shards));
@@ -141,14 +142,14 @@ struct CommitScene {
                                           .chips = {{crash(0)}, Side::left}});
     board.text(above(token), texts::coordinator);
     const Log::Entry entry =
-        coordinator.phase == Phase::committed ? Log::Entry{texts::commit, Color::good, Icon::check}
-        : coordinator.phase == Phase::aborted ? Log::Entry{texts::abort, Color::bad, Icon::cross}
-                                              : Log::Entry{texts::log_empty};
+        transfer.phase == Phase::committed ? Log::Entry{texts::commit, Color::good, Icon::check}
+        : transfer.phase == Phase::aborted ? Log::Entry{texts::abort, Color::bad, Icon::cross}
+                                           : Log::Entry{texts::log_empty};
     const Box log = draw_log(board, {.width = plan.log_width,
                                      .title = texts::log,
                                      .entries = {entry},
                                      .at = right_of(token, 3) + Point{0, -0.6f * em}});
-    if (const auto [words, tone] = bank.log_remark(); !words.empty())
+    if (const auto [words, tone] = log_remark(bank); !words.empty())
       draw_label(board, below(log, 0.1f), words, tone_color(tone));
   }
 
@@ -200,7 +201,7 @@ struct CommitScene {
     hang_chips(board, plate,
                {{crash(shard)}, Side::below, stagger(board, pitch, static_cast<int>(shard) - 1)});
 
-    const auto [status, tone] = bank.shard_status(shard);
+    const auto [status, tone] = shard_status(bank, shard);
     const Type type{.color = board.theme().text_soft, .width = plate.width};
     const Point size = board.measure(status, type);
     if (size.x <= plate.width && size.y < 3 * em)
@@ -219,7 +220,7 @@ struct CommitScene {
   // A message that was lost in the coordinator's crash stays in the picture until it restarts.
   void draw_lost_message(NodeId shard) const {
     const Message* last = last_message(shard);
-    if (const auto held = coordinator.waiting.find(shard); held != coordinator.waiting.end()) {
+    if (const auto held = transfer.waiting.find(shard); held != transfer.waiting.end()) {
       draw_dropped_envelope(board, inbox_of(shard), name_of(held->second));
     } else if (last && last->to == 0 && last->fate != Delivery::arrived) {
       draw_dropped_envelope(board, inbox_of(shard), name_of(static_cast<Kind>(last->kind)));
@@ -258,7 +259,7 @@ struct CommitScene {
   // Lists the latest phases, each with its count.
   void draw_phases() const {
     const Text decision =
-        coordinator.phase == Phase::aborted ? texts::phase_2_abort : texts::phase_2_commit;
+        transfer.phase == Phase::aborted ? texts::phase_2_abort : texts::phase_2_commit;
     const int current = bank.is_decided() ? 2 : 1;
     Anchor next = inside(plan.summary, Side::above, 0, Flush::start);
     for (int phase = std::max(1, current - plan.phases_listed + 1); phase <= current; ++phase) {
@@ -267,7 +268,7 @@ struct CommitScene {
           {phase == 1 ? texts::phase_1 : decision, fill(texts::phase_number, {{"number", phase}})},
           plan.summary.width, type);
       const Box heading = board.text(next, title, type);
-      const Box count = draw_note(board, below(heading, 0, Flush::start), bank.tally(phase));
+      const Box count = draw_note(board, below(heading, 0, Flush::start), tally(bank, phase));
       next = below(count, 0.7f, Flush::start);
     }
   }
@@ -278,7 +279,7 @@ struct CommitScene {
                                 fill(texts::total, {{"sum", TwoPhaseCommit::dollars(sum)}}),
                                 missing != 0 ? Color::bad : Color::idle, {plan.summary_size});
     const Anchor under = below(total, 0.1f, Flush::start);
-    if (const std::string damage = bank.discrepancy(); !damage.empty()) {
+    if (const std::string damage = discrepancy(bank); !damage.empty()) {
       draw_stamp(board, under, damage);
     } else if (pending != 0) {
       draw_note(board, under, fill(texts::money_pending, {{"amount", signed_dollars(pending)}}));
@@ -324,7 +325,7 @@ struct CommitScene {
 
 }  // namespace
 
-void draw_commit_scene(Canvas& canvas, const Box& area, const TwoPhaseCommit& model) {
+void TwoPhaseCommitView::draw(Canvas& canvas, const Box& area, const TwoPhaseCommit& model) {
   Board board{canvas, area, model};
   CommitScene{board, model}.draw();
 }

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
 #include "two_phase_commit/model.hpp"
 
@@ -17,7 +18,7 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
   if (any(Phase::committed) && (sim.node(0).phase != Phase::committed || any(Phase::aborted))) {
     return "a shard committed without agreement";
   }
-  const std::string news = sim.status_line().news;
+  const std::string news = narrated(sim).status_line().news;
   const bool half = any(Phase::committed) && any(Phase::aborted_alone);
   if (sim.mark_count("half") == 0 && sim.money().missing != 0) return "the money does not add up";
   const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing);

@@ -79,7 +79,7 @@ TEST_CASE("Two-phase commit: shards that voted yes block until the coordinator r
   play::set(sim, "coordinator", "false");
   sim.advance(long_enough);
   CHECK(shards_in(sim, Phase::blocked) == 3);
-  CHECK(play::says(sim.status_line().news, two_phase_commit_texts::must_wait));
+  CHECK(play::says(play::narrated(sim).status_line().news, two_phase_commit_texts::must_wait));
   play::set(sim, "coordinator", "true");
   sim.advance(long_enough);
   CHECK(shards_in(sim, Phase::aborted) == 3);  // it had not decided
@@ -123,7 +123,8 @@ TEST_CASE("Two-phase commit: turning on the timeout aborts shards that are alrea
   play::press_and_wait(sim, "begin", 2.5);
   play::set(sim, "coordinator", "false");
   sim.advance(long_enough);
-  CHECK(play::says(sim.status_line().news, two_phase_commit_texts::do_not_ask));  // Shard 1 knows
+  CHECK(play::says(play::narrated(sim).status_line().news,
+                   two_phase_commit_texts::do_not_ask));  // Shard 1 knows
   play::set(sim, "node-2", "false");
   play::set(sim, "abort-alone", "true");
   CHECK(shards_in(sim, Phase::aborted_alone) == 1);
@@ -185,7 +186,7 @@ TEST_CASE("Two-phase commit: a blocked shard that is down is not described as wa
   sim.advance(long_enough);
   const std::string shard = fill(texts::shard_names, {{"count", 1}, {"numbers", 3}});
   CHECK(
-      sim.status_line().news ==
+      play::narrated(sim).status_line().news ==
       fill(texts::blocked_and_down, {{"owners", texts::owner_3}, {"count", 1}, {"shards", shard}}));
 }
 

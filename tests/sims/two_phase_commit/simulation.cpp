@@ -41,10 +41,11 @@ TEST_CASE("Two-phase commit: each pause that the status line announces is a new 
   two_phase_commit_sim::TwoPhaseCommit bank{1};
   std::set<std::string_view> pauses;
   play::press_and_wait(bank, "begin", play::long_enough);
-  while (bank.status_line().words == two_phase_commit_texts::advise_transfer.view()) {
+  while (play::narrated(bank).status_line().words ==
+         two_phase_commit_texts::advise_transfer.view()) {
     play::press_and_wait(bank, "begin", 2.5);
     REQUIRE_FALSE(bank.moment().empty());
-    CHECK(bank.status_line().words == two_phase_commit_texts::advise_crash.view());
+    CHECK(play::narrated(bank).status_line().words == two_phase_commit_texts::advise_crash.view());
     REQUIRE(pauses.insert(bank.moment()).second);
     bank.advance(play::long_enough);
   }

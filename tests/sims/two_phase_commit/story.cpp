@@ -5,7 +5,7 @@
 #include "../sanitized.hpp"
 #include "../task_walk.hpp"
 #include "stage/text/sentences.hpp"
-#include "two_phase_commit/model.hpp"
+#include "two_phase_commit/narrator/labels.hpp"
 
 using namespace microsims;
 
@@ -133,17 +133,18 @@ TEST_CASE("Two-phase commit: the scene and a screen reader get the same diagnosi
     return play::model_of<TwoPhaseCommit>(session);
   };
   play::moves(session, "abort-alone=true deliver-1 deliver-2 deliver-3 ... time-out");
-  CHECK(bank().log_remark().words == commit_texts::reason_unseen.view());
+  CHECK(two_phase_commit_sim::log_remark(bank()).words == commit_texts::reason_unseen.view());
   play::moves(session, "deliver-2 ...");  // too late to commit, but now it knows
-  CHECK(bank().log_remark().words == commit_texts::reason_partly_seen.view());
+  CHECK(two_phase_commit_sim::log_remark(bank()).words == commit_texts::reason_partly_seen.view());
 
   play::open_task(session, "vanish");
   play::moves(session, "deliver-2 ... time-out");
   CHECK(bank().victim() == 3);
-  CHECK(bank().shard_status(3).words == commit_texts::status_alone.view());
-  for (const std::string& words : {bank().discrepancy(), bank().tally(2)}) {
+  CHECK(two_phase_commit_sim::shard_status(bank(), 3).words == commit_texts::status_alone.view());
+  for (const std::string& words :
+       {two_phase_commit_sim::discrepancy(bank()), two_phase_commit_sim::tally(bank(), 2)}) {
     CHECK(play::scene_shows(session, words));
-    CHECK(bank().describe().find(words) != std::string::npos);
+    CHECK(play::narrated(bank()).describe().find(words) != std::string::npos);
   }
 }
 

@@ -1,0 +1,263 @@
+// What the status line and a screen reader say about a transfer.
+
+#include "two_phase_commit/narrator/narrator.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "stage/text/sentences.hpp"
+#include "two_phase_commit/narrator/labels.hpp"
+
+namespace microsims::two_phase_commit_sim {
+namespace {
+
+enum class Situation {
+  // Something went wrong.
+  money_lost,
+  money_created,
+  commit_lost,
+  blocked_and_down,
+  blocked_without_asking,
+  blocked_after_asking,
+  blocked,
+  // The transfer is in progress.
+  commit_point,
+  peer_answered,
+  coordinator_down,
+  preparing,
+  aborting,
+  resending_commit,
+  committing,
+  decision_undelivered,
+  // It has ended.
+  refused,
+  vote_missing,
+  aborted_alone,
+  committed_after_asking,
+  committed_after_waiting,
+  committed,
+  opening,
+};
+
+using Phase = CommitNode::Phase;
+
+bool has_shard_in(const TwoPhaseCommit& bank, Phase phase) {
+  return !bank.shards_in(phase).empty();
+}
+
+bool has_peer_answered(const TwoPhaseCommit& bank) {
+  for (NodeId shard = 1; shard < bank.size(); ++shard) {
+    if (bank.phase_of(shard) != Phase::idle && bank.node(shard).learned_from != 0) return true;
+  }
+  return false;
+}
+
+// What the shards that aborted alone should have added to the total.
+int amount_skipped(const TwoPhaseCommit& bank) {
+  int amount = 0;
+  for (const NodeId shard : bank.shards_in(Phase::aborted_alone)) amount += bank.change(shard);
+  return amount;
+}
+
+Situation blocked_situation(const TwoPhaseCommit& bank) {
+  const auto shards = bank.shards_in(Phase::blocked);
+  if (std::none_of(shards.begin(), shards.end(), [&](NodeId shard) { return bank.up(shard); }))
+    return Situation::blocked_and_down;
+  const bool one_knows = has_shard_in(bank, Phase::committed) || has_shard_in(bank, Phase::aborted);
+  if (one_knows && !bank.asks_peers()) return Situation::blocked_without_asking;
+  return bank.node(shards[0]).has_asked ? Situation::blocked_after_asking : Situation::blocked;
+}
+
+Situation situation_in_progress(const TwoPhaseCommit& bank) {
+  const CommitNode& self = bank.node(coordinator);
+  if (has_peer_answered(bank)) return Situation::peer_answered;
+  if (!bank.up(coordinator)) return Situation::coordinator_down;
+  if (self.phase == Phase::asking) return Situation::preparing;
+  if (self.phase != Phase::committed) return Situation::aborting;
+  return self.has_blocked ? Situation::resending_commit : Situation::committing;
+}
+
+Situation situation_at_rest(const TwoPhaseCommit& bank) {
+  const CommitNode& self = bank.node(coordinator);
+  if (has_shard_in(bank, Phase::blocked)) return blocked_situation(bank);
+  // The amount isn't final while a shard has yet to apply its part.
+  if (self.is_partial && !has_shard_in(bank, Phase::prepared))
+    return amount_skipped(bank) > 0 ? Situation::money_lost : Situation::money_created;
+  if (self.phase == Phase::aborted)
+    return self.was_refused ? Situation::refused : Situation::vote_missing;
+  if (has_shard_in(bank, Phase::aborted_alone))
+    return bank.is_decided() ? Situation::commit_lost : Situation::aborted_alone;
+  if (self.phase == Phase::idle) return Situation::opening;
+  if (self.phase == Phase::asking) return situation_in_progress(bank);
+  if (!bank.all_shards_in(Phase::committed)) return Situation::decision_undelivered;
+  if (has_peer_answered(bank)) return Situation::committed_after_asking;
+  return self.has_blocked ? Situation::committed_after_waiting : Situation::committed;
+}
+
+std::string owners_of(const std::vector<NodeId>& shards) {
+  std::vector<std::string> owners;
+  for (const NodeId shard : shards) owners.emplace_back(TwoPhaseCommit::owner(shard));
+  return list_of(owners);
+}
+
+std::string about_shards_in(Phase phase, Text sentence, const TwoPhaseCommit& bank) {
+  const auto shards = bank.shards_in(phase);
+  return fill(sentence, {{"owners", owners_of(shards)},
+                         {"count", shards.size()},
+                         {"shards", bank.names(shards)},
+                         {"amount", TwoPhaseCommit::dollars(std::abs(amount_skipped(bank)))}});
+}
+
+std::string introduction(const TwoPhaseCommit& bank) {
+  std::vector<NodeId> paid;
+  for (NodeId shard = 2; shard < bank.size(); ++shard) paid.push_back(shard);
+  return fill(paid.size() == 1 ? texts::wants_to_pay : texts::wants_to_pay_each,
+              {{"payer", TwoPhaseCommit::owner(1)},
+               {"amount", TwoPhaseCommit::dollars(TwoPhaseCommit::payment)},
+               {"owners", owners_of(paid)},
+               {"count", bank.size() - 1}});
+}
+
+std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
+  switch (situation) {
+    case Situation::money_lost:
+      return about_shards_in(Phase::aborted_alone, texts::half_done, bank);
+    case Situation::money_created:
+      return about_shards_in(Phase::aborted_alone, texts::half_too_much, bank);
+    case Situation::commit_lost:
+      return about_shards_in(Phase::aborted_alone, texts::commit_lost, bank);
+    case Situation::blocked_and_down:
+      return about_shards_in(Phase::blocked, texts::blocked_and_down, bank);
+    case Situation::blocked_without_asking:
+      return about_shards_in(Phase::blocked, texts::do_not_ask, bank);
+    case Situation::blocked_after_asking:
+      return about_shards_in(Phase::blocked, texts::asked_in_vain, bank);
+    case Situation::blocked:
+      return about_shards_in(Phase::blocked, texts::must_wait, bank);
+    case Situation::commit_point:
+      return texts::decided;
+    case Situation::peer_answered:
+      return texts::peer_answered;
+    case Situation::coordinator_down:
+      return texts::hear_nothing;
+    case Situation::preparing:
+      return texts::asks_first;
+    case Situation::aborting:
+      return texts::tells_abort;
+    case Situation::resending_commit:
+      return texts::repeats_commit;
+    case Situation::committing:
+      return texts::tells_commit;
+    case Situation::decision_undelivered:
+      return texts::not_all_know;
+    case Situation::refused:
+      return texts::one_is_enough;
+    case Situation::vote_missing:
+      return texts::yes_was_missing;
+    case Situation::aborted_alone:
+      return about_shards_in(Phase::aborted_alone, texts::no_harm, bank);
+    case Situation::committed_after_asking:
+      return texts::asking_paid;
+    case Situation::committed_after_waiting:
+      return texts::waiting_paid;
+    case Situation::committed:
+      return texts::all_together;
+    case Situation::opening:
+      return introduction(bank);
+  }
+  return {};
+}
+
+// What the learner's last move did. Empty if the outcome says it all.
+std::string answer(const TwoPhaseCommit& bank) {
+  const auto& marks = bank.record().marks();
+  const auto move =
+      std::find_if(marks.rbegin(), marks.rend(), [](const Mark& each) { return each.command; });
+  if (move == marks.rend()) return {};
+  if (move->id == "time-out")
+    return bank.node(coordinator).had_timers ? texts::timers_expired : texts::no_timer_ran;
+  if (move->id.starts_with("deliver-")) {
+    const Message& last = bank.record().messages().back();
+    const bool is_reply = last.to == int{coordinator};
+    if (!is_reply && last.fate == Delivery::arrived) return {};  // a Prepare that came too late
+    return fill(is_reply ? texts::shard_replied : texts::shard_missed,
+                {{"shard", bank.name(static_cast<NodeId>(is_reply ? last.from : last.to))},
+                 {"kind", bank.message_kinds()[last.kind].label}});
+  }
+  if (move->id == bank.node_control_id(coordinator) && bank.up(coordinator))
+    return texts::is_back_now;
+  for (NodeId shard = 1; shard < bank.size(); ++shard) {
+    if (move->id == bank.node_control_id(shard))
+      return fill(bank.up(shard) ? texts::shard_is_back : texts::shard_is_down,
+                  {{"shard", bank.name(shard)}});
+  }
+  return {};
+}
+
+Text advice(const TwoPhaseCommit& bank) {
+  if (bank.is_by_hand()) return {};
+  if (!bank.up(coordinator) && has_shard_in(bank, Phase::blocked)) return texts::advise_restart;
+  if (bank.will_pause() && bank.all_up() && bank.all_shards_in(Phase::committed))
+    return texts::advise_transfer;
+  return {};
+}
+
+// What the run is waiting for, unless the rest of the status line says so.
+Text obstacle(Situation situation, const TwoPhaseCommit& bank) {
+  if (!bank.up(coordinator)) {
+    const bool is_said = !advice(bank).empty() || situation == Situation::coordinator_down;
+    return is_said ? Text{} : texts::is_down_now;
+  }
+  const auto& awaited = bank.node(coordinator).awaited;
+  if (awaited.empty() || has_shard_in(bank, Phase::blocked)) return {};
+  for (const NodeId shard : awaited) {
+    if (bank.is_decided() && !bank.up(shard)) return texts::awaits_restart;
+  }
+  return bank.is_by_hand() ? texts::awaits_delivery : Text{};
+}
+
+std::string next_control(const TwoPhaseCommit& bank) {
+  for (NodeId id = 0; id < bank.size(); ++id) {
+    if (!bank.up(id)) return bank.node_control_id(id);
+  }
+  return "begin";
+}
+
+// NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
+class CommitNarrator final : public NarratorOf<TwoPhaseCommit, Situation> {
+  Situation situation_of(const TwoPhaseCommit& bank) const override {
+    if (!bank.moment().empty()) return Situation::commit_point;
+    return bank.moving() ? situation_in_progress(bank) : situation_at_rest(bank);
+  }
+
+  Narration narrate(Situation situation, const TwoPhaseCommit& bank) const override {
+    StatusLine status{.news = sentence_for(situation, bank)};
+    if (situation == Situation::commit_point) {
+      status.words = texts::advise_crash.view();
+      status.control = bank.node_control_id(coordinator);
+    } else if (!bank.moving()) {
+      status.news = joined(joined(answer(bank), status.news), obstacle(situation, bank));
+      status.words = advice(bank).view();
+      status.control = next_control(bank);
+    }
+    return {std::move(status)};
+  }
+
+  SceneSummary summary_of(const TwoPhaseCommit&) const override { return {}; }
+
+  std::string description_of(const TwoPhaseCommit& bank) const override {
+    const std::string damage = discrepancy(bank);
+    return phrase({bank.describe_nodes(), " ", as_sentence(tally(bank, bank.is_decided() ? 2 : 1)),
+                   " ", fill(texts::sum_is, {{"sum", TwoPhaseCommit::dollars(bank.money().sum)}}),
+                   damage.empty() ? "" : " " + as_sentence(damage)});
+  }
+};
+
+}  // namespace
+
+const Narrator& narrator() {
+  static constexpr CommitNarrator instance{};
+  return instance;
+}
+
+}  // namespace microsims::two_phase_commit_sim
