@@ -1,6 +1,8 @@
 // The story: the learner is the network. Each fix leaves a smaller gap for a second charge.
 
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/story.hpp"
+
+#include "retries_and_idempotency/model/model.hpp"
 
 namespace microsims::retries_sim {
 namespace {
@@ -34,7 +36,7 @@ tasks::Status key_goal(const tasks::Attempt& attempt, const Retries& shop) {
 
 // While a message waits, the clock stands still, so the server can't restart by itself.
 tasks::Status crash_note(const Retries& shop, Text otherwise) {
-  const bool stays_down = shop.waiting_message() && !shop.checkout().up(retries::payment_server);
+  const bool stays_down = shop.waiting_message() && !shop.is_server_up();
   return note(stays_down ? texts::down_again : otherwise);
 }
 
@@ -81,10 +83,10 @@ tasks::Status overlap_goal(const tasks::Attempt& attempt, const Retries& shop) {
 
 }  // namespace
 
-const tasks::Story& retries_story() {
+const tasks::Story& story() {
   using tasks::goal;
   constexpr std::string_view charge_the_card = "deliver ... deliver ...";
-  static const tasks::Story story{
+  static const tasks::Story all{
       .steps = {{.texts = texts::tasks::retry(),
                  .controls = "deliver,discard",
                  .goal = goal<retry_goal>,
@@ -145,7 +147,7 @@ const tasks::Story& retries_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "loss-rate,crash-rate"};
-  return story;
+  return all;
 }
 
 }  // namespace microsims::retries_sim

@@ -1,5 +1,6 @@
 #include "retries_and_idempotency/view.hpp"
 
+#include "retries_and_idempotency/narrator/labels.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/texts.hpp"
 
@@ -193,12 +194,12 @@ struct CheckoutScene {
                                 : model.is_over()                     ? Mood::pleased
                                                                       : Mood::waiting,
                         .is_bust = true});
-    draw_tag(board, below(ann), model.client_status(),
+    draw_tag(board, below(ann), client_status(model),
              is_unsure         ? Color::bad
              : model.is_over() ? Color::good
                                : Color::idle);
     draw_lifeline(plan.server.x, texts::payment_server, texts::payment_server_short);
-    const bool is_up = model.checkout().up(retries::payment_server);
+    const bool is_up = model.is_server_up();
     draw_server(board, {.at = plan.server,
                         .radius = plan.radius,
                         .number = texts::server_symbol,
@@ -219,7 +220,7 @@ struct CheckoutScene {
     // Without the transaction, a closed lock would seem to promise more than it can keep.
     const bool knows_lock = model.dedupe() == Dedupe::key_in_transaction;
     // A crash releases the server's locks.
-    const bool shows_lock = knows_lock && model.checkout().up(retries::payment_server);
+    const bool shows_lock = knows_lock && model.is_server_up();
     if (has_keys && (shows_lock || !has_lock)) {
       const Color color = has_lock ? Color::good : Color::bad;
       const Box words = draw_text(board, below(card, 0.95f) + Point{0.7f * em, 0},
@@ -229,7 +230,7 @@ struct CheckoutScene {
     const Box total =
         draw_text(board, inside(ledger, Side::below, 2), Retries::dollars(model.total()),
                   model.is_total_wrong() ? Color::bad : Color::idle, {.size = Size::figure});
-    const auto [words, tone] = model.card_stamp();
+    const auto [words, tone] = card_stamp(model);
     words.empty()
         ? draw_note(board, below(total, 0), texts::total)
         : draw_stamp(board, below(total, 0),
@@ -468,7 +469,7 @@ struct CheckoutScene {
 
 }  // namespace
 
-void draw_checkout(Canvas& canvas, const Box& area, const Retries& model) {
+void RetriesView::draw(Canvas& canvas, const Box& area, const Retries& model) {
   Board board{canvas, area, model};
   CheckoutScene{board, model}.draw();
 }

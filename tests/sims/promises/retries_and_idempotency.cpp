@@ -1,6 +1,7 @@
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/model/model.hpp"
 
 namespace microsims::retries_sim {
 namespace {
@@ -20,7 +21,7 @@ std::string broken(const Retries& sim) {
   const bool waits_for_learner = sim.waiting_message() || sim.is_write_paused();
   if (sim.status() == Status::waiting && !sim.moving() && !waits_for_learner)
     return "the client waits forever";
-  const std::string news = sim.status_line().news;
+  const std::string news = play::narrated(sim).status_line().news;
   const auto says = [&](Text sentence) { return play::says(news, sentence); };
   if ((says(texts::found_paid) || says(texts::found_replayed) || says(texts::found_rolled_back)) &&
       sim.total() != Retries::price) {

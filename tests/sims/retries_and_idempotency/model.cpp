@@ -1,11 +1,11 @@
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "../play.hpp"
 #include "../sanitized.hpp"
 #include "../task_walk.hpp"
-#include "retries_and_idempotency/view_experiment.hpp"
+#include "retries_and_idempotency/experiments.hpp"
 #include "stage/scene/space_time.hpp"
 #include "stage/text/sentences.hpp"
 

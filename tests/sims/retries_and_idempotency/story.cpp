@@ -1,7 +1,7 @@
 // Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include "../task_walk.hpp"
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/narrator/labels.hpp"
 
 namespace microsims::retries_sim {
 
@@ -82,8 +82,8 @@ TEST_CASE("Retries: a double charge is stamped and described before the order en
               "dedupe=key-in-transaction item=sold-out unique-key=false hold ... deliver ...");
   const Retries& model = play::model_of<Retries>(session);
   CHECK(play::scene_shows(session, "$40"));
-  CHECK(model.card_stamp().first == texts::verdict_charges);
-  CHECK(model.describe().find(texts::found_overlapped.view()) != std::string::npos);
+  CHECK(card_stamp(model).first == texts::verdict_charges);
+  CHECK(play::narrated(model).describe().find(texts::found_overlapped.view()) != std::string::npos);
   CHECK_FALSE(model.is_repeat(model.checkout().writes()[0]));
   CHECK(model.is_repeat(model.checkout().writes()[1]));
 }
@@ -136,7 +136,7 @@ TEST_CASE("Retries: on the narrow board, a retry shows its key", "[retries-and-i
   Session session{*find_sim("retries-and-idempotency"), 1};
   play::moves(session, "dedupe=key pay +1300 server=false +2600");
   const Retries& model = play::model_of<Retries>(session);
-  CHECK(model.status_line().news == texts::unanswered.view());
+  CHECK(play::narrated(model).status_line().news == texts::unanswered.view());
   REQUIRE_FALSE(session.advance(play::long_enough));
   CHECK(play::scene_shows(
       session,

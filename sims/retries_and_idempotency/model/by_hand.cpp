@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/model/model.hpp"
 
 namespace microsims::retries_sim {
 namespace {
@@ -26,23 +26,22 @@ void Retries::declare_moves_by_hand() {
   controls_.button("deliver", texts::deliver, [this] { decide(std::nullopt); })
       .when([this] { return !status() || waiting_message() || is_write_paused(); },
             texts::nothing_waits)
-      .place = ControlPlace::picture;
+      .shown(Shown::in_scene);
   controls_.button("discard", texts::discard, MarkKind::lost, [this] { decide(Fault::drop); })
       .when([this] { return !status() || waiting_message(); }, texts::nothing_waits)
-      .place = ControlPlace::picture;
+      .shown(Shown::in_scene);
   controls_.button("hold", texts::hold, [this] { decide(Fault::delay); })
       .when(is_request_waiting, texts::no_request_waits)
-      .place = ControlPlace::picture;
-  controls_.toggle("pause-write", texts::pause_write, pauses_write_).place =
-      ControlPlace::parameter;
+      .shown(Shown::in_scene);
+  controls_.toggle("pause-write", texts::pause_write, pauses_write_).shown(Shown::never);
   const auto can_reach_server = [this] {
-    if (!protocol_.up(retries::payment_server)) return false;
+    if (!is_server_up()) return false;
     const Message* waiting = waiting_message();
     return !status() || (waiting && waiting->to == int{retries::payment_server});
   };
   controls_.button("deliver-and-crash", texts::deliver_and_crash, [this] { deliver_and_crash(); })
       .when(can_reach_server, texts::nothing_to_crash)
-      .place = ControlPlace::picture;
+      .shown(Shown::in_scene);
 }
 
 void Retries::start_order_by_hand() {

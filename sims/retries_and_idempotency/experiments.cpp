@@ -1,4 +1,4 @@
-#include "retries_and_idempotency/view_experiment.hpp"
+#include "retries_and_idempotency/experiments.hpp"
 
 #include "stage/diagrams/charts.hpp"
 

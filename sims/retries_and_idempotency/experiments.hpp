@@ -4,7 +4,7 @@
 #include <array>
 
 #include "internal/retries/error_rates.hpp"
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
 namespace microsims::retries_sim {

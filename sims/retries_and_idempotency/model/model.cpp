@@ -1,4 +1,4 @@
-#include "retries_and_idempotency/model.hpp"
+#include "retries_and_idempotency/model/model.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -33,42 +33,51 @@ Retries::Retries(std::uint64_t seed)
 
 void Retries::declare() {
   controls_.button("pay", texts::pay, MarkKind::write, [this] { start_order(); })
+      .on_request()
       .when([this] { return !moving(); },
-            [this] { return protocol_.up(retries::payment_server) ? texts::busy : texts::down; });
-  controls_.toggle(
-      "retry", texts::retry, [this] { return protocol_.settings().retry; },
-      [this](bool on) { protocol_.set_retry(on); });
+            [this] { return is_server_up() ? texts::busy : texts::down; });
+  controls_
+      .toggle(
+          "retry", texts::retry, [this] { return protocol_.settings().retry; },
+          [this](bool on) { protocol_.set_retry(on); })
+      .effect(Effect::replays_moves);
   std::vector<Option> losses;
   for (const Named& option : lose_options) losses.push_back({option.id, option.label});
-  controls_.choice(
-      "lose", texts::lose, std::move(losses),
-      [this] { return std::string_view{id_of(lose_options, protocol_.settings().lose)}; },
-      [this](std::string_view id) {
-        for (const Lose lose : {Lose::nothing, Lose::request, Lose::reply}) {
-          if (id == id_of(lose_options, lose)) protocol_.set_lose(lose);
-        }
-      });
+  controls_
+      .choice(
+          "lose", texts::lose, std::move(losses),
+          [this] { return std::string_view{id_of(lose_options, protocol_.settings().lose)}; },
+          [this](std::string_view id) {
+            for (const Lose lose : {Lose::nothing, Lose::request, Lose::reply}) {
+              if (id == id_of(lose_options, lose)) protocol_.set_lose(lose);
+            }
+          })
+      .on_request();
+  // A script's change isn't replayed, and an order can't switch designs midway.
   const auto clear = [this] { start_over(); };
-  controls_.choice("dedupe", texts::dedupe, dedupe_, dedupe_options).changed = clear;
-  controls_.choice("item", texts::item, item_, item_options).changed = clear;
-  Control& lock = controls_.toggle("unique-key", texts::unique_key, has_unique_key_);
-  lock.changed = clear;
-  lock.why_irrelevant = [this] { return dedupe_ == Dedupe::none ? texts::no_key_to_lock : Text{}; };
+  controls_.choice("dedupe", texts::dedupe, dedupe_, dedupe_options)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change(clear);
+  controls_.choice("item", texts::item, item_, item_options).effect(Effect::starts_over);
+  controls_.toggle("unique-key", texts::unique_key, has_unique_key_)
+      .effect(Effect::replays_moves)
+      .on_change(clear)
+      .why_irrelevant = [this] { return dedupe_ == Dedupe::none ? texts::no_key_to_lock : Text{}; };
   declare_moves_by_hand();
   node_toggle(
-      "server", texts::payment_server, [this] { return protocol_.up(retries::payment_server); },
+      "server", texts::payment_server, [this] { return is_server_up(); },
       [this](bool up) {
         last_move_ = Move::crash;
         up ? protocol_.restart(retries::payment_server)
            : protocol_.crash(retries::payment_server, downtime);
       });
-  controls_.explore();
-  controls_.slider("loss-rate", texts::loss_rate, loss_rate_, {5, 50, 5}).value_text = [this] {
-    return percent_text(loss_rate_ / 100.0);
-  };
-  controls_.slider("crash-rate", texts::crash_rate, crash_rate_, {1, 20, 1}).value_text = [this] {
-    return percent_text(crash_rate_ / 100.0);
-  };
+  controls_.slider("loss-rate", texts::loss_rate, loss_rate_, {5, 50, 5})
+      .in_experiment(texts::ask_errors)
+      .value_text = [this] { return percent_text(loss_rate_ / 100.0); };
+  controls_.slider("crash-rate", texts::crash_rate, crash_rate_, {1, 20, 1})
+      .in_experiment(texts::ask_errors)
+      .value_text = [this] { return percent_text(crash_rate_ / 100.0); };
 }
 
 void Retries::start_order() {
@@ -90,7 +99,7 @@ void Retries::start_over() {
     settings.dedupe = dedupe_;
     settings.has_unique_key = has_unique_key_;
     settings.stock = item_ == Item::in_stock ? 5 : 0;
-    const bool was_down = !protocol_.up(retries::payment_server);
+    const bool was_down = !is_server_up();
     replace(Checkout{settings, rng_.split()});
     if (was_down) protocol_.crash(retries::payment_server, downtime);
   });
@@ -117,13 +126,6 @@ Outcome Retries::outcome() const {
     if (attempt.was_replayed) return Outcome::replayed;
   }
   return Outcome::paid;
-}
-
-std::pair<Text, Tone> Retries::card_stamp() const {
-  if (count(Operation::charge) > 1) return {texts::verdict_charges, Tone::bad};
-  if (count(Operation::refund) > 1) return {texts::verdict_refunds, Tone::bad};
-  const bool was_saved = outcome() == Outcome::replayed || outcome() == Outcome::rolled_back;
-  return {was_saved ? texts::verdict_once : Text{}, Tone::good};
 }
 
 bool Retries::is_repeat(const Write& write) const {
@@ -166,13 +168,6 @@ std::string Retries::key(Operation operation) const {
   return {pick('a', 6, 0), pick('2', 8, 16), pick('a', 6, 32), pick('2', 8, 48)};
 }
 
-Text Retries::client_status() const {
-  constexpr Text labels[] = {texts::is_waiting, texts::is_paid, texts::is_refunded,
-                             texts::is_unknown};
-  const auto current = status();
-  return current ? labels[static_cast<std::size_t>(*current)] : texts::is_idle;
-}
-
 std::string Retries::dollars(int amount) {
   return fill(amount < 0 ? texts::money_minus : texts::money, {{"amount", std::abs(amount)}});
 }
@@ -186,7 +181,7 @@ void Retries::state(Json& json) const {
   json.member("dedupe", id_of(dedupe_options, dedupe_));
   json.member("lose", id_of(lose_options, protocol_.settings().lose));
   json.member("item", id_of(item_options, item_));
-  json.member("serverUp", protocol_.up(retries::payment_server));
+  json.member("serverUp", is_server_up());
   json.member("orders", orders_);
   write_metrics(json, metrics());
 }
@@ -225,7 +220,7 @@ double Retries::time_scale() const {
 void Retries::crash_if_due() {
   if (protocol_.now() < crash_at_) return;
   crash_at_ = distributed::simulation::never;
-  if (!protocol_.up(retries::payment_server)) return;
+  if (!is_server_up()) return;
   protocol_.crash(retries::payment_server, downtime);
   last_move_ = Move::crash;
   mark(MarkKind::cut, "crashed", texts::event_crashed, retries::payment_server);

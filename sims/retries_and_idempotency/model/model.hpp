@@ -4,8 +4,6 @@
 
 #include "internal/retries/checkout.hpp"
 #include "retries_and_idempotency/texts.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
 namespace microsims::retries_sim {
@@ -37,7 +35,10 @@ enum class Outcome : std::uint8_t {
   paid
 };
 
-class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating {
+/// What the learner did last in this order.
+enum class Move : std::uint8_t { none, deliver_or_drop, delay, crash };
+
+class Retries : public ProtocolModelOf<Retries, Checkout> {
  public:
   static constexpr int price = 20;
 
@@ -51,8 +52,6 @@ class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating 
   /// Whether the client has its answer or has given up.
   bool is_over() const { return status() && status() != Status::waiting; }
   Outcome outcome() const;
-  /// The outcome for the card in a word or two. Empty if there is nothing to point out.
-  std::pair<Text, Tone> card_stamp() const;
   /// Whether this write and an earlier one have both committed the same operation.
   bool is_repeat(const Write& write) const;
   /// What an operation adds to the card's total, in dollars.
@@ -80,7 +79,13 @@ class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating 
   const Message* message(retries::MessageId id) const;
   /// The idempotency key for one of this order's operations, such as "a7f3".
   std::string key(Operation operation) const;
-  Text client_status() const;
+  Move last_move() const { return last_move_; }
+  /// The message that the learner last delivered, dropped or delayed, or null.
+  const Message* last_decided() const {
+    return last_decided_ == 0 ? nullptr : message(last_decided_);
+  }
+  bool follows_unfinished_order() const { return follows_unfinished_order_; }
+  bool is_server_up() const { return protocol_.up(retries::payment_server); }
   static std::string dollars(int amount);
 
   /// The experiment's settings, in percent.
@@ -91,12 +96,11 @@ class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating 
   std::vector<Metric> metrics() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
-  std::string describe() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
 
  protected:
   void declare() override;
+  void reset_scene() override { start_over(); }
   Time next_event_time() const override;
   void record_new_events(Milliseconds at) override;
 
@@ -115,11 +119,6 @@ class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating 
   void record_event(const retries::Event& event);
   void record_write(const Attempt& attempt);
 
-  Text waiting_text(const Message& waiting) const;
-  Text progress() const;
-  Text answer() const;
-  std::string finding() const;
-
   distributed::Generator rng_;
   Dedupe dedupe_ = Dedupe::none;
   Item item_ = Item::none;
@@ -127,7 +126,6 @@ class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating 
   bool follows_unfinished_order_ = false;
   bool has_unique_key_ = true;
   bool crashed_before_second_charge_ = false;
-  enum class Move : std::uint8_t { none, deliver_or_drop, delay, crash };
   Move last_move_ = Move::none;
   retries::MessageId last_decided_ = 0;
   struct Stop {
@@ -143,7 +141,5 @@ class Retries : public ProtocolModelOf<Retries, Checkout>, public SelfNarrating 
   bool is_by_hand_ = false, pauses_write_ = false;
   int loss_rate_ = 10, crash_rate_ = 5;
 };
-
-const tasks::Story& retries_story();
 
 }  // namespace microsims::retries_sim
