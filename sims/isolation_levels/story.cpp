@@ -1,6 +1,9 @@
 // The story: the learner is the scheduler, and looks for an order of statements that breaks each rule.
 
-#include "isolation_levels/model.hpp"
+#include "isolation_levels/story.hpp"
+
+#include "isolation_levels/model/model.hpp"
+#include "isolation_levels/narrator/labels.hpp"
 #include "isolation_levels/staging.hpp"
 
 namespace microsims::isolation_levels_sim {
@@ -19,7 +22,7 @@ bool is_serial(const IsolationLevels& run) {
 }
 
 tasks::Status outcome_of(const IsolationLevels& run, Text anomaly, Text no_anomaly) {
-  if (run.shows_anomaly()) return won(anomaly, {{"outcome", run.outcome_text()}});
+  if (run.shows_anomaly()) return won(anomaly, {{"outcome", outcome_text(run)}});
   return run.verdict() || is_serial(run) ? lost(no_anomaly) : tasks::Status{};
 }
 
@@ -84,14 +87,14 @@ tasks::Status queue_goal(const tasks::Attempt&, const IsolationLevels& run) {
 
 }  // namespace
 
-const tasks::Story& isolation_story() {
+const tasks::Story& story() {
   using tasks::goal;
   constexpr std::string_view steps = "step-*", steps_and_retry = "step-*,retry";
   constexpr Staging with_snapshots = show(Layout::schedule, Part::snapshots);
   constexpr Staging with_order = show(Layout::schedule, Part::snapshots, Part::serial_order);
   constexpr std::string_view taking_turns =
       "step-1 ... step-2 ... step-1 ... step-2 ... step-1 ... step-2 ...";
-  static const tasks::Story story{
+  static const tasks::Story all{
       .steps = {{.texts = texts::tasks::lost(),
                  .controls = steps,
                  .goal = goal<lost_goal>,
@@ -147,7 +150,7 @@ const tasks::Story& isolation_story() {
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .drawn_controls = "step-1,step-2,retry"};
-  return story;
+  return all;
 }
 
 }  // namespace microsims::isolation_levels_sim

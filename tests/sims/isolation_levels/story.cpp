@@ -1,7 +1,7 @@
 // Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include "../task_walk.hpp"
-#include "isolation_levels/model.hpp"
+#include "isolation_levels/model/model.hpp"
 
 using namespace microsims;
 

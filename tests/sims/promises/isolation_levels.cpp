@@ -1,4 +1,4 @@
-#include "isolation_levels/model.hpp"
+#include "isolation_levels/model/model.hpp"
 #include "promises.hpp"
 
 using namespace microsims;

@@ -1,4 +1,4 @@
-#include "isolation_levels/model.hpp"
+#include "isolation_levels/model/model.hpp"
 
 #include <algorithm>
 
@@ -31,6 +31,7 @@ void IsolationLevels::declare() {
     controls_
         .button(step_controls[client], fill(texts::step, {{"name", name(client)}}),
                 [this, client] { step(client); })
+        .on_request()
         .when([this, client] { return schedule_.can_step(client); },
               [this, client] {
                 return schedule_.status(client) == tx::Status::waiting ? texts::why_waiting
@@ -38,24 +39,31 @@ void IsolationLevels::declare() {
               });
   }
   controls_.button("retry", texts::retry, [this] { retry(); })
+      .on_request()
       .when([this] { return aborted_client().has_value(); }, texts::why_no_retry);
   controls_.button("start-over", texts::start_over, [this] { start_over(); })
+      .on_request()
       .when([this] { return !database().log().empty(); }, texts::why_not_started);
-  controls_.choice("level", texts::level, level_, levels).changed = [this] {
-    std::string order = database().log().empty() ? cleared_order_ : "";
-    for (const tx::Execution& each : database().log())
-      append(order, {order.empty() ? "" : " ", runner(each.transaction)});
-    start_over();
-    cleared_order_ = order;
-  };
-  controls_.choice("scenario", texts::scenario, scenario_, anomalies).changed = [this] {
-    is_atomic_ = false;
-    start_over();
-  };
-  controls_.toggle("atomic", texts::atomic, is_atomic_).changed = [this] {
-    scenario_ = Anomaly::lost_update;
-    start_over();
-  };
+  controls_.choice("level", texts::level, level_, levels)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { change_level(); });
+  controls_.choice("scenario", texts::scenario, scenario_, anomalies)
+      .shown(Shown::main)
+      .effect(Effect::starts_over)
+      .on_change([this] { is_atomic_ = false; });
+  controls_.toggle("atomic", texts::atomic, is_atomic_)
+      .effect(Effect::starts_over)
+      .on_change([this] { scenario_ = Anomaly::lost_update; });
+}
+
+// A script's change isn't replayed, and a schedule can't switch levels midway.
+void IsolationLevels::change_level() {
+  std::string order = database().log().empty() ? cleared_order_ : "";
+  for (const tx::Execution& each : database().log())
+    append(order, {order.empty() ? "" : " ", runner(each.transaction)});
+  start_over();
+  cleared_order_ = order;
 }
 
 void IsolationLevels::start_over() {

@@ -1,4 +1,4 @@
-#include "isolation_levels/cases.hpp"
+#include "isolation_levels/model/cases.hpp"
 
 #include "internal/transactions/schedule.hpp"
 #include "internal/transactions/serializability.hpp"

@@ -1,10 +1,11 @@
 // Draws the transactions, the row versions, and which statement touched which version.
 
-#include "isolation_levels/view.hpp"
+#include "isolation_levels/view/view.hpp"
 
 #include <algorithm>
 
 #include "internal/transactions/sql.hpp"
+#include "isolation_levels/narrator/labels.hpp"
 #include "isolation_levels/staging.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -213,7 +214,7 @@ struct ScheduleScene {
     const tx::Execution& execution = log[slot];
     const int client = schedule.client_of(execution.transaction);
     const bool is_latest_attempt = schedule.transaction_of(client) == execution.transaction;
-    const std::string words = run.statement_text(execution.statement, true);
+    const std::string words = statement_text(run, execution.statement, true);
     if (execution.answered_in != slot) {
       draw_fitted_tile(tile_at(client, slot),
                        {fill(execution.reply ? texts::waited_for_lock : texts::waiting_for_lock,
@@ -244,7 +245,7 @@ struct ScheduleScene {
       tile.words = board.fitting({tile.detail.empty() ? words : labeled(words, value), result},
                                  box.width - 0.4f * em);
       if (tile.words == words) tile.detail = result;
-      if (const Text remark = run.remark_on_read(slot); is_latest_attempt && !remark.empty())
+      if (const Text remark = remark_on_read(run, slot); is_latest_attempt && !remark.empty())
         draw_label(board, slot_in(plan.table, slot).center(), remark, Color::down,
                    plan.table.width - em);
     }
@@ -259,7 +260,7 @@ struct ScheduleScene {
     for (const tx::LineState& line : lines) {
       if (line.phase != Phase::upcoming || slot == slot_count) continue;
       const Box box = tile_at(client, slot);
-      const std::string words = run.statement_text(line.statement, lines[0].phase == Phase::done);
+      const std::string words = statement_text(run, line.statement, lines[0].phase == Phase::done);
       const bool is_next = slot++ == now;
       const Color color = is_next && board.allows(step) ? color_of(line.statement) : Color::idle;
       if (color != Color::idle) board.box(box, 0, {board.theme().region});
@@ -287,7 +288,7 @@ struct ScheduleScene {
     const Point size = board.measure(level, {.width = width, .is_bold = false});
     if (size.x > width || size.y > line + 0.3f * em) level = run.level_text().view();
     draw_note(board, cut_top(header, line).center(), level, Align::center, width);
-    const std::string snapshot = run.snapshot_text(client);
+    const std::string snapshot = snapshot_text(run, client);
     if (snapshot.empty() || header.height < line || !board.shows(Part::snapshots)) return;
     draw_text(board, header.center(), labeled(texts::snapshot, snapshot), Color::read,
               {.is_bold = false});
@@ -318,7 +319,7 @@ struct ScheduleScene {
     for (const int client : {0, 1}) draw_upcoming(client);
     if (run.shows_anomaly()) {
       draw_stamp(board, slot_in(plan.table, slot_count - 1).center(),
-                 fill(run.current_case().damage, {{"outcome", run.outcome_text()}}), Color::bad,
+                 fill(run.current_case().damage, {{"outcome", outcome_text(run)}}), Color::bad,
                  Size::label, plan.stamp_width);
     }
     draw_verdict(board, board.box_at(below(plan.table, 0.6f), {plan.footer_width, 3.6f * em}), run);
@@ -327,8 +328,9 @@ struct ScheduleScene {
 
 }  // namespace
 
-void draw_schedule(Board& board, const IsolationLevels& run) {
-  ScheduleScene{board, run}.draw();
+void IsolationLevelsView::draw(Canvas& canvas, const Box& area, const IsolationLevels& model) {
+  Board board{canvas, area, model};
+  ScheduleScene{board, model}.draw();
 }
 
 }  // namespace microsims::isolation_levels_sim

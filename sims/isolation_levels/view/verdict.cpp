@@ -1,7 +1,8 @@
 // Draws the rule that the transactions must keep and, once they have ended, the checker's verdict.
 
+#include "isolation_levels/narrator/labels.hpp"
 #include "isolation_levels/staging.hpp"
-#include "isolation_levels/view.hpp"
+#include "isolation_levels/view/view.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::isolation_levels_sim {
@@ -36,7 +37,7 @@ void draw_order(Board& board, const Box& area, const IsolationLevels& run,
     draw_edge(edge.from, reasons[static_cast<std::size_t>(edge.kind)]);
 
   const Type aside{.color = board.hue(color).text, .width = 11 * board.em()};
-  draw_if_free(board, left_of(left, 1), labeled(run.current_case().outcome, run.outcome_text()),
+  draw_if_free(board, left_of(left, 1), labeled(run.current_case().outcome, outcome_text(run)),
                aside);
   draw_if_free(board, right_of(right, 1),
                verdict.is_serializable() ? texts::verdict_fine : texts::verdict_cycle, aside);
@@ -49,7 +50,7 @@ void draw_verdict(Board& board, const Box& area, const IsolationLevels& run) {
   const std::optional<tx::Verdict>& verdict = run.verdict();
   if (verdict && !aborted && board.shows(Part::serial_order))
     return draw_order(board, area, run, *verdict);
-  std::string result = labeled(run.current_case().outcome, run.outcome_text());
+  std::string result = labeled(run.current_case().outcome, outcome_text(run));
   Color color = run.shows_anomaly() ? Color::bad : Color::idle;
   // An abort is the level doing its job, so red is kept for anomalies.
   if (aborted) {
@@ -62,7 +63,7 @@ void draw_verdict(Board& board, const Box& area, const IsolationLevels& run) {
                 board.shrunk_to_fit(result, board.bounds().width - 4, {.size = Size::subhead}));
   draw_note(
       board, below(title, 0),
-      aborted ? run.abort_reason(*aborted) : labeled(texts::rule, run.current_case().rule.view()),
+      aborted ? abort_reason(run, *aborted) : labeled(texts::rule, run.current_case().rule.view()),
       Align::center, board.bounds().width - 4);
 }
 

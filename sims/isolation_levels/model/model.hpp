@@ -9,10 +9,8 @@
 
 #include "internal/transactions/schedule.hpp"
 #include "internal/transactions/serializability.hpp"
-#include "isolation_levels/cases.hpp"
+#include "isolation_levels/model/cases.hpp"
 #include "stage/model/model.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 
 namespace microsims::isolation_levels_sim {
 
@@ -27,11 +25,12 @@ enum class VersionState {
   rolled_back
 };
 
-class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
+class IsolationLevels : public ModelOf<IsolationLevels> {
  public:
   explicit IsolationLevels(std::uint64_t seed);
 
   Anomaly scenario() const { return scenario_; }
+  tx::Level level() const { return level_; }
   const Case& current_case() const { return case_of(scenario_); }
   /// Whether each deposit is a single UPDATE. This implies the lost update scenario.
   bool is_atomic() const { return is_atomic_; }
@@ -50,11 +49,15 @@ class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
   const std::vector<tx::Row>& snapshot(int client) const { return snapshots_[client]; }
   /// The number that the scenario's rule is about, such as the balance.
   int outcome() const;
+  /// The sum of the scenario's rows: money, doctors on call, or bookings of the contested room.
+  int tally(const std::vector<tx::Row>& rows) const;
+  /// "T1 T2 T1", if changing the level has cleared those steps.
+  const std::string& cleared_order() const { return cleared_order_; }
   /// Whether this statement of the log is a read that got an older version than had been written.
   bool missed_newer_version(int execution) const;
   VersionState state_of(const tx::Version& version) const;
 
-  // The wording that the scene, the status line and the screen reader share (words.cpp).
+  // The names and sentences that go into the record (names.cpp).
 
   /// "T1" or "T2".
   static std::string name(int client);
@@ -64,30 +67,22 @@ class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
   std::string runner(int transaction) const { return name(schedule_.client_of(transaction)); }
   Text level_text() const { return levels[static_cast<std::size_t>(level_)].label; }
   Text anomaly_text() const { return anomalies[static_cast<std::size_t>(scenario_)].label; }
-  std::string status_text(int client) const;
+  static std::string dollars(int amount);
   /// "$100", "on call" or "room 101".
   std::string value_text(int value) const;
   std::string row_text(const tx::Row& row) const;
-  std::string snapshot_text(int client) const;
-  std::string outcome_text() const;
-  /// What a statement does, in a few words. A write is conditional until its transaction `has_read`.
-  std::string statement_text(const tx::Statement& statement, bool has_read) const;
-  /// How the isolation level or the script handled this read in the log, if that is worth saying.
-  Text remark_on_read(int execution) const;
-  /// Why the client's transaction aborted.
-  std::string abort_reason(int client) const;
+  std::string event_text(const tx::Execution& execution) const;
 
   Milliseconds busy_for() const override;
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  StatusLine status_line() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
   std::optional<std::string> why_fault_not_allowed(const Message&, Fault) const override;
 
  protected:
   void declare() override;
+  void reset_scene() override { start_over(); }
   void simulate(Milliseconds time) override;
 
  private:
@@ -98,6 +93,7 @@ class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
     std::vector<Message> replies;
   };
 
+  void change_level();
   void start_over();
   void step(int client);
   void retry();
@@ -105,12 +101,6 @@ class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
   /// Delivers the messages that are due by `until`, but none later than `latest`.
   void deliver(Milliseconds until, Milliseconds latest);
   void send(Message message, Milliseconds at, std::vector<Message> replies);
-  /// The sum of the scenario's rows: money, doctors on call, or bookings of the contested room.
-  int tally(const std::vector<tx::Row>& rows) const;
-  std::string event_text(const tx::Execution& execution) const;
-  /// What the latest statement did, including to a write that was waiting for it.
-  std::string statement_news() const;
-  std::string ending_text() const;
 
   Anomaly scenario_ = Anomaly::lost_update;
   tx::Level level_ = tx::Level::read_committed;
@@ -118,10 +108,8 @@ class IsolationLevels : public ModelOf<IsolationLevels>, public SelfNarrating {
   tx::Schedule schedule_;
   std::optional<tx::Verdict> verdict_;
   std::array<std::vector<tx::Row>, 2> snapshots_;
-  std::string cleared_order_;    // "T1 T2 T1", if changing the level has cleared those steps
+  std::string cleared_order_;
   std::vector<Flight> flights_;  // in order of arrival
 };
-
-const tasks::Story& isolation_story();
 
 }  // namespace microsims::isolation_levels_sim
