@@ -1,45 +1,27 @@
-// Declares Paxos: its view, its controls, its experiment and its timeline moments.
+// Paxos: how do competing proposers agree on one value?
 
-#include "paxos/duels.hpp"
+#include "paxos/experiments.hpp"
+#include "paxos/narrator.hpp"
+#include "paxos/released.hpp"
+#include "paxos/story.hpp"
 #include "paxos/view.hpp"
-#include "stage/diagrams/charts.hpp"
-#include "stage/draw/view.hpp"
 
 namespace microsims {
 namespace paxos_sim {
 namespace {
 
-void draw_duels(Canvas& canvas, const Box& box, const Paxos& model) {
-  const auto curve_for = [&](int max_backoff) {
-    return points_of(duels_decided(max_backoff, model.jitter()), 100, 0, duel_step_ms);
-  };
-  canvas.answer().lines = {duel_finding(model), texts::duels_note};
-  draw_line_chart(
-      canvas, box,
-      {.series = {{texts::with_backoff, curve_for(model.max_backoff()), canvas.theme().green},
-                  {texts::without_backoff, curve_for(0), canvas.theme().red}},
-       .x_max = duel_steps * duel_step_ms,
-       .y_max = 100,
-       .x_name = texts::duels_x,
-       .y_name = texts::duels_y});
-}
-
-constexpr Question questions[] = {
-    {"duels", texts::ask_duels, "max-backoff,jitter", draw_with_model<draw_duels>, 220}};
+constexpr Question questions[] = {{.id = "duels",
+                                   .words = texts::ask_duels,
+                                   .answer = draw_with_model<draw_duels>,
+                                   .chart_height = 220}};
 
 constexpr Named moments[] = {{"chosen", texts::moment_chosen},
                              {"adopted", texts::moment_adopted},
                              {"conflict", texts::moment_conflict},
                              {"livelock", texts::moment_livelock}};
 
-class PaxosView : public ViewOf<Paxos> {
-  void draw(Canvas& canvas, const Box& area, const Paxos& model) override {
-    draw_paxos_scene(canvas, area, model);
-  }
-};
-
 std::array<Text, 3> things_to_try() {
-  return {paxos_texts::try_1, paxos_texts::try_2, paxos_texts::try_3};
+  return {texts::try_1, texts::try_2, texts::try_3};
 }
 
 }  // namespace
@@ -51,12 +33,10 @@ const Sim paxos = sim_of<paxos_sim::Paxos, paxos_sim::PaxosView>({
     .title = paxos_texts::title,
     .texts = paxos_texts::all_texts,
     .step = 0.2,
-    .first = "propose-a,propose-b,duel,adopt,reset,proposer-a,proposer-b,acceptor-1,acceptor-2,"
-             "acceptor-3",
-    .settings = {.apply_from_now_on = "backoff", .replay_moves = "adopt"},
-    .unlisted = "half-accept,prepare-a,prepare-b",
+    .narrator = paxos_sim::narrator,
+    .released = paxos_sim::released,
     .questions = paxos_sim::questions,
-    .tasks = paxos_story,
+    .tasks = paxos_sim::story,
     .moments = paxos_sim::moments,
     .has_board = true,
     .things_to_try = paxos_sim::things_to_try,

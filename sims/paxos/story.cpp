@@ -1,17 +1,18 @@
 // The story: the learner is the network, and decides which acceptors hear each request.
 
+#include "paxos/story.hpp"
+
 #include <algorithm>
 #include <array>
 #include <bit>
 #include <optional>
 #include <utility>
 
-#include "paxos/model.hpp"
+#include "paxos/model/model.hpp"
 #include "paxos/staging.hpp"
 #include "stage/model/words.hpp"
 
-namespace microsims {
-namespace paxos_sim {
+namespace microsims::paxos_sim {
 namespace {
 
 using tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::won;
@@ -200,13 +201,10 @@ tasks::Status upset_goal(const tasks::Attempt&, const Paxos& model) {
 }
 
 }  // namespace
-}  // namespace paxos_sim
 
-const tasks::Story& paxos_story() {
-  using namespace paxos_sim;
+const tasks::Story& story() {
   using tasks::goal;
-  namespace texts = paxos_texts;
-  static const tasks::Story story{
+  static const tasks::Story all{
       .steps = {{.texts = texts::tasks::promise(),
                  .controls = "deliver-a*",
                  .shows = show(Layout::seat, Part::requests_of_a),
@@ -278,7 +276,7 @@ const tasks::Story& paxos_story() {
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .unrelated_controls = "max-backoff,jitter",
       .drawn_controls = "prepare-a,prepare-b"};
-  return story;
+  return all;
 }
 
-}  // namespace microsims
+}  // namespace microsims::paxos_sim

@@ -1,5 +1,6 @@
 #include "paxos/view.hpp"
 
+#include "paxos/narrator.hpp"
 #include "paxos/staging.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/model/words.hpp"
@@ -218,7 +219,7 @@ struct PaxosScene {
     if (model.is_chosen(node)) return draw_ticket(node, status);
     const protocol::Proposer& self = cluster.proposer(node);
     const Color color = color_of(self.has_proposed() ? self.value : self.wanted);
-    draw_text(board, status, model.status_of(node), model.rejection_of(node) ? Color::bad : color,
+    draw_text(board, status, status_of(model, node), model.rejection_of(node) ? Color::bad : color,
               {.width = plan.status_width});
   }
 
@@ -334,7 +335,7 @@ struct PaxosScene {
 
 }  // namespace
 
-void draw_paxos_scene(Canvas& canvas, const Box& area, const Paxos& model) {
+void PaxosView::draw(Canvas& canvas, const Box& area, const Paxos& model) {
   Board board{canvas, area, model};
   PaxosScene{board, model}.draw();
 }

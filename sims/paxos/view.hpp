@@ -1,11 +1,14 @@
 #pragma once
 // The scene: the acceptors between the two proposers, and a ticket for each chosen passenger.
 
-#include "paxos/model.hpp"
-#include "stage/draw/canvas.hpp"
+#include "paxos/model/model.hpp"
+#include "stage/draw/view.hpp"
 
 namespace microsims::paxos_sim {
 
-void draw_paxos_scene(Canvas& canvas, const Box& area, const Paxos& model);
+class PaxosView : public ViewOf<Paxos> {
+ protected:
+  void draw(Canvas& canvas, const Box& area, const Paxos& model) override;
+};
 
 }  // namespace microsims::paxos_sim

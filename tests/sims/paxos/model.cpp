@@ -1,9 +1,9 @@
-#include "paxos/model.hpp"
+#include "paxos/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "../play.hpp"
-#include "paxos/duels.hpp"
+#include "paxos/model/duels.hpp"
 
 using namespace microsims;
 using namespace paxos_sim;

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "../puzzle_search.hpp"
-#include "paxos/model.hpp"
+#include "paxos/model/model.hpp"
 
 namespace {
 

@@ -8,7 +8,7 @@
 #include "../has_sentence.hpp"
 #include "../messages_tab.hpp"
 #include "../sanitized.hpp"
-#include "paxos/model.hpp"
+#include "paxos/model/model.hpp"
 
 using namespace microsims;
 

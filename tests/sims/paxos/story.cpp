@@ -3,7 +3,7 @@
 #include "../puzzle_search.hpp"
 #include "../sanitized.hpp"
 #include "../task_walk.hpp"
-#include "paxos/model.hpp"
+#include "paxos/model/model.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 

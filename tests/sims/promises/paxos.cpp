@@ -1,7 +1,8 @@
 #include "promises.hpp"
 
 #include "keys.hpp"
-#include "paxos/model.hpp"
+#include "narrated.hpp"
+#include "paxos/model/model.hpp"
 
 using namespace microsims;
 
@@ -25,7 +26,7 @@ std::string broken(const paxos_sim::Paxos& sim) {
       return "a proposer reports a value that isn't chosen";
     }
   }
-  const std::string news = sim.status_line().news;
+  const std::string news = narrated(sim).status_line().news;
   const bool says_none = says(news, key::news_no_majority) || says(news, key::news_not_chosen);
   if (says_none && chosen != 0) return "the hint misses a chosen value";
   return says(news, key::news_adopted) && chosen != 1 ? "the hint miscounts the chosen values" : "";

@@ -1,4 +1,4 @@
-#include "paxos/duels.hpp"
+#include "paxos/model/duels.hpp"
 
 #include <map>
 
@@ -17,12 +17,6 @@ const std::vector<double>& duels_decided(int max_backoff_ms, int jitter_ms) {
         duel_count, milliseconds(duel_step_ms), duel_steps, distributed::Generator{1});
   }
   return shares;
-}
-
-std::string duel_finding(const Paxos& model) {
-  return fill(texts::duels_finding,
-              {{"with", percent_text(duels_decided(model.max_backoff(), model.jitter()).back(), 0)},
-               {"count", duel_count}});
 }
 
 }  // namespace microsims::paxos_sim

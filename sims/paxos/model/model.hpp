@@ -10,8 +10,6 @@
 
 #include "internal/paxos/cluster.hpp"
 #include "paxos/texts.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
 namespace microsims::paxos_sim {
@@ -73,7 +71,7 @@ struct Seat {
   bool violation = false;                              // a ballot broke the adoption rule
 };
 
-class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster>, public SelfNarrating {
+class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster> {
  public:
   explicit Paxos(std::uint64_t seed);
 
@@ -81,6 +79,8 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster>, public SelfNarra
   const Seat& seat() const { return seat_; }
   bool is_chosen(protocol::Value value) const;
   bool is_livelocked() const;
+  /// Whether the proposer has a ballot in progress, or is about to retry.
+  bool is_trying(NodeId proposer) const;
   /// How many acceptors' latest accepted value is this one.
   int holders_of(protocol::Value value) const;
   /// The request that deliver_control() would send. An idle proposer would start a ballot for it.
@@ -102,8 +102,6 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster>, public SelfNarra
   static const char* erase_control(NodeId acceptor);
   /// The Reject that made a proposer start over, or null once another reply has reached it.
   const Message* rejection_of(NodeId proposer) const;
-  /// What a proposer is doing, in a few words.
-  std::string status_of(NodeId proposer) const;
   /// A message's type, ballot and value: "Accept 2: Ann".
   std::string label_of(const Message& message) const;
   /// Null for a message about an earlier seat.
@@ -111,9 +109,6 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster>, public SelfNarra
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -132,20 +127,9 @@ class Paxos : public ProtocolModelOf<Paxos, protocol::Cluster>, public SelfNarra
   void open_half_accepted_seat();
   void record_event(const protocol::Event& event);
 
-  std::string progress() const;
-  std::string answer() const;
-  std::string finding() const;
-  std::string describe_choice() const;
-  const Attempt& current_attempt() const;
-  std::string obstacle() const;
-
   distributed::Generator rng_;
   Seat seat_;
   int max_backoff_ = 50, jitter_ = 0;
 };
 
 }  // namespace microsims::paxos_sim
-
-namespace microsims {
-const tasks::Story& paxos_story();
-}  // namespace microsims

@@ -1,4 +1,4 @@
-#include "paxos/model.hpp"
+#include "paxos/model/model.hpp"
 
 #include <algorithm>
 
@@ -34,20 +34,29 @@ void Paxos::declare() {
                   note_move({});
                   act([this, node] { protocol_.propose(node); });
                 })
+        .shown(Shown::main)
         .when([this, node] { return protocol_.up(node); }, texts::proposer_is_down);
   }
-  controls_.button("duel", texts::duel, [this] {
-    open_seat(new_cluster());
-    seat_.is_duel = true;
-    act([this] { protocol_.start_duel(); });
-  });
-  controls_.toggle(
-      "adopt", texts::adopt,
-      [this] { return protocol_.options.adoption == protocol::Adoption::on; },
-      [this](bool on) { protocol_.options.adoption = protocol::Adoption{on}; });
-  controls_.toggle(
-      "backoff", texts::backoff, [this] { return protocol_.options.max_backoff > 0; },
-      [this](bool on) { protocol_.options.max_backoff = on ? scene_backoff : 0; });
+  controls_
+      .button("duel", texts::duel,
+              [this] {
+                open_seat(new_cluster());
+                seat_.is_duel = true;
+                act([this] { protocol_.start_duel(); });
+              })
+      .shown(Shown::main);
+  controls_
+      .toggle(
+          "adopt", texts::adopt,
+          [this] { return protocol_.options.adoption == protocol::Adoption::on; },
+          [this](bool on) { protocol_.options.adoption = protocol::Adoption{on}; })
+      .shown(Shown::main)
+      .effect(Effect::replays_moves);
+  controls_
+      .toggle(
+          "backoff", texts::backoff, [this] { return protocol_.options.max_backoff > 0; },
+          [this](bool on) { protocol_.options.max_backoff = on ? scene_backoff : 0; })
+      .effect(Effect::applies_from_now_on);
   for (NodeId node = 0; node < protocol::Cluster::size; ++node) {
     node_toggle(
         control_of(node), fill(stage_texts::node_is_up, {{"node", name(node)}}),
@@ -57,12 +66,13 @@ void Paxos::declare() {
           protocol_.set_up(node, on);
         });
   }
-  controls_.button("half-accept", texts::half_accept, [this] { open_half_accepted_seat(); });
+  controls_.button("half-accept", texts::half_accept, [this] { open_half_accepted_seat(); })
+      .on_request();
   declare_moves_by_hand();
 
-  controls_.explore();
-  controls_.slider("max-backoff", texts::max_backoff, max_backoff_, {10, 100, 10});
-  controls_.slider("jitter", texts::jitter, jitter_, {0, 20, 5});
+  controls_.slider("max-backoff", texts::max_backoff, max_backoff_, {10, 100, 10})
+      .in_experiment(texts::ask_duels);
+  controls_.slider("jitter", texts::jitter, jitter_, {0, 20, 5}).in_experiment(texts::ask_duels);
 }
 
 void Paxos::note_move(const Move& move) {
@@ -78,6 +88,7 @@ void Paxos::declare_moves_by_hand() {
                   note_move({});
                   act([&] { protocol_.propose_by_hand(from); });
                 })
+        .on_request()
         .when([this, from] { return protocol_.up(from); }, texts::proposer_is_down);
     for (const NodeId to : acceptor_ids) {
       const auto deliver = [this, from, to] {
@@ -93,7 +104,7 @@ void Paxos::declare_moves_by_hand() {
                   fill(texts::deliver, {{"name", short_name(from)}, {"node", name(to)}}), deliver)
           .when([this, from, to] { return next_request(from, to).has_value(); },
                 texts::nothing_waits)
-          .place = ControlPlace::picture;
+          .shown(Shown::in_scene);
     }
   }
   for (const NodeId node : acceptor_ids) {
@@ -106,7 +117,7 @@ void Paxos::declare_moves_by_hand() {
         .button(erase_control(node), fill(texts::erase, {{"name", short_name(node)}}),
                 MarkKind::lost, erase)
         .when([this, node] { return protocol_.acceptor(node).promised != 0; }, texts::disk_is_empty)
-        .place = ControlPlace::picture;
+        .shown(Shown::in_scene);
   }
 }
 
@@ -209,13 +220,30 @@ bool Paxos::is_chosen(protocol::Value value) const {
   return std::find(chosen.begin(), chosen.end(), value) != chosen.end();
 }
 
+bool Paxos::is_trying(NodeId proposer) const {
+  const Phase phase = protocol_.proposer(proposer).phase;
+  return phase != Phase::idle && phase != Phase::succeeded;
+}
+
 bool Paxos::is_livelocked() const {
-  const auto is_trying = [this](NodeId node) {
-    const Phase phase = protocol_.proposer(node).phase;
-    return phase != Phase::idle && phase != Phase::succeeded;
-  };
   return seat_.rejections_in_a_row >= livelock_rejections && protocol_.options.max_backoff == 0 &&
          is_trying(proposer_a) && is_trying(proposer_b) && moving();
+}
+
+const Message* Paxos::rejection_of(NodeId proposer) const {
+  if (protocol_.proposer(proposer).phase != Phase::preparing) return nullptr;
+  protocol::Ballot previous = 0;
+  for (const Attempt& attempt : seat_.attempts) {
+    if (attempt.proposer == proposer && attempt.ballot != protocol_.proposer(proposer).ballot)
+      previous = attempt.ballot;
+  }
+  for (auto each = record_.messages().rbegin(); each != record_.messages().rend(); ++each) {
+    if (each->to != static_cast<int>(proposer) || each->fate != Delivery::arrived) continue;
+    const protocol::Message* reply = contents_of(*each);
+    const bool is_rejection = reply && reply->kind == protocol::Message::Kind::reject;
+    return is_rejection && reply->ballot == previous ? &*each : nullptr;
+  }
+  return nullptr;
 }
 
 int Paxos::holders_of(protocol::Value value) const {
