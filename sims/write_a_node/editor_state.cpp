@@ -5,7 +5,7 @@
 #include "stage/session/link_format.hpp"
 #include "stage/session/session.hpp"
 #include "stage/session/session_builder.hpp"
-#include "write_a_node/model.hpp"
+#include "write_a_node/model/model.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -108,7 +108,7 @@ class NodeEditorState : public EditorState {
     workspace_->own_nodes.reset();
     const std::string settings = std::exchange(own_settings_, {});
     const bool has_run = !settings.empty() || node_sim(session.model()).run_shown();
-    if (session.sim().settings.effect_of(command.id) && has_run) {
+    if (control->declared_effect && has_run) {
       adopt_program(node_sim(session.model()));
       start_over(session, session.initial().seed, settings, false);
     }

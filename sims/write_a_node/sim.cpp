@@ -1,8 +1,10 @@
 // Registers Write a Node.
 
 #include "stage/draw/view.hpp"
+#include "write_a_node/narrator/narrator.hpp"
+#include "write_a_node/released.hpp"
 #include "write_a_node/story.hpp"
-#include "write_a_node/view.hpp"
+#include "write_a_node/view/view.hpp"
 
 namespace microsims {
 namespace write_a_node_sim {
@@ -32,9 +34,8 @@ const Sim write_a_node = sim_of<write_a_node_sim::WriteANode, write_a_node_sim::
     .title = write_a_node_texts::title,
     .texts = write_a_node_texts::all_texts,
     .step = 0.1,
-    .first = "challenge,run,find,reset",
-    .first_screen_override = "challenge,hunt,run,find,reset",
-    .settings = {.start_over = "challenge,hunt,nodes,operations,lose,cut,restart"},
+    .narrator = write_a_node_sim::narrator,
+    .released = write_a_node_sim::released,
     .tasks = write_a_node_sim::node_story,
     .moments = write_a_node_sim::moments,
     .defaults = "rules=3",

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "write_a_node/model.hpp"
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/model.hpp"
+#include "write_a_node/model/verdict.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "stage/model/task.hpp"
-#include "write_a_node/programs.hpp"
+#include "write_a_node/model/programs.hpp"
 
 namespace microsims::write_a_node_sim {
 

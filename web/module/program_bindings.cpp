@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "bindings.hpp"
-#include "write_a_node/model.hpp"
-#include "write_a_node/programs.hpp"
+#include "write_a_node/model/model.hpp"
+#include "write_a_node/model/programs.hpp"
 
 using emscripten::val;
 using namespace microsims;
@@ -72,7 +72,7 @@ void stop_search() {
 
 }  // namespace
 
-// These two override the weak definitions in sims/write_a_node/programs.cpp.
+// These two override the weak definitions in sims/write_a_node/model/programs.cpp.
 namespace microsims::write_a_node_sim {
 
 std::string example_text(const Exercise& exercise, Source::Kind kind) {

@@ -1,6 +1,6 @@
 #include "keys.hpp"
 #include "promises.hpp"
-#include "write_a_node/model.hpp"
+#include "write_a_node/model/model.hpp"
 
 using namespace microsims;
 
@@ -15,8 +15,8 @@ std::string broken(const write_a_node_sim::WriteANode& sim) {
   if (!run) return sim.solved() ? "it is solved without a run" : "";
   if (sim.needs_review()) return "a program from a link has run by itself";
   // What a search has solved stays solved when its run is rewound.
-  const bool praised = sim.solved() || says(sim.status_line().news, key::passed) ||
-                       says(sim.status_line().news, key::passed_with_remark);
+  const bool praised = sim.solved() || says(narrated(sim).status_line().news, key::passed) ||
+                       says(narrated(sim).status_line().news, key::passed_with_remark);
   const bool deserved = (sim.solved() || sim.judged()) && run->verdict.passed();
   if (praised != deserved) return "the run is misjudged";
   if (!sim.moving() && !sim.judged()) return "the run ends without its verdict";

@@ -1,6 +1,6 @@
 // Write a Node with the core's C++ programs: how a run is played, searched for, and linked.
 
-#include "write_a_node/model.hpp"
+#include "write_a_node/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -86,7 +86,7 @@ TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-no
     // A link has the run that was found, but not the search's statistics.
     const auto linked = open_node(play::link_to(*session));
     CHECK(play::model_of<WriteANode>(*linked).recorded()->scenario == model.recorded()->scenario);
-    CHECK(play::narrated(*linked).describe() == model.describe());
+    CHECK(play::narrated(*linked).describe() == play::narrated(model).describe());
     CHECK(linked->timeline().now() == session->timeline().now());
     CHECK(play::link_to(*session).find("find") == std::string::npos);
   }

@@ -1,6 +1,6 @@
 // Taking a node's state apart for display.
 
-#include "write_a_node/node_state.hpp"
+#include "write_a_node/model/node_state.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

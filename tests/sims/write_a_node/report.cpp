@@ -1,6 +1,6 @@
 // The report and the trace of a run that a search has found.
 
-#include "write_a_node/report.hpp"
+#include "write_a_node/narrator/report.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -3,8 +3,9 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../task_walk.hpp"
-#include "write_a_node/model.hpp"
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/model.hpp"
+#include "write_a_node/model/verdict.hpp"
+#include "write_a_node/narrator/labels.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;
@@ -39,7 +40,7 @@ TEST_CASE("Each step of Write a Node shows the failure that it describes", "[wri
           return retried.is_node(message.from) && message.to == 2 && !message.lost();
         }) > 1);
   CHECK(play::scene_shows(session, texts::callout_stored_once));
-  const auto finding = play::model_of<WriteANode>(session).finding();
+  const auto finding = finding_of(play::model_of<WriteANode>(session));
   REQUIRE(finding);
   CHECK(play::scene_shows(session, finding->title));
   CHECK(play::narrated(session).describe().find(finding->title) != std::string::npos);
@@ -112,10 +113,10 @@ TEST_CASE("A partition cuts only the links that cross it, and only while it last
   play::open_task(session, "partition");
   play::moves(session, "run +500");
   CHECK((model().is_link_cut(0, 2) && !model().is_link_cut(0, 1)));
-  CHECK(model().headline().tone == Tone::bad);
+  CHECK(headline_of(model()).tone == Tone::bad);
   play::moves(session, "+750");
   CHECK_FALSE(model().is_link_cut(0, 2));
-  CHECK(model().headline().words == texts::mark_healed.view());
+  CHECK(headline_of(model()).words == texts::mark_healed.view());
 }
 
 TEST_CASE("Restart brings back the program of a step", "[write-a-node]") {
@@ -178,10 +179,10 @@ TEST_CASE("Write a Node: the things to try work in order, and keep the learner's
   play::moves(*session, "run ...");
   CHECK(model().run_shown()->verdict.passed());
   finish_search(*session);
-  CHECK(model().headline().words.starts_with(texts::rewound.view()));
+  CHECK(headline_of(model()).words.starts_with(texts::rewound.view()));
   CHECK(model().setup().operations == 12);
   CHECK_FALSE(model().setup().restart);
-  CHECK(model().status_line().words.ends_with(
+  CHECK(play::narrated(model()).status_line().words.ends_with(
       fill(texts::search_set_nodes, {{"nodes", model().setup().nodes}})));
   play::set(*session, "lose", "true");
   CHECK(model().setup().nodes == 7);

@@ -1,6 +1,6 @@
 // Each kind of verdict in words.
 
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/verdict.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <set>
@@ -10,7 +10,7 @@
 #include "stage/model/words.hpp"
 #include "stage/narration/announcer.hpp"
 #include "workload/examples.hpp"
-#include "write_a_node/recorded_run.hpp"
+#include "write_a_node/model/recorded_run.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;

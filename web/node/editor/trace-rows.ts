@@ -1,4 +1,4 @@
-// Turns the events of a run into the rows of the Trace tab. sims/write_a_node/trace.cpp writes the data.
+// Turns the events of a run into the rows of the Trace tab. sims/write_a_node/narrator/trace.cpp writes the data.
 
 import { element } from '../../common/element';
 import { displayText } from '../runtime/output';

@@ -5,7 +5,7 @@
 
 import { sayInOneLine } from '../words';
 
-/** The sim keeps this many lines of a run (sims/write_a_node/words.cpp). */
+/** The sim keeps this many lines of a run (sims/write_a_node/model/state.cpp). */
 export const MAX_LINES = 200;
 /** The maximum length of a line. The core would cut a longer one without marking it (core/workload/machines.cpp). */
 export const MAX_LINE_BYTES = 500;

@@ -34,7 +34,7 @@ const MAX_QUERY_LENGTH = 2000;
 
 /** A spreadsheet's cell holds little more than this. */
 const MAX_LINK_LENGTH = 30_000;
-/** As in sims/write_a_node/workspace.hpp. */
+/** As in sims/write_a_node/model/workspace.hpp. */
 const MAX_PROGRAM_BYTES = 20_000;
 
 const builtFile = (name) => readFileSync(new URL(`../../../../build/judge/${name}`, import.meta.url));

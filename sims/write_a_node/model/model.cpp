@@ -1,9 +1,9 @@
-#include "write_a_node/model.hpp"
+#include "write_a_node/model/model.hpp"
 
 #include <algorithm>
 
 #include "stage/model/words.hpp"
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/verdict.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -22,37 +22,42 @@ bool affects(const workload::Fault& fault, NodeId node, Time at) {
 }  // namespace
 
 void WriteANode::declare() {
-  // A schedule belongs to the settings for which it was found.
-  const auto changed = [this] {
-    setup_.schedule = no_schedule;
-    example_ = Example::none;
-    clear_run();
-  };
-  controls_.choice("challenge", texts::challenge, setup_.challenge, challenges).changed = changed;
+  controls_.choice("challenge", texts::challenge, setup_.challenge, challenges)
+      .shown(Shown::main)
+      .effect(Effect::starts_over);
   controls_.choice("hunt", texts::hunt, setup_.hunt, hunts)
-      .when([this] { return setup_.challenge == Challenge::raft; }, texts::hunt_needs_raft)
-      .changed = changed;
-  controls_.button("run", texts::run, [this] { begin_run(); });
+      .shown(Shown::main)
+      .effect(Effect::starts_over)
+      .when([this] { return setup_.challenge == Challenge::raft; }, texts::hunt_needs_raft);
+  controls_.button("run", texts::run, [this] { begin_run(); }).shown(Shown::main);
   // The editor state handles this button, because a search isn't part of a run.
   controls_.button("find", texts::find, [] {})
+      .shown(Shown::main)
       .when([this] { return !needs_review(); }, texts::run_first);
-  controls_.slider("nodes", texts::nodes, setup_.nodes, {1, workload::most_nodes, 1}).changed =
-      changed;
+  controls_.slider("nodes", texts::nodes, setup_.nodes, {1, workload::most_nodes, 1})
+      .effect(Effect::starts_over);
   controls_.slider("operations", texts::operations, setup_.operations, {1, most_operations, 1})
-      .changed = changed;
-  controls_.toggle("lose", texts::lose, setup_.lose).changed = changed;
-  controls_.toggle("cut", texts::cut, setup_.cut).changed = changed;
-  controls_.toggle("restart", texts::restart, setup_.restart).changed = changed;
-  Control& rules = controls_.choice("rules", texts::rules, setup_.rules, rule_versions);
-  rules.place = ControlPlace::parameter;
-  rules.changed = changed;
+      .effect(Effect::starts_over);
+  controls_.toggle("lose", texts::lose, setup_.lose).effect(Effect::starts_over);
+  controls_.toggle("cut", texts::cut, setup_.cut).effect(Effect::starts_over);
+  controls_.toggle("restart", texts::restart, setup_.restart).effect(Effect::starts_over);
+  controls_.choice("rules", texts::rules, setup_.rules, rule_versions)
+      .shown(Shown::never)
+      .on_change([this] { reset_scene(); });
   declare_schedule();
   declare_examples();
 }
 
+// A schedule belongs to the settings for which it was found.
+void WriteANode::reset_scene() {
+  setup_.schedule = no_schedule;
+  example_ = Example::none;
+  clear_run();
+}
+
 void WriteANode::declare_examples() {
   Control& example = controls_.choice("example", texts::example, example_, examples);
-  example.place = ControlPlace::parameter;
+  example.shown(Shown::never);
   example.changed = [this] {
     clear_run();
     if (example_ == Example::none) return;
@@ -62,7 +67,7 @@ void WriteANode::declare_examples() {
   };
   controls_.button("play-example", texts::play_example, [this] { begin_run(); })
       .when([this] { return example_ != Example::none; }, texts::needs_example)
-      .place = ControlPlace::parameter;
+      .shown(Shown::never);
 }
 
 Source WriteANode::source() const {
@@ -76,7 +81,7 @@ void WriteANode::declare_schedule() {
       "schedule", texts::schedule, {{no_schedule, texts::schedule_none}},
       [this] { return std::string_view{setup_.schedule}; },
       [this](std::string_view text) { setup_.schedule = text; });
-  control.place = ControlPlace::parameter;
+  control.shown(Shown::never);
   control.changed = [this] {
     example_ = Example::none;
     clear_run();

@@ -7,26 +7,13 @@
 #include <optional>
 
 #include "stage/model/model.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "write_a_node/recorded_run.hpp"
+#include "write_a_node/model/recorded_run.hpp"
+#include "write_a_node/model/workspace.hpp"
 #include "write_a_node/story.hpp"
-#include "write_a_node/workspace.hpp"
 
 namespace microsims::write_a_node_sim {
 
-/// What the stamp on a node says.
-struct Finding {
-  NodeId node;
-  std::string title, cause;
-  Tone tone;
-};
-
-struct Headline {
-  std::string words{};
-  Tone tone = Tone::plain;
-};
-
-class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
+class WriteANode : public ModelOf<WriteANode> {
  public:
   explicit WriteANode(std::uint64_t seed) : seed_(seed) { declare(); }
 
@@ -50,6 +37,10 @@ class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
   /// The search that is in progress or has just ended, or null.
   const Search* last_search() const {
     return uses_workspace() && workspace_->search ? &*workspace_->search : nullptr;
+  }
+  /// Whether that search has changed the user's number of nodes.
+  bool has_search_set_nodes() const {
+    return last_search() && workspace_->own_nodes.value_or(setup_.nodes) != setup_.nodes;
   }
   /// Null unless a search has just found no failing run.
   const Solved* solved() const {
@@ -76,13 +67,6 @@ class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
   bool is_down(NodeId node) const;
   bool is_link_cut(NodeId a, NodeId b) const;
 
-  /// What the exercise asks of a program.
-  Text task() const;
-  /// Once the run is judged: its failure, or the duplicates that the retry example survived.
-  std::optional<Finding> finding() const;
-  /// The verdict, or else the faults in progress, or else the last one that ended. It needs a run.
-  Headline headline() const;
-
   /// The color of the messages of this type between nodes.
   MarkKind color_of(std::string_view type) const;
   /// The run as JSON for the page's Trace tab. It is virtual so that other sims don't download it.
@@ -92,8 +76,6 @@ class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
   double time_scale() const override;
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  StatusLine status_line() const override;
 
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -104,6 +86,7 @@ class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
 
  protected:
   void declare() override;
+  void reset_scene() override;
   void simulate(Milliseconds time) override;
 
  private:
@@ -114,7 +97,6 @@ class WriteANode : public ModelOf<WriteANode>, public SelfNarrating {
   void compute(const workload::Scenario& scenario);
   void declare_schedule();
   void note_events();
-  StatusLine solved_status() const;
 
   std::uint64_t seed_;
   Setup setup_;

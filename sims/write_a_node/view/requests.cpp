@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "stage/diagrams/colors.hpp"
-#include "write_a_node/node_state.hpp"
-#include "write_a_node/verdict.hpp"
-#include "write_a_node/view.hpp"
+#include "write_a_node/model/node_state.hpp"
+#include "write_a_node/model/verdict.hpp"
+#include "write_a_node/view/view.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "write_a_node/model.hpp"
-#include "write_a_node/node_state.hpp"
-#include "write_a_node/report.hpp"
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/model.hpp"
+#include "write_a_node/model/node_state.hpp"
+#include "write_a_node/model/verdict.hpp"
+#include "write_a_node/narrator/report.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "internal/workload/explanation.hpp"
 #include "stage/model/record.hpp"
-#include "write_a_node/challenges.hpp"
+#include "write_a_node/model/challenges.hpp"
 
 namespace microsims::write_a_node_sim {
 

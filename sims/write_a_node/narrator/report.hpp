@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "write_a_node/model.hpp"
+#include "write_a_node/model/model.hpp"
 
 namespace microsims::write_a_node_sim {
 

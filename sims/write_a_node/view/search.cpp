@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <span>
 
-#include "write_a_node/report.hpp"
-#include "write_a_node/view.hpp"
+#include "write_a_node/narrator/report.hpp"
+#include "write_a_node/view/view.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {

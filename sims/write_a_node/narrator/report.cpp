@@ -1,10 +1,11 @@
-#include "write_a_node/report.hpp"
+#include "write_a_node/narrator/report.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "stage/model/words.hpp"
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/verdict.hpp"
+#include "write_a_node/narrator/narrator.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -87,7 +88,7 @@ Report report_of(const WriteANode& model) {
   Judgment judgment = judgment_of(run);
   Report report{title_of(run.verdict), std::move(judgment.words)};
   if (const Solved* solved = model.solved()) {
-    StatusLine status = model.status_line();
+    StatusLine status = narrator().status_line(model);
     report.words = std::move(status.news);
     report.notes = {search_coverage(model), std::move(status.words)};
     if (const Search* search = model.last_search(); search && search->cut_short() > 0) {

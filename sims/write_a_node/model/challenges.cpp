@@ -1,4 +1,4 @@
-#include "write_a_node/challenges.hpp"
+#include "write_a_node/model/challenges.hpp"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/verdict.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "stage/cast/cast.hpp"
-#include "write_a_node/model.hpp"
+#include "write_a_node/model/model.hpp"
 
 namespace microsims::write_a_node_sim {
 

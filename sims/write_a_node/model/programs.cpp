@@ -1,4 +1,4 @@
-#include "write_a_node/programs.hpp"
+#include "write_a_node/model/programs.hpp"
 
 #include <algorithm>
 #include <map>

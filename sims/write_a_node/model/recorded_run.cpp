@@ -1,11 +1,11 @@
-#include "write_a_node/recorded_run.hpp"
+#include "write_a_node/model/recorded_run.hpp"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
 #include "stage/model/words.hpp"
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/verdict.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "write_a_node/challenges.hpp"
+#include "write_a_node/model/challenges.hpp"
 
 namespace microsims::write_a_node_sim {
 

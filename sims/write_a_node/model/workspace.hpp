@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "stage/session/editor_state.hpp"
-#include "write_a_node/programs.hpp"
-#include "write_a_node/recorded_run.hpp"
-#include "write_a_node/search.hpp"
+#include "write_a_node/model/programs.hpp"
+#include "write_a_node/model/recorded_run.hpp"
+#include "write_a_node/model/search.hpp"
 
 namespace microsims::write_a_node_sim {
 

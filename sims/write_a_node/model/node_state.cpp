@@ -1,4 +1,4 @@
-#include "write_a_node/node_state.hpp"
+#include "write_a_node/model/node_state.hpp"
 
 #include <algorithm>
 #include <utility>

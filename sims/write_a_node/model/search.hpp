@@ -9,7 +9,7 @@
 
 #include "internal/workload/swarm_search.hpp"
 #include "stage/text/json.hpp"
-#include "write_a_node/challenges.hpp"
+#include "write_a_node/model/challenges.hpp"
 
 namespace microsims::write_a_node_sim {
 

@@ -1,4 +1,4 @@
-#include "write_a_node/search.hpp"
+#include "write_a_node/model/search.hpp"
 
 #include <algorithm>
 #include <utility>

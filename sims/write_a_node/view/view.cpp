@@ -6,13 +6,14 @@
 //      [state] [state] [state]            7      4   │ requests │
 //      [reqs ] [reqs ] [reqs ]              6  5     ╰──────────╯
 
-#include "write_a_node/view.hpp"
+#include "write_a_node/view/view.hpp"
 
 #include <algorithm>
 #include <bit>
 #include <cmath>
 
-#include "write_a_node/verdict.hpp"
+#include "write_a_node/model/verdict.hpp"
+#include "write_a_node/narrator/labels.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -177,7 +178,7 @@ bool draw_columns(Board& board, const SceneLayout& layout, const WriteANode& mod
   const float state_height =
       plan.state_row_height * std::min(fields, std::floor(spare / plan.state_row_height));
   const Box footer = cut_bottom(area, std::min(plan.footer_height, spare - state_height));
-  const std::optional<Finding> finding = model.finding();
+  const std::optional<Finding> finding = finding_of(model);
   bool has_log = false;
   Box stamp{};
   for (NodeId node = 0; node < count; ++node) {
@@ -194,7 +195,7 @@ bool draw_columns(Board& board, const SceneLayout& layout, const WriteANode& mod
   if (has_stamp) {
     draw_note_if_room(board, stamp, finding->cause);
   } else if (!run || has_log) {
-    draw_note_if_room(board, area, run ? texts::log_key : model.task());
+    draw_note_if_room(board, area, run ? texts::log_key : task_of(model));
   }
   return has_stamp;
 }
@@ -232,7 +233,7 @@ void draw_scene(Canvas& canvas, const Box& area, const WriteANode& model) {
   const bool has_stamp = layout.is_row && draw_columns(board, layout, model, count);
   if (!layout.is_row) draw_requests(board, compact, layout.cards, model, std::nullopt);
   if (!run) return;
-  if (!has_stamp) draw_headline(board, caption, model.headline());
+  if (!has_stamp) draw_headline(board, caption, headline_of(model));
   if (model.recorded()->uses_service) {
     const Box token = draw_server(
         board, {.at = layout.seats.back(), .radius = 15, .number = "kv", .color = Color::peer});
