@@ -16,6 +16,7 @@ enum class Situation {
   money_lost,
   money_created,
   commit_lost,
+  aborted_alone,
   blocked_and_down,
   blocked_without_asking,
   blocked_after_asking,
@@ -24,6 +25,7 @@ enum class Situation {
   commit_point,
   peer_answered,
   coordinator_down,
+  refusing,
   preparing,
   aborting,
   resending_commit,
@@ -31,8 +33,8 @@ enum class Situation {
   decision_undelivered,
   // It has ended.
   refused,
+  decision_forgotten,
   vote_missing,
-  aborted_alone,
   committed_after_asking,
   committed_after_waiting,
   committed,
@@ -68,11 +70,27 @@ Situation blocked_situation(const TwoPhaseCommit& bank) {
   return bank.node(shards[0]).has_asked ? Situation::blocked_after_asking : Situation::blocked;
 }
 
+// What came of shards aborting alone, if any did and the coordinator hasn't aborted too.
+std::optional<Situation> harm_of(const TwoPhaseCommit& bank) {
+  const CommitNode& self = bank.node(coordinator);
+  if (!has_shard_in(bank, Phase::aborted_alone) || self.phase == Phase::aborted)
+    return std::nullopt;
+  // The amount isn't final while a shard has yet to apply its part.
+  const bool is_final = !has_shard_in(bank, Phase::prepared) && !has_shard_in(bank, Phase::blocked);
+  if (self.is_partial && is_final)
+    return amount_skipped(bank) > 0 ? Situation::money_lost : Situation::money_created;
+  return bank.is_decided() ? Situation::commit_lost : Situation::aborted_alone;
+}
+
 Situation situation_in_progress(const TwoPhaseCommit& bank) {
   const CommitNode& self = bank.node(coordinator);
+  if (!bank.up(coordinator) && has_shard_in(bank, Phase::blocked)) return blocked_situation(bank);
   if (has_peer_answered(bank)) return Situation::peer_answered;
   if (!bank.up(coordinator)) return Situation::coordinator_down;
-  if (self.phase == Phase::asking) return Situation::preparing;
+  if (self.phase == Phase::asking)
+    return bank.phase_of(1) == Phase::aborted && bank.node(1).voted_no ? Situation::refusing
+                                                                       : Situation::preparing;
+  if (self.was_undecided) return Situation::decision_forgotten;
   if (self.phase != Phase::committed) return Situation::aborting;
   return self.has_blocked ? Situation::resending_commit : Situation::committing;
 }
@@ -80,13 +98,9 @@ Situation situation_in_progress(const TwoPhaseCommit& bank) {
 Situation situation_at_rest(const TwoPhaseCommit& bank) {
   const CommitNode& self = bank.node(coordinator);
   if (has_shard_in(bank, Phase::blocked)) return blocked_situation(bank);
-  // The amount isn't final while a shard has yet to apply its part.
-  if (self.is_partial && !has_shard_in(bank, Phase::prepared))
-    return amount_skipped(bank) > 0 ? Situation::money_lost : Situation::money_created;
+  if (self.was_undecided) return Situation::decision_forgotten;
   if (self.phase == Phase::aborted)
     return self.was_refused ? Situation::refused : Situation::vote_missing;
-  if (has_shard_in(bank, Phase::aborted_alone))
-    return bank.is_decided() ? Situation::commit_lost : Situation::aborted_alone;
   if (self.phase == Phase::idle) return Situation::opening;
   if (self.phase == Phase::asking) return situation_in_progress(bank);
   if (!bank.all_shards_in(Phase::committed)) return Situation::decision_undelivered;
@@ -140,6 +154,8 @@ std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
       return texts::peer_answered;
     case Situation::coordinator_down:
       return texts::hear_nothing;
+    case Situation::refusing:
+      return texts::votes_no;
     case Situation::preparing:
       return texts::asks_first;
     case Situation::aborting:
@@ -152,6 +168,8 @@ std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
       return texts::not_all_know;
     case Situation::refused:
       return texts::one_is_enough;
+    case Situation::decision_forgotten:
+      return texts::found_no_decision;
     case Situation::vote_missing:
       return texts::yes_was_missing;
     case Situation::aborted_alone:
@@ -168,14 +186,34 @@ std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
   return {};
 }
 
+// Explains the stamp on the total, unless the situation's sentence has the same amount.
+std::string damage_news(Situation situation, const TwoPhaseCommit& bank) {
+  const int missing = bank.money().missing;
+  const bool has_amount =
+      situation == Situation::money_lost || situation == Situation::money_created;
+  if (missing == 0 || (has_amount && missing == amount_skipped(bank))) return {};
+  return fill(missing > 0 ? texts::total_short : texts::total_over,
+              {{"amount", TwoPhaseCommit::dollars(std::abs(missing))}});
+}
+
 // What the learner's last move did. Empty if the outcome says it all.
 std::string answer(const TwoPhaseCommit& bank) {
   const auto& marks = bank.record().marks();
   const auto move =
       std::find_if(marks.rbegin(), marks.rend(), [](const Mark& each) { return each.command; });
   if (move == marks.rend()) return {};
-  if (move->id == "time-out")
-    return bank.node(coordinator).had_timers ? texts::timers_expired : texts::no_timer_ran;
+  if (move->id == bank.node_control_id(coordinator) && bank.up(coordinator))
+    return texts::is_back_now;
+  for (NodeId shard = 1; shard < bank.size(); ++shard) {
+    if (move->id == bank.node_control_id(shard))
+      return fill(bank.up(shard) ? texts::shard_is_back : texts::shard_is_down,
+                  {{"shard", bank.name(shard)}});
+  }
+  if (bank.moving()) return {};
+  if (move->id == "time-out") {
+    if (!bank.node(coordinator).had_timers) return texts::no_timer_ran;
+    return harm_of(bank) ? Text{} : texts::timers_expired;
+  }
   if (move->id.starts_with("deliver-")) {
     const Message& last = bank.record().messages().back();
     const bool is_reply = last.to == int{coordinator};
@@ -184,30 +222,33 @@ std::string answer(const TwoPhaseCommit& bank) {
                 {{"shard", bank.name(static_cast<NodeId>(is_reply ? last.from : last.to))},
                  {"kind", bank.message_kinds()[last.kind].label}});
   }
-  if (move->id == bank.node_control_id(coordinator) && bank.up(coordinator))
-    return texts::is_back_now;
-  for (NodeId shard = 1; shard < bank.size(); ++shard) {
-    if (move->id == bank.node_control_id(shard))
-      return fill(bank.up(shard) ? texts::shard_is_back : texts::shard_is_down,
-                  {{"shard", bank.name(shard)}});
-  }
   return {};
 }
 
-Text advice(const TwoPhaseCommit& bank) {
-  if (bank.is_by_hand()) return {};
-  if (!bank.up(coordinator) && has_shard_in(bank, Phase::blocked)) return texts::advise_restart;
-  if (bank.will_pause() && bank.all_up() && bank.all_shards_in(Phase::committed))
-    return texts::advise_transfer;
+bool needs_restart(const TwoPhaseCommit& bank) {
+  return !bank.is_by_hand() && !bank.up(coordinator) && has_shard_in(bank, Phase::blocked);
+}
+
+Text advice(Situation situation, const TwoPhaseCommit& bank) {
+  if (needs_restart(bank)) return texts::advise_restart;
+  if (bank.is_by_hand() || bank.money().missing != 0) return {};
+  if (situation == Situation::aborted_alone) return texts::advise_later_crash;
+  if (!bank.all_up()) return {};
+  const bool is_second_refusal =
+      situation == Situation::refused && bank.node(coordinator).transaction > 1;
+  if (is_second_refusal && bank.will_refuse(1)) return texts::advise_yes;
+  if (situation == Situation::committed && bank.will_pause()) return texts::advise_transfer;
   return {};
 }
 
 // What the run is waiting for, unless the rest of the status line says so.
 Text obstacle(Situation situation, const TwoPhaseCommit& bank) {
   if (!bank.up(coordinator)) {
-    const bool is_said = !advice(bank).empty() || situation == Situation::coordinator_down;
+    const bool is_said =
+        (needs_restart(bank) && !bank.moving()) || situation == Situation::coordinator_down;
     return is_said ? Text{} : texts::is_down_now;
   }
+  if (bank.moving()) return {};
   const auto& awaited = bank.node(coordinator).awaited;
   if (awaited.empty() || has_shard_in(bank, Phase::blocked)) return {};
   for (const NodeId shard : awaited) {
@@ -226,18 +267,19 @@ std::string next_control(const TwoPhaseCommit& bank) {
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class CommitNarrator final : public NarratorOf<TwoPhaseCommit, Situation> {
   Situation situation_of(const TwoPhaseCommit& bank) const override {
+    if (const auto harm = harm_of(bank)) return *harm;
     if (!bank.moment().empty()) return Situation::commit_point;
     return bank.moving() ? situation_in_progress(bank) : situation_at_rest(bank);
   }
 
   Narration narrate(Situation situation, const TwoPhaseCommit& bank) const override {
-    StatusLine status{.news = sentence_for(situation, bank)};
-    if (situation == Situation::commit_point) {
+    const std::string outcome = joined(sentence_for(situation, bank), damage_news(situation, bank));
+    StatusLine status{.news = joined(joined(answer(bank), outcome), obstacle(situation, bank))};
+    if (!bank.moment().empty()) {
       status.words = texts::advise_crash.view();
       status.control = bank.node_control_id(coordinator);
     } else if (!bank.moving()) {
-      status.news = joined(joined(answer(bank), status.news), obstacle(situation, bank));
-      status.words = advice(bank).view();
+      status.words = advice(situation, bank).view();
       status.control = next_control(bank);
     }
     return {std::move(status)};

@@ -21,7 +21,8 @@ std::string broken(const two_phase_commit_sim::TwoPhaseCommit& sim) {
   const std::string news = narrated(sim).status_line().news;
   const bool half = any(Phase::committed) && any(Phase::aborted_alone);
   if (sim.mark_count("half") == 0 && sim.money().missing != 0) return "the money does not add up";
-  const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing);
+  const bool unchanged = says(news, key::one_is_enough) || says(news, key::yes_was_missing) ||
+                         says(news, key::found_no_decision);
   if (unchanged && any(Phase::committed)) return "an account has changed";
   if (says(news, half ? key::no_harm : key::half_done))
     return "the hint misreports a partial commit";

@@ -3,6 +3,9 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../status_after.hpp"
+#include "../wander.hpp"
+#include "../watch_for.hpp"
+#include "two_phase_commit/model.hpp"
 #include "two_phase_commit/texts.hpp"
 
 namespace microsims::two_phase_commit_status {
@@ -40,6 +43,49 @@ TEST_CASE("Two-phase commit: every move gets an answer", "[two-phase-commit]") {
              HasSentence(key::is_back_now));
   CHECK_THAT(after("refuse=true deliver-1 ... coordinator=false time-out"),
              HasSentence(key::no_timer_ran));
+}
+
+TEST_CASE("Two-phase commit: moves in another order say what to do differently",
+          "[two-phase-commit]") {
+  CHECK_THAT(after("refuse=true begin ... begin ..."), HasSentence(key::advise_yes));
+  const std::string early_crash = "begin coordinator=false ... ";
+  CHECK_THAT(after("abort-alone=true " + early_crash), HasSentence(key::advise_later_crash));
+  CHECK_THAT(after(early_crash + "coordinator=true ..."), HasSentence(key::found_no_decision));
+}
+
+TEST_CASE("Two-phase commit: the second thing to try blocks within ten seconds",
+          "[two-phase-commit]") {
+  const auto session = play::open(*find_sim("two-phase-commit"), "");
+  session->show_simulation();
+  play::press(*session, "begin");
+  CHECK(play::watch_for(*session, key::all_together) < 10);
+  play::press(*session, "begin");
+  const double to_pause = play::watch_for(*session, key::advise_crash);
+  REQUIRE_FALSE(session->set("coordinator", false));
+  CHECK(to_pause + play::watch_for(*session, key::do_not_ask) < 10);
+}
+
+TEST_CASE("Two-phase commit: the status line mentions each loss, crash and restart",
+          "[two-phase-commit][at-random]") {
+  using namespace two_phase_commit_sim;
+  play::fiddle<TwoPhaseCommit>(
+      *find_sim("two-phase-commit"), 100, 60, [](const TwoPhaseCommit& bank) {
+        const std::string said = play::narrated(bank).prompt();
+        const auto mentions = [&](const std::string& words) {
+          return said.find(words) != std::string::npos;
+        };
+        if (const int missing = bank.money().missing; missing != 0)
+          CHECK(mentions(TwoPhaseCommit::dollars(std::abs(missing))));
+        if (!bank.shards_in(CommitNode::Phase::aborted_alone).empty() &&
+            bank.shards_in(CommitNode::Phase::blocked).empty() && bank.up(coordinator))
+          CHECK((mentions("abort") || mentions("atomic")));
+        if (!bank.up(coordinator))
+          CHECK((mentions("coordinator is down") || mentions("Restart the coordinator")));
+        const auto& marks = bank.record().marks();
+        if (marks.empty() || !marks.back().command) return;
+        if (marks.back().kind == MarkKind::heal) CHECK(mentions("back up"));
+        if (marks.back().kind == MarkKind::cut) CHECK((mentions("down") || mentions("Restart")));
+      });
 }
 
 }  // namespace microsims::two_phase_commit_status
