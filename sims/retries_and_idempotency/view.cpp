@@ -200,13 +200,21 @@ struct CheckoutScene {
                                : Color::idle);
     draw_lifeline(plan.server.x, texts::payment_server, texts::payment_server_short);
     const bool is_up = model.is_server_up();
+    // While time runs, the server restarts by itself, and a Restart chip would turn into Crash just as
+    // it is pressed.
+    const bool is_restarting = !is_up && model.moving();
+    Chips chips{.side = Side::left};
+    if (!is_restarting)
+      chips.all.push_back(crash_chip({"server", !is_up}, is_up, texts::payment_server));
     draw_server(board, {.at = plan.server,
                         .radius = plan.radius,
                         .number = texts::server_symbol,
                         .color = Color::peer,
                         .health = is_up ? Health::up : Health::down,
-                        .chips = {{crash_chip({"server", !is_up}, is_up, texts::payment_server)},
-                                  Side::left}});
+                        .chips = chips});
+    if (!is_restarting) return;
+    annotate(left_of(server), texts::restarting, Color::bad);
+    board.explain_inert(server, texts::down);
   }
 
   void draw_ledger() const {

@@ -91,7 +91,8 @@ void Retries::start_order() {
 void Retries::start_over() {
   is_by_hand_ = false;
   follows_unfinished_order_ = false;
-  last_move_ = Move::none;
+  has_restarted_ = false;
+  last_move_ = is_server_up() ? Move::none : Move::crash;
   stops_.clear();
   crash_at_ = distributed::simulation::never;
   act([this] {
@@ -125,7 +126,18 @@ Outcome Retries::outcome() const {
   for (const Attempt& attempt : protocol_.attempts()) {
     if (attempt.was_replayed) return Outcome::replayed;
   }
+  for (retries::AttemptId attempt = 0; attempt < protocol_.attempts().size(); ++attempt) {
+    if (is_locked_out(attempt)) return Outcome::locked_out;
+  }
   return Outcome::paid;
+}
+
+bool Retries::is_locked_out(retries::AttemptId attempt) const {
+  const Attempt& sent = protocol_.attempts()[attempt];
+  const Message* request = message(sent.request);
+  if (!request || request->fate != Delivery::arrived || sent.was_replayed) return false;
+  return std::none_of(protocol_.writes().begin(), protocol_.writes().end(),
+                      [attempt](const Write& write) { return write.attempt == attempt; });
 }
 
 bool Retries::is_repeat(const Write& write) const {
@@ -236,8 +248,10 @@ void Retries::record_new_events(Milliseconds /*at*/) {
 void Retries::record_event(const retries::Event& event) {
   using What = retries::Event::What;
   constexpr int client = retries::client;
-  if (event.what == What::restarted)
+  if (event.what == What::restarted) {
+    has_restarted_ = true;
     return mark(MarkKind::heal, "restarted", texts::event_restarted, retries::payment_server);
+  }
   const Attempt& attempt = protocol_.attempts()[event.attempt];
   const int server = static_cast<int>(retries::server_for(attempt.operation));
   const bool is_atomic = dedupe_ == Dedupe::key_in_transaction;
@@ -250,8 +264,6 @@ void Retries::record_event(const retries::Event& event) {
     case What::replayed:
       return mark(MarkKind::settled, "replayed", texts::event_replayed, server);
     case What::interrupted:
-      // With keys, the status line already says what the crash did to the write.
-      if (dedupe_ != Dedupe::none) last_move_ = Move::none;
       return mark(MarkKind::lost, "interrupted",
                   is_atomic ? texts::event_rolled_back : texts::event_interrupted, server);
     case What::lost_request:

@@ -32,6 +32,7 @@ enum class Outcome : std::uint8_t {
   refunded,
   rolled_back,
   replayed,
+  locked_out,  ///< a repeat arrived during the first write, and the key's lock stopped it
   paid
 };
 
@@ -54,6 +55,8 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   Outcome outcome() const;
   /// Whether this write and an earlier one have both committed the same operation.
   bool is_repeat(const Write& write) const;
+  /// Whether this attempt's request reached the server while an earlier one held its key's lock.
+  bool is_locked_out(retries::AttemptId attempt) const;
   /// What an operation adds to the card's total, in dollars.
   static int amount_of(Operation operation) {
     return operation == Operation::charge ? price : operation == Operation::refund ? -price : 0;
@@ -85,6 +88,8 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
     return last_decided_ == 0 ? nullptr : message(last_decided_);
   }
   bool follows_unfinished_order() const { return follows_unfinished_order_; }
+  /// Whether the payment server has crashed and restarted during this order.
+  bool has_restarted() const { return has_restarted_; }
   bool is_server_up() const { return protocol_.up(retries::payment_server); }
   static std::string dollars(int amount);
 
@@ -124,6 +129,7 @@ class Retries : public ProtocolModelOf<Retries, Checkout> {
   Item item_ = Item::none;
   int orders_ = 0;
   bool follows_unfinished_order_ = false;
+  bool has_restarted_ = false;
   bool has_unique_key_ = true;
   bool crashed_before_second_charge_ = false;
   Move last_move_ = Move::none;

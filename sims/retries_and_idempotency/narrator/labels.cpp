@@ -5,8 +5,9 @@ namespace microsims::retries_sim {
 std::pair<Text, Tone> card_stamp(const Retries& shop) {
   if (shop.count(Operation::charge) > 1) return {texts::verdict_charges, Tone::bad};
   if (shop.count(Operation::refund) > 1) return {texts::verdict_refunds, Tone::bad};
-  const bool was_saved =
-      shop.outcome() == Outcome::replayed || shop.outcome() == Outcome::rolled_back;
+  const Outcome outcome = shop.outcome();
+  const bool was_saved = outcome == Outcome::replayed || outcome == Outcome::locked_out ||
+                         outcome == Outcome::rolled_back;
   return {was_saved ? texts::verdict_once : Text{}, Tone::good};
 }
 

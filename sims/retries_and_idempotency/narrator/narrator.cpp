@@ -2,6 +2,8 @@
 
 #include "retries_and_idempotency/narrator/narrator.hpp"
 
+#include <algorithm>
+
 #include "retries_and_idempotency/narrator/labels.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -18,15 +20,23 @@ enum class Situation {
   refunded,
   rolled_back,
   replayed,
+  locked_out,
   paid,
+  // It has ended well, although the learner tried to break it.
+  crash_missed,
+  only_request_lost,
   // It is in progress.
   down_while_waiting,
   down,
   unanswered,
+  request_met_crash,
+  request_lost,
+  reply_lost,
   crash_lost_key,
   crash_rolled_back,
   crash_redone,
   key_found,
+  key_locked,
   retrying,
   before_commit,
   before_reply,
@@ -40,7 +50,18 @@ enum class Situation {
 
 static_assert(static_cast<int>(Situation::paid) + 1 == static_cast<int>(Outcome::paid));
 
-Situation situation_after(Outcome outcome) {
+// The order must have an outcome.
+Situation ending_of(const Retries& shop) {
+  const Outcome outcome = shop.outcome();
+  const bool is_one_charge = outcome >= Outcome::replayed && shop.item() == Item::none;
+  if (is_one_charge && shop.dedupe() == Dedupe::key && shop.has_restarted())
+    return Situation::crash_missed;
+  if (is_one_charge && shop.dedupe() == Dedupe::none) {
+    const Message* first = shop.message(shop.checkout().attempts().front().request);
+    const bool was_retried = shop.checkout().attempts().size() > 1;
+    if (was_retried && first && first->fate == Delivery::dropped)
+      return Situation::only_request_lost;
+  }
   return static_cast<Situation>(static_cast<int>(outcome) - 1);
 }
 
@@ -60,19 +81,32 @@ const Write* crashed_write(const Checkout& checkout, Operation operation) {
   return nullptr;
 }
 
-Situation situation_while_waiting(const Message& waiting, const Retries& shop) {
-  if (!shop.is_server_up()) return Situation::down_while_waiting;
-  if (shop.outcome() != Outcome::none) return Situation::message_waits;
-  const Attempt& attempt = shop.checkout().attempts().back();
-  if (attempt.was_replayed && shop.message(attempt.replies.back()) == &waiting)
-    return Situation::key_found;
+// What the server's keys have done for the current step, or failed to do.
+std::optional<Situation> effect_of_keys(const Retries& shop) {
+  if (shop.outcome() != Outcome::none) return std::nullopt;
+  const auto& attempts = shop.checkout().attempts();
+  const Attempt& attempt = attempts.back();
+  if (attempt.was_replayed) return Situation::key_found;
   if (const Write* crashed = crashed_write(shop.checkout(), attempt.operation)) {
     if (crashed->is_rolled_back())
       return shop.count(attempt.operation) == 0 ? Situation::crash_rolled_back
                                                 : Situation::crash_redone;
     if (shop.dedupe() == Dedupe::key) return Situation::crash_lost_key;
   }
-  if (shop.message(attempt.request) != &waiting) return Situation::message_waits;
+  // A delayed request can also arrive after its retry.
+  for (retries::AttemptId id = 0; id < attempts.size(); ++id) {
+    if (attempts[id].operation == attempt.operation && shop.is_locked_out(id))
+      return Situation::key_locked;
+  }
+  return std::nullopt;
+}
+
+Situation situation_while_waiting(const Message& waiting, const Retries& shop) {
+  if (!shop.is_server_up()) return Situation::down_while_waiting;
+  if (const auto effect = effect_of_keys(shop)) return *effect;
+  const Attempt& attempt = shop.checkout().attempts().back();
+  if (shop.outcome() != Outcome::none || shop.message(attempt.request) != &waiting)
+    return Situation::message_waits;
   return attempt.number > 1 ? Situation::retrying : first_attempt_at(attempt.operation);
 }
 
@@ -83,6 +117,18 @@ bool was_last_attempt_interrupted(const Checkout& checkout) {
          write.progress == Write::Progress::interrupted;
 }
 
+// Why no reply is coming.
+std::optional<Situation> cause_of_silence(const Retries& shop) {
+  if (!shop.awaits_timeout()) return std::nullopt;
+  if (was_last_attempt_interrupted(shop.checkout())) return Situation::unanswered;
+  const Attempt& attempt = shop.checkout().attempts().back();
+  if (!attempt.replies.empty()) return Situation::reply_lost;
+  const Message* request = shop.message(attempt.request);
+  if (request && request->fate == Delivery::lost) return Situation::request_met_crash;
+  if (request && request->fate == Delivery::dropped) return Situation::request_lost;
+  return std::nullopt;
+}
+
 // Empty if nothing is in progress.
 std::optional<Situation> progress_of(const Retries& shop) {
   if (const Message* waiting = shop.waiting_message())
@@ -91,10 +137,12 @@ std::optional<Situation> progress_of(const Retries& shop) {
     return shop.dedupe() == Dedupe::key_in_transaction ? Situation::before_commit
                                                        : Situation::before_reply;
   if (!shop.moving()) return std::nullopt;
-  if (shop.awaits_timeout() && was_last_attempt_interrupted(shop.checkout()))
-    return Situation::unanswered;
+  const std::optional<Situation> silence = cause_of_silence(shop);
+  if (silence == Situation::unanswered) return silence;
   if (!shop.is_server_up()) return Situation::down;
   if (shop.status() != Status::waiting) return Situation::late_messages;
+  if (silence) return silence;
+  if (const auto effect = effect_of_keys(shop)) return effect;
   const Attempt& attempt = shop.checkout().attempts().back();
   return attempt.number > 1 ? Situation::retrying : first_attempt_at(attempt.operation);
 }
@@ -117,14 +165,26 @@ std::string sentence_for(Situation situation, const Retries& shop) {
       return texts::found_rolled_back;
     case Situation::replayed:
       return texts::found_replayed;
+    case Situation::locked_out:
+      return texts::found_locked_out;
     case Situation::paid:
       return texts::found_paid;
+    case Situation::crash_missed:
+      return texts::found_crash_missed;
+    case Situation::only_request_lost:
+      return texts::found_request_lost;
     case Situation::down_while_waiting:
       return texts::down_while_waiting;
     case Situation::down:
       return texts::down;
     case Situation::unanswered:
       return texts::unanswered;
+    case Situation::request_met_crash:
+      return texts::silent_server_down;
+    case Situation::request_lost:
+      return texts::silent_request_lost;
+    case Situation::reply_lost:
+      return texts::silent_reply_lost;
     case Situation::crash_lost_key:
       return texts::after_crash_lost_key;
     case Situation::crash_rolled_back:
@@ -133,6 +193,8 @@ std::string sentence_for(Situation situation, const Retries& shop) {
       return texts::after_crash_redone;
     case Situation::key_found:
       return texts::key_found;
+    case Situation::key_locked:
+      return texts::key_locked;
     case Situation::retrying:
       return texts::retrying;
     case Situation::before_commit:
@@ -155,18 +217,26 @@ std::string sentence_for(Situation situation, const Retries& shop) {
   return {};
 }
 
-// What the learner's last move did.
+bool is_about_crash(Situation situation) {
+  constexpr Situation crashes[] = {
+      Situation::key_lost,           Situation::rolled_back,    Situation::crash_missed,
+      Situation::down_while_waiting, Situation::down,           Situation::unanswered,
+      Situation::request_met_crash,  Situation::crash_lost_key, Situation::crash_rolled_back,
+      Situation::crash_redone};
+  return std::count(std::begin(crashes), std::end(crashes), situation) > 0;
+}
+
+// A crash that the situation's own sentence leaves out.
+Text crash_news(Situation situation, const Retries& shop) {
+  if (is_about_crash(situation)) return {};
+  if (!shop.is_server_up()) return texts::answer_down;
+  return shop.last_move() == Move::crash ? texts::answer_restarted : Text{};
+}
+
+// What the learner last did to a message.
 Text answer(const Retries& shop) {
-  switch (shop.last_move()) {
-    case Move::none:
-      return {};
-    case Move::delay:
-      return texts::answer_delayed;
-    case Move::crash:
-      return shop.is_server_up() ? texts::answer_restarted : Text{};
-    case Move::deliver_or_drop:
-      break;
-  }
+  if (shop.last_move() == Move::delay) return texts::answer_delayed;
+  if (shop.last_move() != Move::deliver_or_drop) return {};
   const Message* decided = shop.last_decided();
   if (!decided) return {};
   if (decided->is_in_flight()) return texts::answer_in_flight;
@@ -179,19 +249,26 @@ Text answer(const Retries& shop) {
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class RetriesNarrator final : public NarratorOf<Retries, Situation> {
   Situation situation_of(const Retries& shop) const override {
-    if (!shop.moving() && shop.outcome() != Outcome::none) return situation_after(shop.outcome());
-    return progress_of(shop).value_or(Situation::opening);
+    // Every outcome but a plain payment has a stamp or a red mark, which can't wait for the last message.
+    const Outcome outcome = shop.outcome();
+    const bool has_ending = outcome == Outcome::paid ? !shop.moving() : outcome != Outcome::none;
+    return has_ending ? ending_of(shop) : progress_of(shop).value_or(Situation::opening);
   }
 
   Narration narrate(Situation situation, const Retries& shop) const override {
-    std::string news = sentence_for(situation, shop);
-    if (shop.follows_unfinished_order()) news = joined(texts::new_order, news);
-    if (shop.moving()) return {{.news = news}};
+    const Text crash = crash_news(situation, shop);
+    const Text lead = crash.empty() && !shop.moving() ? answer(shop) : crash;
+    StatusLine status{.news = joined(lead, sentence_for(situation, shop))};
+    const bool is_uneventful = situation == Situation::charging || situation == Situation::paid;
+    if (shop.follows_unfinished_order() && is_uneventful && lead.empty())
+      status.news = joined(status.news, texts::new_order);
+    if (shop.moving()) return {std::move(status)};
     // An order can have its outcome while a message still waits.
     const std::optional<Situation> progress = progress_of(shop);
-    if (progress && progress != situation) news = joined(news, sentence_for(*progress, shop));
-    if (!shop.follows_unfinished_order()) news = joined(answer(shop), news);
-    return {{.news = news, .control = progress ? "deliver" : "pay"}};
+    if (progress && progress != situation && crash.empty())
+      status.news = joined(status.news, texts::still_waits);
+    status.control = progress ? "deliver" : "pay";
+    return {std::move(status)};
   }
 
   SceneSummary summary_of(const Retries&) const override { return {}; }

@@ -23,7 +23,9 @@ std::string broken(const Retries& sim) {
     return "the client waits forever";
   const std::string news = play::narrated(sim).status_line().news;
   const auto says = [&](Text sentence) { return play::says(news, sentence); };
-  if ((says(texts::found_paid) || says(texts::found_replayed) || says(texts::found_rolled_back)) &&
+  if ((says(texts::found_paid) || says(texts::found_replayed) || says(texts::found_rolled_back) ||
+       says(texts::found_locked_out) || says(texts::found_crash_missed) ||
+       says(texts::found_request_lost)) &&
       sim.total() != Retries::price) {
     return "the hint wrongly reports one charge";
   }

@@ -100,7 +100,7 @@ TEST_CASE("Retries: paying during an order starts a new one, and Messages shows 
   play::moves(session, "deliver ...");
   const Milliseconds paid_at = session.model().now();
   play::moves(session, "pay ...");
-  CHECK(play::narrated(session).status_line().news == joined(texts::new_order, texts::found_paid));
+  CHECK(play::narrated(session).status_line().news == joined(texts::found_paid, texts::new_order));
   CHECK(message_window(session, 900).from == paid_at);
   play::moves(session, "pay ...");
   CHECK(play::narrated(session).status_line().news == texts::found_paid.view());

@@ -2,7 +2,10 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../figure_play.hpp"
 #include "../status_after.hpp"
+#include "../wander.hpp"
+#include "retries_and_idempotency/model/model.hpp"
 #include "retries_and_idempotency/texts.hpp"
 
 namespace microsims::retries_and_idempotency_status {
@@ -35,6 +38,61 @@ TEST_CASE("Retries: every move gets an answer", "[retries-and-idempotency]") {
   CHECK_THAT(after("deliver-and-crash ..."), HasSentence(key::answer_restarted));
   CHECK_THAT(after("server=false ..."), HasSentence(key::answer_restarted));
   CHECK_THAT(after("discard ... server=false deliver ..."), HasSentence(key::answer_request_lost));
+}
+
+TEST_CASE("Retries: the status line says what stopped a repeat", "[retries-and-idempotency]") {
+  const std::string both_arrived = "dedupe=key hold ... deliver ... ";
+  CHECK_THAT(after(both_arrived), HasSentence(key::key_locked));
+  CHECK_THAT(after(both_arrived + "deliver ..."), HasSentence(key::found_locked_out));
+}
+
+TEST_CASE("Retries: a fault that does no harm says what to do differently",
+          "[retries-and-idempotency]") {
+  CHECK_THAT(after("discard ... deliver ... deliver ..."), HasSentence(key::found_request_lost));
+  CHECK_THAT(after("dedupe=key deliver ... server=false server=true deliver ..."),
+             HasSentence(key::found_crash_missed));
+}
+
+TEST_CASE("Retries: Restart is offered only while the server won't restart by itself",
+          "[retries-and-idempotency]") {
+  play::Figure figure{"retries-and-idempotency"};
+  const auto offers_chip = [&] {
+    return std::ranges::any_of(figure.targets(),
+                               [](const auto& each) { return each.id.starts_with("server"); });
+  };
+  figure.use("deliver-and-crash");
+  figure.wait(2);
+  CHECK(figure.shows(key::restarting));
+  CHECK_FALSE(offers_chip());
+  figure.settle();
+  figure.use("server=false");
+  CHECK_FALSE(figure.shows(key::restarting));
+  CHECK(offers_chip());
+}
+
+TEST_CASE("Retries: the status line mentions each repeat, loss and crash",
+          "[retries-and-idempotency][at-random]") {
+  using namespace retries_sim;
+  play::wander<Retries>("retries-and-idempotency", 60, [](const Retries& shop) {
+    const std::string said = play::narrated(shop).prompt();
+    const auto mentions = [&](const char* word) { return said.find(word) != std::string::npos; };
+    const bool is_overcharged = shop.count(Operation::charge) > 1;
+    const bool is_repeated =
+        shop.count(Operation::refund) > 1 || shop.count(Operation::reserve) > 1;
+    if (is_overcharged) {
+      CHECK((mentions("charged again") || mentions("both charged")));
+    } else if (is_repeated) {
+      CHECK(mentions("more than once"));
+    } else if (shop.status() == Status::unknown) {
+      CHECK(mentions("gave up"));
+    }
+    const auto& marks = shop.record().marks();
+    const std::string latest = marks.empty() ? "" : marks.back().id;
+    if (is_overcharged || is_repeated || shop.is_over()) return;
+    if (!shop.is_server_up() || latest == "restarted")
+      CHECK((mentions("crash") || mentions("down")));
+    if (latest == "lost" && shop.awaits_timeout()) CHECK((mentions("lost") || mentions("down")));
+  });
 }
 
 }  // namespace microsims::retries_and_idempotency_status
