@@ -12,6 +12,7 @@ namespace {
 enum class Situation {
   aborted,
   anomaly,
+  no_overlap,
   atomic_updates,
   serializable,
   retrying,
@@ -25,6 +26,15 @@ std::optional<int> retrying_client(const IsolationLevels& run) {
     if (run.schedule().attempt(client) > 1 && run.snapshot(client).empty()) return client;
   }
   return std::nullopt;
+}
+
+// Whether one transaction committed before the other's first statement, with no retry.
+bool ran_one_by_one(const IsolationLevels& run) {
+  const std::vector<tx::Execution>& log = run.database().log();
+  int turns = 1;
+  for (std::size_t i = 1; i < log.size(); ++i)
+    turns += log[i].transaction != log[i - 1].transaction;
+  return turns == 2;
 }
 
 // What the latest statement did, including to a write that was waiting for it.
@@ -55,9 +65,10 @@ Narration after_abort(int client, const IsolationLevels& run) {
            .control = "retry"}};
 }
 
-Narration in_serial_order(const tx::Verdict& verdict, const IsolationLevels& run) {
-  return ending(fill(texts::explain_serializable, {{"first", run.runner(verdict.order.front())},
-                                                   {"second", run.runner(verdict.order.back())}}));
+Narration in_serial_order(Text sentence, const IsolationLevels& run) {
+  const tx::Verdict& verdict = *run.verdict();
+  return ending(fill(sentence, {{"first", run.runner(verdict.order.front())},
+                                {"second", run.runner(verdict.order.back())}}));
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
@@ -66,6 +77,7 @@ class IsolationNarrator final : public NarratorOf<IsolationLevels, Situation> {
     if (run.aborted_client()) return Situation::aborted;
     if (run.shows_anomaly()) return Situation::anomaly;
     if (run.verdict()) {
+      if (ran_one_by_one(run)) return Situation::no_overlap;
       const bool needed_atomic = run.is_atomic() && run.level() == tx::Level::read_committed;
       return needed_atomic ? Situation::atomic_updates : Situation::serializable;
     }
@@ -81,10 +93,12 @@ class IsolationNarrator final : public NarratorOf<IsolationLevels, Situation> {
         return ending(fill(
             run.current_case().explanation,
             {{"outcome", outcome_text(run)}, {"name", IsolationLevels::name(run.first_writer())}}));
+      case Situation::no_overlap:
+        return in_serial_order(texts::explain_no_overlap, run);
       case Situation::atomic_updates:
         return ending(texts::explain_atomic);
       case Situation::serializable:
-        return in_serial_order(*run.verdict(), run);
+        return in_serial_order(texts::explain_serializable, run);
       case Situation::retrying:
         return in_progress(
             fill(texts::news_retrying,
