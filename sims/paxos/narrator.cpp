@@ -16,18 +16,21 @@ enum class Situation {
   conflict_by_erasing,
   conflict_by_ignoring,
   conflict_by_both,
-  // Messages are in flight.
+  // Something else has a red mark.
   livelock,
+  choice_forgotten,
+  ignoring,
+  // Messages are in flight.
   duel_started,
   competing,
   last_messages,
   still_trying,
+  preparing_again,
   preparing,
   backing_off,
   proposing,
   adopting,
   // One value is chosen.
-  choice_forgotten,
   chosen_after_backoff,
   chosen_by_adoption,
   chosen,
@@ -62,24 +65,32 @@ Situation conflict_situation(const Seat& seat) {
   return seat.erased == 0 ? Situation::conflict_by_ignoring : Situation::conflict_by_both;
 }
 
+// The worst thing that has gone wrong, whether or not messages are still in flight.
+std::optional<Situation> harm_of(const Paxos& model) {
+  const auto& chosen = model.cluster().chosen();
+  if (chosen.size() > 1) return conflict_situation(model.seat());
+  if (model.is_livelocked()) return Situation::livelock;
+  if (!chosen.empty() && model.seat().erased != 0 && model.holders_of(chosen.front()) < 2)
+    return Situation::choice_forgotten;
+  if (model.seat().attempts.back().has_ignored) return Situation::ignoring;
+  return std::nullopt;
+}
+
 Situation situation_in_flight(const Paxos& model) {
   const Seat& seat = model.seat();
   const std::size_t chosen = model.cluster().chosen().size();
-  if (model.is_livelocked()) return Situation::livelock;
   if (seat.is_duel && seat.rejections == 0 && chosen == 0) return Situation::duel_started;
-  if (!model.is_trying(trying_proposer(model)))
-    return chosen > 1 ? conflict_situation(seat) : Situation::last_messages;
+  if (!model.is_trying(trying_proposer(model))) return Situation::last_messages;
   if (seat.is_duel && chosen == 1) return Situation::still_trying;
   if (model.is_trying(proposer_a) && model.is_trying(proposer_b)) return Situation::competing;
   const protocol::Proposer& self = model.cluster().proposer(trying_proposer(model));
+  if (model.rejection_of(trying_proposer(model))) return Situation::preparing_again;
   if (self.phase == Phase::preparing) return Situation::preparing;
   if (self.phase == Phase::rejected) return Situation::backing_off;
   return self.value == self.wanted ? Situation::proposing : Situation::adopting;
 }
 
 Situation choice_situation(const Paxos& model) {
-  if (model.seat().erased != 0 && model.holders_of(model.cluster().chosen().front()) < 2)
-    return Situation::choice_forgotten;
   if (model.seat().has_backed_off) return Situation::chosen_after_backoff;
   const Attempt& last = current_attempt(model);
   const bool has_adopted = last.has_adopted && last.fate == Attempt::Fate::chosen;
@@ -97,9 +108,7 @@ std::optional<Situation> obstacle_of(const Paxos& model) {
 }
 
 Situation situation_at_rest(const Paxos& model) {
-  const std::size_t chosen = model.cluster().chosen().size();
-  if (chosen > 1) return conflict_situation(model.seat());
-  if (chosen == 1) return choice_situation(model);
+  if (!model.cluster().chosen().empty()) return choice_situation(model);
   if (const auto obstacle = obstacle_of(model)) return *obstacle;
   const bool is_held = model.holders_of(ann) + model.holders_of(ben) > 0;
   return is_held ? Situation::accepted_but_not_chosen : Situation::nothing_accepted;
@@ -123,6 +132,16 @@ std::string about_ballot(Text sentence, const Paxos& model) {
   return fill(sentence, {{"node", Paxos::name(last.proposer)}, {"ballot", last.ballot}});
 }
 
+std::string about_ignoring(const Paxos& model) {
+  const NodeId node = model.seat().attempts.back().proposer;
+  const std::string news = fill(
+      texts::news_ignoring, {{"node", Paxos::name(node)},
+                             {"value", Paxos::value_name(model.cluster().proposer(node).wanted)}});
+  return model.cluster().chosen().empty()
+             ? news
+             : joined(news, about_choice(texts::news_is_chosen, model));
+}
+
 // A choice is final only while the rules hold.
 Text finality(const Paxos& model) {
   const bool is_final = model.cluster().options.adoption == protocol::Adoption::on &&
@@ -139,7 +158,10 @@ std::string sentence_for(Situation situation, const Paxos& model) {
     case Situation::conflict_by_both:
       return texts::news_two_faults;
     case Situation::livelock:
-      return texts::news_livelock;
+      return joined(texts::news_livelock,
+                    model.seat().violation ? texts::news_also_ignored : Text{});
+    case Situation::ignoring:
+      return about_ignoring(model);
     case Situation::duel_started:
       return texts::news_duel;
     case Situation::competing:
@@ -148,6 +170,8 @@ std::string sentence_for(Situation situation, const Paxos& model) {
       return texts::news_in_flight;
     case Situation::still_trying:
       return about_choice(texts::news_already_chosen, model);
+    case Situation::preparing_again:
+      return about_proposer(texts::news_preparing_again, model);
     case Situation::preparing:
       return about_proposer(texts::news_preparing, model);
     case Situation::backing_off:
@@ -197,6 +221,7 @@ std::string answer(const Paxos& model) {
       words = texts::answer_erased;
       break;
     case Move::Kind::deliver: {
+      if (model.moving()) return {};
       const int acceptor = static_cast<int>(move.node);
       const int proposer = static_cast<int>(move.sender);
       const Message* last = nullptr;
@@ -218,24 +243,34 @@ const char* next_control(const Paxos& model) {
   return next == proposer_a ? "propose-a" : "propose-b";
 }
 
+void add_next_step(Situation situation, const Paxos& model, StatusLine& status) {
+  if (situation == Situation::opening) {
+    status.words = texts::advise_delivery.view();
+    status.control = Paxos::deliver_control(proposer_a, acceptor_ids[0]);
+    status.invitation = Command{status.control, {}};
+  } else if (const auto obstacle = obstacle_of(model)) {
+    if (obstacle != situation) status.news = joined(status.news, sentence_for(*obstacle, model));
+  } else if (situation == Situation::chosen &&
+             model.cluster().options.adoption != protocol::Adoption::on) {
+    status.words = texts::advise_rival.view();
+  }
+}
+
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class PaxosNarrator final : public NarratorOf<Paxos, Situation> {
   Situation situation_of(const Paxos& model) const override {
     if (model.seat().attempts.empty()) return Situation::opening;
+    if (const auto harm = harm_of(model)) return *harm;
     return model.moving() ? situation_in_flight(model) : situation_at_rest(model);
   }
 
   Narration narrate(Situation situation, const Paxos& model) const override {
     StatusLine status{.news = sentence_for(situation, model), .control = next_control(model)};
-    if (model.moving()) return {std::move(status)};
     // There is room for either the answer to a move or what comes next.
     if (model.seat().last_move.kind != Move::Kind::none) {
       status.news = joined(answer(model), status.news);
-    } else if (situation == Situation::opening) {
-      status.words = texts::advise_delivery.view();
-      status.control = Paxos::deliver_control(proposer_a, acceptor_ids[0]);
-    } else if (const auto obstacle = obstacle_of(model); obstacle && obstacle != situation) {
-      status.news = joined(status.news, sentence_for(*obstacle, model));
+    } else if (!model.moving()) {
+      add_next_step(situation, model, status);
     }
     return {std::move(status)};
   }

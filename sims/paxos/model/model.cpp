@@ -256,7 +256,9 @@ int Paxos::holders_of(protocol::Value value) const {
 // Speeds through a backoff, when there is nothing to watch, and keeps up with the learner's moves.
 double Paxos::time_scale() const {
   if (protocol_.is_by_hand(proposer_a) || protocol_.is_by_hand(proposer_b)) return 2;
-  return protocol_.in_flight().empty() ? 2 : 0.7;
+  if (protocol_.in_flight().empty()) return 2;
+  // Backoff takes several more ballots to end a duel, and they look like the ones before.
+  return seat_.is_duel && protocol_.options.max_backoff > 0 ? 1.6 : 0.7;
 }
 
 const char* Paxos::control_of(NodeId node) {

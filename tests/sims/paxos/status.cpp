@@ -2,7 +2,11 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../figure_play.hpp"
 #include "../status_after.hpp"
+#include "../wander.hpp"
+#include "../watch_for.hpp"
+#include "paxos/model/model.hpp"
 #include "paxos/texts.hpp"
 
 namespace microsims::paxos_status {
@@ -57,6 +61,53 @@ TEST_CASE("Paxos: a conflict is reported before the last messages arrive", "[pax
     REQUIRE_FALSE(session.advance(0.01));
   }
   CHECK_THAT(last_in_flight, HasSentence(key::news_conflict));
+}
+
+TEST_CASE("Paxos: the hand points at an envelope until the first move", "[paxos]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{"paxos", "?story=0", size};
+    const auto has_hand = [&] {
+      return std::ranges::any_of(figure.targets(), [](const auto& each) { return each.has_hand; });
+    };
+    CHECK(has_hand());
+    figure.accept_invitation();
+    CHECK_THAT(figure.said(), HasSentence(key::answer_replied));
+    CHECK_FALSE(has_hand());
+  }
+}
+
+TEST_CASE("Paxos: each thing to try takes about ten seconds at most", "[paxos]") {
+  const auto session = play::open(*find_sim("paxos"), "");
+  session->show_simulation();
+  play::press(*session, "propose-a");
+  CHECK(play::watch_for(*session, key::news_chosen) < 11);
+  play::press(*session, "propose-b");
+  CHECK(play::watch_for(*session, key::news_adopted) < 11);
+  play::press(*session, "duel");
+  CHECK(play::watch_for(*session, key::news_livelock) < 11);
+  REQUIRE_FALSE(session->change_setting("backoff", true));
+  CHECK(play::watch_for(*session, key::news_backed_off) < 11);
+}
+
+TEST_CASE("Paxos: with the rule off too early, the status line says what comes next", "[paxos]") {
+  CHECK_THAT(after("adopt=false propose-a ..."), HasSentence(key::advise_rival));
+}
+
+TEST_CASE("Paxos: the status line mentions each conflict, erased disk, crash and restart",
+          "[paxos][at-random]") {
+  using paxos_sim::Paxos;
+  play::wander<Paxos>("paxos", 100, [](const Paxos& model) {
+    const std::string said = play::narrated(model).prompt();
+    const auto mentions = [&](const char* words) { return said.find(words) != std::string::npos; };
+    if (model.cluster().chosen().size() > 1) CHECK(mentions("Both Ann and Ben"));
+    const auto& marks = model.record().marks();
+    if (marks.empty()) return;
+    const Mark& latest = marks.back();
+    if (latest.id == "ignored") CHECK((mentions("ignored") || mentions("erased")));
+    if (latest.id.starts_with("erase-")) CHECK_THAT(said, HasSentence(key::answer_erased));
+    if (latest.kind == MarkKind::cut) CHECK_THAT(said, HasSentence(key::describe_down));
+    if (latest.kind == MarkKind::heal) CHECK_THAT(said, HasSentence(key::answer_restarted));
+  });
 }
 
 }  // namespace microsims::paxos_status
