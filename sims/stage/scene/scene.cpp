@@ -96,7 +96,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
   canvas.staging = session_.sim().shows;
   if (session_.tasks().is_in_task()) stage_task(canvas, session_);
   canvas.is_figure = session_.sim().is_specified && !session_.tasks().is_in_task();
-  if (canvas.is_figure && pane == scene_pane && !options.for_print)
+  if (!session_.tasks().is_in_task() && pane == scene_pane && !options.for_print)
     canvas.hand = Presenter{session_}.invitation();
   // An author who lists controls in `only` wants each of them seen.
   canvas.hides_chips = canvas.is_figure && !shows_chips && session_.page().offers_everything();
