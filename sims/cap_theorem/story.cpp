@@ -1,8 +1,10 @@
 // The story: the learner is a customer at both ATMs, and can cut the link between them.
 
+#include "cap_theorem/story.hpp"
+
 #include <algorithm>
 
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "cap_theorem/staging.hpp"
 #include "cap_theorem/texts.hpp"
 

@@ -1,4 +1,4 @@
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -6,6 +6,7 @@
 
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../stage/draw/watched.hpp"
 #include "../wander.hpp"
 #include "cap_theorem/texts.hpp"
@@ -100,8 +101,9 @@ TEST_CASE("AP gives up consistency, and the description names the contradiction"
     return fill(sentence::full_stop,
                 {{"sentence", fill(did, {{"client", client}, {"value", dollars(value)}})}});
   };
-  CHECK_THAT(cap.describe(), ContainsSubstring(step(sentence::wrote, "A", 400) + " " +
-                                               step(sentence::did_read, "B", 500)));
+  CHECK_THAT(play::narrated(cap).describe(),
+             ContainsSubstring(step(sentence::wrote, "A", 400) + " " +
+                               step(sentence::did_read, "B", 500)));
   CHECK(events(cap) == play::Ids{"written", "old-value"});
 }
 
@@ -140,7 +142,7 @@ TEST_CASE("After healing, the later write wins or both are merged", "[cap]") {
           (keep ? fill(sentence::merged, {{"client", "A"}, {"value", dollars(350)}})
                 : fill(sentence::later, {{"newer", dollars(450)}, {"older", dollars(400)}})));
     CHECK_FALSE(cap.measured());
-    CHECK(cap.status_line().control == "write-a");
+    CHECK(play::narrated(cap).status_line().control == "write-a");
   }
 }
 
@@ -206,11 +208,11 @@ TEST_CASE("The settings cover all four PACELC classes", "[cap]") {
 
 TEST_CASE("The experiments are described for screen readers", "[cap]") {
   CapTheorem cap{1};
-  const std::string words = cap.describe_experiments();
+  const std::string words = play::narrated(cap).describe_experiments();
   CHECK_THAT(words, HasSentence(sentence::told_system, {{"names", "MongoDB"}, {"class", "PA/EC"}}));
   CHECK_THAT(words, HasSentence(sentence::told_wait, {{"time", ms_text(14)}}));
   play::set(cap, "regions", "virginia-sydney");
-  CHECK(cap.describe_experiments() != words);
+  CHECK(play::narrated(cap).describe_experiments() != words);
 }
 
 TEST_CASE("Random requests eventually finish", "[cap]") {
@@ -226,7 +228,7 @@ TEST_CASE("The status line names an error and a stale read", "[cap]") {
   CapTheorem cap{1};
   const auto status_after = [&](const char* control) {
     play::press_and_wait(cap, control, play::long_enough);
-    return cap.status_line().news;
+    return play::narrated(cap).status_line().news;
   };
   play::press(cap, "cut");
   play::press_and_wait(cap, "write-a", play::long_enough);
@@ -242,13 +244,13 @@ TEST_CASE("The status line describes only the request that ended last", "[cap]")
   press_and_wait(cap, "write-b", 2);
   press_and_wait(cap, "write-a", long_enough);
   CHECK(
-      cap.status_line().news ==
+      play::narrated(cap).status_line().news ==
       fill(sentence::written, {{"client", "B"}, {"amount", dollars(50)}, {"value", cap.money(1)}}));
 
   play::set(cap, "choice", "ap");
   prove(cap);
   for (const char* id : {"heal", "read-b"}) press_and_wait(cap, id, long_enough);
-  CHECK(cap.status_line().news ==
+  CHECK(play::narrated(cap).status_line().news ==
         fill(sentence::fresh_answer,
              {{"client", "B"}, {"value", dollars(cap.newest_balance())}, {"time", ms_text(10)}}));
 }

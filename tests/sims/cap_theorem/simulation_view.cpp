@@ -6,7 +6,7 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"

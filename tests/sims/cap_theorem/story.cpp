@@ -2,10 +2,11 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../narrated.hpp"
 #include "../task_walk.hpp"
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/experiments.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
-#include "cap_theorem/view_experiments.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;
@@ -210,7 +211,7 @@ TEST_CASE("The majorities of a write at A and a read at B share one replica", "[
   }
   const std::string overlap =
       fill(cap_theorem_texts::told_overlap, {{"nodes", CapTheorem::replica_name(0)}});
-  CHECK(cap.describe().find(overlap) != std::string::npos);
+  CHECK(play::narrated(cap).describe().find(overlap) != std::string::npos);
 }
 
 TEST_CASE("A refused request stays on the meter after the partition heals", "[cap]") {
@@ -220,5 +221,5 @@ TEST_CASE("A refused request stays on the meter after the partition heals", "[ca
   CHECK(cap.problem_at(1) == texts::stamp_no_majority);
   for (const char* key : {"heal", "read-b"}) play::press_and_wait(cap, key, play::long_enough);
   CHECK(cap.guarantees()[1].words == texts::why_unserved.view());
-  CHECK(cap.describe().find(texts::not_available.view()) != std::string::npos);
+  CHECK(play::narrated(cap).describe().find(texts::not_available.view()) != std::string::npos);
 }

@@ -1,6 +1,7 @@
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
 
 using namespace microsims;
@@ -19,7 +20,7 @@ std::string broken(const CapTheorem& sim) {
   const bool cp = rules.writes == Needs::majority && rules.reads == Needs::majority &&
                   rules.otherwise != Otherwise::site;
   if (cp && !alone && !sim.consistent()) return "answers of majorities contradict each other";
-  const std::string news = sim.status_line().news;
+  const std::string news = narrated(sim).status_line().news;
   bool written[2] = {}, refused = false, has_fresh_read = false;
   // Not just the measured ones: a request may have been in flight when the network changed.
   for (const auto& request : sites.requests()) {

@@ -1,4 +1,4 @@
-#include "cap_theorem/view_experiments.hpp"
+#include "cap_theorem/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>

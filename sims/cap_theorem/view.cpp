@@ -1,4 +1,4 @@
-#include "cap_theorem/view_bank.hpp"
+#include "cap_theorem/view.hpp"
 
 #include "cap_theorem/staging.hpp"
 #include "cap_theorem/texts.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // The scene: two sites, each with an ATM above its replicas, and the link and the meters between them.
 
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims::cap_scene {

@@ -1,7 +1,7 @@
 #pragma once
 // The figures under Experiments.
 
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
 namespace microsims::cap_experiments {

@@ -1,4 +1,4 @@
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 
 #include <algorithm>
 
@@ -56,15 +56,13 @@ void CapTheorem::send(std::uint32_t client, bool writes) {
 void CapTheorem::request(const char* id, Text label, std::uint32_t client, bool writes) {
   const auto ask = [this, client, writes] { send(client, writes); };
   Control& button = controls_.button(id, label, writes ? MarkKind::write : MarkKind::read, ask);
-  button.when(
-      [this, client, writes] {
-        return !full() && (writes ? can_withdraw(client) : !is_about_to_pause());
-      },
-      [this, writes]() -> Text {
-        if (full()) return full_run;
-        return writes ? t::check_first : t::wait_for_cash;
-      });
-  button.place = ControlPlace::picture;
+  button.shown(Shown::in_scene)
+      .when([this, client,
+             writes] { return !full() && (writes ? can_withdraw(client) : !is_about_to_pause()); },
+            [this, writes]() -> Text {
+              if (full()) return full_run;
+              return writes ? t::check_first : t::wait_for_cash;
+            });
 }
 
 bool CapTheorem::can_withdraw(std::uint32_t client) const {
@@ -80,22 +78,17 @@ void CapTheorem::declare() {
   request("write-b", t::write_b, 1, true);
   request("read-b", t::read_b, 1, false);
   controls_.group(t::choice);
-  controls_.choice("choice", t::choice, choice_, choices).changed = [this] {
-    act([this] { change_rules(); });
-  };
+  controls_.choice("choice", t::choice, choice_, choices)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { act([this] { change_rules(); }); });
   controls_.group(t::network);
-  Control& cut_network =
-      controls_.button("cut", t::cut, MarkKind::cut, [this] { act([this] { cut(); }); });
-  cut_network.when([this] { return !is_cut(); }, t::is_cut);
-  Control& heal = controls_.button("heal", t::heal, MarkKind::heal, [this] {
-    act([this] {
-      set_network(Cut::none, t::healed_head);
-      const bool alike = protocol_.value(0) == protocol_.value(1);
-      news_.words =
-          alike ? fill(t::all_hold, {{"value", money(protocol_.value(0))}}) : t::healed_apart;
-    });
-  });
-  heal.when([this] { return is_cut(); }, t::is_whole);
+  controls_.button("cut", t::cut, MarkKind::cut, [this] { act([this] { cut(); }); })
+      .on_request()
+      .when([this] { return !is_cut(); }, t::is_cut);
+  controls_.button("heal", t::heal, MarkKind::heal, [this] { act([this] { heal(); }); })
+      .on_request()
+      .when([this] { return is_cut(); }, t::is_whole);
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
     node_toggle(
         node_control(node), fill(t::node_up, {{"node", replica_name(node)}}),
@@ -103,8 +96,11 @@ void CapTheorem::declare() {
         .when([this, node] { return !is_last_up_at_site(node); }, t::last_replica);
   }
   controls_.group(t::account);
-  controls_.choice("withdrawal", t::withdrawal, withdrawal_, withdrawals);
+  controls_.choice("withdrawal", t::withdrawal, withdrawal_, withdrawals)
+      .effect(Effect::starts_over);
   controls_.slider("opening", t::opening, account_.opening, {100, 500, 100})
+      .effect(Effect::starts_over)
+      .on_request()
       .when([this] { return protocol_.requests().empty(); }, t::account_is_open);
   const auto write_and_pause = [this] {
     pausing_request_ = protocol_.requests().size();
@@ -113,7 +109,7 @@ void CapTheorem::declare() {
   controls_.button("write-a-and-pause", t::write_a_and_pause, MarkKind::write, write_and_pause)
       .when([this] { return !full() && can_withdraw(0); },
             [this] { return full() ? Text{full_run} : t::check_first; })
-      .place = ControlPlace::picture;
+      .shown(Shown::in_scene);
   declare_experiments();
 }
 
@@ -137,30 +133,46 @@ Time CapTheorem::next_event_time() const {
 
 void CapTheorem::declare_experiments() {
   const auto changed = [this] { act([this] { change_rules(); }); };
-  controls_.explore(t::round_trip);
-  controls_.choice("regions", t::regions, regions_, regions_apart).changed = changed;
-  controls_.explore(t::cut_kind);
-  controls_.choice("cut-kind", t::cut_kind, cut_kind_, cut_kinds).changed = [this] {
-    if (is_cut()) act([this] { cut(); });
-  };
-  controls_.explore(t::cp_reads);
-  controls_.choice("cp-reads", t::cp_reads, reads_, needs).changed = changed;
-  controls_.explore(t::otherwise);
-  Control& otherwise = controls_.choice("otherwise", t::otherwise, otherwise_, fallbacks);
-  otherwise.changed = changed;
-  otherwise.why_irrelevant = [this] { return choice_ == Choice::ap ? t::cp_only : Text{}; };
-  controls_.explore(t::at_heal);
-  controls_.choice("at-heal", t::at_heal, healing_, healings).changed = changed;
-  controls_.explore(t::clients);
-  Control& steady = controls_.button("steady", t::steady, [this] {
+  controls_.group(t::round_trip);
+  controls_.choice("regions", t::regions, regions_, regions_apart)
+      .in_experiment(t::ask_else)
+      .effect(Effect::replays_moves)
+      .on_change(changed);
+  controls_.group(t::cut_kind);
+  controls_.choice("cut-kind", t::cut_kind, cut_kind_, cut_kinds)
+      .in_experiment(t::ask_cuts)
+      .effect(Effect::replays_moves)
+      .on_change([this] {
+        if (is_cut()) act([this] { cut(); });
+      });
+  controls_.group(t::cp_reads);
+  controls_.choice("cp-reads", t::cp_reads, reads_, needs)
+      .in_experiment(t::ask_corners)
+      .on_change(changed);
+  controls_.group(t::otherwise);
+  controls_.choice("otherwise", t::otherwise, otherwise_, fallbacks)
+      .in_experiment(t::ask_cuts)
+      .effect(Effect::replays_moves)
+      .on_change(changed)
+      .why_irrelevant = [this] { return choice_ == Choice::ap ? t::cp_only : Text{}; };
+  controls_.group(t::at_heal);
+  controls_.choice("at-heal", t::at_heal, healing_, healings)
+      .in_experiment(t::ask_heal)
+      .on_change(changed);
+  controls_.group(t::clients);
+  const auto send_random_requests = [this] {
     act([this] {
       protocol_.steady(steady_for);
       news_ = {Tone::plain, t::asks, t::steadily};
     });
-  });
-  steady.when([this] { return !full(); }, full_run);
-  controls_.explore(t::clocks);
-  controls_.slider("uncertainty", t::uncertainty, uncertainty_ms_, {1, 10, 1});
+  };
+  controls_.button("steady", t::steady, send_random_requests)
+      .in_experiment(t::ask_else)
+      .on_request()
+      .when([this] { return !full(); }, full_run);
+  controls_.group(t::clocks);
+  controls_.slider("uncertainty", t::uncertainty, uncertainty_ms_, {1, 10, 1})
+      .in_experiment(t::ask_commit_wait);
 }
 
 void CapTheorem::change_rules() {
@@ -176,6 +188,12 @@ void CapTheorem::change_rules() {
 
 void CapTheorem::cut() {
   set_network(static_cast<Cut>(static_cast<int>(cut_kind_) + 1), t::cut_head);
+}
+
+void CapTheorem::heal() {
+  set_network(Cut::none, t::healed_head);
+  const bool alike = protocol_.value(0) == protocol_.value(1);
+  news_.words = alike ? fill(t::all_hold, {{"value", money(protocol_.value(0))}}) : t::healed_apart;
 }
 
 // TwoSites judges reachability by links alone, so a crashed replica also has its links cut.
@@ -243,7 +261,7 @@ double CapTheorem::time_scale() const {
 void CapTheorem::begin_to_measure(News news) {
   news_ = std::move(news);
   changed_at_ = protocol_.now();
-  outcome_.clear();
+  resolution_.reset();
   has_lost_write_ = false;
   for (std::uint32_t client = 0; client < 2; ++client) {
     const SiteRequest* shown = shown_at(client);

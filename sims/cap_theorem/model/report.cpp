@@ -1,14 +1,13 @@
-// The sim's events, metrics, state and screen-reader text.
-
-#include "stage/model/words.hpp"
+// The sim's events, metrics and state().
 
 #include <algorithm>
 #include <cmath>
 
-#include "cap_theorem/model.hpp"
+#include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "history/contradiction.hpp"
 #include "history/linearizability.hpp"
+#include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims {
@@ -165,7 +164,7 @@ void CapTheorem::record_event(const SiteEvent& event) {
         report.head = t::replaced;
         break;
       }
-      outcome_ = fill(t::forgot, {{"amount", dollars(missing)}});
+      resolution_ = Resolution{.lost = missing};
       for (const SiteRequest& write : protocol_.requests()) {
         if (!write.writes || write.value != event.value) continue;
         has_lost_write_ = true;
@@ -174,7 +173,7 @@ void CapTheorem::record_event(const SiteEvent& event) {
       break;
     }
     case SiteEvent::merged:
-      outcome_ = t::kept_both;
+      resolution_ = Resolution{};
       report = {Tone::good, t::both_kept, MarkKind::conflict, "kept-both",
                 fill(t::merged, {{"client", client}, {"value", money(request.value)}})};
       break;
@@ -264,45 +263,6 @@ void CapTheorem::state(Json& json) const {
   consistent() ? available() ? json.null() : json.value("A") : json.value("C");
   json.member("pacelc", study().pacelc());
   write_metrics(json, metrics());
-}
-
-std::string CapTheorem::describe() const {
-  const TwoSites::Measured& measured = protocol_.measured();
-  std::string text = fill(t::told_news, {{"head", news_.head}, {"sentence", news_.words}});
-  append(text, {" ", is_cut() ? t::told_cut : t::told_whole, " ",
-                fill(t::sites_hold,
-                     {{"a", money(protocol_.value(0))}, {"b", money(protocol_.value(1))}})});
-  if (newest_balance() < 0) append(text, {" ", t::told_overdrawn});
-  // Unlike the counts below, the meters remember what happened before the network changed.
-  for (const News& meter : guarantees()) {
-    if (meter.tone == Tone::bad)
-      append(text, {" ", fill(t::full_stop, {{"sentence", meter.head}})});
-  }
-  if (!this->measured()) return text;
-  append(text, {" ", fill(t::answered_of,
-                          {{"answered", measured.answered}, {"asked", measured.requests}})});
-  if (!consistent()) return phrase({text, " ", t::no_register, witness_});
-  if (has_conflict()) return phrase({text, " ", t::conflict_unread});
-  std::vector<std::string> overlap;
-  for (NodeId node = 0; node < TwoSites::nodes; ++node) {
-    if (replica(node).is_in_both()) overlap.push_back(replica_name(node));
-  }
-  if (!overlap.empty()) append(text, {" ", fill(t::told_overlap, {{"nodes", list_of(overlap)}})});
-  return has_read() ? phrase({text, " ", t::one_register}) : text;
-}
-
-std::string CapTheorem::describe_experiments() const {
-  std::string text = fill(t::full_stop, {{"sentence", t::systems}}) + " ";
-  for (const ModelledSystem& system : modelled_systems) {
-    const SiteStudy study = study_of(system.rules);
-    text += fill(t::told_system, {{"names", system.names},
-                                  {"class", study.pacelc()},
-                                  {"time", ms_text(study.latency_ms)},
-                                  {"share", percent_text(study.stale)},
-                                  {"fate", description_of(study.cut_off)}});
-    text += " ";
-  }
-  return text + fill(t::told_wait, {{"time", ms_text(2 * uncertainty_ms_)}});
 }
 
 }  // namespace microsims

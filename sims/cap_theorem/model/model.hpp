@@ -5,16 +5,17 @@
 //
 // Consistency, availability and latency are measured rather than inferred from the mode. They cover
 // the requests since the network or the mode last changed. One second of run time is 50 ms.
+//
+// model.cpp has the controls and what they do, account.hpp the balances, outcome.cpp what became of the
+// requests, and report.cpp the events, the metrics and state().
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "cap_theorem/account.hpp"
+#include "cap_theorem/model/account.hpp"
 #include "replication/pacelc.hpp"
 #include "stage/model/news.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
@@ -27,7 +28,7 @@ using distributed::replication::TwoSites;
 
 inline constexpr const char* site_letters[] = {"A", "B"};
 
-class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarrating {
+class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
  public:
   explicit CapTheorem(std::uint64_t seed);
 
@@ -38,6 +39,8 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
   SiteStudy study_of(const distributed::replication::SiteRules& rules) const;
   /// What CP mode does without a majority, even while the mode is AP.
   distributed::replication::Otherwise otherwise() const { return otherwise_; }
+  bool is_cp() const { return choice_ == Choice::cp; }
+  bool full() const { return protocol_.requests().size() >= request_limit / 2; }
   double uncertainty_ms() const { return uncertainty_ms_; }
 
   /// Whether any request has finished under the current network and rules.
@@ -64,6 +67,32 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
   bool has_conflict() const;
   /// The latest request since the network or the mode changed. Null if there is none.
   const SiteRequest* last_request() const;
+  /// The request in progress, or else the one that ended last, which may not be the one made last.
+  const SiteRequest* last_active() const;
+  /// Whether the request was made after the network or the mode last changed.
+  bool is_measured(const SiteRequest& request) const {
+    return index_of(request) >= protocol_.first_measured();
+  }
+  bool is_of_this_mode(const SiteRequest& request) const {
+    return index_of(request) >= meters_.first_request;
+  }
+  /// Whether a read began before a newer write had finished.
+  bool has_raced_a_write(const SiteRequest& read) const;
+  /// Whether a partition separates two balances, each with a paid withdrawal that the other lacks.
+  bool has_split_account() const;
+  /// The balance that a stale read got, less the withdrawals that it missed.
+  int correct_balance(const SiteRequest& read) const {
+    return balance(read.value) - account_.missing(read.missed, read.value);
+  }
+  /// Whether a majority read was stale, which takes a write that didn't wait for a majority.
+  bool has_missed_ap_write(const SiteRequest& read) const;
+  /// How the latest conflict was resolved, unless the network or the mode has changed since.
+  struct Resolution {
+    int lost = 0;  // in dollars; 0 if the writes were merged
+  };
+  const std::optional<Resolution>& resolution() const { return resolution_; }
+  /// The responses that prove that the history isn't linearizable.
+  const std::string& witness() const { return witness_; }
   /// Whether this write merges two conflicting values, rather than coming from a customer.
   bool is_merged(const SiteRequest& request) const {
     return request.writes && protocol_.both(request.value).newer != 0;
@@ -102,6 +131,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
   int newest_balance() const;
   /// Whether an ATM writes back the balance that it last read, less the withdrawal.
   bool reads_then_writes() const { return withdrawal_ == Withdrawal::read_then_write; }
+  bool can_withdraw(std::uint32_t client) const;
   /// An ATM's latest request. Null if it has made none.
   const SiteRequest* last_request_at(std::uint32_t client) const;
   /// What an ATM's screen shows. Only a receipt survives a change of network or mode.
@@ -112,6 +142,8 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
 
   /// The latest event.
   const News& news() const { return news_; }
+  /// Whether that is a change of mode.
+  bool has_new_mode() const { return news_.words == news_of_rules().words; }
   /// "3", or "1+2" for a merged value.
   std::string value_label(std::uint32_t value) const;
   /// The balance that a register value stands for.
@@ -127,9 +159,6 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;
@@ -149,34 +178,22 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
   enum class Regions : std::uint8_t { ireland, oregon, tokyo, sydney, farthest };
   enum class Withdrawal : std::uint8_t { atomic, read_then_write };
 
-  bool full() const { return protocol_.requests().size() >= request_limit / 2; }
+  std::size_t index_of(const SiteRequest& request) const {
+    return static_cast<std::size_t>(&request - protocol_.requests().data());
+  }
   void declare_experiments();
   void request(const char* id, Text label, std::uint32_t client, bool writes);
   void send(std::uint32_t client, bool writes);
   void change_rules();
   void cut();
+  void heal();
   void set_network(distributed::replication::Cut cut, std::string headline);
   void set_up(NodeId node, bool up);
   bool is_last_up_at_site(NodeId node) const;
   /// A read waits for the pause, because one that overlaps the withdrawal may return either balance.
   bool is_about_to_pause() const;
-  bool can_withdraw(std::uint32_t client) const;
   void begin_to_measure(News news);
   News news_of_rules() const;
-  std::string status() const;
-  const SiteRequest* last_active() const;
-  std::string result_of(const SiteRequest& request) const;
-  std::string result_of_withdrawal(const SiteRequest& request) const;
-  std::string with_missing_cash(std::string result) const;
-  std::string state_of_network() const;
-  /// Whether a partition separates two balances, each with a paid withdrawal that the other lacks.
-  bool has_split_account() const;
-  /// The balance that a stale read got, less the withdrawals that it missed.
-  int correct_balance(const SiteRequest& read) const {
-    return balance(read.value) - account_.missing(read.missed, read.value);
-  }
-  /// Whether a majority read was stale, which takes a write that didn't wait for a majority.
-  bool has_missed_ap_write(const SiteRequest& read) const;
   void write_value(Json& json, std::uint32_t value) const;
   void update_meters();
   void find_witness();
@@ -201,12 +218,10 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites>, public SelfNarr
     std::optional<bool> has_served_all{};  // empty until a request has finished
     std::string latency{};                 // of the latest request, if it succeeded
   } meters_;
-  std::string outcome_;  // how the latest conflict was resolved
+  std::optional<Resolution> resolution_;
   News news_, replies_[2];
   distributed::replication::SiteEvent::Kind last_{};
-  std::string witness_;  // the responses that prove the history isn't linearizable
+  std::string witness_;
 };
-
-const tasks::Story& cap_theorem_story();
 
 }  // namespace microsims

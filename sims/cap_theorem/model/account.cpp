@@ -1,4 +1,4 @@
-#include "cap_theorem/account.hpp"
+#include "cap_theorem/model/account.hpp"
 
 namespace microsims {
 
