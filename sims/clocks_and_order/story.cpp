@@ -1,9 +1,11 @@
 // The story: the learner saves and sends each headline, and finds out what each clock can order.
 
+#include "clocks_and_order/story.hpp"
+
 #include <algorithm>
 #include <optional>
 
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 #include "clocks_and_order/staging.hpp"
 #include "clocks_and_order/texts.hpp"
 

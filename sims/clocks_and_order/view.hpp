@@ -2,7 +2,7 @@
 // The scene is a space-time diagram. Each editor has a clock, and a track that leads to their node.
 // The track takes the color of the headline that the node holds.
 
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {

@@ -1,8 +1,9 @@
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "stage/model/words.hpp"
@@ -97,7 +98,8 @@ TEST_CASE("Clocks and Ordering: the status line tells overlapping commits from s
     ClocksAndOrder sim = two_writes(40, gap);
     set(sim, "stamp", "truetime");
     sim.advance(60);
-    CHECK(play::says(sim.status_line().news, clocks_and_order_texts::within_wait) == (gap > 0));
+    CHECK(play::says(play::narrated(sim).status_line().news, clocks_and_order_texts::within_wait) ==
+          (gap > 0));
   }
 }
 

@@ -4,7 +4,7 @@
 #include "../has_sentence.hpp"
 #include "../set_up.hpp"
 #include "../task_walk.hpp"
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "stage/model/words.hpp"
 

@@ -1,8 +1,9 @@
 #include <algorithm>
 
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 #include "clocks_and_order/texts.hpp"
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
 
 using namespace microsims;
@@ -15,7 +16,7 @@ std::string broken(const ClocksAndOrder& sim) {
   namespace key = clocks_and_order_texts;
   const bool vector = sim.stamp() == Stamp::vector;
   if (vector && !sim.lost_writes().empty()) return "vector clocks have lost a write";
-  const std::string head = sim.status_line().news;
+  const std::string head = narrated(sim).status_line().news;
   const bool gone = says(head, key::clock_was_ahead) || says(head, key::lost_though_known) ||
                     says(head, key::clock_set_back) || says(head, key::counted_less);
   const auto is_negative = [](char sign, char digit) {

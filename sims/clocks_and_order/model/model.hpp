@@ -3,6 +3,9 @@
 //
 // This wraps core's StampedCopies. Every event carries all five kinds of timestamp, so switching the
 // clock reorders the same run without replaying it.
+//
+// model.cpp has the controls and what they do, outcome.cpp what a node made of an event, and report.cpp the
+// timestamps, the events and the metrics.
 
 #include <optional>
 #include <string>
@@ -10,8 +13,6 @@
 
 #include "clocks/stamp_study.hpp"
 #include "clocks/stamped_copies.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/text/text.hpp"
@@ -20,7 +21,7 @@ namespace microsims {
 
 using distributed::Stamp, distributed::StampedCopies, distributed::StampedEvents;
 
-class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies>, public SelfNarrating {
+class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
  public:
   static constexpr NodeId nodes = 3;
   static constexpr std::size_t max_writes = 30;
@@ -87,12 +88,23 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies>, pu
   bool replicas_agree() const;
   /// The headlines of these writes, as a list in a sentence.
   std::string quoted_headlines(const Writes& writes) const;
+  bool is_by_hand() const { return is_by_hand_; }
+  /// Whether no event has happened since the skew changed.
+  bool has_new_skew() const {
+    return events_before_skew_change_ == protocol_.events().events().size();
+  }
+  /// The write that a node compared with the one it keeps, at its latest save or arrival.
+  std::optional<std::size_t> rival_at(std::size_t latest) const;
+  /// Whether the latest event is the arrival of writes that its node had all seen.
+  bool got_nothing_new() const;
+  bool last_write_merged() const;
+  bool last_two_concurrent() const;
+  NodeId second_writer() const;
+  Text writer(std::size_t write) const { return editor(event(write).node); }
+  bool is_full() const { return protocol_.events().writes().size() >= max_writes; }
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   /// Pauses once per clock type while a write is in flight, so the user can make a concurrent one.
   std::string_view moment() const override;
   double time_scale() const override { return is_by_hand_ ? 3 : 1; }
@@ -114,31 +126,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies>, pu
   };
 
   std::vector<NodeId> receivers() const;
-  bool is_full() const { return protocol_.events().writes().size() >= max_writes; }
   Writes kept_nowhere(Writes writes, Stamp stamp) const;
   void clear();
   void declare_moves();
+  void declare_clear();  // released.cpp
+  bool has_had_siblings() const;
   void act_and_track_send(Callback<void()> action);
   /// The timestamp as state() reports it, which is the same in every language.
   std::string stamp_text(std::size_t event) const;
-  /// The write that a node compared with the one it keeps, at its latest save or arrival.
-  std::optional<std::size_t> rival_at(std::size_t latest) const;
-  std::string why_kept(std::size_t kept, std::size_t rival) const;
-  std::string why_lost(std::size_t lost, std::size_t kept) const;
-  /// Says that one write's commit wait held up another editor's turn. Empty if it didn't.
-  std::string why_postponed(std::size_t later, std::size_t earlier) const;
-  /// Whether the latest event is the arrival of writes that its node had all seen.
-  bool got_nothing_new() const;
-  /// Names the latest save or message.
-  std::string move_news() const;
-  bool last_write_merged() const;
-  bool has_had_siblings() const;
-  bool last_two_concurrent() const;
-  NodeId second_writer() const;
-  Text writer(std::size_t write) const { return editor(event(write).node); }
-  std::string commit_wait_text() const;
-  std::string status_at_rest() const;
-  std::string status() const;
   void record_change(Milliseconds at, NodeId of, const Writes& before);
   static std::string node(NodeId node) { return node_name(static_cast<int>(node)); }
 
@@ -155,7 +150,5 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies>, pu
   std::size_t events_recorded_ = 0, events_before_skew_change_ = 0;
   std::vector<Writes> shown_ = std::vector<Writes>(nodes);  // by node
 };
-
-const tasks::Story& clocks_and_order_story();
 
 }  // namespace microsims

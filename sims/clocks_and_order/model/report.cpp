@@ -1,11 +1,11 @@
-// The sim's text: timestamps, events, metrics and screen-reader descriptions.
+// The sim's timestamps, events and metrics.
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
 #include "clocks/stamp_study.hpp"
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 #include "clocks_and_order/text_lists.hpp"
 #include "stage/model/words.hpp"
 
@@ -129,47 +129,10 @@ std::vector<Metric> ClocksAndOrder::metrics() const {
           {.id = "waitMs", .label = texts::fact_wait, .value = wait, .unit = milliseconds_unit}};
 }
 
-std::string ClocksAndOrder::describe() const {
-  std::string text = status_line().news;
-  for (NodeId i = 0; i < nodes; ++i) {
-    const Writes kept = protocol_.values(i, stamp_);
-    append(text, {" ",
-                  fill(offset(i) > 0 ? texts::told_clock_ahead : texts::told_clock_right,
-                       {{"editor", editor(i)}, {"time", ms_text(to_milliseconds(offset(i)))}}),
-                  " ",
-                  fill(kept.empty() ? texts::told_no_headline : texts::told_headlines,
-                       {{"node", node(i)}, {"headlines", quoted_headlines(kept)}})});
-  }
-  const Writes writes = protocol_.events().writes();
-  for (std::size_t i = writes.size() > 2 ? writes.size() - 2 : 0; i < writes.size(); ++i) {
-    append(text, {" ", fill(texts::told_write, {{"editor", writer(writes[i])},
-                                                {"headline", quoted_headlines({writes[i]})},
-                                                {"stamp", timestamp(writes[i])}})});
-  }
-  if (const auto decision = latest_decision())
-    append(text, {" ", fill(texts::describe_decision,
-                            {{"node", node(decision->node)}, {"decision", decision->words}})});
-  if (const Writes lost = ever_lost(stamp_); !lost.empty())
-    append(text, {" ", fill(texts::describe_lost, {{"headline", headline(lost.back())}})});
-  return phrase({text, " ", metrics_as_sentences(metrics())});
-}
-
 const distributed::StampStudies& ClocksAndOrder::studies() {
   static const distributed::StampStudies all =
       distributed::study_stamps(distributed::simulation::milliseconds(study_skew));
   return all;
-}
-
-std::string ClocksAndOrder::describe_experiments() const {
-  std::string text;
-  const Text* name = texts::clock_names;
-  for (const auto& study : studies()) {
-    text += fill(texts::study_said, {{"stamp", *name++},
-                                     {"reversed", percent_text(study.reversed)},
-                                     {"lost", percent_text(study.lost)}});
-    text += " ";
-  }
-  return text + texts::study_finding;
 }
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-#include "clocks_and_order/model.hpp"
+#include "clocks_and_order/model/model.hpp"
 
 #include <algorithm>
 
@@ -63,18 +63,21 @@ std::vector<NodeId> ClocksAndOrder::receivers() const {
 }
 
 void ClocksAndOrder::declare() {
-  controls_.choice("node", texts::node, node_, node_choices);
+  controls_.choice("node", texts::node, node_, node_choices).on_request();
   controls_
       .button("write", texts::write, MarkKind::write,
               [this] {
                 is_by_hand_ = false;
                 act_and_track_send([this] { protocol_.write(chosen(), broadcast_); });
               })
+      .on_request()
       .when([this] { return !is_full(); }, texts::run_is_full);
-  controls_.choice("stamp", texts::stamp, stamp_, stamp_names).changed = [this] {
-    act([this] { protocol_.let_writers_wait(stamp_ == Stamp::bounded); });
-  };
+  controls_.choice("stamp", texts::stamp, stamp_, stamp_names)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { act([this] { protocol_.let_writers_wait(stamp_ == Stamp::bounded); }); });
   Control& skew = controls_.slider("skew", texts::skew, skew_, {0, 100, 10});
+  skew.in_experiment(texts::ask_gap).shown(Shown::main).effect(Effect::replays_moves);
   skew.value_text = [this] { return ms_text(skew_); };
   skew.why_irrelevant = [this] { return is_logical() ? texts::ignores_skew : Text{}; };
   skew.changed = [this] {
@@ -82,19 +85,18 @@ void ClocksAndOrder::declare() {
     act([this] { protocol_.set_clocks(offsets_of(skew_), bounds_of(skew_)); });
   };
   declare_moves();
-  controls_.explore(texts::section_messages);
-  controls_.toggle("tell", texts::tell, broadcast_);
-  controls_.choice("to", texts::to, to_, receiver_choices);
+  controls_.group(texts::section_messages);
+  controls_.toggle("tell", texts::tell, broadcast_).in_experiment(texts::ask_messages);
+  controls_.choice("to", texts::to, to_, receiver_choices).in_experiment(texts::ask_messages);
   controls_
       .button("send", texts::send,
               [this] { act_and_track_send([this] { protocol_.send(chosen(), receivers()); }); })
+      .in_experiment(texts::ask_messages)
       .when([this] { return !protocol_.known(chosen()).empty(); }, texts::knows_nothing);
-  // Links from earlier releases use this.
-  controls_.button("clear", texts::clear, [this] { clear(); }).place = ControlPlace::parameter;
+  declare_clear();
 }
 
 void ClocksAndOrder::declare_moves() {
-  const std::size_t first = controls_.all().size();
   for (NodeId from = 0; from < nodes; ++from) {
     const auto save = [this, from] {
       act([&] {
@@ -106,6 +108,7 @@ void ClocksAndOrder::declare_moves() {
     controls_
         .button(save_id(from), fill(texts::save_as, {{"editor", editor(from)}}), MarkKind::write,
                 save)
+        .shown(Shown::in_scene)
         .when([this] { return !moving() && !is_full(); },
               [this] { return is_full() ? texts::run_is_full : texts::not_yet; });
     for (NodeId to = 0; to < nodes; ++to) {
@@ -114,11 +117,11 @@ void ClocksAndOrder::declare_moves() {
           .button(send_id(from, to),
                   fill(texts::send_to, {{"editor", editor(from)}, {"other", editor(to)}}),
                   [this, from, to] { act_and_track_send([&] { protocol_.send(from, {to}); }); })
+          .shown(Shown::in_scene)
           .when([this, from] { return !moving() && !protocol_.known(from).empty(); },
                 [this] { return moving() ? texts::not_yet : texts::knows_nothing; });
     }
   }
-  controls_.place(ControlPlace::picture, first);
 }
 
 Time ClocksAndOrder::next_event_time() const {
