@@ -1,62 +1,65 @@
 #include "coordination_service/experiments.hpp"
 
-#include "coordination/session_timeout.hpp"
+#include "coordination_service/model/findings.hpp"
+#include "stage/diagrams/charts.hpp"
 
 namespace microsims {
 
 namespace texts = coordination_service_texts;
 
-using distributed::coordination::SessionTimeout, distributed::coordination::Watch;
+using distributed::coordination::Watch;
 
-double share_of_leases_lost(double lease) {
-  constexpr double mean_pause = 2;
-  return SessionTimeout{lease, 1}.ended_for_nothing(mean_pause);
+void draw_lease_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model) {
+  const Range range = model.controls().find("tested-lease")->range();
+  const double lease = model.tested_lease(), shortest = range.min, longest = range.max;
+  canvas.answer().lines = {lease_finding(lease), texts::timeout_words};
+  // The two costs have different units, so each gets its own chart.
+  const auto draw_cost = [&](float x, Text name, const Hue& hue, double y_max, auto cost) {
+    const ImVec2 current{static_cast<float>(lease), static_cast<float>(cost(lease))};
+    draw_line_chart(
+        canvas, {x, box.y, box.width / 2 - 6, box.height},
+        {{{"", curve(shortest, longest, 60, cost), hue}, {"", {current}, hue, false, true}},
+         static_cast<float>(longest),
+         static_cast<float>(y_max),
+         texts::timeout_x,
+         name});
+  };
+  draw_cost(box.x, texts::timeout_false, canvas.theme().red, 120 * share_of_leases_lost(shortest),
+            [](double seconds) { return 100 * share_of_leases_lost(seconds); });
+  draw_cost(box.center().x + 6, texts::timeout_idle, canvas.theme().teal, longest,
+            wait_after_crash);
 }
 
-double wait_after_crash(double lease) {
-  return SessionTimeout{lease, 1}.without_owner();
-}
-
-double notifications_for(std::uint32_t workers, Watch watch) {
-  distributed::Generator rng{1};
-  return static_cast<double>(hand_over(workers, watch, rng).notifications);
-}
-
-std::string lease_finding(double lease) {
-  return fill(texts::timeout_said, {{"timeout", lease},
-                                    {"share", percent_text(share_of_leases_lost(lease))},
-                                    {"idle", seconds_text(wait_after_crash(lease))}});
-}
-
-std::string herd_finding() {
-  return fill(texts::herd_said, {{"all", notifications_for(10, Watch::lock)},
-                                 {"next", notifications_for(10, Watch::previous)}});
-}
-
-std::vector<std::string> server_findings(const LockService& service) {
-  const NodeId servers = service.options().servers;
-  return {fill(texts::names_servers,
-               {{"majority", servers / 2 + 1}, {"servers", servers}, {"spare", (servers - 1) / 2}}),
-          texts::servers_restart};
-}
-
-std::string CoordinationService::describe_experiments() const {
-  constexpr double longer_lease = 8;
-  std::string text = lease_finding(tested_lease_);
-  if (tested_lease_ < longer_lease) {
-    append(text, {" ", fill(texts::timeout_compared,
-                            {{"less", percent_text(share_of_leases_lost(longer_lease))},
-                             {"idle", seconds_text(wait_after_crash(longer_lease))}})});
+void draw_herd_experiment(const Canvas& canvas, const Box& box, const CoordinationService&) {
+  constexpr std::uint32_t most = 20;
+  std::vector<double> all, next;
+  for (std::uint32_t workers = 1; workers <= most; ++workers) {
+    all.push_back(notifications_for(workers, Watch::lock));
+    next.push_back(notifications_for(workers, Watch::previous));
   }
-  append(text, {" ", herd_finding()});
-  for (const std::string& finding : server_findings(protocol_)) append(text, {" ", finding});
-  for (NodeId server = 0; server < protocol_.options().servers; ++server) {
-    if (!protocol_.servers().up(server)) continue;
-    const auto holder = protocol_.holder_known_by(server);
-    append(text, {" ", fill(holder ? texts::server_says : texts::server_says_nobody,
-                            {{"server", server + 1}, {"holder", name(holder.value_or(0))}})});
+  const std::vector<Series> series{{texts::herd_all, points_of(all, 1, 1), canvas.theme().red},
+                                   {texts::herd_next, points_of(next, 1, 1), canvas.theme().green}};
+  canvas.answer().lines = {herd_finding(), texts::herd_words};
+  draw_line_chart(canvas, box,
+                  {series, most, static_cast<float>(all.back()), texts::herd_x, texts::herd_y, 1});
+}
+
+void draw_servers_experiment(const Canvas& canvas, const Box&, const CoordinationService& model) {
+  const auto& servers = model.service().servers();
+  auto& [lines, table] = canvas.answer();
+  lines = server_findings(model.service());
+  table = {{{texts::column_server}, {texts::column_role}, {texts::column_holder}}};
+  for (NodeId server = 0; server < servers.size(); ++server) {
+    const Cell name{fill(texts::server_name, {{"server", server + 1}})};
+    if (!servers.up(server)) {
+      table.push_back({name, {texts::is_down, Tone::bad}, {"–"}});
+      continue;
+    }
+    const auto holder = model.service().holder_known_by(server);
+    table.push_back({name,
+                     {servers.leader() == server ? texts::role_leader : texts::role_follower},
+                     {holder ? CoordinationService::name(*holder) : std::string{texts::nobody}}});
   }
-  return text;
 }
 
 }  // namespace microsims

@@ -1,20 +1,14 @@
 #pragma once
-// The figures and findings of the experiments: lease duration, the herd effect, and server failures.
+// The charts and the table under Experiments.
 
-#include "coordination/hand_over.hpp"
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
+#include "stage/draw/canvas.hpp"
 
 namespace microsims {
 
-/// The share of pauses that outlast a lease of this many seconds.
-double share_of_leases_lost(double lease);
-/// The mean time, in seconds, for which a crashed holder keeps the lock.
-double wait_after_crash(double lease);
-/// The notifications that it takes for every worker to hold the lock once.
-double notifications_for(std::uint32_t workers, distributed::coordination::Watch watch);
-
-std::string lease_finding(double lease);
-std::string herd_finding();
-std::vector<std::string> server_findings(const LockService& service);
+void draw_lease_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model);
+void draw_herd_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model);
+void draw_servers_experiment(const Canvas& canvas, const Box& box,
+                             const CoordinationService& model);
 
 }  // namespace microsims

@@ -1,6 +1,10 @@
-// Declares Distributed Locks: its controls, experiments and timeline moments.
+// Distributed Locks: what stops a paused worker from writing after its lease has expired?
 
+#include "coordination_service/experiments.hpp"
+#include "coordination_service/narrator.hpp"
+#include "coordination_service/released.hpp"
 #include "coordination_service/staging.hpp"
+#include "coordination_service/story.hpp"
 #include "coordination_service/view.hpp"
 
 namespace microsims {
@@ -9,18 +13,19 @@ namespace texts = coordination_service_texts;
 
 namespace {
 
-constexpr Question questions[] = {
-    {"timeout", texts::ask_timeout, "tested-lease", draw_with_model<draw_lease_experiment>, 220},
-    {"herd", texts::ask_herd, "", draw_with_model<draw_herd_experiment>, 220},
-    {.id = "servers",
-     .words = texts::ask_servers,
-     .controls = "servers",
-     .answer = draw_with_model<draw_servers_experiment>,
-     .is_listed = false},
-    {.id = "store",
-     .words = texts::ask_store,
-     .controls = "timeout,oversleep",
-     .is_listed = false}};
+constexpr Question questions[] = {{.id = "timeout",
+                                   .words = texts::ask_timeout,
+                                   .answer = draw_with_model<draw_lease_experiment>,
+                                   .chart_height = 220},
+                                  {.id = "herd",
+                                   .words = texts::ask_herd,
+                                   .answer = draw_with_model<draw_herd_experiment>,
+                                   .chart_height = 220},
+                                  {.id = "servers",
+                                   .words = texts::ask_servers,
+                                   .answer = draw_with_model<draw_servers_experiment>,
+                                   .is_listed = false},
+                                  {.id = "store", .words = texts::ask_store, .is_listed = false}};
 
 constexpr Named moments[] = {{"granted", texts::moment_granted},
                              {"session-ended", texts::moment_expired},
@@ -39,10 +44,8 @@ const Sim coordination_service = sim_of<CoordinationService, CoordinationService
      .title = texts::title,
      .texts = texts::all_texts,
      .step = 0.5,
-     .first = "take-lock,pause-worker,worker,check-token,reset",
-     .first_screen_override = "check-token,reset",
-     .settings = {.replay_moves = "check-token", .start_over = "servers"},
-     .unlisted = "worker,take-lock,pause-worker,resume-worker,oversleep",
+     .narrator = lock_sim::narrator,
+     .released = lock_sim::released,
      .questions = questions,
      .tasks = coordination_service_story,
      .moments = moments,

@@ -1,6 +1,8 @@
 // The story: the learner plays the workers, and freezes them at the worst moments.
 
-#include "coordination_service/model.hpp"
+#include "coordination_service/story.hpp"
+
+#include "coordination_service/model/model.hpp"
 #include "coordination_service/staging.hpp"
 
 namespace microsims {

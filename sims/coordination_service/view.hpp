@@ -2,7 +2,7 @@
 // The scene has the lock service, the workers and the invoice in three columns, or in three rows on the
 // narrow board.
 
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {
@@ -10,10 +10,5 @@ namespace microsims {
 class CoordinationServiceView : public ViewOf<CoordinationService> {
   void draw(Canvas& canvas, const Box& area, const CoordinationService& model) override;
 };
-
-void draw_lease_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model);
-void draw_herd_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model);
-void draw_servers_experiment(const Canvas& canvas, const Box& box,
-                             const CoordinationService& model);
 
 }  // namespace microsims

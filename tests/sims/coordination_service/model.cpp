@@ -1,8 +1,9 @@
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 
 using namespace microsims;
@@ -53,16 +54,16 @@ TEST_CASE("Distributed Locks: a late write overwrites newer data unless fencing 
       // The description names the write that is stored, not the one that was rejected.
       const auto& stored = sim.service().writes()[check ? 0 : 1];
       CHECK(sim.stored() == &stored);
-      CHECK(sim.describe().find(fill(texts::last_write, {{"worker", sim.name(stored.worker)},
-                                                         {"token", stored.token}})) !=
-            std::string::npos);
-      CHECK(play::says(sim.status_line().news, texts::old_over_new) == !check);
+      CHECK(play::narrated(sim).describe().find(
+                fill(texts::last_write, {{"worker", sim.name(stored.worker)},
+                                         {"token", stored.token}})) != std::string::npos);
+      CHECK(play::says(play::narrated(sim).status_line().news, texts::old_over_new) == !check);
       CHECK(sim.is_lost(0) == !check);
       CHECK(sim.is_lost(1) == check);
       sim.advance(20);
       CHECK_FALSE(sim.moving());
       CHECK(sim.has_retried() == check);
-      CHECK(play::says(sim.status_line().news, texts::retried) == check);
+      CHECK(play::says(play::narrated(sim).status_line().news, texts::retried) == check);
     }
   }
 }
@@ -73,10 +74,10 @@ TEST_CASE("Distributed Locks: the hint says when a lease has expired", "[coordin
   press_and_wait(sim, "take-lock", 1);
   press(sim, "pause-worker");
   set(sim, "worker", "b");
-  CHECK(play::says(sim.status_line().news, texts::sleeps_believing));
+  CHECK(play::says(play::narrated(sim).status_line().news, texts::sleeps_believing));
   sim.advance(20);
   REQUIRE_FALSE(sim.service().holder());
-  CHECK(play::says(sim.status_line().news, texts::lock_expired));
+  CHECK(play::says(play::narrated(sim).status_line().news, texts::lock_expired));
 }
 
 TEST_CASE("Distributed Locks: the service needs a majority of its servers",

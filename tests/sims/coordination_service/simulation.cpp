@@ -7,7 +7,7 @@
 #include "../has_sentence.hpp"
 #include "../messages_tab.hpp"
 #include "../sanitized.hpp"
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 
 using namespace microsims;
 

@@ -1,8 +1,9 @@
 // Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "../task_walk.hpp"
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 #include "stage/text/sentences.hpp"
 
 using namespace microsims;
@@ -95,8 +96,8 @@ TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a
   play::moves(session, "write-b ...");
   CHECK(model.write_outcome().tone == Tone::bad);
   CHECK(play::scene_shows(session, fill(texts::verdict_wrote_late, {{"letter", "A"}})));
-  CHECK(model.describe().find(texts::verdict_lost.view()) != std::string::npos);
-  CHECK(model.status_line().news ==
+  CHECK(play::narrated(model).describe().find(texts::verdict_lost.view()) != std::string::npos);
+  CHECK(play::narrated(model).status_line().news ==
         joined(fill(texts::late_write_lost, {{"worker", model.name(0)}, {"other", model.name(1)}}),
                texts::fence_reads_too));
 }
@@ -105,10 +106,11 @@ TEST_CASE("Distributed Locks: the lease experiment leaves the scene alone",
           "[coordination-service]") {
   CoordinationService sim{1};
   play::press_and_wait(sim, "take-lock", 20);
-  const std::string scene = sim.describe(), finding = sim.describe_experiments();
+  const std::string scene = play::narrated(sim).describe(),
+                    finding = play::narrated(sim).describe_experiments();
   play::set(sim, "tested-lease", "2");
-  CHECK(sim.describe() == scene);
-  CHECK(sim.describe_experiments() != finding);
+  CHECK(play::narrated(sim).describe() == scene);
+  CHECK(play::narrated(sim).describe_experiments() != finding);
 }
 
 TEST_CASE("Distributed Locks: the hint explains a missing leader while the clock is idle",
@@ -117,7 +119,7 @@ TEST_CASE("Distributed Locks: the hint explains a missing leader while the clock
   const NodeId leader = sim.service().servers().leader().value_or(0);
   play::set(sim, phrase({"server-", leader + 1}), "false");
   sim.advance(5);
-  CHECK(sim.status_line().news ==
+  CHECK(play::narrated(sim).status_line().news ==
         joined(fill(texts::server_down, {{"server", leader + 1}}), texts::leader_down));
   play::press_and_wait(sim, "take-lock", 5);
   CHECK(sim.service().servers().leader());

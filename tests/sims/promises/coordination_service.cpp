@@ -1,7 +1,8 @@
 #include <algorithm>
 
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
 
 using namespace microsims;
@@ -24,7 +25,7 @@ std::string broken(const CoordinationService& sim) {
   if (overwritten != sim.overwritten() ||
       double(refused) != find_metric(sim.metrics(), "refused").value)
     return "writes are miscounted";
-  const std::string status = sim.status_line().news;
+  const std::string status = narrated(sim).status_line().news;
   if (says(status, key::old_over_new) && sim.lost_updates() == 0) return "no update is lost";
   // The invoice is the sum of the items that aren't marked as lost.
   int total = sim.first_total;
@@ -32,7 +33,7 @@ std::string broken(const CoordinationService& sim) {
     total += sim.is_lost(i) ? 0 : sim.prices[service.writes()[i].worker];
   if (sim.invoice() != sim.dollars(total)) return "the invoice doesn't add up";
   if (says(status, key::told_to_the_end) && refused == 0) return "no token was rejected";
-  const std::string description = sim.describe();
+  const std::string description = narrated(sim).describe();
   const auto mentions = [&](Text text) {
     return description.find(text.view()) != description.npos;
   };

@@ -7,7 +7,7 @@
 //     \    |    /
 //      Storage           with fencing on, rejects tokens lower than the highest it has seen
 //
-// The protocol is core's LockService. This class adds the invoice, the controls, events and text.
+// The protocol is core's LockService. This class adds the invoice, the controls and the events.
 // When the learner plays the workers by hand, a holder writes only when told to, and the clock waits.
 
 #include <array>
@@ -18,8 +18,6 @@
 #include "coordination/lock_service.hpp"
 #include "coordination_service/texts.hpp"
 #include "stage/model/news.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/text/text.hpp"
@@ -29,8 +27,7 @@ namespace microsims {
 using distributed::coordination::LockMessage;
 using distributed::coordination::LockService;
 
-class CoordinationService : public ProtocolModelOf<CoordinationService, LockService>,
-                            public SelfNarrating {
+class CoordinationService : public ProtocolModelOf<CoordinationService, LockService> {
  public:
   static constexpr NodeId workers = 3, most_servers = 7;
 
@@ -87,6 +84,16 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   /// The total in storage.
   std::string invoice() const { return dollars(stored_total_); }
 
+  /// What the learner last acted on, until there is newer news.
+  struct Move {
+    std::optional<NodeId> worker{};
+    std::optional<NodeId> server{};
+  };
+  const Move& last_move() const { return last_move_; }
+  bool is_full() const { return protocol_.writes().size() >= 200; }
+  bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !is_full(); }
+  bool is_writing() const;
+
   /// Oldest first.
   const std::vector<Grant>& grants() const { return grants_; }
   /// The latest token that storage accepted after its lease had ended but before it saw a newer one, or 0.
@@ -135,9 +142,6 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   /// "holds-lock" while the holder is about to write, or "holds-lock-checked" if fencing is on.
   std::string_view moment() const override;
   double time_scale() const override;
@@ -148,6 +152,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
  protected:
   void declare() override;
+  void reset_scene() override { start_run(); }
   void record_new_events(Milliseconds at) override;
   Time next_event_time() const override;
 
@@ -155,6 +160,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   enum class Worker : std::uint8_t { a, b, c };
 
   static int total_of(const Grant& grant) { return grant.read + prices[grant.worker]; }
+  void declare_released_buttons();  // released.cpp
+  void declare_experiments();
   void declare_scene_controls();
   void declare_moves(NodeId worker);
   void take_lock(NodeId worker);
@@ -167,17 +174,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::size_t first_write_with(std::uint64_t token) const;
   void track_messages();
   Purpose infer_purpose(const Message& message) const;
-  bool is_full() const { return protocol_.writes().size() >= 200; }
-  bool can_take(NodeId worker) const { return !protocol_.worker(worker).wants && !is_full(); }
-  bool is_writing() const;
   bool is_acquiring() const;
-  std::string describe_last_write() const;
-  std::string describe_paused(NodeId paused) const;
-  std::string describe_server_move(NodeId server) const;
-  std::string describe_progress() const;
-  std::string describe_lock() const;
-  std::string describe_storage() const;
-  std::string describe_worker(NodeId worker) const;
 
   Worker worker_ = Worker::a;
   bool is_fencing_ = protocol_.options().check_tokens;
@@ -191,15 +188,9 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   std::uint64_t late_token_ = 0;
   int stored_write_ = -1, stored_total_ = first_total;  // as of the last event
   bool is_by_hand_ = false;
-  /// What the learner last acted on, until there is newer news.
-  struct Move {
-    std::optional<NodeId> worker{};
-    std::optional<NodeId> server{};
-  } last_move_;
+  Move last_move_;
   std::vector<Purpose> purposes_;
   MessageNumber last_tracked_message_ = 0;
 };
-
-const tasks::Story& coordination_service_story();
 
 }  // namespace microsims

@@ -1,8 +1,8 @@
-// The sim's events, metrics, state and screen reader text.
+// The sim's events, metrics and state().
 
 #include <numeric>
 
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims {
@@ -100,21 +100,6 @@ void CoordinationService::state(Json& json) const {
   write_metrics(json, metrics());
 }
 
-std::string CoordinationService::describe_lock() const {
-  if (!protocol_.has_majority()) {
-    return phrase({texts::no_majority, " ",
-                   fill(texts::up_of, {{"up", protocol_.servers_up()}, {"servers", servers_}})});
-  }
-  const auto holder = protocol_.holder();
-  if (!holder) return texts::lock_is_free;
-  std::string text = fill(texts::holds_lock, {{"worker", name(*holder)}});
-  if (protocol_.believers() > 1) append(text, {" ", texts::two_believe});
-  if (const auto left = lease_left(); left && protocol_.worker(*holder).paused) {
-    append(text, {" ", fill(texts::service_waits, {{"time", seconds_text(*left)}})});
-  }
-  return text;
-}
-
 News CoordinationService::write_outcome() const {
   if (protocol_.writes().empty()) return {};
   const auto& last = protocol_.writes().back();
@@ -123,32 +108,6 @@ News CoordinationService::write_outcome() const {
   if (is_fencing_ && last.token == late_token_) return {Tone::plain, texts::verdict_late};
   if (!has_retried()) return {};
   return {Tone::good, fill(texts::verdict_retry, {{"letter", letters[last.worker].label}})};
-}
-
-std::string CoordinationService::describe_storage() const {
-  const auto* current = stored();
-  if (!current) return texts::storage_is_empty;
-  std::string text =
-      fill(texts::last_write, {{"worker", name(current->worker)}, {"token", current->token}});
-  if (current->overwrites) append(text, {" ", texts::two_writers});
-  if (const News outcome = write_outcome(); !outcome.head.empty())
-    append(text, {" ", as_sentence(outcome.head)});
-  return text;
-}
-
-std::string CoordinationService::describe_worker(NodeId worker) const {
-  const auto& self = protocol_.worker(worker);
-  const Text idle = self.paused ? texts::only_sleeps : self.wants ? texts::waits : texts::is_idle;
-  const Text active = self.paused                    ? texts::paused_with_token
-                      : protocol_.holder() == worker ? texts::holds
-                                                     : texts::believes;
-  return fill(self.believes() ? active : idle, {{"worker", name(worker)}, {"token", self.token}});
-}
-
-std::string CoordinationService::describe() const {
-  std::string text = phrase({describe_lock(), " ", describe_storage(), " "});
-  for (NodeId worker = 0; worker < workers; ++worker) append(text, {describe_worker(worker), " "});
-  return text + metrics_as_sentences(metrics());
 }
 
 }  // namespace microsims

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 
 namespace microsims {
 

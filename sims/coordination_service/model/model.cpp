@@ -1,4 +1,4 @@
-#include "coordination_service/model.hpp"
+#include "coordination_service/model/model.hpp"
 
 #include <algorithm>
 
@@ -34,16 +34,6 @@ void run_until_late_write(LockService& service) {
   while (!service.about_to_write()) service.advance_to(service.next_event());
   service.pause(0);
   service.take_lock(1);
-  while (service.moves()) service.advance_to(service.next_event());
-}
-
-// Workers A and B each pause with the lock, and both leases expire.
-void run_until_both_expire(LockService& service) {
-  for (const NodeId worker : {0u, 1u}) {
-    service.take_lock(worker);
-    while (!service.worker(worker).believes()) service.advance_to(service.next_event());
-    service.pause(worker);
-  }
   while (service.moves()) service.advance_to(service.next_event());
 }
 
@@ -220,7 +210,7 @@ Time CoordinationService::next_event_time() const {
 }
 
 void CoordinationService::declare() {
-  controls_.choice("worker", texts::worker, worker_, letters);
+  controls_.choice("worker", texts::worker, worker_, letters).on_request();
   controls_
       .button("take-lock", texts::take_lock,
               [this] {
@@ -229,44 +219,51 @@ void CoordinationService::declare() {
                   take_lock(chosen());
                 });
               })
+      .on_request()
       .when([this] { return can_take(chosen()); },
             [this] { return is_full() ? texts::run_is_full : texts::wants_it_already; });
   controls_
       .button("pause-worker", texts::pause_worker, MarkKind::cut,
               [this] { act([this] { pause(chosen()); }); })
+      .on_request()
       .when([this] { return !protocol_.worker(chosen()).paused; }, texts::sleeps_already);
   controls_
       .button("resume-worker", texts::resume_worker, MarkKind::heal,
               [this] { act([this] { resume(chosen()); }); })
+      .on_request()
       .when([this] { return protocol_.worker(chosen()).paused; }, texts::is_not_paused);
-  controls_.toggle("check-token", texts::check_token, is_fencing_).changed = [this] {
-    act([this] { protocol_.check_tokens(is_fencing_); });
-  };
-  // Links from earlier releases use these two.
-  controls_.button("new-run", texts::new_run, [this] { start_run(); }).place =
-      ControlPlace::parameter;
-  const auto try_again = [this] {
-    is_fencing_ = true;
-    start_run(run_until_both_expire);
-  };
-  controls_.button("try-again", texts::try_again, try_again).place = ControlPlace::parameter;
+  controls_.toggle("check-token", texts::check_token, is_fencing_)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { act([this] { protocol_.check_tokens(is_fencing_); }); });
+  declare_released_buttons();
   declare_scene_controls();
-  controls_.explore(texts::section_servers);
-  const auto restart = [this] { start_run(); };
-  controls_.slider("servers", texts::servers, servers_, {3, most_servers, 2}).changed = restart;
-  Control& timeout = controls_.slider("timeout", texts::timeout, timeout_, {4, 40, 2});
-  timeout.changed = restart;
-  timeout.value_text = [this] { return seconds_text(timeout_, 0); };
-  controls_.slider("tested-lease", texts::tested_lease, tested_lease_, {2, 12, 1}).value_text =
-      [this] { return seconds_text(tested_lease_, 0); };
-  controls_.button("oversleep", texts::oversleep, [this] { start_run(run_until_late_write); });
+  declare_experiments();
+}
+
+void CoordinationService::declare_experiments() {
+  controls_.group(texts::section_servers);
+  controls_.slider("servers", texts::servers, servers_, {3, most_servers, 2})
+      .in_experiment(texts::ask_servers)
+      .effect(Effect::starts_over);
+  controls_.slider("timeout", texts::timeout, timeout_, {4, 40, 2})
+      .in_experiment(texts::ask_store)
+      .on_change([this] { start_run(); })
+      .value_text = [this] { return seconds_text(timeout_, 0); };
+  controls_.slider("tested-lease", texts::tested_lease, tested_lease_, {2, 12, 1})
+      .in_experiment(texts::ask_timeout)
+      .value_text = [this] { return seconds_text(tested_lease_, 0); };
+  controls_.button("oversleep", texts::oversleep, [this] { start_run(run_until_late_write); })
+      .in_experiment(texts::ask_store)
+      .on_request();
 }
 
 void CoordinationService::declare_moves(NodeId worker) {
-  const std::size_t first = controls_.all().size();
   const auto button = [&](const char* verb, Text label, MarkKind kind, auto move) -> Control& {
-    return controls_.button(move_id(verb, worker), fill(label, {{"worker", name(worker)}}), kind,
-                            [this, worker, move] { act([&] { move(*this, worker); }); });
+    return controls_
+        .button(move_id(verb, worker), fill(label, {{"worker", name(worker)}}), kind,
+                [this, worker, move] { act([&] { move(*this, worker); }); })
+        .shown(Shown::in_scene);
   };
   const auto is_working = [this, worker] {
     return is_by_hand_ && protocol_.worker(worker).works && !protocol_.worker(worker).paused;
@@ -288,7 +285,6 @@ void CoordinationService::declare_moves(NodeId worker) {
   button("resume", texts::tip_resume, MarkKind::heal, [](CoordinationService& self, NodeId id) {
     self.resume(id);
   }).when([this, worker] { return protocol_.worker(worker).paused; }, texts::is_not_paused);
-  controls_.place(ControlPlace::picture, first);
 }
 
 void CoordinationService::declare_scene_controls() {
