@@ -1,7 +1,12 @@
+// Read Replicas: how much capacity does each replica add, if every one of them applies every write?
+
+#include "read_replica_load/experiments.hpp"
+#include "read_replica_load/narrator.hpp"
+#include "read_replica_load/released.hpp"
 #include "read_replica_load/staging.hpp"
+#include "read_replica_load/story.hpp"
 #include "read_replica_load/texts.hpp"
-#include "read_replica_load/view.hpp"
-#include "read_replica_load/view_experiments.hpp"
+#include "read_replica_load/view/view.hpp"
 
 namespace microsims {
 
@@ -10,14 +15,22 @@ namespace texts = read_replica_load_texts;
 namespace {
 
 constexpr Question questions[] = {
-    {"next-replica", texts::ask_next, "guess,compare-guess",
-     draw_with_model<replica_experiments::draw_scaling>, 200},
-    {"routing", texts::ask_routing, "routing,compare-routings,slow-replica",
-     draw_with_model<replica_experiments::draw_routings>, 184},
-    {"storm", texts::ask_storm, "bursts,retries,burst",
-     draw_with_model<replica_experiments::draw_retries>, 220},
-    {"latency", texts::ask_latency, "applying",
-     draw_with_model<replica_experiments::draw_measurements>, 0, false}};
+    {.id = "next-replica",
+     .words = texts::ask_next,
+     .answer = draw_with_model<replica_experiments::draw_scaling>,
+     .chart_height = 200},
+    {.id = "routing",
+     .words = texts::ask_routing,
+     .answer = draw_with_model<replica_experiments::draw_routings>,
+     .chart_height = 184},
+    {.id = "storm",
+     .words = texts::ask_storm,
+     .answer = draw_with_model<replica_experiments::draw_retries>,
+     .chart_height = 220},
+    {.id = "latency",
+     .words = texts::ask_latency,
+     .answer = draw_with_model<replica_experiments::draw_measurements>,
+     .is_listed = false}};
 
 constexpr Named moments[] = {{"refused", texts::moment_overload},
                              {"storm", texts::moment_storm},
@@ -35,11 +48,8 @@ const Sim read_replica_load = sim_of<ReadReplicaLoad, replica_scene::ReadReplica
      .title = texts::title,
      .texts = texts::all_texts,
      .step = 1,
-     .first = "replicas,measure",
-     .first_screen_override = "read-share,retries",
-     .settings = {.apply_from_now_on =
-                      "rate,read-share,reads-go-to,replicas,routing,slow-replica,bursts,retries"},
-     .unlisted = "rate,replicas,measure,burst,guess,compare-guess,compare-routings",
+     .narrator = replica_sim::narrator,
+     .released = replica_sim::released,
      .questions = questions,
      .tasks = read_replica_load_story,
      .moments = moments,

@@ -1,6 +1,8 @@
 // The story: the learner turns up the traffic and adds replicas, until replicas stop helping.
 
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/story.hpp"
+
+#include "read_replica_load/model/model.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"

@@ -1,8 +1,9 @@
 #include <cmath>
 
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/text/text.hpp"
 
@@ -47,7 +48,8 @@ std::string broken(const ReadReplicaLoad& sim) {
       *reads.value > 1.05 * *capacity.value + 50 + backlog / seconds) {
     return phrase({capacity.label, ": ", *capacity.value, ", but ", *reads.value, " were"});
   }
-  const bool is_called_fine = says(sim.status_line().news, read_replica_load_texts::keeps_up);
+  const bool is_called_fine =
+      says(narrated(sim).status_line().news, read_replica_load_texts::keeps_up);
   return is_called_fine && sim.troubled_by(ReadReplicaLoad::Trouble::refusing)
              ? "requests are failing"
              : "";

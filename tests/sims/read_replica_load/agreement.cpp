@@ -1,8 +1,9 @@
 // Checks the status lines against the model during random play.
 
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../wander.hpp"
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
 
 using namespace microsims;
@@ -14,7 +15,8 @@ TEST_CASE("The hint blames writes only when they saturate a node, and throttling
   play::wander<ReadReplicaLoad>("read-replica-load", 6, [&](const ReadReplicaLoad& sim) {
     const auto& options = sim.options();
     if (sim.throttles_writes()) CHECK(options.replicas > 0);
-    if (!play::says(sim.status_line().news, read_replica_load_texts::writes_fill)) return;
+    if (!play::says(play::narrated(sim).status_line().news, read_replica_load_texts::writes_fill))
+      return;
     ++filled;
     CHECK(options.traffic.mean_rate * (1 - options.read_share) >= ReadReplicaLoad::service_rate);
   });

@@ -1,10 +1,11 @@
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "queueing/read_replicas_law.hpp"
 #include "read_replica_load/texts.hpp"
@@ -54,13 +55,14 @@ TEST_CASE("The model is idle until the load starts, and again after a measured m
   ReadReplicaLoad sim{1};
   CHECK_FALSE(sim.moving());
   CHECK_FALSE(metric(sim, "throughput").value);
-  CHECK_THAT(sim.describe(), HasSentence(texts::no_load));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::no_load));
   press(sim, "measure");
   CHECK(sim.moving());
   CHECK(sim.controls().press("measure"));
   sim.advance(30);
   CHECK(sim.moving());
-  CHECK_THAT(sim.describe(), HasSentence(texts::measured_so_far, {{"time", "29\u00a0s"}}));
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(texts::measured_so_far, {{"time", "29\u00a0s"}}));
   sim.advance(100);
   CHECK(sim.now() == 61s);
   CHECK_FALSE(sim.moving());
@@ -119,7 +121,7 @@ TEST_CASE("Read throughput is capped at n (mu - w)", "[read-replica-load]") {
   CHECK_THAT(*metric(sim, "throughput").expected, WithinAbs(7200 + 1600, 1e-6));
   CHECK(metric(sim, "throughput").tone == Tone::bad);
   CHECK(has_mark(sim, "refused"));
-  CHECK(sim.status_line().news == texts::refused_at_end.view());
+  CHECK(play::narrated(sim).status_line().news == texts::refused_at_end.view());
   // Read capacity falls as writes grow, until nothing is left.
   set(sim, "rate", "12000");
   double last = 1e9;
@@ -137,9 +139,10 @@ TEST_CASE("Three replicas give a speedup of 2.5 at 90% reads and 2.94 at 99%",
   CHECK_THAT(figure(sim, "speedup"), WithinAbs(2.5, 1e-12));
   CHECK(figure(sim, "ceiling") == 10'000);
   CHECK_THAT(sim.limit(), WithinAbs(10, 1e-9));
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::limit, {{"times", 10}}));
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(texts::limit, {{"times", 10}}));
   set(sim, "read-share", "100");
-  CHECK_THAT(sim.describe_experiments(), HasSentence(texts::no_limit));
+  CHECK_THAT(play::narrated(sim).describe_experiments(), HasSentence(texts::no_limit));
   set(sim, "read-share", "99");
   CHECK_THAT(figure(sim, "speedup"), WithinAbs(3 / 1.02, 1e-12));
   set(sim, "replicas", "5");
@@ -188,7 +191,7 @@ TEST_CASE("Nothing is predicted while a backlog drains", "[read-replica-load]") 
   measure(sim, 10);
   set(sim, "rate", "9500");
   sim.advance(0.5);
-  CHECK(sim.status_line().news == texts::old_line_drains.view());
+  CHECK(play::narrated(sim).status_line().news == texts::old_line_drains.view());
   CHECK_FALSE(sim.predicted_busy(1));
   CHECK_FALSE(metric(sim, "meanLatencyMs").expected);
   sim.advance(9.5);
@@ -209,7 +212,7 @@ TEST_CASE("Routing by queue length lowers latency", "[read-replica-load]") {
   CHECK(mean(Routing::least_connections) < mean(Routing::two_choices));
   CHECK(mean(Routing::two_choices) < mean(Routing::round_robin));
   CHECK(mean(Routing::round_robin) < mean(Routing::random));
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::trial_told, {{"routing", texts::two_choices}}));
   set(sim, "rate", "8000");
   CHECK(sim.trials().empty());
@@ -266,9 +269,9 @@ TEST_CASE("With retries, a spike starts a storm that sustains itself", "[read-re
   CHECK(figure(sim, "throughput") < 4000);
   CHECK(figure(sim, "wastedShare") > 0.5);
   CHECK(figure(sim, "attemptsPerRequest") > 2);
-  CHECK_THAT(sim.describe(), HasSentence(texts::was_in_a_storm));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::was_in_a_storm));
   measure(sim);
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::storm_at_end));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::storm_at_end));
   CHECK_FALSE(metric(sim, "throughput").expected);
   // The storm ends only at a much lower load.
   set(sim, "rate", "2000");
@@ -316,7 +319,7 @@ TEST_CASE("Adding a replica reports the guessed, expected and measured gain",
   }
   CHECK(sim.controls().press("compare-guess"));
   CHECK_FALSE(sim.moving());
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::guess_told, {{"number", 6}, {"guessed", percent_text(0.5)}}));
 }
 
@@ -332,9 +335,9 @@ TEST_CASE("The first replica adds nothing unless the leader also serves reads",
 TEST_CASE("With no replicas, the hint says that the leader serves everything",
           "[read-replica-load][hints]") {
   auto sim = model_with<ReadReplicaLoad>("replicas", "0");
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::alone));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::alone));
   measure(sim, 10);
-  CHECK_THAT(sim.status_line().news, HasSentence(texts::alone));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::alone));
   // A measurement taken during an overload isn't marked as a success.
   REQUIRE(has_mark(sim, "looked"));
   for (const Mark& mark : sim.record().marks()) CHECK(mark.kind != MarkKind::settled);

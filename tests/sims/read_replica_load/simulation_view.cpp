@@ -4,7 +4,7 @@
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"

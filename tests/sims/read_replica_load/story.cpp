@@ -4,11 +4,12 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 
+#include "../narrated.hpp"
 #include "../stage/draw/paper.hpp"
 #include "../task_walk.hpp"
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/experiments.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
-#include "read_replica_load/view_experiments.hpp"
 
 using namespace microsims;
 namespace texts = read_replica_load_texts;
@@ -80,7 +81,7 @@ TEST_CASE("Replicas aren't charged with writes that the leader rejects", "[read-
          {fill(heading, {{"rate", rate}}), std::string{model.diagnosis()}}) {
       INFO(words);
       CHECK(play::scene_shows(session, words));
-      CHECK(model.describe().find(words) != std::string::npos);
+      CHECK(play::narrated(model).describe().find(words) != std::string::npos);
     }
   };
   check_after("rate=18500 read-share=25 measure +2000", texts::load_of_leader, 13'875);
@@ -115,8 +116,9 @@ TEST_CASE("With too many writes, replicas still serve reads beyond the error-fre
   const auto second = model.recent().second.value_or(ReadReplicaLoad::Recent::Second{});
   CHECK(second.throughput > model.peak_rate(6));
   CHECK(second.errors > 0.3);
-  CHECK(model.status_line().news.starts_with(fill(texts::writes_fill, {{"writes", 9300}})));
-  CHECK(model.status_line().news.ends_with(texts::throttled.view()));
+  CHECK(play::narrated(model).status_line().news.starts_with(
+      fill(texts::writes_fill, {{"writes", 9300}})));
+  CHECK(play::narrated(model).status_line().news.ends_with(texts::throttled.view()));
   CHECK(play::scene_shows(session, texts::stamp_throttled));
 }
 
@@ -174,7 +176,7 @@ TEST_CASE("An overload isn't reported once the settings have ended it", "[read-r
   model.advance(0.25);
   REQUIRE(model.test().tally().refused == 0);
   CHECK_FALSE(model.troubled_by(ReadReplicaLoad::Trouble::refusing));
-  CHECK(model.status_line().id != std::string_view{"overloaded"});
+  CHECK(play::narrated(model).status_line().id != std::string_view{"overloaded"});
 }
 
 TEST_CASE("A queue shows its mix of reads and writes", "[read-replica-load]") {
@@ -202,7 +204,7 @@ TEST_CASE("A storm is never stamped over empty queues", "[read-replica-load]") {
     CHECK(model.queue(1).requests > model.served_in_time(1));
     const std::string shared =
         fill(texts::shared_queue_length, {{"line", model.test().database().waiting()}});
-    CHECK((model.describe().find(shared) != std::string::npos) ==
+    CHECK((play::narrated(model).describe().find(shared) != std::string::npos) ==
           (routing == std::string_view{"one-queue"}));
     play::set(model, "rate", "500");
     model.advance(0.9);

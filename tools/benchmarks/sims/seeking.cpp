@@ -5,7 +5,7 @@
 #include <string>
 
 #include "gossip_protocol_spread/model/model.hpp"
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "replication_topology_comparison/model/model.hpp"
 #include "stage/session/link.hpp"
 

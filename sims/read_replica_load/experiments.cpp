@@ -1,8 +1,9 @@
-#include "read_replica_load/view_experiments.hpp"
+#include "read_replica_load/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "read_replica_load/narrator.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/diagrams/axis.hpp"
 #include "stage/diagrams/charts.hpp"
@@ -74,9 +75,9 @@ void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
   auto& lines = canvas.answer().lines;
   lines = {scaling_finding(model, current)};
   if (model.options().readers != distributed::queueing::Readers::leader)
-    lines.push_back(model.describe_limit());
+    lines.push_back(replica_sim::describe_limit(model));
   if (model.has_slow_replica()) lines.emplace_back(texts::scaling_ignores_slow);
-  if (model.guess()) lines.push_back(model.describe_guess());
+  if (model.guess()) lines.push_back(replica_sim::describe_guess(model));
   std::vector<Bar> bars;
   for (int replicas = 0; replicas <= ReadReplicaLoad::max_replicas; ++replicas) {
     bars.push_back({.label = phrase({replicas}),

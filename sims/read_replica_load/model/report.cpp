@@ -1,13 +1,11 @@
-// The metrics, state and screen reader text of Read Replicas.
+// The sim's metrics and state().
 
 #include <algorithm>
-#include <cmath>
 
 #include "queueing/read_replicas_law.hpp"
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -27,10 +25,6 @@ constexpr Text routing_state_names[] = {texts::state_round_robin, texts::random,
 
 std::optional<double> in_ms(std::optional<double> seconds) {
   return seconds ? std::optional{1e3 * *seconds} : std::nullopt;
-}
-
-std::string percent(double share) {
-  return percent_text(share, 0);
 }
 
 }  // namespace
@@ -118,10 +112,6 @@ std::vector<Metric> ReadReplicaLoad::table() const {
               {"throughput", "readThroughput", "meanLatencyMs", "p99LatencyMs", "staleReads"});
 }
 
-std::string ReadReplicaLoad::describe_metrics(std::initializer_list<const char*> ids) const {
-  return metrics_as_sentences(pick(displayed_metrics(), ids));
-}
-
 void ReadReplicaLoad::state(Json& json) const {
   json.key("nodes").array([&] {
     for (std::uint32_t node = 0; node < test_.database().nodes(); ++node) {
@@ -171,73 +161,6 @@ std::optional<double> ReadReplicaLoad::predicted_busy(int node) const {
   if (!analytic_model_applies() || !all_written || held_back || routes_around_slow_replica())
     return std::nullopt;
   return std::min(1.0, utilisation_law(options_, static_cast<std::uint32_t>(node)));
-}
-
-std::string ReadReplicaLoad::describe_node(std::uint32_t node) const {
-  const auto figures = node < recent_.nodes.size() ? recent_.nodes[node] : test_.figures(node);
-  return fill(node == 0 ? texts::leader_is_busy : texts::is_busy,
-              {{"node", node_name(static_cast<int>(node))},
-               {"share", percent(figures.busy())},
-               {"writing", percent(figures.writing)},
-               {"line", test_.waiting(node).all()}});
-}
-
-std::string ReadReplicaLoad::describe() const {
-  std::string text = fill(texts::situation, {{"rate", options_.traffic.mean_rate},
-                                             {"share", percent(options_.read_share)},
-                                             {"count", options_.replicas}});
-  const bool is_running = test_.under_load();
-  const auto add = [&text](std::string_view sentence) { append(text, {" ", sentence}); };
-  add(nothing_measured()
-          ? std::string{analytic_model_applies() ? texts::no_load : texts::no_load_no_law}
-          : fill(is_running ? texts::measured_so_far : texts::measured_all,
-                 {{"time",
-                   seconds_text(distributed::simulation::to_seconds(test_.measured()), 0)}}));
-  for (std::uint32_t node = 0; node < test_.database().nodes(); ++node) {
-    if (!nothing_measured()) {
-      add(describe_node(node));
-    } else if (const auto busy = predicted_busy(static_cast<int>(node))) {
-      add(fill(node == 0 ? texts::leader_will_be_busy : texts::will_be_busy,
-               {{"node", node_name(static_cast<int>(node))}, {"share", percent(*busy)}}));
-    }
-  }
-  if (const auto shared = test_.database().waiting(); shared > 0 && !nothing_measured())
-    add(fill(texts::shared_queue_length, {{"line", shared}}));
-  append(text, {" ", metrics_as_sentences(table()), " ", describe_metrics({"ceiling"})});
-  const Demand demand = busiest_node();
-  add(as_sentence(fill(demand.heading, {{"rate", number_text(demand.total(), 0)}})));
-  if (!diagnosis().empty()) add(as_sentence(diagnosis()));
-  if (troubled_by(Trouble::storm)) add(is_running ? texts::in_a_storm : texts::was_in_a_storm);
-  if (troubled_by(Trouble::refusing)) add(is_running ? texts::lines_full : texts::lines_were_full);
-  return text;
-}
-
-std::string ReadReplicaLoad::describe_limit() const {
-  if (options_.readers == Readers::leader) return texts::only_leader_reads;
-  return std::isinf(limit()) ? texts::no_limit
-                             : fill(texts::limit, {{"times", number_text(limit(), 2)}});
-}
-
-std::string ReadReplicaLoad::describe_guess() const {
-  return fill(texts::guess_told, {{"number", guess_->replicas},
-                                  {"guessed", percent_text(guess_->guessed)},
-                                  {"predicted", percent_text(guess_->expected)},
-                                  {"measured", percent_text(guess_->measured)}});
-}
-
-std::string ReadReplicaLoad::describe_experiments() const {
-  std::string text = phrase(
-      {describe_metrics({"capacity", "ceiling", "speedup"}), " ",
-       describe_metrics({"failedShare", "refusedShare", "wastedShare", "attemptsPerRequest"}),
-       nothing_measured() ? "" : " ", describe_limit()});
-  if (guess_) append(text, {" ", describe_guess()});
-  int routing = 0;
-  for (const Trial& trial : trials_) {
-    append(text, {" ", fill(texts::trial_told, {{"routing", routing_label(routing++).view()},
-                                                {"mean", number_text(trial.mean)},
-                                                {"most", number_text(trial.p99)}})});
-  }
-  return text;
 }
 
 }  // namespace microsims

@@ -10,12 +10,10 @@
 
 #include "queueing/load_test.hpp"
 #include "stage/model/model.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 
 namespace microsims {
 
-class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
+class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
  public:
   using Trouble = distributed::queueing::LoadTest::Trouble;
 
@@ -37,6 +35,11 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
   bool has_slow_replica() const { return slow_ && options_.replicas > 0; }
   /// Whether no load has run since the settings last changed.
   bool nothing_measured() const { return test_.elapsed() == 0; }
+  /// Whether the measurements should match queueing theory, apart from noise.
+  bool analytic_model_applies() const;
+  bool has_retries() const { return retries_; }
+  /// Whether the current measurement includes a spike.
+  bool had_spike() const { return had_burst_; }
   /// The queue to display. A finished load's queue is hidden once the settings change.
   distributed::queueing::LoadTest::Waiting queue(std::uint32_t node) const;
   bool shares_queue(std::uint32_t node) const;
@@ -103,9 +106,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
   double capacity() const;
   /// Whether the load varies so much, over time or between nodes, that errors can start below that.
   bool has_uneven_load() const;
-  std::string describe_limit() const;
-  std::string describe_guess() const;
-  std::string describe_node(std::uint32_t node) const;
   /// "Leader", "Replica 1"
   static std::string node_name(int node);
 
@@ -137,16 +137,11 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
   std::vector<Metric> displayed_metrics() const;
   /// The metrics that can be compared with queueing theory.
   std::vector<Metric> table() const;
-  /// Sentences about the metrics with these ids.
-  std::string describe_metrics(std::initializer_list<const char*> ids) const;
 
   Milliseconds busy_for() const override {
     return std::chrono::floor<Milliseconds>(Microseconds{test_.left()});
   }
   void state(Json& json) const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
 
  protected:
@@ -158,7 +153,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
   /// When the first result is logged, after a load starts or changes.
   static constexpr auto first_measurement = distributed::simulation::seconds(5);
 
-  void declare_exploration();
+  void declare_experiments();
+  void declare_more_traffic();  // released.cpp
   void apply();
   void restart_measurement();
   void start();
@@ -170,19 +166,13 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
   void compare_guess();
   void declare_moves();
   void apply_under_load();
-  std::string status() const;
-  std::string load_result() const;
-  /// Why the cluster has no more capacity than one node. Empty if the layout isn't the reason.
-  Text layout_remark() const;
   bool routes_around_slow_replica() const;
-  /// Whether the measurements should match queueing theory, apart from noise.
-  bool analytic_model_applies() const;
 
   std::uint64_t seed_;
   Options options_;
   double read_percent_ = 100 * options_.read_share, guess_percent_ = 50;
   bool slow_ = false, bursts_ = false, retries_ = false;
-  bool had_burst_ = false;  // whether the current measurement includes a spike
+  bool had_burst_ = false;
   distributed::queueing::LoadTest test_;
   Recent recent_;
   /// How long each node had spent on reads and on writes by some time, in microseconds.
@@ -195,7 +185,5 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad>, public SelfNarrating {
   std::vector<Trial> trials_;
   std::optional<Guess> guess_;
 };
-
-const tasks::Story& read_replica_load_story();
 
 }  // namespace microsims

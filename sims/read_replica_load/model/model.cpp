@@ -1,4 +1,4 @@
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -84,42 +84,46 @@ ReadReplicaLoad::ReadReplicaLoad(std::uint64_t seed)
 
 void ReadReplicaLoad::declare() {
   const auto apply_it = [this] { apply(); };
-  Control& rate =
-      controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500});
-  rate.changed = apply_it;
-  rate.value_text = [this] { return number_text(options_.traffic.mean_rate, 0); };
-  controls_.slider("read-share", texts::read_share, read_percent_, {0, 100, 1}).changed = apply_it;
+  controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500})
+      .on_request()
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it)
+      .value_text = [this] { return number_text(options_.traffic.mean_rate, 0); };
+  controls_.slider("read-share", texts::read_share, read_percent_, {0, 100, 1})
+      .shown(Shown::main)
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it);
   controls_.group(texts::group_reads);
-  controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers).changed = apply_it;
+  controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers)
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it);
   controls_.group({});
   // Links apply settings in the order of declaration, so this must stay last.
-  controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1}).changed =
-      apply_it;
-  Control& measure = controls_.button("measure", texts::measure, [this] {
+  controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1})
+      .on_request()
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it);
+  const auto measure = [this] {
     start();
     had_burst_ = false;
-  });
-  measure.when([this] { return !test_.under_load(); }, texts::load_flows);
+  };
+  controls_.button("measure", texts::measure, measure)
+      .on_request()
+      .when([this] { return !test_.under_load(); }, texts::load_flows);
   declare_moves();
-  declare_exploration();
+  declare_experiments();
 }
 
-// Each of these also starts the load. Only saved links and scripts use more-traffic.
+// Each of these also starts the load.
 void ReadReplicaLoad::declare_moves() {
-  const std::size_t first = controls_.all().size();
-  controls_
-      .button("more-traffic", texts::more_traffic,
-              [this] {
-                options_.traffic.mean_rate += 1000;
-                apply_under_load();
-              })
-      .when([this] { return options_.traffic.mean_rate <= 19'000; }, texts::most_traffic);
+  declare_more_traffic();
   controls_
       .button("add-replica", texts::add_replica, MarkKind::heal,
               [this] {
                 ++options_.replicas;
                 apply_under_load();
               })
+      .shown(Shown::in_scene)
       .when([this] { return options_.replicas < max_replicas; }, texts::six_already);
   for (const int rate : admitted_rates) {
     controls_
@@ -128,9 +132,9 @@ void ReadReplicaLoad::declare_moves() {
                   options_.traffic.mean_rate = rate;
                   apply_under_load();
                 })
+        .shown(Shown::in_scene)
         .when([this, rate] { return options_.traffic.mean_rate != rate; }, texts::admitted_already);
   }
-  controls_.place(ControlPlace::picture, first);
 }
 
 void ReadReplicaLoad::start() {
@@ -145,29 +149,50 @@ void ReadReplicaLoad::apply_under_load() {
   if (!test_.under_load()) start();
 }
 
-void ReadReplicaLoad::declare_exploration() {
+void ReadReplicaLoad::declare_experiments() {
   const auto apply_it = [this] { apply(); };
-  controls_.explore(texts::routing);
-  controls_.choice("routing", texts::routing, options_.routing, routing_names).changed = [this] {
-    restart_measurement();
-  };
-  controls_.button("compare-routings", texts::compare_all, [this] { compare_routings(); });
-  controls_.explore(texts::section_trouble);
-  controls_.toggle("slow-replica", texts::slow_replica, slow_).changed = apply_it;
-  controls_.toggle("bursts", texts::bursts, bursts_).changed = apply_it;
-  controls_.toggle("retries", texts::retries, retries_).changed = apply_it;
-  controls_.button("burst", texts::at_once, MarkKind::conflict, [this] {
+  controls_.group(texts::routing);
+  controls_.choice("routing", texts::routing, options_.routing, routing_names)
+      .in_experiment(texts::ask_routing)
+      .effect(Effect::applies_from_now_on)
+      .on_change([this] { restart_measurement(); });
+  controls_.button("compare-routings", texts::compare_all, [this] { compare_routings(); })
+      .in_experiment(texts::ask_routing)
+      .on_request();
+  controls_.group(texts::section_trouble);
+  controls_.toggle("slow-replica", texts::slow_replica, slow_)
+      .in_experiment(texts::ask_routing)
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it);
+  controls_.toggle("bursts", texts::bursts, bursts_)
+      .in_experiment(texts::ask_storm)
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it);
+  controls_.toggle("retries", texts::retries, retries_)
+      .shown(Shown::main)
+      .in_experiment(texts::ask_storm)
+      .effect(Effect::applies_from_now_on)
+      .on_change(apply_it);
+  const auto send_spike = [this] {
     if (!test_.under_load()) start();
     test_.burst(spike_requests);
     had_burst_ = true;
-  });
-  controls_.explore();
-  controls_.choice("applying", texts::applying, options_.applying, applying_names).changed =
-      apply_it;
-  controls_.explore(texts::section_guess);
-  controls_.slider("guess", texts::guess, guess_percent_, {0, 100, 1});
-  Control& add = controls_.button("compare-guess", texts::add_it, [this] { compare_guess(); });
-  add.when([this] { return options_.replicas < max_replicas; }, texts::six_already);
+  };
+  controls_.button("burst", texts::at_once, MarkKind::conflict, send_spike)
+      .in_experiment(texts::ask_storm)
+      .on_request();
+  controls_.group({});
+  controls_.choice("applying", texts::applying, options_.applying, applying_names)
+      .in_experiment(texts::ask_latency)
+      .on_change(apply_it);
+  controls_.group(texts::section_guess);
+  controls_.slider("guess", texts::guess, guess_percent_, {0, 100, 1})
+      .in_experiment(texts::ask_next)
+      .on_request();
+  controls_.button("compare-guess", texts::add_it, [this] { compare_guess(); })
+      .in_experiment(texts::ask_next)
+      .on_request()
+      .when([this] { return options_.replicas < max_replicas; }, texts::six_already);
 }
 
 // Applies the controls to the load test, which restarts its measurement.

@@ -1,7 +1,7 @@
 #pragma once
 // The figures under Experiments.
 
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
 namespace microsims::replica_experiments {

@@ -8,7 +8,7 @@
 //       └─────────┴─────┴─────┘      every replica repeats every write
 //    [writes | reads    ]|           the busiest node's load, against its limit
 
-#include "read_replica_load/model.hpp"
+#include "read_replica_load/model/model.hpp"
 #include "stage/cast/board.hpp"
 #include "stage/draw/view.hpp"
 

@@ -1,8 +1,9 @@
-#include "read_replica_load/view.hpp"
+#include "read_replica_load/view/view.hpp"
 
 #include <algorithm>
 
 #include "queueing/read_replicas_law.hpp"
+#include "read_replica_load/narrator.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/cast/cast.hpp"
@@ -236,7 +237,7 @@ struct ReplicaScene {
       draw_badge(board, Icon::alert, at + Point{0.9f, -0.9f} * radius, 0.3f * radius, Color::bad);
     if (board.shows(Part::details) && is_measured &&
         board.canvas().is_hovered(board.to_canvas(token)))
-      board.canvas().tooltip(model.describe_node(node));
+      board.canvas().tooltip(replica_sim::describe_node(model, node));
   }
 
   // Continues a row of options. The chosen one is a tag, and the others are chips while offered.

@@ -3,7 +3,7 @@
 
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
-#include "read_replica_load/view.hpp"
+#include "read_replica_load/view/view.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/model/words.hpp"
 
