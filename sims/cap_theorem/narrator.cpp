@@ -14,7 +14,14 @@ using namespace distributed::replication;
 namespace t = cap_theorem_texts;
 
 enum class Situation {
+  // A conflict has just been resolved.
+  withdrawal_lost,
+  withdrawal_lost_in_race,  // without a partition to heal
+  withdrawals_merged,
+
   // The latest request has no answer.
+  failed_write_took_effect,
+  failed_write_was_sent,
   refused_by_cp,
   refused,
   blocked,
@@ -33,12 +40,11 @@ enum class Situation {
   stale_read_in_partition,
   stale_local_read,
   read_of_split_account,
+  read_of_overdraft,
   concurrent_read,
   fresh_read,
 
   // There has been no request since the network or the mode changed.
-  withdrawal_lost,
-  withdrawals_merged,
   mode_changed,
   healed,
   replica_restarted,
@@ -85,6 +91,32 @@ std::vector<std::string> replicas_down(const CapTheorem& bank) {
   return names;
 }
 
+// The latest request, unless the other ATM's went wrong in the meantime and this one didn't.
+const SiteRequest* subject(const CapTheorem& bank) {
+  const SiteRequest* latest = bank.last_active();
+  if (!latest || !bank.problem_at(latest->client).empty()) return latest;
+  const std::uint32_t other = 1 - latest->client;
+  if (bank.problem_at(other).empty()) return latest;
+  const SiteRequest* troubled = bank.shown_at(other);
+  const bool has_overlapped =
+      troubled->outcome != SiteRequest::waiting && troubled->ended > latest->called;
+  return has_overlapped ? troubled : latest;
+}
+
+// A resolved conflict stays the news until a request is made, fails or is stale.
+bool is_resolution_news(const CapTheorem& bank) {
+  if (!bank.resolution()) return false;
+  const SiteRequest* request = subject(bank);
+  if (!request) return true;
+  const bool went_wrong = request->outcome == SiteRequest::error || request->missed != 0;
+  return (went_wrong ? request->ended : bank.last_active()->called) < bank.resolution()->at;
+}
+
+Situation situation_of_resolution(const CapTheorem& bank) {
+  if (bank.resolution()->lost == 0) return Situation::withdrawals_merged;
+  return bank.last_request() ? Situation::withdrawal_lost_in_race : Situation::withdrawal_lost;
+}
+
 Situation situation_while_waiting(const CapTheorem& bank, const SiteRequest& request) {
   if (request.overdue && !bank.moving()) return Situation::blocked;
   if (request.writes) return Situation::withdrawal_in_flight;
@@ -103,11 +135,14 @@ Situation situation_after_read(const CapTheorem& bank, const SiteRequest& read) 
   if (read.missed)
     return bank.is_cut() ? Situation::stale_read_in_partition : Situation::stale_local_read;
   if (bank.has_split_account()) return Situation::read_of_split_account;
+  if (bank.balance(read.value) < 0) return Situation::read_of_overdraft;
   return bank.has_raced_a_write(read) ? Situation::concurrent_read : Situation::fresh_read;
 }
 
 Situation situation_of_request(const CapTheorem& bank, const SiteRequest& request) {
   if (request.outcome == SiteRequest::waiting) return situation_while_waiting(bank, request);
+  if (&request == bank.failed_write_in_effect()) return Situation::failed_write_took_effect;
+  if (CapTheorem::has_failed_after_sending(request)) return Situation::failed_write_was_sent;
   if (request.outcome == SiteRequest::error) {
     const bool is_by_design = bank.is_cut() && bank.is_cp() && bank.consistent();
     return is_by_design ? Situation::refused_by_cp : Situation::refused;
@@ -119,6 +154,7 @@ Situation situation_of_request(const CapTheorem& bank, const SiteRequest& reques
 Situation situation_of_network(const CapTheorem& bank) {
   if (!replicas_down(bank).empty()) return Situation::replicas_down;
   if (bank.is_cut()) return Situation::partitioned;
+  if (bank.failed_write_in_effect()) return Situation::failed_write_took_effect;
   if (bank.moving()) {
     const bool sites_agree = bank.sites().value(0) == bank.sites().value(1);
     return sites_agree ? Situation::connected : Situation::comparing_versions;
@@ -127,9 +163,8 @@ Situation situation_of_network(const CapTheorem& bank) {
 }
 
 Situation situation_in(const CapTheorem& bank) {
-  if (const SiteRequest* request = bank.last_active()) return situation_of_request(bank, *request);
-  if (const auto& resolution = bank.resolution())
-    return resolution->lost > 0 ? Situation::withdrawal_lost : Situation::withdrawals_merged;
+  if (is_resolution_news(bank)) return situation_of_resolution(bank);
+  if (const SiteRequest* request = subject(bank)) return situation_of_request(bank, *request);
   if (!bank.sites().requests().empty() && bank.has_new_mode()) return Situation::mode_changed;
   if (last_move(bank) == "heal") return Situation::healed;
   if (just_restarted(bank)) return Situation::replica_restarted;
@@ -148,16 +183,29 @@ Text about_partition(const CapTheorem& bank) {
   return partitions[static_cast<int>(bank.sites().cut())];
 }
 
-std::string about_missing_cash(const CapTheorem& bank) {
+std::string about_failed_write(const SiteRequest& write) {
+  return joined(fill(t::deducted_unpaid,
+                     {{"client", site_letters[write.client]},
+                      {"amount", CapTheorem::dollars(Account::withdrawal[write.client])}}),
+                t::failed_write_counts);
+}
+
+std::string about_loss(const CapTheorem& bank) {
+  return fill(t::forgot, {{"amount", CapTheorem::dollars(bank.resolution()->lost)}});
+}
+
+// Why the balance doesn't match the cash. Empty if it does.
+std::string about_books(const CapTheorem& bank) {
+  if (const SiteRequest* write = bank.failed_write_in_effect()) return about_failed_write(*write);
   const int deducted = bank.opening_balance() - bank.newest_balance();
   if (bank.moving() || bank.diverged() || bank.cash_paid() <= deducted) return {};
   return fill(t::books_differ, {{"cash", CapTheorem::dollars(bank.cash_paid())},
                                 {"amount", CapTheorem::dollars(deducted)}});
 }
 
-// Speaks only of the latest request, because the meters sum up the earlier ones.
+// Speaks of only one request, because the meters sum up the earlier ones.
 std::string about_request(Text words, const CapTheorem& bank) {
-  const SiteRequest& request = *bank.last_active();
+  const SiteRequest& request = *subject(bank);
   const std::string value = bank.money(request.value);
   const bool has_ended = request.outcome != SiteRequest::waiting;
   return fill(words, {{"client", site_letters[request.client]},
@@ -171,6 +219,17 @@ std::string about_request(Text words, const CapTheorem& bank) {
 std::string words_for(Situation situation, const CapTheorem& bank) {
   const auto request = [&bank](Text words) { return about_request(words, bank); };
   switch (situation) {
+    case Situation::withdrawal_lost:
+      return about_loss(bank);
+    case Situation::withdrawal_lost_in_race:
+      return joined(t::unaware, about_loss(bank));
+    case Situation::withdrawals_merged:
+      return t::kept_both;
+
+    case Situation::failed_write_took_effect:
+      return about_failed_write(*bank.failed_write_in_effect());
+    case Situation::failed_write_was_sent:
+      return joined(request(t::failed_after_sending), t::failed_write_counts);
     case Situation::refused_by_cp:
       return request(t::error_is_cp);
     case Situation::refused:
@@ -191,7 +250,7 @@ std::string words_for(Situation situation, const CapTheorem& bank) {
     case Situation::paused_after_withdrawal:
       return joined(request(t::written), t::time_is_paused);
     case Situation::withdrawal_paid:
-      return joined(request(t::written), about_missing_cash(bank));
+      return joined(request(t::written), about_books(bank));
 
     case Situation::read_missed_ap_write:
       return request(t::missed_ap_write);
@@ -201,15 +260,13 @@ std::string words_for(Situation situation, const CapTheorem& bank) {
       return request(t::faster);
     case Situation::read_of_split_account:
       return joined(as_sentence(request(t::did_read)), t::two_values);
+    case Situation::read_of_overdraft:
+      return joined(as_sentence(request(t::did_read)), t::told_overdrawn);
     case Situation::concurrent_read:
-      return joined(request(t::concurrent_answer), about_missing_cash(bank));
+      return joined(request(t::concurrent_answer), about_books(bank));
     case Situation::fresh_read:
-      return joined(request(t::fresh_answer), about_missing_cash(bank));
+      return joined(request(t::fresh_answer), about_books(bank));
 
-    case Situation::withdrawal_lost:
-      return fill(t::forgot, {{"amount", CapTheorem::dollars(bank.resolution()->lost)}});
-    case Situation::withdrawals_merged:
-      return t::kept_both;
     case Situation::mode_changed:
       return t::mode_changed;
     case Situation::healed:
@@ -241,7 +298,8 @@ std::string words_for(Situation situation, const CapTheorem& bank) {
 
 // Adds what a heal had to do with a request that succeeded.
 std::string with_heal(std::string result, const CapTheorem& bank) {
-  const SiteRequest* request = bank.last_active();
+  if (is_resolution_news(bank) || bank.failed_write_in_effect()) return result;
+  const SiteRequest* request = subject(bank);
   if (!request || request->outcome != SiteRequest::ok || !has_healed(bank)) return result;
   if (!bank.is_measured(*request)) return joined(t::healed_in_time, result);
   // Healing clears the other ATM's error from its screen, and a replay never shows it.

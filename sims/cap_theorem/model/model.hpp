@@ -80,6 +80,12 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   bool has_raced_a_write(const SiteRequest& read) const;
   /// Whether a partition separates two balances, each with a paid withdrawal that the other lacks.
   bool has_split_account() const;
+  /// Whether a withdrawal returned an error although its new balance had gone out to the replicas.
+  static bool has_failed_after_sending(const SiteRequest& request) {
+    return request.writes && request.outcome == SiteRequest::error && request.version != 0;
+  }
+  /// The latest withdrawal that returned an error, yet that both sites have deducted. Null if there is none.
+  const SiteRequest* failed_write_in_effect() const;
   /// The balance that a stale read got, less the withdrawals that it missed.
   int correct_balance(const SiteRequest& read) const {
     return balance(read.value) - account_.missing(read.missed, read.value);
@@ -88,6 +94,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   bool has_missed_ap_write(const SiteRequest& read) const;
   /// How the latest conflict was resolved, unless the network or the mode has changed since.
   struct Resolution {
+    Time at = 0;
     int lost = 0;  // in dollars; 0 if the writes were merged
   };
   const std::optional<Resolution>& resolution() const { return resolution_; }

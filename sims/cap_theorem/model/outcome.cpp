@@ -64,9 +64,9 @@ std::vector<News> CapTheorem::last_reads() const {
 
 CapTheorem::Replica CapTheorem::replica(NodeId node) const {
   const auto& cluster = protocol_.cluster();
-  // A write to a connected majority simply replaces the other balance.
+  // In CP mode, a write that has a majority simply replaces one that failed.
   Replica self{.value = static_cast<std::uint32_t>(cluster.value(node)),
-               .conflicts = diverged() && (is_cut() || choice_ == Choice::ap)};
+               .conflicts = has_split_account() || (choice_ == Choice::ap && diverged())};
   for (NodeId other = 0; other < TwoSites::nodes; ++other) {
     if (cluster.value(other) == self.value) continue;
     self.is_behind |= !self.conflicts && cluster.version(other) > cluster.version(node);
@@ -132,6 +132,17 @@ const SiteRequest* CapTheorem::last_active() const {
     if (!is_merged(request) && (!last || active_at(request) >= active_at(*last))) last = &request;
   }
   return last;
+}
+
+const SiteRequest* CapTheorem::failed_write_in_effect() const {
+  const SiteRequest* latest = nullptr;
+  for (const SiteRequest& write : protocol_.requests()) {
+    if (!has_failed_after_sending(write)) continue;
+    if (account_.missing(write.value, protocol_.value(0)) == 0 &&
+        account_.missing(write.value, protocol_.value(1)) == 0)
+      latest = &write;
+  }
+  return latest;
 }
 
 bool CapTheorem::has_missed_ap_write(const SiteRequest& read) const {

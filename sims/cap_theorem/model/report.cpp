@@ -164,7 +164,7 @@ void CapTheorem::record_event(const SiteEvent& event) {
         report.head = t::replaced;
         break;
       }
-      resolution_ = Resolution{.lost = missing};
+      resolution_ = Resolution{.at = event.at, .lost = missing};
       for (const SiteRequest& write : protocol_.requests()) {
         if (!write.writes || write.value != event.value) continue;
         has_lost_write_ = true;
@@ -173,7 +173,7 @@ void CapTheorem::record_event(const SiteEvent& event) {
       break;
     }
     case SiteEvent::merged:
-      resolution_ = Resolution{};
+      resolution_ = Resolution{.at = event.at};
       report = {Tone::good, t::both_kept, MarkKind::conflict, "kept-both",
                 fill(t::merged, {{"client", client}, {"value", money(request.value)}})};
       break;

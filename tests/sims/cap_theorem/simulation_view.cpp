@@ -1,13 +1,18 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
+#include <map>
 #include <set>
+#include <span>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
+#include "../task_walk.hpp"
 #include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
+#include "random/distributions.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -132,4 +137,85 @@ TEST_CASE("A read after a heal doesn't hide what became of a withdrawal", "[cap]
   CHECK_THAT(waited.said(), play::HasSentence(cap_theorem_texts::healed_in_time));
   const play::Figure refused{"cap-theorem", "?do=cut@0,write-b@0,heal@20,read-a@30&at=40"};
   CHECK_THAT(refused.said(), play::HasSentence(cap_theorem_texts::refused_earlier));
+}
+
+TEST_CASE("A failed withdrawal that takes effect is explained", "[cap]") {
+  namespace key = cap_theorem_texts;
+  using play::HasSentence;
+  play::Figure figure{"cap-theorem", "?do=write-b@0,cut@2&at=12"};
+  CHECK_THAT(figure.said(), HasSentence(key::failed_after_sending, {{"client", "B"}}));
+  for (const char* move : {"heal", "read-a"}) {
+    figure.use(move);
+    figure.settle();
+    CHECK_THAT(figure.said(), HasSentence(key::deducted_unpaid, {{"amount", "$50"}}) &&
+                                  HasSentence(key::failed_write_counts));
+  }
+}
+
+TEST_CASE("A majority's write isn't in conflict with one that failed, and replaces it", "[cap]") {
+  namespace key = cap_theorem_texts;
+  play::Figure figure{"cap-theorem", "?do=write-b@0,cut@2,write-a@12&at=30"};
+  CHECK_FALSE(figure.shows(key::in_conflict));
+  CHECK(figure.shows(key::is_old));
+  figure.use("heal");
+  figure.settle();
+  CHECK_THAT(figure.said(), play::HasSentence(key::sites_hold, {{"a", "$400"}, {"b", "$400"}}));
+}
+
+TEST_CASE("A withdrawal that is lost without a partition is explained", "[cap]") {
+  namespace key = cap_theorem_texts;
+  const play::Figure figure{"cap-theorem", "?choice=ap&do=write-b@0,write-a@0.3&at=20"};
+  CHECK(figure.shows(key::stamp_lost));
+  CHECK(figure.said() == joined(key::unaware, fill(key::forgot, {{"amount", "$50"}})));
+}
+
+TEST_CASE("CAP: the status line mentions each loss, error, stale read and restart",
+          "[cap][at-random]") {
+  namespace key = cap_theorem_texts;
+  const std::map<std::string, std::vector<Text>> sentences{
+      {"overwritten", {key::forgot}},
+      {"kept-both", {key::kept_both}},
+      {"old-value", {key::old_answer, key::faster, key::missed_ap_write}},
+      {"refused", {key::error_is_cp, key::only_error, key::failed_write_counts}},
+      {"node-1", {key::node_restarted, key::node_is_down}}};
+  std::set<std::string> seen;
+  for (const char* query : {"?choice=cp", "?choice=ap", "?choice=ap&at-heal=keep-both"}) {
+    for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 8); ++seed) {
+      const auto session = play::open(*find_sim("cap-theorem"), query);
+      const auto& bank = play::model_of<CapTheorem>(*session);
+      distributed::Generator rng{seed};
+      const auto draw = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n); };
+      for (int turn = 0; turn < 20; ++turn) {
+        const std::size_t first = bank.record().marks().size();
+        // A change of the network, or a request at one ATM or at both in quick succession.
+        if (draw(3) == 0) {
+          const char* link = bank.is_cut() ? "heal" : "cut";
+          play::moves(*session,
+                      draw(3) > 0 ? link : phrase({"node-1=", bank.is_up(0) ? "false" : "true"}));
+        } else {
+          constexpr const char* requests[] = {"write-a", "write-b", "read-a", "read-b"};
+          const std::uint32_t one = draw(4);
+          play::moves(*session, requests[one]);
+          REQUIRE_FALSE(session->advance(0.3));
+          if (draw(2) == 0) play::moves(*session, requests[2 * draw(2) + 1 - one % 2]);
+        }
+        play::moves(*session, "...");
+        std::vector<Text> expected;
+        for (const Mark& mark : std::span{bank.record().marks()}.subspan(first)) {
+          // An error or a stale read may have had its sentence before the second request was made.
+          if (mark.command) expected.clear();
+          if (!sentences.contains(mark.id)) continue;
+          seen.insert(mark.id);
+          expected.insert(expected.end(), sentences.at(mark.id).begin(),
+                          sentences.at(mark.id).end());
+        }
+        const std::string said = play::narrated(*session).status_line().news;
+        INFO(said << " at " << play::link_to(*session));
+        CHECK((expected.empty() || std::any_of(expected.begin(), expected.end(), [&](Text words) {
+                 return play::HasSentence(words).match(said);
+               })));
+      }
+    }
+  }
+  if (!MICROSIMS_SANITIZED) CHECK(seen.size() == sentences.size());
 }
