@@ -25,6 +25,7 @@ enum class Situation {
   lost_to_clock_jump,
   lost_to_lamport_count,
   lost_on_timestamps,  // a tie, or a lead that a hybrid clock inherited
+  lost_and_overwritten,
 
   // Something is in progress.
   write_not_seen_yet,
@@ -46,6 +47,8 @@ enum class Situation {
   siblings,
   siblings_replaced,
   commit_wait_over,
+  successor_wins,
+  wall_clock_was_right,
   one_write_wins,
   two_nodes_agree,
   nodes_disagree,
@@ -87,6 +90,10 @@ struct Contest {
 
 // The latest write that no node has kept, and the one that its own node stores instead.
 std::optional<Contest> latest_loss(const ClocksAndOrder& model) {
+  if (const auto write = model.just_lost(); write && model.is_by_hand()) {
+    const std::size_t kept = kept_at(model, model.event(latest_event(model)).node)[0];
+    if (kept < *write) return Contest{kept, *write};
+  }
   const Writes lost = model.lost_writes();
   if (lost.empty()) return std::nullopt;
   if (!nodes_agree(model) && !(model.is_by_hand() && lost.back() == latest_write(model)))
@@ -102,6 +109,24 @@ std::optional<Contest> latest_contest(const ClocksAndOrder& model) {
   const auto rival = model.rival_at(latest_event(model));
   if (!rival || model.event(*rival).at == model.event(kept[0]).at) return std::nullopt;
   return Contest{kept[0], *rival};
+}
+
+// The earlier write that beats this one.
+std::size_t winner_over(const ClocksAndOrder& model, std::size_t write) {
+  Writes so_far = model.copies().events().writes();
+  std::erase_if(so_far, [write](std::size_t other) { return other > write; });
+  return model.copies().events().kept(model.stamp(), so_far).back();
+}
+
+Situation situation_of_contest(const ClocksAndOrder& model, Contest contest) {
+  if (model.stamp() == Stamp::vector &&
+      model.copies().events().happened_before(contest.rival, contest.kept))
+    return Situation::successor_wins;
+  // Only a skew longer than a save can reorder two saves by hand.
+  const bool can_lose = model.stamp() == Stamp::wall && model.is_by_hand() &&
+                        model.offset(0) > ClocksAndOrder::save_time;
+  const bool was_right = contest.kept > contest.rival && model.ever_lost(model.stamp()).empty();
+  return can_lose && was_right ? Situation::wall_clock_was_right : Situation::one_write_wins;
 }
 
 Situation situation_of_loss(const ClocksAndOrder& model, Contest loss) {
@@ -150,6 +175,7 @@ Situation situation_in_agreement(const ClocksAndOrder& model) {
 Situation situation_in(const ClocksAndOrder& model) {
   if (model.copies().events().writes().empty()) return Situation::opening;
   if (const auto loss = latest_loss(model)) return situation_of_loss(model, *loss);
+  if (model.is_by_hand() && model.just_lost()) return Situation::lost_and_overwritten;
   if (const auto situation = situation_in_progress(model)) return *situation;
   if (!model.is_logical() && model.has_new_skew()) return Situation::skew_changed;
   if (model.got_nothing_new()) return Situation::nothing_new;
@@ -159,14 +185,14 @@ Situation situation_in(const ClocksAndOrder& model) {
   const bool has_just_saved = latest_write(model) == latest_event(model);
   if (has_just_saved && model.last_write_merged()) return Situation::siblings_replaced;
   if (has_just_saved && model.stamp() == Stamp::bounded) return Situation::commit_wait_over;
-  if (latest_contest(model)) return Situation::one_write_wins;
+  if (const auto contest = latest_contest(model)) return situation_of_contest(model, *contest);
   return nodes_agree(model) ? Situation::two_nodes_agree : Situation::nodes_disagree;
 }
 
 // Names the latest save or message.
 std::string move_news(const ClocksAndOrder& model) {
   if (!model.is_by_hand()) return {};
-  const std::size_t latest = model.copies().events().events().size() - 1;
+  const std::size_t latest = latest_event(model);
   if (const std::optional<std::size_t> sent = model.event(latest).sent) {
     return fill(model.got_nothing_new() ? texts::nothing_new : texts::message_arrived,
                 {{"editor", model.writer(*sent)}, {"other", model.writer(latest)}});
@@ -256,6 +282,12 @@ std::string words_for(Situation situation, const ClocksAndOrder& model) {
       const Contest loss = *latest_loss(model);
       return after_move(model, loss, why_kept(model, loss.kept, loss.rival));
     }
+    case Situation::lost_and_overwritten: {
+      const std::size_t lost = *model.just_lost();
+      return joined(move_news(model),
+                    fill(texts::outranked, {{"rival", model.headline(lost)},
+                                            {"kept", model.headline(winner_over(model, lost))}}));
+    }
 
     case Situation::write_not_seen_yet:
       return fill(texts::not_seen, {{"other", ClocksAndOrder::editor(model.second_writer())},
@@ -292,6 +324,8 @@ std::string words_for(Situation situation, const ClocksAndOrder& model) {
       return texts::merged;
     case Situation::commit_wait_over:
       return commit_wait_text(model);
+    case Situation::successor_wins:
+    case Situation::wall_clock_was_right:
     case Situation::one_write_wins: {
       const Contest contest = *latest_contest(model);
       return why_kept(model, contest.kept, contest.rival);
@@ -304,11 +338,19 @@ std::string words_for(Situation situation, const ClocksAndOrder& model) {
   return joined(move_news(model), texts::copies_differ);
 }
 
+// What to do differently, if the moves have missed the lesson.
+Text advice_for(Situation situation) {
+  if (situation == Situation::wall_clock_was_right) return texts::to_lose;
+  return situation == Situation::successor_wins ? texts::to_conflict : Text{};
+}
+
 StatusLine status_line_for(Situation situation, const ClocksAndOrder& model) {
   if (model.is_full()) return {.news = texts::run_is_full, .control = "reset"};
   const bool needs_second_writer =
       !model.moment().empty() && model.chosen() != model.second_writer();
-  return {.news = words_for(situation, model), .control = needs_second_writer ? "node" : "write"};
+  return {.news = words_for(situation, model),
+          .words = advice_for(situation),
+          .control = needs_second_writer ? "node" : "write"};
 }
 
 std::string describe_scene(const ClocksAndOrder& model) {

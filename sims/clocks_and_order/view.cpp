@@ -363,10 +363,15 @@ struct TracksScene {
     if (headline.spots.size() == 1)
       headline.why_not_there =
           fill(texts::drag_to_editor, {{"editor", headline.spots[0].action.label}});
-    draw_movable(board, std::move(headline), [&](const touch::Move& move) {
-      draw_flying_envelope(board, at, move.is_dragged ? model.headline(kept.back()) : texts::send,
-                           color_of(kept.back()));
-    });
+    const touch::Move state =
+        draw_movable(board, std::move(headline), [&](const touch::Move& move) {
+          draw_flying_envelope(board, at,
+                               move.is_dragged ? model.headline(kept.back()) : texts::send,
+                               color_of(kept.back()));
+        });
+    if (state.is_lifted && !state.is_dragged)
+      draw_label(board, plan.decision(box_around(seat(node), plan.radius)), texts::choose_node,
+                 Color::read);
   }
 
   void draw() const {
@@ -379,7 +384,9 @@ struct TracksScene {
     for (std::size_t i = 0; i < events.size(); ++i) {
       if (is_visible(i)) draw_event(i);
     }
-    if (const auto decision = model.latest_decision()) {
+    // A tapped envelope's question takes the decision's place.
+    const bool is_choosing = !board.canvas().input().gestures.picked.empty();
+    if (const auto decision = model.latest_decision(); decision && !is_choosing) {
       draw_label(board, plan.decision(box_around(seat(decision->node), plan.radius)),
                  decision->words, decision->is_waiting ? Color::lead : tone_color(decision->tone));
     }

@@ -102,7 +102,7 @@ void ClocksAndOrder::declare_moves() {
       act([&] {
         is_by_hand_ = true;
         protocol_.write(from, false);
-        next_turn_ = protocol_.now() + milliseconds(20);
+        next_turn_ = protocol_.now() + save_time;
       });
     };
     controls_

@@ -25,8 +25,9 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
  public:
   static constexpr NodeId nodes = 3;
   static constexpr std::size_t max_writes = 30;
-  static constexpr int slow_motion = 40;    // a 60 ms message takes 2.4 s on screen
-  using Writes = std::vector<std::size_t>;  // event indexes
+  static constexpr int slow_motion = 40;  // a 60 ms message takes 2.4 s on screen
+  static constexpr Time save_time = distributed::simulation::milliseconds(20);  // by hand
+  using Writes = std::vector<std::size_t>;                                      // event indexes
 
   /// A message in flight.
   struct Transfer {
@@ -74,6 +75,8 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   Writes lost_writes() const { return kept_nowhere(copies().events().lost_writes(stamp_), stamp_); }
   /// Every write that has lost to an earlier one, even if the value has changed since.
   Writes ever_lost(Stamp stamp) const;
+  /// The one of those that the latest event removed from the last node to store it.
+  std::optional<std::size_t> just_lost() const;
   /// The write that an event's node stored after it, or the newest of its siblings.
   std::size_t stored_after(std::size_t event) const;
   std::optional<Decision> latest_decision() const;

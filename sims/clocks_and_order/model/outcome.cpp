@@ -56,6 +56,18 @@ std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const 
                   std::count(lost.begin(), lost.end(), *rival) > 0 ? Tone::bad : Tone::plain};
 }
 
+std::optional<std::size_t> ClocksAndOrder::just_lost() const {
+  const std::size_t latest = protocol_.events().events().size() - 1;
+  for (std::size_t before = latest; before-- > 0;) {
+    if (event(before).node != event(latest).node) continue;
+    const std::size_t replaced = stored_after(before);
+    const Writes lost = ever_lost(stamp_);
+    if (std::count(lost.begin(), lost.end(), replaced) > 0) return replaced;
+    break;
+  }
+  return std::nullopt;
+}
+
 bool ClocksAndOrder::got_nothing_new() const {
   const StampedEvents& history = protocol_.events();
   const std::size_t latest = history.events().size() - 1;
