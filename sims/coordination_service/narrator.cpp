@@ -22,6 +22,7 @@ enum class Situation {
   write_in_flight,
   write_rejected,
   late_write_lost,
+  lost_despite_fencing,
   stale_overwrite,
   late_write_accepted,
   retry_accepted,
@@ -62,7 +63,8 @@ Situation situation_of_servers(const CoordinationService& locks, NodeId moved) {
 
 Situation situation_of_write(const CoordinationService& locks, const LockService::Write& write) {
   if (!write.accepted) return Situation::write_rejected;
-  if (locks.lost_late_write()) return Situation::late_write_lost;
+  if (locks.lost_late_write())
+    return locks.is_fencing() ? Situation::lost_despite_fencing : Situation::late_write_lost;
   if (locks.just_erased()) return Situation::stale_overwrite;
   if (write.token == locks.late_token()) return Situation::late_write_accepted;
   return locks.has_retried() ? Situation::retry_accepted : Situation::write_accepted;
@@ -117,9 +119,15 @@ std::string about_write(Text words, const CoordinationService& locks) {
                       {"newer", locks.service().largest_token()}});
 }
 
+std::string about_late_write(Text words, const CoordinationService& locks) {
+  const NodeId eraser = fresh_write(locks)->worker;
+  return fill(words, {{"worker", CoordinationService::name(locks.lost_late_write()->worker)},
+                      {"other", CoordinationService::name(eraser)},
+                      {"letter", CoordinationService::letters[eraser].label}});
+}
+
 std::string words_for(Situation situation, const CoordinationService& locks) {
   const LockService& service = locks.service();
-  const auto if_fencing = [&locks](Text words) { return locks.is_fencing() ? words : Text{}; };
   const auto paused = [&locks](Text words) {
     return about_worker(words, locks, *paused_worker(locks));
   };
@@ -138,14 +146,14 @@ std::string words_for(Situation situation, const CoordinationService& locks) {
     case Situation::write_rejected:
       return about_write(texts::told_to_the_end, locks);
     case Situation::late_write_lost:
-      return joined(fill(texts::late_write_lost,
-                         {{"worker", CoordinationService::name(locks.lost_late_write()->worker)},
-                          {"other", CoordinationService::name(fresh_write(locks)->worker)}}),
-                    if_fencing(texts::fence_reads_too));
+      return about_late_write(texts::late_write_lost, locks);
+    case Situation::lost_despite_fencing:
+      return about_late_write(texts::fence_guarantee, locks);
     case Situation::stale_overwrite:
       return about_write(texts::old_over_new, locks);
     case Situation::late_write_accepted:
-      return joined(about_write(texts::wrote_late, locks), if_fencing(texts::fence_needs_newer));
+      return joined(about_write(texts::wrote_late, locks),
+                    locks.is_fencing() ? texts::fence_needs_newer : Text{});
     case Situation::retry_accepted: {
       const LockService::Write& retry = *fresh_write(locks);
       return fill(texts::retried, {{"worker", CoordinationService::name(retry.worker)},
@@ -194,11 +202,25 @@ std::string after_write(const CoordinationService& locks) {
                 is_done ? texts::all_written : Text{});
 }
 
+// What to do differently, if a write by hand did no harm.
+std::string advice_for(Situation situation, const CoordinationService& locks) {
+  if (!locks.is_by_hand() || locks.moving()) return {};
+  if (situation == Situation::late_write_accepted) return texts::another_first;
+  const auto& grants = locks.grants();
+  const bool is_first_turn = grants.size() == 1 && !grants.front().has_expired;
+  return situation == Situation::write_accepted && is_first_turn ? texts::pause_next : Text{};
+}
+
 // The sentence that follows the situation's own, if any.
 std::string sequel(Situation situation, const CoordinationService& locks) {
+  if (situation == Situation::lost_despite_fencing)
+    return about_late_write(texts::write_first, locks);
   // A write doesn't need the servers, so its result stands alone.
-  if (fresh_write(locks) && !locks.last_move().server)
-    return situation == Situation::write_in_flight ? "" : after_write(locks);
+  if (fresh_write(locks) && !locks.last_move().server) {
+    if (situation == Situation::write_in_flight) return {};
+    const std::string standing = after_write(locks);
+    return standing.empty() ? advice_for(situation, locks) : standing;
+  }
   return locks.service().has_majority() ? Text{} : texts::too_few_servers;
 }
 

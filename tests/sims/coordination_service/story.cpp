@@ -98,8 +98,8 @@ TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a
   CHECK(play::scene_shows(session, fill(texts::verdict_wrote_late, {{"letter", "A"}})));
   CHECK(play::narrated(model).describe().find(texts::verdict_lost.view()) != std::string::npos);
   CHECK(play::narrated(model).status_line().news ==
-        joined(fill(texts::late_write_lost, {{"worker", model.name(0)}, {"other", model.name(1)}}),
-               texts::fence_reads_too));
+        joined(fill(texts::fence_guarantee, {{"worker", model.name(0)}, {"other", model.name(1)}}),
+               fill(texts::write_first, {{"letter", "B"}})));
 }
 
 TEST_CASE("Distributed Locks: the lease experiment leaves the scene alone",
