@@ -26,6 +26,7 @@ enum class Situation {
   ended_with_full_queue,
 
   // It's too early to judge the load.
+  capacity_changed,
   opening,
   opening_with_retries,
   spike_sent,
@@ -45,12 +46,39 @@ double write_rate(const ReadReplicaLoad& model) {
   return model.options().traffic.mean_rate * (1 - model.options().read_share);
 }
 
+// Whether there are two replicas whose gains in capacity can be compared.
+bool has_gains(const ReadReplicaLoad& model) {
+  const auto& options = model.options();
+  return options.replicas >= 2 && options.readers != Readers::leader && !model.has_slow_replica();
+}
+
+std::string about_gains(const ReadReplicaLoad& model) {
+  const int last = static_cast<int>(model.options().replicas);
+  return fill(texts::gain, {{"number", last},
+                            {"gain", number_text(model.gain_of(last), 0)},
+                            {"previous", last - 1},
+                            {"before", number_text(model.gain_of(last - 1), 0)}});
+}
+
+// Whether the last move changed those gains.
+bool has_new_gain(const ReadReplicaLoad& model) {
+  if (!has_gains(model)) return false;
+  const std::vector<Mark>& marks = model.record().marks();
+  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
+    if (mark->command)
+      return mark->id == "replicas" || mark->id == "add-replica" || mark->id == "read-share";
+  }
+  return false;
+}
+
 std::optional<Situation> situation_in_trouble(const ReadReplicaLoad& model) {
   const bool is_running = model.test().under_load();
   if (model.test().drains()) return Situation::backlog_draining;
   if (model.troubled_by(Trouble::storm))
     return is_running ? Situation::storm : Situation::ended_in_storm;
-  if (!model.troubled_by(Trouble::refusing)) return std::nullopt;
+  // Just after a change, the scene stamps a full queue before it has rejected anything new.
+  const bool is_stamped_full = !model.diagnosis().empty() && !model.serves_stale_reads();
+  if (!model.troubled_by(Trouble::refusing) && !is_stamped_full) return std::nullopt;
   if (write_rate(model) >= ReadReplicaLoad::service_rate) return Situation::too_many_writes;
   if (!is_running) return Situation::ended_with_full_queue;
   return model.is_lagging() ? Situation::writes_throttled : Situation::queue_full;
@@ -72,16 +100,20 @@ Situation situation_once_measured(const ReadReplicaLoad& model) {
 Situation situation_in(const ReadReplicaLoad& model) {
   if (const auto situation = situation_in_trouble(model)) return *situation;
   const bool is_running = model.test().under_load();
-  if (model.nothing_measured() && !is_running)
-    return model.has_retries() ? Situation::opening_with_retries : Situation::opening;
-  if (is_running && model.test().measured() < distributed::simulation::seconds(2))
-    return model.had_spike() ? Situation::spike_sent : Situation::warming_up;
-  return situation_once_measured(model);
+  const bool is_too_early = is_running
+                                ? model.test().measured() < distributed::simulation::seconds(2)
+                                : model.nothing_measured();
+  if (!is_too_early) return situation_once_measured(model);
+  if (has_new_gain(model)) return Situation::capacity_changed;
+  if (is_running) return model.had_spike() ? Situation::spike_sent : Situation::warming_up;
+  return model.has_retries() ? Situation::opening_with_retries : Situation::opening;
 }
 
-// Why the cluster has no more capacity than one node. Empty if the layout isn't the reason.
-Text layout_remark(const ReadReplicaLoad& model) {
+// What the replicas do to the reads or add to the capacity, if that is worth saying now.
+std::string layout_remark(const ReadReplicaLoad& model) {
   const auto& options = model.options();
+  if (model.serves_stale_reads()) return texts::reads_are_stale;
+  if (has_new_gain(model)) return about_gains(model);
   if (options.replicas == 0) return texts::alone;
   if (options.readers == Readers::leader) return texts::only_leader_reads;
   if (options.replicas == 1 && options.readers == Readers::replicas) return texts::scaling_first;
@@ -98,11 +130,12 @@ std::string words_for(Situation situation, const ReadReplicaLoad& model) {
     return joined(about_load(words), layout_remark(model));
   };
   const auto with_lag = [&](Text words) {
+    if (model.serves_stale_reads()) return with_layout(words);
     return joined(about_load(words), model.is_lagging() ? texts::throttled : Text{});
   };
   switch (situation) {
     case Situation::backlog_draining:
-      return texts::old_line_drains;
+      return with_layout(texts::old_line_drains);
     case Situation::storm:
       return with_lag(texts::storm);
     case Situation::ended_in_storm:
@@ -114,8 +147,11 @@ std::string words_for(Situation situation, const ReadReplicaLoad& model) {
     case Situation::queue_full:
       return with_layout(texts::refused);
     case Situation::ended_with_full_queue:
-      return with_layout(texts::refused_at_end);
+      return model.is_lagging() ? with_lag(texts::refused_at_end)
+                                : with_layout(texts::refused_at_end);
 
+    case Situation::capacity_changed:
+      return with_layout(texts::expected_capacity);
     case Situation::opening:
       return with_layout(texts::begin);
     case Situation::opening_with_retries:
@@ -136,6 +172,7 @@ std::string words_for(Situation situation, const ReadReplicaLoad& model) {
     case Situation::recovered_without_retries:
       return with_layout(texts::recovered_without_retries);
     case Situation::keeping_up:
+      if (has_new_gain(model)) return with_layout(texts::keeps_up);
       return joined(texts::keeps_up, with_layout(texts::expected_capacity));
     case Situation::kept_up:
       break;
@@ -176,6 +213,7 @@ std::string describe_scene(const ReadReplicaLoad& model) {
     add(fill(texts::shared_queue_length, {{"line", shared}}));
   append(text,
          {" ", metrics_as_sentences(model.table()), " ", describe_metrics(model, {"ceiling"})});
+  if (has_gains(model)) add(about_gains(model));
   const ReadReplicaLoad::Demand demand = model.busiest_node();
   add(as_sentence(fill(demand.heading, {{"rate", number_text(demand.total(), 0)}})));
   if (!model.diagnosis().empty()) add(as_sentence(model.diagnosis()));

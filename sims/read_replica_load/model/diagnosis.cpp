@@ -20,6 +20,10 @@ Text ReadReplicaLoad::diagnosis() const {
   return test_.tally().stale_share() > 0.5 ? texts::stamp_stale : Text{};
 }
 
+bool ReadReplicaLoad::serves_stale_reads() const {
+  return diagnosis().view() == texts::stamp_stale.view();
+}
+
 // Shortens the wait to see whether a change ends an overload.
 double ReadReplicaLoad::time_scale() const {
   if (test_.drains()) return 3;

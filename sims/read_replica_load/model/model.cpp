@@ -293,6 +293,10 @@ double ReadReplicaLoad::peak_rate(int replicas) const {
   return request_capacity(options_, static_cast<std::uint32_t>(replicas));
 }
 
+double ReadReplicaLoad::gain_of(int replica) const {
+  return std::round(peak_rate(replica)) - std::round(peak_rate(replica - 1));
+}
+
 distributed::queueing::LoadTest::Waiting ReadReplicaLoad::queue(std::uint32_t node) const {
   if (nothing_measured() && !test_.under_load()) return {};
   auto waiting = test_.waiting(node);

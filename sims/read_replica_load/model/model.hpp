@@ -90,6 +90,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
 
   /// What is going wrong, in a few words. Empty if nothing is.
   Text diagnosis() const;
+  /// Whether the diagnosis is that most reads are stale.
+  bool serves_stale_reads() const;
   /// Whether the leader rejects writes because a replica is too far behind (flow control).
   bool throttles_writes() const;
   /// Whether that is why writes fail, rather than the leader's own queue.
@@ -102,6 +104,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   double peak_rate(int replicas) const;
   double speedup(int replicas) const { return peak_rate(replicas) / service_rate; }
   double limit() const;
+  /// What this replica adds to peak_rate(), in whole requests per second.
+  double gain_of(int replica) const;
   /// Like peak_rate(), but allows for a slow replica and for how the reads are routed around it.
   double capacity() const;
   /// Whether the load varies so much, over time or between nodes, that errors can start below that.

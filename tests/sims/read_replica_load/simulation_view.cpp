@@ -1,9 +1,11 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
+#include "../sanitized.hpp"
 #include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
 #include "stage/model/words.hpp"
@@ -20,9 +22,12 @@ TEST_CASE("Read Replicas' three things to try work in order", "[read-replica-loa
   CHECK(figure.said() == key::refused.view());
   figure.use("replicas=5");
   figure.wait(6);
-  const double capacity = play::model_of<ReadReplicaLoad>(figure.session()).capacity();
-  CHECK(figure.said() == joined(key::keeps_up, fill(key::expected_capacity,
-                                                    {{"capacity", number_text(capacity, 0)}})));
+  // With 10% writes, n replicas handle 4000 / (0.1 + 0.9 / n) requests/s: 10,000, 12,308 and 14,286.
+  CHECK(figure.said() ==
+        joined(key::keeps_up, fill(key::gain, {{"number", 5},
+                                               {"gain", number_text(1978, 0)},
+                                               {"previous", 4},
+                                               {"before", number_text(2308, 0)}})));
   figure.change("read-share=50");
   figure.use("replicas=6");
   figure.wait(4);
@@ -105,4 +110,37 @@ TEST_CASE("The status line gives the load's result in every layout", "[read-repl
   figure.use("burst");
   figure.wait(5);
   CHECK_THAT(figure.said(), HasSentence(key::spike_recovered));
+}
+
+TEST_CASE("A replica's gain is given before the load starts, too", "[read-replica-load]") {
+  namespace key = read_replica_load_texts;
+  play::Figure figure{"read-replica-load"};
+  figure.use("replicas=4");
+  CHECK_THAT(figure.said(), play::HasSentence(key::gain, {{"gain", number_text(2308, 0)}}));
+}
+
+TEST_CASE("Read Replicas: every stamp gets its sentence", "[read-replica-load][at-random]") {
+  namespace key = read_replica_load_texts;
+  int stamps = 0;
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 6); ++seed) {
+    play::Figure figure{"read-replica-load", seed % 2 == 0 ? "?applying=as-one-client" : ""};
+    figure.controls = {"measure", "rate", "replicas", "read-share", "retries", "burst"};
+    const auto explains = [&](Text stamp, std::initializer_list<Text> sentences) {
+      if (!figure.shows(stamp)) return;
+      ++stamps;
+      CHECK(std::any_of(sentences.begin(), sentences.end(),
+                        [&](Text words) { return play::HasSentence(words).match(figure.said()); }));
+    };
+    figure.check = [&] {
+      explains(key::stamp_storm, {key::storm, key::storm_at_end});
+      explains(key::stamp_throttled, {key::throttled});
+      explains(key::stamp_stale, {key::reads_are_stale});
+      for (const Text stamp : {key::stamp_leader, key::stamp_replicas, key::stamp_one_replica})
+        explains(stamp, {key::refused, key::refused_at_end, key::writes_fill});
+    };
+    figure.use("measure,rate=12000");
+    figure.wait(2);
+    figure.play_at_random(seed, 12);
+  }
+  CHECK(stamps > 0);
 }
