@@ -53,9 +53,12 @@ def task_texts(texts: dict) -> list:
         def function(members: list) -> str:
             return f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
 
-        outline = [*map(text, ("title", "setup", "task", "result", "why_question", "why", "question"))]
-        rest = [numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
-        functions = f"{function(outline + rest)}, {function(outline + ['{}', '{}', '{}', 'Text{}', text('broke')])}"
+        opening = [*map(text, ("title", "setup", "task", "result"))]
+        everything = [*opening, *map(text, ("why_question", "why", "question")), numbered("answer", 3),
+                      numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
+        why_with_term = text("why") if "[[" in texts.get(f"{task}_why", "") else "Text{}"
+        outline = [*opening, "Text{}", why_with_term, text("question"), "{}", "{}", "{}", "Text{}", text("broke")]
+        functions = f"{function(everything)}, {function(outline)}"
         lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {functions}}}; }}')
     return [*lines, "}"]
 
