@@ -1,7 +1,10 @@
+#include "replica_repair/experiments/experiments.hpp"
+#include "replica_repair/narrator.hpp"
+#include "replica_repair/released.hpp"
 #include "replica_repair/staging.hpp"
+#include "replica_repair/story.hpp"
 #include "replica_repair/texts.hpp"
-#include "replica_repair/view.hpp"
-#include "replica_repair/view_experiments.hpp"
+#include "replica_repair/view/view.hpp"
 
 namespace microsims {
 
@@ -10,12 +13,22 @@ namespace texts = replica_repair_texts;
 namespace {
 
 constexpr Question questions[] = {
-    {"mechanisms", texts::ask_mechanisms, "hints,read-repair",
-     draw_with_model<repair_experiments::draw_mechanisms>, 0, false},
-    {"trees", texts::ask_trees, "", draw_with_model<repair_experiments::draw_tree_cost>, 220},
-    {"reads", texts::ask_reads, "", draw_with_model<repair_experiments::draw_read_coverage>, 220},
-    {"delete", texts::ask_delete, "", draw_with_model<repair_experiments::draw_tombstones>, 0,
-     false}};
+    {.id = "mechanisms",
+     .words = texts::ask_mechanisms,
+     .answer = draw_with_model<repair_experiments::draw_mechanisms>,
+     .is_listed = false},
+    {.id = "trees",
+     .words = texts::ask_trees,
+     .answer = draw_with_model<repair_experiments::draw_tree_cost>,
+     .chart_height = 220},
+    {.id = "reads",
+     .words = texts::ask_reads,
+     .answer = draw_with_model<repair_experiments::draw_read_coverage>,
+     .chart_height = 220},
+    {.id = "delete",
+     .words = texts::ask_delete,
+     .answer = draw_with_model<repair_experiments::draw_tombstones>,
+     .is_listed = false}};
 
 constexpr Named moments[] = {{"handed-back", texts::moment_handoff},
                              {"repaired", texts::moment_read_repair},
@@ -35,10 +48,8 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .title = texts::title,
      .texts = texts::all_texts,
      .step = 0.5,
-     .first = "write,delete,read,compare,days-later,reset",
-     .first_screen_override = "hints,read-repair",
-     .settings = {.replay_moves = "hints,read-repair"},
-     .unlisted = "write,delete,read,compare,later,days-later",
+     .narrator = repair_sim::narrator,
+     .released = repair_sim::released,
      .questions = questions,
      .tasks = replica_repair_story,
      .moments = moments,

@@ -1,8 +1,10 @@
 // The story: the learner makes a replica miss writes, and then repairs it in three ways.
 
+#include "replica_repair/story.hpp"
+
 #include <bit>
 
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "replica_repair/staging.hpp"
 #include "replica_repair/texts.hpp"
 

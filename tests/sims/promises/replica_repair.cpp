@@ -1,6 +1,7 @@
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
 
 using namespace microsims;
@@ -22,7 +23,7 @@ std::string broken(const ReplicaRepair& sim) {
   bool has_newer_hint = false;
   for (const auto& hint : replicas.hints())
     has_newer_hint |= hint.copy.version > replicas.copy(0, hint.row).version;
-  const std::string news = sim.status_line().news;
+  const std::string news = play::narrated(sim).status_line().news;
   for (const Text healed : {key::all_agree, key::has_spread, key::hint_helped, key::read_helped,
                             key::tombstone_won, key::comparison_helped}) {
     if (differ && says(news, healed)) return "replicas that differ are called in sync";

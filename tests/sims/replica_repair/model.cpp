@@ -1,13 +1,14 @@
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../play.hpp"
 #include "random/distributions.hpp"
 #include "repair/read_repair.hpp"
-#include "replica_repair/findings.hpp"
+#include "replica_repair/experiments/findings.hpp"
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/narration/presenter.hpp"
@@ -137,7 +138,7 @@ TEST_CASE("Replica Repair: the user is told when a stored hint expires", "[repli
   press(sim, "write");
   press(sim, "days-later");
   CHECK(sim.hints_of(3) == 0);
-  CHECK(sim.status_line().news ==
+  CHECK(play::narrated(sim).status_line().news ==
         joined(as_sentence(replica_repair_texts::days_skipped),
                fill(replica_repair_texts::hints_expired, {{"node", node_name(1)}, {"count", 1}})));
 }
@@ -149,11 +150,12 @@ TEST_CASE("Replica Repair: a write that came too late for a hint has none to exp
   for (const char* id : {"days-later", "write"}) press(sim, id);
   const std::string late =
       fill(replica_repair_texts::missed_late, {{"node", node_name(2)}, {"count", 1}});
-  CHECK(sim.status_line().news ==
+  CHECK(play::narrated(sim).status_line().news ==
         joined(fill(replica_repair_texts::you_edited, {{"row", sim.current_row() + 1}}), late));
   CHECK(sim.has_new_messages());
   press(sim, "days-later");
-  CHECK(sim.status_line().news == joined(as_sentence(replica_repair_texts::days_skipped), late));
+  CHECK(play::narrated(sim).status_line().news ==
+        joined(as_sentence(replica_repair_texts::days_skipped), late));
   CHECK_FALSE(sim.has_new_messages());
 }
 

@@ -4,7 +4,7 @@
 
 #include "../figure_play.hpp"
 #include "../status_after.hpp"
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
 
 namespace microsims::replica_repair_status {

@@ -1,9 +1,9 @@
 // Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
 #include "../task_walk.hpp"
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
-#include "replica_repair/view_shelves.hpp"
+#include "replica_repair/view/shelves.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 

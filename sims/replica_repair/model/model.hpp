@@ -1,6 +1,6 @@
 #pragma once
 // Nodes 1-3 replicate an album of 16 photos (one row each), and nodes 4-6 store hints for them.
-// Core's ReplicatedRows runs the protocol. This class adds the controls, events and text.
+// Core's ReplicatedRows runs the protocol. This class adds the controls, and records what each move did.
 
 #include <array>
 #include <optional>
@@ -8,16 +8,14 @@
 #include <vector>
 
 #include "repair/replicated_rows.hpp"
-#include "replica_repair/tree_diff.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
+#include "replica_repair/model/tree_diff.hpp"
 #include "stage/protocol/protocol_model.hpp"
 
 namespace microsims {
 
 using distributed::ReplicatedRows, distributed::RowMessage;
 
-class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, public SelfNarrating {
+class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
  public:
   static constexpr NodeId nodes = 6, replica_count = 3;
   static constexpr std::uint32_t rows = 16;
@@ -36,10 +34,33 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
     Tone tone{};
   };
 
+  /// The latest command, unless it was a read or a comparison.
+  enum class Move : std::uint8_t { none, edit, erase, crash, restart, skip_hours, skip_days };
+  struct LastMove {
+    Move kind = Move::none;
+    NodeId node = 0;  // that crashed or restarted
+  };
+  enum class ReadResult : std::uint8_t { revived, stale, unrepaired, deleted, latest };
+
   explicit ReplicaRepair(std::uint64_t seed);
 
   const ReplicatedRows& replicas() const { return protocol_; }
   static std::string node_control_id(NodeId node);
+
+  bool keeps_hints() const { return hints_; }
+  std::size_t replicas_up() const;
+  std::optional<NodeId> first_replica_down() const;
+  distributed::RowCopy newest_copy(RowId row, bool counts_hints = true) const;
+  /// Whether the replica's hints have expired since the last write, crash or restart.
+  bool has_expired_hints(NodeId node) const { return has_expired_hints_[node]; }
+
+  const LastMove& last_move() const { return last_move_; }
+  /// The row that was edited or deleted last.
+  std::optional<RowId> written_row() const { return written_ ? std::optional{row_} : std::nullopt; }
+  /// What the latest command finds, if it is a read.
+  std::optional<ReadResult> read_result() const;
+  /// Whether the user has dropped one of the latest command's messages.
+  bool has_dropped_message() const;
 
   /// Whether the copy is stale or should have been deleted.
   bool is_wrong(NodeId node, RowId row) const;
@@ -50,7 +71,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
   std::uint32_t newly_lost() const;
   bool is_repaired(NodeId node, RowId row) const;
   /// Whether the latest command is a read that returns a deleted row.
-  bool is_reading_revived() const;
+  bool is_reading_revived() const { return read_result() == ReadResult::revived; }
   bool is_healthy(NodeId node) const {
     return protocol_.up(node) && missed_writes(node) == 0 && !has_revived(node) &&
            newly_lost() == 0;
@@ -85,6 +106,10 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
   bool has_new_messages() const { return last_message() > before_command_; }
   /// The copies repaired since the latest command.
   const std::vector<Repair>& repairs() const { return repairs_; }
+  /// What made the last of them.
+  Mechanism mechanism() const {
+    return repairs_.empty() ? Mechanism::none : repairs_.back().mechanism;
+  }
   /// The Merkle trees at the start of the latest anti-entropy run, until the next command.
   const std::optional<TreeDiff>& tree_diff() const { return tree_diff_; }
 
@@ -92,6 +117,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
 
   static constexpr std::uint32_t tree_size = 2 * rows - 1;
   static std::string check_id(std::uint32_t index) { return phrase({"check-", index}); }
+  bool is_comparing_by_hand() const { return checked_ != 0; }
   /// Whether the learner or anti-entropy has compared this hash.
   bool has_compared(std::uint32_t index) const;
   /// Whether the comparisons so far show that it differs, if only because its sibling matches.
@@ -101,9 +127,6 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -137,36 +160,20 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
   void write(bool is_delete);
   void read();
   void compare();
-  void skip(int hours, const char* event, Text words);
+  void skip(Move move, int hours, const char* event, Text words);
   void note_repairs(NodeId node, Mechanism mechanism);
-  std::size_t replicas_up() const;
-  std::optional<NodeId> first_replica_down() const;
-  distributed::RowCopy newest_copy(RowId row, bool counts_hints = true) const;
   bool is_revived(NodeId node, RowId row) const;
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;
-  /// Whether the user has dropped one of the latest command's messages.
-  bool has_dropped_message() const;
-  /// What the latest command did, unless `replicas`, the rest of the status line, says so.
-  std::string opening(std::string_view replicas) const;
-  std::string status() const;
-  Text status_after_read(RowId row) const;
-  /// Names a crash that matters, and that the two functions below leave out. May be empty.
-  std::string other_outage() const;
-  std::string status_while_up() const;
-  std::string status_while_down(NodeId node) const;
 
   RowId row_;
   RowId selected_ = 0;  // the number of the photo that the user selected, or 0 for none
   bool hints_ = true, read_repair_ = true;
   bool written_ = false;
-  std::uint32_t checked_ = 0;              // a bit for each hash that the learner has compared
-  Mechanism mechanism_ = Mechanism::none;  // of the latest repair, until the next command
-  std::optional<RowId> read_row_;          // if the latest command was a read
-  bool was_write_ = false;                 // whether it was a write or a delete
-  std::array<bool, replica_count> has_expired_hints_{};  // until the next write, crash or restart
-  std::string move_news_;                                // names the latest command
-  std::optional<NodeId> crashed_;                        // if that was a crash
+  std::uint32_t checked_ = 0;      // a bit for each hash that the learner has compared
+  std::optional<RowId> read_row_;  // if the latest command was a read
+  LastMove last_move_;
+  std::array<bool, replica_count> has_expired_hints_{};
   std::optional<NodeId> reviver_;
   std::uint32_t revived_ = 0;
   MessageNumber before_command_ = 0;  // the last message sent before the latest command
@@ -179,7 +186,5 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows>, pub
   std::array<std::array<std::uint64_t, rows>, replica_count> versions_{};
   std::vector<Arrival> arrived_;  // not yet recorded as events
 };
-
-const tasks::Story& replica_repair_story();
 
 }  // namespace microsims

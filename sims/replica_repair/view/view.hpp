@@ -1,7 +1,7 @@
 #pragma once
 // The scene: a shelf of photos for each replica, with the client above them and the stand-ins below.
 
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {

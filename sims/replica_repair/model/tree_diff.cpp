@@ -1,4 +1,4 @@
-#include "replica_repair/tree_diff.hpp"
+#include "replica_repair/model/tree_diff.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 
 #include <algorithm>
 #include <bit>
@@ -6,7 +6,6 @@
 #include "replica_repair/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/protocol/requests.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -62,10 +61,7 @@ MessageNumber ReplicaRepair::last_message() const {
 void ReplicaRepair::clear_highlights() {
   before_command_ = last_message();
   read_row_.reset();
-  was_write_ = false;
-  move_news_.clear();
-  crashed_.reset();
-  mechanism_ = Mechanism::none;
+  last_move_ = {};
   repairs_.clear();
   tree_diff_.reset();
   checked_ = 0;
@@ -76,8 +72,7 @@ void ReplicaRepair::write(bool is_delete) {
   written_ = true;
   has_expired_hints_ = {};
   clear_highlights();
-  move_news_ = fill(is_delete ? texts::you_deleted : texts::you_edited, {{"row", row_ + 1}});
-  was_write_ = true;
+  last_move_ = {is_delete ? Move::erase : Move::edit};
   has_new_loss_ = false;
   act([this, is_delete] { is_delete ? protocol_.erase(row_) : protocol_.write(row_); });
   requests_.push_back({before_command_ + 1, last_message(), row_, is_delete});
@@ -118,9 +113,9 @@ bool ReplicaRepair::can_check(std::uint32_t index) const {
 }
 
 // The timeline's clock counts only message time, so an event marks the jump.
-void ReplicaRepair::skip(int hours, const char* event, Text words) {
+void ReplicaRepair::skip(Move move, int hours, const char* event, Text words) {
   clear_highlights();
-  move_news_ = as_sentence(words);
+  last_move_ = {move};
   mark(MarkKind::act, event, words);
   const auto hints = protocol_.hints();
   act([this, hours] { protocol_.skip(seconds(hours * 3600.0)); });
@@ -143,21 +138,28 @@ void ReplicaRepair::declare() {
     return protocol_.in_flight().size() < replica_count * request_limit;
   };
   controls_.button("write", texts::write, MarkKind::write, [this] { write(false); })
+      .on_request()
       .when(has_room, full_run);
   controls_.button("delete", texts::erase, MarkKind::write, [this] { write(true); })
+      .on_request()
       .when(has_room, full_run);
   controls_.button("read", texts::read, [this] { read(); })
+      .on_request()
       .when([this] { return (written_ || selected_ > 0) && replicas_up() > 0; },
             [this] { return replicas_up() == 0 ? texts::all_homes_down : texts::nothing_to_read; });
   controls_.button("compare", texts::compare, [this] { compare(); })
+      .on_request()
       .when([this] { return replicas_up() > 1 && !moving(); },
             [this] { return moving() ? texts::messages_travel : texts::one_home_up; });
   controls_
-      .button("later", texts::later, [this] { skip(4, "hours-skipped", texts::hours_skipped); })
+      .button("later", texts::later,
+              [this] { skip(Move::skip_hours, 4, "hours-skipped", texts::hours_skipped); })
+      .on_request()
       .when(resting, texts::messages_travel);
   controls_
       .button("days-later", texts::days_later,
-              [this] { skip(11 * 24, "days-skipped", texts::days_skipped); })
+              [this] { skip(Move::skip_days, 11 * 24, "days-skipped", texts::days_skipped); })
+      .on_request()
       .when(resting, texts::messages_travel);
   declare_nodes();
   for (std::uint32_t index = 1; index <= tree_size; ++index) {
@@ -174,14 +176,14 @@ void ReplicaRepair::declare() {
                    : fill(texts::check_photos, {{"first", first}, {"last", first + width - 1}});
     controls_.button(check_id(index), label, MarkKind::read, check)
         .when([this, index] { return can_check(index); }, texts::cannot_check)
-        .place = ControlPlace::picture;
+        .shown(Shown::in_scene);
   }
   Control& photo = controls_.slider("photo", texts::selected_photo, selected_, {0, rows, 1});
-  photo.place = ControlPlace::picture;
+  photo.shown(Shown::in_scene);
   photo.value_text = [this] {
     return selected_ > 0 ? fill(texts::photo, {{"row", selected_}}) : std::string{texts::no_photo};
   };
-  controls_.explore(texts::section_mechanisms);
+  controls_.group(texts::section_mechanisms);
   const auto changed = [this] {
     read_row_.reset();
     act([this] {
@@ -189,8 +191,15 @@ void ReplicaRepair::declare() {
       protocol_.repair_reads(read_repair_);
     });
   };
-  controls_.toggle("hints", texts::keep_hints, hints_).changed = changed;
-  controls_.toggle("read-repair", texts::repair_reads, read_repair_).changed = changed;
+  const auto mechanism_toggle = [&](const char* id, Text label, bool& is_on) {
+    controls_.toggle(id, label, is_on)
+        .shown(Shown::main)
+        .in_experiment(texts::ask_mechanisms)
+        .effect(Effect::replays_moves)
+        .on_change(changed);
+  };
+  mechanism_toggle("hints", texts::keep_hints, hints_);
+  mechanism_toggle("read-repair", texts::repair_reads, read_repair_);
 }
 
 void ReplicaRepair::declare_nodes() {
@@ -202,9 +211,7 @@ void ReplicaRepair::declare_nodes() {
             [this, node] { return !protocol_.up(node); },
             [this, node](bool on) {
               clear_highlights();
-              move_news_ = fill(on ? texts::crashed : texts::restarted,
-                                {{"node", node_name(static_cast<int>(node))}});
-              if (on) crashed_ = node;
+              last_move_ = {on ? Move::crash : Move::restart, node};
               if (node < replica_count) has_expired_hints_[node] = false;
               act([this, node, on] { on ? protocol_.crash(node) : protocol_.restart(node); });
             })
@@ -271,33 +278,6 @@ std::uint32_t ReplicaRepair::revived() const {
   std::uint32_t revived = 0;
   for (RowId row = 0; row < rows; ++row) revived += protocol_.is_back(row);
   return revived;
-}
-
-void ReplicaRepair::state(Json& json) const {
-  constexpr NodeId all[nodes] = {0, 1, 2, 3, 4, 5};
-  json.objects("nodes", all, [&](NodeId node) {
-    std::optional<double> version;
-    for (RowId row = 0; node < replica_count && row < rows; ++row) {
-      version = std::max(version.value_or(0), double(protocol_.copy(node, row).version));
-    }
-    json.member("id", node_id(static_cast<int>(node)));
-    json.member("up", protocol_.up(node));
-    json.member("version", version);
-    json.member("hints", hints_of(node));
-    json.member("behind",
-                node < replica_count ? std::optional{double(behind(node))} : std::nullopt);
-  });
-  json.member("lastRow", written_ ? std::optional{double(row_ + 1)} : std::nullopt);
-  json.key("lastCompare");
-  if (const auto& last = protocol_.comparison(); last.hashes > 0) {
-    json.object([&] {
-      json.member("hashes", last.hashes);
-      json.member("rows", last.rows);
-    });
-  } else {
-    json.null();
-  }
-  write_metrics(json, metrics());
 }
 
 }  // namespace microsims

@@ -1,7 +1,7 @@
 #pragma once
 // Draws a photo, which stands for one row of a table.
 
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::repair_scene {

@@ -1,4 +1,4 @@
-#include "replica_repair/view_tree.hpp"
+#include "replica_repair/view/tree.hpp"
 
 #include <bit>
 

@@ -1,8 +1,8 @@
-#include "replica_repair/findings.hpp"
+#include "replica_repair/experiments/findings.hpp"
 
 #include "random/distributions.hpp"
 #include "repair/read_repair.hpp"
-#include "replica_repair/model.hpp"
+#include "repair/replicated_rows.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -34,16 +34,6 @@ std::string repair_experiments::read_finding() {
                       skewed = distributed::still_old_by_law(stale_rows, 1, 3000);
   return fill(texts::reads_said,
               {{"even", percent_text(uniform, 0)}, {"popular", percent_text(skewed, 0)}});
-}
-
-std::string ReplicaRepair::describe_experiments() const {
-  std::string text =
-      phrase({repair_experiments::tree_finding(), " ", repair_experiments::read_finding()});
-  for (const auto& [name, trigger, coverage] : repair_experiments::mechanisms) {
-    append(text, {" ", fill(texts::mechanism_sentence,
-                            {{"name", name}, {"trigger", trigger}, {"coverage", coverage}})});
-  }
-  return text;
 }
 
 }  // namespace microsims

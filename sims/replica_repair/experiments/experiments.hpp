@@ -1,7 +1,7 @@
 #pragma once
 // The figures under Experiments.
 
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
 namespace microsims::repair_experiments {

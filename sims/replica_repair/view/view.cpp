@@ -1,11 +1,11 @@
-#include "replica_repair/view.hpp"
+#include "replica_repair/view/view.hpp"
 
 #include <algorithm>
 
 #include "replica_repair/staging.hpp"
 #include "replica_repair/texts.hpp"
-#include "replica_repair/view_shelves.hpp"
-#include "replica_repair/view_tree.hpp"
+#include "replica_repair/view/shelves.hpp"
+#include "replica_repair/view/tree.hpp"
 #include "stage/model/words.hpp"
 #include "stage/texts.hpp"
 

@@ -1,8 +1,8 @@
-// The sim's events, metrics and screen reader text.
+// The sim's events, messages, metrics and state().
 
-#include "stage/model/words.hpp"
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
+#include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims {
@@ -85,7 +85,6 @@ void ReplicaRepair::note_repairs(NodeId node, Mechanism mechanism) {
     const std::uint64_t version = protocol_.copy(node, row).version;
     if (version <= std::exchange(versions_[node][row], version)) continue;
     repairs_.push_back({node, row, mechanism});
-    mechanism_ = mechanism;
   }
 }
 
@@ -146,22 +145,31 @@ std::vector<Metric> ReplicaRepair::metrics() const {
           count_metric("hintsKept", texts::fact_hints, double(protocol_.hints().size()))};
 }
 
-std::string ReplicaRepair::describe() const {
-  std::string text = status_line().news + " ";
-  const auto add = [&](std::string_view subject, std::string_view words) {
-    append(text, {fill(texts::node_sentence, {{"node", subject}, {"words", words}}), " "});
-  };
-  for (NodeId node = 0; node < nodes; ++node) {
-    add(name(node), node_status(node));
-    // This leaves out the photo's number, which a search by hand is meant to find.
-    if (const auto diagnosis = node < replica_count ? diagnose(node) : std::nullopt)
-      add(name(node), diagnosis->words);
+void ReplicaRepair::state(Json& json) const {
+  constexpr NodeId all[nodes] = {0, 1, 2, 3, 4, 5};
+  json.objects("nodes", all, [&](NodeId node) {
+    std::optional<double> version;
+    for (RowId row = 0; node < replica_count && row < rows; ++row) {
+      version = std::max(version.value_or(0), double(protocol_.copy(node, row).version));
+    }
+    json.member("id", node_id(static_cast<int>(node)));
+    json.member("up", protocol_.up(node));
+    json.member("version", version);
+    json.member("hints", hints_of(node));
+    json.member("behind",
+                node < replica_count ? std::optional{double(behind(node))} : std::nullopt);
+  });
+  json.member("lastRow", written_ ? std::optional{double(row_ + 1)} : std::nullopt);
+  json.key("lastCompare");
+  if (const auto& last = protocol_.comparison(); last.hashes > 0) {
+    json.object([&] {
+      json.member("hashes", last.hashes);
+      json.member("rows", last.rows);
+    });
+  } else {
+    json.null();
   }
-  if (tree_diff_) add(texts::tree, hashes_compared());
-  if (const auto& last = protocol_.comparison(); last.hashes > 0 && !moving()) {
-    text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}}) + " ";
-  }
-  return text + metrics_as_sentences(metrics());
+  write_metrics(json, metrics());
 }
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-#include "replica_repair/view_photo.hpp"
+#include "replica_repair/view/photo.hpp"
 
 namespace microsims::repair_scene {
 namespace {

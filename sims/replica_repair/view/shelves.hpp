@@ -1,8 +1,8 @@
 #pragma once
 // Where the shelves, the nodes and the wires between them go.
 
-#include "replica_repair/model.hpp"
-#include "replica_repair/view_tree.hpp"
+#include "replica_repair/model/model.hpp"
+#include "replica_repair/view/tree.hpp"
 
 namespace microsims::repair_scene {
 

@@ -1,7 +1,7 @@
-#include "replica_repair/view_experiments.hpp"
+#include "replica_repair/experiments/experiments.hpp"
 
 #include "repair/read_repair.hpp"
-#include "replica_repair/findings.hpp"
+#include "replica_repair/experiments/findings.hpp"
 #include "stage/diagrams/charts.hpp"
 
 namespace microsims::repair_experiments {

@@ -1,8 +1,8 @@
 #pragma once
 // The replicas' Merkle trees, with the outcome of each comparison.
 
-#include "replica_repair/model.hpp"
-#include "replica_repair/view_photo.hpp"
+#include "replica_repair/model/model.hpp"
+#include "replica_repair/view/photo.hpp"
 
 namespace microsims::repair_scene {
 

@@ -1,6 +1,6 @@
 // What is wrong with each replica, or what has just repaired it.
 
-#include "replica_repair/model.hpp"
+#include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
 
 namespace microsims {
@@ -61,6 +61,31 @@ std::optional<ReplicaRepair::Diagnosis> ReplicaRepair::diagnose(NodeId node) con
       return Diagnosis{row, texts::callout_purged};
   }
   return std::nullopt;
+}
+
+std::optional<ReplicaRepair::ReadResult> ReplicaRepair::read_result() const {
+  if (!read_row_) return std::nullopt;
+  const RowId row = *read_row_;
+  std::size_t stale = 0;
+  std::optional<NodeId> newest;
+  for (NodeId node = 0; node < replica_count; ++node) {
+    if (!protocol_.up(node)) continue;
+    stale += has_newer_copy(node, row);
+    if (!newest || protocol_.copy(node, row).version > protocol_.copy(*newest, row).version)
+      newest = node;
+  }
+  if (newest && is_revived(*newest, row)) return ReadResult::revived;
+  if (stale == replicas_up() || is_lost(row)) return ReadResult::stale;
+  if (stale > 0 && !read_repair_) return ReadResult::unrepaired;
+  const distributed::RowCopy found = protocol_.copy(newest.value_or(0), row);
+  return found.deleted || found.version == 0 ? ReadResult::deleted : ReadResult::latest;
+}
+
+bool ReplicaRepair::has_dropped_message() const {
+  for (const Message& message : record_.messages()) {
+    if (message.number > before_command_ && message.fate == Delivery::dropped) return true;
+  }
+  return false;
 }
 
 }  // namespace microsims
