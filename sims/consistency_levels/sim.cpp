@@ -1,7 +1,10 @@
+#include "consistency_levels/experiments/experiments.hpp"
+#include "consistency_levels/narrator/narrator.hpp"
+#include "consistency_levels/released.hpp"
 #include "consistency_levels/staging.hpp"
+#include "consistency_levels/story.hpp"
 #include "consistency_levels/texts.hpp"
-#include "consistency_levels/view.hpp"
-#include "consistency_levels/view_experiments.hpp"
+#include "consistency_levels/view/view.hpp"
 
 namespace microsims {
 namespace {
@@ -9,13 +12,26 @@ namespace {
 namespace t = consistency_levels_texts;
 namespace figures = consistency_experiments;
 
-constexpr Question questions[] = {
-    {"cost", t::ask_cost, "", draw_with_model<figures::draw_cost>, 216},
-    {"ladder", t::ask_ladder, "", draw_with_model<figures::explain_guarantees>},
-    {"history", t::ask_history, "is,is-not,take-history,operation,begins,reads",
-     draw_with_model<figures::draw_draft>, 220, false},
-    {"baseball", t::ask_baseball, "", draw_with_model<figures::draw_baseball>, 220},
-    {"needs", t::ask_needs, "", draw_with_model<figures::explain_needs>, 0, false}};
+constexpr Question questions[] = {{.id = "cost",
+                                   .words = t::ask_cost,
+                                   .answer = draw_with_model<figures::draw_cost>,
+                                   .chart_height = 216},
+                                  {.id = "ladder",
+                                   .words = t::ask_ladder,
+                                   .answer = draw_with_model<figures::explain_guarantees>},
+                                  {.id = "history",
+                                   .words = t::ask_history,
+                                   .answer = draw_with_model<figures::draw_draft>,
+                                   .chart_height = 220,
+                                   .is_listed = false},
+                                  {.id = "baseball",
+                                   .words = t::ask_baseball,
+                                   .answer = draw_with_model<figures::draw_baseball>,
+                                   .chart_height = 220},
+                                  {.id = "needs",
+                                   .words = t::ask_needs,
+                                   .answer = draw_with_model<figures::explain_needs>,
+                                   .is_listed = false}};
 
 constexpr Named moments[] = {{"level-broken", t::moment_violation},
                              {"began-anew", t::moment_new_level}};
@@ -28,21 +44,18 @@ std::array<Text, 3> things_to_try() {
 }  // namespace
 
 extern const Sim consistency_levels;
-const Sim consistency_levels = sim_of<ConsistencyLevels, ConsistencyLevelsView>(
-    {.id = "consistency-levels",
-     .title = consistency_levels_texts::title,
-     .texts = t::all_texts,
-     .step = 0.5,
-     .first = "write,node,read",
-     .first_screen_override = "level,reset",
-     .moved_from_experiments = "lag,second-register,cut",
-     .settings = {.replay_moves = "level"},
-     .unlisted = "node,write,read,lag,second-register,cut,hold",
-     .questions = questions,
-     .tasks = consistency_levels_story,
-     .moments = moments,
-     .has_board = true,
-     .shows = levels_scene::all_guarantees,
-     .things_to_try = things_to_try});
+const Sim consistency_levels =
+    sim_of<ConsistencyLevels, ConsistencyLevelsView>({.id = "consistency-levels",
+                                                      .title = consistency_levels_texts::title,
+                                                      .texts = t::all_texts,
+                                                      .step = 0.5,
+                                                      .narrator = levels_sim::narrator,
+                                                      .released = levels_sim::released,
+                                                      .questions = questions,
+                                                      .tasks = consistency_levels_story,
+                                                      .moments = moments,
+                                                      .has_board = true,
+                                                      .shows = levels_scene::all_guarantees,
+                                                      .things_to_try = things_to_try});
 
 }  // namespace microsims

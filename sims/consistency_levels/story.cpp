@@ -1,6 +1,8 @@
 // The story: the learner delivers the updates and routes the reads, from the weakest level to the strongest.
 
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/story.hpp"
+
+#include "consistency_levels/model/model.hpp"
 #include "consistency_levels/staging.hpp"
 #include "consistency_levels/text_lists.hpp"
 

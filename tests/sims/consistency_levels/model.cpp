@@ -1,4 +1,4 @@
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -6,7 +6,9 @@
 
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../wander.hpp"
+#include "consistency_levels/narrator/summary.hpp"
 #include "consistency_levels/texts.hpp"
 #include "stage/narration/presenter.hpp"
 
@@ -49,7 +51,7 @@ TEST_CASE("A stale read violates linearizability, and the witness explains it",
              {{"level", sentence::level_sequential}, {"stronger", sentence::level_linearizable}}));
   CHECK(levels.live().witness == ben_missed_anns_write());
   CHECK(levels.live().places == std::vector<std::size_t>{0, 1});
-  CHECK_THAT(levels.describe(), ContainsSubstring(levels.live().witness));
+  CHECK_THAT(play::narrated(levels).describe(), ContainsSubstring(levels.live().witness));
   CHECK_THAT(state(levels),
              ContainsSubstring(R"("client":"b","kind":"read","register":0,"value":0,)"
                                R"("node":"node-3","call":40,"answer":50})"));
@@ -127,7 +129,7 @@ TEST_CASE("A partitioned node serves eventual reads, and strong ones after it he
   const ConsistencyLevels& levels = play::model_of<ConsistencyLevels>(*session);
   CHECK_FALSE(levels.moving());
   CHECK_FALSE(levels.controls().find("read")->is_enabled());
-  CHECK(levels.status_line().news == sentence::unreachable.view());
+  CHECK(play::narrated(levels).status_line().news == sentence::unreachable.view());
   play::set(*session, "cut", "false");
   session->advance(long_enough);
   CHECK(levels.store().calls()[0].answered());
@@ -211,7 +213,7 @@ TEST_CASE("The baseball scores of Experiments are all that Terry's table has, an
   const auto scores = [](Text reader, int count) {
     return fill(sentence::told_score, {{"reader", reader}, {"count", count}});
   };
-  CHECK_THAT(levels.describe_experiments(),
+  CHECK_THAT(play::narrated(levels).describe_experiments(),
              ContainsSubstring(scores(sentence::reader_strong, 1) + ", " +
                                scores(sentence::reader_eventual, 18) + ", " +
                                scores(sentence::reader_prefix, 8)));
@@ -267,7 +269,7 @@ TEST_CASE("Screen-reader text always agrees with the checkers", "[consistency-le
   int said[4] = {};
   play::fiddle<ConsistencyLevels>(sim, 150, 40, [&](const ConsistencyLevels& levels) {
     const CheckedHistory& live = levels.live();
-    const News news = levels.news();
+    const News news = levels_sim::news_in(levels);
     INFO(news.head << ". " << news.words);
     const bool question = news.head == sentence::question.view();
     REQUIRE(question == !live.has_read());

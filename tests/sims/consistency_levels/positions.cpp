@@ -1,7 +1,7 @@
 // Which positions the puzzle search may treat as one.
 
 #include "../puzzle_search.hpp"
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 
 namespace {
 

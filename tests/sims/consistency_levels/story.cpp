@@ -6,9 +6,9 @@
 
 #include "../stage/draw/paper.hpp"
 #include "../task_walk.hpp"
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/experiments/experiments.hpp"
+#include "consistency_levels/model/model.hpp"
 #include "consistency_levels/texts.hpp"
-#include "consistency_levels/view_experiments.hpp"
 #include "stage/model/words.hpp"
 
 using namespace microsims;

@@ -1,5 +1,7 @@
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
+#include "consistency_levels/narrator/summary.hpp"
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
 
 using namespace microsims;
@@ -28,7 +30,7 @@ std::string broken(const ConsistencyLevels& sim) {
     const bool promised = one_register && sim.promises(level);
     if (promised && !live.is(level)) return "a level does not keep its promise";
   }
-  const std::string violation = sim.status_line().news;
+  const std::string violation = play::narrated(sim).status_line().news;
   for (const auto& call : sim.store().calls()) {
     if (sim.level().id == std::string_view{"strong"} && sim.missed_by(call)) {
       return "a strong read is stale";
@@ -40,10 +42,10 @@ std::string broken(const ConsistencyLevels& sim) {
   if (says(violation, consistency_levels_texts::missed_other) && live.is(rung("linearizable"))) {
     return "no post was missed";
   }
-  const News news = sim.news();
+  const News news = levels_sim::news_in(sim);
   const auto other = sim.copy();
   (void)other->controls().set("client", sim.client() == 0 ? "b" : "a");
-  if (static_cast<const ConsistencyLevels&>(*other).news().head != news.head) {
+  if (levels_sim::news_in(static_cast<const ConsistencyLevels&>(*other)).head != news.head) {
     return "whoever is chosen changes what happened";
   }
   const auto& calls = sim.store().calls();

@@ -1,10 +1,10 @@
-#include "consistency_levels/view_experiments.hpp"
+#include "consistency_levels/experiments/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "consistency_levels/experiments/history.hpp"
 #include "consistency_levels/text_lists.hpp"
-#include "consistency_levels/view_history.hpp"
 #include "stage/draw/shapes.hpp"
 #include "stage/model/words.hpp"
 

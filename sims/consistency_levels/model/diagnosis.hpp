@@ -1,7 +1,7 @@
 #pragma once
 // The verdict on the latest read and the reason for it, for both the scene and screen readers.
 
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 
 namespace microsims {
 

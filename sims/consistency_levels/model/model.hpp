@@ -12,12 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "consistency_levels/ladder.hpp"
+#include "consistency_levels/model/ladder.hpp"
 #include "replication/baseball.hpp"
 #include "replication/tunable_store.hpp"
 #include "stage/model/news.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/holding_model.hpp"
 #include "stage/protocol/requests.hpp"
@@ -55,8 +53,7 @@ struct CheckedHistory {
   std::string describe_witness(std::size_t level, const std::vector<std::size_t>& by) const;
 };
 
-class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>,
-                          public SelfNarrating {
+class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore> {
  public:
   static constexpr NodeId nodes = 3, clients = 3;
 
@@ -107,13 +104,26 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   /// Just after a strong read, the node whose answer completed the majority, and the node that asked.
   std::optional<std::pair<NodeId, NodeId>> majority_partner() const;
 
+  /// The latest response or move on the network. A new call makes it old news.
+  struct LastEvent {
+    enum Kind : std::uint8_t { none, response, partition, heal, delivery } kind = none;
+    NodeId from = 0, to = 0;  // a delivery's nodes; a response goes `to` a client
+  };
+  const LastEvent& last_event() const { return last_event_; }
+  /// The latest call that has no response yet, or null.
+  const StoreCall* waiting_call() const {
+    return waiting_.empty() ? nullptr : &protocol_.calls()[waiting_.back()];
+  }
+  /// Caps the history, because judging it takes quadratic time.
+  bool is_full() const { return protocol_.calls().size() >= request_limit / 4; }
+  using HoldingModelOf::waits_for_delivery;
+
   /// The history since the level was last changed.
   const CheckedHistory& live() const { return live_; }
-  /// The verdict on the latest read, for screen readers.
-  News news() const;
   /// Whether the selected level guarantees this rung of the ladder on a single register.
   bool promises(std::size_t level) const;
   const Named& level() const;
+  distributed::replication::Service service() const { return level_; }
   /// The editable history in Experiments, its selected operation, and its explanation.
   const CheckedHistory& draft() const { return draft_; }
   int chosen() const { return operation_ - 1; }
@@ -133,9 +143,6 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
 
   std::vector<Lane> lanes() const override;
@@ -154,15 +161,6 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   enum class Client : std::uint8_t { a, b, c };
   enum class Node : std::uint8_t { one, two, three };
 
-  /// Makes the status line answer a move on the network, or forget the last one if `words` is empty.
-  void note_move(std::string words);
-  std::string describe_response(NodeId client) const;
-  std::string describe_wait(const StoreCall& call) const;
-  std::string describe_rest() const;
-  std::string describe_miss(const StoreCall& read) const;
-
-  /// Caps the history, because judging it takes quadratic time.
-  bool is_full() const { return protocol_.calls().size() >= request_limit / 4; }
   void declare_draft();
   bool is_idle(NodeId client) const;
   void declare_moves();
@@ -188,16 +186,12 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   std::vector<std::size_t> waiting_;  // calls still awaiting a response
   std::vector<std::size_t> reloads_;  // reads of the reply, after which the client reads the post
   bool answers_alone_ = false;        // whether the last call would survive a partition
-  // The status line opens with whichever came last, so at most one of these is set.
-  std::string move_news_;
-  std::optional<NodeId> answered_client_;
+  LastEvent last_event_;
   std::int64_t converged_at_ = Operation::none;
   CheckedHistory live_, draft_;
   bool is_draft_edited_ = false;  // the draft differs from the live history
   int operation_ = 1;
   int is_ = rung("sequential") + 1, is_not_ = rung("linearizable") + 1;  // the sliders count from 1
 };
-
-const tasks::Story& consistency_levels_story();
 
 }  // namespace microsims

@@ -1,8 +1,8 @@
 #pragma once
 // The scene's wires, and the messages on them.
 
-#include "consistency_levels/model.hpp"
-#include "consistency_levels/plan.hpp"
+#include "consistency_levels/model/model.hpp"
+#include "consistency_levels/view/plan.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::levels_scene {

@@ -1,4 +1,4 @@
-#include "consistency_levels/diagnosis.hpp"
+#include "consistency_levels/model/diagnosis.hpp"
 
 namespace microsims {
 namespace {

@@ -1,4 +1,4 @@
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 
 #include <algorithm>
 
@@ -136,14 +136,14 @@ const Named& ConsistencyLevels::level() const {
 
 void ConsistencyLevels::declare() {
   controls_.group(t::node);
-  controls_.choice("node", t::node, node_, node_names_);
+  controls_.choice("node", t::node, node_, node_names_).on_request();
   const auto action = [this](const char* id, Text label, Operation::Kind kind) {
     const bool writes = kind == Operation::write;
     Control& button =
         controls_.button(id, label, writes ? MarkKind::write : MarkKind::read,
                          [this, kind] { act([&] { call(client(), node(), kind, key()); }); });
-    button.when([this] { return is_idle(client()) && !is_full(); },
-                [this] { return is_full() ? full_run : t::wait_for_answer; });
+    button.on_request().when([this] { return is_idle(client()) && !is_full(); },
+                             [this] { return is_full() ? full_run : t::wait_for_answer; });
   };
   action("write", t::write, Operation::write);
   action("read", t::read, Operation::read);
@@ -157,26 +157,29 @@ void ConsistencyLevels::declare() {
     }
   };
   const auto selected = [this] { return std::string_view{level().id}; };
-  controls_.choice("level", t::level, std::move(options), selected, choose).changed = [this] {
-    restart_protocol();
-  };
+  controls_.choice("level", t::level, std::move(options), selected, choose)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { restart_protocol(); });
   controls_.group("");
-  controls_.choice("client", t::client, client_, client_names).place = ControlPlace::picture;
+  controls_.choice("client", t::client, client_, client_names).shown(Shown::in_scene);
 
   controls_.group(t::store);
-  controls_.slider("lag", t::lag, lag_ms_, {0, 400, 20}).changed = [this] {
+  controls_.slider("lag", t::lag, lag_ms_, {0, 400, 20}).on_request().on_change([this] {
     protocol_.lag = milliseconds(lag_ms_);
-  };
-  controls_.toggle("second-register", t::second_register, uses_reply_);
-  Control& cut = controls_.toggle("cut", t::cut, cut_);
+  });
+  controls_.toggle("second-register", t::second_register, uses_reply_).on_request();
+  Control& cut = controls_.toggle("cut", t::cut, cut_).on_request();
   cut.changed = [this] {
-    note_move(cut_ ? t::is_cut : t::healed);
+    last_event_ = {cut_ ? LastEvent::partition : LastEvent::heal};
     act([this] { protocol_.cut_off(2, cut_); });
   };
   cut.mark = MarkKind::cut;
   cut.mark_off = MarkKind::heal;
-  controls_.toggle(
-      "hold", t::hold, [this] { return is_holding(); }, [this](bool on) { set_holding(on); });
+  controls_
+      .toggle(
+          "hold", t::hold, [this] { return is_holding(); }, [this](bool on) { set_holding(on); })
+      .on_request();
   declare_moves();
   declare_draft();
 }
@@ -187,7 +190,6 @@ std::string ConsistencyLevels::read_id(NodeId client, NodeId node) {
 
 // In the scene, Ann posts once on Node 1, Ben replies once on Node 2, and anyone reloads from any node.
 void ConsistencyLevels::declare_moves() {
-  const std::size_t first = controls_.all().size();
   for (const NodeId author : {0u, 1u}) {
     const auto write = [this, author] {
       set_holding(true);
@@ -196,6 +198,7 @@ void ConsistencyLevels::declare_moves() {
     controls_
         .button(author == 0 ? "post" : "reply", author == 0 ? t::do_post : t::do_reply,
                 MarkKind::write, write)
+        .shown(Shown::in_scene)
         .when([this, author] { return is_idle(author) && !is_full() && !is_written(author); },
               t::written_already);
   }
@@ -205,17 +208,19 @@ void ConsistencyLevels::declare_moves() {
           .button(read_id(from, to),
                   fill(t::do_reload, {{"name", t::people[from]}, {"node", to + 1}}), MarkKind::read,
                   [this, from, to] { act([&] { reload(from, to); }); })
+          .shown(Shown::in_scene)
           .when([this, from] { return is_idle(from) && !is_full(); }, t::wait_for_answer);
       if (from == to) continue;
       controls_
-          .button(deliver_id(from, to), fill(t::do_deliver, {{"from", from + 1}, {"to", to + 1}}),
-                  MarkKind::write,
-                  [this, from, to] {
-                    const bool is_cut_off = cut_ && (from == 2 || to == 2);
-                    note_move(fill(is_cut_off ? t::is_cut : t::delivered,
-                                   {{"from", from + 1}, {"to", to + 1}}));
-                    deliver(lane_of_node(from), lane_of_node(to));
-                  })
+          .button(
+              deliver_id(from, to), fill(t::do_deliver, {{"from", from + 1}, {"to", to + 1}}),
+              MarkKind::write,
+              [this, from, to] {
+                const bool is_cut_off = cut_ && (from == 2 || to == 2);
+                last_event_ = {is_cut_off ? LastEvent::partition : LastEvent::delivery, from, to};
+                deliver(lane_of_node(from), lane_of_node(to));
+              })
+          .shown(Shown::in_scene)
           .when([this, from, to] { return can_deliver(lane_of_node(from), lane_of_node(to)); },
                 t::nothing_held);
     }
@@ -226,14 +231,15 @@ void ConsistencyLevels::declare_moves() {
     (void)controls_.press("reply");
   };
   controls_.button("reply-to-post", t::do_reply_to_post, MarkKind::write, reply_to_post)
+      .shown(Shown::in_scene)
       .when([this] { return controls_.find("reply")->is_enabled(); }, t::written_already);
-  controls_.place(ControlPlace::picture, first);
 }
 
 void ConsistencyLevels::declare_draft() {
-  controls_.explore(t::example);
+  controls_.group(t::example);
   const auto level = [this](const char* id, Text label, int& number) {
-    Control& slider = controls_.slider(id, label, number, {1, last_level, 1});
+    Control& slider =
+        controls_.slider(id, label, number, {1, last_level, 1}).in_experiment(t::ask_history);
     slider.changed = [this] { show_example(); };
     slider.id_for_value = [](double place) {
       return rungs[static_cast<std::size_t>(place) - 1].id;
@@ -250,11 +256,14 @@ void ConsistencyLevels::declare_draft() {
   };
   level("is", t::is, is_);
   level("is-not", t::is_not, is_not_);
-  controls_.button("take-history", t::take_history,
-                   [this] { take(live_.history, live_.quiet, false); });
+  controls_
+      .button("take-history", t::take_history, [this] { take(live_.history, live_.quiet, false); })
+      .in_experiment(t::ask_history);
 
-  controls_.explore(t::change);
-  controls_.slider("operation", t::operation, operation_, {1, 1, 1}).range = [this] {
+  controls_.group(t::change);
+  controls_.slider("operation", t::operation, operation_, {1, 1, 1})
+      .in_experiment(t::ask_history)
+      .range = [this] {
     return Range{1, std::max(1., static_cast<double>(draft_.history.size())), 1};
   };
   Control& begins = controls_.slider(
@@ -267,7 +276,7 @@ void ConsistencyLevels::declare_draft() {
         selected_operation().call += by;
         selected_operation().answer += by;
       });
-  begins.changed = [this] { change_draft(); };
+  begins.in_experiment(t::ask_history).on_change([this] { change_draft(); });
   begins.when([this] { return !draft_.history.empty() && selected_operation().answered(); },
               t::nothing_to_move);
   const auto written = [this] {
@@ -281,7 +290,7 @@ void ConsistencyLevels::declare_draft() {
         return draft_.history.empty() ? 0 : static_cast<double>(selected_operation().value);
       },
       [this](double read) { selected_operation().value = static_cast<std::uint32_t>(read); });
-  value.changed = [this] { change_draft(); };
+  value.in_experiment(t::ask_history).on_change([this] { change_draft(); });
   value.when(
       [this] {
         return !draft_.history.empty() && selected_operation().kind == Operation::read &&
@@ -365,7 +374,7 @@ bool ConsistencyLevels::is_idle(NodeId client) const {
 
 void ConsistencyLevels::call(NodeId client, NodeId node, Operation::Kind kind, std::uint32_t key) {
   const StoreCall call{nodes + client, node, kind, key, level_};
-  note_move({});
+  last_event_ = {};
   answers_alone_ = protocol_.answers_alone(call);
   waiting_.push_back(protocol_.call(call));
 }
@@ -397,7 +406,7 @@ void ConsistencyLevels::restart_protocol() {
     fresh.cut_off(2, cut_);
     fresh.advance_to(protocol_.now());
     replace(std::move(fresh));
-    note_move({});
+    last_event_ = {};
     waiting_.clear();
     reloads_.clear();
     has_replied_ = false;
@@ -438,6 +447,16 @@ void ConsistencyLevels::record_new_events(Milliseconds at) {
     return first.answered();
   });
   record_messages();
+}
+
+// A client's 5 ms hop would be too quick to see, and replication would be tedious to watch.
+double ConsistencyLevels::time_scale() const {
+  const auto messages = protocol_.in_flight();
+  const auto is_client_hop = [](const auto& each) { return std::max(each.from, each.to) >= nodes; };
+  if (std::any_of(messages.begin(), messages.end(), is_client_hop)) return 0.3;
+  if (is_holding()) return is_working() ? 5 : level_ == Service::strong ? 2 : 1;
+  if (is_idle(client())) return 1;
+  return messages.empty() ? std::max(1.5, lag_ms_ / 100.) : 1.5;
 }
 
 }  // namespace microsims

@@ -1,11 +1,11 @@
 // The scene: three people's phones, the three nodes that serve them, and a scoreboard of guarantees.
 
-#include "consistency_levels/view.hpp"
+#include "consistency_levels/view/view.hpp"
 
-#include "consistency_levels/diagnosis.hpp"
+#include "consistency_levels/model/diagnosis.hpp"
 #include "consistency_levels/staging.hpp"
 #include "consistency_levels/text_lists.hpp"
-#include "consistency_levels/view_wires.hpp"
+#include "consistency_levels/view/wires.hpp"
 #include "stage/touch/outcome.hpp"
 
 namespace microsims::levels_scene {

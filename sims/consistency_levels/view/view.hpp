@@ -1,6 +1,6 @@
 #pragma once
 
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {

@@ -1,11 +1,10 @@
-// Events, metrics, state() and screen-reader text.
+// Names, events, metrics and state().
 
 #include "stage/model/words.hpp"
 
 #include <algorithm>
 
-#include "consistency_levels/diagnosis.hpp"
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 #include "consistency_levels/text_lists.hpp"
 
 namespace microsims {
@@ -20,11 +19,6 @@ namespace {
 constexpr const char* client_ids[] = {"a", "b", "c"};
 constexpr std::size_t chain = rung("pram") + 1;  // each of these levels implies the next
 constexpr Unit whole_milliseconds{milliseconds_unit.name, 1, 0};
-
-// Adds a period and a space, unless the sentence is empty.
-std::string with_full_stop(const std::string& words) {
-  return words.empty() ? "" : fill(t::full_stop, {{"sentence", words}}) + " ";
-}
 
 }  // namespace
 
@@ -79,8 +73,7 @@ std::string ConsistencyLevels::arrow_label(const Message& message) const {
 
 void ConsistencyLevels::record_response(Milliseconds at, const StoreCall& call) {
   const NodeId client = call.client - nodes;
-  move_news_.clear();
-  answered_client_ = client;
+  last_event_ = {.kind = LastEvent::response, .to = client};
   const bool writes = call.kind == Operation::write;
   record_.mark(at, MarkKind::settled, writes ? "written" : "was-read",
                fill(writes           ? t::event_posted
@@ -143,32 +136,6 @@ bool ConsistencyLevels::promises(std::size_t level) const {
   return rungs[level].promised_by.find(this->level().id) != std::string_view::npos;
 }
 
-// Reports whether the client that read last saw its own latest write.
-News ConsistencyLevels::news() const {
-  if (!live_.has_read()) return {Tone::plain, t::question, t::copies};
-  const StoreCall *own = nullptr, *read = nullptr;
-  for (const StoreCall& call : protocol_.calls()) {
-    if (call.kind == Operation::read && call.answered()) read = &call;
-  }
-  if (!read) return {Tone::plain, t::question, t::copies};
-  for (const StoreCall& call : protocol_.calls()) {
-    const bool counts = call.client == read->client && call.key == read->key && &call < read;
-    if (counts && call.kind == Operation::write) own = &call;
-  }
-  if (own && protocol_.is_newer(own->write, read->write) && !live_.is(rung("read-your-writes"))) {
-    return {Tone::bad, t::no, live_.witness};
-  }
-  if (live_.broken > 0) return {Tone::bad, verdict(live_), live_.witness};
-  if (own) {
-    return {Tone::good, t::yes,
-            fill(t::read_it, {{"name", t::people[client_of(*read)]},
-                              {"post", name_of_post(read->write, read->key)},
-                              {"node", read->node + 1},
-                              {"time", time_taken(*read)}})};
-  }
-  return {Tone::good, verdict(live_)};
-}
-
 std::vector<Metric> ConsistencyLevels::metrics() const {
   Metric took{"latency", t::latency, {}, whole_milliseconds};
   Metric alone{"answersAlone", t::during_cut, {}, {.yes = t::answers, .no = t::would_wait}};
@@ -216,60 +183,6 @@ void ConsistencyLevels::state(Json& json) const {
     write_levels(draft_);
   });
   write_metrics(json, metrics());
-}
-
-std::string ConsistencyLevels::describe() const {
-  const News news = this->news();
-  std::string text = live_.has_read() ? with_full_stop(news.head) : news.head + " ";
-  text += with_full_stop(news.words);
-  if (news.head != verdict(live_)) text += with_full_stop(verdict(live_));
-  if (news.words != live_.witness) text += with_full_stop(live_.witness);
-  const auto say = [&text](Text sentence, NamedValues values) {
-    append(text, {fill(sentence, values), " "});
-  };
-  if (!live_.witness.empty()) say(t::numbers_are_posts, {});
-  const auto remark = [&say](std::string_view name, Text words) {
-    if (!words.empty()) say(t::describe_remark, {{"name", name}, {"remark", words}});
-  };
-  const Remark stamp = verdict_on(*this), reason = reason_in(*this);
-  remark(t::people[stamp.at], stamp.words);
-  if (!protocol_.calls().empty()) remark(node_name(static_cast<int>(reason.at)), reason.words);
-  for (NodeId client = 0; client < clients; ++client) {
-    const Feed feed = this->feed(client);
-    if (!feed.last) continue;
-    const StoreCall* known = feed.known[feed.last->key];
-    say(t::describe_client, {{"name", t::people[client]},
-                             {"post", name_of_post(known ? known->write : 0, feed.last->key)},
-                             {"status", feed.status}});
-    remark(t::people[client], seen_list_of(*this, client));
-  }
-  for (NodeId node = 0; node < nodes; ++node) {
-    say(t::describe_node,
-        {{"node", node + 1}, {"post", name_of_post(protocol_.latest(node, key()), key())}});
-  }
-  if (cut_) say(t::is_cut, {});
-  say(t::served, {{"level", level().label}});
-  return text + metrics_as_sentences(metrics());
-}
-
-std::string ConsistencyLevels::describe_experiments() const {
-  std::vector<std::string> counts;
-  for (std::size_t reader = 0; reader < 6; ++reader) {
-    int possible = 0;
-    for (const int count : scores(reader)) possible += count > 0;
-    counts.push_back(fill(t::told_score, {{"reader", t::readers[reader]}, {"count", possible}}));
-  }
-  std::string text;
-  for (const Cost& cost : costs(node())) {
-    append(text,
-           {fill(t::describe_cost, {{"level", cost.level},
-                                    {"write", ms_text(cost.write_ms)},
-                                    {"read", ms_text(cost.read_ms)},
-                                    {"outcome", cost.is_available ? t::answers : t::would_wait}}),
-            " "});
-  }
-  return phrase({text, fill(t::to_change, {{"verdict", verdict(draft_)}}), " ",
-                 with_full_stop(draft_words()), fill(t::told_scores, {{"list", list_of(counts)}})});
 }
 
 }  // namespace microsims

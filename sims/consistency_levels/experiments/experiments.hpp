@@ -1,7 +1,7 @@
 #pragma once
 // The figures in the Experiments tab.
 
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
 namespace microsims::consistency_experiments {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 
 namespace microsims {
 namespace {

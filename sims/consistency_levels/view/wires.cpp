@@ -1,9 +1,9 @@
-#include "consistency_levels/view_wires.hpp"
+#include "consistency_levels/view/wires.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "consistency_levels/diagnosis.hpp"
+#include "consistency_levels/model/diagnosis.hpp"
 #include "consistency_levels/text_lists.hpp"
 
 namespace microsims::levels_scene {

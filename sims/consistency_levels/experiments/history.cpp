@@ -1,4 +1,4 @@
-#include "consistency_levels/view_history.hpp"
+#include "consistency_levels/experiments/history.hpp"
 
 #include <algorithm>
 

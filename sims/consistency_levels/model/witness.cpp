@@ -1,7 +1,7 @@
 // Explains a violation in a sentence. The core finds the reason, but its own wording is English
 // only and doesn't use the clients' names.
 
-#include "consistency_levels/model.hpp"
+#include "consistency_levels/model/model.hpp"
 #include "consistency_levels/text_lists.hpp"
 #include "stage/model/words.hpp"
 
