@@ -1,6 +1,8 @@
 // The story: the learner holds the log on the wire, and picks which node to read from or crash.
 
-#include "replication_lag/model.hpp"
+#include "replication_lag/story.hpp"
+
+#include "replication_lag/model/model.hpp"
 #include "replication_lag/staging.hpp"
 #include "replication_lag/texts.hpp"
 

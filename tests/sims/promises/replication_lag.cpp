@@ -1,8 +1,11 @@
 #include <cmath>
 
 #include "keys.hpp"
+#include "narrated.hpp"
 #include "promises.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
+#include "replication_lag/narrator/captions.hpp"
+#include "replication_lag/narrator/summary.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/text/text.hpp"
 
@@ -24,7 +27,7 @@ std::string broken(const ReplicationLag& sim) {
   for (const auto& read : cluster.reads()) {
     if (read.version > cluster.writes().size()) return "a read saw what nobody wrote";
   }
-  const News news = sim.news();
+  const News news = replication_lag_sim::latest_news(sim);
   const auto* own = set.last_own();
   if (news.tone == Tone::good && own) {
     const bool of_read = !cluster.reads().empty() && own->sent_at <= cluster.reads().back().sent_at;
@@ -36,19 +39,19 @@ std::string broken(const ReplicationLag& sim) {
       return "a write is called good that is not";
     }
   }
-  using Shown = ReplicationLag::Shown;
-  const std::string violation = sim.status_line().news;
-  const Shown phone = sim.page().status;
+  using OnPhone = ReplicationLag::OnPhone;
+  const std::string violation = play::narrated(sim).status_line().news;
+  const OnPhone phone = sim.page().status;
   const auto replica_shows_it = [&] {
     return cluster.visible_at(cluster.reads().back().node, own->number) <= set.now();
   };
-  if (says(violation, key::is_gone) && (phone != Shown::gone || replica_shows_it())) {
+  if (says(violation, key::is_gone) && (phone != OnPhone::gone || replica_shows_it())) {
     return "the comment is not gone";
   }
-  if (says(violation, key::has_it_now) && (phone != Shown::gone || !replica_shows_it())) {
+  if (says(violation, key::has_it_now) && (phone != OnPhone::gone || !replica_shows_it())) {
     return "the replica is not ahead of the phone";
   }
-  if (says(violation, key::is_back) && phone != Shown::back) return "the comment is not back";
+  if (says(violation, key::is_back) && phone != OnPhone::back) return "the comment is not back";
   if (says(violation, key::lost_though_saved) && !(own->lost && own->confirmed)) {
     return "no saved comment is lost";
   }
@@ -56,7 +59,7 @@ std::string broken(const ReplicationLag& sim) {
     return "the comment has outlived no leader";
   }
   if (says(violation, key::none_lost) && !set.lost().empty()) return "a saved comment is lost";
-  const std::string losses = sim.losses();
+  const std::string losses = replication_lag_sim::losses(sim);
   const bool both = says(losses, key::lost_and_diverged);
   if ((both || says(losses, key::confirmed_but_lost)) && set.lost().empty())
     return "nothing was lost";

@@ -1,11 +1,14 @@
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
+#include "replication_lag/narrator/captions.hpp"
+#include "replication_lag/narrator/summary.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/narration/presenter.hpp"
@@ -37,7 +40,7 @@ ReplicationLag opened(std::string_view query) {
 }
 
 News news_in(const Session& session) {
-  return model_of<ReplicationLag>(session).news();
+  return replication_lag_sim::latest_news(model_of<ReplicationLag>(session));
 }
 
 // Plays until playback pauses or the model goes idle.
@@ -110,20 +113,22 @@ TEST_CASE("Write latency in each mode matches the expected value", "[replication
 TEST_CASE("Losing other visitors' writes is reported as bad news", "[replication-lag]") {
   const ReplicationLag lag =
       opened("?rate=120&do=others-write@0,cut-leader=true@5,cut-leader=false@7.15&at=12");
-  CHECK(lag.news().tone == Tone::bad);
-  CHECK(lag.news().words == lag.losses());
+  CHECK(replication_lag_sim::latest_news(lag).tone == Tone::bad);
+  CHECK(replication_lag_sim::latest_news(lag).words == replication_lag_sim::losses(lag));
 }
 
 TEST_CASE("A read older than what this client wrote is stale and says so", "[replication-lag]") {
   const ReplicationLag lag = opened("?seed=1&do=write@0,read@0.5&at=1");
-  CHECK(lag.news().tone == Tone::bad);
-  CHECK(lag.news().head == texts::stale_read.view());
-  CHECK(lag.news().words == fill(texts::answered_without, {{"comment", own_comment()},
-                                                           {"sent", ms_text(0)},
-                                                           {"node", replica(2)},
-                                                           {"last", old_comment()},
-                                                           {"time", ms_text(20)}}));
-  CHECK_THAT(lag.describe(), ContainsSubstring(lag.news().words));
+  CHECK(replication_lag_sim::latest_news(lag).tone == Tone::bad);
+  CHECK(replication_lag_sim::latest_news(lag).head == texts::stale_read.view());
+  CHECK(replication_lag_sim::latest_news(lag).words ==
+        fill(texts::answered_without, {{"comment", own_comment()},
+                                       {"sent", ms_text(0)},
+                                       {"node", replica(2)},
+                                       {"last", old_comment()},
+                                       {"time", ms_text(20)}}));
+  CHECK_THAT(play::narrated(lag).describe(),
+             ContainsSubstring(replication_lag_sim::latest_news(lag).words));
   CHECK_THAT(
       state(lag),
       ContainsSubstring(R"("reads":[{"version":2,"from":"replica-2","ownLatest":3,"stale":true)"));
@@ -146,7 +151,7 @@ TEST_CASE("A read goes to the selected node, and is fresh on the leader", "[repl
     const bool of_leader = std::string_view{from} == "leader";
     CHECK_THAT(state(lag),
                ContainsSubstring(phrase({"\"from\":\"", of_leader ? "leader-1" : from})));
-    CHECK(lag.news().tone == (of_leader ? Tone::good : Tone::bad));
+    CHECK(replication_lag_sim::latest_news(lag).tone == (of_leader ? Tone::good : Tone::bad));
   }
   auto lag = model_with<ReplicationLag>("read-from", "any");
   for (int i = 0; i < 60; ++i) press_and_wait(lag, "read", long_enough);
@@ -159,10 +164,11 @@ TEST_CASE("Each replica's lag is reported in milliseconds and in writes", "[repl
   ReplicationLag lag{1};
   press_and_wait(lag, "write", 0.5);
   press_and_wait(lag, "write", 0.75);  // 25 ms
-  CHECK(lag.lag_words(1) == fill(texts::behind, {{"time", ms_text(20)}, {"count", 2}}));
-  CHECK(lag.lag_words(0) == texts::leads.view());
+  CHECK(replication_lag_sim::lag_words(lag, 1) ==
+        fill(texts::behind, {{"time", ms_text(20)}, {"count", 2}}));
+  CHECK(replication_lag_sim::lag_words(lag, 0) == texts::leads.view());
   lag.advance(long_enough);
-  CHECK(lag.lag_words(1) == texts::in_step.view());
+  CHECK(replication_lag_sim::lag_words(lag, 1) == texts::in_step.view());
 }
 
 TEST_CASE("After a crash the replica with the least lag leads; lost and diverged writes are listed",
@@ -172,15 +178,17 @@ TEST_CASE("After a crash the replica with the least lag leads; lost and diverged
   press(lag, "crash-leader");
   CHECK_THAT(state(lag), ContainsSubstring(R"("leader":"replica-1")"));
   CHECK_THAT(state(lag), ContainsSubstring(R"("lost":[3],"diverged":[])"));
-  CHECK(lag.news().head == texts::write_is_lost.view());
-  CHECK(lag.losses() == fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
+  CHECK(replication_lag_sim::latest_news(lag).head == texts::write_is_lost.view());
+  CHECK(replication_lag_sim::losses(lag) ==
+        fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
   CHECK(count_events(lag, "promoted") == 1);
   CHECK(count_events(lag, "lost") == 1);
   press_and_wait(lag, "write", 2);
   play::set(lag, "leader-1", "true");
   lag.advance(long_enough);
   CHECK_THAT(state(lag), ContainsSubstring(R"("lost":[3],"diverged":[3])"));
-  CHECK(lag.losses() == fill(texts::lost_and_diverged, {{"comments", own_comment()}}));
+  CHECK(replication_lag_sim::losses(lag) ==
+        fill(texts::lost_and_diverged, {{"comments", own_comment()}}));
   CHECK_FALSE(lag.moving());
 }
 
@@ -259,7 +267,8 @@ TEST_CASE("A long transaction blocks what follows it on the replicas", "[replica
 
 TEST_CASE("The read strategy applies to the user's reads", "[replication-lag]") {
   const auto news = [](const char* remedy) {
-    return opened(phrase({"?remedy=", remedy, "&seed=1&do=write@0,read@0.5&at=9"})).news();
+    return replication_lag_sim::latest_news(
+        opened(phrase({"?remedy=", remedy, "&seed=1&do=write@0,read@0.5&at=9"})));
   };
   CHECK(news("none").tone == Tone::bad);
   CHECK(news("leader-after-write").words ==
@@ -271,11 +280,11 @@ TEST_CASE("The read strategy applies to the user's reads", "[replication-lag]") 
 
 TEST_CASE("The experiments' description includes expected values", "[replication-lag]") {
   ReplicationLag lag{1};
-  CHECK_THAT(lag.describe_experiments(), ContainsSubstring("25\u00a0ms"));
-  CHECK_THAT(lag.describe_experiments(), ContainsSubstring("1.2\u00a0writes"));
-  CHECK_THAT(lag.describe_experiments(), HasSentence(texts::mean_lag));
+  CHECK_THAT(play::narrated(lag).describe_experiments(), ContainsSubstring("25\u00a0ms"));
+  CHECK_THAT(play::narrated(lag).describe_experiments(), ContainsSubstring("1.2\u00a0writes"));
+  CHECK_THAT(play::narrated(lag).describe_experiments(), HasSentence(texts::mean_lag));
   play::set(lag, "rate", "120");
-  CHECK_THAT(lag.describe_experiments(), !HasSentence(texts::mean_lag));
+  CHECK_THAT(play::narrated(lag).describe_experiments(), !HasSentence(texts::mean_lag));
 }
 
 TEST_CASE("The client, the leader and each replica have a lane", "[replication-lag]") {
@@ -347,7 +356,7 @@ TEST_CASE("An unacknowledged write is reported as dropped but not as lost", "[re
       "?mode=synchronous&seed=1&do=write@0,crash-leader@0.5,"
       "leader-1=true@1&at=20");
   CHECK(lag.set().lost().empty());
-  CHECK(lag.losses() == fill(texts::diverged, {{"comments", own_comment()}}));
+  CHECK(replication_lag_sim::losses(lag) == fill(texts::diverged, {{"comments", own_comment()}}));
 }
 
 TEST_CASE("The displayed clock matches network time in slow motion and fast-forward",
@@ -383,7 +392,8 @@ TEST_CASE("A blocked write leaves the model idle", "[replication-lag]") {
   press_and_wait(lag, "write", long_enough);
   CHECK_FALSE(lag.moving());
   CHECK_FALSE(find_metric(lag.metrics(), "writeLatency").value);
-  CHECK_THAT(lag.prompt(), HasSentence(texts::no_write_without, {{"node", replica(3)}}));
+  CHECK_THAT(play::narrated(lag).prompt(),
+             HasSentence(texts::no_write_without, {{"node", replica(3)}}));
 }
 
 TEST_CASE("A crashed leader's entry is refused, but isn't reported as dropped while its log has it",
@@ -393,7 +403,8 @@ TEST_CASE("A crashed leader's entry is refused, but isn't reported as dropped wh
   press_and_wait(lag, "crash-leader", long_enough);
   // Replicas 2 and 3 had it for a moment.
   CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
-  CHECK(lag.losses() == fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
+  CHECK(replication_lag_sim::losses(lag) ==
+        fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
   std::string refused;
   for (const Message& message : lag.record().messages()) {
     if (message.fate == Delivery::refused) append(refused, {message.from, "-", message.to, " "});
@@ -409,7 +420,7 @@ TEST_CASE("A replica that has a write and still has to apply it is not behind",
     lag.advance(0.05);
     std::size_t has_it = 1;
     for (NodeId node = 1; node < ReplicationLag::nodes; ++node) {
-      has_it += !HasSentence(texts::behind).match(lag.lag_words(node));
+      has_it += !HasSentence(texts::behind).match(replication_lag_sim::lag_words(lag, node));
     }
     const auto* own = lag.set().last_own();
     if (own->had(0)) CHECK(has_it == own->copies(lag.set().now()));
@@ -427,10 +438,10 @@ TEST_CASE("The leader is said to wait for replicas only while it does",
   ReplicationLag lag{1};
   press_and_wait(lag, "write", 0.3);
   CHECK(lag.set().last_own()->acknowledged_at == distributed::simulation::never);
-  CHECK(lag.status_line().news == texts::write_goes.view());
+  CHECK(play::narrated(lag).status_line().news == texts::write_goes.view());
   auto waits = model_with<ReplicationLag>("mode", "synchronous");
   press_and_wait(waits, "write", 0.3);
-  CHECK(waits.status_line().news == fill(texts::write_waits, {{"count", 3}}));
+  CHECK(play::narrated(waits).status_line().news == fill(texts::write_waits, {{"count", 3}}));
 }
 
 TEST_CASE("An old leader that still has a lost write is not up to date",
@@ -438,12 +449,12 @@ TEST_CASE("An old leader that still has a lost write is not up to date",
   ReplicationLag lag{1};
   press_and_wait(lag, "write", 0.6);
   press(lag, "crash-leader");
-  CHECK_THAT(lag.status_line().news, HasSentence(texts::lost_though_saved));
+  CHECK_THAT(play::narrated(lag).status_line().news, HasSentence(texts::lost_though_saved));
   lag.advance(long_enough);
   play::set(lag, "leader-1", "true");
-  CHECK(lag.lag_words(0) == fill(texts::has_lost, {{"count", 1}}));
+  CHECK(replication_lag_sim::lag_words(lag, 0) == fill(texts::has_lost, {{"count", 1}}));
   lag.advance(long_enough);
-  CHECK(lag.lag_words(0) == texts::in_step.view());
+  CHECK(replication_lag_sim::lag_words(lag, 0) == texts::in_step.view());
 }
 
 TEST_CASE("The hints mention the ACK timeout before and after it expires",
@@ -454,9 +465,10 @@ TEST_CASE("The hints mention the ACK timeout before and after it expires",
   play::set(lag, "replica-1", "false");
   play::set(lag, "replica-3", "false");
   press_and_wait(lag, "write", 0.3);
-  CHECK(lag.status_line().news == fill(texts::write_waits_for_a_while, {{"count", 3}}));
+  CHECK(play::narrated(lag).status_line().news ==
+        fill(texts::write_waits_for_a_while, {{"count", 3}}));
   lag.advance(long_enough);
-  CHECK(lag.status_line().news == texts::saved_after_timeout.view());
+  CHECK(play::narrated(lag).status_line().news == texts::saved_after_timeout.view());
 }
 
 TEST_CASE("The failover experiment is asynchronous in every mode", "[replication-lag]") {
@@ -467,8 +479,8 @@ TEST_CASE("The failover experiment is asynchronous in every mode", "[replication
 
 TEST_CASE("Replication Lag: the experiments say when they ignore the selected mode",
           "[replication-lag]") {
-  CHECK_THAT(opened("?mode=synchronous").describe_experiments(),
+  CHECK_THAT(play::narrated(opened("?mode=synchronous")).describe_experiments(),
              HasSentence(texts::study_ignores_mode));
-  CHECK_THAT(opened("?mode=asynchronous").describe_experiments(),
+  CHECK_THAT(play::narrated(opened("?mode=asynchronous")).describe_experiments(),
              !HasSentence(texts::study_ignores_mode));
 }

@@ -3,9 +3,10 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "../task_walk.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -13,7 +14,7 @@ using namespace microsims;
 
 namespace {
 
-using OnPhone = ReplicationLag::Shown;
+using OnPhone = ReplicationLag::OnPhone;
 
 std::size_t count_on_phone(const ReplicationLag& lag, OnPhone how) {
   std::size_t count = 0;
@@ -35,12 +36,12 @@ TEST_CASE("A comment is saved, gone after a reload, and back after the next", "[
   CHECK(lag.page().status == OnPhone::loading);
   lag.advance(0.6);
   CHECK(lag.page().status == OnPhone::gone);
-  CHECK(play::says(lag.status_line().news, replication_lag_texts::is_gone));
+  CHECK(play::says(play::narrated(lag).status_line().news, replication_lag_texts::is_gone));
 
   // The replica catches up; the page does not.
   lag.advance(play::long_enough);
   CHECK(count_on_phone(lag, OnPhone::gone) == 1);
-  CHECK(play::says(lag.status_line().news, replication_lag_texts::has_it_now));
+  CHECK(play::says(play::narrated(lag).status_line().news, replication_lag_texts::has_it_now));
   play::press_and_wait(lag, "read", play::long_enough);
   CHECK(lag.page().status == OnPhone::back);
   CHECK(count_on_phone(lag, OnPhone::there) == 3);
@@ -83,7 +84,7 @@ TEST_CASE("A write that was sent to a crashed leader isn't shown going to the ne
   play::press(session, "crash-leader");
   for (const double seconds : {0.05, 10.0}) {
     REQUIRE_FALSE(session.advance(seconds));
-    CHECK(play::model_of<ReplicationLag>(session).status_line().news ==
+    CHECK(play::narrated(session).status_line().news ==
           joined(fill(texts::crashed, {{"node", texts::the_first_leader}}), texts::write_vanished));
     for (const ImVec2 size : play::scene_sizes) {
       CHECK_FALSE(play::scene_shows(session, texts::group_write, size));
@@ -101,6 +102,7 @@ TEST_CASE("A lost write counts as acknowledged while its acknowledgment is in fl
   play::press(lag, "crash-leader");
   REQUIRE(lag.set().last_own()->lost);
   REQUIRE(lag.set().last_own()->acknowledged_at == distributed::simulation::never);
-  CHECK(play::says(lag.status_line().news, replication_lag_texts::lost_though_saved));
-  CHECK(play::says(lag.describe(), replication_lag_texts::done_comes));
+  CHECK(
+      play::says(play::narrated(lag).status_line().news, replication_lag_texts::lost_though_saved));
+  CHECK(play::says(play::narrated(lag).describe(), replication_lag_texts::done_comes));
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "../puzzle_search.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
 
 namespace {
 

@@ -5,7 +5,7 @@
 
 #include "../figure_play.hpp"
 #include "../sanitized.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"

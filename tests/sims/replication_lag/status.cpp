@@ -4,7 +4,8 @@
 
 #include "../figure_play.hpp"
 #include "../status_after.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
+#include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/narration/presenter.hpp"
 
@@ -54,7 +55,7 @@ TEST_CASE("Replication Lag: a new leader doesn't answer a request that it never 
     const auto& site = play::model_of<ReplicationLag>(figure.session());
     for (const Message& message : site.record().messages()) CHECK(message.to != 0);
     CHECK_FALSE(site.set().moves());
-    CHECK(site.ack_count().words.empty());
+    CHECK(replication_lag_sim::ack_count(site).words.empty());
     CHECK_THAT(figure.said(), HasSentence(texts::outlived_untold));
     CHECK(figure.shows(texts::no_answer));
     figure.use("write");

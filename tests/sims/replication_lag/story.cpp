@@ -1,7 +1,10 @@
 // Plays each task by hand, wrong moves included, and checks what the page says and shows.
 
+#include "../narrated.hpp"
 #include "../task_walk.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
+#include "replication_lag/narrator/captions.hpp"
+#include "replication_lag/narrator/summary.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -107,12 +110,12 @@ TEST_CASE("Replication Lag: the leader counts the ACKs that have arrived", "[rep
   const auto check_after = [&](std::string_view script, int count, Text outcome) {
     play::moves(session, script);
     const auto& site = play::model_of<ReplicationLag>(session);
-    CHECK(site.phone_caption().words == outcome.view());
+    CHECK(replication_lag_sim::phone_caption(site).words == outcome.view());
     for (const std::string& words :
          {fill(texts::ack_count, {{"count", count}, {"needed", 3}}), std::string{outcome}}) {
       INFO(script << ": " << words);
       CHECK(play::scene_shows(session, words));
-      CHECK(site.describe().find(words) != std::string::npos);
+      CHECK(play::narrated(site).describe().find(words) != std::string::npos);
     }
   };
   check_after("deliver-2 +700", 0, texts::phone_saving);
@@ -157,7 +160,7 @@ TEST_CASE("A write that is visible before it is acknowledged is labeled as such"
       *find_sim("replication-lag"),
       "?mode=synchronous&read-from=leader&seed=1&do=replica-1=false@0,write@0.5,read@2&at=4");
   CHECK(play::scene_shows(*session, replication_lag_texts::phone_saving));
-  CHECK(play::model_of<ReplicationLag>(*session).news().head ==
+  CHECK(replication_lag_sim::latest_news(play::model_of<ReplicationLag>(*session)).head ==
         replication_lag_texts::sees_unacknowledged.view());
 }
 

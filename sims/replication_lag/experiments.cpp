@@ -1,10 +1,11 @@
-#include "replication_lag/view_experiments.hpp"
+#include "replication_lag/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>
 
 #include "replication/lag_course.hpp"
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
+#include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/diagrams/metrics.hpp"
@@ -118,17 +119,29 @@ void explain_remedies(const Canvas& canvas, const Box&, const ReplicationLag& mo
 }
 
 void explain_waits(const Canvas& canvas, const Box&, const ReplicationLag& model) {
-  canvas.answer() = {{model.losses()}, table_of({"", model.metrics()})};
+  canvas.answer() = {{replication_lag_sim::losses(model)}, table_of({"", model.metrics()})};
 }
 
 }  // namespace
 
 constexpr std::array<Question, 5> replication_lag_questions{
-    {{"remedies", texts::ask_remedies, "read-after", draw_with_model<explain_remedies>},
-     {"losses", texts::ask_losses, "link", draw_with_model<draw_losses>, 220},
-     {"load", texts::ask_load, "rate,apply", draw_with_model<draw_lag_by_load>, 220},
-     {"course", texts::ask_course, "others-write,burst,long-transaction",
-      draw_with_model<draw_lag_over_time>, 220, false},
-     {"waits", texts::ask_waits, "", draw_with_model<explain_waits>, 0, false}}};
+    {{.id = "remedies", .words = texts::ask_remedies, .answer = draw_with_model<explain_remedies>},
+     {.id = "losses",
+      .words = texts::ask_losses,
+      .answer = draw_with_model<draw_losses>,
+      .chart_height = 220},
+     {.id = "load",
+      .words = texts::ask_load,
+      .answer = draw_with_model<draw_lag_by_load>,
+      .chart_height = 220},
+     {.id = "course",
+      .words = texts::ask_course,
+      .answer = draw_with_model<draw_lag_over_time>,
+      .chart_height = 220,
+      .is_listed = false},
+     {.id = "waits",
+      .words = texts::ask_waits,
+      .answer = draw_with_model<explain_waits>,
+      .is_listed = false}}};
 
 }  // namespace microsims

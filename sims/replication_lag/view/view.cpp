@@ -1,10 +1,11 @@
-#include "replication_lag/view_site.hpp"
+#include "replication_lag/view/view.hpp"
 
 #include <cstdlib>
 
+#include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/staging.hpp"
 #include "replication_lag/texts.hpp"
-#include "replication_lag/view_phone.hpp"
+#include "replication_lag/view/phone.hpp"
 #include "stage/model/words.hpp"
 #include "stage/texts.hpp"
 
@@ -165,7 +166,7 @@ struct SiteScene {
     }
     if (set.cut_off()) return;
     draw_note(board, right_of(box_around(envelope_seat(leader), em), 0), texts::label_log);
-    if (const auto acks = model.ack_count(); !acks.words.empty())
+    if (const auto acks = ack_count(model); !acks.words.empty())
       draw_tag(board, below(plate(leader), 0), acks.words, tone_color(acks.tone, Color::lead));
   }
 
@@ -226,7 +227,7 @@ struct SiteScene {
       draw_chip(board, above(first_row, 0.3f), crash);
       touch::explain(board.canvas(), board.to_canvas(token), stage_texts::choose_action);
     }
-    const ReplicationLag::Caption caption = model.node_caption(node);
+    const Caption caption = node_caption(model, node);
     const Type light{.color = board.theme().text_soft, .is_bold = false};
     draw_text(board, below(token, 0.05f),
               board.fitting({caption.words, ""}, plan.nodes.step.x - 3, light),
@@ -293,7 +294,7 @@ struct SiteScene {
 
 }  // namespace
 
-void draw_site(Canvas& canvas, const Box& area, const ReplicationLag& model) {
+void SiteView::draw(Canvas& canvas, const Box& area, const ReplicationLag& model) {
   Board board{canvas, area, model};
   SiteScene{board, model}.draw();
 }

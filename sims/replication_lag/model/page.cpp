@@ -2,14 +2,12 @@
 
 #include <algorithm>
 
-#include "replication_lag/model.hpp"
-#include "replication_lag/texts.hpp"
+#include "replication_lag/model/model.hpp"
 
 namespace microsims {
 
 using namespace distributed::replication;
 using distributed::simulation::never;
-namespace texts = replication_lag_texts;
 
 void ReplicationLag::load_page(const NodeRead& read) {
   loaded_ = read.number;
@@ -42,76 +40,42 @@ const NodeRead* ReplicationLag::current_read() const {
 
 ReplicationLag::Page ReplicationLag::page() const {
   const SingleLeader& cluster = protocol_.cluster();
-  const NodeRead* read = loaded_ ? &cluster.reads()[loaded_ - 1] : nullptr;
+  const NodeRead* read = loaded_read();
   const ReplicaSet::Outcome outcome = read ? protocol_.outcome(*read) : ReplicaSet::Outcome{};
   const WriteRecord* own = protocol_.last_own();
   const bool visitors = shows_visitors();
-  Page page{.comments = {}, .status = Shown::there};
+  Page page{.comments = {}, .status = OnPhone::there};
   for (const WriteRecord& write : cluster.writes()) {
-    const auto add = [&](Shown how) { page.comments.push_back({write.number, how}); };
+    const auto add = [&](OnPhone how) { page.comments.push_back({write.number, how}); };
     const bool acknowledged = write.acknowledged_at != never;
     const auto& loaded = loaded_comments_;
     if (is_lost(write) && (&write == own || (visitors && acknowledged))) {
-      add(Shown::lost);
+      add(OnPhone::lost);
     } else if (std::find(loaded.begin(), loaded.end(), write.number) != loaded.end()) {
-      add(Shown::there);
+      add(OnPhone::there);
     } else if (is_lost(write)) {
       continue;
     } else if (visitors) {
-      if (acknowledged) add(write.number > ReplicaSet::writes_before ? Shown::saved : Shown::there);
+      if (acknowledged)
+        add(write.number > ReplicaSet::writes_before ? OnPhone::saved : OnPhone::there);
     } else if (protocol_.is_own(write.number)) {
       const bool is_missing = write.number <= (acknowledged ? outcome.sent : outcome.seen);
-      add(is_missing ? Shown::gone : acknowledged ? Shown::saved : Shown::sending);
+      add(is_missing ? OnPhone::gone : acknowledged ? OnPhone::saved : OnPhone::sending);
     } else if (write.number <= outcome.seen) {
-      add(Shown::gone);
+      add(OnPhone::gone);
     }
   }
   for (const Comment& comment : page.comments) {
-    const bool bad = comment.how == Shown::gone || comment.how == Shown::lost;
-    const bool first_acknowledged = visitors && page.status == Shown::there;
+    const bool bad = comment.how == OnPhone::gone || comment.how == OnPhone::lost;
+    const bool first_acknowledged = visitors && page.status == OnPhone::there;
     if (bad || first_acknowledged || (own && comment.write == own->number))
       page.status = comment.how;
   }
-  if (page.status == Shown::there && own && is_back(*own)) page.status = Shown::back;
+  if (page.status == OnPhone::there && own && is_back(*own)) page.status = OnPhone::back;
   if (!cluster.reads().empty() && is_pending(cluster.reads().back())) {
-    page.status = Shown::loading;
+    page.status = OnPhone::loading;
   }
   return page;
-}
-
-ReplicationLag::Caption ReplicationLag::phone_caption(bool checks_monotonic) const {
-  const Shown status = page().status;
-  const WriteRecord* own = protocol_.last_own();
-  const NodeRead* read = current_read();
-  const std::size_t lost = protocol_.lost().size();
-  const bool is_saved = own && own->acknowledged_at != never;
-  const auto outcome =
-      read && read->answered_at != never ? protocol_.outcome(*read) : ReplicaSet::Outcome{};
-  const bool went_back = outcome.backwards && checks_monotonic;
-  if (status == Shown::loading) return {texts::phone_loading};
-  if (status == Shown::lost) {
-    if (lost > 1) return {fill(texts::phone_lost_count, {{"count", lost}}), Tone::bad};
-    if (!own || own->confirmed)
-      return {texts::phone_lost, Tone::bad, is_saved ? texts::say_promised : Text{}};
-    // No promise was broken, unless a page had shown the comment.
-    if (went_back) return {texts::phone_unsaved, Tone::bad, texts::say_went_back};
-    return {texts::phone_unsaved};
-  }
-  if (went_back) return {texts::phone_went_back, Tone::bad, texts::say_went_back};
-  if (own && !is_saved) {
-    if (never_reached_leader(*own)) return {texts::phone_unsaved};
-    if (!own->confirmed && survived_failover(*own)) return {texts::no_answer};
-    if (own->had(protocol_.leader()) && !moving() && (!is_holding() || blocker_of(*own)))
-      return {texts::phone_blocked, Tone::bad, texts::say_blocked};
-    return {texts::phone_saving};
-  }
-  if (outcome.early && !outcome.stale) return {texts::phone_early};
-  if (status == Shown::gone) return {texts::phone_gone, Tone::bad, texts::say_stale};
-  if (status == Shown::back) return {texts::phone_back, Tone::good};
-  if (!own && protocol_.failovers() > 0 && lost == 0) return {texts::phone_safe, Tone::good};
-  if (!own) return {};
-  if (is_holding()) return {texts::phone_saved, Tone::good};
-  return {fill(texts::phone_saved_in, {{"time", duration_text(own->latency())}}), Tone::good};
 }
 
 bool ReplicationLag::is_back(const WriteRecord& own) const {

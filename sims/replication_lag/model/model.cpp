@@ -1,4 +1,4 @@
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
 
 #include <algorithm>
 
@@ -35,8 +35,8 @@ const char* ReplicationLag::id(NodeId node) {
   return node == 0 ? "leader-1" : sources[node].id;
 }
 
-void ReplicationLag::action(const char* id, Text label, void (ReplicaSet::*what)()) {
-  controls_
+Control& ReplicationLag::action(const char* id, Text label, void (ReplicaSet::*what)()) {
+  return controls_
       .button(id, label, MarkKind::write,
               [this, what] {
                 last_move_ = {};
@@ -48,30 +48,34 @@ void ReplicationLag::action(const char* id, Text label, void (ReplicaSet::*what)
 void ReplicationLag::declare() {
   const auto changed = [this] { act([this] { protocol_.change(settings_); }); };
   controls_.group(texts::group_write);
-  controls_.choice("mode", texts::mode, settings_.mode, modes).changed = changed;
-  action("write", texts::write, &ReplicaSet::write);
+  controls_.choice("mode", texts::mode, settings_.mode, modes)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change(changed);
+  action("write", texts::write, &ReplicaSet::write).on_request();
   controls_.group(texts::group_read);
-  controls_.choice("read-from", texts::read_from, from_, sources);
+  controls_.choice("read-from", texts::read_from, from_, sources).on_request();
   const auto read = [this] { send_read(read_from()); };
   controls_.button("read", texts::read, MarkKind::read, read)
+      .on_request()
       .when([this] { return !full(); }, texts::run_is_full);
   controls_.group({});
   Control& crash = controls_.button("crash-leader", texts::crash_leader, MarkKind::cut, [this] {
     act([this] { crash_or_restart(protocol_.leader(), false); });
   });
-  crash.when(
+  crash.on_request().when(
       [this] {
         return protocol_.cluster().up(protocol_.leader()) && protocol_.cluster().live() > 1;
       },
       texts::last_one_up);
 
   controls_.group(texts::section_client);
-  controls_.choice("remedy", texts::remedy, remedy_, remedies).changed = [this] {
-    protocol_.set_remedy(remedy_);
-  };
+  controls_.choice("remedy", texts::remedy, remedy_, remedies)
+      .effect(Effect::replays_moves)
+      .on_change([this] { protocol_.set_remedy(remedy_); });
   controls_.group(texts::section_semi);
   const auto for_semi_sync = [&](Control& setting) {
-    setting.changed = changed;
+    setting.effect(Effect::replays_moves).on_change(changed);
     setting.why_irrelevant = [this] {
       return settings_.mode == ReplicationMode::semi_synchronous ? Text{} : texts::semi_sync_only;
     };
@@ -80,22 +84,39 @@ void ReplicationLag::declare() {
   for_semi_sync(controls_.slider("ack-timeout", texts::ack_timeout, settings_.ack_timeout_ms,
                                  {100, 10000, 100}));
   controls_.group(texts::section_network);
-  controls_.toggle("far-replica", texts::far_replica, settings_.far).changed = changed;
-  controls_.toggle(
-      "hold", texts::hold, [this] { return is_holding(); }, [this](bool on) { set_holding(on); });
+  controls_.toggle("far-replica", texts::far_replica, settings_.far)
+      .effect(Effect::replays_moves)
+      .on_change(changed);
+  controls_
+      .toggle(
+          "hold", texts::hold, [this] { return is_holding(); },
+          [this](bool on) { set_holding(on); })
+      .shown(Shown::main)
+      .effect(Effect::applies_from_now_on);
   declare_faults();
   declare_moves();
 
-  controls_.explore(texts::section_load);
-  controls_.slider("rate", texts::rate, settings_.rate, {10, 120, 10}).changed = changed;
-  controls_.slider("apply", texts::apply, settings_.apply_ms, {2, 20, 1}).changed = changed;
-  action("others-write", texts::others_write, &ReplicaSet::others_write);
-  action("burst", texts::burst, &ReplicaSet::burst);
-  action("long-transaction", texts::long_transaction, &ReplicaSet::write_long);
-  controls_.explore(texts::section_network);
-  controls_.slider("link", texts::link, settings_.link_ms, {10, 80, 10}).changed = changed;
-  controls_.explore(texts::section_client);
-  controls_.slider("read-after", texts::read_after, read_after_ms_, {0, 200, 10});
+  controls_.group(texts::section_load);
+  controls_.slider("rate", texts::rate, settings_.rate, {10, 120, 10})
+      .in_experiment(texts::ask_load)
+      .on_change(changed);
+  controls_.slider("apply", texts::apply, settings_.apply_ms, {2, 20, 1})
+      .in_experiment(texts::ask_load)
+      .effect(Effect::starts_over)
+      .on_change(changed);
+  action("others-write", texts::others_write, &ReplicaSet::others_write)
+      .in_experiment(texts::ask_course);
+  action("burst", texts::burst, &ReplicaSet::burst).in_experiment(texts::ask_course);
+  action("long-transaction", texts::long_transaction, &ReplicaSet::write_long)
+      .in_experiment(texts::ask_course);
+  controls_.group(texts::section_network);
+  controls_.slider("link", texts::link, settings_.link_ms, {10, 80, 10})
+      .in_experiment(texts::ask_losses)
+      .effect(Effect::starts_over)
+      .on_change(changed);
+  controls_.group(texts::section_client);
+  controls_.slider("read-after", texts::read_after, read_after_ms_, {0, 200, 10})
+      .in_experiment(texts::ask_remedies);
 }
 
 void ReplicationLag::declare_faults() {
@@ -118,7 +139,6 @@ void ReplicationLag::declare_faults() {
 }
 
 void ReplicationLag::declare_moves() {
-  const std::size_t first = controls_.all().size();
   const auto has_room = [this] { return !full(); };
   controls_
       .button("post", texts::post, MarkKind::write,
@@ -127,6 +147,7 @@ void ReplicationLag::declare_moves() {
                 set_holding(true);
                 act([this] { protocol_.write(); });
               })
+      .shown(Shown::in_scene)
       .when([this] { return !protocol_.last_own() && !full(); }, texts::posted_already);
   for (NodeId node = 0; node < nodes; ++node) {
     const Text name = node == 0 ? texts::first_leader : sources[node].label;
@@ -134,6 +155,7 @@ void ReplicationLag::declare_moves() {
         .button(phrase({"read-", node}),
                 fill(texts::read_node, {{"node", node == 0 ? texts::leader : name}}),
                 MarkKind::read, [this, node] { send_read(node); })
+        .shown(Shown::in_scene)
         .when(has_room, texts::run_is_full);
     const int lane = lane_of(node, node);
     controls_
@@ -143,10 +165,9 @@ void ReplicationLag::declare_moves() {
                   last_move_ = {Move::delivery, node};
                   deliver(lane_of(protocol_.leader(), nodes), lane);
                 })
-        .when([this, lane] { return can_deliver(lane_of(protocol_.leader(), nodes), lane); },
-              texts::nothing_held);
+        .shown(Shown::in_scene)
+        .when([this, node] { return has_held_log(node); }, texts::nothing_held);
   }
-  controls_.place(ControlPlace::picture, first);
 }
 
 void ReplicationLag::send_read(std::optional<NodeId> node) {

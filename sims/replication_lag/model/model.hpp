@@ -15,8 +15,6 @@
 #include "replication/lag_study.hpp"
 #include "replication/replica_set.hpp"
 #include "stage/model/news.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/protocol/database_messages.hpp"
 #include "stage/protocol/holding_model.hpp"
 #include "stage/protocol/requests.hpp"
@@ -27,7 +25,7 @@ using distributed::replication::NodeId;
 using distributed::replication::ReplicaSet;
 using distributed::simulation::Time;
 
-class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public SelfNarrating {
+class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
  public:
   static constexpr NodeId nodes = ReplicaSet::Settings::nodes;
 
@@ -51,27 +49,16 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public
   }
 
   /// A comment's state on the phone. The last two apply only to the page as a whole.
-  enum class Shown : std::uint8_t { there, sending, saved, gone, lost, back, loading };
+  enum class OnPhone : std::uint8_t { there, sending, saved, gone, lost, back, loading };
   struct Comment {
     std::uint32_t write;
-    Shown how;
+    OnPhone how;
   };
   struct Page {
     std::vector<Comment> comments;  // oldest first
-    Shown status = Shown::there;
+    OnPhone status = OnPhone::there;
   };
   Page page() const;
-  /// A few words on the state of a request or a node.
-  struct Caption {
-    std::string words{};
-    Tone tone = Tone::plain;
-    Text complaint{};  // what the user says
-  };
-  /// The outcome that the phone shows. Without `checks_monotonic`, an older page is just stale.
-  Caption phone_caption(bool checks_monotonic = true) const;
-  Caption node_caption(NodeId node) const;
-  /// The ACKs that the leader has for the user's latest write. Empty if it doesn't wait for any.
-  Caption ack_count() const;
   /// Whether only other visitors have been active, in which case the phone shows their view.
   bool shows_visitors() const;
 
@@ -85,15 +72,13 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public
   /// A comment's text, and the letter that stands for it in a crowded log.
   Text comment_words(std::uint32_t write) const;
   static std::string initial_of(std::uint32_t write);
+  /// Names a comment the way the scene does: “Cute!”, “Aww” (C).
+  std::string comment_name(std::uint32_t write) const;
+  std::string comment_names(const std::vector<std::uint32_t>& writes) const;
 
-  /// The outcome of the user's latest request.
-  News news() const;
-  /// A node's id ("replica-1"), name ("Replica 1") and status ("1 write behind, lag 12 ms").
+  /// A node's id ("replica-1") and name ("Replica 1").
   static const char* id(NodeId node);
   std::string name(NodeId node) const;
-  std::string lag_words(NodeId node) const;
-  /// Lists the writes that were lost or dropped from the logs. Empty if there are none.
-  std::string losses() const;
   /// Whether the message is the response to a stale or non-monotonic read.
   bool is_bad_answer(const Message& message) const;
   /// Whether the node is holding a read until it has applied the write that the read needs.
@@ -114,12 +99,42 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public
   int live_copies(const distributed::replication::WriteRecord& write) const;
   int live_nodes() const { return static_cast<int>(protocol_.cluster().live()); }
   distributed::replication::Remedy remedy() const { return remedy_; }
+  distributed::replication::ReplicationMode mode() const { return settings_.mode; }
+  /// Whether the latest page has the write and the previous one lacked it.
+  bool is_back(const distributed::replication::WriteRecord& own) const;
+  /// How many replicas the leader currently waits for.
+  int acks_needed() const;
+  /// Whether a response can still arrive.
+  bool is_pending(const distributed::replication::NodeRead& read) const;
+  bool only_leader_has(const distributed::replication::WriteRecord& write) const;
+  /// Whether any node, live or not, has the write in its log.
+  bool is_in_a_log(std::uint32_t write) const;
+  bool full() const;
+  /// The read whose page the phone shows, or null before the first one returns.
+  const distributed::replication::NodeRead* loaded_read() const {
+    return loaded_ ? &protocol_.cluster().reads()[loaded_ - 1] : nullptr;
+  }
+  /// Whether the read strategy sent the latest read to another node than the user chose.
+  bool was_read_rerouted() const {
+    return chosen_node_ && chosen_node_ != protocol_.cluster().reads().back().node;
+  }
+  /// Whether log entries are being held for this node.
+  bool has_held_log(NodeId node) const {
+    return can_deliver(lane_of(protocol_.leader(), nodes), lane_of(node, node));
+  }
+  /// The replicas whose ACK for the user's latest write has reached the leader.
+  int acks_received(const distributed::replication::WriteRecord& own) const;
+  using HoldingModelOf::waits_for_delivery;
+
+  enum class Move : std::uint8_t { request, crash, restart, cut, heal, delivery };
+  struct LastMove {
+    Move kind = Move::request;
+    NodeId node = 0;
+  };
+  const LastMove& last_move() const { return last_move_; }
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   /// "written-not-copied": a read now would miss the latest acknowledged write.
   /// "written-not-copied-again": the same, after a failover.
   /// "only-leader-has-it": a crash now would lose it.
@@ -145,49 +160,14 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public
 
  private:
   enum class From : std::uint8_t { leader, replica_1, replica_2, replica_3, any };
-  enum class Move : std::uint8_t { request, crash, restart, cut, heal, delivery };
-  struct LastMove {
-    Move kind = Move::request;
-    NodeId node = 0;
-  };
-  void action(const char* id, Text label, void (ReplicaSet::*what)());
-  bool full() const;
+  Control& action(const char* id, Text label, void (ReplicaSet::*what)());
   void declare_faults();
   void declare_moves();
   void send_read(std::optional<NodeId> node);
   void crash_or_restart(NodeId node, bool up);
-  /// Names a comment the way the scene does: “Cute!”, “Aww” (C).
-  std::string comment_name(std::uint32_t write) const;
-  std::string comment_names(const std::vector<std::uint32_t>& writes) const;
-  News news_of(const distributed::replication::WriteRecord& write) const;
-  News news_of(const distributed::replication::NodeRead& read) const;
   void load_page(const distributed::replication::NodeRead& read);
-  /// Whether the latest page has the write and the previous one lacked it.
-  bool is_back(const distributed::replication::WriteRecord& own) const;
-  /// How many replicas the leader currently waits for.
-  int acks_needed() const;
-  /// Explains what the read strategy did with the latest read. Empty if it did nothing.
-  std::string strategy_note() const;
-  /// Names the last move. Empty for a request, whose outcome says enough.
-  std::string move_news() const;
-  /// The current read, unless it has ended and a later move is more interesting.
-  const distributed::replication::NodeRead* read_to_report() const;
-  /// Adds a request to deliver the log, if time has stopped for that.
-  StatusLine with_delivery_cue(std::string news) const;
-  StatusLine request_status() const;
-  std::string status_without_write() const;
-  std::string status_before_ack(const distributed::replication::WriteRecord& own) const;
-  std::string status_after_loss(const distributed::replication::WriteRecord& own) const;
-  bool page_predates_earlier_ack(const distributed::replication::WriteRecord& own) const;
-  std::string status_after_write(const distributed::replication::WriteRecord& own) const;
-  std::string status_after_read(const distributed::replication::WriteRecord& own) const;
   /// Whether a read sent now would return a stale page within 10 ms.
   bool would_miss() const;
-  /// Whether a response can still arrive.
-  bool is_pending(const distributed::replication::NodeRead& read) const;
-  bool only_leader_has(const distributed::replication::WriteRecord& write) const;
-  /// Whether any node, live or not, has the write in its log.
-  bool is_in_a_log(std::uint32_t write) const;
   void record_event(Milliseconds at, const distributed::replication::ReplicaSetEvent& event);
 
   ReplicaSet::Settings settings_;  // bound to the controls, and copied to protocol_
@@ -199,7 +179,5 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet>, public
   std::uint32_t loaded_ = 0;           // the latest answered read, or 0
   std::vector<std::uint32_t> loaded_comments_{1, 2};
 };
-
-const tasks::Story& replication_lag_story();
 
 }  // namespace microsims

@@ -1,5 +1,6 @@
-#include "replication_lag/view_phone.hpp"
+#include "replication_lag/view/phone.hpp"
 
+#include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/staging.hpp"
 #include "replication_lag/texts.hpp"
 
@@ -8,7 +9,7 @@ namespace {
 
 namespace texts = replication_lag_texts;
 using namespace cast;
-using Shown = ReplicationLag::Shown;
+using OnPhone = ReplicationLag::OnPhone;
 
 // A cat, so that there is something to comment on.
 void draw_photo(Board& board, const Box& box) {
@@ -35,18 +36,18 @@ void draw_page(Board& board, const ReplicationLag& model, const CommentGrid& gri
   const std::size_t room = 3 * grid.columns;
   std::size_t end = comments.size();
   for (std::size_t i = 0; i < comments.size(); ++i) {
-    if (comments[i].how == Shown::lost || model.set().is_own(comments[i].write))
+    if (comments[i].how == OnPhone::lost || model.set().is_own(comments[i].write))
       end = std::min(comments.size(), std::max(i + 1, room));
   }
   const std::size_t first = end - std::min(end, room);
   for (std::size_t i = first; i < end; ++i) {
     const auto [write, how] = comments[i];
-    const Color color = how == Shown::gone || how == Shown::lost ? Color::bad
-                        : model.set().is_own(write)              ? Color::write
-                                                                 : Color::idle;
+    const Color color = how == OnPhone::gone || how == OnPhone::lost ? Color::bad
+                        : model.set().is_own(write)                  ? Color::write
+                                                                     : Color::idle;
     draw_comment(board, model, grid, i - first, write,
-                 {how == Shown::gone ? texts::phone_missing : Text{}, color,
-                  how != Shown::gone && how != Shown::sending});
+                 {how == OnPhone::gone ? texts::phone_missing : Text{}, color,
+                  how != OnPhone::gone && how != OnPhone::sending});
   }
 }
 
@@ -77,7 +78,7 @@ void draw_phone(Board& board, const ReplicationLag& model, const PhonePlan& plan
   draw_photo(board, moved(plan.photo, corner));
   draw_page(board, model, {moved(plan.first_row, corner), columns});
 
-  const auto [words, tone, complaint] = model.phone_caption(!board.shows(Part::stale_only));
+  const auto [words, tone, complaint] = phone_caption(model, !board.shows(Part::stale_only));
   if (model.shows_visitors()) {
     draw_note(board, above(box_around(corner + plan.ann), 2), texts::visitors);
   } else {

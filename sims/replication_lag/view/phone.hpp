@@ -2,7 +2,7 @@
 // The user's side of the scene: a phone with a photo and its comments, and the outcome of the latest
 // request.
 
-#include "replication_lag/model.hpp"
+#include "replication_lag/model/model.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::replication_lag_sim {
