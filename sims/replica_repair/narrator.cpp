@@ -41,9 +41,10 @@ enum class Situation {
   long_outage,
   replica_down,
 
-  // All replicas are up.
   photo_back,
   photo_spread,
+
+  // All replicas are up.
   others_still_stale,
   replicas_differ,
   hint_stranded,
@@ -51,6 +52,8 @@ enum class Situation {
   synced_by_hints,
   synced_by_read,
   synced_by_anti_entropy,
+  missed_nothing,
+  deleted_everywhere,
   in_sync,
   opening,
 };
@@ -112,8 +115,7 @@ Situation situation_while_down(const ReplicaRepair& album, NodeId node) {
 Situation situation_while_up(const ReplicaRepair& album) {
   const bool differ = album.replicas().differing() > 0;
   const Mechanism mechanism = album.mechanism();
-  if (album.revived() > 0)
-    return differ && album.reviver() ? Situation::photo_back : Situation::photo_spread;
+
   if (differ)
     return mechanism == Mechanism::read_repair ? Situation::others_still_stale
                                                : Situation::replicas_differ;
@@ -129,6 +131,11 @@ Situation situation_while_up(const ReplicaRepair& album) {
     case Mechanism::none:
       break;
   }
+  const auto [move, node] = album.last_move();
+  if (move == Move::restart && node < ReplicaRepair::replica_count && album.newly_lost() == 0)
+    return Situation::missed_nothing;
+  if (move == Move::erase && album.newest_copy(*album.written_row()).deleted)
+    return Situation::deleted_everywhere;
   return album.written_row() ? Situation::in_sync : Situation::opening;
 }
 
@@ -146,6 +153,8 @@ Situation situation_in(const ReplicaRepair& album) {
     return by_result[static_cast<std::size_t>(*result)];
   }
   const auto down = album.first_replica_down();
+  if (album.revived() > 0 && (!down || album.has_just_revived()))
+    return album.replicas().differing() > 0 && album.reviver() ? photo_back : photo_spread;
   return down ? situation_while_down(album, *down) : situation_while_up(album);
 }
 
@@ -187,8 +196,8 @@ std::string lead_in(const ReplicaRepair& album, std::string_view rest) {
   if (has_matching_roots(album)) return texts::nothing_to_copy;
   const auto [move, node] = album.last_move();
   if (move == Move::crash && rest.find(name_of(node)) != std::string_view::npos) return {};
-  if (album.repairs().empty()) return about_move(album);
-  if (album.is_in_sync() || rest == texts::others_still_old.view()) return {};
+  if (album.repairs().empty() || album.is_in_sync() || rest == texts::others_still_old.view())
+    return about_move(album);
   // In the order of Mechanism.
   constexpr Text received[] = {{}, texts::handed_back, texts::repaired, texts::compared};
   return as_sentence(about_node(received[static_cast<std::size_t>(album.mechanism())],
@@ -272,6 +281,10 @@ std::string words_for(Situation situation, const ReplicaRepair& album) {
       return in_context(album, texts::read_helped);
     case Situation::synced_by_anti_entropy:
       return in_context(album, texts::comparison_helped);
+    case Situation::missed_nothing:
+      return in_context(album, texts::missed_nothing);
+    case Situation::deleted_everywhere:
+      return in_context(album, texts::deleted_everywhere);
     case Situation::in_sync:
       return in_context(album, texts::all_agree);
     case Situation::opening:

@@ -62,6 +62,7 @@ void ReplicaRepair::clear_highlights() {
   before_command_ = last_message();
   read_row_.reset();
   last_move_ = {};
+  has_just_revived_ = false;
   repairs_.clear();
   tree_diff_.reset();
   checked_ = 0;

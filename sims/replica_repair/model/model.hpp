@@ -80,6 +80,8 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::optional<Diagnosis> diagnose(NodeId node) const;
   /// The replica that last brought a deleted row back.
   std::optional<NodeId> reviver() const { return reviver_; }
+  /// Whether a deleted row has come back since the latest command.
+  bool has_just_revived() const { return has_just_revived_; }
   /// The number of rows that are newer on another replica.
   std::uint32_t behind(NodeId node) const;
   /// Like behind(), but also counts writes that only a hint has, and writes to revived rows.
@@ -176,6 +178,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   std::array<bool, replica_count> has_expired_hints_{};
   std::optional<NodeId> reviver_;
   std::uint32_t revived_ = 0;
+  bool has_just_revived_ = false;
   MessageNumber before_command_ = 0;  // the last message sent before the latest command
   std::vector<Request> requests_;
   std::array<std::uint64_t, rows> hinted_versions_{};  // each row's newest hint before a skip

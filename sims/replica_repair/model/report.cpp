@@ -101,6 +101,7 @@ void ReplicaRepair::record_new_events(Milliseconds at) {
   }
   if (revived() > revived_) {
     record_.mark(at, MarkKind::conflict, "came-back", texts::came_back);
+    has_just_revived_ = true;
     for (NodeId node = 0; node < replica_count; ++node) {
       for (RowId row = 0; row < rows; ++row) {
         if (protocol_.up(node) && protocol_.is_back(row) && is_revived(node, row)) reviver_ = node;

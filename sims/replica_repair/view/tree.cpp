@@ -148,11 +148,14 @@ void draw_comparison(Board& board, const ReplicaRepair& album, const ShelfPlan& 
                      const TreePlan& plan) {
   const MerkleTree tree{board, album, shelves, plan, 0};
   tree.draw_branches();
+  // A replica that is down can't be compared, so only a difference between live ones is worth a search.
+  const std::optional<TreeDiff> live = TreeDiff::of(album.replicas());
+  const bool is_worth_a_search = live && live->differs(1);
   for (std::uint32_t index = 1; index <= tree_size; ++index) {
     const Command check{album.check_id(index), {}};
     if (album.has_compared(index)) {
       tree.draw_hash(index, album.is_known_to_differ(index) ? "≠" : "=");
-    } else if (board.allows(check) && album.replicas().differing() > 0) {
+    } else if (board.allows(check) && is_worth_a_search) {
       touch::tap(board.canvas(), album, board.to_canvas(tree.box_of(index)),
                  board.action_for(check));
       draw_tile(board, tree.box_of(index), {"?", Color::read});

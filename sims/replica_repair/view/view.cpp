@@ -1,6 +1,7 @@
 #include "replica_repair/view/view.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "replica_repair/staging.hpp"
 #include "replica_repair/texts.hpp"
@@ -87,12 +88,22 @@ struct AlbumScene : Shelves {
     const bool is_up = replicas.up(node);
     const Chip crash = crash_chip({ReplicaRepair::node_control_id(node), is_up}, is_up,
                                   node_name(static_cast<int>(node)));
-    return draw_server(board, {.at = token_of(node),
-                               .radius = radius_of(node),
-                               .number = phrase({node + 1}),
-                               .color = color,
-                               .health = is_up ? Health::up : Health::down,
-                               .chips = {{crash}, Side::right}});
+    Server server{.at = token_of(node),
+                  .radius = radius_of(node),
+                  .number = phrase({node + 1}),
+                  .color = color,
+                  .health = is_up ? Health::up : Health::down};
+    // Crashing a stand-in rarely matters until it holds a hint, so its chip stays out of the way until then.
+    const bool is_idle =
+        stand_ins > 1 && node >= replica_count && is_up && album.hints_of(node) == 0;
+    if (is_idle && board.offers(crash.action.command)) {
+      server.chips.is_owner_tappable = false;
+      const Box token = draw_server(board, server);
+      touch::tap(board.canvas(), album, board.to_canvas(token), crash.action);
+      return token;
+    }
+    server.chips = {{crash}, Side::right};
+    return draw_server(board, server);
   }
 
   // The middle shelf has the named target, and the photo's other copies answer to a tap as well.
@@ -184,14 +195,31 @@ struct AlbumScene : Shelves {
     }
   }
 
+  // Until a photo is selected, Edit acts on another photo than Delete and Read do, so each chip names its own.
+  std::array<Chip, 3> client_chips(float room) const {
+    const auto chip_for = [](const char* id, Text verb, RowId row, Color color) {
+      return Chip{verb, {{id, {}}, phrase({verb, " ", row + 1})}, color};
+    };
+    std::array chips{chip_for("write", texts::write, album.next_row(), Color::write),
+                     chip_for("delete", texts::erase, album.current_row(), Color::write),
+                     chip_for("read", texts::read, album.current_row(), Color::read)};
+    const bool needs_numbers =
+        board.has_layout(Layout::trees) && !album.is_selected(album.current_row());
+    for (const Chip& chip : chips) room -= chip_size(board, chip.action.label).x + 0.5f * em;
+    for (Chip& chip : chips) {
+      if (!needs_numbers) chip.action.label.clear();
+      if (needs_numbers && room >= 0) chip.text = chip.action.label;
+    }
+    return chips;
+  }
+
   // The chips form a row, in which each hangs on the one before it. The gap above keeps their touch targets on the canvas.
   void draw_client_with_chips() const {
     Box last =
         draw_client(board, inside(board.bounds(), Side::above, 0.45f, Flush::start), texts::client);
     const bool has_several = board.offers({"write", {}}) && board.offers({"read", {}});
-    for (const Chip& chip : {Chip{texts::write, {{"write", {}}}, Color::write},
-                             Chip{texts::erase, {{"delete", {}}}, Color::write},
-                             Chip{texts::read, {{"read", {}}}, Color::read}}) {
+    const float row_end = plan.skip_days_chip.x - chip_size(board, texts::days_later).x / 2;
+    for (const Chip& chip : client_chips(row_end - last.right())) {
       if (!board.offers(chip.action.command)) continue;
       hang_chips(board, last,
                  {.all = {chip}, .side = Side::right, .is_owner_tappable = !has_several});

@@ -22,7 +22,7 @@ TEST_CASE("Replica Repair's three things to try work in order", "[replica-repair
     }
   };
   tap_each({"node-2-down", "write", "node-2-down"});
-  CHECK(figure.said() == key::hint_helped.view());
+  CHECK(figure.said() == joined(fill(key::restarted, {{"node", node_name(1)}}), key::hint_helped));
   tap_each({"node-2-down", "days-later", "write", "node-2-down", "read"});
   CHECK(figure.said() == key::read_helped.view());
   SECTION("The third brings a photo back") {

@@ -3,7 +3,9 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../figure_play.hpp"
+#include "../sanitized.hpp"
 #include "../status_after.hpp"
+#include "random/distributions.hpp"
 #include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
 
@@ -15,6 +17,16 @@ using play::HasSentence;
 
 std::string after(std::string_view script) {
   return play::status_after("replica-repair", script);
+}
+
+// Whether the record has such a mark at or after the last command.
+bool is_news(const Model& model, std::string_view id) {
+  const auto& marks = model.record().marks();
+  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
+    if (mark->id == id) return true;
+    if (mark->command) break;
+  }
+  return false;
 }
 
 }  // namespace
@@ -86,6 +98,83 @@ TEST_CASE("Replica Repair: read repair spreads a tombstone, or the photo once th
   session.play_freely();
   play::moves(session, "node-3-down=true delete ... days-later node-3-down=false read ...");
   CHECK(static_cast<const ReplicaRepair&>(session.model()).is_reading_revived());
+}
+
+TEST_CASE("Replica Repair: moves in the wrong order say what to do instead", "[replica-repair]") {
+  CHECK_THAT(after("write ... node-2-down=true node-2-down=false"),
+             HasSentence(texts::missed_nothing));
+  CHECK_THAT(after("delete ..."), HasSentence(texts::deleted_everywhere));
+}
+
+TEST_CASE("Replica Repair: a chip names the photo that it will act on", "[replica-repair]") {
+  play::Figure figure{"replica-repair"};
+  for (const auto& [id, verb, news] : {std::tuple{"delete", texts::erase, texts::you_deleted},
+                                       {"write", texts::write, texts::you_edited}}) {
+    int named = 0;
+    for (int photo = 1; photo <= 16; ++photo)
+      named = figure.shows(phrase({verb, " ", photo})) ? photo : named;
+    figure.tap(id);
+    figure.settle();
+    CHECK_THAT(figure.said(), HasSentence(news, {{"row", named}}));
+  }
+}
+
+TEST_CASE("Replica Repair: each thing to try takes at most ten seconds of playback",
+          "[replica-repair]") {
+  for (const char* moves : {"node-2-down=true write node-2-down=false",
+                            "node-2-down=true days-later write node-2-down=false read",
+                            "node-2-down=true delete days-later node-2-down=false compare"}) {
+    const auto session = play::open(*find_sim("replica-repair"), "");
+    session->show_simulation();
+    double seconds = 0;
+    for (std::string_view rest = moves; !rest.empty();) {
+      play::moves(*session, take_until(rest, ' '));
+      for (; session->running() && seconds < 60; seconds += 0.05) session->tick(0.05);
+    }
+    INFO(moves);
+    CHECK(seconds > 0);
+    CHECK(seconds <= 10);
+  }
+}
+
+TEST_CASE("Replica Repair: every loss, returning photo and restart is mentioned",
+          "[replica-repair]") {
+  constexpr const char* moves[] = {"write",   "delete",     "delete",    "read",
+                                   "compare", "days-later", "days-later"};
+  int losses = 0;
+  int returns = 0;
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 20 : 100); ++seed) {
+    Session session{*find_sim("replica-repair"), seed};
+    session.play_freely();
+    distributed::Generator rng{seed};
+    for (int step = 0; step < 30; ++step) {
+      const auto& before = play::model_of<ReplicaRepair>(session);
+      const std::uint32_t lost = before.newly_lost();
+      const NodeId node = distributed::uniform_below(rng, 8);
+      const bool is_restart = node < 4 && !before.replicas().up(node);
+      if (node < 4) {
+        REQUIRE_FALSE(session.set(ReplicaRepair::node_control_id(node), !is_restart));
+      } else if (session.press(moves[distributed::uniform_below(rng, 7)])) {
+        continue;
+      }
+      REQUIRE_FALSE(session.advance(play::long_enough));
+      const auto& album = play::model_of<ReplicaRepair>(session);
+      const std::string said = play::narrated(session).prompt();
+      INFO(play::link_to(session));
+      if (is_restart)
+        CHECK_THAT(said, HasSentence(texts::restarted) || HasSentence(texts::handed_back));
+      if (album.newly_lost() > lost) {
+        ++losses;
+        CHECK_THAT(said, HasSentence(texts::writes_lost));
+      }
+      if (is_news(album, "came-back") && album.revived() > 0) {
+        ++returns;
+        CHECK_THAT(said, HasSentence(texts::is_back) || HasSentence(texts::has_spread));
+      }
+    }
+  }
+  CHECK(losses > 0);
+  CHECK(returns > 0);
 }
 
 }  // namespace microsims::replica_repair_status
