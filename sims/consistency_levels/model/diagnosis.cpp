@@ -16,12 +16,12 @@ bool sees_only(const ConsistencyLevels& model, NodeId client, std::uint32_t key)
   return seen && unseen && seen->write != 0 && unseen->write == 0;
 }
 
+}  // namespace
+
 bool has_two_orders(const ConsistencyLevels& model) {
   return model.live().is(rung("causal")) && !model.live().is(rung("sequential")) &&
          sees_only(model, 0, 0) && sees_only(model, 1, 1);
 }
-
-}  // namespace
 
 const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client) {
   const ConsistencyLevels::Feed feed = model.feed(client);

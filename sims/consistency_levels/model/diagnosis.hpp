@@ -30,6 +30,8 @@ bool is_stalled(const ConsistencyLevels& model, const StoreCall& call);
 const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client);
 /// The read that the scene judges, or null unless the latest call is a finished read.
 const StoreCall* latest_read(const ConsistencyLevels& model);
+/// Whether Ann and Ben each see only their own write, which no single order explains.
+bool has_two_orders(const ConsistencyLevels& model);
 /// Whether Ben replied before he had read the post, so that the reply doesn't depend on it.
 bool has_blind_reply(const ConsistencyLevels& model);
 

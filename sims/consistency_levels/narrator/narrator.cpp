@@ -17,6 +17,7 @@ using LastEvent = ConsistencyLevels::LastEvent;
 
 enum class Situation {
   // A stale read has just returned.
+  no_single_order,
   missed_own_write,
   went_back,
   reply_before_post,
@@ -33,12 +34,14 @@ enum class Situation {
   unreachable,
   opening,
   nothing_written,
+  too_late_to_miss,
   converged,
   reply_hidden,
   just_partitioned,
   replied_blind,
   replied_first,
   answered_in_partition,
+  fresh_by_luck,
   replicating,
 };
 
@@ -67,7 +70,22 @@ bool is_cut_off(const ConsistencyLevels& model, const StoreCall& call) {
   return model.cut() && call.node == 2;
 }
 
+// Whether a read at the Eventual level was fresh, and the learner has yet to see one that isn't.
+bool is_looking_for_stale_read(const ConsistencyLevels& model) {
+  return model.service() == Service::eventual && model.is_holding() && returned_read(model) &&
+         model.live().is(rung("linearizable"));
+}
+
+std::optional<NodeId> node_without_post(const ConsistencyLevels& model) {
+  for (NodeId node = 0; node < ConsistencyLevels::nodes; ++node) {
+    if (model.is_written(0) && model.store().latest(node, 0) == 0) return node;
+  }
+  return std::nullopt;
+}
+
 Situation situation_after_miss(const ConsistencyLevels& model, const StoreCall& read) {
+  if (ConsistencyLevels::client_of(read) < 2 && has_two_orders(model))
+    return Situation::no_single_order;
   const Anomaly anomaly = model.anomaly_of(read);
   if (anomaly == Anomaly::own_write) return Situation::missed_own_write;
   if (anomaly == Anomaly::went_back) return Situation::went_back;
@@ -91,7 +109,8 @@ Situation situation_while_waiting(const ConsistencyLevels& model, const StoreCal
 Situation situation_at_rest(const ConsistencyLevels& model) {
   if (model.store().calls().empty()) return Situation::opening;
   if (!has_writes(model)) return Situation::nothing_written;
-  if (model.store().agrees()) return Situation::converged;
+  if (model.store().agrees())
+    return is_looking_for_stale_read(model) ? Situation::too_late_to_miss : Situation::converged;
   if (node_hiding_reply(model)) return Situation::reply_hidden;
   if (model.cut() && !model.moving() && !model.waits_for_delivery()) return Situation::unreachable;
   const LastEvent::Kind event = model.last_event().kind;
@@ -100,7 +119,9 @@ Situation situation_at_rest(const ConsistencyLevels& model) {
   const StoreCall& last = model.store().calls().back();
   if (last.kind == Operation::write && last.key == 1 && has_blind_reply(model))
     return model.is_written(0) ? Situation::replied_blind : Situation::replied_first;
-  return model.cut() ? Situation::answered_in_partition : Situation::replicating;
+  if (model.cut()) return Situation::answered_in_partition;
+  return is_looking_for_stale_read(model) && node_without_post(model) ? Situation::fresh_by_luck
+                                                                      : Situation::replicating;
 }
 
 Situation situation_in(const ConsistencyLevels& model) {
@@ -161,6 +182,8 @@ StatusLine status_for(Situation situation, const ConsistencyLevels& model) {
   constexpr Text promises[] = {t::strong_promises, t::session_promises, t::causal_promises,
                                t::eventual_promises};
   switch (situation) {
+    case Situation::no_single_order:
+      return explain_miss(t::missed_each_other, model);
     case Situation::missed_own_write:
       return explain_miss(t::missed, model);
     case Situation::went_back:
@@ -191,6 +214,8 @@ StatusLine status_for(Situation situation, const ConsistencyLevels& model) {
       return after_event(promises[static_cast<std::size_t>(model.service())]);
     case Situation::nothing_written:
       return after_event(t::nothing_written);
+    case Situation::too_late_to_miss:
+      return after_event(t::too_late_to_miss);
     case Situation::converged:
       return after_event(t::all_have_it);
     case Situation::reply_hidden:
@@ -203,6 +228,8 @@ StatusLine status_for(Situation situation, const ConsistencyLevels& model) {
       return after_event(t::replied_first, cue);
     case Situation::answered_in_partition:
       return after_event(t::is_cut, cue);
+    case Situation::fresh_by_luck:
+      return after_event(fill(t::try_stale_node, {{"node", *node_without_post(model) + 1}}));
     case Situation::replicating:
       break;
   }

@@ -185,6 +185,8 @@ struct FeedScene {
       board.text(box.center(), texts::reload, {.color = hue.ink});
     };
     const touch::Move move = draw_movable(board, reload, draw_pill, Color::read);
+    if (!pinned && move.is_lifted && !move.is_dragged)
+      draw_label(board, above(box, 0.3f), texts::pick_node, Color::read);
     if (pinned && move.is_lifted && !move.is_dragged)
       touch::attempt(board.canvas(), model, {reload.id, board.to_canvas(box)}, {reload.id, {}});
   }

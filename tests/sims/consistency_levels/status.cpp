@@ -3,8 +3,11 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../figure_play.hpp"
+#include "../sanitized.hpp"
 #include "../status_after.hpp"
+#include "consistency_levels/model/model.hpp"
 #include "consistency_levels/texts.hpp"
+#include "random/distributions.hpp"
 
 namespace microsims::consistency_levels_status {
 namespace {
@@ -14,6 +17,16 @@ using play::HasSentence;
 
 std::string after(std::string_view script) {
   return play::status_after("consistency-levels", script);
+}
+
+// Whether the record has such a mark at or after the last command.
+bool is_news(const Model& model, std::string_view id) {
+  const auto& marks = model.record().marks();
+  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
+    if (mark->id == id) return true;
+    if (mark->command) break;
+  }
+  return false;
 }
 
 }  // namespace
@@ -62,6 +75,75 @@ TEST_CASE("Consistency Levels: a cut that strands an update says how to heal it"
           "[consistency-levels]") {
   CHECK_THAT(after("post ... read-a-3 ... cut=true"), HasSentence(texts::heal_cue));
   CHECK_THAT(after("post ... cut=true cut=false ..."), !HasSentence(texts::heal_cue));
+}
+
+TEST_CASE("Consistency Levels: moves in the wrong order say what to do instead",
+          "[consistency-levels]") {
+  CHECK_THAT(after("post ... deliver-1-2 ... read-a-2 ..."),
+             HasSentence(texts::try_stale_node, {{"node", 3}}));
+  CHECK_THAT(after("post ... deliver-1-2 deliver-1-3 ... read-a-3 ..."),
+             HasSentence(texts::too_late_to_miss));
+}
+
+TEST_CASE("Consistency Levels: a selected Reload asks for a node", "[consistency-levels]") {
+  play::Figure figure{"consistency-levels"};
+  figure.tap("reload-0");
+  CHECK(figure.shows(texts::pick_node));
+  figure.tap("read-a-3");
+  figure.settle();
+  CHECK_FALSE(figure.shows(texts::pick_node));
+}
+
+TEST_CASE("Consistency Levels: the stamp about a single order gets its sentence",
+          "[consistency-levels]") {
+  CHECK_THAT(after("post ... reply-to-post ... read-a-1 ... read-b-2 ..."),
+             HasSentence(texts::missed_each_other));
+}
+
+TEST_CASE("Consistency Levels: each thing to try takes at most ten seconds of playback",
+          "[consistency-levels]") {
+  for (const char* moves :
+       {"post read-a-3", "level=session post read-a-3 deliver-1-3",
+        "level=session post deliver-1-2 read-b-2 reply-to-post deliver-2-3 read-c-3"}) {
+    const auto session = play::open(*find_sim("consistency-levels"), "");
+    session->show_simulation();
+    double seconds = 0;
+    for (std::string_view rest = moves; !rest.empty();) {
+      play::moves(*session, take_until(rest, ' '));
+      for (; session->running() && seconds < 60; seconds += 0.05) session->tick(0.05);
+    }
+    INFO(moves);
+    CHECK(seconds > 0);
+    CHECK(seconds <= 10);
+  }
+}
+
+TEST_CASE("Consistency Levels: every violation is mentioned", "[consistency-levels]") {
+  constexpr const char* levels[] = {"level=eventual", "level=session", "level=causal"};
+  int violations = 0;
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 10 : 150); ++seed) {
+    Session session{*find_sim("consistency-levels"), seed};
+    session.play_freely();
+    play::moves(session, levels[seed % 3]);
+    distributed::Generator rng{seed};
+    for (int step = 0; step < 12; ++step) {
+      const NodeId from = distributed::uniform_below(rng, 3);
+      const NodeId to = distributed::uniform_below(rng, 3);
+      const std::string moves[] = {"post", "reply-to-post", ConsistencyLevels::read_id(from, to),
+                                   ConsistencyLevels::deliver_id(from, to)};
+      if (session.press(moves[distributed::uniform_below(rng, 4)])) continue;
+      REQUIRE_FALSE(session.advance(play::long_enough));
+      if (!is_news(session.model(), "level-broken")) continue;
+      ++violations;
+      INFO(play::link_to(session));
+      CHECK_THAT(play::narrated(session).prompt(),
+                 HasSentence(texts::missed) || HasSentence(texts::missed_seen) ||
+                     HasSentence(texts::missed_cause) || HasSentence(texts::missed_no_cause) ||
+                     HasSentence(texts::missed_other) || HasSentence(texts::missed_each_other) ||
+                     HasSentence(texts::read_was_stale));
+    }
+  }
+  CHECK(violations > 0);
 }
 
 }  // namespace microsims::consistency_levels_status
