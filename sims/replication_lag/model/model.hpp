@@ -130,6 +130,9 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   struct LastMove {
     Move kind = Move::request;
     NodeId node = 0;
+    // What has happened since.
+    bool has_failed_over = false;
+    std::optional<NodeId> diverged{};  // a node that dropped entries to match the new leader
   };
   const LastMove& last_move() const { return last_move_; }
 

@@ -44,6 +44,8 @@ ReplicationLag::Page ReplicationLag::page() const {
   const ReplicaSet::Outcome outcome = read ? protocol_.outcome(*read) : ReplicaSet::Outcome{};
   const WriteRecord* own = protocol_.last_own();
   const bool visitors = shows_visitors();
+  // What a page lacked is old news once the user has posted again.
+  const bool shows_gaps = !own || outcome.sent == own->number;
   Page page{.comments = {}, .status = OnPhone::there};
   for (const WriteRecord& write : cluster.writes()) {
     const auto add = [&](OnPhone how) { page.comments.push_back({write.number, how}); };
@@ -59,9 +61,10 @@ ReplicationLag::Page ReplicationLag::page() const {
       if (acknowledged)
         add(write.number > ReplicaSet::writes_before ? OnPhone::saved : OnPhone::there);
     } else if (protocol_.is_own(write.number)) {
-      const bool is_missing = write.number <= (acknowledged ? outcome.sent : outcome.seen);
+      const bool is_missing =
+          shows_gaps && write.number <= (acknowledged ? outcome.sent : outcome.seen);
       add(is_missing ? OnPhone::gone : acknowledged ? OnPhone::saved : OnPhone::sending);
-    } else if (write.number <= outcome.seen) {
+    } else if (shows_gaps && write.number <= outcome.seen) {
       add(OnPhone::gone);
     }
   }

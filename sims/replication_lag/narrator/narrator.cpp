@@ -2,6 +2,8 @@
 
 #include "replication_lag/narrator/narrator.hpp"
 
+#include <algorithm>
+
 #include "replication_lag/narrator/summary.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/text/sentences.hpp"
@@ -19,6 +21,7 @@ using Move = ReplicationLag::Move;
 enum class Situation {
   all_down,
   leader_isolated,
+  failover_lost_writes,
   read_held,
   read_in_flight,
   read_unanswered,
@@ -64,7 +67,8 @@ enum class Situation {
 // The current read, unless it has ended and a later move is more interesting.
 const NodeRead* read_to_report(const ReplicationLag& site) {
   const NodeRead* read = site.current_read();
-  const auto [move, node] = site.last_move();
+  const Move move = site.last_move().kind;
+  const NodeId node = site.last_move().node;
   if (!read || move == Move::request || site.is_pending(*read)) return read;
   const Move related = read->answered_at == never ? Move::crash : Move::delivery;
   return node == read->node && move == related ? read : nullptr;
@@ -131,17 +135,29 @@ Situation situation_after_ack(const ReplicationLag& site, const WriteRecord& own
                                                    : Situation::on_all_replicas;
 }
 
+bool is_in_last_loss(const ReplicaSet& set, const WriteRecord& write) {
+  const auto& lost = set.lost();
+  return std::find(lost.end() - static_cast<std::ptrdiff_t>(set.lost_last()), lost.end(),
+                   write.number) != lost.end();
+}
+
 Situation situation_in(const ReplicationLag& site) {
   const ReplicaSet& set = site.set();
   if (!set.cluster().up(set.leader())) return Situation::all_down;
   if (set.promotion_comes()) return Situation::leader_isolated;
+  const WriteRecord* own = set.last_own();
+  if (site.last_move().has_failed_over && set.lost_last() > 0)
+    return own && is_in_last_loss(set, *own) ? situation_after_loss(site, *own)
+                                             : Situation::failover_lost_writes;
   const NodeRead* read = read_to_report(site);
   if (read && site.is_pending(*read))
     return site.holds_read(read->node) ? Situation::read_held : Situation::read_in_flight;
   if (read && read->answered_at == never) return Situation::read_unanswered;
-  const WriteRecord* own = set.last_own();
   if (!own) return situation_without_write(site);
   if (own->lost) return situation_after_loss(site, *own);
+  if (read && site.last_move().kind == Move::request && read == site.loaded_read() &&
+      set.outcome(*read).backwards)
+    return Situation::went_back;
   return own->acknowledged_at == never ? situation_before_ack(site, *own)
                                        : situation_after_ack(site, *own);
 }
@@ -153,7 +169,8 @@ std::string about_node(Text words, const ReplicationLag& site, NodeId node) {
 // Empty for a request, whose outcome says enough.
 std::string about_move(const ReplicationLag& site) {
   const ReplicaSet& set = site.set();
-  const auto [move, node] = site.last_move();
+  const Move move = site.last_move().kind;
+  const NodeId node = site.last_move().node;
   std::string subject = site.name(node);
   if (node == 0 && set.failovers() > 0) subject = texts::the_first_leader.view();
   switch (move) {
@@ -176,6 +193,38 @@ std::string about_move(const ReplicationLag& site) {
   return {};
 }
 
+// Names a failover or a truncated log since the last move, unless the situation is about it.
+std::string about_aftermath(Situation situation, const ReplicationLag& site) {
+  using enum Situation;
+  for (const Situation own_account : {failover_lost_writes, write_returned, lost_unacknowledged,
+                                      lost_with_copy, lost_though_saved, visitors_lost_writes}) {
+    if (situation == own_account) return {};
+  }
+  const ReplicationLag::LastMove& move = site.last_move();
+  std::string words;
+  if (move.has_failed_over && situation != survived && situation != nothing_lost)
+    words = about_node(texts::took_over, site, site.set().leader());
+  return move.diverged ? joined(words, about_node(texts::dropped_writes, site, *move.diverged))
+                       : words;
+}
+
+// Adds how to cause an anomaly that the settings allow, if the learner hasn't seen it yet.
+StatusLine with_advice(StatusLine status, Situation situation, const ReplicationLag& site) {
+  const ReplicaSet& set = site.set();
+  if (site.mode() != ReplicationMode::asynchronous || site.is_holding() || site.live_nodes() < 2 ||
+      !status.words.empty())
+    return status;
+  if (situation == Situation::comment_there && site.remedy() == Remedy::none &&
+      set.reads_that_are(&ReplicaSet::Outcome::stale) == 0)
+    status.words = texts::read_sooner.view();
+  if (situation == Situation::survived && site.last_move().kind == Move::crash &&
+      site.last_move().has_failed_over && set.lost().empty()) {
+    status.words = texts::crash_sooner.view();
+    status.control = "write";
+  }
+  return status;
+}
+
 // Adds a request to deliver the log, if time has stopped for that.
 StatusLine with_delivery_cue(std::string news, const ReplicationLag& site) {
   StatusLine status{.news = std::move(news)};
@@ -191,18 +240,9 @@ StatusLine with_delivery_cue(std::string news, const ReplicationLag& site) {
 // What a read found, while the write is lost or unacknowledged. Empty unless the read is the last move.
 std::string about_page(const ReplicationLag& site) {
   const NodeRead* read = read_to_report(site);
-  if (!read || site.last_move().kind != Move::request) return {};
+  if (!read || read->answered_at == never || site.last_move().kind != Move::request) return {};
   return about_node(site.set().outcome(*read).sees_last ? texts::page_has : texts::page_lacks, site,
                     read->node);
-}
-
-// A replay in a slower mode keeps the time of a read, which may now come before the acknowledgment.
-Text about_earlier_comment(const ReplicationLag& site) {
-  if (!site.loaded_read()) return {};
-  const ReplicaSet::Outcome outcome = site.set().outcome(*site.loaded_read());
-  if (!outcome.early || outcome.stale || outcome.sent == site.set().last_own()->number) return {};
-  const WriteRecord& earlier = site.set().cluster().writes()[outcome.sent - 1];
-  return !earlier.lost && earlier.acknowledged_at != never ? texts::earlier_read_too_soon : Text{};
 }
 
 StatusLine after_loss(std::string_view news, const ReplicationLag& site) {
@@ -250,6 +290,8 @@ StatusLine status_for(Situation situation, const ReplicationLag& site) {
       return {.news = texts::all_down};
     case Situation::leader_isolated:
       return {.news = texts::goes_alone};
+    case Situation::failover_lost_writes:
+      return {.news = fill(texts::visitors_lost, {{"count", set.lost_last()}}), .control = "write"};
     case Situation::read_held:
       return with_delivery_cue(about_read(texts::read_is_held), site);
     case Situation::read_in_flight:
@@ -261,7 +303,7 @@ StatusLine status_for(Situation situation, const ReplicationLag& site) {
       return after_loss(
           joined(as_sentence(texts::write_returned), as_sentence(texts::returned_because)), site);
     case Situation::lost_unacknowledged:
-      return after_loss(joined(texts::lost_untold, about_earlier_comment(site)), site);
+      return after_loss(texts::lost_untold, site);
     case Situation::lost_with_copy:
       return after_loss(about_node(texts::lost_with_copy, site, *replica_with_lost_copy(site)),
                         site);
@@ -328,8 +370,8 @@ class SiteNarrator final : public NarratorOf<ReplicationLag, Situation> {
   Situation situation_of(const ReplicationLag& site) const override { return situation_in(site); }
   Narration narrate(Situation situation, const ReplicationLag& site) const override {
     if (site.full()) return {{.news = full_run, .control = "reset"}};
-    StatusLine status = status_for(situation, site);
-    status.news = joined(about_move(site), status.news);
+    StatusLine status = with_advice(status_for(situation, site), situation, site);
+    status.news = joined(joined(about_move(site), about_aftermath(situation, site)), status.news);
     return {status};
   }
   SceneSummary summary_of(const ReplicationLag&) const override { return {}; }

@@ -85,7 +85,9 @@ TEST_CASE("A write that was sent to a crashed leader isn't shown going to the ne
   for (const double seconds : {0.05, 10.0}) {
     REQUIRE_FALSE(session.advance(seconds));
     CHECK(play::narrated(session).status_line().news ==
-          joined(fill(texts::crashed, {{"node", texts::the_first_leader}}), texts::write_vanished));
+          joined(joined(fill(texts::crashed, {{"node", texts::the_first_leader}}),
+                        fill(texts::took_over, {{"node", texts::replica_1}})),
+                 texts::write_vanished));
     for (const ImVec2 size : play::scene_sizes) {
       CHECK_FALSE(play::scene_shows(session, texts::group_write, size));
       CHECK(play::scene_shows(session, texts::phone_unsaved, size));

@@ -25,8 +25,10 @@ TEST_CASE("Replication Lag's three things to try work in order", "[replication-l
   CHECK(figure.shows(key::phone_gone));
   post_and_then("leader-1");
   CHECK(figure.shows(key::phone_lost));
+  CHECK_FALSE(figure.shows(key::phone_missing));  // every replica has the first comment
   figure.change("mode=synchronous");
   figure.settle();
+  CHECK_FALSE(figure.shows(key::phone_missing));
   CHECK_FALSE(figure.shows(key::say_promised));  // no acknowledged write is lost
   figure.use("clear-run");
   post_and_then("read-2");

@@ -3,7 +3,9 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../figure_play.hpp"
+#include "../sanitized.hpp"
 #include "../status_after.hpp"
+#include "random/distributions.hpp"
 #include "replication_lag/model/model.hpp"
 #include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/texts.hpp"
@@ -19,6 +21,16 @@ std::string after(std::string_view script) {
   return play::status_after("replication-lag", script);
 }
 
+// Whether the record has such a mark at or after the last command.
+bool is_news(const Model& model, std::string_view id) {
+  const auto& marks = model.record().marks();
+  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
+    if (mark->id == id) return true;
+    if (mark->command) break;
+  }
+  return false;
+}
+
 }  // namespace
 
 TEST_CASE("Replication Lag: nothing says Saved before the phone does", "[replication-lag]") {
@@ -28,20 +40,6 @@ TEST_CASE("Replication Lag: nothing says Saved before the phone does", "[replica
     figure.wait(0.1);
     if (figure.shows(texts::phone_saving)) CHECK_FALSE(figure.shows(texts::phone_saved));
   }
-}
-
-TEST_CASE("Replication Lag: a loss also explains an earlier missing comment", "[replication-lag]") {
-  play::Figure figure{"replication-lag", "?mode=synchronous"};
-  figure.use("write,read-3");
-  figure.settle();
-  figure.use("write");
-  const auto is_logged = [&] {
-    return play::model_of<ReplicationLag>(figure.session()).set().last_own()->had(0);
-  };
-  for (int i = 0; i < 50 && !is_logged(); ++i) figure.wait(0.1);
-  figure.use("crash-leader");
-  figure.settle();
-  CHECK_THAT(figure.said(), HasSentence(texts::earlier_read_too_soon));
 }
 
 TEST_CASE("Replication Lag: a new leader doesn't answer a request that it never got",
@@ -112,6 +110,90 @@ TEST_CASE("Replication Lag: a lost comment returns if the old leader takes over 
   CHECK_THAT(figure.said(), HasSentence(texts::write_returned));
   CHECK_FALSE(figure.shows(texts::phone_lost));
   CHECK_THAT(play::narrated(figure.session()).describe(), !HasSentence(texts::confirmed_but_lost));
+}
+
+TEST_CASE("Replication Lag: a new comment ends the news of a stale read", "[replication-lag]") {
+  play::Figure figure{"replication-lag", "?do=write@0,read-2@0.5&at=30"};
+  REQUIRE(figure.shows(texts::phone_gone));
+  figure.use("write");
+  figure.settle();
+  CHECK_FALSE(figure.shows(texts::phone_gone));
+  CHECK_FALSE(figure.shows(texts::phone_missing));
+}
+
+TEST_CASE("Replication Lag: a move that comes too late says what to do instead",
+          "[replication-lag]") {
+  CHECK_THAT(after("write ... read-2 ..."), HasSentence(texts::read_sooner));
+  CHECK_THAT(after("write ... crash-leader ..."), HasSentence(texts::crash_sooner));
+  CHECK_THAT(after("mode=synchronous write ... crash-leader ..."),
+             !HasSentence(texts::crash_sooner));
+}
+
+TEST_CASE("Replication Lag: each thing to try reaches its lesson within ten seconds of playback",
+          "[replication-lag]") {
+  for (const auto& [moves, lesson] : {std::pair{"write read-2", "stale-read"},
+                                      {"write crash-leader", "lost"},
+                                      {"mode=synchronous write read-2", "read-answered"}}) {
+    const auto session = play::open(*find_sim("replication-lag"), "");
+    session->show_simulation();
+    int frames = 0;
+    for (std::string_view rest = moves; !rest.empty();) {
+      play::moves(*session, take_until(rest, ' '));
+      for (; session->running() && !is_news(session->model(), lesson) && frames < 200; ++frames)
+        session->tick(0.05);
+    }
+    INFO(moves);
+    CHECK(is_news(session->model(), lesson));
+  }
+}
+
+TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is mentioned",
+          "[replication-lag]") {
+  constexpr const char* modes[] = {"mode=asynchronous", "mode=semi-synchronous",
+                                   "mode=synchronous"};
+  constexpr const char* moves[] = {"write", "write", "burst", "read-2", "crash-leader"};
+  const auto mentions_loss = [](const std::string& said) {
+    return (HasSentence(texts::visitors_lost) || HasSentence(texts::lost_though_saved) ||
+            HasSentence(texts::lost_with_copy) || HasSentence(texts::write_returned))
+        .match(said);
+  };
+  int losses = 0;
+  int truncations = 0;
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 15 : 90); ++seed) {
+    Session session{*find_sim("replication-lag"), seed};
+    session.play_freely();
+    play::moves(session, modes[seed % 3]);
+    distributed::Generator rng{seed};
+    for (int step = 0; step < 20; ++step) {
+      const NodeId node = distributed::uniform_below(rng, 9);
+      const bool is_restart =
+          node < 4 && !play::model_of<ReplicationLag>(session).set().cluster().up(node);
+      if (is_restart) {
+        REQUIRE_FALSE(session.set(ReplicationLag::id(node), true));
+      } else if (session.press(moves[distributed::uniform_below(rng, 5)])) {
+        continue;
+      }
+      REQUIRE_FALSE(session.advance(step % 3 == 0 ? 8 : 0.4));
+      const Model& site = session.model();
+      const std::string said = play::narrated(session).prompt();
+      INFO(play::link_to(session) << "\n" << said);
+      const bool is_about_loss = mentions_loss(said) || HasSentence(texts::lost_untold).match(said);
+      if (is_restart) CHECK_THAT(said, HasSentence(texts::restarted));
+      if (is_news(site, "lost")) {
+        ++losses;
+        CHECK(mentions_loss(said));
+      }
+      if (is_news(site, "diverged")) {
+        ++truncations;
+        CHECK((is_about_loss || HasSentence(texts::dropped_writes).match(said)));
+      }
+      if (is_news(site, "promoted") && !is_about_loss)
+        CHECK_THAT(said, HasSentence(texts::took_over) || HasSentence(texts::none_lost) ||
+                             HasSentence(texts::outlived));
+    }
+  }
+  CHECK(losses > 0);
+  CHECK(truncations > 0);
 }
 
 }  // namespace microsims::replication_lag_status
