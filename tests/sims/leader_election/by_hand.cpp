@@ -6,7 +6,7 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
-#include "leader_election/model.hpp"
+#include "leader_election/model/model.hpp"
 #include "leader_election/texts.hpp"
 
 using namespace microsims;

@@ -1,11 +1,13 @@
-#include "leader_election/model.hpp"
+#include "leader_election/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "../has_sentence.hpp"
 #include "../listener.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
+#include "leader_election/narrator/summary.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 
@@ -38,7 +40,7 @@ TEST_CASE("The cluster starts idle with a leader, for both algorithms and all si
       auto model = model_with<LeaderElection>("algorithm", algorithm);
       set(model, "nodes", nodes);
       CHECK_FALSE(model.moving());
-      CHECK_THAT(model.news().head, HasSentence(leads));
+      CHECK_THAT(election_sim::headline(model).head, HasSentence(leads));
       CHECK(model.lanes().size() == model.nodes().size());
       CHECK_THAT(state(model), ContainsSubstring(phrase({"\"algorithm\":\"", algorithm, "\""})));
       CHECK_THAT(state(model), ContainsSubstring(phrase({"\"id\":\"node-", nodes, "\""})));
@@ -50,7 +52,8 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half can
           "[leader-election]") {
   for (const auto& [nodes, spare] : {std::pair{"3", 1}, {"4", 1}, {"5", 2}, {"6", 2}, {"7", 3}}) {
     auto model = model_with<LeaderElection>("nodes", nodes);
-    CHECK_THAT(model.news().words, HasSentence(texts::may_fail, {{"spare", spare}}));
+    CHECK_THAT(election_sim::headline(model).words,
+               HasSentence(texts::may_fail, {{"spare", spare}}));
     for (int down = 0; down < spare; ++down) {
       press_and_wait(model, "crash-leader", long_enough);
       CHECK(model.nodes().leader());
@@ -63,7 +66,8 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half can
   for (NodeId node = 0; node < 4; ++node) CHECK(model.reached(node) == 2);
   model.advance(long_enough);
   CHECK_FALSE(model.nodes().leader());
-  CHECK(model.news().words == fill(texts::no_majority, {{"majority", 3}, {"nodes", 4}}));
+  CHECK(election_sim::headline(model).words ==
+        fill(texts::no_majority, {{"majority", 3}, {"nodes", 4}}));
 }
 
 TEST_CASE("The main panel has its released controls", "[leader-election]") {
@@ -78,7 +82,7 @@ TEST_CASE("A crash, an election, a write and a restart are recorded as events",
   LeaderElection model{1};
   const NodeId old = *model.nodes().leader();
   press(model, "crash-leader");
-  CHECK(model.news().head == texts::no_leader.view());
+  CHECK(election_sim::headline(model).head == texts::no_leader.view());
   model.advance(long_enough);
   CHECK_FALSE(model.moving());
   CHECK(count_events(model, "stood") >= 1);
@@ -101,14 +105,14 @@ TEST_CASE("The hint announces a new cluster until something happens in it", "[le
          {"split-vote", "stale-candidate", "flapping-node", "two-sides", "three-sides"}) {
       INFO(algorithm << " " << id);
       auto model = model_with<LeaderElection>("algorithm", algorithm);
-      CHECK_THAT(model.status_line().news, !(whole || cut || leaderless));
+      CHECK_THAT(play::narrated(model).status_line().news, !(whole || cut || leaderless));
       if (!model.controls().find(id)->is_enabled()) continue;
       press(model, id);
-      CHECK_THAT(model.status_line().news, whole || cut || leaderless);
+      CHECK_THAT(play::narrated(model).status_line().news, whole || cut || leaderless);
       model.advance(long_enough);
-      CHECK_THAT(model.status_line().news, !(whole || cut || leaderless));
+      CHECK_THAT(play::narrated(model).status_line().news, !(whole || cut || leaderless));
       set(model, "nodes", "3");
-      CHECK_THAT(model.status_line().news, whole || cut || leaderless);
+      CHECK_THAT(play::narrated(model).status_line().news, whole || cut || leaderless);
     }
   }
 }
@@ -131,7 +135,8 @@ TEST_CASE("An election that nobody can win says why", "[leader-election]") {
   LeaderElection model{1};
   for (const char* node : {"node-1", "node-2", "node-3"}) set(model, node, "false");
   model.advance(long_enough);
-  CHECK_THAT(model.status_line().news, HasSentence(texts::stuck, {{"needed", 3}, {"nodes", 5}}));
+  CHECK_THAT(play::narrated(model).status_line().news,
+             HasSentence(texts::stuck, {{"needed", 3}, {"nodes", 5}}));
 }
 
 TEST_CASE("One cut link deposes healthy leaders, unless pre-vote is on", "[leader-election]") {
@@ -147,16 +152,17 @@ TEST_CASE("The hint says that a restarted node still has its log", "[leader-elec
   LeaderElection model{1};
   press_and_wait(model, "crash-leader", long_enough);
   press(model, "restart");
-  CHECK_THAT(model.prompt(), HasSentence(texts::kept_its_log, {{"node", "Node 2"}}));
+  CHECK_THAT(play::narrated(model).prompt(),
+             HasSentence(texts::kept_its_log, {{"node", "Node 2"}}));
   model.advance(long_enough);
-  CHECK_THAT(model.prompt(), !HasSentence(texts::kept_its_log));
+  CHECK_THAT(play::narrated(model).prompt(), !HasSentence(texts::kept_its_log));
 }
 
 TEST_CASE("Playback pauses for a write when the leader loses its majority", "[leader-election]") {
   LeaderElection model{1};
   CHECK(model.moment().empty());
   press(model, "two-sides");
-  CHECK(model.news().tone == Tone::bad);
+  CHECK(election_sim::headline(model).tone == Tone::bad);
   CHECK(model.moment() == "leader-cut-off");
   model.advance(0.02);
   CHECK(model.moment() == "leader-cut-off");
@@ -207,14 +213,14 @@ TEST_CASE("A partition leaves Bully two leaders, while Raft's old leader discard
           "[leader-election]") {
   auto bully = model_with<LeaderElection>("algorithm", "bully");
   press_and_wait(bully, "two-sides", long_enough);
-  CHECK(bully.news().head == fill(texts::several_leaders, {{"count", 2}}));
-  CHECK(bully.news().tone == Tone::bad);
+  CHECK(election_sim::headline(bully).head == fill(texts::several_leaders, {{"count", 2}}));
+  CHECK(election_sim::headline(bully).tone == Tone::bad);
   LeaderElection raft{1};
   press(raft, "two-sides");
   const NodeId old = *raft.nodes().leader();
   press_and_wait(raft, "write", long_enough);
   CHECK(raft.nodes().leaders().size() == 1);
-  CHECK(raft.news().tone == Tone::good);
+  CHECK(election_sim::headline(raft).tone == Tone::good);
   press_and_wait(raft, "write", long_enough);
   const std::size_t last = raft.nodes().raft().log(old).size() - 1;
   CHECK(raft.is_doomed(old, last));
@@ -222,16 +228,16 @@ TEST_CASE("A partition leaves Bully two leaders, while Raft's old leader discard
   CHECK(count_events(raft, "given-up") == 2);
   CHECK_FALSE(raft.is_doomed(old, last));
   press_and_wait(raft, "three-sides", long_enough);
-  CHECK(raft.news().head == texts::nobody_electable.view());
+  CHECK(election_sim::headline(raft).head == texts::nobody_electable.view());
 }
 
 TEST_CASE("With Bully, the highest ID takes over as soon as it restarts", "[leader-election]") {
   auto model = model_with<LeaderElection>("algorithm", "bully");
   press_and_wait(model, "crash-leader", long_enough);
-  CHECK_THAT(model.news().words, HasSentence(texts::elected_after_messages));
+  CHECK_THAT(election_sim::headline(model).words, HasSentence(texts::elected_after_messages));
   press_and_wait(model, "restart", long_enough);
   CHECK(model.nodes().leader() == model.nodes().size() - 1);
-  CHECK(model.news().words == fill(texts::at_once, {{"count", 4}}));
+  CHECK(election_sim::headline(model).words == fill(texts::at_once, {{"count", 4}}));
 }
 
 TEST_CASE("Five nodes with Bully: ten ELECTION, six OK, three COORDINATOR", "[leader-election]") {
@@ -267,14 +273,14 @@ TEST_CASE("Pre-votes keep a flapping node from unseating the leader", "[leader-e
 
 TEST_CASE("The failover experiment is compared with the published results", "[leader-election]") {
   LeaderElection model{1};
-  CHECK_THAT(model.describe_experiments(), ContainsSubstring("475\u00a0ms"));
+  CHECK_THAT(play::narrated(model).describe_experiments(), ContainsSubstring("475\u00a0ms"));
   press(model, "crashes");
   REQUIRE(model.experiment());
   CHECK(model.experiment()->ms().size() == LeaderElection::crashes);
   CHECK_THAT(state(model), ContainsSubstring("\"meanMsOfExperiment\":4"));
   set(model, "second-down", "true");
   CHECK_FALSE(model.experiment());
-  CHECK_THAT(model.describe_experiments(), ContainsSubstring("650\u00a0ms"));
+  CHECK_THAT(play::narrated(model).describe_experiments(), ContainsSubstring("650\u00a0ms"));
 }
 
 TEST_CASE("Each node can crash and restart", "[leader-election]") {

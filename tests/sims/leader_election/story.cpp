@@ -2,9 +2,10 @@
 
 #include <map>
 
+#include "../narrated.hpp"
 #include "../task_walk.hpp"
-#include "leader_election/model.hpp"
-#include "leader_election/prospects.hpp"
+#include "leader_election/model/model.hpp"
+#include "leader_election/story/prospects.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -103,7 +104,7 @@ TEST_CASE("A leader that was cut off isn't called healthy, and all its lost writ
     play::press_and_wait(model, "heal", 100);
     CHECK(model.unseated() == 0);
     if (wait == 100)
-      CHECK(model.status_line().news ==
+      CHECK(play::narrated(model).status_line().news ==
             joined(texts::all_healed, fill(texts::writes_are_gone, {{"count", 2}})));
   }
 }
@@ -253,5 +254,5 @@ TEST_CASE("The screen reader counts the writes that are drawn, not the no-ops",
   const std::string leader =
       fill(texts::does_lead_with_log,
            {{"nodes", node_name(1)}, {"count", 1}, {"term", 1}, {"entries", 2}, {"committed", 2}});
-  CHECK(model.describe().find(leader) != std::string::npos);
+  CHECK(play::narrated(model).describe().find(leader) != std::string::npos);
 }

@@ -1,5 +1,6 @@
 #include "keys.hpp"
-#include "leader_election/model.hpp"
+#include "leader_election/model/model.hpp"
+#include "leader_election/narrator/summary.hpp"
 #include "leader_election/texts.hpp"
 #include "promises.hpp"
 #include "stage/model/words.hpp"
@@ -14,7 +15,7 @@ namespace {
 std::string other_candidate(const LeaderElection& sim) {
   namespace key = leader_election_texts;
   using Kind = ElectionMessage::Kind;
-  const std::string news = sim.status_line().news;
+  const std::string news = play::narrated(sim).status_line().news;
   if (sim.working_leader()) return {};
   const bool names_candidates = says(news, key::collects) || says(news, key::several_ask) ||
                                 says(news, key::knows_less) || says(news, key::only_asks) ||
@@ -46,7 +47,7 @@ std::string untrue(const LeaderElection& sim) {
   namespace key = leader_election_texts;
   const auto& nodes = sim.nodes();
   const auto leaders = nodes.leaders();
-  const auto news = sim.news();
+  const auto news = election_sim::headline(sim);
   bool electable = false, all_linked = true;
   NodeId up = 0;
   for (NodeId node = 0; node < nodes.size(); ++node) {
@@ -81,7 +82,7 @@ std::string untrue(const LeaderElection& sim) {
   if (says(news.words, key::reaches_too_few) && electable && leaders.size() != 1) {
     return "the leader has a majority";
   }
-  const std::string status = sim.status_line().news;
+  const std::string status = play::narrated(sim).status_line().news;
   if ((says(status, key::stuck) || says(status, key::too_few_voters)) && sim.is_raft() &&
       electable) {
     return "somebody can win";

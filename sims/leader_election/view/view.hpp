@@ -2,7 +2,7 @@
 // The scene has two pictures: a ring of nodes with a tally for each recent term, and three logs that
 // the learner runs by hand.
 
-#include "leader_election/captions.hpp"
+#include "leader_election/narrator/captions.hpp"
 #include "leader_election/staging.hpp"
 #include "stage/cast/cast.hpp"
 

@@ -1,4 +1,4 @@
-#include "leader_election/view.hpp"
+#include "leader_election/view/view.hpp"
 
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"

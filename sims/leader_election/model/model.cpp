@@ -1,4 +1,4 @@
-#include "leader_election/model.hpp"
+#include "leader_election/model/model.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -25,7 +25,7 @@ LeaderElection::LeaderElection(distributed::Generator rng)
 }
 
 // Starts a new cluster that is already in the situation. Earlier messages aren't recorded.
-void LeaderElection::begin(Situation situation) {
+void LeaderElection::begin(StartingPoint situation) {
   replace(Electorate{settings_, rng_.split(), situation});
   fault_injected_ = is_idling_ = is_by_hand_ = false;
   history_ = {};
@@ -35,7 +35,7 @@ void LeaderElection::begin(Situation situation) {
   past_downtime_ = 0;
   down_since_.reset();
   // Settings from the URL don't count as a reset, because the user hasn't seen anything yet.
-  episode_ = {.is_new = situation != Situation::leader_leads || now() > Milliseconds{0}};
+  episode_ = {.is_new = situation != StartingPoint::leader_leads || now() > Milliseconds{0}};
   act([] {});
 }
 
@@ -59,7 +59,7 @@ void LeaderElection::crash_with_staggered_timeouts() {
 
 Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
                                 void (Electorate::*what)()) {
-  return controls_.button(id, label, kind, [this, what] {
+  const auto press = [this, what] {
     is_by_hand_ = false;
     is_idling_ = what == &Electorate::wake;
     if (!is_idling_) begin_episode();
@@ -68,22 +68,25 @@ Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
     if (what == &Electorate::heal) episode_.healed = true;
     if (const auto leader = protocol_.leader(); leader && what == &Electorate::write)
       episode_.write = protocol_.raft().log(*leader).back().write;
-  });
+  };
+  return controls_.button(id, label, kind, press).on_request();
 }
 
 void LeaderElection::declare() {
-  const auto start_over = [this] { begin(Situation::leader_leads); };
+  const auto start_over = [this] { begin(StartingPoint::leader_leads); };
   const auto why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
-  Control& algorithm =
-      controls_.choice("algorithm", texts::algorithm, settings_.algorithm, algorithms);
-  algorithm.changed = start_over;
-  algorithm.why_irrelevant = why_irrelevant;
-  Control& size = controls_.slider("nodes", texts::nodes, settings_.nodes, {3, most_nodes, 1});
-  size.why_irrelevant = why_irrelevant;
-  size.changed = [this] {
-    link_ = 1;
-    begin(Situation::leader_leads);
-  };
+  controls_.choice("algorithm", texts::algorithm, settings_.algorithm, algorithms)
+      .shown(Shown::main)
+      .effect(Effect::starts_over)
+      .on_change(start_over)
+      .why_irrelevant = why_irrelevant;
+  controls_.slider("nodes", texts::nodes, settings_.nodes, {3, most_nodes, 1})
+      .effect(Effect::starts_over)
+      .on_change([this] {
+        link_ = 1;
+        begin(StartingPoint::leader_leads);
+      })
+      .why_irrelevant = why_irrelevant;
   Control& crash =
       action("crash-leader", texts::crash_leader, MarkKind::cut, &Electorate::crash_leader);
   crash.when([this] { return protocol_.leader().has_value(); }, texts::no_leader_now);
@@ -102,7 +105,7 @@ void LeaderElection::declare() {
   Control& staggered = controls_.button("staggered-crash", texts::staggered_crash, MarkKind::cut,
                                         [this] { crash_with_staggered_timeouts(); });
   staggered.when([this] { return protocol_.leader().has_value(); }, texts::no_leader_now);
-  staggered.place = ControlPlace::parameter;
+  staggered.shown(Shown::never);
   declare_writes();
 }
 
@@ -123,7 +126,7 @@ void LeaderElection::declare_writes() {
         .button(write_control(node), fill(texts::write_to, {{"node", node + 1}}), MarkKind::write,
                 write)
         .when(has_rival, texts::needs_rival)
-        .place = ControlPlace::picture;
+        .shown(Shown::in_scene);
   }
 }
 
@@ -159,42 +162,53 @@ void LeaderElection::declare_nodes() {
 
 void LeaderElection::declare_experiments() {
   const auto raft_only = [this] { return is_raft(); };
-  controls_.explore(texts::section_see);
-  constexpr Named situations[] = {{"split-vote", texts::split_vote},
-                                  {"stale-candidate", texts::stale_candidate},
-                                  {"flapping-node", texts::flapping_node},
-                                  {"two-sides", texts::two_sides},
-                                  {"three-sides", texts::three_sides}};
-  int which = static_cast<int>(Situation::split_vote);
-  for (const Named& each : situations) {
-    Control& see = controls_.button(each.id, each.label,
-                                    [this, which] { begin(static_cast<Situation>(which)); });
-    if (which++ != static_cast<int>(Situation::stale_candidate)) continue;
-    see.when(raft_only, texts::no_log);
-  }
-  controls_.explore(texts::section_run);
+  controls_.group(texts::section_see);
+  const auto start_button = [this](const char* id, Text label, StartingPoint start) -> Control& {
+    return controls_.button(id, label, [this, start] { begin(start); });
+  };
+  start_button("split-vote", texts::split_vote, StartingPoint::split_vote)
+      .in_experiment(texts::ask_elections);
+  start_button("stale-candidate", texts::stale_candidate, StartingPoint::stale_candidate)
+      .in_experiment(texts::ask_elections)
+      .when(raft_only, texts::no_log);
+  start_button("flapping-node", texts::flapping_node, StartingPoint::flapping_node)
+      .in_experiment(texts::ask_situations)
+      .on_request();
+  start_button("two-sides", texts::two_sides, StartingPoint::two_sides)
+      .in_experiment(texts::ask_cuts);
+  start_button("three-sides", texts::three_sides, StartingPoint::three_sides)
+      .in_experiment(texts::ask_cuts);
+  controls_.group(texts::section_run);
   Control& pre_votes = controls_.toggle(
       "pre-vote", texts::pre_votes, [this] { return settings_.pre_vote; },
       [this](bool on) { protocol_.set_pre_vote(settings_.pre_vote = on); });
-  pre_votes.when(raft_only, texts::no_votes);
+  pre_votes.effect(Effect::applies_from_now_on)
+      .in_experiment(texts::ask_situations)
+      .when(raft_only, texts::no_votes);
   pre_votes.why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
   Control& go_on = action("go-on", texts::let_it_run, MarkKind::act, &Electorate::wake);
-  go_on.when([this] { return protocol_.rests(); }, texts::runs_already);
-  controls_.explore(texts::section_experiment);
-  controls_.button("crashes", texts::crashes, MarkKind::cut,
-                   [this] { experiment_.emplace(experiment_down(), crashes, rng_.split()); });
-  controls_.toggle("second-down", texts::one_more_down, second_down_).changed = [this] {
-    experiment_.reset();
-  };
+  go_on.in_experiment(texts::ask_situations)
+      .when([this] { return protocol_.rests(); }, texts::runs_already);
+  controls_.group(texts::section_experiment);
+  controls_
+      .button("crashes", texts::crashes, MarkKind::cut,
+              [this] { experiment_.emplace(experiment_down(), crashes, rng_.split()); })
+      .in_experiment(texts::ask_failover)
+      .on_request();
+  controls_.toggle("second-down", texts::one_more_down, second_down_)
+      .in_experiment(texts::ask_failover)
+      .on_change([this] { experiment_.reset(); });
 }
 
 void LeaderElection::declare_links() {
   const auto links = [this] { return Range{1, double(this->links()), 1}; };
-  controls_.explore(texts::section_link);
+  controls_.group(texts::section_link);
   controls_
       .slider(
           "link", texts::which_link, links, [this] { return double(link_); },
           [this](double link) { link_ = static_cast<int>(link); })
+      .in_experiment(texts::ask_cuts)
+      .on_request()
       .value_text = [this] { return link_words(link_); };
   const auto is_cut = [this] { return this->is_cut(link_); };
   const auto cut = [this](bool on) {
@@ -202,7 +216,9 @@ void LeaderElection::declare_links() {
     episode_.toggled_link = link_;
     act([this, on] { protocol_.cut(link(link_).a, link(link_).b, on); });
   };
-  Control& cut_link = controls_.toggle("cut-link", texts::cut, is_cut, cut);
+  Control& cut_link = controls_.toggle("cut-link", texts::cut, is_cut, cut)
+                          .in_experiment(texts::ask_cuts)
+                          .on_request();
   cut_link.mark = MarkKind::cut;
   cut_link.mark_off = MarkKind::heal;
 }
@@ -226,6 +242,47 @@ bool LeaderElection::is_doomed(NodeId node, std::size_t entry) const {
   // Everything after a conflict goes with it.
   const std::size_t end = std::min(entry + 1, applied.size());
   return end > 0 && applied[end - 1] != protocol_.raft().log(node)[end - 1];
+}
+
+std::optional<NodeId> LeaderElection::cut_off_leader() const {
+  if (!is_raft() || full()) return std::nullopt;
+  for (const NodeId leader : protocol_.leaders()) {
+    const bool has_written =
+        protocol_.raft().log(leader).size() > protocol_.raft().committed(leader);
+    if (!reaches_majority(leader) && !has_written) return leader;
+  }
+  return std::nullopt;
+}
+
+bool LeaderElection::lacks_write(NodeId node) const {
+  const auto& log = protocol_.raft().log(node);
+  return std::none_of(log.begin(), log.end(),
+                      [last = last_committed()](const auto& entry) { return entry.write == last; });
+}
+
+bool LeaderElection::has_doomed_write(NodeId node) const {
+  const auto& log = protocol_.raft().log(node);
+  return log.back().write > 0 && is_doomed(node, log.size() - 1);
+}
+
+bool LeaderElection::is_electable() const {
+  for (NodeId node = 0; node < protocol_.size(); ++node) {
+    if (is_raft() ? reaches_majority(node) : protocol_.up(node)) return true;
+  }
+  return false;
+}
+
+NodeId LeaderElection::reached(NodeId node) const {
+  NodeId reached = 0;
+  for (NodeId other = 0; other < protocol_.size(); ++other) {
+    reached += protocol_.up(other) && (other == node || protocol_.linked(node, other));
+  }
+  return reached;
+}
+
+bool LeaderElection::reaches_majority(NodeId node) const {
+  return protocol_.up(node) &&
+         reached(node) >= distributed::election::majority_of(protocol_.size());
 }
 
 std::size_t LeaderElection::votes(NodeId node) const {

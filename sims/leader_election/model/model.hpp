@@ -1,6 +1,6 @@
 #pragma once
 // A cluster that elects its leader with Raft or the Bully algorithm. The protocol is core's Electorate.
-// This model adds the controls, the timeline marks, the wording and Ongaro's failover experiment.
+// This model adds the controls, the timeline marks and Ongaro's failover experiment.
 // It runs in slow motion: 100 ms on the network take one second.
 
 #include <optional>
@@ -10,10 +10,8 @@
 #include "election/electorate.hpp"
 #include "election/failover_times.hpp"
 #include "internal/raft_turns/raft_turns.hpp"
-#include "leader_election/vote_history.hpp"
+#include "leader_election/model/vote_history.hpp"
 #include "stage/model/news.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 #include "stage/protocol/protocol_model.hpp"
 #include "stage/protocol/requests.hpp"
 
@@ -22,7 +20,7 @@ namespace microsims {
 using distributed::election::ElectionMessage;
 using distributed::election::Electorate;
 using distributed::election::FailoverTimes;
-using distributed::election::Situation;
+using StartingPoint = distributed::election::Situation;
 
 namespace raft_turns = distributed::raft_turns;
 
@@ -31,18 +29,42 @@ std::string writes_in(const raft_turns::Log& log, Text wording);
 
 /// A second cluster, in which the learner makes every move.
 struct LogsByHand {
+  enum class Move { none, term_rule, append, election, copy };
+
   raft_turns::Cluster cluster{};
+  Move last_move = Move::none;
   std::optional<raft_turns::Election> election{};  // if that was the last move
   std::optional<std::size_t> copied_to{};          // if the last move copied an entry
   raft_turns::Log overwritten{};                   // by the last move
-  std::string news{};
+  bool has_committed = false;                      // with the last move
 };
 
-class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, public SelfNarrating {
+/// The last move, for the timeline and the status line. It must be of that kind.
+std::string election_words(const LogsByHand& logs);
+std::string copy_words(const LogsByHand& logs);
+
+class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
  public:
   static constexpr NodeId most_nodes = 7;
   static constexpr std::size_t crashes = 1000;
   static constexpr int slow_motion = 10;
+
+  /// What has happened since the last fault or repair.
+  struct Episode {
+    std::vector<std::uint32_t> discarded{};
+    std::uint32_t unseated = 0;
+    NodeId discarded_by = 0, last_unseated = 0;
+    bool elected = false;
+    bool is_new = false;               // the cluster was just reset
+    std::optional<NodeId> outvoted{};  // ran for leader with an out-of-date log
+    std::optional<NodeId> asked{};     // for pre-votes, while the leader was healthy
+    std::size_t leaders_written_to = 0;
+    // The move that began it. At most one of these is set.
+    std::optional<NodeId> toggled_node{};
+    int toggled_link = 0;
+    std::uint32_t write = 0;
+    bool healed = false;
+  };
 
   explicit LeaderElection(std::uint64_t seed);
 
@@ -97,6 +119,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, publi
     bool saw_higher_term;
   };
   std::optional<StepDown> last_step_down() const { return last_step_down_; }
+  const Episode& episode() const { return episode_; }
   const VoteHistory& history() const { return history_; }
   /// For how long this cluster has had no working leader, in total.
   double downtime_ms() const;
@@ -107,10 +130,13 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, publi
   /// Whether the node's log ends with a write that can never be committed.
   bool has_doomed_write(NodeId node) const;
 
-  /// A summary of the cluster for screen readers.
-  News news() const;
-  /// "Leader", "Candidate", "Down"
-  std::string role_words(NodeId node) const;
+  /// The log is limited because the safety check keeps a copy of it for every election.
+  bool full() const {
+    return is_raft() && protocol_.leader() &&
+           protocol_.raft().log(*protocol_.leader()).size() >= request_limit / 4;
+  }
+  /// A Raft leader that has lost its majority and hasn't accepted a write since.
+  std::optional<NodeId> cut_off_leader() const;
   /// How many nodes it can reach, including itself, and whether that is a majority.
   NodeId reached(NodeId node) const;
   bool reaches_majority(NodeId node) const;
@@ -136,9 +162,6 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, publi
   std::vector<Metric> message_counts() const;
   /// Whether each of Raft's safety properties has held so far. Empty for Bully.
   std::vector<Metric> promises() const;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   std::string_view moment() const override;
   double time_scale() const override;
 
@@ -156,37 +179,17 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, publi
  private:
   explicit LeaderElection(distributed::Generator rng);
   Control& action(const char* id, Text label, MarkKind kind, void (Electorate::*what)());
-  /// The log is limited because the safety check keeps a copy of it for every election.
-  bool full() const {
-    return is_raft() && protocol_.leader() &&
-           protocol_.raft().log(*protocol_.leader()).size() >= request_limit / 4;
-  }
   void declare_nodes();
   void declare_experiments();
   void declare_links();
   void declare_writes();
   void declare_moves_by_hand();
   /// Makes a move by hand, and records what it commits.
-  void take_turn(Callback<void()> move);
+  void take_turn(LogsByHand::Move kind, Callback<void()> move);
   void write_logs_by_hand(Json& json) const;
-  std::string describe_logs_by_hand() const;
   /// Call this before a fault or a repair.
   void begin_episode();
-  News news_without_leader() const;
-  bool has_disruptive_node(NodeId leader) const;
-  /// A Raft leader that has lost its majority and hasn't accepted a write since.
-  std::optional<NodeId> cut_off_leader() const;
-  /// A Raft node that has restarted and doesn't know yet which entries are committed.
-  std::optional<NodeId> recovering_node() const;
-  StatusLine cluster_status() const;
-  std::string progress() const;
-  std::string progress_without_leader() const;
-  std::string candidate_status(NodeId candidate) const;
-  std::string answer() const;
-  std::string link_news(int number) const;
-  std::string finding() const;
-  std::string describe_leader(NodeId leader) const;
-  void begin(Situation situation);
+  void begin(StartingPoint situation);
   void crash_with_staggered_timeouts();
   void record_event(const distributed::election::ElectionEvent& event);
 
@@ -196,22 +199,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, publi
   bool second_down_ = false;
   int link_ = 1;
   bool fault_injected_ = false;  // if so, Bully's expected message counts don't apply
-  /// What has happened since the last fault or repair.
-  struct Episode {
-    std::vector<std::uint32_t> discarded{};
-    std::uint32_t unseated = 0;
-    NodeId discarded_by = 0, last_unseated = 0;
-    bool elected = false;
-    bool is_new = false;               // the cluster was just reset
-    std::optional<NodeId> outvoted{};  // ran for leader with an out-of-date log
-    std::optional<NodeId> asked{};     // for pre-votes, while the leader was healthy
-    std::size_t leaders_written_to = 0;
-    // The move that began it. At most one of these is set.
-    std::optional<NodeId> toggled_node{};
-    int toggled_link = 0;
-    std::uint32_t write = 0;
-    bool healed = false;
-  } episode_;
+  Episode episode_;
   std::vector<std::uint32_t> sender_terms_{0};  // by message number, which counts from 1
   bool is_idling_ = false;  // running only because the user asked it to keep going
   VoteHistory history_;
@@ -222,7 +210,5 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate>, publi
   LogsByHand by_hand_;
   bool is_by_hand_ = false;
 };
-
-const tasks::Story& leader_election_story();
 
 }  // namespace microsims

@@ -1,4 +1,4 @@
-#include "leader_election/vote_history.hpp"
+#include "leader_election/model/vote_history.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,10 @@
 // The story: three elections in a cluster that runs by itself, and then Raft's log, move by move.
 
-#include "leader_election/model.hpp"
-#include "leader_election/prospects.hpp"
+#include "leader_election/story/story.hpp"
+
+#include "leader_election/model/model.hpp"
 #include "leader_election/staging.hpp"
+#include "leader_election/story/prospects.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 

@@ -1,8 +1,8 @@
-// Reports on the cluster: timeline events, metrics, state() and screen-reader text.
+// Reports on the cluster: timeline events, metrics and state().
 
 #include <algorithm>
 
-#include "leader_election/model.hpp"
+#include "leader_election/model/model.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 
@@ -10,8 +10,7 @@ namespace microsims {
 
 namespace texts = leader_election_texts;
 
-using distributed::election::ElectionEvent, distributed::election::majority_of,
-    distributed::election::PublishedFailover, distributed::election::published_failover;
+using distributed::election::ElectionEvent;
 using distributed::simulation::to_milliseconds;
 using Role = Electorate::Role;
 
@@ -133,14 +132,6 @@ void LeaderElection::record_event(const ElectionEvent& event) {
   record_.mark(to_run_time(event.at), how.kind, how.id, words, static_cast<int>(event.node));
 }
 
-std::string LeaderElection::role_words(NodeId node) const {
-  const Role role = protocol_.role(node);
-  if (role == Role::down) return texts::down;
-  if (role == Role::leader) return texts::role_leader;
-  if (role == Role::follower) return texts::role_follower;
-  return is_raft() && is_pre_voting(node) ? texts::role_pre_candidate : texts::role_candidate;
-}
-
 std::vector<News> LeaderElection::writes_of(NodeId node) const {
   const auto& log = protocol_.raft().log(node);
   const std::size_t committed = protocol_.raft().promises().applied().size();
@@ -150,103 +141,6 @@ std::vector<News> LeaderElection::writes_of(NodeId node) const {
     if (log[i].write > 0) writes.push_back({tone, fill(texts::entry, {{"write", log[i].write}})});
   }
   return writes;
-}
-
-NodeId LeaderElection::reached(NodeId node) const {
-  NodeId reached = 0;
-  for (NodeId other = 0; other < protocol_.size(); ++other) {
-    reached += protocol_.up(other) && (other == node || protocol_.linked(node, other));
-  }
-  return reached;
-}
-
-bool LeaderElection::reaches_majority(NodeId node) const {
-  return protocol_.up(node) && reached(node) >= majority_of(protocol_.size());
-}
-
-News LeaderElection::news() const {
-  const auto leaders = protocol_.leaders();
-  if (leaders.empty()) return news_without_leader();
-  if (leaders.size() > 1) {
-    const std::string names = node_names({leaders.begin(), leaders.end()});
-    if (!is_raft()) {
-      return {Tone::bad, fill(texts::several_leaders, {{"count", leaders.size()}}),
-              fill(texts::each_the_highest, {{"nodes", names}})};
-    }
-    return {Tone::plain, fill(texts::several_think_so, {{"nodes", names}}),
-            fill(texts::latest_counts, {{"leader", name(*protocol_.leader())}})};
-  }
-  const NodeId leader = leaders.front();
-  const std::string leads =
-      is_raft() ? fill(texts::leader_leads_term,
-                       {{"leader", name(leader)}, {"term", protocol_.allegiance(leader)}})
-                : fill(texts::leader_leads, {{"leader", name(leader)}});
-  const NodeId reached = this->reached(leader);
-  if (is_raft() && !reaches_majority(leader)) {
-    return {Tone::bad, leads,
-            fill(texts::reaches_too_few, {{"reached", reached}, {"nodes", protocol_.size()}})};
-  }
-  if (has_disruptive_node(leader)) {
-    return {Tone::bad, fill(texts::for_the_moment, {{"leader", name(leader)}}),
-            texts::stands_again};
-  }
-  const auto& elections = protocol_.elections();
-  if (elections.empty() || elections.back().winner != leader) {
-    const std::size_t size = protocol_.size(), needed = majority_of(size);
-    return {Tone::plain, leads,
-            reached < size ? fill(texts::some_hear, {{"reached", reached}, {"nodes", size}})
-            : is_raft()    ? fill(texts::may_fail,
-                                  {{"needed", needed}, {"nodes", size}, {"spare", size - needed}})
-                           : texts::all_hear};
-  }
-  const std::string after = ms_text(to_milliseconds(elections.back().took));
-  if (is_raft()) return {Tone::good, leads, fill(texts::elected_after, {{"time", after}})};
-  const auto messages = static_cast<long long>(protocol_.bully_messages().total());
-
-  return {Tone::good, leads,
-          elections.back().took == 0
-              ? fill(texts::at_once, {{"count", messages}})
-              : fill(texts::elected_after_messages, {{"time", after}, {"count", messages}})};
-}
-
-News LeaderElection::news_without_leader() const {
-  const NodeId size = protocol_.size();
-  const auto needed = majority_of(size);
-  const NodeId first = front_runner().value_or(0);
-  std::vector<int> asking;
-  for (NodeId node = 0; node < size; ++node) {
-    if (protocol_.role(node) == Role::candidate) asking.push_back(static_cast<int>(node));
-  }
-  bool is_any_up = false;
-  for (NodeId node = 0; node < protocol_.size(); ++node) is_any_up |= protocol_.up(node);
-  if (!is_any_up) return {Tone::bad, texts::all_down, ""};
-  if (!is_electable()) {
-    return {Tone::bad, texts::nobody_electable,
-            fill(texts::no_majority, {{"majority", needed}, {"nodes", size}})};
-  }
-  if (votes(first) > 0) {
-    return {Tone::plain, fill(texts::asks_for_votes, {{"node", name(first)}}),
-            protocol_.is_behind(first)
-                ? texts::is_refused
-                : fill(texts::has_votes, {{"votes", votes(first)}, {"needed", needed}})};
-  }
-  return {Tone::plain, texts::no_leader,
-          asking.empty() ? texts::first_full_ring
-                         : fill(texts::hold_election,
-                                {{"nodes", node_names(asking)}, {"count", asking.size()}})};
-}
-
-// Whether a node that is cut off from the leader can still pass its rising terms to the followers.
-bool LeaderElection::has_disruptive_node(NodeId leader) const {
-  if (!is_raft() || settings_.pre_vote) return false;
-  for (NodeId node = 0; node < protocol_.size(); ++node) {
-    if (!protocol_.up(node) || node == leader || protocol_.linked(node, leader)) continue;
-    for (NodeId other = 0; other < protocol_.size(); ++other) {
-      const bool between = other != node && other != leader && protocol_.up(other);
-      if (between && protocol_.linked(node, other) && protocol_.linked(other, leader)) return true;
-    }
-  }
-  return false;
 }
 
 std::vector<Metric> LeaderElection::metrics() const {
@@ -341,51 +235,6 @@ void LeaderElection::state(Json& json) const {
   const auto mean = experiment_ ? std::optional{experiment_->mean_ms()} : std::nullopt;
   json.member("meanMsOfExperiment", mean);
   write_metrics(json, metrics());
-}
-
-std::string LeaderElection::describe() const {
-  if (is_by_hand_) return describe_logs_by_hand();
-  const News now = news();
-  std::string text = phrase({now.head, now.words.empty() ? "" : " ", now.words});
-  const auto standing = [this](NodeId node, const std::vector<int>& nodes) {
-    constexpr Text does[][2] = {{texts::does_lead, texts::does_lead_with_log},
-                                {texts::does_follow, texts::does_follow_with_log},
-                                {texts::does_stand, texts::does_stand_with_log},
-                                {texts::is_down, texts::is_down_with_log}};
-    const std::vector<News> writes = writes_of(node);
-    int committed = 0;
-    for (const News& write : writes) committed += write.tone == Tone::good;
-    return fill(does[static_cast<int>(protocol_.role(node))][is_raft()],
-                {{"nodes", node_names(nodes)},
-                 {"count", nodes.size()},
-                 {"term", protocol_.raft().term(node)},
-                 {"entries", writes.size()},
-                 {"committed", committed}});
-  };
-  // Nodes share a sentence if it would differ only in their names.
-  std::string nameless[most_nodes];
-  for (NodeId node = 0; node < protocol_.size(); ++node) nameless[node] = standing(node, {0});
-  for (NodeId node = 0; node < protocol_.size(); ++node) {
-    std::vector<int> all;
-    for (NodeId other = 0; other < protocol_.size(); ++other) {
-      if (nameless[node] == nameless[other]) all.push_back(static_cast<int>(other));
-    }
-    if (all.front() < static_cast<int>(node)) continue;  // already described with that node
-    append(text, {" ", standing(node, all)});
-  }
-  // There are no message counts before the first election.
-  if (!is_raft() && protocol_.elections().empty()) return text;
-  return phrase({text, " ", metrics_as_sentences(metrics())});
-}
-
-std::string LeaderElection::describe_experiments() const {
-  const PublishedFailover published = published_failover(experiment_down());
-  const double last = published.points.back().ms;
-  const std::string mean = ms_text(published.mean_ms), longest = seconds_text(last / 1000);
-  return fill(texts::measured_too, {{"here", ms_text(failover_times().mean_ms())},
-                                    {"mean", mean},
-                                    {"last", longest},
-                                    {"share", percent_text(failover_times().within(last))}});
 }
 
 }  // namespace microsims

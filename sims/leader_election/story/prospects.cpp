@@ -1,4 +1,4 @@
-#include "leader_election/prospects.hpp"
+#include "leader_election/story/prospects.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "leader_election/captions.hpp"
+#include "leader_election/narrator/captions.hpp"
 
 #include <algorithm>
 
@@ -50,6 +50,16 @@ Caption caption_of_leader(const LogsByHand& logs) {
 }
 
 }  // namespace
+
+std::string role_words(const LeaderElection& model, NodeId node) {
+  using Role = Electorate::Role;
+  const Role role = model.nodes().role(node);
+  if (role == Role::down) return texts::down;
+  if (role == Role::leader) return texts::role_leader;
+  if (role == Role::follower) return texts::role_follower;
+  return model.is_raft() && model.is_pre_voting(node) ? texts::role_pre_candidate
+                                                      : texts::role_candidate;
+}
 
 Tally tally_of(const LeaderElection& model, const TermVotes& votes) {
   const auto& raft = model.nodes().raft();
@@ -114,7 +124,7 @@ Caption caption_of(const LeaderElection& model, NodeId node) {
   const Electorate& nodes = model.nodes();
   const auto& raft = nodes.raft();
   const Role role = nodes.role(node);
-  if (!model.is_raft()) return role == Role::down ? Caption{} : Caption{model.role_words(node)};
+  if (!model.is_raft()) return role == Role::down ? Caption{} : Caption{role_words(model, node)};
   if (role == Role::down) {
     const bool has_led = raft.role(node) == distributed::election::RaftRole::leader;
     return has_led ? Caption{texts::old_leader, Tone::bad} : Caption{};

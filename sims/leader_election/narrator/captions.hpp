@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "leader_election/model.hpp"
+#include "leader_election/model/model.hpp"
 
 namespace microsims::election_scene {
 
@@ -26,6 +26,8 @@ struct Tally {
   Caption outcome{};
 };
 
+/// "Leader", "Candidate", "Down"
+std::string role_words(const LeaderElection& model, NodeId node);
 /// While a candidate is still running, only the votes that have reached it count.
 Tally tally_of(const LeaderElection& model, const TermVotes& votes);
 /// The most important thing that has gone wrong, or has been prevented, since the last fault.

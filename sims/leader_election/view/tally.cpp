@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "leader_election/texts.hpp"
-#include "leader_election/view.hpp"
+#include "leader_election/view/view.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::election_scene {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "leader_election/texts.hpp"
-#include "leader_election/view.hpp"
+#include "leader_election/view/view.hpp"
 #include "stage/draw/message_position.hpp"
 #include "stage/model/words.hpp"
 
@@ -236,7 +236,7 @@ struct ClusterPicture {
          .number = number_text(node + 1),
          .name = name,
          .value = model.is_raft() ? term_label(board, nodes.allegiance(node), 2 * ring.radius) : "",
-         .detail = model.role_words(node),
+         .detail = role_words(model, node),
          .color = role == Role::leader      ? Color::lead
                   : role == Role::candidate ? Color::read
                                             : Color::idle,
