@@ -1,23 +1,42 @@
+// Grow a Database: as an online store's traffic keeps doubling, which remedy does its database need next?
+
+#include "grow_a_database/experiments.hpp"
+#include "grow_a_database/narrator/narrator.hpp"
+#include "grow_a_database/released.hpp"
 #include "grow_a_database/staging.hpp"
+#include "grow_a_database/story.hpp"
 #include "grow_a_database/texts.hpp"
-#include "grow_a_database/view.hpp"
-#include "grow_a_database/view_experiments.hpp"
+#include "grow_a_database/view/view.hpp"
 
 namespace microsims {
 namespace {
 
 namespace texts = grow_a_database_texts;
+using namespace growth_sim;
 using growth_scene::Layout, growth_scene::Part;
 
 constexpr Question questions[] = {
-    {"solutions", texts::ask_solutions, "challenge,keep", draw_with_model<explain_solutions>},
-    {"events", texts::ask_events, "event,happen,repair,by-itself",
-     draw_with_model<explain_failures>},
-    {"without", texts::ask_without, "", draw_with_model<draw_load_history>, 220, false},
-    {"cheapest", texts::ask_cheapest, "write-share,core-price", draw_with_model<draw_map>, 220},
-    {"claims", texts::ask_claims, "", draw_with_model<explain_claims>, 0, false},
-    {"assumptions", texts::ask_assumptions, "searches,joins,log-time,distance",
-     draw_with_model<explain_assumptions>, 0, false}};
+    {.id = "solutions",
+     .words = texts::ask_solutions,
+     .answer = draw_with_model<explain_solutions>},
+    {.id = "events", .words = texts::ask_events, .answer = draw_with_model<explain_failures>},
+    {.id = "without",
+     .words = texts::ask_without,
+     .answer = draw_with_model<draw_load_history>,
+     .chart_height = 220,
+     .is_listed = false},
+    {.id = "cheapest",
+     .words = texts::ask_cheapest,
+     .answer = draw_with_model<draw_map>,
+     .chart_height = 220},
+    {.id = "claims",
+     .words = texts::ask_claims,
+     .answer = draw_with_model<explain_claims>,
+     .is_listed = false},
+    {.id = "assumptions",
+     .words = texts::ask_assumptions,
+     .answer = draw_with_model<explain_assumptions>,
+     .is_listed = false}};
 
 constexpr Named moments[] = {{"grown", texts::moment_doubled},
                              {"happened", texts::moment_incident},
@@ -35,10 +54,8 @@ const Sim grow_a_database = sim_of<GrowADatabase, growth_scene::GrowADatabaseVie
      .title = grow_a_database_texts::title,
      .texts = grow_a_database_texts::all_texts,
      .step = 1,
-     .first = "grow,remedy,apply,take-back,reset",
-     .first_screen_override = "challenge,show-hint",
-     .settings = {.apply_from_now_on = "event,by-itself,write-share", .start_over = "challenge"},
-     .unlisted = "grow,next-challenge,remedy,apply,take-back,happen,repair,core-price",
+     .narrator = narrator,
+     .released = released,
      .questions = questions,
      .tasks = grow_a_database_story,
      .moments = moments,

@@ -1,6 +1,9 @@
 // The story: the learner doubles the traffic, and picks the remedy for each new bottleneck.
 
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/story.hpp"
+
+#include "grow_a_database/model/model.hpp"
+#include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/staging.hpp"
 #include "grow_a_database/texts.hpp"
 #include "stage/model/words.hpp"
@@ -86,7 +89,7 @@ Status forum_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!load) return lost(texts::forum_no_copy);
   const std::string busy = percent_text(load->busy(), 0);
   if (load->busy() > 1) return lost(texts::forum_overloaded, {{"load", busy}});
-  return won(texts::forum_result, {{"time", duration_text(store.lost_seconds())}});
+  return won(texts::forum_result, {{"time", growth_sim::duration_text(store.lost_seconds())}});
 }
 
 Status likes_goal(const Attempt& attempt, const GrowADatabase& store) {
@@ -96,7 +99,7 @@ Status likes_goal(const Attempt& attempt, const GrowADatabase& store) {
   if (!is_measured(attempt, store)) return note(is_last ? texts::last_change : texts::watch_change);
   const auto& setup = store.present().setup;
   const auto& gauges = store.present().gauges;
-  const std::string cost = hourly_cost_text(gauges.cost_per_hour);
+  const std::string cost = growth_sim::hourly_cost_text(gauges.cost_per_hour);
   if (store.meets_targets()) return won(texts::likes_result, {{"cost", cost}});
   if (!is_last) return note(texts::likes_missed, {{"load", load_of(store)}, {"cost", cost}});
   if (gauges.cost_per_hour > store.budget())

@@ -5,7 +5,8 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/model.hpp"
+#include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/texts.hpp"
 
 using namespace microsims;
@@ -70,7 +71,7 @@ TEST_CASE("Grow a Database: the cost on screen is that of the servers that were 
       if (command.id == "toggle-cache") has_cache = !has_cache;
     };
     figure.check = [&] {
-      if (!has_cache) CHECK(figure.shows(hourly_cost_text(0.0408 * cores * copies)));
+      if (!has_cache) CHECK(figure.shows(growth_sim::hourly_cost_text(0.0408 * cores * copies)));
     };
     figure.play_at_random(seed, 10);
   }
@@ -120,7 +121,7 @@ TEST_CASE("Grow a Database: the status line answers the last move", "[grow-a-dat
   CHECK_THAT(said_after("challenge=startup,toggle-index,write-share=0"),
              HasSentence(texts::all_kept));
   CHECK_THAT(said_after("add-replica"),
-             HasSentence(texts::budget_is, {{"cost", hourly_cost_text(8 * 0.0408)}}));
+             HasSentence(texts::budget_is, {{"cost", growth_sim::hourly_cost_text(8 * 0.0408)}}));
   CHECK_THAT(said_after("happen"), HasSentence(texts::happened_machine));
 }
 
@@ -128,11 +129,11 @@ TEST_CASE("Grow a Database: labels and refusals fit the design", "[grow-a-databa
   GrowADatabase model{1};
   for (const char* id : {"add-replica", "toggle-quorum", "toggle-region"})
     play::press_and_wait(model, id, 0);
-  CHECK(model.cause_of(GrowADatabase::Work::lookup).empty());
+  CHECK(growth_sim::cause_of(model, GrowADatabase::Work::lookup).empty());
   CHECK(model.controls().find("remove-replica")->reason() == texts::needs_replica.view());
   CHECK(model.controls().find("apply")->reason() == texts::exhausted.view());
   play::set(model, "challenge", "celebrity");
-  CHECK_THAT(model.cpu_demand_text(), play::HasSentence(texts::cpu_demand));
+  CHECK_THAT(growth_sim::cpu_demand_text(model), play::HasSentence(texts::cpu_demand));
 }
 
 TEST_CASE("Grow a Database explains high latency below full CPU demand", "[grow-a-database]") {

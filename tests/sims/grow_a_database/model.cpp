@@ -1,8 +1,11 @@
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "../keys.hpp"
+#include "../narrated.hpp"
+#include "grow_a_database/narrator/labels.hpp"
+#include "grow_a_database/narrator/summary.hpp"
 #include "grow_a_database/text_lists.hpp"
 
 using namespace microsims;
@@ -21,7 +24,7 @@ void apply(GrowADatabase& sim, const char* remedy, const char* button = "apply")
 }
 
 bool kept(const GrowADatabase& sim) {
-  return sim.news().tone == Tone::good;
+  return growth_sim::headline(sim).tone == Tone::good;
 }
 
 GrowADatabase challenge(const char* name) {
@@ -39,7 +42,7 @@ TEST_CASE("Grow a Database: searches overload the server until it has an index",
   GrowADatabase sim{1};
   press(sim, "grow");
   press(sim, "grow");
-  CHECK(sim.news().tone == Tone::bad);
+  CHECK(growth_sim::headline(sim).tone == Tone::bad);
   CHECK(sim.load().shares[2] > 0.5 * sim.load().busy());
   apply(sim, "index");
   CHECK(kept(sim));
@@ -55,13 +58,13 @@ TEST_CASE("Grow a Database: a bigger server lasts one doubling, and an index las
   press(sim, "grow");
   press(sim, "grow");
   CHECK(sim.queue().length == 1);
-  CHECK(sim.status_line().control == "show-hint");
+  CHECK(play::narrated(sim).status_line().control == "show-hint");
   apply(sim, "cores");
   CHECK(sim.queue().refused == 0);
   press(sim, "grow");
   CHECK(sim.queue().refused > 0.5);
   press(sim, "show-hint");
-  CHECK(sim.status_line().control == "toggle-index");
+  CHECK(play::narrated(sim).status_line().control == "toggle-index");
   const double cost = sim.present().gauges.cost_per_hour;
   apply(sim, "index");
   CHECK(sim.queue().length < 0.1);
@@ -128,13 +131,15 @@ TEST_CASE("Grow a Database: a card does the same as Apply and Undo", "[grow-a-da
 
 TEST_CASE("Grow a Database: the advice solves a challenge", "[grow-a-database]") {
   GrowADatabase sim = challenge("forum");
-  for (int step = 0; !kept(sim) && step < 12; ++step) press(sim, sim.status_line().control.c_str());
+  for (int step = 0; !kept(sim) && step < 12; ++step)
+    press(sim, play::narrated(sim).status_line().control.c_str());
   CHECK(kept(sim));
 }
 
 TEST_CASE("Grow a Database: every metric that is read aloud has a label", "[grow-a-database]") {
   const GrowADatabase sim{1};
-  for (const Metric& metric : sim.comparison(sim.present())) CHECK_FALSE(metric.label.empty());
+  for (const Metric& metric : growth_sim::comparison(sim, sim.present()))
+    CHECK_FALSE(metric.label.empty());
 }
 
 TEST_CASE("Grow a Database: each challenge has a solution, and a tempting wrong answer",
@@ -160,8 +165,9 @@ TEST_CASE("Grow a Database: each challenge has a solution, and a tempting wrong 
         5 * cluster.database().demand().requests);  // as the lesson says
   apply(cluster, "quorum", "take-back");            // costs the same, and reads become stale
   CHECK_FALSE(kept(cluster));
-  CHECK(cluster.news().words.starts_with(texts::far_copies.view()));
-  CHECK(cluster.news().words.find("region") == std::string::npos);  // there is only one
+  CHECK(growth_sim::headline(cluster).words.starts_with(texts::far_copies.view()));
+  CHECK(growth_sim::headline(cluster).words.find("region") ==
+        std::string::npos);  // there is only one
   apply(cluster, "quorum");
   apply(cluster, "shards", "take-back");
   CHECK(kept(cluster));
@@ -217,7 +223,7 @@ TEST_CASE("Grow a Database: the hints lead out of every incident", "[grow-a-data
       REQUIRE_FALSE(sim.controls().set("event", std::string{event.id}));
       press(sim, "happen");
       for (int step = 0; !kept(sim) && step < 20; ++step)
-        press(sim, sim.status_line().control.c_str());
+        press(sim, play::narrated(sim).status_line().control.c_str());
       CHECK(kept(sim));
       CHECK(sim.load().busy() <= 1);
     }
@@ -234,7 +240,7 @@ TEST_CASE("Grow a Database: the hint moves a report off a busy server, to a repl
   press(sim, "happen");
   REQUIRE_FALSE(kept(sim));
   press(sim, "show-hint");
-  CHECK(sim.status_line().control == "add-replica");
+  CHECK(play::narrated(sim).status_line().control == "add-replica");
 }
 
 TEST_CASE("Grow a Database: the hints lead out of a random incident", "[grow-a-database]") {
@@ -247,7 +253,7 @@ TEST_CASE("Grow a Database: the hints lead out of a random incident", "[grow-a-d
   REQUIRE(sim.event());
   CHECK_FALSE(kept(sim));
   for (int step = 0; !kept(sim) && step < 20; ++step) {
-    const StatusLine status = sim.status_line();
+    const StatusLine status = play::narrated(sim).status_line();
     REQUIRE_FALSE(status.control.empty());
     press(sim, status.control.c_str());
   }
@@ -278,19 +284,19 @@ TEST_CASE("Grow a Database: the news reports a repair, and the risk of a cheaper
     apply(sim, remedy);
   press(sim, "happen");
   while (!sim.controls().press("grow")) {
-    CHECK(play::says(sim.news().words, texts::was_repaired) ==
+    CHECK(play::says(growth_sim::headline(sim).words, texts::was_repaired) ==
           (sim.database().demand().requests == 2 * GrowADatabase::Demand{}.requests));
   }
   sim.advance(6);
-  CHECK(play::says(sim.news().words, texts::cheaper_but_machine));
-  CHECK(sim.status_line().control == "next-challenge");
+  CHECK(play::says(growth_sim::headline(sim).words, texts::cheaper_but_machine));
+  CHECK(play::narrated(sim).status_line().control == "next-challenge");
 }
 
 TEST_CASE("Grow a Database: with quorums and one replica, a crash costs the majority",
           "[grow-a-database]") {
   GrowADatabase store{1};
   for (const char* move : {"toggle-index", "add-replica", "toggle-quorum"}) press(store, move);
-  CHECK(store.crash_finding().view() == texts::crash_loses_majority.view());
+  CHECK(growth_sim::crash_finding(store).view() == texts::crash_loses_majority.view());
   press(store, "add-replica");
   CHECK(store.present().survives_machine);
 }

@@ -2,9 +2,12 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../narrated.hpp"
 #include "../task_walk.hpp"
-#include "grow_a_database/design_map.hpp"
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/design_map.hpp"
+#include "grow_a_database/model/model.hpp"
+#include "grow_a_database/narrator/labels.hpp"
+#include "grow_a_database/narrator/summary.hpp"
 #include "grow_a_database/texts.hpp"
 
 using namespace microsims;
@@ -96,14 +99,15 @@ TEST_CASE("The crashed leader keeps its place, and the survivor's load is announ
   play::open_task(session, "forum");
   play::moves(session, "toggle-cache add-replica ...");
   const auto& model = play::model_of<GrowADatabase>(session);
-  CHECK(model.crash_finding() == texts::survives_machine);
+  CHECK(growth_sim::crash_finding(model) == texts::survives_machine);
   const float replica = height_of(texts::replica_role);
   play::attack(session);
   CHECK(height_of(texts::leader) == replica);
   CHECK(height_of(texts::leader_initial) < replica);
   CHECK(model.server_load(1) > model.load().busy());
-  CHECK(play::scene_shows(session, model.cpu_demand_text()));
-  CHECK(model.describe().find(model.cpu_demand_text()) != std::string::npos);
+  CHECK(play::scene_shows(session, growth_sim::cpu_demand_text(model)));
+  CHECK(play::narrated(model).describe().find(growth_sim::cpu_demand_text(model)) !=
+        std::string::npos);
 }
 
 TEST_CASE("Buying enough cores meets the goal of keeping up", "[grow-a-database]") {
@@ -165,7 +169,7 @@ TEST_CASE("A design that serves its traffic has the capacity for it, whatever el
   play::press(session, "toggle-region");
   REQUIRE_FALSE(session.advance(10));
   const auto& model = play::model_of<GrowADatabase>(session);
-  REQUIRE(model.news().tone == Tone::bad);
+  REQUIRE(growth_sim::headline(model).tone == Tone::bad);
   REQUIRE(model.present().gauges.answered_share == 1);
   CHECK(model.present().capacity >= model.database().demand().requests);
   CHECK(model.present().capacity < 2 * model.database().demand().requests);
@@ -176,11 +180,12 @@ TEST_CASE("The scene shows the price of a server and the total cost", "[grow-a-d
   session.play_freely();
   play::set(session, "challenge", "forum");
   REQUIRE_FALSE(session.advance(4));
-  CHECK(play::scene_shows(session, hourly_cost_text(0.33)));
-  CHECK(play::scene_shows(session, fill(texts::fleet_price, {{"cost", hourly_cost_text(0.33)}})));
+  CHECK(play::scene_shows(session, growth_sim::hourly_cost_text(0.33)));
+  CHECK(play::scene_shows(
+      session, fill(texts::fleet_price, {{"cost", growth_sim::hourly_cost_text(0.33)}})));
   play::press(session, "add-replica");
   REQUIRE_FALSE(session.advance(4));
-  CHECK(play::scene_shows(session, hourly_cost_text(0.65)));
+  CHECK(play::scene_shows(session, growth_sim::hourly_cost_text(0.65)));
 }
 
 TEST_CASE("With a target for data loss, one server is enough only for a read-only workload",

@@ -1,4 +1,5 @@
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/model.hpp"
+#include "grow_a_database/narrator/summary.hpp"
 #include "grow_a_database/texts.hpp"
 #include "keys.hpp"
 #include "promises.hpp"
@@ -14,7 +15,7 @@ std::string broken(const GrowADatabase& sim) {
   namespace key = grow_a_database_texts;
   const auto& gauges = sim.present().gauges;
   const auto& goals = sim.goals();
-  const News news = sim.news();
+  const News news = growth_sim::headline(sim);
   for (const auto& [head, missed] :
        {std::pair{key::too_slow, gauges.p99_ms > goals.p99_ms},
         {key::not_answered, gauges.answered_share < goals.answered_share},
@@ -24,7 +25,7 @@ std::string broken(const GrowADatabase& sim) {
     if (missed ? news.tone == Tone::good : says(news.head, head))
       return phrase({"misjudged: ", head});
   }
-  const std::string said = sim.status_line().news;
+  const std::string said = play::narrated(sim).status_line().news;
   const auto queue = sim.queue();
   for (const Text served : {key::all_served, key::the_end}) {
     if (says(said, served) && (gauges.p99_ms > goals.p99_ms || queue.refused > 0))

@@ -1,4 +1,4 @@
-#include "grow_a_database/remedies.hpp"
+#include "grow_a_database/model/remedies.hpp"
 
 #include <algorithm>
 #include <type_traits>

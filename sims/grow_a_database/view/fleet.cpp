@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "grow_a_database/texts.hpp"
-#include "grow_a_database/view.hpp"
+#include "grow_a_database/view/view.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::growth_scene {

@@ -1,14 +1,15 @@
-#include "grow_a_database/view_experiments.hpp"
+#include "grow_a_database/experiments.hpp"
 
 #include <algorithm>
 #include <tuple>
 
+#include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/diagrams/legend.hpp"
 #include "stage/model/words.hpp"
 
-namespace microsims {
+namespace microsims::growth_sim {
 
 namespace texts = grow_a_database_texts;
 
@@ -32,7 +33,7 @@ void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) 
   const Theme& theme = canvas.theme();
   const Hue* hues[] = {&theme.plain, &theme.teal, &theme.blue, &theme.orange};
   const DesignMap& map = map_of(model);
-  canvas.answer().lines = {model.map_finding(map), texts::map_words};
+  canvas.answer().lines = {map_finding(model, map), texts::map_words};
   canvas.muted_text({box.x, box.y + 8}, texts::map_y);
   const Box plot{box.x + 34, box.y + 20, box.width - 48, box.height - 78};
   const float width = plot.width / DesignMap::columns,
@@ -87,14 +88,14 @@ void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& mo
     canvas.answer().lines = {texts::watch_change};
     return;
   }
-  const std::vector<Metric> columns[] = {model.comparison(model.comparable()),
-                                         model.comparison(model.kept()),
-                                         model.comparison(model.cheapest())};
+  const std::vector<Metric> columns[] = {comparison(model, model.comparable()),
+                                         comparison(model, model.kept()),
+                                         comparison(model, model.cheapest())};
   auto& [lines, table] = canvas.answer();
   if (const auto& cheapest = model.cheapest()) {
     lines.push_back(
         fill(texts::cheapest_has, {{"least", hourly_cost_text(cheapest->gauges.cost_per_hour)},
-                                   {"remedies", model.remedies_of(cheapest->setup)}}));
+                                   {"remedies", remedies_of(cheapest->setup)}}));
   } else {
     lines.emplace_back(texts::cheapest_none);
   }
@@ -127,14 +128,14 @@ void explain_failures(const Canvas& canvas, const Box&, const GrowADatabase& mod
             model.survives(failure) ? Cell{texts::survives, Tone::good}
                                     : Cell{texts::breaks, Tone::bad}};
   };
-  canvas.answer().lines = {model.crash_finding(), texts::needs_for_survival};
+  canvas.answer().lines = {crash_finding(model), texts::needs_for_survival};
   canvas.answer().table = {{{texts::event}, {texts::fact_answered}, {texts::column_outcome}},
                            row(texts::event_machine, Failure::machine),
                            row(texts::event_region, Failure::region)};
 }
 
 void explain_claims(const Canvas& canvas, const Box&, const GrowADatabase& model) {
-  canvas.answer().lines = model.claims();
+  canvas.answer().lines = claims(model);
 }
 
 void explain_assumptions(const Canvas& canvas, const Box&, const GrowADatabase&) {
@@ -142,4 +143,4 @@ void explain_assumptions(const Canvas& canvas, const Box&, const GrowADatabase&)
                            texts::assumed_cache, texts::assumed_backup};
 }
 
-}  // namespace microsims
+}  // namespace microsims::growth_sim

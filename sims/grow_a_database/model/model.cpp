@@ -1,4 +1,4 @@
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/model.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -59,6 +59,10 @@ double GrowADatabase::budget() const {
   return spec_of(challenge_).budget;
 }
 
+bool GrowADatabase::can_grow() const {
+  return demand_.requests < max_requests;
+}
+
 // Only the length is known until the measurement is done.
 GrowADatabase::Queue GrowADatabase::queue() const {
   Queue queue;
@@ -89,9 +93,11 @@ GrowADatabase::Queue GrowADatabase::queue() const {
 
 void GrowADatabase::declare() {
   controls_.button("grow", texts::grow, MarkKind::act, [this] { grow(); })
-      .when([this] { return demand_.requests < max_requests; }, texts::largest);
+      .on_request()
+      .when([this] { return can_grow(); }, texts::largest);
   controls_
       .button("show-hint", texts::show_hint, MarkKind::read, [this] { shown_advice_ = advice(); })
+      .shown(Shown::main)
       .when([this] { return !measuring() && !meets_targets(); },
             [this] { return measuring() ? texts::measure_first : texts::no_hint_needed; });
   Control& next = controls_.button("next-challenge", texts::next_challenge, MarkKind::act, [this] {
@@ -99,14 +105,16 @@ void GrowADatabase::declare() {
     challenge_ = static_cast<Challenge>(now % challenges + 1);
     start_challenge();
   });
-  next.warning = [this] { return replacement_warning(); };
+  next.on_request().warning = [this] { return replacement_warning(); };
   // The chips in the scene do the same as these three, which embeds and links use.
-  controls_.choice("remedy", texts::remedy, remedy_, texts::remedies);
+  controls_.choice("remedy", texts::remedy, remedy_, texts::remedies).on_request();
   controls_.button("apply", texts::apply, MarkKind::heal, [this] { apply(remedy_, false); })
+      .on_request()
       .when(
           [this] { return changes(remedy_, false); },
           [this] { return is_in_use(setup_, remedy_) ? texts::exhausted : texts::needs_replica; });
   controls_.button("take-back", texts::take_back, MarkKind::heal, [this] { apply(remedy_, true); })
+      .on_request()
       .when([this] { return changes(remedy_, true); },
             [this] {
               return is_in_use(setup_, remedy_) ? texts::needs_replica
@@ -117,12 +125,12 @@ void GrowADatabase::declare() {
 }
 
 void GrowADatabase::declare_remedies() {
-  const std::size_t first = controls_.all().size();
   for (const Remedy remedy : all_remedies) {
     const auto button = [&](Text label, bool undo, Callback<void()> press) -> Control& {
-      return controls_.button(control_id(remedy, undo),
-                              fill(label, {{"remedy", remedy_name(remedy)}}), MarkKind::heal,
-                              press);
+      return controls_
+          .button(control_id(remedy, undo), fill(label, {{"remedy", remedy_name(remedy)}}),
+                  MarkKind::heal, press)
+          .shown(Shown::in_scene);
     };
     if (is_counted(remedy)) {
       button(texts::add_remedy, false, [this, remedy] {
@@ -140,43 +148,62 @@ void GrowADatabase::declare_remedies() {
                 texts::needs_replica);
     }
   }
-  controls_.place(ControlPlace::picture, first);
 }
 
 void GrowADatabase::declare_experiments() {
-  controls_.explore(texts::section_challenges);
-  Control& challenge =
-      controls_.choice("challenge", texts::challenge, challenge_, texts::challenges);
-  challenge.changed = [this] { start_challenge(); };
-  challenge.warning = [this] { return replacement_warning(); };
+  controls_.group(texts::section_challenges);
+  controls_.choice("challenge", texts::challenge, challenge_, texts::challenges)
+      .shown(Shown::main)
+      .in_experiment(texts::ask_solutions)
+      .effect(Effect::starts_over)
+      .warning = [this] { return replacement_warning(); };
   controls_.button("keep", texts::keep, MarkKind::read, [this] { saved_ = comparable(); })
+      .in_experiment(texts::ask_solutions)
       .when([this] { return !measuring(); }, texts::measure_first);
-  controls_.explore(texts::section_events);
-  controls_.choice("event", texts::event, chosen_event_, texts::events);
+
+  controls_.group(texts::section_events);
+  controls_.choice("event", texts::event, chosen_event_, texts::events)
+      .in_experiment(texts::ask_events)
+      .effect(Effect::applies_from_now_on);
   controls_
       .button("happen", texts::happen, MarkKind::cut, [this] { start_event(chosen_event_, now()); })
+      .in_experiment(texts::ask_events)
+      .on_request()
       .when([this] { return !event_; }, texts::repair_first);
   controls_
       .button("repair", texts::repair, MarkKind::heal, [this] { end_event(), start_measuring(); })
+      .in_experiment(texts::ask_events)
+      .on_request()
       .when([this] { return event_.has_value(); }, texts::nothing_broken);
-  controls_.toggle("by-itself", texts::by_itself, has_random_events_);
+  controls_.toggle("by-itself", texts::by_itself, has_random_events_)
+      .in_experiment(texts::ask_events)
+      .effect(Effect::applies_from_now_on);
 
-  controls_.explore(texts::section_assumed);
+  controls_.group(texts::section_assumed);
   const auto assume = [this](const char* id, Text label, double& value,
                              const Range& range) -> Control& {
-    Control& control = controls_.slider(id, label, value, range);
-    control.changed = [this] { start_measuring(); };
+    return controls_.slider(id, label, value, range).on_change([this] { start_measuring(); });
+  };
+  const auto assume_share = [&](const char* id, Text label, double& share,
+                                const Range& range) -> Control& {
+    Control& control = assume(id, label, share, range);
+    control.value_text = [&share] { return percent_text(share); };
     return control;
   };
-  const auto assume_share = [&](const char* id, Text label, double& share, const Range& range) {
-    assume(id, label, share, range).value_text = [&share] { return percent_text(share); };
-  };
-  assume_share("write-share", texts::write_share, demand_.write_share, {0, 1, 0.1});
-  assume_share("searches", texts::searches, costs_.search_share, {0, 0.05, 0.001});
-  assume_share("joins", texts::joins, costs_.join_share, {0, 1, 0.1});
-  assume("core-price", texts::core_price, costs_.core_hour, {0.0008, 0.2008, 0.0004});
-  assume("log-time", texts::log_time, costs_.log, {100, 2000, 100});
-  assume("distance", texts::distance, costs_.far_ms, {10, 200, 10});
+  assume_share("write-share", texts::write_share, demand_.write_share, {0, 1, 0.1})
+      .in_experiment(texts::ask_cheapest)
+      .effect(Effect::applies_from_now_on);
+  assume_share("searches", texts::searches, costs_.search_share, {0, 0.05, 0.001})
+      .in_experiment(texts::ask_assumptions);
+  assume_share("joins", texts::joins, costs_.join_share, {0, 1, 0.1})
+      .in_experiment(texts::ask_assumptions);
+  assume("core-price", texts::core_price, costs_.core_hour, {0.0008, 0.2008, 0.0004})
+      .in_experiment(texts::ask_cheapest)
+      .on_request();
+  assume("log-time", texts::log_time, costs_.log, {100, 2000, 100})
+      .in_experiment(texts::ask_assumptions);
+  assume("distance", texts::distance, costs_.far_ms, {10, 200, 10})
+      .in_experiment(texts::ask_assumptions);
 }
 
 void GrowADatabase::grow() {
@@ -258,8 +285,7 @@ void GrowADatabase::finish_measuring(Milliseconds at) {
   evaluate();
   const bool kept = meets_targets();
   if (kept && counts_as_challenge()) solved_ |= 1u << static_cast<int>(challenge_);
-  record_.mark(at, kept ? MarkKind::settled : MarkKind::lost, kept ? "kept" : "broken",
-               news().head);
+  record_.mark(at, kept ? MarkKind::settled : MarkKind::lost, kept ? "kept" : "broken", verdict());
   if (kept && event_is_due_) ends_ += incident_delay;
 }
 

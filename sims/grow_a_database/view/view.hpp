@@ -2,7 +2,7 @@
 // The scene: requests go from the store through a queue to the database. Below them, a bar shows
 // where the CPU time goes, and each remedy has the color of the work that it reduces.
 
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/model.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::growth_scene {

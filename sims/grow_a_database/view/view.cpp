@@ -1,9 +1,10 @@
 // The scene's plans, the path of the requests, and the metrics.
 
-#include "grow_a_database/view.hpp"
+#include "grow_a_database/view/view.hpp"
 
 #include <cmath>
 
+#include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/staging.hpp"
 #include "grow_a_database/text_lists.hpp"
 
@@ -11,6 +12,7 @@ namespace microsims::growth_scene {
 namespace {
 
 using namespace cast;
+using namespace growth_sim;
 namespace texts = grow_a_database_texts;
 
 // Indexed by Layout.
@@ -187,7 +189,7 @@ struct Storefront {
   }
 
   void draw_metrics(Box area) const {
-    const std::vector<Metric> metrics = model.live_metrics();
+    const std::vector<Metric> metrics = live_metrics(model);
     const auto misses = [&](const char* id) { return find_metric(metrics, id).tone == Tone::bad; };
     std::vector<Named> shown{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
     // Without room for all, show one of each pair, preferably one that misses its target.
@@ -204,7 +206,7 @@ struct Storefront {
     for (const auto& [id, tip] : shown) {
       const Box cell = cut_left(area, width);
       const Metric& metric = find_metric(metrics, id);
-      const std::string limit = model.target_text(id);
+      const std::string limit = target_text(model, id);
       const bool is_judged = !limit.empty() && (metric.value || misses(id));
       const Color color = misses(id) ? Color::bad : Color::good;
       const Seats lines = column(3, cell.center(), 0.31f * cell.height);

@@ -1,10 +1,10 @@
 #pragma once
 // The answers to the questions under Experiments.
 
-#include "grow_a_database/model.hpp"
+#include "grow_a_database/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
-namespace microsims {
+namespace microsims::growth_sim {
 
 void explain_solutions(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 void explain_failures(const Canvas& canvas, const Box& box, const GrowADatabase& model);
@@ -13,4 +13,4 @@ void explain_assumptions(const Canvas& canvas, const Box& box, const GrowADataba
 void draw_load_history(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 
-}  // namespace microsims
+}  // namespace microsims::growth_sim

@@ -11,22 +11,13 @@
 #include <utility>
 #include <vector>
 
-#include "grow_a_database/design_map.hpp"
-#include "grow_a_database/remedies.hpp"
+#include "grow_a_database/model/remedies.hpp"
 #include "growth/grown_database.hpp"
 #include "stage/model/model.hpp"
-#include "stage/model/news.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 
 namespace microsims {
 
-/// Formats a duration from milliseconds to hours: "3 ms", "2 h".
-std::string duration_text(double seconds);
-/// "$0.70/h"
-std::string hourly_cost_text(double dollars);
-
-class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
+class GrowADatabase : public ModelOf<GrowADatabase> {
  public:
   using Demand = distributed::growth::Demand;
   using Setup = distributed::growth::Setup;
@@ -64,9 +55,22 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
   explicit GrowADatabase(std::uint64_t seed);
 
   const distributed::growth::GrownDatabase& database() const { return database_; }
+  const Demand& demand() const { return demand_; }
+  const Setup& setup() const { return setup_; }
+  bool can_grow() const;
   const distributed::growth::Costs& costs() const { return costs_; }
   const distributed::growth::Goals& goals() const;
   Challenge challenge() const { return challenge_; }
+  /// Whether a challenge is on, with the share of writes that it came with.
+  bool counts_as_challenge() const;
+  /// Whether nothing has changed since the run or the challenge began.
+  bool is_new() const { return steps_.size() == 1; }
+  /// Whether this is still the first server, with its first traffic.
+  bool is_original_store() const {
+    return !has_demand_doubled_ && challenge_ == Challenge::none && setup_ == Setup{} && !event_;
+  }
+  /// Whether a remedy was changed since the current problem began.
+  bool has_tried_remedy() const { return has_tried_remedy_; }
   /// In dollars per hour, or 0 for no limit.
   double budget() const;
   Remedy remedy() const { return remedy_; }
@@ -77,6 +81,10 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
 
   /// As of the latest measurement. Includes the budget.
   bool meets_targets() const;
+  /// The id of the metric whose miss matters most, and a headline for it.
+  const Named& most_urgent_miss() const;
+  /// The latest measurement in a few words, as the timeline has it.
+  Text verdict() const;
 
   /// The ongoing incident, if any.
   std::optional<Event> event() const { return event_; }
@@ -84,6 +92,15 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
   Event chosen_event() const { return chosen_event_; }
   /// How many seconds of writes that incident lost.
   double lost_seconds() const { return lost_seconds_; }
+  /// Whether the incident has left the first shard a server. Its last server is the last to fail.
+  bool has_survivor() const { return database_.up(setup_.replicas); }
+  bool has_lost_quorum() const;
+  /// Whether a new server has replaced one that left no copy but its backup.
+  bool is_restored() const { return needs_backup_ && has_survivor(); }
+  /// Whether the last change doubled traffic and ended an incident.
+  bool was_repaired() const { return was_repaired_; }
+  /// Whether an incident has struck by itself, and more may.
+  bool has_random_incidents() const { return has_seen_event_ && has_random_events_; }
   Queue queue() const;
   /// The latest measurement.
   const Solution& present() const { return present_; }
@@ -106,19 +123,12 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
     bool ignores_incident = false;
   };
   CpuDemand cpu_demand() const;
-  std::string cpu_demand_text() const;
   /// One server's CPU demand, or its measured utilization if no formula covers it.
   double server_load(std::uint32_t server) const;
-  /// Why this work takes as much time as it does. Empty if the design doesn't explain it.
-  Text cause_of(Work work) const;
   /// Whether the design as it is now would survive, even if it hasn't been measured yet.
   bool survives(distributed::growth::Failure failure) const {
     return distributed::growth::survives(setup_, demand_, goals(), failure, costs_);
   }
-  /// Which failures the design would survive, or why it wouldn't.
-  Text crash_finding() const;
-  /// How far one server goes at the current share of writes.
-  std::string map_finding(const DesignMap& map) const;
   /// CPU demand after each change in this run, in percent, with and without the selected remedy.
   struct LoadHistory {
     std::vector<double> actual, without;
@@ -127,34 +137,24 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
 
   /// The five metrics, with the cost last. Those that miss their target have Tone::bad.
   std::vector<Metric> metrics() const override { return metrics_of(present_); }
-  /// The same metrics formatted for display. They update during a measurement.
-  std::vector<Metric> live_metrics() const;
-  /// The target for the metric with this id, such as "≤ 10 ms". Empty if it has none.
-  std::string target_text(std::string_view metric) const;
-  /// The metrics, size, capacity and resilience of a design, or nothing if there is none.
-  std::vector<Metric> comparison(const std::optional<Solution>& solution) const;
-  /// Common rules of thumb, each with the condition under which it holds here.
-  std::vector<std::string> claims() const;
-  News news() const;
+  std::vector<Metric> metrics_of(const Solution& solution) const;
   /// Whether latency is still on target but climbing, because the server is overloaded.
   bool is_rising() const {
     return present_.load > 1 && present_.gauges.p99_ms <= goals().p99_ms &&
            present_.gauges.answered_share >= goals().answered_share;
   }
-  /// "Index, Connection pool and Cache"
-  std::string remedies_of(const Setup& setup) const;
 
   Milliseconds busy_for() const override { return ends_ - passed_; }
   /// Whether present() is out of date.
   bool measuring() const { return moving() && ends_ == measured; }
+  /// Whether the measurement has run long enough to show.
+  bool has_readings() const { return passed_ > settled + 200ms; }
   void state(Json& json) const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
 
  protected:
   void declare() override;
   void simulate(Milliseconds time) override;
+  void reset_scene() override { start_challenge(); }
 
  private:
   // After a change, the queues settle and are then measured until `measured`.
@@ -168,31 +168,16 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
   /// The warning before a challenge replaces the design. Empty if nothing has been built.
   Text replacement_warning() const;
   void start_challenge();
-  /// Whether a challenge is on, with the share of writes that it came with.
-  bool counts_as_challenge() const;
   void start_measuring();
   void finish_measuring(Milliseconds at);
   void evaluate();
   void apply(Remedy remedy, bool undo);
   void start_event(Event event, Milliseconds at);
   void apply_event();
-  /// Whether the incident has left the first shard a server. Its last server is the last to fail.
-  bool has_survivor() const { return database_.up(setup_.replicas); }
-  bool has_lost_quorum() const;
   void end_event();
-  std::string event_words() const;
-  std::string price_words() const;
-  std::vector<Metric> metrics_of(const Solution& solution) const;
-  std::vector<Metric> formatted_metrics_of(const Solution& solution) const;
   Solution solution(const Setup& setup, const Gauges& gauges) const;
   double penalty(const Setup& setup) const;
-  const Named& most_urgent_miss() const;
   Advice advice() const;
-  std::string while_measuring() const;
-  /// Whether the latest remedy trimmed other work while scans overload the server.
-  bool remedy_left_scans() const;
-  StatusLine off_target_status() const;
-  StatusLine on_target_status() const;
 
   Remedy remedy_ = Remedy::index;
   Challenge challenge_ = Challenge::none;
@@ -214,11 +199,9 @@ class GrowADatabase : public ModelOf<GrowADatabase>, public SelfNarrating {
   unsigned solved_ = 0;                          // one bit per challenge
   std::optional<Event> event_;
   bool has_demand_doubled_ = false, event_is_due_ = false, has_seen_event_ = false;
-  bool needs_backup_ = false;      // at some point, the incident left no server to copy from
-  bool was_repaired_ = false;      // the last change doubled traffic and ended an incident
-  bool has_tried_remedy_ = false;  // a remedy was changed since the current problem began
+  bool needs_backup_ = false;  // at some point, the incident left no server to copy from
+  bool was_repaired_ = false;
+  bool has_tried_remedy_ = false;
 };
-
-const tasks::Story& grow_a_database_story();
 
 }  // namespace microsims

@@ -3,15 +3,17 @@
 #include <algorithm>
 #include <cmath>
 
+#include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/staging.hpp"
 #include "grow_a_database/text_lists.hpp"
-#include "grow_a_database/view.hpp"
+#include "grow_a_database/view/view.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::growth_scene {
 namespace {
 
 using namespace cast;
+using namespace growth_sim;
 using distributed::growth::Work, distributed::growth::works;
 namespace texts = grow_a_database_texts;
 
@@ -64,7 +66,7 @@ struct CpuPanel {
   void draw_segment(std::size_t work, const Box& box, Box& legend) const {
     const std::string name = texts::short_names[work], share = share_text(work);
     const std::string both = phrase({name, " ", share});
-    const std::string cause = model.cause_of(static_cast<Work>(work));
+    const std::string cause = cause_of(model, static_cast<Work>(work));
     const Color color = work_colors[work];
     const float room = box.width - 0.2f * em;
     if (!cause.empty() && board.fits(cause, room) && board.fits(both, room))
@@ -99,7 +101,7 @@ struct CpuPanel {
     const Box label = draw_note(board, above(capacity, 0.55f, Flush::end) + Point{-0.5f * em, 0},
                                 fill(texts::limit, {{"share", percent_text(1, 0)}}));
     const std::string demand = board.fitting(
-        {model.cpu_demand_text(), percent_text(cpu.load.busy(), 0)}, bar.right() - label.right());
+        {cpu_demand_text(model), percent_text(cpu.load.busy(), 0)}, bar.right() - label.right());
     draw_text(board, right_of(label, 1), demand, cpu.load.busy() > 1 ? Color::bad : Color::idle);
     cut_top(legend, 0.25f * em);
     for (std::size_t work = 0; work < works; ++work)
