@@ -1,23 +1,39 @@
+// Sharding Strategies: what does each way to split a table cost when it grows, is queried and takes inserts?
+
+#include "sharding_strategies/experiments.hpp"
+#include "sharding_strategies/narrator/narrator.hpp"
+#include "sharding_strategies/released.hpp"
 #include "sharding_strategies/staging.hpp"
+#include "sharding_strategies/story.hpp"
 #include "sharding_strategies/texts.hpp"
-#include "sharding_strategies/view.hpp"
-#include "sharding_strategies/view_experiments.hpp"
+#include "sharding_strategies/view/view.hpp"
 
 namespace microsims {
 namespace {
 
 namespace texts = sharding_strategies_texts;
+using namespace sharding_sim;
 
-constexpr Question questions[] = {
-    {"compare", texts::ask_compare, "move-logical",
-     draw_with_model<sharding_experiments::explain_rules>, 0, false},
-    {"methods", texts::ask_methods, "remove-shard",
-     draw_with_model<sharding_experiments::draw_methods>, 200},
-    {"keys", texts::ask_keys, "zipf", draw_with_model<sharding_experiments::draw_keys>, 220},
-    {"fan-out", texts::ask_fan_out, "slow", draw_with_model<sharding_experiments::draw_fan_out>,
-     220},
-    {"directory", texts::ask_directory, "directory-down,redirect,cache,look-up",
-     draw_with_model<sharding_experiments::explain_lookups>, 0, false}};
+constexpr Question questions[] = {{.id = "compare",
+                                   .words = texts::ask_compare,
+                                   .answer = draw_with_model<explain_rules>,
+                                   .is_listed = false},
+                                  {.id = "methods",
+                                   .words = texts::ask_methods,
+                                   .answer = draw_with_model<draw_methods>,
+                                   .chart_height = 200},
+                                  {.id = "keys",
+                                   .words = texts::ask_keys,
+                                   .answer = draw_with_model<draw_keys>,
+                                   .chart_height = 220},
+                                  {.id = "fan-out",
+                                   .words = texts::ask_fan_out,
+                                   .answer = draw_with_model<draw_fan_out>,
+                                   .chart_height = 220},
+                                  {.id = "directory",
+                                   .words = texts::ask_directory,
+                                   .answer = draw_with_model<explain_lookups>,
+                                   .is_listed = false}};
 
 constexpr Named moments[] = {{"moved", texts::moment_moved},
                              {"inserted", texts::moment_inserted},
@@ -37,13 +53,9 @@ const Sim sharding_strategies = sim_of<ShardingStrategies, ShardingStrategiesVie
      .title = sharding_strategies_texts::title,
      .texts = sharding_strategies_texts::all_texts,
      .step = 0.5,
-     .first = "add-shard,strategy",
-     .first_screen_override = "strategy,shard-key,add-shard",
-     .moved_from_experiments = "shard-key,beside,rows,insert,hash-by,range-growth",
-     .settings = {.apply_from_now_on = "query",
-                  .replay_moves = "strategy,shard-key,beside,hash-by,range-growth",
-                  .start_over = "rows"},
-     .unlisted = "diagram,run-query,insert,remove-shard,zipf,directory-down",
+     .narrator = narrator,
+     .released = released,
+     .has_messages_tab = false,
      .questions = questions,
      .tasks = sharding_strategies_story,
      .moments = moments,

@@ -1,6 +1,8 @@
 // The story: the learner grows, queries and fills one table under each strategy, and then picks a design.
 
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/story.hpp"
+
+#include "sharding_strategies/model/model.hpp"
 #include "sharding_strategies/staging.hpp"
 #include "sharding_strategies/texts.hpp"
 

@@ -1,6 +1,6 @@
 #include "keys.hpp"
 #include "promises.hpp"
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "sharding_strategies/texts.hpp"
 
 using namespace microsims;
@@ -38,7 +38,7 @@ std::string broken(const ShardingStrategies& sim) {
     }
   }
   namespace key = sharding_strategies_texts;
-  const std::string news = sim.status_line().news;
+  const std::string news = play::narrated(sim).status_line().news;
   if (says(news, key::runs_hot) && sim.assess_key(0).hot + sim.assess_key(1).hot == 0)
     return "no shard is hot";
   const bool alike = sim.table(0).scheme().strategy == sim.table(1).scheme().strategy;

@@ -2,8 +2,10 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../narrated.hpp"
 #include "../wander.hpp"
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
+#include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/texts.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -20,10 +22,11 @@ TEST_CASE("A hot spot in the scene is explained, and is a shard with extra rows"
     if (sim.table().change().kind == ShardingStrategies::Kind::inserted) {
       const std::string size =
           fill(sharding_strategies_texts::table_grew, {{"rows", sim.table().users().size()}});
-      CHECK(sim.status_line().news == joined(size, hot->news));
+      CHECK(play::narrated(sim).status_line().news ==
+            joined(size, sharding_sim::hot_spot_news(sim, side)));
       return;
     }
-    CHECK(sim.status_line().news == hot->news);
+    CHECK(play::narrated(sim).status_line().news == sharding_sim::hot_spot_news(sim, side));
     CHECK(sim.row_counts(side)[hot->shard] * sim.shards() > sim.table().users().size());
   });
   CHECK(explained > 0);
@@ -47,6 +50,6 @@ TEST_CASE("The hint after a move starts with the text of its event", "[sharding-
     play::press(sim, "add-shard");
     sim.advance(play::long_enough);
     REQUIRE(sim.record().marks().back().id == "moved");
-    CHECK(sim.status_line().news.starts_with(sim.record().marks().back().words));
+    CHECK(play::narrated(sim).status_line().news.starts_with(sim.record().marks().back().words));
   }
 }

@@ -5,7 +5,7 @@
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "sharding_strategies/texts.hpp"
 
 using namespace microsims;

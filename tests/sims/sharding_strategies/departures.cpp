@@ -1,4 +1,4 @@
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

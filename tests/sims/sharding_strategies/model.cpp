@@ -1,4 +1,4 @@
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -8,8 +8,10 @@
 
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
+#include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "partition/least_moves.hpp"
+#include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/texts.hpp"
 
 using namespace microsims;
@@ -138,7 +140,7 @@ TEST_CASE("Eight servers get 512 logical shards each, and moving one takes its r
   CHECK(figure(sim, "moved") >= 1);
   CHECK(*std::max_element(after.begin(), after.end()) <
         *std::max_element(before.begin(), before.end()) + 1);
-  CHECK_THAT(sim.prompt(), HasSentence(texts::logical_went));
+  CHECK_THAT(play::narrated(sim).prompt(), HasSentence(texts::logical_went));
   CHECK_THAT(state(sim), HasSentence(texts::contents_logical, {{"shards", 513}}));
 }
 
@@ -203,10 +205,10 @@ TEST_CASE("Geographic keeps each country whole, whatever the shard key", "[shard
 
 TEST_CASE("The counter includes only rows that have arrived", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  CHECK(sim.counter() == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
+  CHECK(sharding_sim::counter(sim) == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
   press(sim, "add-shard");
   const auto moved = sim.table().change().moved;
-  CHECK(sim.counter() == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
+  CHECK(sharding_sim::counter(sim) == fill(texts::counter, {{"moved", 0}, {"rows", 60}}));
   const Counts at_first = sim.row_counts();
   CHECK(at_first[5] == 0);
   sim.advance(2.5);
@@ -214,7 +216,7 @@ TEST_CASE("The counter includes only rows that have arrived", "[sharding-strateg
   CHECK(sim.landed() < moved);
   sim.advance(long_enough);
   CHECK_FALSE(sim.moving());
-  CHECK(sim.counter() == fill(texts::counter, {{"moved", moved}, {"rows", 60}}));
+  CHECK(sharding_sim::counter(sim) == fill(texts::counter, {{"moved", moved}, {"rows", 60}}));
   const Counts held = sim.row_counts(), counts = sim.table().counts();
   CHECK(std::equal(counts.begin(), counts.end(), held.begin()));
   CHECK(sim.record().marks().back().id == "moved");
@@ -260,12 +262,13 @@ TEST_CASE("A join visits every shard, and is local only when sharded by user ID"
   CHECK(asked_by(sim, "join") == 4);
   CHECK(sim.asked()->query.joins_by_itself(sim.table().placement()));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), HasSentence(texts::joins_by_itself));
+  CHECK_THAT(play::narrated(sim).prompt(), HasSentence(texts::joins_by_itself));
   set(sim, "shard-key", "name");
   CHECK(asked_by(sim, "join") == 4);
   CHECK_FALSE(sim.asked()->query.joins_by_itself(sim.table().placement()));
   sim.advance(long_enough);
-  CHECK_THAT(sim.prompt(), HasSentence(texts::join_travels, {{"share", percent_text(0.75, 0)}}));
+  CHECK_THAT(play::narrated(sim).prompt(),
+             HasSentence(texts::join_travels, {{"share", percent_text(0.75, 0)}}));
 }
 
 TEST_CASE("Choosing another query clears the previous result", "[sharding-strategies]") {
@@ -314,7 +317,7 @@ TEST_CASE("With 100 shards that are each slow 1% of the time, 63% of queries are
   const ShardingStrategies sim{1};
   CHECK(ShardingStrategies::shards_asked.back() == 100);
   CHECK_THAT(sim.fan_out().back(), WithinAbs(0.634, 0.02));
-  CHECK_THAT(sim.describe_experiments(),
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::explored_slow, {{"share", percent_text(0.634)}}));
 }
 
@@ -362,16 +365,17 @@ TEST_CASE("A lookup of a moving row queries both shards", "[sharding-strategies]
 
 TEST_CASE("Low-cardinality and ever-increasing keys cause hot spots", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  CHECK_THAT(sim.assess_key().words, HasSentence(texts::good_key));
+  CHECK_THAT(sharding_sim::key_assessment(sim), HasSentence(texts::good_key));
   set(sim, "shard-key", "country");
-  CHECK_THAT(sim.describe(), HasSentence(texts::hot_together_country));
+  CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::hot_together_country));
   CHECK(figure(sim, "fullest") > 1.2);
   for (const auto& [key, is_hot] :
        {std::pair{"user-id", texts::hot_highest_user_id}, {"signup", texts::hot_highest_signup}}) {
     set(sim, "shard-key", key);
     set(sim, "strategy", "range");
     CHECK(sim.table().next_hundred() == Counts{0, 0, 0, 0, 100});
-    CHECK_THAT(sim.assess_key().words, HasSentence(is_hot, {{"shard", 3}, {"rows", 100}}));
+    CHECK_THAT(sharding_sim::key_assessment(sim),
+               HasSentence(is_hot, {{"shard", 3}, {"rows", 100}}));
     press(sim, "insert");
     CHECK(counts_of(sim) == Counts{15, 15, 15, 25});
     CHECK(sim.table().users().size() == 70);
@@ -390,7 +394,8 @@ TEST_CASE("A verdict names a hot shard exactly when it warns of one", "[sharding
     ShardingStrategies sim{seed};
     for (const char* key : {"user-id", "name", "country", "signup"}) {
       set(sim, "shard-key", key);
-      const auto [hot, words] = sim.assess_key();
+      const int hot = sim.assess_key().hot;
+      const std::string words = sharding_sim::key_assessment(sim);
       bool says_hot = false;
       for (const Text why :
            {texts::hot_newest, texts::hot_highest_user_id, texts::hot_highest_signup,
@@ -476,9 +481,9 @@ TEST_CASE("With the directory down, no rows are inserted or moved", "[sharding-s
     CHECK_FALSE(sim.asked());
     press_and_wait(sim, change, long_enough);
     CHECK(sim.row_counts() == before);
-    CHECK_THAT(sim.status_line().news, HasSentence(texts::directory_blocks));
+    CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::directory_blocks));
     set(sim, "directory-down", "false");
-    CHECK_THAT(sim.status_line().news, !HasSentence(texts::directory_blocks));
+    CHECK_THAT(play::narrated(sim).status_line().news, !HasSentence(texts::directory_blocks));
     press_and_wait(sim, change, long_enough);
     CHECK(sim.row_counts() != before);
   }
@@ -489,7 +494,7 @@ TEST_CASE("100,000 rows are counted, not listed", "[sharding-strategies]") {
   CHECK_THAT(state(sim), ContainsSubstring("\"rows\":[]"));
   press_and_wait(sim, "add-shard", long_enough);
   CHECK_FALSE(sim.moving());
-  CHECK_THAT(sim.counter(), HasSentence(texts::counter, {{"rows", 100000}}));
+  CHECK_THAT(sharding_sim::counter(sim), HasSentence(texts::counter, {{"rows", 100000}}));
 }
 
 TEST_CASE("The lanes are the router, the directory and the shards", "[sharding-strategies]") {
@@ -504,7 +509,7 @@ TEST_CASE("Adding a shard changes both strategies", "[sharding-strategies]") {
   press(sim, "add-shard");
   CHECK(sim.table(0).change().moved > 40);
   CHECK(sim.table(1).change().moved == 7);
-  CHECK(sim.status_line().news == fill(texts::joined, {{"shard", 4}}));
+  CHECK(play::narrated(sim).status_line().news == fill(texts::joined, {{"shard", 4}}));
   sim.advance(long_enough);
   const HasSentence moved{texts::rows_moved,
                           {{"By", texts::first_words_by_hash},
@@ -512,14 +517,14 @@ TEST_CASE("Adding a shard changes both strategies", "[sharding-strategies]") {
                            {"rows", 60},
                            {"beside", texts::by_range},
                            {"others", 7}}};
-  CHECK_THAT(sim.status_line().news, moved);
+  CHECK_THAT(play::narrated(sim).status_line().news, moved);
   CHECK_THAT(sim.record().marks().back().words, moved);
   set(sim, "query", "range");
   press_and_wait(sim, "run-query", long_enough);
   CHECK(sim.asked()->shards.size() == 5);
   CHECK(sim.asked()->beside.size() <= 2);
   CHECK_THAT(
-      sim.status_line().news,
+      play::narrated(sim).status_line().news,
       HasSentence(texts::asked_by, {{"asked", 5}, {"shards", 5}, {"beside", texts::by_range}}));
 }
 
@@ -542,14 +547,14 @@ TEST_CASE("A row's tooltip shows its hash and both remainders", "[sharding-strat
   ShardingStrategies sim{1};
   press(sim, "add-shard");
   const std::uint32_t row = sim.table().moved_row(0);
-  const std::string words = sim.row_tooltip(row);
+  const std::string words = sharding_sim::row_tooltip(sim, row);
   const std::uint64_t hash = sim.hash_of(row, 0);
   CHECK_THAT(words, HasSentence(texts::row_hash, {{"hash", hash}}));
   CHECK_THAT(words, HasSentence(texts::row_mod, {{"shards", 5}, {"rest", hash % 5}}));
   CHECK_THAT(words, HasSentence(texts::row_mod, {{"shards", 4}, {"rest", hash % 4}}));
   CHECK(sim.table().owners()[row] == hash % 5 + 1);
   CHECK(sim.table().before()[row] == hash % 4 + 1);
-  CHECK_THAT(sim.row_tooltip(row, 1), !HasSentence(texts::row_hash));
+  CHECK_THAT(sharding_sim::row_tooltip(sim, row, 1), !HasSentence(texts::row_hash));
 }
 
 TEST_CASE("The remainder of the hash on screen is the number on the row's shard",

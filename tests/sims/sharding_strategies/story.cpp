@@ -4,8 +4,10 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "../has_sentence.hpp"
+#include "../narrated.hpp"
 #include "../task_walk.hpp"
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
+#include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/texts.hpp"
 #include "stage/scene/scene.hpp"
 
@@ -73,9 +75,9 @@ TEST_CASE("Sharding Strategies: an attack plays the flaw in each design", "[shar
     const auto tests = model.design_tests();
     CHECK(std::count(tests.begin(), tests.end(), Tone::bad) ==
           (outcome == texts::design_result ? 0 : 1));
-    if (const auto anomaly = model.outcome(0); anomaly.tone == Tone::bad) {
+    if (const auto anomaly = sharding_sim::outcome(model, 0); anomaly.tone == Tone::bad) {
       CHECK(play::scene_shows(session, anomaly.brief));
-      CHECK(model.describe().find(anomaly.words) != std::string::npos);
+      CHECK(play::narrated(model).describe().find(anomaly.words) != std::string::npos);
     }
   }
 }

@@ -1,13 +1,12 @@
-// The metrics, state and descriptions of Sharding Strategies.
+// The model's output: metrics, hot spots, state() and the timeline's words.
 
 #include <algorithm>
 #include <numeric>
 
 #include "hash/xxh64.hpp"
-#include "partition/fan_out.hpp"
 #include "partition/online_move.hpp"
 #include "partition/query.hpp"
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "sharding_strategies/text_lists.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -21,23 +20,13 @@ namespace {
 
 constexpr Unit rows_unit{texts::unit_rows, 1, 1};
 
-Text by_strategy(Strategy strategy) {
-  return texts::by[static_cast<std::size_t>(strategy)];
-}
-
 std::size_t hottest(const std::vector<std::size_t>& counts) {
   return static_cast<std::size_t>(std::max_element(counts.begin(), counts.end()) - counts.begin());
 }
 
-// A shard's rows, relative to its fair share.
-double load_factor(const ShardedTable& table, std::size_t shard) {
-  return static_cast<double>(table.counts()[shard]) / (1.0 * table.users().size() / table.shards());
-}
-
-// Chance alone often puts a small table's shard a third over its share, so that isn't skew.
-bool is_skewed(const ShardedTable& table, int shard) {
+bool has_repeated_keys(const ShardedTable& table) {
   const Column key = table.scheme().column();
-  return (key == Column::name || key == Column::country) && load_factor(table, shard) >= 1.5;
+  return key == Column::name || key == Column::country;
 }
 
 std::string shard_id(NodeId shard) {
@@ -61,7 +50,7 @@ std::vector<Metric> ShardingStrategies::metrics() const {
       {"moved", texts::fact_moved, change.moved, rows_unit, change.expected.law},
       {"leastMoves", texts::fact_least, static_cast<double>(change.expected.least), rows_unit},
       {"totalRows", texts::fact_total, rows, rows_unit},
-      {"fullest", texts::fact_fullest, load_factor(table(), hottest(table().counts()))},
+      {"fullest", texts::fact_fullest, load_factor(static_cast<int>(hottest(table().counts())))},
       {"nextOnOne", texts::fact_next, static_cast<double>(next[hottest(next)]) / 100, percent_unit},
       {"requestsPerRead", texts::fact_requests, requests_per_read(rows, in_flight)}};
 }
@@ -88,11 +77,6 @@ std::string ShardingStrategies::shard_name(int shard) {
   return fill(texts::shard_number, {{"shard", display_number(shard)}});
 }
 
-std::string ShardingStrategies::counter() const {
-  return fill(texts::counter, {{"moved", table().change().moved > 0 ? landed() : 0},
-                               {"rows", table().users().size()}});
-}
-
 bool ShardingStrategies::uses_modulo(int side) const {
   const Scheme& scheme = table(side).scheme();
   return scheme.strategy == Strategy::hash && scheme.hash_by == HashBy::mod_n;
@@ -105,16 +89,6 @@ std::uint64_t ShardingStrategies::hash_of(std::uint32_t row, int side) const {
   return xxh64(Users::key(column, table(side).users().value(row, column))) % common_multiple;
 }
 
-std::string ShardingStrategies::describe_comparison(int side) const {
-  const ShardedTable::Change& change = table(side).change();
-  if (change.kind != Kind::joined && change.kind != Kind::left) return {};
-  const auto& [analytic, least] = change.expected;
-  return phrase(
-      {analytic ? phrase({" ", fill(texts::told_predicted, {{"rows", number_text(*analytic, 1)}})})
-                : "",
-       " ", fill(texts::told_least, {{"least", least}})});
-}
-
 std::string ShardingStrategies::change_summary() const {
   const ShardedTable::Change &here = table(0).change(), &there = table(1).change();
   if (here.kind == Kind::inserted) return fill(texts::rows_inserted, {{"rows", here.rows}});
@@ -122,18 +96,7 @@ std::string ShardingStrategies::change_summary() const {
                                   {"moved", here.moved},
                                   {"rows", table().users().size()},
                                   {"others", there.moved},
-                                  {"beside", by_strategy(beside_)}});
-}
-
-std::string ShardingStrategies::rule(int side) const {
-  const Scheme& scheme = table(side).scheme();
-  Text rule = scheme.strategy == Strategy::hash
-                  ? texts::hash_rules[static_cast<std::size_t>(scheme.hash_by)]
-                  : texts::rules[static_cast<std::size_t>(scheme.strategy)];
-  if (scheme.strategy == Strategy::range && scheme.key == Column::country)
-    rule = texts::rule_range_country;
-  return fill(rule,
-              {{"key", texts::key_names[static_cast<int>(scheme.column())]}, {"shards", shards()}});
+                                  {"beside", texts::by[static_cast<std::size_t>(beside_)]}});
 }
 
 namespace {
@@ -199,95 +162,41 @@ std::string ShardingStrategies::contents(int shard, int side, bool brief) const 
   return names.empty() ? texts::no_country : names;
 }
 
-// A row's tooltip, which works through the modulo when there is one.
-std::string ShardingStrategies::row_tooltip(std::uint32_t row, int side) const {
-  const auto text = [&](Column column) {
-    return Users::text(column, table().users().value(row, column));
-  };
-  std::string words = fill(texts::row_told, {{"id", text(Column::user_id)},
-                                             {"name", text(Column::name)},
-                                             {"country", text(Column::country)},
-                                             {"signup", text(Column::signup)}});
-  const ShardedTable& placed = table(side);
-  const Scheme& scheme = placed.scheme();
-  const bool by_mod = uses_modulo(side);
-  const std::uint64_t hash = hash_of(row, side);
-  if (by_mod)
-    append(words, {"\n", fill(texts::row_hash,
-                              {{"key", text(scheme.column())}, {"hash", std::to_string(hash)}})});
-  const auto place = [&](std::uint8_t shard, int of) {
-    return by_mod ? fill(texts::row_mod, {{"shards", of},
-                                          {"rest", display_number(shard)},
-                                          {"shard", display_number(shard)}})
-                  : fill(texts::row_shard, {{"shard", display_number(shard)}});
-  };
-  append(words, {"\n", place(placed.owners()[row], shards())});
-  if (!placed.moved(row)) return words;
-  const int before = placed.change().kind == Kind::joined ? shards() - 1 : shards() + 1;
-  append(words, {"\n", fill(texts::row_before, {{"place", place(placed.before()[row], before)}})});
-  return words;
+double ShardingStrategies::load_factor(int shard, int side) const {
+  const std::size_t rows = table(side).counts()[static_cast<std::size_t>(shard)];
+  return static_cast<double>(rows) / (1.0 * table().users().size() / shards());
 }
 
-std::string ShardingStrategies::shard_tooltip(int shard, std::size_t rows, int side) const {
-  std::string words =
-      fill(texts::shard_told,
-           {{"shard", display_number(shard)}, {"rows", rows}, {"contents", contents(shard, side)}});
-  if (shard <= shards()) {
-    const std::size_t next = table(side).next_hundred()[static_cast<std::size_t>(shard)];
-    append(words, {"\n", fill(texts::shard_next, {{"rows", next}})});
-  }
-  const Asked::Shard* asked = asked_of(shard, side);
-  if (asked && side == 0) {
-    append(words, {"\n", fill(texts::shard_answered, {{"ms", number_text(asked->ms, 0)}})});
-  }
-  return words;
+// Chance alone often puts a small table's shard a third over its share, so that isn't skew.
+bool ShardingStrategies::is_skewed(int shard, int side) const {
+  return has_repeated_keys(table(side)) && load_factor(shard, side) >= 1.5;
 }
 
 ShardingStrategies::KeyAssessment ShardingStrategies::assess_key(int side) const {
   const ShardedTable& placed = table(side);
-  const Column column = placed.scheme().column();
   const std::size_t newest = hottest(placed.next_hundred());
-  if (placed.next_hundred()[newest] >= 90) {
-    const std::size_t rows = placed.next_hundred()[newest];
-    const Text words = placed.scheme().strategy != Strategy::range ? texts::hot_newest
-                       : column == Column::user_id                 ? texts::hot_highest_user_id
-                       : column == Column::signup                  ? texts::hot_highest_signup
-                                                                   : texts::hot_newest;
-    return {static_cast<int>(newest),
-            fill(words, {{"shard", display_number(newest)}, {"rows", rows}})};
-  }
-  const std::size_t full = hottest(placed.counts());
-  const double times = load_factor(placed, full);
-  if (column != Column::country && column != Column::name) return {0, texts::good_key};
-  const bool names = column == Column::name;
-  if (times <= 1.2) return {0, names ? texts::even_by_luck_name : texts::even_by_luck_country};
-  return {static_cast<int>(full),
-          fill(names ? texts::hot_together_name : texts::hot_together_country,
-               {{"shard", display_number(full)}, {"times", number_text(times, 1)}})};
+  if (placed.next_hundred()[newest] >= 90)
+    return {.hot = static_cast<int>(newest), .takes_new_rows = true};
+  const auto fullest = static_cast<int>(hottest(placed.counts()));
+  if (has_repeated_keys(placed) && load_factor(fullest, side) > 1.2) return {.hot = fullest};
+  return {};
 }
 
 std::optional<ShardingStrategies::HotSpot> ShardingStrategies::hot_spot(int side) const {
-  const ShardedTable& placed = table(side);
   const int shard = assess_key(side).hot;
   if (shard == 0 || asked_ || change_failed_ || moving()) return std::nullopt;
   if (directory_down_ || has_directory_restarted_) return std::nullopt;  // that is the news now
-  const ShardedTable::Change& change = table().change();
-  const std::string times = number_text(load_factor(placed, shard), 1);
-  const NamedValues values = {{"by", by_strategy(placed.scheme().strategy)},
-                              {"shard", display_number(shard)},
-                              {"rows", change.rows},
-                              {"times", times}};
-  if (change.kind != Kind::none && change.kind != Kind::inserted) return std::nullopt;
-  if (is_skewed(placed, shard))
-    return HotSpot{shard, fill(texts::hot_skew_label, values), fill(texts::hot_by_skew, values)};
-  if (change.kind == Kind::none || shards_contacted(side) > 1 || !was_contacted(shard, side))
+  const Kind change = table().change().kind;
+  if (change != Kind::none && change != Kind::inserted) return std::nullopt;
+  if (is_skewed(shard, side)) return HotSpot{shard, true};
+  if (change == Kind::none || shards_contacted(side) > 1 || !was_contacted(shard, side))
     return std::nullopt;
-  return HotSpot{shard, fill(texts::hot_inserts_label, values), fill(texts::runs_hot, values)};
+  return HotSpot{shard, false};
 }
 
 bool ShardingStrategies::is_hot(int shard, int side) const {
   const auto hot = hot_spot(side);
-  return hot && (hot->shard == shard || is_skewed(table(side), shard));
+  return hot && (hot->shard == shard || is_skewed(shard, side));
 }
 
 int ShardingStrategies::shards_contacted(int side) const {
@@ -301,25 +210,6 @@ bool ShardingStrategies::was_contacted(int shard, int side) const {
   const auto& owners = table(side).owners();
   return table().change().kind == Kind::inserted && !change_failed_ &&
          std::find(owners.end() - table().change().rows, owners.end(), shard) != owners.end();
-}
-
-ShardingStrategies::Outcome ShardingStrategies::outcome(int side) const {
-  const auto failure = [](Text words) { return Outcome{words, words, Tone::bad}; };
-  if (change_failed_ && side == 1) return {texts::needs_no_directory, "", Tone::good};
-  if (change_failed_) return failure(texts::change_failed);
-  if (lookup_failed() && side == 0) return failure(texts::lookup_failed);
-  if (has_remote_join(side) && !query_in_flight()) return failure(texts::join_is_remote);
-  if (const auto hot = hot_spot(side))
-    return {hot->label, is_skewed(table(side), hot->shard) ? texts::skewed_key : texts::hot_spot,
-            Tone::bad};
-  if (!asked_ && table().change().kind == Kind::none) return {};
-  const bool counts_shards = asked_ || table().change().kind == Kind::inserted;
-  const NamedValues values = {{"part", counts_shards ? shards_contacted(side) : landed(side)},
-                              {"whole", counts_shards ? shards() : table().users().size()}};
-  const Text words = asked_          ? texts::figure_queried
-                     : counts_shards ? texts::figure_written
-                                     : texts::figure_moved;
-  return {fill(words, values), fill(texts::part_of, values)};
 }
 
 std::array<Tone, 4> ShardingStrategies::design_tests() const {
@@ -416,48 +306,6 @@ void ShardingStrategies::state(Json& json) const {
     json.member("found", asked_->found);
     json.member("slowestMs", asked_->slowest_ms);
   });
-}
-
-std::string ShardingStrategies::describe() const {
-  const std::vector<std::size_t> counts = table().counts();
-  std::string text =
-      fill(texts::told, {{"rows", table().users().size()}, {"shards", shards()}, {"rule", rule()}});
-  const std::string rows = list_of_numbers({counts.begin() + 1, counts.begin() + 1 + shards()});
-  append(text, {" ", fill(texts::told_counts, {{"counts", rows}}), " ", as_sentence(counter())});
-  const ShardedTable::Change& change = table().change();
-  if (change.kind == Kind::joined || change.kind == Kind::left) {
-    text += describe_comparison(0);
-    append(text, {" ", fill(texts::told_beside,
-                            {{"beside", by_strategy(beside_)}, {"others", landed(1)}})});
-  }
-  append(text, {" ", assess_key().words});
-  if (const auto hot = hot_spot(1)) append(text, {" ", hot->news});
-  // The counter has already said how many rows moved.
-  if (const Outcome last = outcome(0);
-      last.tone == Tone::bad || (!asked_ && change.kind == Kind::inserted))
-    append(text, {" ", as_sentence(last.words)});
-  if (!asked_) return text;
-  const std::string query = fill(texts::query_told, {{"answer", answer()}});
-  return joined(text, as_sentence(query));
-}
-
-std::string ShardingStrategies::describe_experiments() const {
-  std::string text = texts::explored_moves;
-  for (std::size_t i = 0; i < comparison().methods.size(); ++i) {
-    const double moved = comparison().methods[i].movement.moved;
-    append(text, {" ", fill(texts::explored_method,
-                            {{"method", texts::methods[i]}, {"share", percent_text(moved)}})});
-  }
-  std::vector<std::string> keys;
-  for (const Fullest& full : comparison().keys) {
-    keys.push_back(fill(texts::explored_key, {{"key", texts::key_names[keys.size()]},
-                                              {"now", percent_text(full.rows)},
-                                              {"next", percent_text(full.next)}}));
-  }
-  const double slow = slow_probability(slow_share(), 100);
-  return phrase({text, " ", fill(texts::explored_keys, {{"list", list_of(keys)}}), " ",
-                 fill(texts::explored_slow, {{"share", percent_text(slow)}}), " ",
-                 metrics_as_sentences(lookups())});
 }
 
 std::vector<Lane> ShardingStrategies::lanes() const {

@@ -1,7 +1,8 @@
-#include "sharding_strategies/view_rows.hpp"
+#include "sharding_strategies/view/rows.hpp"
 
 #include <algorithm>
 
+#include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/staging.hpp"
 #include "stage/draw/easing.hpp"
 
@@ -105,7 +106,7 @@ void Stacks::draw_row(std::uint32_t row, Point at) {
   if (followed_ && board_.canvas().touch(phrase({"row ", row}), board_.to_canvas(box)).clicked)
     tapped_ = row;
   if (board_.shows(Part::tooltips) && board_.canvas().is_hovered(board_.to_canvas(box)))
-    board_.canvas().tooltip(model_.row_tooltip(row, side_));
+    board_.canvas().tooltip(sharding_sim::row_tooltip(model_, row, side_));
 }
 
 void Stacks::draw_bars() const {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "stage/cast/board.hpp"
 
 namespace microsims::sharding_scene {

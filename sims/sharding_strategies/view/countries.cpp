@@ -1,9 +1,9 @@
-#include "sharding_strategies/view_countries.hpp"
+#include "sharding_strategies/view/countries.hpp"
 
 #include <algorithm>
 
 #include "sharding_strategies/texts.hpp"
-#include "sharding_strategies/view_rows.hpp"
+#include "sharding_strategies/view/rows.hpp"
 #include "stage/cast/cast.hpp"
 
 namespace microsims::sharding_scene {

@@ -1,4 +1,4 @@
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 
 #include <algorithm>
 
@@ -35,31 +35,115 @@ ShardingStrategies::ShardingStrategies(std::uint64_t seed) : seed_(seed), rng_(s
 
 void ShardingStrategies::declare() {
   controls_.group(texts::strategy);
-  controls_.choice("strategy", texts::strategy, scheme_.strategy, texts::strategies).changed =
-      [this] { keep_sides_distinct(); };
+  controls_.choice("strategy", texts::strategy, scheme_.strategy, texts::strategies)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { keep_sides_distinct(); });
   controls_.group(texts::query);
-  controls_.choice("query", texts::query, query_kind_, texts::queries).changed = [this] {
-    forget_outcome();
-  };
-  controls_.button("run-query", texts::run_query, MarkKind::read, [this] { run_query(); });
-
-  Control& first = controls_.slider("shards", texts::shards_at_first, shards_at_first_,
-                                    {fewest_shards, most_shards, 1});
-  first.changed = [this] { start_over(); };
-  first.place = ControlPlace::parameter;
-  declare_exploration();
-  for (const char* id :
-       {"shard-key", "beside", "rows", "add-shard", "insert", "hash-by", "range-growth"}) {
-    controls_.place(ControlPlace::panel, id);
-  }
-  // Links from earlier releases use this.
-  controls_.button("restore-table", texts::restore_table, [this] { start_over(); }).place =
-      ControlPlace::parameter;
+  controls_.choice("query", texts::query, query_kind_, texts::queries)
+      .effect(Effect::applies_from_now_on)
+      .on_change([this] { forget_outcome(); });
+  controls_.button("run-query", texts::run_query, MarkKind::read, [this] { run_query(); })
+      .on_request();
+  controls_
+      .slider("shards", texts::shards_at_first, shards_at_first_, {fewest_shards, most_shards, 1})
+      .shown(Shown::never)
+      .on_change([this] { start_over(); });
+  controls_.group("");
+  controls_.choice("shard-key", texts::shard_key, scheme_.key, texts::columns)
+      .shown(Shown::main)
+      .effect(Effect::replays_moves)
+      .on_change([this] { rebuild(); })
+      .when([this] { return scheme_.strategy != Strategy::geographic; }, texts::goes_by_country)
+      .chosen = [this]() -> std::string_view { return id_of(texts::columns, scheme_.column()); };
+  controls_.choice("beside", texts::beside, beside_, texts::strategies)
+      .effect(Effect::replays_moves)
+      .on_change([this] { keep_sides_distinct(); });
+  declare_rows();
+  declare_methods();
+  controls_.group(texts::fan_out);
+  controls_.slider("slow", texts::slow, slow_percent_, {0, 10, 0.5})
+      .in_experiment(texts::ask_fan_out)
+      .on_change([this] { fan_out_.reset(); });
+  declare_directory();
+  declare_restore_table();
   declare_moves();
 }
 
+void ShardingStrategies::declare_rows() {
+  controls_.group(texts::rows);
+  controls_.slider("rows", texts::rows, rows_at_first_, {fewest_rows, most_rows, 10})
+      .effect(Effect::starts_over);
+  controls_.slider("zipf", texts::exponent, exponent_, {0, 2, 0.1})
+      .in_experiment(texts::ask_keys)
+      .on_request()
+      .on_change([this] { start_over(); });
+  // Declared here so that the two main buttons share a row on a phone.
+  controls_.button("add-shard", texts::add_shard, MarkKind::heal, [this] { change_shards(true); })
+      .shown(Shown::main)
+      .when([this] { return shards() < most_shards; }, texts::most_shards);
+  const auto insert = [this] {
+    if (!try_change()) return;
+    const auto rows = std::max<std::uint32_t>(10, table().users().size() / 10);
+    for (Side& side : sides_) side.table->insert(rows);
+    animate_change();
+  };
+  controls_.button("insert", texts::insert, MarkKind::write, insert)
+      .on_request()
+      .when([this] { return table().users().size() < most_rows + most_rows / 2; },
+            texts::most_rows);
+  controls_
+      .button("remove-shard", texts::remove_shard, MarkKind::cut, [this] { change_shards(false); })
+      .in_experiment(texts::ask_methods)
+      .on_request()
+      .when([this] { return shards() > fewest_shards; }, texts::fewest_shards);
+}
+
+void ShardingStrategies::declare_methods() {
+  controls_.group(texts::method);
+  controls_.choice("hash-by", texts::hash_by, scheme_.hash_by, texts::hashes)
+      .effect(Effect::replays_moves)
+      .on_change([this] { rebuild(); })
+      .when([this] { return is_compared(Strategy::hash); }, texts::only_hash);
+  const auto move_logical = [this] {
+    if (!sides_[0].table->move_logical()) return;
+    sides_[1].table->lay_out(scheme(1));
+    animate_change();
+  };
+  controls_.button("move-logical", texts::move_logical, MarkKind::act, move_logical)
+      .in_experiment(texts::ask_compare)
+      .when([this] { return !table().placement().logical().empty(); }, texts::only_logical);
+  controls_.choice("range-growth", texts::range_growth, scheme_.growth, texts::growths)
+      .effect(Effect::replays_moves)
+      .on_change([this] { rebuild(); })
+      .when([this] { return is_compared(Strategy::range); }, texts::only_range);
+}
+
+void ShardingStrategies::declare_directory() {
+  const auto of_directory = [this](Control& control) -> Control& {
+    return control.in_experiment(texts::ask_directory)
+        .when([this] { return router_.has_directory(); }, texts::only_directory);
+  };
+  controls_.group(texts::directory);
+  Control& down =
+      of_directory(controls_.toggle("directory-down", texts::directory_down, directory_down_));
+  down.mark = MarkKind::cut;
+  down.mark_off = MarkKind::heal;
+  down.on_request().on_change([this] {
+    router_.directory().set_up(!directory_down_);
+    forget_outcome();
+    has_directory_restarted_ = !directory_down_;
+  });
+  of_directory(controls_.toggle("redirect", texts::redirect, shards_redirect_)).on_change([this] {
+    router_.directory().set_redirects(shards_redirect_);
+  });
+  of_directory(controls_.slider("cache", texts::cache, cache_percent_, {0, 100, 5}))
+      .on_change([this] { set_up_router(); });
+  of_directory(controls_.button("look-up", texts::look_up, MarkKind::read,
+                                [this] { router_.look_up(100, rng_); }));
+}
+
 void ShardingStrategies::declare_moves() {
-  const std::size_t first = controls_.all().size();
   for (std::uint32_t country = 0; country < Users::countries; ++country) {
     for (NodeId shard = 1; shard <= most_shards; ++shard) {
       const auto move = [this, country, shard] {
@@ -76,6 +160,7 @@ void ShardingStrategies::declare_moves() {
                   fill(texts::move_country, {{"country", Users::text(Column::country, country)},
                                              {"shard", display_number(shard)}}),
                   move)
+          .shown(Shown::in_scene)
           .when(can_move, texts::only_geographic);
     }
   }
@@ -90,82 +175,11 @@ void ShardingStrategies::declare_moves() {
     };
     controls_
         .button(split_id(keys), fill(texts::split_after, {{"keys", keys}}), MarkKind::heal, split)
+        .shown(Shown::in_scene)
         .when(can_split, [this] {
           return shards() < most_shards ? texts::only_in_range : texts::most_shards;
         });
   }
-  controls_.place(ControlPlace::picture, first);
-}
-
-void ShardingStrategies::declare_exploration() {
-  const auto rebuilds = [this] { rebuild(); };
-  const auto over = [this] { start_over(); };
-  controls_.explore();
-  Control& key = controls_.choice("shard-key", texts::shard_key, scheme_.key, texts::columns);
-  key.when([this] { return scheme_.strategy != Strategy::geographic; }, texts::goes_by_country)
-      .changed = rebuilds;
-  key.chosen = [this]() -> std::string_view { return id_of(texts::columns, scheme_.column()); };
-  controls_.choice("beside", texts::beside, beside_, texts::strategies).changed = [this] {
-    keep_sides_distinct();
-  };
-  controls_.explore(texts::rows);
-  controls_.slider("rows", texts::rows, rows_at_first_, {fewest_rows, most_rows, 10}).changed =
-      over;
-  controls_.slider("zipf", texts::exponent, exponent_, {0, 2, 0.1}).changed = over;
-  // Declared here so that the two main buttons share a row on a phone.
-  controls_.button("add-shard", texts::add_shard, MarkKind::heal, [this] { change_shards(true); })
-      .when([this] { return shards() < most_shards; }, texts::most_shards);
-  controls_
-      .button("insert", texts::insert, MarkKind::write,
-              [this] {
-                if (!try_change()) return;
-                const auto rows = std::max<std::uint32_t>(10, table().users().size() / 10);
-                for (Side& side : sides_) side.table->insert(rows);
-                animate_change();
-              })
-      .when([this] { return table().users().size() < most_rows + most_rows / 2; },
-            texts::most_rows);
-  controls_
-      .button("remove-shard", texts::remove_shard, MarkKind::cut, [this] { change_shards(false); })
-      .when([this] { return shards() > fewest_shards; }, texts::fewest_shards);
-  controls_.explore(texts::method);
-  controls_.choice("hash-by", texts::hash_by, scheme_.hash_by, texts::hashes)
-      .when([this] { return is_compared(Strategy::hash); }, texts::only_hash)
-      .changed = rebuilds;
-  controls_
-      .button("move-logical", texts::move_logical, MarkKind::act,
-              [this] {
-                if (!sides_[0].table->move_logical()) return;
-                sides_[1].table->lay_out(scheme(1));
-                animate_change();
-              })
-      .when([this] { return !table().placement().logical().empty(); }, texts::only_logical);
-  controls_.choice("range-growth", texts::range_growth, scheme_.growth, texts::growths)
-      .when([this] { return is_compared(Strategy::range); }, texts::only_range)
-      .changed = rebuilds;
-  controls_.explore(texts::fan_out);
-  controls_.slider("slow", texts::slow, slow_percent_, {0, 10, 0.5}).changed = [this] {
-    fan_out_.reset();
-  };
-  const auto of_directory = [this] { return router_.has_directory(); };
-  controls_.explore(texts::directory);
-  Control& down = controls_.toggle("directory-down", texts::directory_down, directory_down_);
-  down.mark = MarkKind::cut;
-  down.mark_off = MarkKind::heal;
-  down.when(of_directory, texts::only_directory).changed = [this] {
-    router_.directory().set_up(!directory_down_);
-    forget_outcome();
-    has_directory_restarted_ = !directory_down_;
-  };
-  controls_.toggle("redirect", texts::redirect, shards_redirect_)
-      .when(of_directory, texts::only_directory)
-      .changed = [this] { router_.directory().set_redirects(shards_redirect_); };
-  controls_.slider("cache", texts::cache, cache_percent_, {0, 100, 5})
-      .when(of_directory, texts::only_directory)
-      .changed = [this] { set_up_router(); };
-  controls_
-      .button("look-up", texts::look_up, MarkKind::read, [this] { router_.look_up(100, rng_); })
-      .when(of_directory, texts::only_directory);
 }
 
 // Choosing the other side's strategy swaps the two sides.
@@ -392,6 +406,11 @@ bool ShardingStrategies::query_in_flight() const {
   return !std::all_of(script_.begin(), script_.end(), moves_rows);
 }
 
+bool ShardingStrategies::has_remote_join(int side) const {
+  return asked_ && asked_->query.kind == QueryKind::join &&
+         !asked_->query.joins_by_itself(table(side).placement());
+}
+
 bool ShardingStrategies::query_has_filter() const {
   return asked_ && !asked_->failed() && asked_->query.kind != QueryKind::join;
 }
@@ -407,6 +426,13 @@ Milliseconds ShardingStrategies::busy_for() const {
   Microseconds end = asked_ ? asked_->over : 0us;
   if (asked_ && !asked_->beside.empty()) end = std::max(end, asked_->beside.back().answered);
   return std::max<Milliseconds>({0ms, end_of_moves() - clock_, ceil_milliseconds(end) - now()});
+}
+
+// Queries are brief, and many rows in flight are hard to follow at full speed.
+double ShardingStrategies::time_scale() const {
+  if (!moving()) return 2;  // the pauses between a design's tests
+  if (query_in_flight()) return 0.4;
+  return clock_ < departures().end() && departures().count > 20 ? 0.5 : 1;
 }
 
 void ShardingStrategies::simulate(Milliseconds time) {

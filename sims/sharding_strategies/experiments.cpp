@@ -1,15 +1,16 @@
-#include "sharding_strategies/view_experiments.hpp"
+#include "sharding_strategies/experiments.hpp"
 
 #include <algorithm>
 #include <cmath>
 
 #include "partition/fan_out.hpp"
+#include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/diagrams/metrics.hpp"
 #include "stage/model/words.hpp"
 
-namespace microsims::sharding_experiments {
+namespace microsims::sharding_sim {
 
 namespace texts = sharding_strategies_texts;
 
@@ -25,8 +26,8 @@ void explain_rules(const Canvas& canvas, const Box&, const ShardingStrategies& m
   for (int side = 0; side < 2; ++side) {
     const Text name = texts::By[static_cast<int>(model.table(side).scheme().strategy)];
     canvas.answer().lines.push_back(
-        fill(texts::strategy_and_rule, {{"strategy", name}, {"rule", model.rule(side)}}) +
-        model.describe_comparison(side));
+        fill(texts::strategy_and_rule, {{"strategy", name}, {"rule", rule(model, side)}}) +
+        describe_comparison(model, side));
   }
 }
 
@@ -128,4 +129,4 @@ void explain_lookups(const Canvas& canvas, const Box&, const ShardingStrategies&
   if (has_directory) canvas.answer().table = table_of({texts::cached, model.lookups()});
 }
 
-}  // namespace microsims::sharding_experiments
+}  // namespace microsims::sharding_sim

@@ -20,8 +20,6 @@
 #include "sharding/router.hpp"
 #include "sharding/sharded_table.hpp"
 #include "stage/model/model.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/task.hpp"
 
 namespace microsims {
 
@@ -43,7 +41,7 @@ struct Departures {
   Milliseconds end() const { return count > 0 ? departs(count - 1) + travel_time : 0ms; }
 };
 
-class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrating {
+class ShardingStrategies : public ModelOf<ShardingStrategies> {
  public:
   using NodeId = distributed::NodeId;
   using Kind = distributed::ShardedTable::Change::Kind;
@@ -93,6 +91,9 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   int shown_shards() const;
   /// The time since the last change.
   Milliseconds clock() const { return clock_; }
+  bool has_rows_in_flight() const { return clock_ < end_of_moves(); }
+  /// Whether users have been inserted.
+  bool has_grown() const { return table().users().size() > rows_at_first_; }
   const Departures& departures(int side = 0) const { return sides_[side].departures; }
   std::uint32_t landed(int side = 0) const { return departures(side).landed(clock_); }
   /// Row counts by shard number. A row in flight counts toward the shard that it left, or toward
@@ -109,6 +110,9 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   bool lookup_failed() const { return asked_ && asked_->failed() && !query_in_flight(); }
   /// Whether the last insert or resharding failed because the directory is down.
   bool change_failed() const { return change_failed_; }
+  bool is_directory_down() const { return directory_down_; }
+  /// Whether that was the last move.
+  bool has_directory_restarted() const { return has_directory_restarted_; }
   const distributed::Router& router() const { return router_; }
   double slow_share() const { return slow_percent_ / 100; }
 
@@ -126,12 +130,6 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   static constexpr std::array<std::uint32_t, 8> splits{5, 10, 20, 25, 35, 40, 50, 55};
   static std::string split_id(std::uint32_t keys) { return phrase({"split-after-", keys}); }
 
-  /// "Rows moved: 12 of 60", counting the rows that have arrived.
-  std::string counter() const;
-  /// The expected and minimum number of moves, after a leading space. Empty before resharding.
-  std::string describe_comparison(int side) const;
-  /// "hash(ID) % 4"
-  std::string rule(int side = 0) const;
   /// The keys that a shard owns: "BR CA US", "16–30". `brief` is the form for the scene.
   std::string contents(int shard, int side = 0, bool brief = false) const;
   /// The hash of a row's shard key, shortened so that a reader can divide it. It leaves the same
@@ -139,19 +137,19 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   std::uint64_t hash_of(std::uint32_t row, int side) const;
   /// Whether a side places rows by hash % N.
   bool uses_modulo(int side) const;
-  std::string row_tooltip(std::uint32_t row, int side = 0) const;
-  std::string shard_tooltip(int shard, std::size_t rows, int side = 0) const;
+  /// A shard's rows, relative to its fair share.
+  double load_factor(int shard, int side = 0) const;
   /// How well the shard key spreads the load.
   struct KeyAssessment {
-    int hot;  // the shard that is or will be overloaded, or 0
-    std::string words;
+    int hot = 0;                  // the shard that is or will be overloaded, or 0
+    bool takes_new_rows = false;  // nearly all of them; otherwise it has too many already
   };
   KeyAssessment assess_key(int side = 0) const;
   /// A hot spot that the reader can see: a shard that took every new row, or one that a skewed key
   /// has overfilled.
   struct HotSpot {
     int shard;
-    std::string label, news;
+    bool is_skewed;
   };
   std::optional<HotSpot> hot_spot(int side) const;
   /// Whether the shard is that hot spot, or another one that a skewed key has overfilled.
@@ -159,18 +157,15 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   /// Whether the last query or insert went to this shard.
   bool was_contacted(int shard, int side) const;
   int shards_contacted(int side) const;
-  /// What the last action cost a side, or how it went wrong.
-  struct Outcome {
-    std::string words, brief;
-    Tone tone{};
-  };
-  Outcome outcome(int side) const;
+  bool has_remote_join(int side) const;
   /// The results so far of a join, inserts, a directory outage and a new shard, which the design
   /// puzzle runs in that order until one fails.
   std::array<Tone, 4> design_tests() const;
   /// The last query's condition, and a description of its outcome. Both are empty without a query.
   std::string condition() const;
   std::string answer() const;
+  /// How many rows the last change moved or inserted.
+  std::string change_summary() const;
   std::vector<Metric> lookups() const;
 
   // Results for the experiments, computed on first use.
@@ -187,9 +182,6 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   Milliseconds busy_for() const override;
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
-  std::string describe() const override;
-  std::string describe_experiments() const override;
-  StatusLine status_line() const override;
   double time_scale() const override;
   std::vector<Lane> lanes() const override;
   std::vector<MessageKind> message_kinds() const override;
@@ -197,6 +189,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
  protected:
   void declare() override;
   void simulate(Milliseconds time) override;
+  void reset_scene() override { start_over(); }
 
  private:
   struct Side {
@@ -204,7 +197,11 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
     Departures departures{};
   };
 
-  void declare_exploration();
+  void declare_rows();
+  void declare_methods();
+  void declare_directory();
+  void declare_restore_table();
+  bool is_skewed(int shard, int side) const;
   void keep_sides_distinct();
   distributed::Scheme scheme(int side) const;
   bool is_compared(distributed::Strategy strategy) const {
@@ -214,14 +211,6 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   bool try_change();
   void forget_outcome();
   Milliseconds end_of_moves() const;
-  std::string change_summary() const;
-  std::string news() const;
-  bool has_remote_join(int side) const;
-  std::string join_news() const;
-  std::string query_news() const;
-  /// Fills in how many shards each side contacted.
-  std::string contacts_news(Text sentence) const;
-  std::string moving_news() const;
   void declare_moves();
   void start_over();
   void rebuild();
@@ -257,7 +246,5 @@ class ShardingStrategies : public ModelOf<ShardingStrategies>, public SelfNarrat
   mutable std::optional<std::array<double, 6>> fan_out_;
   mutable std::optional<double> expected_hit_rate_;
 };
-
-const tasks::Story& sharding_strategies_story();
 
 }  // namespace microsims

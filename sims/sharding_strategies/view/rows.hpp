@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "stage/cast/board.hpp"
 
 namespace microsims::sharding_scene {

@@ -1,10 +1,10 @@
 #pragma once
 // The answers to the questions under Experiments.
 
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "stage/draw/canvas.hpp"
 
-namespace microsims::sharding_experiments {
+namespace microsims::sharding_sim {
 
 void explain_rules(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
 void draw_methods(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
@@ -12,4 +12,4 @@ void draw_keys(const Canvas& canvas, const Box& box, const ShardingStrategies& m
 void draw_fan_out(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
 void explain_lookups(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
 
-}  // namespace microsims::sharding_experiments
+}  // namespace microsims::sharding_sim

@@ -1,14 +1,15 @@
-#include "sharding_strategies/view.hpp"
+#include "sharding_strategies/view/view.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <functional>
 #include <limits>
 
+#include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/staging.hpp"
 #include "sharding_strategies/text_lists.hpp"
-#include "sharding_strategies/view_countries.hpp"
-#include "sharding_strategies/view_rows.hpp"
+#include "sharding_strategies/view/countries.hpp"
+#include "sharding_strategies/view/rows.hpp"
 #include "stage/cast/cast.hpp"
 #include "stage/draw/easing.hpp"
 
@@ -159,7 +160,7 @@ struct ShardingScene {
                                      .group = phrase({"side ", side})});
       tokens.push_back(last);
       if (board.shows(Part::tooltips) && board.canvas().is_hovered(board.to_canvas(last)))
-        board.canvas().tooltip(model.shard_tooltip(shard, rows[shard], side));
+        board.canvas().tooltip(sharding_sim::shard_tooltip(model, shard, rows[shard], side));
       const auto add_note = [&](std::string_view words) {
         if (board.fits(words, stacks.pitch() - 3, {.is_bold = false}))
           last = draw_note(board, below(last, 0), words);
@@ -376,10 +377,10 @@ struct ShardingScene {
     const Type type = board.shrunk_to_fit(name, room.width, {Size::subhead});
     const Box title =
         board.text(inside(room, Side::above, 0), board.fitting({name, ""}, room.width, type), type);
-    const Box rule =
-        draw_note(board, below(title, -0.1f),
-                  board.fitting({model.rule(side), ""}, room.width, {.is_bold = false}));
-    const auto [words, brief, tone] = model.outcome(side);
+    const Box rule = draw_note(
+        board, below(title, -0.1f),
+        board.fitting({sharding_sim::rule(model, side), ""}, room.width, {.is_bold = false}));
+    const auto [words, brief, tone] = sharding_sim::outcome(model, side);
     draw_text(board, below(rule, 0), board.fitting({words, brief}, room.width),
               tone_color(tone, model.asked() ? Color::read : Color::write));
   }
@@ -500,7 +501,7 @@ struct ShardingScene {
   }
 
   void draw_anomaly() const {
-    const auto outcome = model.outcome(0);
+    const auto outcome = sharding_sim::outcome(model, 0);
     if (outcome.tone == Tone::bad)
       draw_stamp(board, below(strip, is_single ? 0.8f : usual_gap), outcome.brief);
     if (!is_single || !model.lookup_failed()) return;

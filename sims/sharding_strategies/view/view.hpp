@@ -1,7 +1,7 @@
 #pragma once
 // The scene: a router above the shards, each of which carries a stack of its rows.
 
-#include "sharding_strategies/model.hpp"
+#include "sharding_strategies/model/model.hpp"
 #include "stage/draw/view.hpp"
 
 namespace microsims {
