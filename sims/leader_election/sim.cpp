@@ -60,6 +60,7 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .questions = questions,
      .tasks = leader_election_story,
      .moments = moments,
+     .default_seed = 1367,  // seed 1 splits the vote twice after a partition
      .has_board = true,
      .shows = show(election_scene::Layout::with_logs),
      .things_to_try = things_to_try,

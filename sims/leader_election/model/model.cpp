@@ -48,6 +48,7 @@ void LeaderElection::begin_episode() {
 void LeaderElection::crash_with_staggered_timeouts() {
   const NodeId leader = protocol_.leader().value_or(0), size = protocol_.size();
   begin_episode();
+  episode_.toggled_node = leader;
   act([&] {
     protocol_.crash_leader();
     for (NodeId i = 1; i < size; ++i) {
@@ -64,7 +65,14 @@ Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
     is_idling_ = what == &Electorate::wake;
     if (!is_idling_) begin_episode();
     if (what == &Electorate::write) episode_.leaders_written_to = protocol_.leaders().size();
+    distributed::election::Votes were_up;
+    for (NodeId node = 0; node < protocol_.size(); ++node) {
+      if (protocol_.up(node)) were_up.add(node);
+    }
     act([&] { (protocol_.*what)(); });
+    for (NodeId node = 0; node < protocol_.size(); ++node) {
+      if (protocol_.up(node) != were_up.has(node)) episode_.toggled_node = node;
+    }
     if (what == &Electorate::heal) episode_.healed = true;
     if (const auto leader = protocol_.leader(); leader && what == &Electorate::write)
       episode_.write = protocol_.raft().log(*leader).back().write;

@@ -89,33 +89,37 @@ Tally tally_of(const LeaderElection& model, const TermVotes& votes) {
 }
 
 std::optional<Finding> finding_of(const LeaderElection& model) {
+  using Kind = Finding::Kind;
   const Electorate& nodes = model.nodes();
   const auto leaders = nodes.leaders();
-  const auto fault = [](NodeId node, std::string words) {
-    return Finding{node, {std::move(words), Tone::bad}};
+  const auto fault = [](Kind kind, NodeId node, std::string words) {
+    return Finding{kind, node, {std::move(words), Tone::bad}};
   };
   if (!model.is_raft()) {
     if (leaders.size() < 2) return {};
-    return fault(leaders.front(), texts::callout_split_brain);
+    return fault(Kind::split_brain, leaders.front(), texts::callout_split_brain);
   }
   if (const auto& writes = model.discarded(); !writes.empty()) {
-    return fault(model.discarded_by(), fill(writes.size() > 1 ? texts::callout_several_discarded
-                                                              : texts::callout_discarded,
-                                            {{"write", writes.front()}, {"count", writes.size()}}));
+    const Text words =
+        writes.size() > 1 ? texts::callout_several_discarded : texts::callout_discarded;
+    return fault(Kind::discarded, model.discarded_by(),
+                 fill(words, {{"write", writes.front()}, {"count", writes.size()}}));
   }
   for (const NodeId leader : leaders) {
-    if (!model.reaches_majority(leader)) return fault(leader, texts::callout_stranded);
+    if (!model.reaches_majority(leader))
+      return fault(Kind::stranded, leader, texts::callout_stranded);
   }
   if (const auto candidate = model.front_runner(); candidate && !model.is_electable())
-    return fault(*candidate, texts::callout_no_majority);
+    return fault(Kind::no_majority, *candidate, texts::callout_no_majority);
   if (model.unseated() && nodes.role(model.last_unseated()) != Electorate::Role::leader)
-    return fault(model.last_unseated(), texts::callout_deposed);
+    return fault(Kind::deposed, model.last_unseated(), texts::callout_deposed);
   for (NodeId node = 0; node < nodes.size() && leaders.empty(); ++node) {
     if (nodes.up(node) && model.lacks_write(node))
-      return fault(node, fill(texts::callout_stale, {{"write", model.last_committed()}}));
+      return fault(Kind::stale, node,
+                   fill(texts::callout_stale, {{"write", model.last_committed()}}));
   }
   if (const auto node = model.failed_pre_voter(); node && nodes.cluster().in_flight().empty())
-    return Finding{*node, {texts::callout_pre_vote, Tone::good}};
+    return Finding{Kind::pre_vote_failed, *node, {texts::callout_pre_vote, Tone::good}};
   return {};
 }
 

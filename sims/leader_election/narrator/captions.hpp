@@ -15,6 +15,17 @@ struct Caption {
 };
 
 struct Finding {
+  enum class Kind {
+    split_brain,
+    discarded,
+    stranded,
+    no_majority,
+    deposed,
+    stale,
+    pre_vote_failed
+  };
+
+  Kind kind{};
   NodeId node = 0;
   Caption caption{};
 };

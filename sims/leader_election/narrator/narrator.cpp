@@ -2,6 +2,7 @@
 
 #include "leader_election/narrator/narrator.hpp"
 
+#include "leader_election/narrator/captions.hpp"
 #include "leader_election/narrator/summary.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
@@ -13,6 +14,8 @@ namespace texts = leader_election_texts;
 
 namespace {
 
+using election_scene::Finding, election_scene::finding_of;
+
 enum class Situation {
   // The learner runs the logs by hand.
   logs_by_hand,
@@ -20,9 +23,15 @@ enum class Situation {
   appended_by_hand,
   election_by_hand,
   copied_by_hand,
+  committed_write_erased,
 
-  // These call for a move.
   log_full,
+
+  // Surprises, which outrank whatever else the cluster is doing.
+  writes_discarded,
+  split_brain,
+  bullies_meet,
+  two_leaders,
   leader_cut_off,
 
   // The cluster is busy, and has no working leader.
@@ -42,20 +51,17 @@ enum class Situation {
 
   // It is busy under a leader.
   bully_announces,
-  several_bullies,
-  bullies_meet,
   node_catching_up,
   repairing_logs,
   write_in_flight,
   follower_cut_off,
+  took_over,
   heartbeats,
 
   // It has come to rest.
   stuck,
-  writes_discarded,
   healthy_leader_deposed,
   undecided,
-  split_brain,
   bully_won,
   highest_id_leads,
   pre_vote_failed,
@@ -85,12 +91,11 @@ std::optional<NodeId> cut_off_follower(const LeaderElection& model) {
   return std::nullopt;
 }
 
-bool is_repairing_logs(const LeaderElection& model) {
-  if (!model.nodes().is_whole()) return false;
+bool holds_doomed_write(const LeaderElection& model) {
   for (NodeId node = 0; node < model.nodes().size(); ++node) {
     if (model.nodes().up(node) && model.has_doomed_write(node)) return true;
   }
-  return !model.discarded().empty();
+  return false;
 }
 
 bool has_viable_candidate(const LeaderElection& model) {
@@ -110,6 +115,8 @@ bool is_vote_split(const LeaderElection& model) {
 }
 
 Situation situation_by_hand(const LogsByHand& logs) {
+  if (logs.copied_to && election_scene::caption_of(logs, *logs.copied_to).is_violation)
+    return Situation::committed_write_erased;
   // In the order of LogsByHand::Move.
   constexpr Situation after[] = {Situation::logs_by_hand, Situation::term_rule_changed,
                                  Situation::appended_by_hand, Situation::election_by_hand,
@@ -146,15 +153,14 @@ Situation situation_without_leader(const LeaderElection& model) {
 Situation situation_under(const LeaderElection& model, NodeId leader) {
   const Electorate& nodes = model.nodes();
   if (!model.is_raft()) {
-    if (nodes.leaders().size() > 1)
-      return nodes.is_whole() ? Situation::bullies_meet : Situation::several_bullies;
     return model.episode().elected ? Situation::bully_announces : Situation::heartbeats;
   }
   if (recovering_node(model)) return Situation::node_catching_up;
-  if (is_repairing_logs(model)) return Situation::repairing_logs;
+  if (nodes.is_whole() && holds_doomed_write(model)) return Situation::repairing_logs;
   if (nodes.raft().log(leader).back().write > model.last_committed())
     return Situation::write_in_flight;
-  return cut_off_follower(model) ? Situation::follower_cut_off : Situation::heartbeats;
+  if (cut_off_follower(model)) return Situation::follower_cut_off;
+  return model.episode().elected ? Situation::took_over : Situation::heartbeats;
 }
 
 // The outcome of the last fault or repair.
@@ -162,12 +168,10 @@ Situation situation_at_rest(const LeaderElection& model) {
   const Electorate& nodes = model.nodes();
   const LeaderElection::Episode& episode = model.episode();
   if (!model.is_electable()) return model.is_raft() ? Situation::stuck : Situation::all_down;
-  if (!episode.discarded.empty()) return Situation::writes_discarded;
   if (episode.unseated > 0) return Situation::healthy_leader_deposed;
   const auto leader = model.working_leader();
   if (!leader) return Situation::undecided;
   if (!model.is_raft()) {
-    if (nodes.leaders().size() > 1) return Situation::split_brain;
     return episode.elected ? Situation::bully_won : Situation::highest_id_leads;
   }
   if (episode.elected) {
@@ -182,6 +186,13 @@ Situation situation_at_rest(const LeaderElection& model) {
 Situation situation_in(const LeaderElection& model) {
   if (model.by_hand()) return situation_by_hand(*model.by_hand());
   if (model.full()) return Situation::log_full;
+  if (const auto finding = finding_of(model)) {
+    if (finding->kind == Finding::Kind::discarded) return Situation::writes_discarded;
+    if (finding->kind == Finding::Kind::split_brain)
+      return model.nodes().is_whole() ? Situation::bullies_meet : Situation::split_brain;
+    if (finding->kind == Finding::Kind::stranded && model.working_leader())
+      return Situation::two_leaders;
+  }
   if (model.cut_off_leader()) return Situation::leader_cut_off;
   if (model.nodes().rests()) return situation_at_rest(model);
   if (model.episode().is_new) return Situation::new_cluster;
@@ -214,9 +225,22 @@ std::string news_of(Situation situation, const LeaderElection& model) {
       return election_words(*model.by_hand());
     case Situation::copied_by_hand:
       return copy_words(*model.by_hand());
+    case Situation::committed_write_erased:
+      return joined(copy_words(*model.by_hand()), texts::hand_erased_committed);
 
     case Situation::log_full:
       return texts::run_is_full;
+
+    case Situation::writes_discarded:
+      return fill(episode.discarded.size() > 1 ? texts::writes_are_gone : texts::write_is_gone,
+                  {{"write", episode.discarded.front()}, {"count", episode.discarded.size()}});
+    case Situation::split_brain:
+      return fill(texts::bully_has_several, {{"count", nodes.leaders().size()}});
+    case Situation::bullies_meet:
+      return texts::leaders_meet;
+    case Situation::two_leaders:
+      return fill(texts::two_leaders,
+                  {{"node", called(*leader)}, {"old", called(finding_of(model)->node)}});
     case Situation::leader_cut_off:
       return with_node(texts::cut_off_leads, model.cut_off_leader());
 
@@ -251,10 +275,6 @@ std::string news_of(Situation situation, const LeaderElection& model) {
 
     case Situation::bully_announces:
       return with_node(texts::bully_calls, leader);
-    case Situation::several_bullies:
-      return texts::several_take_orders;
-    case Situation::bullies_meet:
-      return texts::leaders_meet;
     case Situation::node_catching_up:
       return with_node(texts::kept_its_log, recovering_node(model));
     case Situation::repairing_logs:
@@ -265,20 +285,17 @@ std::string news_of(Situation situation, const LeaderElection& model) {
       const NodeId node = *cut_off_follower(model);
       return with_node(model.is_pre_voting(node) ? texts::only_asks : texts::cannot_hear, node);
     }
+    case Situation::took_over:
+      return with_node(texts::took_over, leader);
     case Situation::heartbeats:
       return with_node(texts::heartbeats_empty, leader);
 
     case Situation::stuck:
       return fill(texts::stuck, {{"needed", nodes.size() / 2 + 1}, {"nodes", nodes.size()}});
-    case Situation::writes_discarded:
-      return fill(episode.discarded.size() > 1 ? texts::writes_are_gone : texts::write_is_gone,
-                  {{"write", episode.discarded.front()}, {"count", episode.discarded.size()}});
     case Situation::healthy_leader_deposed:
       return fill(texts::leaders_fell, {{"count", episode.unseated}});
     case Situation::undecided:
       return texts::not_decided;
-    case Situation::split_brain:
-      return fill(texts::bully_has_several, {{"count", nodes.leaders().size()}});
     case Situation::bully_won:
       return with_node(texts::bully_won, leader);
     case Situation::highest_id_leads:
@@ -331,6 +348,39 @@ const char* next_control(const Electorate& nodes) {
   return nodes.leader() ? "crash-leader" : "go-on";
 }
 
+// A red caption or a new leader that the situation's own words leave out.
+std::string aside_to(Situation situation, const LeaderElection& model) {
+  switch (situation) {
+    case Situation::writes_discarded:
+    case Situation::two_leaders:
+    case Situation::leader_cut_off:
+    case Situation::leader_lost_majority:
+    case Situation::healthy_leader_deposed:
+      return {};
+    default:
+      break;
+  }
+  if (const auto finding = finding_of(model)) {
+    const std::string node = called(finding->node);
+    const NamedValues values = {{"node", node}, {"write", model.last_committed()}};
+    if (finding->kind == Finding::Kind::stranded) return fill(texts::cannot_commit, values);
+    if (finding->kind == Finding::Kind::deposed) return fill(texts::was_deposed, values);
+    if (finding->kind == Finding::Kind::stale) return fill(texts::lacks_write, values);
+  }
+  const bool has_new_leader = model.is_raft() && model.episode().elected && model.working_leader();
+  if (!has_new_leader || model.nodes().rests() || situation == Situation::took_over) return {};
+  return with_node(texts::took_over, model.working_leader());
+}
+
+// How to get a write discarded, once the majority has replaced a leader that was cut off.
+Text advice_after_partition(const LeaderElection& model) {
+  if (model.episode().leaders_written_to > 1) return {};
+  if (holds_doomed_write(model)) return texts::advise_heal;
+  const auto step = model.last_step_down();
+  const bool was_cut_off = step && !step->saw_higher_term && model.episode().toggled_link != 0;
+  return was_cut_off ? texts::advise_earlier_write : Text{};
+}
+
 // Adds what led to the situation, and what to do next.
 StatusLine status_in(Situation situation, const LeaderElection& model) {
   StatusLine line{.news = news_of(situation, model)};
@@ -342,20 +392,27 @@ StatusLine status_in(Situation situation, const LeaderElection& model) {
   }
   if (situation == Situation::log_full)
     return {.news = line.news, .words = texts::press_reset, .control = "reset", .id = "full"};
-  if (situation == Situation::leader_cut_off) {
+  const LeaderElection::Episode& episode = model.episode();
+  const bool is_settled = model.nodes().rests() && !model.cut_off_leader();
+  if (model.cut_off_leader()) {
     line.words = texts::advise_write.view();
     line.control = "write";
-  } else if (model.nodes().rests()) {
+  } else if (is_settled) {
     const bool awaits_leader = model.is_electable() && !model.working_leader();
     if (awaits_leader && situation != Situation::undecided)
       line.news = joined(line.news, texts::not_decided);
-    if (model.now() > 0ms) line.news = joined(last_move_news(model), line.news);
+    if (situation == Situation::majority_side_won)
+      line.words = advice_after_partition(model).view();
     line.control = next_control(model.nodes());
   }
-  if (model.episode().is_new && situation != Situation::new_cluster)
+  line.news = joined(aside_to(situation, model), line.news);
+  if (episode.toggled_node || (is_settled && model.now() > 0ms))
+    line.news = joined(last_move_news(model), line.news);
+  if (episode.is_new && situation != Situation::new_cluster)
     line.news = joined(texts::new_cluster, line.news);
-  if (const std::size_t count = model.episode().leaders_written_to; count > 1)
-    line.news = joined(fill(texts::wrote_to_each, {{"count", count}}), line.news);
+  if (episode.leaders_written_to > 1 && model.working_leader())
+    line.news =
+        joined(fill(texts::wrote_to_each, {{"count", episode.leaders_written_to}}), line.news);
   return line;
 }
 
