@@ -170,8 +170,7 @@ void GrowADatabase::declare_experiments() {
       .in_experiment(texts::ask_events)
       .on_request()
       .when([this] { return !event_; }, texts::repair_first);
-  controls_
-      .button("repair", texts::repair, MarkKind::heal, [this] { end_event(), start_measuring(); })
+  controls_.button("repair", texts::repair, MarkKind::heal, [this] { repair(); })
       .in_experiment(texts::ask_events)
       .on_request()
       .when([this] { return event_.has_value(); }, texts::nothing_broken);
@@ -246,7 +245,7 @@ bool GrowADatabase::counts_as_challenge() const {
 }
 
 void GrowADatabase::start_measuring() {
-  was_repaired_ = false;
+  was_repaired_ = is_just_repaired_ = false;
   shown_advice_.reset();
   steps_.emplace_back(demand_, setup_);
   database_.change(setup_, demand_, costs_);
@@ -316,6 +315,12 @@ GrowADatabase::Solution GrowADatabase::comparable() const {
   return solution(setup_, distributed::growth::gauges(setup_, demand_, costs_));
 }
 
+double GrowADatabase::major_loss_seconds() const {
+  if (!event_) return 0;
+  if (is_restored()) return 3600 * costs_.backup_hours;
+  return lost_seconds_ >= 1 ? lost_seconds_ : 0;
+}
+
 bool GrowADatabase::has_lost_quorum() const {
   std::uint32_t up = 0;
   for (std::uint32_t server = 0; server <= setup_.replicas; ++server) up += database_.up(server);
@@ -366,6 +371,12 @@ void GrowADatabase::end_event() {
   for (std::uint32_t i = 0; i < database_.machines(); ++i) {
     if (!database_.up(i)) database_.set_up(i, true);
   }
+}
+
+void GrowADatabase::repair() {
+  end_event();
+  start_measuring();
+  is_just_repaired_ = true;
 }
 
 bool GrowADatabase::meets_targets() const {

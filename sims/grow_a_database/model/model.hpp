@@ -92,11 +92,20 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   Event chosen_event() const { return chosen_event_; }
   /// How many seconds of writes that incident lost.
   double lost_seconds() const { return lost_seconds_; }
+  /// The same if it was a second or more, as after falling back on a backup. Otherwise 0.
+  double major_loss_seconds() const;
   /// Whether the incident has left the first shard a server. Its last server is the last to fail.
   bool has_survivor() const { return database_.up(setup_.replicas); }
   bool has_lost_quorum() const;
   /// Whether a new server has replaced one that left no copy but its backup.
   bool is_restored() const { return needs_backup_ && has_survivor(); }
+  /// Whether a replica has replaced a leader that the incident took down.
+  bool has_failed_over() const {
+    const bool took_leader = event_ == Event::machine || event_ == Event::region;
+    return took_leader && !needs_backup_ && !has_lost_quorum();
+  }
+  /// Whether the last change was Repair.
+  bool is_just_repaired() const { return is_just_repaired_; }
   /// Whether the last change doubled traffic and ended an incident.
   bool was_repaired() const { return was_repaired_; }
   /// Whether an incident has struck by itself, and more may.
@@ -175,6 +184,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void start_event(Event event, Milliseconds at);
   void apply_event();
   void end_event();
+  void repair();
   Solution solution(const Setup& setup, const Gauges& gauges) const;
   double penalty(const Setup& setup) const;
   Advice advice() const;
@@ -200,7 +210,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   std::optional<Event> event_;
   bool has_demand_doubled_ = false, event_is_due_ = false, has_seen_event_ = false;
   bool needs_backup_ = false;  // at some point, the incident left no server to copy from
-  bool was_repaired_ = false;
+  bool was_repaired_ = false, is_just_repaired_ = false;
   bool has_tried_remedy_ = false;
 };
 

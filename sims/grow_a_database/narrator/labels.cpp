@@ -39,11 +39,21 @@ std::vector<Metric> formatted_metrics_of(const GrowADatabase& model,
   return metrics;
 }
 
-std::vector<Metric> live_metrics(const GrowADatabase& model) {
-  if (!model.measuring()) return formatted_metrics_of(model, model.present());
-  std::vector<Metric> metrics =
-      formatted_metrics_of(model, {model.setup(), model.database().gauges(), model.load().busy()});
-  if (model.has_readings()) return metrics;
+std::vector<Metric> live_metrics(const GrowADatabase& model, bool is_brief) {
+  GrowADatabase::Solution shown = model.present();
+  if (model.measuring()) shown = {model.setup(), model.database().gauges(), model.load().busy()};
+  std::vector<Metric> metrics = formatted_metrics_of(model, shown);
+  Metric& risk = find_metric(metrics, "atRisk");
+  double seconds = shown.gauges.at_risk_seconds;
+  // The risk may have been within its target, but the loss mustn't get a check mark.
+  if (model.major_loss_seconds() > 0) {
+    seconds = model.major_loss_seconds();
+    risk.label = texts::fact_lost.view();
+    risk.words = fill(texts::last, {{"time", duration_text(seconds)}});
+    risk.tone = Tone::bad;
+  }
+  if (is_brief && seconds > 0) risk.words = duration_text(seconds);
+  if (!model.measuring() || model.has_readings()) return metrics;
   for (const char* id : {"p99Ms", "answeredShare", "staleShare"}) {
     Metric& metric = find_metric(metrics, id);
     metric.value.reset();
@@ -51,6 +61,14 @@ std::vector<Metric> live_metrics(const GrowADatabase& model) {
     metric.tone = Tone::plain;
   }
   return metrics;
+}
+
+Text short_label(const GrowADatabase& model, std::string_view metric) {
+  if (metric == "p99Ms") return texts::short_p99;
+  if (metric == "answeredShare") return texts::short_answered;
+  if (metric == "staleShare") return texts::short_stale;
+  if (metric == "costPerHour") return texts::short_cost;
+  return model.major_loss_seconds() > 0 ? texts::short_lost : texts::short_at_risk;
 }
 
 std::string target_text(const GrowADatabase& model, std::string_view metric) {
@@ -62,7 +80,8 @@ std::string target_text(const GrowADatabase& model, std::string_view metric) {
   }
   if (metric == "p99Ms") return at_most(ms_text(model.goals().p99_ms));
   if (metric == "staleShare") return at_most(percent_text(model.goals().stale_share, 0));
-  if (metric == "atRisk") return at_most(duration_text(model.goals().at_risk_seconds));
+  if (metric == "atRisk" && model.major_loss_seconds() == 0)
+    return at_most(duration_text(model.goals().at_risk_seconds));
   if (metric != "costPerHour" || model.budget() == 0) return {};
   return at_most(hourly_cost_text(model.budget()));
 }

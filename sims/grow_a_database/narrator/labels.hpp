@@ -18,8 +18,10 @@ Text cause_of(const GrowADatabase& model, GrowADatabase::Work work);
 
 std::vector<Metric> formatted_metrics_of(const GrowADatabase& model,
                                          const GrowADatabase::Solution& solution);
-/// Those of the current design. They update during a measurement.
-std::vector<Metric> live_metrics(const GrowADatabase& model);
+/// Those of the current design. They update during a measurement. `is_brief` says "1 h" for "last 1 h".
+std::vector<Metric> live_metrics(const GrowADatabase& model, bool is_brief = false);
+/// For a tile that is too narrow for the label of the metric with this id.
+Text short_label(const GrowADatabase& model, std::string_view metric);
 /// The target for the metric with this id, such as "≤ 10 ms". Empty if it has none.
 std::string target_text(const GrowADatabase& model, std::string_view metric);
 /// The metrics, size, capacity and resilience of a design, or nothing if there is none.

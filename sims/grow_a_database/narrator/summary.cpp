@@ -70,10 +70,16 @@ std::string cause_of_miss(const GrowADatabase& model) {
 std::string event_words(const GrowADatabase& model) {
   if (model.has_lost_quorum()) return texts::quorum_lost;
   if (model.is_restored()) return texts::restored;
+  const bool is_crash = model.event() == GrowADatabase::Event::machine;
+  const std::string time = duration_text(model.lost_seconds());
+  if (model.has_failed_over()) {
+    if (model.lost_seconds() == 0)
+      return is_crash ? texts::replica_took_over : texts::region_took_over;
+    return fill(is_crash ? texts::replica_lacks_writes : texts::region_lacks_writes,
+                {{"time", time}});
+  }
   if (model.lost_seconds() < 1) return texts::happened[static_cast<int>(*model.event())];
-  return fill(model.event() == GrowADatabase::Event::machine ? texts::machine_took_writes
-                                                             : texts::region_took_writes,
-              {{"time", duration_text(model.lost_seconds())}});
+  return fill(is_crash ? texts::machine_took_writes : texts::region_took_writes, {{"time", time}});
 }
 
 News headline(const GrowADatabase& model) {

@@ -40,7 +40,7 @@ constexpr Plan wide_plans[] = {{.shop = {20, 6, 184, 226},
                                 .stepper_gap = 32,
                                 .bar_height = 56,
                                 .remedies_per_row = 4,
-                                .fits_all_metrics = true}};
+                                .has_wide_metrics = true}};
 constexpr Plan narrow_plans[] = {{.shop = {5, 2, 98, 120},
                                   .servers = {250, 2, 138, 190},
                                   .queue_size = {88, 40},
@@ -189,19 +189,12 @@ struct Storefront {
   }
 
   void draw_metrics(Box area) const {
-    const std::vector<Metric> metrics = live_metrics(model);
+    const std::vector<Metric> metrics = live_metrics(model, !plan.has_wide_metrics);
     const auto misses = [&](const char* id) { return find_metric(metrics, id).tone == Tone::bad; };
     std::vector<Named> shown{std::begin(texts::gauge_tips), std::end(texts::gauge_tips)};
-    // Without room for all, show one of each pair, preferably one that misses its target.
-    const bool prefers_answered = misses("answeredShare") && !misses("p99Ms");
-    const bool prefers_stale = misses("staleShare") && !misses("atRisk");
-    const bool can_be_stale = board.shows(Part::staleness) && setup.replicas > 0;
-    std::erase_if(shown, [&](const Named& metric) {
-      const std::string_view id = metric.id;
-      if (plan.fits_all_metrics) return id == "staleShare" && !can_be_stale;
-      return id == (prefers_answered ? "p99Ms" : "answeredShare") ||
-             id == (prefers_stale ? "atRisk" : "staleShare");
-    });
+    if (!board.shows(Part::staleness) || setup.replicas == 0)
+      std::erase_if(
+          shown, [](const Named& metric) { return std::string_view{metric.id} == "staleShare"; });
     const float width = area.width / static_cast<float>(shown.size());
     for (const auto& [id, tip] : shown) {
       const Box cell = cut_left(area, width);
@@ -211,10 +204,11 @@ struct Storefront {
       const Color color = misses(id) ? Color::bad : Color::good;
       const Seats lines = column(3, cell.center(), 0.31f * cell.height);
       board.box(cell.inset_by(2), 0.5f * em, {board.theme().board});
-      board.text(lines[0], metric.label);
+      board.text(lines[0], board.fitting({metric.label, short_label(model, id)}, width - 4));
       const Box value =
           board.text(lines[1] + Point{is_judged ? 0.6f * em : 0, 0}, value_text(metric),
-                     {Size::subhead, is_judged ? board.hue(color).text : 0});
+                     {plan.has_wide_metrics ? Size::subhead : Size::label,
+                      is_judged ? board.hue(color).text : 0});
       if (is_judged) draw_badge(board, verdict_icon(color), left_of(value, 0.2f), 0.6f * em, color);
       const std::string target = fill(texts::goal, {{"limit", limit}});
       const bool fits = board.fits(target, width - 4, {.is_bold = false});

@@ -18,7 +18,7 @@ struct Plan {
   float row_height, stepper_width, stepper_gap = 0, bar_height;
   int remedies_per_row;
   bool names_benefits = false;
-  bool fits_all_metrics = false;
+  bool has_wide_metrics = false;
 };
 
 class GrowADatabaseView : public ViewOf<GrowADatabase> {

@@ -26,11 +26,11 @@ TEST_CASE("Grow a Database: the things to try work in order, and so does an inci
   play::Figure figure{"grow-a-database"};
   for (const auto& [chip, outcome] : {std::pair{"grow", texts::all_served},
                                       {"grow", texts::not_answered},
-                                      {"toggle-index", texts::all_served},
+                                      {"toggle-index", texts::all_kept},
                                       {"toggle-index", texts::not_answered},
-                                      {"add-cores", texts::all_served},
+                                      {"add-cores", texts::all_kept},
                                       {"grow", texts::not_answered},
-                                      {"toggle-index", texts::all_served},
+                                      {"toggle-index", texts::all_kept},
                                       {"happen", texts::not_answered},
                                       {"repair", texts::all_served}}) {
     INFO(chip);
@@ -122,7 +122,7 @@ TEST_CASE("Grow a Database: the status line answers the last move", "[grow-a-dat
              HasSentence(texts::all_kept));
   CHECK_THAT(said_after("add-replica"),
              HasSentence(texts::budget_is, {{"cost", growth_sim::hourly_cost_text(8 * 0.0408)}}));
-  CHECK_THAT(said_after("happen"), HasSentence(texts::happened_machine));
+  CHECK_THAT(said_after("happen"), HasSentence(texts::replica_lacks_writes));
 }
 
 TEST_CASE("Grow a Database: labels and refusals fit the design", "[grow-a-database]") {

@@ -27,7 +27,7 @@ std::string broken(const GrowADatabase& sim) {
   }
   const std::string said = play::narrated(sim).status_line().news;
   const auto queue = sim.queue();
-  for (const Text served : {key::all_served, key::the_end}) {
+  for (const Text served : {key::all_served, key::all_kept, key::the_end}) {
     if (says(said, served) && (gauges.p99_ms > goals.p99_ms || queue.refused > 0))
       return "requests are slow or failing";
   }
