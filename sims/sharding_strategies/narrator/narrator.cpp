@@ -29,6 +29,8 @@ enum class Situation {
   moving_row_found,
   directory_bypassed,
   cached_lookup,
+  query_follows_key,
+  range_scattered,
   query_answered,
 
   // The directory.
@@ -57,6 +59,23 @@ bool moves_countries(const ShardingStrategies& model) {
   return model.table().scheme().strategy == Strategy::geographic;
 }
 
+bool is_hashing_worse(const ShardingStrategies& model) {
+  if (model.asked()->query.column != Column::user_id) return false;
+  for (int side = 0; side < 2; ++side) {
+    if (model.table(side).scheme().strategy == Strategy::hash)
+      return model.shards_contacted(side) > model.shards_contacted(1 - side);
+  }
+  return false;
+}
+
+bool has_ranges_of_ids(const ShardingStrategies& model) {
+  for (int side = 0; side < 2; ++side) {
+    const Scheme& scheme = model.table(side).scheme();
+    if (scheme.strategy == Strategy::range && scheme.key == Column::user_id) return true;
+  }
+  return false;
+}
+
 Situation situation_after_query(const ShardingStrategies& model) {
   const ShardingStrategies::Asked& asked = *model.asked();
   if (asked.failed()) return Situation::lookup_failed;
@@ -67,7 +86,13 @@ Situation situation_after_query(const ShardingStrategies& model) {
   // Only side 0 follows a moving row, so comparing the sides would mislead.
   if (asked.both_places) return Situation::moving_row_found;
   if (model.router().has_directory() && !asked.route.lookup) return Situation::directory_bypassed;
-  return model.is_directory_down() ? Situation::cached_lookup : Situation::query_answered;
+  if (model.is_directory_down()) return Situation::cached_lookup;
+  // Every key would look equally good, because these queries are for whatever the shard key is.
+  if (asked.query.kind != QueryKind::country && model.table().scheme().key != Column::user_id)
+    return Situation::query_follows_key;
+  return asked.query.kind == QueryKind::range && is_hashing_worse(model)
+             ? Situation::range_scattered
+             : Situation::query_answered;
 }
 
 Situation situation_of_rows_in_flight(const ShardingStrategies& model) {
@@ -103,12 +128,12 @@ Situation situation_in(const ShardingStrategies& model) {
     const bool needs_lookup = asked && (asked->failed() || asked->route.lookup);
     return needs_lookup ? Situation::asking_directory : Situation::asking_shards;
   }
-  if (model.has_rows_in_flight()) return situation_of_rows_in_flight(model);
   if (model.change_failed()) return Situation::directory_blocks_change;
   if (asked) return situation_after_query(model);
   if (model.is_directory_down()) return Situation::directory_down;
   if (model.has_directory_restarted()) return Situation::directory_restarted;
-  return situation_of_table(model);
+  return model.has_rows_in_flight() ? situation_of_rows_in_flight(model)
+                                    : situation_of_table(model);
 }
 
 // Fills in how many shards each side contacted.
@@ -144,6 +169,11 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
       return joined(with_contacts(texts::asked_by, model), texts::no_lookup);
     case Situation::cached_lookup:
       return joined(with_contacts(texts::asked_by, model), texts::used_cache);
+    case Situation::query_follows_key:
+      return joined(with_contacts(texts::asked_by, model),
+                    with_contacts(texts::query_follows_key, model));
+    case Situation::range_scattered:
+      return joined(with_contacts(texts::asked_by, model), texts::hash_scatters);
     case Situation::query_answered:
       return with_contacts(texts::asked_by, model);
 
@@ -171,7 +201,8 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
       return joined(fill(texts::table_grew, {{"rows", rows}}), news);
     }
     case Situation::inserted:
-      return with_contacts(texts::new_rows, model);
+      if (has_ranges_of_ids(model)) return with_contacts(texts::new_rows, model);
+      return joined(with_contacts(texts::new_rows, model), texts::advise_increasing_key);
     case Situation::country_moved:
       return joined(texts::country_went, as_sentence(counter(model)));
     case Situation::logical_shard_moved:
