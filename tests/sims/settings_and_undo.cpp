@@ -5,6 +5,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cstdlib>
 #include <map>
+#include <optional>
+#include <utility>
 
 #include "play.hpp"
 #include "random/distributions.hpp"
@@ -34,7 +36,7 @@ constexpr VisibleSideEffect visible_side_effects[] = {
 class RandomLearner {
  public:
   RandomLearner(const Sim& sim, std::uint32_t seed) : session_(play::open(sim, "")), rng_(seed) {
-    session_->show_simulation();
+    session_->navigator().show_simulation();
     for (const Control& control : session_->model().controls().all()) {
       const auto effect = sim.effect_of(control);
       if (effect && effect != Effect::changes_view) chosen_[control.id] = text_of(control.value());
@@ -42,6 +44,7 @@ class RandomLearner {
   }
 
   void take_turn() {
+    if (below(4) == 0) rewind();
     const Command command = pick_command();
     append(moves_, {" ", command.id, "=", command.value ? text_of(*command.value) : ""});
     INFO(session_->sim().id << moves_);
@@ -49,14 +52,10 @@ class RandomLearner {
     const Control* used = session_->find(command.id);
     if (used && session_->sim().effect_of(*used) == Effect::replays_moves)
       check_round_trip(command);
-    if (!perform(command)) return;
-    check_settings(command);
-    // The values that a slider passes in a row are one drag, and so one Undo.
     const bool is_slider = command.value && std::holds_alternative<double>(*command.value);
-    if (!is_slider || command.id != last_id_) states_.push_back(before);
-    last_id_ = command.id;
-    constexpr double waits[] = {0, 0.2, 0.7, 3};
-    REQUIRE_FALSE(session_->advance(waits[below(4)]));
+    if (!(is_slider ? drag(command) : perform(command))) return;
+    states_.push_back(before);
+    wait();
   }
 
   void check_link() const {
@@ -68,10 +67,10 @@ class RandomLearner {
   void undo_everything() {
     for (; !states_.empty(); states_.pop_back()) {
       INFO(session_->sim().id << moves_ << ", undoing gesture " << states_.size());
-      session_->undo();
+      session_->simulation().undo();
       REQUIRE(snapshot() == states_.back());
     }
-    CHECK_FALSE(session_->can_undo());
+    CHECK_FALSE(session_->simulation().can_undo());
   }
 
  private:
@@ -80,12 +79,36 @@ class RandomLearner {
   }
 
   std::string snapshot() const {
-    return play::link_to(*session_) + play::all_of(play::narrated(*session_));
+    const Timeline& timeline = session_->timeline();
+    std::string whole_run = phrase({" until ", timeline.end().at.count()});
+    for (const TimedCommand& move : timeline.commands())
+      append(whole_run, {" ", move.command.id, "@", move.at.count()});
+    return play::link_to(*session_) + whole_run + play::all_of(play::narrated(*session_));
+  }
+
+  void wait() {
+    constexpr double waits[] = {0, 0.2, 0.7, 3};
+    REQUIRE_FALSE(session_->advance(waits[below(4)]));
+  }
+
+  void rewind() {
+    Timeline& timeline = session_->timeline();
+    for (auto stops = 1 + below(6); stops > 0; --stops) timeline.go_to(timeline.previous_stop());
+    append(moves_, {" (rewind to ", timeline.now().count(), ")"});
+    // A rewind also takes back the settings that were moves. A disabled one may hide its value.
+    for (auto& [id, value] : chosen_) {
+      const Control& setting = *session_->find(id);
+      value = setting.is_enabled() ? std::optional{text_of(setting.value())} : std::nullopt;
+    }
   }
 
   // Settings get a fixed share of the turns, since a scene may have a hundred other controls.
   Command pick_command() {
-    if (session_->has_run_to_clear() && below(8) == 0) return {std::string{clear_run_command}, {}};
+    // Two drags of one slider in a row must stay two gestures.
+    const Control* slider = session_->find(std::exchange(last_slider_, {}));
+    if (slider && slider->is_enabled() && below(2) == 0) return command_for(*slider);
+    if (session_->simulation().has_run_to_clear() && below(8) == 0)
+      return {std::string{clear_run_command}, {}};
     const bool wants_setting = below(5) < 2;
     auto usable = play::usable_in_run(*session_);
     std::erase_if(usable, [&](const Control* control) {
@@ -96,28 +119,50 @@ class RandomLearner {
                                    session_->page().lists(control->id);
       return wants_setting || runs_experiment || control->place == ControlPlace::parameter;
     });
-    const Control& control = *usable[below(usable.size())];
+    return command_for(*usable[below(usable.size())]);
+  }
+
+  Command command_for(const Control& control) {
     // Sliders stay low, because 100,000 rows or 20,000 requests a second take long to simulate.
     const auto draw = [this](std::uint32_t bound) { return below(std::min(bound, 10u)); };
     return {control.id, play::random_value(control, draw)};
   }
 
-  bool perform(const Command& command) {
+  bool execute(const Command& command) {
     if (command.value) return !session_->change_setting(command.id, *command.value);
     return !session_->follow({.commands = command.id});
+  }
+
+  bool perform(const Command& command) {
+    if (!execute(command)) return false;
+    check_settings(command);
+    return true;
+  }
+
+  // Passes through up to three values, while time goes on.
+  bool drag(const Command& first) {
+    session_->run().begin_gesture();
+    const bool has_moved = perform(first);
+    for (auto more = has_moved ? below(3) : 0; more > 0; --more) {
+      wait();
+      const Command next = command_for(*session_->find(first.id));
+      append(moves_, {",", text_of(*next.value)});
+      perform(next);
+    }
+    session_->run().end_gesture();
+    last_slider_ = first.id;
+    return has_moved;
   }
 
   void check_round_trip(const Command& change) {
     const std::string before = snapshot();
     const std::string run = play::all_of(play::narrated(*session_));
     const Command back{change.id, session_->find(change.id)->value()};
-    const bool is_slider = std::holds_alternative<double>(*back.value);
-    REQUIRE(perform(change));
-    REQUIRE(perform(back));
+    REQUIRE(execute(change));
+    REQUIRE(execute(back));
     CHECK(play::all_of(play::narrated(*session_)) == run);
-    if (is_slider) return;  // the turn continues this drag
-    session_->undo();
-    session_->undo();
+    session_->simulation().undo();
+    session_->simulation().undo();
     CHECK(snapshot() == before);
   }
 
@@ -139,7 +184,7 @@ class RandomLearner {
       const Control& setting = *session_->find(id);
       if (id == command.id) {
         value = text_of(*command.value);
-      } else if (is_announced(command, setting)) {
+      } else if ((!value && setting.is_enabled()) || is_announced(command, setting)) {
         value = text_of(setting.value());
       }
       if (!setting.is_enabled() || text_of(setting.value()) == value) continue;
@@ -150,10 +195,10 @@ class RandomLearner {
 
   std::unique_ptr<Session> session_;
   distributed::Generator rng_;
-  std::map<std::string, std::string> chosen_;
+  std::map<std::string, std::optional<std::string>> chosen_;
   std::vector<std::string> states_;  // before each gesture
   std::string moves_;
-  std::string last_id_;
+  std::string last_slider_;
 };
 
 }  // namespace

@@ -15,7 +15,7 @@ import { Stage } from './stage';
 import { Targets } from './targets';
 import { TextView } from './text-view';
 import { Timeline } from './timeline';
-import { onUndoKey } from './undo-key';
+import { onUndoKey, trackDrags } from './undo-key';
 import { Row, type Actions } from './widgets';
 import { say } from './say';
 
@@ -59,6 +59,7 @@ export class ControlLayout {
       () => this.resetButtons.canUndo,
       () => press(UNDO),
     );
+    trackDrags(engine);
     this.mainRow = new Row(requireElement('.controls'), this.sceneActions);
     this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(

@@ -383,7 +383,7 @@ std::string link_query_json(const std::string& link_kind) {
 
 void write_message(Json& json, const Message& message) {
   json.object([&] {
-    json.member("id", "m" + std::to_string(message.number));
+    json.member("id", phrase({"m", message.number}));
     json.member("words", session->model().description_of(message));
     for (const Fault fault : {Fault::drop, Fault::delay, Fault::duplicate}) {
       const auto why = why_fault_not_allowed(session->model(), message.number, fault);
@@ -431,10 +431,8 @@ std::string in_flight_messages_json(double limit) {
 std::string screen_reader_status_json() {
   if (!announcer) announcer.emplace(*session);
   const std::vector<Mark>& past = session->model().record().marks();
-  const auto version_parts = {past.size(), session->timeline().record().marks().size(),
-                              static_cast<std::size_t>(session->counters().changes)};
-  std::string version;
-  for (const std::size_t number : version_parts) version += std::to_string(number) + " ";
+  const std::string version = phrase({past.size(), " ", session->timeline().record().marks().size(),
+                                      " ", session->run().counters().changes});
   Json json;
   json.object([&] {
     json.member("past", static_cast<double>(past.size()));
@@ -505,8 +503,12 @@ void clear_run() {
 }
 
 void undo() {
-  session->undo();
+  session->simulation().undo();
   wake_after_command();
+}
+
+void set_dragging(bool is_dragging) {
+  is_dragging ? session->run().begin_gesture() : session->run().end_gesture();
 }
 
 void pause() {
@@ -537,50 +539,50 @@ std::string story_json() {
 
 /// `answer` is the index of the user's prediction, or -1 for none.
 void advance_story(int answer) {
-  session->advance_story(answer < 0 ? std::nullopt
-                                    : std::optional{static_cast<std::size_t>(answer)});
+  session->navigator().advance_story(answer < 0 ? std::nullopt
+                                                : std::optional{static_cast<std::size_t>(answer)});
   wake_after_command();
 }
 
 std::string open_task(const std::string& id) {
-  return command_result(session->go_to_task(id));
+  return command_result(session->navigator().go_to_task(id));
 }
 
 std::string load_task(const std::string& id) {
-  return command_result(session->load_task(id));
+  return command_result(session->navigator().load_task(id));
 }
 
 void play_freely() {
-  session->play_freely();
+  session->navigator().play_freely();
   wake_after_command();
 }
 
 void set_view(const std::string& view) {
-  view == "story" ? session->show_story() : session->show_simulation();
+  view == "story" ? session->navigator().show_story() : session->navigator().show_simulation();
   wake_after_command();
 }
 
 void open_recap() {
-  session->show_recap();
+  session->navigator().show_recap();
   wake_after_command();
 }
 
 /// `action` is "attack", "undo", "hint", "solution" or "restart".
 void act_in_task(const std::string& action) {
-  session->act_in_task(action == "attack"     ? &TaskPlayer::attack
-                       : action == "undo"     ? &TaskPlayer::undo
-                       : action == "hint"     ? &TaskPlayer::open_hint
-                       : action == "solution" ? &TaskPlayer::show_solution
-                                              : &TaskPlayer::restart);
+  session->navigator().act_in_task(action == "attack"     ? &TaskPlayer::attack
+                                   : action == "undo"     ? &TaskPlayer::undo
+                                   : action == "hint"     ? &TaskPlayer::open_hint
+                                   : action == "solution" ? &TaskPlayer::show_solution
+                                                          : &TaskPlayer::restart);
   wake_after_command();
 }
 
 std::string progress() {
-  return session->progress();
+  return session->navigator().progress();
 }
 
 bool restore_progress(const std::string& text, bool moves) {
-  const bool is_valid = session->restore_progress(text, moves);
+  const bool is_valid = session->navigator().restore_progress(text, moves);
   wake_after_command();
   return is_valid;
 }
@@ -614,7 +616,7 @@ void add_caption(double seconds, const std::string& sentence) {
 }
 
 void pin_story(bool is_shown) {
-  session->pin_story(is_shown);
+  session->navigator().pin_story(is_shown);
   wake_after_command();
 }
 
@@ -675,7 +677,7 @@ val render_task_picture(const std::string& id, int width, int height, float pixe
   };
   if (!fits(width) || !fits(height)) return val::null();
   const auto still = render_solved_task(
-      session->sim(), session->settings().story_seed(), id,
+      session->sim(), session->run().settings().story_seed(), id,
       {.width = width, .pixel_ratio = pixel_ratio, .dark = dark, .scene_height = height});
   if (!still) return val::null();
   return val::take_ownership(copy_pixels(still->pixels.data(), still->width, still->height));
@@ -772,6 +774,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("changeSetting", &change_setting);
   function("clearRun", &clear_run);
   function("undo", &undo);
+  function("setDragging", &set_dragging);
   function("pause", &pause);
   function("resume", &resume);
   function("goToMark", &go_to_mark);

@@ -114,8 +114,10 @@ export interface Engine {
   reset(): void;
   /** Clears the Simulation view's run, and keeps the learner's settings. */
   clearRun(): void;
-  /** Takes back the Simulation view's last move, change of a setting or clearRun(). */
+  /** Takes back the Simulation view's last gesture. */
   undo(): void;
+  /** Begins or ends the drag of a slider, all of whose values are one Undo. Beginning one ends the one before. */
+  setDragging(isDragging: boolean): void;
   pause(): void;
   resume(): void;
   /** Returns the story as JSON (StoryState), or `null` if the sim has none or it is hidden, as with `only`. */

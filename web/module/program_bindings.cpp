@@ -52,10 +52,10 @@ std::string set_program(const val& text) {
 /// Does one slice of the search for a failing seed. Returns whether there is more to do.
 bool continue_search() {
   Session& session = page_session();
-  if (!session.working()) return false;
+  if (!session.run().working()) return false;
   session.editor()->work(session);
   report_change({});
-  return session.working();
+  return session.run().working();
 }
 
 std::string trace() {
@@ -65,7 +65,7 @@ std::string trace() {
 }
 
 void stop_search() {
-  if (!page_session().working()) return;
+  if (!page_session().run().working()) return;
   page_session().editor()->reset();
   report_change({});
 }

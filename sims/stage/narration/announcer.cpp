@@ -80,14 +80,14 @@ StatusLine shown_status(const Session& session) {
 
 // Whether a jump was a move along the timeline. After Reset, Undo or a replay, the time is of no interest.
 bool is_browsing_run(const Session& session) {
-  if (!session.is_in_simulation() || !session.notice().empty()) return false;
+  if (!session.simulation().is_on_screen() || !session.simulation().notice().empty()) return false;
   const Timeline& timeline = session.timeline();
   return !timeline.at_end() || (session.playback().paused() && timeline.now() > 0ms);
 }
 
 // The decision that the Simulation view puts to the user.
 std::string current_offer(const Session& session, bool shows_idea) {
-  if (!session.is_in_simulation()) return {};
+  if (!session.simulation().is_on_screen()) return {};
   for (const Control& control : session.model().controls().all()) {
     const Text question = control.prompt ? control.prompt() : Text{};
     if (!question.empty() && session.page().offers(control)) return std::string{question.view()};
@@ -110,11 +110,11 @@ Announcer::Announcer(const Session& session) : session_(&session) {
 Announcer::Snapshot Announcer::snapshot() const {
   const Model& model = session_->model();
   return {.mark_count = model.record().total_marks(),
-          .jump_count = session_->counters().jumps,
+          .jump_count = session_->run().counters().jumps,
           .is_moving = model.moving(),
           .is_at_moment = session_->playback().state() == Playback::State::at_moment,
           .shows_experiments = session_->page().panel() == Panel::experiments,
-          .task = session_->current_task(),
+          .task = session_->navigator().current_task(),
           .story_reply = story_reply(session_->tasks()),
           .offer = current_offer(*session_, true),
           .response = session_->narrator().response(model)};
@@ -196,7 +196,7 @@ void Announcer::note_commands(std::span<const Mark> marks) {
 
 bool Announcer::story_says_it_all(const Snapshot& now) const {
   const TaskPlayer& player = session_->tasks();
-  if (session_->is_in_simulation()) return false;
+  if (session_->simulation().is_on_screen()) return false;
   if (!player.is_in_task() || now.task != announced_.task) return true;
   const TaskPlayer::Screen screen = player.screen();
   // A program can be run before the question is answered, and the story doesn't report that run.
@@ -209,7 +209,8 @@ bool Announcer::uses_written_response(const Snapshot& now) const {
   if (!now.response || now.shows_experiments) return false;
   // After Undo or a rewind, it would answer an earlier action.
   const bool jumped = now.jump_count != announced_.jump_count;
-  if (jumped && (!now.task.empty() || !session_->notice().empty() || is_browsing_run(*session_)))
+  if (jumped &&
+      (!now.task.empty() || !session_->simulation().notice().empty() || is_browsing_run(*session_)))
     return false;
   // While the clock stands still, the user needs to hear how to go on.
   if (now.is_moving) return !session_->playback().paused();
@@ -243,7 +244,7 @@ std::string Announcer::assembled_response(const Snapshot& now, std::span<const M
   }
   const bool has_outcome = gives_time || std::any_of(marks.begin(), marks.end(), is_outcome);
   // An outcome already implies what changed, and a new run changes too much to list.
-  const bool is_new_run = jumped && (now.task.empty() || session_->is_performing());
+  const bool is_new_run = jumped && (now.task.empty() || session_->tasks().is_performing());
   if (!outcome_announced_ && !is_new_run && !now.is_moving)
     add_changed_sentences(news, said_anyway);
 

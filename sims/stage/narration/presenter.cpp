@@ -10,8 +10,16 @@ namespace microsims {
 namespace {
 
 bool can_invite(const Session& session) {
-  return session.is_in_simulation() && session.page().offers_everything() &&
+  return session.simulation().is_on_screen() && session.page().offers_everything() &&
          !session.model().moving();
+}
+
+void add_notice(StatusLine& status, const SimulationView& simulation) {
+  const std::string_view notice = simulation.notice();
+  if (notice.empty()) return;
+  // A page usually leaves out the advice if there is news.
+  std::string& shown = status.news.empty() ? status.words : status.news;
+  shown = simulation.is_notice_of_replay() ? joined(shown, notice) : joined(notice, shown);
 }
 
 }  // namespace
@@ -33,10 +41,7 @@ StatusLine Presenter::status_line() const {
     status.words.clear();
   }
   status = with_usable_control(std::move(status));
-  if (!session_.notice().empty()) {
-    std::string& opening = status.news.empty() ? status.words : status.news;
-    opening = joined(session_.notice(), opening);
-  }
+  add_notice(status, session_.simulation());
   return status;
 }
 

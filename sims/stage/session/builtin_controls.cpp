@@ -135,9 +135,7 @@ void declare_speed(Controls& controls, Playback& playback) {
       });
 }
 
-}  // namespace
-
-void declare_builtin_controls(Controls& controls, Session& session, PageState& page) {
+void declare_all(Controls& controls, Session& session, PageState& page) {
   const bool has_experiments = !page.questions().empty();
   controls.button("reset", stage_texts::reset, [&session] { session.reset(); });
   if (has_experiments)
@@ -166,6 +164,15 @@ void declare_builtin_controls(Controls& controls, Session& session, PageState& p
   for (const char* id : {"time-back", "time-on", "time", "other-run", "diagram"}) {
     controls.place(ControlPlace::parameter, id);
   }
+}
+
+}  // namespace
+
+void declare_builtin_controls(Session& session) {
+  Controls& controls = session.run().builtin_controls();
+  controls = {};
+  declare_all(controls, session, session.page());
+  session.run().rebuild_control_list();
 }
 
 }  // namespace microsims

@@ -8,7 +8,7 @@
 
 namespace microsims {
 
-/// Adds the built-in controls to `controls`. They keep references to `session` and to its `page`.
-void declare_builtin_controls(Controls& controls, Session& session, PageState& page);
+/// Declares the session's built-in controls, in place of any earlier ones. They keep references to it.
+void declare_builtin_controls(Session& session);
 
 }  // namespace microsims

@@ -6,7 +6,7 @@
 //   builder.set_initial("program", text);                 // from the URL
 //   session.editor()->set_program(session, text, false);  // from the editor; starts a new run
 //   session.press("find");
-//   while (session.working()) session.editor()->work(session);
+//   while (session.run().working()) session.editor()->work(session);
 
 #include <optional>
 #include <string>

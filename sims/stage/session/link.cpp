@@ -15,7 +15,7 @@ bool is_builtin(const Session& session, const Control* control) {
 }
 
 std::string task_parameter(const Session& session) {
-  const std::string task = session.current_task();
+  const std::string task = session.navigator().current_task();
   return task.empty() ? task : phrase({"task=", task, "&"});
 }
 
@@ -23,7 +23,7 @@ std::string task_parameter(const Session& session) {
 
 std::string settings_query(const Session& session) {
   // Apply each setting to a fresh model, as opening the link would, and omit any that it rejects.
-  auto trial_model = session.sim().make_model(session.initial().seed);
+  auto trial_model = session.sim().make_model(session.run().initial().seed);
   std::vector<const Control*> applied;
   const auto apply = [&](const Control& control) {
     return !trial_model->controls().set(control.id, control.value());
@@ -46,7 +46,7 @@ std::string settings_query(const Session& session) {
       if (!apply(*control)) continue;
       // Also omit one that moves an earlier slider: placing node 5 on a ring of four adds a node.
       if (count_kept() < kept) {
-        trial_model = session.sim().make_model(session.initial().seed);
+        trial_model = session.sim().make_model(session.run().initial().seed);
         for (const Control* each : applied) apply(*each);
         continue;
       }
@@ -55,7 +55,7 @@ std::string settings_query(const Session& session) {
     query += query_parameter(*control, control->value());
   }
   append(query, {task_parameter(session), "link-version=", link_version,
-                 "&seed=", session.initial().seed});
+                 "&seed=", session.run().initial().seed});
   if (session.editor()) query += session.editor()->query(session.model());
 
   // A later setting can enable or undo an earlier toggle: changing the number of servers restarts a
@@ -93,9 +93,9 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
   }
 
   query.clear();
-  const auto initial_model = session.sim().make_model(session.initial().seed);
+  const auto initial_model = session.sim().make_model(session.run().initial().seed);
   if (session.editor()) session.editor()->attach_program(*initial_model);
-  (void)session.initial().apply_to(*initial_model, &query);
+  (void)session.run().initial().apply_to(*initial_model, &query);
   const PageState& page = session.page();
   if (page.panel() == Panel::experiments) {
     query += "explore=true&";
@@ -103,7 +103,7 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
   }
   if (page.panel() == Panel::messages) query += "diagram=true&";
   append(query, {task_parameter(session), "link-version=", link_version,
-                 "&seed=", session.initial().seed});
+                 "&seed=", session.run().initial().seed});
   if (session.editor()) query += session.editor()->query(*initial_model);
   if (!do_parameter.empty()) append(query, {"&do=", do_parameter});
   append(query, {"&at=", format_link_time(timeline.now())});

@@ -5,10 +5,13 @@
 namespace microsims {
 
 void ReplacedRuns::push(std::unique_ptr<Replacement> replacement) {
-  const bool is_same_drag = latest_ && !latest_->slider.empty() &&
-                            latest_->slider == replacement->slider &&
-                            latest_->after.applied == replacement->before.moves.size();
-  if (is_same_drag) replacement->before = std::move(pop()->before);
+  if (replacement->continues_gesture && latest_ &&
+      latest_->after.applied == replacement->before.moves.size()) {
+    const auto first = pop();
+    replacement->before = std::move(first->before);
+    replacement->left_at = first->left_at;
+    replacement->continues_gesture = first->continues_gesture;
+  }
   replacement->earlier = std::move(latest_);
   latest_ = std::move(replacement);
 
@@ -21,12 +24,6 @@ std::unique_ptr<Replacement> ReplacedRuns::pop() {
   auto popped = std::move(latest_);
   latest_ = std::move(popped->earlier);
   return popped;
-}
-
-void ReplacedRuns::before_move(Timeline::Position position) {
-  if (position.applied >= inherited_commands()) return;
-  latest_->after = position;
-  latest_->is_replay = false;
 }
 
 }  // namespace microsims

@@ -78,7 +78,7 @@ SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, RunRecipe& 
       after->run(time_until_enabled(*after, command.id).value_or(0ms));
       if (!validate_command(*after, command)) {
         apply_command(*after, command);
-        replay.moves.push_back({after->now(), std::move(command), move.gesture});
+        replay.moves.push_back({after->now(), std::move(command), move.continues_gesture});
       } else if (skipped.count++ == 0) {
         skipped.first = history_label(*before, move.command);
       }

@@ -1,6 +1,6 @@
 #pragma once
 // A run as a plain value, which outlives its model, and the runs that can be derived from it.
-// Session::start_run() puts one on screen.
+// ActiveRun::start() puts one on screen.
 
 #include <string>
 #include <vector>

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "stage/session/builtin_controls.hpp"
 #include "stage/text/figures.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/texts.hpp"
@@ -70,58 +71,55 @@ void SessionBuilder::open(std::string_view query, std::vector<std::string>& warn
       warnings.push_back(std::move(warning));
   }
   if (const auto task = find_parameter(query, "task")) {
-    if (const auto error = session_->load_task(*task)) warnings.push_back(error->reason);
+    if (const auto error = session_->navigator().load_task(*task))
+      warnings.push_back(error->reason);
   }
-  if (find_parameter(query, "story") == "0") session_->play_freely();
+  if (find_parameter(query, "story") == "0") session_->navigator().play_freely();
 }
 
 void SessionBuilder::choose_defaults(std::string_view parameter_names) {
   if (is_generated_link(parameter_names)) {
     is_generated_link_ = true;
     // Sim::defaults can change between releases, and a saved link must keep opening the same state.
-    if (session_->settings_.drop_defaults()) session_->reset();
+    if (session_->run().settings().drop_defaults()) session_->reset();
   } else if (!is_listed("seed", parameter_names)) {
     use_default_seed();
   }
-  if (session_->sim().is_specified && !asks_for_story(parameter_names)) leave_story();
+  if (session_->sim().is_specified && !asks_for_story(parameter_names))
+    session_->navigator().leave_story(false);
 }
 
 // Only for the Simulation view. Tasks keep the seed that the session was created with.
 void SessionBuilder::use_default_seed() {
   const std::uint32_t seed = session_->sim().default_seed;
   if (seed == 1) return;
-  session_->drop_opening_settings();
-  session_->settings_.set_simulation_seed(seed);
-  session_->start_run({session_->initial()});
-  session_->add_opening_settings();
-}
-
-void SessionBuilder::leave_story() {
-  session_->drop_opening_settings();
-  session_->tasks_.leave(false);
+  session_->navigator().drop_opening_settings();
+  session_->run().settings().set_simulation_seed(seed);
+  session_->run().start({session_->run().initial()});
+  session_->navigator().add_opening_settings();
 }
 
 void SessionBuilder::hide_timeline() {
-  session_->page_.hide_timeline();
-  session_->declare_controls();
+  session_->page().hide_timeline();
+  declare_builtin_controls(*session_);
 }
 
 std::optional<Error> SessionBuilder::set_initial(std::string_view id, std::string_view text) {
-  session_->drop_opening_settings();
+  session_->navigator().drop_opening_settings();
   auto error = add_initial(id, text);
-  session_->add_opening_settings();
+  session_->navigator().add_opening_settings();
   return error;
 }
 
 std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::string_view text) {
   Session& session = *session_;
   const Sim& sim = session.sim();
-  PageSettings& settings = session.settings_;
+  PageSettings& settings = session.run().settings();
   if (session.editor() && id == "program")
     return session.editor()->set_program(session, text, true);
   // If a URL opens both panels, Experiments wins.
   if (id == "diagram" && session.page().panel() == Panel::experiments)
-    return session.control_set_for(id).validate_text(id, text);
+    return session.run().control_set_for(id).validate_text(id, text);
   // Sim::defaults has already been applied, and its side effects can't be undone. So overriding a
   // default means building a new model.
   const Control* control = session.model().controls().find(id);
@@ -139,20 +137,18 @@ std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::strin
       is_setting && (!is_generated_link_ || text_of(control->value()) != text);
   settings.edit().values.emplace_back(id, text);
   if (auto error = needs_new_model ? settings.current().apply_to(*sim.make_model(seed))
-                                   : session.control_set_for(id).set_text(id, text)) {
+                                   : session.run().control_set_for(id).set_text(id, text)) {
     settings.edit().values.pop_back();
     return error;
   }
   if (needs_new_model) {
     session.reset();
-    session.drop_opening_settings();
+    session.navigator().drop_opening_settings();
   }
   session.timeline().discard_checkpoints();
-  if (is_asked_for) session.page_.ask_for(id);
-  if (sim.tasks && (session.page().panel() != Panel::none ||
-                    !session.has_default_settings(session.model(), sim.tasks().unrelated_controls)))
-    session.tasks_.leave(false);
-  ++session.counters_.changes;
+  if (is_asked_for) session.page().ask_for(id);
+  session.navigator().leave_story_if_customized();
+  session.run().count_change();
   return std::nullopt;
 }
 
@@ -162,8 +158,7 @@ std::vector<std::string> SessionBuilder::play(std::string_view commands,
   const std::vector<LinkEntry> entries = read_commands(commands, warnings);
   if (session_->editor() && session_->editor()->defer_link(commands, at)) return warnings;
 
-  session_->is_replaying_ = true;
-  leave_story();
+  session_->navigator().begin_link();
   Timeline& timeline = session_->timeline();
   timeline.wait_until(timeline.now());  // if rewound, fork the run even if the link has no commands
   for (const LinkEntry& entry : entries) {
@@ -175,8 +170,7 @@ std::vector<std::string> SessionBuilder::play(std::string_view commands,
     }
   }
   if (at) stop_at(*at, warnings);
-  session_->is_replaying_ = false;
-  session_->check_story();
+  session_->navigator().end_link();
   return warnings;
 }
 
@@ -184,7 +178,7 @@ std::vector<std::string> SessionBuilder::play(std::string_view commands,
 std::optional<Error> SessionBuilder::play_entry(const LinkEntry& entry) {
   Session& session = *session_;
   const bool is_fault = fault_of(entry.id).has_value();
-  if ((session.is_builtin(entry.id) && !is_fault) ||
+  if ((session.run().is_builtin(entry.id) && !is_fault) ||
       (session.editor() && session.editor()->owns(entry.id))) {
     return Error{Error::Kind::range, fill(stage_texts::no_part_of_run, {{"id", entry.id}})};
   }

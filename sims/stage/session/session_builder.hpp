@@ -7,7 +7,7 @@
 //   builder.choose_defaults("n,do,at,task");  // the names of the URL's parameters
 //   builder.set_initial("n", "5");            // each setting, in the order of session.controls()
 //   builder.play("simulate-write@0", "2");    // `do` and `at`
-//   session.load_task("shrink");              // Session has this step, because reset() repeats it
+//   session.navigator().load_task("shrink");  // Session::reset() repeats this step
 
 #include <cstdint>
 #include <optional>
@@ -43,7 +43,6 @@ class SessionBuilder {
 
  private:
   void use_default_seed();
-  void leave_story();
   std::optional<Error> add_initial(std::string_view id, std::string_view text);
   std::optional<Error> play_entry(const LinkEntry& entry);
   void stop_at(std::string_view at, std::vector<std::string>& warnings);

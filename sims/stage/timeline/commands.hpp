@@ -9,13 +9,10 @@
 
 namespace microsims {
 
-/// A command's part in a gesture, whose commands Undo takes back together.
-enum class GesturePart { none, first, later };
-
 struct TimedCommand {
   Milliseconds at = 0ms;
   Command command;
-  GesturePart gesture = GesturePart::none;
+  bool continues_gesture = false;  // Undo takes it back together with what came before
 };
 
 /// Formats a value as plain text: "9", "true", "leaderless".

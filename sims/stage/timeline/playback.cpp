@@ -77,10 +77,10 @@ void Playback::add_caption(Milliseconds at, std::string_view sentence) {
   show_due_caption();
 }
 
-void Playback::execute(Command command, ControlKind kind) {
+void Playback::execute(Command command, ControlKind kind, bool continues_gesture) {
   // If the model is idle, the status line that the pacer was slowing down for is gone, so reset the pacer.
   if (!timeline_.model().moving()) pacer_.reset();
-  timeline_.append(std::move(command));
+  timeline_.append(std::move(command), continues_gesture);
   pacer_.discard_lookahead();
   // Stay paused at a moment if the user only picked an option, which often just prepares the next
   // command.

@@ -68,7 +68,7 @@ class Playback {
 
   /// Appends a valid command to the timeline, and continues if the clock was waiting for one. `kind`
   /// is the kind of the command's control.
-  void execute(Command command, ControlKind kind);
+  void execute(Command command, ControlKind kind, bool continues_gesture = false);
 
   /// Call this after the timeline jumps. Pauses in the `reviewing` state unless the jump was to the
   /// end.

@@ -46,30 +46,16 @@ Timeline::Position Timeline::next_stop() const {
   return command_due ? Position{at, commands_before} : position_at(at);
 }
 
-Timeline::Position Timeline::before_last_move(std::size_t kept) const {
-  std::size_t first = applied_count_ - 1;
-  // Dragging a slider of the page sends a command for each value that it passes.
-  const Control* control = model_->controls().find(commands_[first].command.id);
-  const auto is_of_drag = [&](std::size_t index) {
-    return control && control->kind == ControlKind::slider &&
-           commands_[index].gesture == GesturePart::none &&
-           commands_[index].command.id == control->id;
-  };
-  while (first > kept && (commands_[first].gesture == GesturePart::later ||
-                          (is_of_drag(first) && is_of_drag(first - 1))))
-    --first;
+Timeline::Position Timeline::before_last_move(std::size_t kept, std::size_t count) const {
+  std::size_t first = count - 1;
+  while (first > kept && commands_[first].continues_gesture) --first;
   return {commands_[first].at, first};
 }
 
-void Timeline::mark_gesture(std::size_t first) {
-  for (std::size_t i = first; i < applied_count_; ++i)
-    commands_[i].gesture = i == first ? GesturePart::first : GesturePart::later;
-}
-
-void Timeline::append(Command command, GesturePart gesture) {
+void Timeline::append(Command command, bool continues_gesture) {
   checkpoint_if_due();
   fork();
-  commands_.push_back({now(), std::move(command), gesture});
+  commands_.push_back({now(), std::move(command), continues_gesture});
   apply_next_command();
   if (commands_.size() > max_commands) truncate();
 }

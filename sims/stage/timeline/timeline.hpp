@@ -62,9 +62,12 @@ class Timeline {
   /// is one stop just before it and one just after it.
   Position previous_stop() const;
   Position next_stop() const;
-  /// Where Undo goes: to just before the last command, gesture or drag of a slider. It keeps the first
-  /// `kept` commands, and there must be more than that in the past.
-  Position before_last_move(std::size_t kept) const;
+  /// Just before the last gesture among the first `count` commands. It keeps the first `kept` of them,
+  /// which must be fewer.
+  Position before_last_move(std::size_t kept, std::size_t count) const;
+  Position before_last_move(std::size_t kept) const {
+    return before_last_move(kept, applied_count_);
+  }
 
   bool at_end() const { return applied_count_ == commands_.size() && now() >= end_; }
   /// Whether advance() would do anything.
@@ -73,9 +76,7 @@ class Timeline {
   bool truncated() const { return truncated_; }
 
   /// Applies a valid command at the current position and logs it. Forks unless at_end().
-  void append(Command command, GesturePart gesture = GesturePart::none);
-  /// Makes the past commands from this index on a single move.
-  void mark_gesture(std::size_t first);
+  void append(Command command, bool continues_gesture = false);
   /// Moves forward, replaying logged commands and then extending the run. Time in which the model
   /// is idle is skipped and not counted. Returns false if the run ended, with the model idle,
   /// before the time was used up.

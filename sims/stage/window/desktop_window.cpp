@@ -122,6 +122,14 @@ void draw_tooltip_and_menu(Session& session, Stage& stage) {
   ImGui::End();
 }
 
+// A layout without Latin letters has no Z, so Ctrl+Z uses the key where a US keyboard has it.
+void map_undo_key(SDL_Event& event) {
+  constexpr SDL_Keycode first_greek_letter = 0x370;  // Latin letters and punctuation come before it
+  if (event.type != SDL_KEYDOWN && event.type != SDL_KEYUP) return;
+  SDL_Keysym& key = event.key.keysym;
+  if (key.scancode == SDL_SCANCODE_Z && key.sym >= first_greek_letter) key.sym = SDLK_z;
+}
+
 void run_event_loop(SDL_Renderer* renderer, Session& session, bool dark) {
   auto screen = std::make_unique<TextureScreen>(session, renderer);
   TextureScreen& textures = *screen;
@@ -134,6 +142,7 @@ void run_event_loop(SDL_Renderer* renderer, Session& session, bool dark) {
     while (SDL_PeepEvents(&event, 1, SDL_GETEVENT, SDL_FIRSTEVENT, SDL_LASTEVENT) > 0 ||
            (!stage.wants_frame() && SDL_WaitEvent(&event))) {
       if (event.type == SDL_QUIT) return;
+      map_undo_key(event);
       ImGui_ImplSDL2_ProcessEvent(&event);
       stage.wake();
     }
@@ -149,7 +158,7 @@ void run_event_loop(SDL_Renderer* renderer, Session& session, bool dark) {
     for (SDL_Event& pane_event : textures.pending_events) SDL_PushEvent(&pane_event);
     textures.pending_events.clear();
     stage.frame();
-    const std::uint64_t changes_before = session.counters().changes;
+    const std::uint64_t changes_before = session.run().counters().changes;
     draw_page_widgets(session, stage, textures);
     ImGui::End();
     draw_tooltip_and_menu(session, stage);
@@ -157,7 +166,7 @@ void run_event_loop(SDL_Renderer* renderer, Session& session, bool dark) {
     // frame.
     const bool input_pending =
         !textures.pending_events.empty() || !GImGui->InputEventsQueue.empty();
-    if (input_pending || session.counters().changes != changes_before) stage.wake();
+    if (input_pending || session.run().counters().changes != changes_before) stage.wake();
     ImGui::Render();
     const ImVec2 scale = ImGui::GetIO().DisplayFramebufferScale;
     SDL_RenderSetScale(renderer, scale.x, scale.y);

@@ -37,7 +37,7 @@ void Stage::frame() {
   if (!is_held()) session_.tick(seconds);
   scene_.begin_frame(seconds);
   if (frames_to_draw_ > 0) --frames_to_draw_;
-  drawn_changes_ = session_.counters().changes;
+  drawn_changes_ = session_.run().counters().changes;
   drawn_chips_ = scene_.shows_chips ? "all" : scene_.pointer(scene_pane).gestures.reached;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
   // A tween needs one frame with the old value to start from.
@@ -59,7 +59,7 @@ void Stage::wake() {
 }
 
 void Stage::wake_after_page_command() {
-  notified_changes_ = session_.counters().changes;
+  notified_changes_ = session_.run().counters().changes;
   notified_running_ = session_.running();
   last_notified_ms_ = SDL_GetTicks64();
   positions_before_command_ = control_positions();

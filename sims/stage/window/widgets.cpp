@@ -76,6 +76,10 @@ void draw_control_widgets(Session& session, const Callback<bool(const Control&)>
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, control->id == suggested_id ? 3 : 0);
     ImGui::BeginDisabled(!control->is_enabled());
     if (auto widget_command = draw_control_widget(*control)) command = std::move(widget_command);
+    if (control->kind == ControlKind::slider) {
+      if (ImGui::IsItemActivated()) session.run().begin_gesture();
+      if (ImGui::IsItemDeactivated()) session.run().end_gesture();
+    }
     ImGui::EndDisabled();
     ImGui::PopStyleVar();
     ImGui::PopID();
@@ -86,7 +90,7 @@ void draw_control_widgets(Session& session, const Callback<bool(const Control&)>
   if (!command) return;
   if (command->value) {
     (void)session.change_setting(command->id, *command->value);
-  } else if (command->id == "reset" && session.keeps_settings_on_reset()) {
+  } else if (command->id == "reset" && session.simulation().keeps_settings_on_reset()) {
     session.clear_run();
   } else {
     (void)session.press(command->id);
@@ -94,13 +98,13 @@ void draw_control_widgets(Session& session, const Callback<bool(const Control&)>
 }
 
 void draw_undo_widgets(Session& session) {
-  if (!session.keeps_settings_on_reset()) return;
+  if (!session.simulation().keeps_settings_on_reset()) return;
   const bool has_shortcut = ImGui::GetIO().KeyCtrl && ImGui::IsKeyPressed(ImGuiKey_Z);
-  ImGui::BeginDisabled(!session.can_undo());
-  if (ImGui::Button("Undo") || has_shortcut) session.undo();
+  ImGui::BeginDisabled(!session.simulation().can_undo());
+  if (ImGui::Button("Undo") || has_shortcut) session.simulation().undo();
   ImGui::EndDisabled();
   ImGui::SameLine(0, 16);
-  ImGui::BeginDisabled(!session.touched());
+  ImGui::BeginDisabled(!session.navigator().has_changes_to_reset());
   if (ImGui::Button("Restore Defaults")) session.reset();
   ImGui::EndDisabled();
 }

@@ -129,7 +129,7 @@ TEST_CASE("A narrator's words follow the model, also backward", "[session]") {
   CHECK(play::narrated(session).prompt() == "It's full.");
   CHECK(play::narrated(session).response() == "The oven is full.");
   CHECK(play::narrated(session).describe() == "An oven. It's hot.");
-  session.undo();
+  session.simulation().undo();
   CHECK(play::narrated(session).prompt() == "It's empty.");
   CHECK_FALSE(play::narrated(session).response());
 }

@@ -124,11 +124,11 @@ TEST_CASE("Time goes forward by a finite number of seconds", "[session]") {
 
 TEST_CASE("Every change that was asked for is counted, a refused one is not", "[session]") {
   Session session{countdown, 1};
-  const auto before = session.counters().changes;
+  const auto before = session.run().counters().changes;
   REQUIRE(session.set("from", 99.0));
-  CHECK(session.counters().changes == before);
+  CHECK(session.run().counters().changes == before);
   REQUIRE_FALSE(session.set("from", 9.0));
-  CHECK(session.counters().changes == before + 1);
+  CHECK(session.run().counters().changes == before + 1);
 }
 
 TEST_CASE("Speed lets more or less simulated time pass on the wall clock", "[session]") {

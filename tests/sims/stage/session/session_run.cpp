@@ -192,7 +192,7 @@ TEST_CASE("The bar tells its place in words", "[session]") {
 TEST_CASE("A link plays what it says and goes to its moment", "[session]") {
   const auto session =
       play::open(counter, "?add=3&seed=7&do=double@0.4,on=false@2.5,double@9&at=1");
-  CHECK(session->initial().seed == 7);
+  CHECK(session->run().initial().seed == 7);
   CHECK(words(*session) == "1000 ms, sum 6");
   CHECK(session->timeline().end().at == 9000ms);
   CHECK(session->playback().paused());

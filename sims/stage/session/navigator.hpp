@@ -1,0 +1,118 @@
+#pragma once
+// Moves the learner between the two views and among the story's tasks, each of which has its own run.
+// The active run is a task's while that task is on screen, and the Simulation view's at all other times.
+// The others wait here.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "stage/session/saved_runs.hpp"
+#include "stage/session/simulation_view.hpp"
+
+namespace microsims {
+
+class Session;
+
+/// Besides controls, an Idea's commands can name Navigator::show_story().
+inline constexpr std::string_view story_command = "story";
+
+class Navigator {
+ public:
+  /// Every argument must outlive this. The session is there to validate the moves that a URL implies.
+  Navigator(Session& session, ActiveRun& run, TaskPlayer& tasks, StoryRecord& record,
+            PageState& page, SimulationView& simulation)
+      : session_(session),
+        run_(run),
+        tasks_(tasks),
+        record_(record),
+        page_(page),
+        simulation_(simulation) {}
+
+  // The two views.
+
+  /// Each returns to its view as it was left.
+  void show_simulation();
+  void show_story();
+  void show_recap();
+  /// Switches to the Simulation view and takes the run on screen along, which scripts and URLs expect.
+  void play_freely();
+  /// The same, but keeps the attempt for show_story() only if it `can_return`.
+  void leave_story(bool can_return);
+
+  // The story. These do nothing if it is hidden.
+
+  /// The ids of its steps, then of its puzzles.
+  std::vector<std::string_view> task_ids() const;
+  /// The id of the step or puzzle on screen. Empty in the Simulation view and the recap.
+  std::string current_task() const;
+  /// Starts a step or puzzle on a new run. An unknown id switches to the Simulation view.
+  std::optional<Error> open_task(std::string_view id);
+  /// Like open_task(), but returns to an attempt that was left unfinished, if there is one.
+  std::optional<Error> go_to_task(std::string_view id);
+  /// Answers the prediction, gives a hint, plays the solution or goes on, whichever is next.
+  void advance_story(std::optional<std::size_t> answer = std::nullopt);
+  /// Calls one of the actions of TaskPlayer, such as undo(), if a task is on screen.
+  void act_in_task(void (TaskPlayer::*action)());
+  /// The record and the place in the story, as text (story_record.hpp).
+  std::string progress() const;
+  /// Adds to the record. If it `moves`, it also goes to the text's place. False if the text is malformed.
+  bool restore_progress(std::string_view text, bool moves);
+  /// Checks the goal of the task on screen, unless a link's commands are running.
+  void check_goal();
+  /// Replays the runs that aren't on screen in the new language.
+  void retranslate_saved_runs();
+
+  // Where the page opens, and Session::reset() returns to (navigator_loading.cpp).
+
+  /// Shows or hides the story for good, whichever controls are offered. A scored story stays, and an
+  /// author's own guide replaces it.
+  void pin_story(bool is_shown);
+  /// Unless it is pinned, the story is hidden in a page that offers only some controls.
+  void follow_offered_controls();
+  /// Like open_task(), for the URL parameter `task`: it keeps the URL's run.
+  std::optional<Error> load_task(std::string_view id);
+  /// A session starts in the first step, before it is known whether the URL stays there. So that step's
+  /// settings are dropped whenever the URL changes something, and added again if the step remains.
+  void add_opening_settings();
+  void drop_opening_settings();
+  /// Leaves the first step if the URL has opened a panel, or changed a setting that the story relies on.
+  void leave_story_if_customized();
+  /// Call these around a link's commands, which earn no credit in the story.
+  void begin_link();
+  void end_link();
+  /// See Session::reset().
+  void return_to_loaded_state();
+  /// Whether Session::reset() would change anything.
+  bool has_changes_to_reset() const;
+
+ private:
+  std::size_t task_index(std::string_view id) const;
+  bool has_unfinished_attempt(std::size_t index) const;
+  void switch_to_task(std::size_t index, std::string_view start, bool continues);
+  void begin_task(std::size_t index, std::string_view start);
+  void set_run_aside();
+  void bring_back_run(SavedRun& saved);
+  void bring_back_simulation();
+
+  void hide_story(bool is_hidden);
+  void join_task(std::size_t index);
+  bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
+  bool is_at_opening_with_settings() const;
+  InitialSettings settings_after_reset() const;
+  void reset_story();
+
+  Session& session_;
+  ActiveRun& run_;
+  TaskPlayer& tasks_;
+  StoryRecord& record_;
+  PageState& page_;
+  SimulationView& simulation_;
+  SavedRuns saved_runs_;
+  std::string loaded_task_;  // the task in the URL
+  bool is_story_pinned_ = false;
+  bool is_playing_link_ = false;
+};
+
+}  // namespace microsims

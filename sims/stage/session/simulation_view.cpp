@@ -1,0 +1,204 @@
+#include "stage/session/simulation_view.hpp"
+
+#include "stage/text/sentences.hpp"
+#include "stage/texts.hpp"
+
+namespace microsims {
+namespace {
+
+// Whether the learner has done more than choose settings.
+bool has_actions(const Sim& sim, const Model& model, std::span<const TimedCommand> moves) {
+  for (const TimedCommand& move : moves) {
+    const Control* control = model.controls().find(move.command.id);
+    if (!control || !survives_reset(sim, *control)) return true;
+  }
+  return false;
+}
+
+std::string replay_notice(const SkippedMoves& skipped) {
+  if (skipped.count == 0) return stage_texts::setting_replayed;
+  return fill(skipped.count == 1 ? stage_texts::replay_skipped_one : stage_texts::replay_skipped,
+              {{"move", skipped.first}, {"count", skipped.count - 1}});
+}
+
+// Names a setting that the model has adjusted to fit the one with this id.
+std::string adjustment_notice(const Sim& sim, std::string_view id, const Model& before,
+                              const Model& after) {
+  for (const Control& control : after.controls().all()) {
+    if (control.id == id || !sim.effect_of(control)) continue;
+    const Control& earlier = *before.controls().find(control.id);
+    if (control.is_enabled() && earlier.is_enabled() && control.value() != earlier.value())
+      return as_sentence(command_label(control, control.value()));
+  }
+  return {};
+}
+
+std::string spelled_out(const Sim& sim, const InitialSettings& settings) {
+  std::string query = phrase({settings.seed});
+  (void)settings.apply_to(*sim.make_model(settings.seed), &query);
+  return query;
+}
+
+}  // namespace
+
+bool SimulationView::is_on_screen() const {
+  return !tasks_.story() || tasks_.screen() == TaskPlayer::Screen::free;
+}
+
+// A page with `only` may have no Settings, and so no other way back to the author's. Beside an
+// editor, each run starts afresh anyway.
+bool SimulationView::keeps_settings_on_reset() const {
+  return !run_.editor() && is_on_screen() && page_.offers_everything();
+}
+
+bool SimulationView::has_run_to_clear() const {
+  if (!is_on_screen()) return false;
+  const Control* button = run_.model().controls().find(clear_run_command);
+  return button ? button->is_enabled() : !run_.is_empty();
+}
+
+bool SimulationView::has_played() const {
+  const Timeline& timeline = run_.timeline();
+  return timeline.now() > 0ms || has_actions(run_.sim(), run_.model(), timeline.past());
+}
+
+void SimulationView::start_over() {
+  start_over_with(run_.model());
+}
+
+std::optional<Error> SimulationView::replace_run(std::string_view setting, const Value& value,
+                                                 Effect effect) {
+  const auto changed = run_.model().copy();
+  if (auto error = changed->controls().set(setting, value)) return error;
+  const std::string adjustment = adjustment_notice(run_.sim(), setting, run_.model(), *changed);
+  const bool replays = effect == Effect::replays_moves && !run_.timeline().truncated();
+  std::string news;
+  if (replays) {
+    news = replay_with(*changed);
+  } else {
+    // A slider's second value finds the run empty already, but must not erase the first one's notice.
+    const std::string_view started_over = stage_texts::setting_started_over.view();
+    if (has_played() || notice().starts_with(started_over)) news = started_over;
+    start_over_with(*changed);
+  }
+  show_notice(joined(news, adjustment));
+  is_notice_of_replay_ = replays;
+  return std::nullopt;
+}
+
+bool SimulationView::prepare_for_move() {
+  notice_.clear();
+  if (run_.timeline().at_end() || !keeps_settings_on_reset()) return run_.add_to_gesture();
+  // The move cuts off the rest of the run, which its Undo must bring back.
+  const bool can_be_undone = !run_.timeline().truncated();
+  auto replacement = begin_replacement();
+  const bool continues_gesture = can_be_undone || replacement->continues_gesture;
+  finish_replacement(std::move(replacement), can_be_undone);
+  return continues_gesture;
+}
+
+bool SimulationView::can_undo() const {
+  return keeps_settings_on_reset() && (!run_.timeline().commands().empty() || replaced_.latest());
+}
+
+void SimulationView::undo() {
+  if (!can_undo()) return;
+  tasks_.leave(false);
+  for (bool is_mid_gesture = true; is_mid_gesture && can_undo();) {
+    const bool has_own_moves = run_.timeline().commands().size() > replaced_.inherited_commands();
+    is_mid_gesture = has_own_moves ? take_back_moves() : take_back_replacement();
+  }
+  run_.playback().after_undo();
+  show_notice(stage_texts::undone.view());
+}
+
+// These two return whether the gesture began before what they took back.
+bool SimulationView::take_back_moves() {
+  Timeline& timeline = run_.timeline();
+  const Timeline::Position start =
+      timeline.before_last_move(replaced_.inherited_commands(), timeline.commands().size());
+  const bool continues_gesture = timeline.commands()[start.applied].continues_gesture;
+  // Rewinding starts from a checkpoint, so it is quick even in a long run.
+  timeline.go_to(start);
+  timeline.wait_until(timeline.now());
+  return continues_gesture;
+}
+
+bool SimulationView::take_back_replacement() {
+  const auto replacement = replaced_.pop();
+  run_.start(replacement->before);
+  run_.timeline().go_to(replacement->left_at);
+  return replacement->continues_gesture;
+}
+
+std::string_view SimulationView::notice() const {
+  return run_.counters().jumps == jumps_at_notice_ ? notice_ : std::string_view{};
+}
+
+void SimulationView::show_notice(std::string_view notice) {
+  notice_ = notice;
+  jumps_at_notice_ = run_.counters().jumps;
+  is_notice_of_replay_ = false;
+}
+
+RunRecipe SimulationView::run_until(Timeline::Position end) const {
+  const auto moves = run_.timeline().commands().first(end.applied);
+  return {run_.initial(), {moves.begin(), moves.end()}, end.at};
+}
+
+std::unique_ptr<Replacement> SimulationView::begin_replacement() {
+  auto replacement = std::make_unique<Replacement>();
+  replacement->before = run_until(run_.timeline().end());
+  replacement->left_at = run_.timeline().position();
+  replacement->continues_gesture = run_.add_to_gesture();
+  return replacement;
+}
+
+void SimulationView::finish_replacement(std::unique_ptr<Replacement> replacement,
+                                        bool can_be_undone) {
+  replacement->after = run_.timeline().position();
+  replaced_.push(std::move(replacement));
+  if (!can_be_undone) replaced_ = {};
+}
+
+void SimulationView::start_over_with(const Model& chosen) {
+  RunRecipe next{run_.settings().for_simulation()};
+  carry_settings(run_.sim(), run_until(run_.timeline().position()), chosen, Carry::all_settings,
+                 next.settings);
+  start_instead(next, begin_replacement());
+}
+
+// Returns the notice, which is empty if there was nothing to replay.
+std::string SimulationView::replay_with(const Model& chosen) {
+  const Timeline::Position position = run_.timeline().position();
+  const RunRecipe played = run_until(position);
+  const Replacement* latest = replaced_.latest();
+  const bool follows_replay = latest && latest->is_replay && position.at >= latest->after.at &&
+                              position.applied == latest->after.applied;
+  auto replacement = begin_replacement();
+  replacement->is_replay = true;
+  replacement->original = RunRecipe{follows_replay ? latest->original : played};
+  if (follows_replay) replacement->played_on = latest->played_on + position.at - latest->after.at;
+
+  RunRecipe next{run_.initial()};
+  carry_settings(run_.sim(), played, chosen, Carry::replaying_settings, next.settings);
+  const SkippedMoves skipped = replay_moves(run_.sim(), replacement->original, next);
+  start_instead(next, std::move(replacement));
+  if (skipped.count == 0 && !has_actions(run_.sim(), run_.model(), next.moves)) return {};
+  return replay_notice(skipped);
+}
+
+void SimulationView::start_instead(RunRecipe& next, std::unique_ptr<Replacement> replacement) {
+  // Once every value is back at the author's, Restore Defaults has nothing to restore.
+  InitialSettings authors = run_.settings().for_simulation();
+  if (spelled_out(run_.sim(), next.settings) == spelled_out(run_.sim(), authors))
+    next.settings = std::move(authors);
+  const bool can_be_undone = !run_.timeline().truncated();
+  tasks_.leave(false);
+  run_.start(next);
+  run_.timeline().advance(replacement->played_on);
+  run_.playback().clear_stops();
+  finish_replacement(std::move(replacement), can_be_undone);
+}
+
+}  // namespace microsims

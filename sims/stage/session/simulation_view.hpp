@@ -1,0 +1,80 @@
+#pragma once
+// What the Simulation view can do to its run besides adding a move: start it over, replay it under a
+// changed setting, and undo. The rules are in "Settings, Reset and Undo" in stage/README.md.
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "stage/session/active_run.hpp"
+#include "stage/session/page_state.hpp"
+#include "stage/session/replaced_runs.hpp"
+#include "stage/story/task_player.hpp"
+
+namespace microsims {
+
+/// Besides controls, an Idea's commands can name Session::clear_run().
+inline constexpr std::string_view clear_run_command = "clear-run";
+
+class SimulationView {
+ public:
+  /// Every argument must outlive this.
+  SimulationView(ActiveRun& run, TaskPlayer& tasks, const PageState& page)
+      : run_(run), tasks_(tasks), page_(page) {}
+
+  /// Always true in a page that shows no story.
+  bool is_on_screen() const;
+  /// Whether the page has Undo, and its Reset button calls Session::clear_run() and leaves
+  /// Session::reset() to Restore Defaults.
+  bool keeps_settings_on_reset() const;
+  bool has_run_to_clear() const;
+  /// Whether time has passed, or the learner has done more than choose settings.
+  bool has_played() const;
+
+  /// Starts a new run with the learner's settings.
+  void start_over();
+  /// Changes a setting whose effect is `replays_moves` or `starts_over`.
+  std::optional<Error> replace_run(std::string_view setting, const Value& value, Effect effect);
+  /// Call this before each move. Returns whether Undo takes it back together with what came before.
+  bool prepare_for_move();
+
+  /// Takes back the last gesture. A task has TaskPlayer::undo() instead.
+  void undo();
+  bool can_undo() const;
+  /// The runs that Undo can bring back belong to the run on screen, and leave the screen with it.
+  ReplacedRuns exchange_history(ReplacedRuns other) {
+    return std::exchange(replaced_, std::move(other));
+  }
+
+  /// What a setting or Undo has just done to the run. It is part of the status line until the next
+  /// move or jump.
+  std::string_view notice() const;
+  /// A replay's outcome matters more than its notice, which therefore follows the news. Any other notice
+  /// opens the status line.
+  bool is_notice_of_replay() const { return is_notice_of_replay_; }
+  void show_notice(std::string_view notice);
+
+ private:
+  RunRecipe run_until(Timeline::Position end) const;
+  std::unique_ptr<Replacement> begin_replacement();
+  void finish_replacement(std::unique_ptr<Replacement> replacement, bool can_be_undone);
+  // `chosen` is a model that has the learner's settings.
+  void start_over_with(const Model& chosen);
+  std::string replay_with(const Model& chosen);
+  void start_instead(RunRecipe& next, std::unique_ptr<Replacement> replacement);
+  bool take_back_moves();
+  bool take_back_replacement();
+
+  ActiveRun& run_;
+  TaskPlayer& tasks_;
+  const PageState& page_;
+  ReplacedRuns replaced_;
+  std::string notice_;
+  std::uint32_t jumps_at_notice_ = 0;
+  bool is_notice_of_replay_ = false;
+};
+
+}  // namespace microsims
