@@ -14,6 +14,7 @@ import {
   openTab,
   pressAndAdvance,
   QUORUM,
+  reveal,
   tab,
   widget,
 } from './sim';
@@ -81,6 +82,29 @@ test('Undo and Ctrl+Z take back Reset, a replay and a move', async ({ page }) =>
   await page.keyboard.press('Control+z');
   await expect(undo).toBeDisabled();
   expect(await commands(page)).toBe(0);
+});
+
+test('each drag of a slider is one Undo, also by keyboard and on a Cyrillic layout', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openSim(page, '', '/sims/read-replica-load/main.html');
+  await reveal(page, 'read-share');
+  const slider = widget(page, 'read-share').locator('input');
+  const values = [await slider.inputValue()];
+  for (const share of [0.3, 0.6]) {
+    await slider.hover();
+    const { x, y, width, height } = (await slider.boundingBox())!;
+    await page.mouse.down();
+    await page.mouse.move(x + share * width, y + height / 2, { steps: 3 });
+    await page.mouse.up();
+    values.push(await slider.inputValue());
+  }
+  for (let repeat = 0; repeat < 3; ++repeat) await page.keyboard.down('ArrowLeft');
+  await page.keyboard.up('ArrowLeft');
+  await expect(slider).toHaveValue(`${Number(values[2]) - 3}`);
+  for (const value of values.reverse()) {
+    await slider.dispatchEvent('keydown', { key: 'я', code: 'KeyZ', ctrlKey: true });
+    await expect(slider).toHaveValue(value);
+  }
 });
 
 test('a figure has Undo in its menu', async ({ page }) => {

@@ -255,6 +255,7 @@ function playFirstMoves(engine, runFrame, open) {
     const { rect } = JSON.parse(engine.controls()).find(({ id }) => id === control.id) ?? {};
     if (view === 'story' && control.place === 'picture' && !rect) continue;
     engine.look(0, control.id, 0);
+    engine.setDragging(control.kind === 'slider');
     if (control.value === undefined) engine.press(control.id);
     else if (view === 'simulation' && control.id in settings)
       engine.changeSetting(control.id, sampleValues(control)[0]);
@@ -427,6 +428,7 @@ export function play(engine, runFrame, width) {
     engine.undo();
   }
   engine.undo();
+  engine.setDragging(false);
   engine.clearRun();
   queryAll();
   engine.undo();
