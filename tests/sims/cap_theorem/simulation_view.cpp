@@ -36,7 +36,7 @@ TEST_CASE("CAP's three things to try work in order", "[cap]") {
   CHECK(figure.said() == fill(key::forgot, {{"amount", "$100"}}));
   figure.change("choice=cp");
   CHECK((figure.shows(key::is_consistent) && figure.shows(key::not_available)));
-  CHECK(figure.said().ends_with(fill(key::sites_hold, {{"a", "$400"}, {"b", "$400"}})));
+  CHECK_THAT(figure.said(), play::HasSentence(key::sites_hold, {{"a", "$400"}, {"b", "$400"}}));
 }
 
 TEST_CASE("A majority read that misses an AP write blames that write", "[cap]") {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "../figure_play.hpp"
+#include "../has_sentence.hpp"
 #include "../sanitized.hpp"
 #include "random/distributions.hpp"
 #include "replica_repair/texts.hpp"
@@ -31,7 +32,7 @@ TEST_CASE("Replica Repair's three things to try work in order", "[replica-repair
   }
   SECTION("Turning a mechanism off replays the moves without it") {
     figure.change("read-repair=false");
-    CHECK(figure.said().ends_with(key::read_without_repair.view()));
+    CHECK_THAT(figure.said(), play::HasSentence(key::read_without_repair));
     figure.change("hints=false");
     CHECK(figure.shows(fill(key::has_old, {{"count", 2}})));
   }

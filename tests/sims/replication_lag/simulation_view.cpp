@@ -46,9 +46,9 @@ TEST_CASE("A new read strategy replays a stale read, and says what it did", "[re
   figure.tap("read-2");
   figure.settle();
   figure.change("remedy=leader");
-  CHECK(figure.said().ends_with(joined(key::read_rerouted, key::is_there)));
+  CHECK(figure.said().starts_with(joined(key::read_rerouted, key::is_there)));
   figure.change("remedy=wait-for-position");
-  CHECK(figure.said().ends_with(joined(key::read_waited, key::is_there)));
+  CHECK(figure.said().starts_with(joined(key::read_waited, key::is_there)));
 }
 
 TEST_CASE("Arrows name their comment, and a stale page", "[replication-lag]") {
