@@ -124,8 +124,9 @@ int main(int count, char** arguments) {
   }
   if (!options.storyboard.empty()) {
     if (!sim->tasks) return fail("This sim has no story.");
-    if (const auto error =
-            options.captions.empty() ? std::nullopt : session->open_task(options.captions))
+    if (const auto error = options.captions.empty()
+                               ? std::nullopt
+                               : session->navigator().open_task(options.captions))
       return fail(error->words());
     const auto draw = options.captions.empty() ? draw_storyboard : draw_captions;
     if (write_png(draw(*session, options.still), options.storyboard)) return EXIT_SUCCESS;
@@ -138,7 +139,7 @@ int main(int count, char** arguments) {
   // The window has no story column, so it shows the Simulation view unless a task was asked for.
   const bool has_task =
       options.link.find("task=") != std::string::npos || session->tasks().index() > 0;
-  if (!has_task) session->play_freely();
+  if (!has_task) session->navigator().play_freely();
   if (options.paused) session->playback().pause(Playback::State::paused_by_script);
 
   const std::string why_not = run_window(*session, options.still.width, options.still.dark);

@@ -46,8 +46,8 @@ inline Bitmap draw_storyboard(Session& session, Still still) {
     frames.push_back(render_still(session, still));
   };
   std::string printed;
-  for (const std::string_view id : session.task_ids()) {
-    (void)session.open_task(id);
+  for (const std::string_view id : session.navigator().task_ids()) {
+    (void)session.navigator().open_task(id);
     add_frame();
     for (int press = 0; press < 5; ++press) {
       do {
@@ -57,10 +57,10 @@ inline Bitmap draw_storyboard(Session& session, Still still) {
                            : !words.hint.empty() ? std::string{words.hint.view()}
                                                  : phrase({words.sentence, " ", words.task}));
         if (std::exchange(printed, line) != line) std::puts(phrase({id, ": ", line}).c_str());
-      } while (session.is_performing() && session.tick(0.1));
+      } while (session.tasks().is_performing() && session.tick(0.1));
       if (player.screen() == TaskPlayer::Screen::result) break;
       const bool was_asking = player.screen() == TaskPlayer::Screen::question;
-      session.advance_story(0);
+      session.navigator().advance_story(0);
       // A prediction offers its moves only once it has been answered.
       if (was_asking && player.screen() == TaskPlayer::Screen::task) add_frame();
     }
@@ -71,21 +71,21 @@ inline Bitmap draw_storyboard(Session& session, Still still) {
 
 /// Draws each caption of the task on screen at the end of two routes, and prints those routes.
 inline Bitmap draw_captions(Session& session, Still still) {
-  const std::string id = session.current_task();
+  const std::string id = session.navigator().current_task();
   const TaskPlayer& player = session.tasks();
   const StringTable strings{session.sim().texts()};
   std::vector<Bitmap> frames;
   for (const Moves& route : routes_to_captions(player)) {
-    (void)session.open_task(id);
-    if (player.task().asks()) session.advance_story();
+    (void)session.navigator().open_task(id);
+    if (player.task().asks()) session.navigator().advance_story();
     std::string script;
     for (const Command& move : route) {
       (void)session.perform_gesture({&move, 1});
       (void)session.advance(seconds_of(player.task().pace));
       append(script, {" ", word_for(move)});
     }
-    session.act_in_task(&TaskPlayer::attack);
-    while (session.is_performing()) session.tick(0.25);
+    session.navigator().act_in_task(&TaskPlayer::attack);
+    while (session.tasks().is_performing()) session.tick(0.25);
     // A route may pass through a loss that the learner is told of, and then the caption never appears.
     if (player.has_played_on()) continue;
     std::string_view key = "setup";

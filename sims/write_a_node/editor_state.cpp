@@ -54,13 +54,13 @@ class NodeEditorState : public EditorState {
     if (source == node_sim(session.model()).source()) return std::nullopt;
     stop();
     deferred_.reset();
-    if (from_link) session.play_freely();  // a `task` in the link brings its step back
+    if (from_link) session.navigator().play_freely();  // a `task` in the link brings its step back
     workspace_->needs_review = from_link && source.kind == Source::Kind::own;
     workspace_->source = std::move(source);
     is_adopted_ = false;
     workspace_->written_for = exercise;
     workspace_->finished.clear();
-    start_over(session, session.initial().seed, "", true);
+    start_over(session, session.run().initial().seed, "", true);
     return std::nullopt;
   }
 
@@ -90,15 +90,15 @@ class NodeEditorState : public EditorState {
     if (is_listed(command.id, "challenge,hunt") ||
         (command.id == "find" && session.tasks().is_in_task() &&
          !session.tasks().task().uses("find")))
-      session.play_freely();
+      session.navigator().play_freely();
     if (is_listed(command.id, "run,find,schedule")) adopt_program(node_sim(session.model()));
     if (command.id == "find") {
-      start_over(session, session.initial().seed, "", false);
+      start_over(session, session.run().initial().seed, "", false);
       if (own_settings_.empty()) {
         own_settings_ = query_of(setup);
         workspace_->own_nodes = setup.nodes;
       }
-      workspace_->search.emplace(setup, session.initial().seed);
+      workspace_->search.emplace(setup, session.run().initial().seed);
       return true;
     }
     if (command.id == "run") return prepare_run(session, held);
@@ -110,7 +110,7 @@ class NodeEditorState : public EditorState {
     const bool has_run = !settings.empty() || node_sim(session.model()).run_shown();
     if (control->declared_effect && has_run) {
       adopt_program(node_sim(session.model()));
-      start_over(session, session.initial().seed, settings, false);
+      start_over(session, session.run().initial().seed, settings, false);
     }
     return false;
   }
@@ -173,8 +173,8 @@ class NodeEditorState : public EditorState {
   // A schedule is too long for the command log, so it becomes an initial setting instead.
   static bool use_schedule(Session& session, const Command& command) {
     if (!command.value) return false;
-    start_over(session, session.initial().seed, phrase({"schedule=", text_of(*command.value)}),
-               false);
+    start_over(session, session.run().initial().seed,
+               phrase({"schedule=", text_of(*command.value)}), false);
     return true;
   }
 
@@ -197,12 +197,12 @@ class NodeEditorState : public EditorState {
     const WriteANode& model = node_sim(session.model());
     if (model.source().kind != run_of(example).program) {
       adopt_program(model);
-      start_over(session, session.initial().seed, phrase({"schedule=", run_of(example).schedule}),
-                 false);
+      start_over(session, session.run().initial().seed,
+                 phrase({"schedule=", run_of(example).schedule}), false);
       return false;
     }
-    session.start_editor_run(session.initial().seed, phrase({"example=", id_of(examples, example)}),
-                             false);
+    session.start_editor_run(session.run().initial().seed,
+                             phrase({"example=", id_of(examples, example)}), false);
     (void)session.press("play-example");
     return true;
   }
@@ -218,7 +218,7 @@ class NodeEditorState : public EditorState {
     // Each run begins at 0 ms, so that the times in its verdict are those of the timeline.
     if (session.timeline().end().at > 0ms || node_sim(session.model()).run_shown() ||
         node_sim(session.model()).example() != Example::none) {
-      start_over(session, session.initial().seed, "", false);
+      start_over(session, session.run().initial().seed, "", false);
     }
     return false;
   }

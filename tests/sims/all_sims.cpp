@@ -198,7 +198,7 @@ TEST_CASE("What a click in a picture does, the keyboard can do there too", "[all
   for (const Sim* sim : tested_sims()) {
     for (const bool later : {false, true}) {
       const auto session = opened(*sim, later);
-      session->play_freely();
+      session->navigator().play_freely();
       Watched watched{*session};
       std::set<std::string> placed, used;
       for (float y = 4; y < watched.options.size.y; y += 20) {

@@ -81,7 +81,7 @@ class BoardCheck {
     for (const ImVec2 size :
          session.sim().has_board ? std::span<const ImVec2>{board_sizes} : free_sizes)
       observe(session, size, true);
-    if (!session.sim().is_specified || !session.is_in_simulation()) return;
+    if (!session.sim().is_specified || !session.simulation().is_on_screen()) return;
     for (const ImVec2 size : figure_sizes) observe(session, size, true);
     for (const ImVec2 size : {board_sizes[0], figure_sizes[1], board_sizes[2], figure_sizes[3]})
       observe(session, size, false);
@@ -162,13 +162,13 @@ TEST_CASE("Every step and puzzle fits both boards, from its start to its result"
           "[all-sims][boards]") {
   check_each_board([](const Sim& sim, BoardCheck& check) {
     Session session{sim, 1};
-    for (const std::string_view id : session.task_ids()) {
-      REQUIRE_FALSE(session.open_task(id));
+    for (const std::string_view id : session.navigator().task_ids()) {
+      REQUIRE_FALSE(session.navigator().open_task(id));
       for (int press = 0; session.tasks().screen() != TaskPlayer::Screen::result; ++press) {
         REQUIRE(press < 5);
         check.observe(session);
-        session.advance_story(0);
-        for (int frame = 0; session.is_performing(); ++frame) {
+        session.navigator().advance_story(0);
+        for (int frame = 0; session.tasks().is_performing(); ++frame) {
           REQUIRE(frame < 200);
           session.tick(MICROSIMS_SANITIZED ? 3 : 0.4);
           check.observe(session);
@@ -182,7 +182,7 @@ TEST_CASE("Every step and puzzle fits both boards, from its start to its result"
 TEST_CASE("A result has at most one stamp, one bubble and two labels", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
     Session session{*sim, 1};
-    for (const std::string_view id : session.task_ids()) {
+    for (const std::string_view id : session.navigator().task_ids()) {
       play::open_task(session, id);
       play::do_it_for_me(session);
       for (const ImVec2 size : {board_sizes[0], board_sizes[2]}) {
@@ -202,7 +202,7 @@ TEST_CASE("Wrong moves fit both boards", "[all-sims][boards]") {
     for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 4); ++seed) {
       Session session{sim, seed};
       distributed::Generator rng{seed};
-      for (const std::string_view id : session.task_ids()) {
+      for (const std::string_view id : session.navigator().task_ids()) {
         play::open_task(session, id);
         Watched watched{session};
         for (int move = 0; move < 8; ++move) {
@@ -234,7 +234,7 @@ TEST_CASE("The Simulation view fits both boards at the extremes of each control"
       if (varied.place != ControlPlace::panel) continue;
       for (const Value& value : extremes_of(varied)) {
         Session session{sim, 1};
-        session.play_freely();
+        session.navigator().play_freely();
         if (session.set(varied.id, value)) continue;
         check.observe(session);
         // Each button in turn, then each switch in the scene, then the buttons again.
@@ -261,7 +261,7 @@ TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][board
   check_each_board([](const Sim& sim, BoardCheck& check) {
     if (sim.id != "replication-topology-comparison") return;
     Session session{sim, 1};
-    session.play_freely();
+    session.navigator().play_freely();
     for (const char* moves : {"test-latency", "leader-waits=yes", "test-reads", "reads-see=stale",
                               "test-conflicts", "on-conflict=merge", "test-geography",
                               "ben-in=new-york", "node-1=false", "node-2=false,node-3=false"}) {

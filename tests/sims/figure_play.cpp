@@ -35,7 +35,7 @@ Figure::Figure(std::string_view sim, std::string_view query, ImVec2 size)
     : session_(open(*find_sim(sim), query)),
       watched_(*session_),
       moves_(phrase({sim, query, ":"})) {
-  if (!session_->is_in_simulation()) session_->show_simulation();
+  if (!session_->simulation().is_on_screen()) session_->navigator().show_simulation();
   for (const Control& control : session_->model().controls().all()) {
     if (session_->page().on_first_screen(control)) controls.push_back(control.id);
   }

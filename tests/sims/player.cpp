@@ -94,8 +94,9 @@ void Player::use(const Control& control) {
   if (id == "other-run") seen_.clear();
   if (!session_.editor()) return;
   // The editor may restart the run. Its search results aren't stored in links, and Run clears them.
-  if (session_.working() && below(4) == 0) expect(!session_.advance(0), "the work does not end");
-  if (session_.working() || session_.editor()->owns(id)) {
+  if (session_.run().working() && below(4) == 0)
+    expect(!session_.advance(0), "the work does not end");
+  if (session_.run().working() || session_.editor()->owns(id)) {
     const std::string broken = broken_promise(session_.sim(), session_.model());
     expect(broken.empty(), broken);
     open_page();
@@ -132,7 +133,7 @@ void Player::talk_nonsense() {
   const auto& controls = session_.controls();
   const Control& control = *controls[below(controls.size())];
   const std::string before = all_of(play::narrated(session_));
-  const std::uint64_t changes = session_.counters().changes;
+  const std::uint64_t changes = session_.run().counters().changes;
   constexpr double numbers[] = {-1, 1e300, 0.12345678, std::numeric_limits<double>::quiet_NaN()};
   const double number = numbers[below(4)];
   std::optional<Error> error;
@@ -158,7 +159,7 @@ void Player::talk_nonsense() {
       error = session_.press("nonsense");
   }
   expect(error.has_value(), phrase({"takes nonsense for '", control.id, "'"}));
-  expect(changes == session_.counters().changes && before == all_of(play::narrated(session_)),
+  expect(changes == session_.run().counters().changes && before == all_of(play::narrated(session_)),
          "changes by what it refused");
 }
 

@@ -319,7 +319,7 @@ class PuzzleSearch {
 Proof proof_of(const Sim& sim, std::string_view id, const OnEnding& on_ending,
                bool looks_past_depth) {
   Session session{sim, 1};
-  REQUIRE_FALSE(session.open_task(id));
+  REQUIRE_FALSE(session.navigator().open_task(id));
   return PuzzleSearch{session, on_ending, looks_past_depth}.prove();
 }
 

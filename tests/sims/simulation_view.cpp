@@ -59,7 +59,7 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
       const auto effect = sim->effect_of(control);
       if (!effect) continue;
       const auto session = play::open(*sim, "");
-      session->show_simulation();
+      session->navigator().show_simulation();
       distributed::Generator rng{1};
       for (int move = 0; move < 8; ++move) {
         play::use_any(*session, rng);
@@ -76,7 +76,7 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
       CHECK(play::narrated(*play::open(*sim, play::link_to(*session))).describe() ==
             play::narrated(*session).describe());
       if (*effect == Effect::starts_over) {
-        CHECK_FALSE(session->has_run_to_clear());
+        CHECK_FALSE(session->simulation().has_run_to_clear());
       } else if (*effect != Effect::replays_moves) {
         CHECK(session->timeline().position().applied == commands + 1);
         if (*effect != Effect::resets_scene)
@@ -109,10 +109,10 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
     if (sim->make_editor) continue;
     for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
       const auto session = play::open(*sim, "");
-      session->show_simulation();
+      session->navigator().show_simulation();
       const std::string opening = play::link_to(*session);
       CHECK(session->page().on_first_screen(*session->find("reset")));
-      CHECK_FALSE(session->has_run_to_clear());
+      CHECK_FALSE(session->simulation().has_run_to_clear());
       distributed::Generator rng{seed};
       for (int move = 0; move < 20; ++move) {
         play::use_any(*session, rng);
@@ -125,13 +125,13 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
       session->clear_run();
       CHECK(setting_values(*session) == settings);
       CHECK(session->playback().speed() == 2);
-      CHECK_FALSE(session->has_run_to_clear());
+      CHECK_FALSE(session->simulation().has_run_to_clear());
       CHECK(play::narrated(*play::open(*sim, play::link_to(*session))).describe() ==
             play::narrated(*session).describe());
 
       REQUIRE_FALSE(session->follow({.commands = std::string{story_command}}));
-      CHECK(session->current_task() == session->task_ids().front());
-      session->show_simulation();
+      CHECK(session->navigator().current_task() == session->navigator().task_ids().front());
+      session->navigator().show_simulation();
       CHECK(setting_values(*session) == settings);
 
       play::press(*session, "reset");
@@ -149,8 +149,8 @@ TEST_CASE("Reset undoes a crash, and keeps the URL's settings along with the lea
     CHECK(play::link_to(*session) == play::link_to(*play::open(*sim, "?n=7&w=6")));
     session->reset();
     CHECK(play::link_to(*session) == play::link_to(*play::open(*sim, "?n=7")));
-    CHECK(session->keeps_settings_on_reset());
+    CHECK(session->simulation().keeps_settings_on_reset());
     REQUIRE_FALSE(session->offer_only("w,reset"));
-    CHECK_FALSE(session->keeps_settings_on_reset());
+    CHECK_FALSE(session->simulation().keeps_settings_on_reset());
   }
 }

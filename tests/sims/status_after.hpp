@@ -10,7 +10,7 @@ namespace play {
 
 inline std::string status_after(std::string_view sim, std::string_view script) {
   microsims::Session session{*microsims::find_sim(sim), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   moves(session, script);
   return play::narrated(session).status_line().text();
 }

@@ -26,8 +26,9 @@ namespace play {
 
 /// Opens a task, and gives the correct answer if it asks a question.
 inline void open_task(microsims::Session& session, std::string_view id) {
-  REQUIRE_FALSE(session.open_task(id));
-  if (session.tasks().task().asks()) session.advance_story(session.tasks().task().correct - 1);
+  REQUIRE_FALSE(session.navigator().open_task(id));
+  if (session.tasks().task().asks())
+    session.navigator().advance_story(session.tasks().task().correct - 1);
 }
 
 /// Makes moves by hand, written as a script without `@`. Returns the sentence that the goal has for them.
@@ -72,19 +73,19 @@ inline void check_outcomes(std::string_view sim, std::initializer_list<Outcome> 
 /// The text of the answer that a prediction counts as correct.
 inline microsims::Text correct_answer(std::string_view sim, std::string_view id) {
   microsims::Session session{*microsims::find_sim(sim), 1};
-  REQUIRE_FALSE(session.open_task(id));
+  REQUIRE_FALSE(session.navigator().open_task(id));
   const microsims::tasks::Task& task = session.tasks().task();
   return task.sentences().answers[task.correct - 1];
 }
 
 /// Lets a solution or an attack play to its end.
 inline void watch(microsims::Session& session) {
-  for (int tick = 0; session.is_performing() && tick < 2000; ++tick) session.tick(0.25);
+  for (int tick = 0; session.tasks().is_performing() && tick < 2000; ++tick) session.tick(0.25);
 }
 
 /// Presses Test It, and returns the sentence that the goal has for the outcome.
 inline microsims::Text attack(microsims::Session& session) {
-  session.act_in_task(&microsims::TaskPlayer::attack);
+  session.navigator().act_in_task(&microsims::TaskPlayer::attack);
   watch(session);
   return session.tasks().status().key;
 }
@@ -93,10 +94,10 @@ inline microsims::Text attack(microsims::Session& session) {
 inline std::string do_it_for_me(microsims::Session& session) {
   const microsims::TaskPlayer& player = session.tasks();
   for (int press = 0; player.screen() != microsims::TaskPlayer::Screen::result; ++press) {
-    INFO("'" << session.current_task() << "' has no result at " << link_to(session) << ": "
-             << player.status().sentence);
+    INFO("'" << session.navigator().current_task() << "' has no result at " << link_to(session)
+             << ": " << player.status().sentence);
     REQUIRE(press < 4);
-    session.advance_story(0);
+    session.navigator().advance_story(0);
     watch(session);
   }
   return player.status().sentence;

@@ -108,16 +108,16 @@ TEST_CASE("No task is done at its start, and its solution does it with any seed"
   for (const Sim* sim : tested_sims()) {
     for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
       Session in_order{*sim, seed};
-      for (const std::string_view id : in_order.task_ids()) {
+      for (const std::string_view id : in_order.navigator().task_ids()) {
         INFO(sim->id << ", " << id << ", seed " << seed);
-        REQUIRE(in_order.current_task() == id);
+        REQUIRE(in_order.navigator().current_task() == id);
         play::do_it_for_me(in_order);
-        in_order.advance_story();
+        in_order.navigator().advance_story();
 
         Session alone{*sim, seed};
-        REQUIRE_FALSE(alone.open_task(id));
+        REQUIRE_FALSE(alone.navigator().open_task(id));
         const tasks::Task& task = alone.tasks().task();
-        if (task.asks() && !task.controls.empty()) alone.advance_story(0);
+        if (task.asks() && !task.controls.empty()) alone.navigator().advance_story(0);
         REQUIRE_FALSE(alone.advance(play::long_enough));
         CHECK_FALSE(alone.tasks().status().is_final());
         if (task.attack) {
@@ -127,8 +127,8 @@ TEST_CASE("No task is done at its start, and its solution does it with any seed"
         play::do_it_for_me(alone);
         CHECK(task_goal(alone.tasks()).find_first_of("{}") == std::string::npos);
         CHECK_FALSE(task_goal(alone.tasks()).empty());
-        CHECK(alone.record().has(id, StoryRecord::Flag::done));
-        CHECK_FALSE(alone.record().has(id, StoryRecord::Flag::solved));
+        CHECK(alone.tasks().record().has(id, StoryRecord::Flag::done));
+        CHECK_FALSE(alone.tasks().record().has(id, StoryRecord::Flag::solved));
       }
       CHECK(in_order.tasks().screen() == TaskScreen::finished);
     }
@@ -176,8 +176,8 @@ TEST_CASE("The move that spends a budget is announced", "[all-sims][puzzles]") {
       const auto is_spent = [&] {
         return tasks::Attempt{session.tasks().attempt().moves}.count(puzzle.budget.counts) == most;
       };
-      session.act_in_task(&TaskPlayer::show_solution);
-      while (!is_spent() && session.is_performing()) session.tick(0.25);
+      session.navigator().act_in_task(&TaskPlayer::show_solution);
+      while (!is_spent() && session.tasks().is_performing()) session.tick(0.25);
       REQUIRE(is_spent());
       CHECK(announcer.speak().find(spent) != std::string::npos);
       play::watch(session);
@@ -197,11 +197,11 @@ TEST_CASE("Nothing is announced on top of a new step, its result or the recap",
     CHECK(announcer.speak() == "");
     for (int press = 0; session.tasks().screen() != TaskPlayer::Screen::result; ++press) {
       REQUIRE(press < 3);
-      session.advance_story(0);
+      session.navigator().advance_story(0);
       play::watch(session);
     }
     if (step.budget.most == 0) CHECK(announcer.speak() == "");
-    session.show_recap();
+    session.navigator().show_recap();
     CHECK(announcer.speak() == "");
   }
 }
@@ -209,18 +209,18 @@ TEST_CASE("Nothing is announced on top of a new step, its result or the recap",
 TEST_CASE("A task's sentences fit, and no solution drags on", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
     Session session{*sim, 1};
-    for (const std::string_view id : session.task_ids()) {
+    for (const std::string_view id : session.navigator().task_ids()) {
       const std::size_t answers = 3;
       for (std::size_t answer = 0; answer < answers; ++answer) {
         INFO(sim->id << ", " << id << ", answer " << answer + 1);
-        REQUIRE_FALSE(session.open_task(id));
+        REQUIRE_FALSE(session.navigator().open_task(id));
         if (answer > 0 && session.tasks().task().sentences().answers[answer].empty()) break;
         for (int press = 0; press < 5; ++press) {
           check_words_on_screen(session);
           if (session.tasks().screen() == TaskScreen::result) break;
-          session.advance_story(answer);
+          session.navigator().advance_story(answer);
           constexpr double frame = MICROSIMS_SANITIZED ? 3 : 0.3;
-          for (int frames = 0; session.is_performing(); ++frames) {
+          for (int frames = 0; session.tasks().is_performing(); ++frames) {
             REQUIRE(frames * frame < 30);
             session.tick(frame);
             check_words_on_screen(session);
@@ -234,17 +234,17 @@ TEST_CASE("A task's sentences fit, and no solution drags on", "[all-sims][tasks]
 TEST_CASE("A link opens its task at the same result, and earns nothing", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
     Session session{*sim, 3};
-    for (const std::string_view id : session.task_ids()) {
+    for (const std::string_view id : session.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
-      CHECK(play::open(*sim, play::link_to(session))->current_task() == id);
+      CHECK(play::open(*sim, play::link_to(session))->navigator().current_task() == id);
       const std::string result = play::do_it_for_me(session);
       INFO(play::link_to(session));
       const auto opened = play::open(*sim, play::link_to(session));
       CHECK(play::state(opened->model()) == play::state(session.model()));
-      REQUIRE(opened->current_task() == id);
+      REQUIRE(opened->navigator().current_task() == id);
       CHECK(task_words(opened->tasks()).sentence == result);
-      CHECK_FALSE(opened->record().has(id, StoryRecord::Flag::done));
-      session.advance_story();
+      CHECK_FALSE(opened->tasks().record().has(id, StoryRecord::Flag::done));
+      session.navigator().advance_story();
     }
   }
 }
@@ -255,24 +255,24 @@ TEST_CASE("No control throws the learner out of a task, and Undo leads back to i
     for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 1 : 8); ++seed) {
       Session session{*sim, seed};
       distributed::Generator rng{seed};
-      for (const std::string_view id : session.task_ids()) {
+      for (const std::string_view id : session.navigator().task_ids()) {
         INFO(sim->id << ", " << id << ", seed " << seed);
         play::open_task(session, id);
-        session.act_in_task(&TaskPlayer::restart);
+        session.navigator().act_in_task(&TaskPlayer::restart);
         const std::string start = play::state(session.model());
-        if (session.tasks().task().asks()) session.advance_story(0);
+        if (session.tasks().task().asks()) session.navigator().advance_story(0);
         for (int i = 0; i < 8; ++i) {
           play::use_any(session, rng);
           REQUIRE_FALSE(session.advance(distributed::uniform_below(rng, 2500) / 1000.0));
-          REQUIRE(session.current_task() == id);
+          REQUIRE(session.navigator().current_task() == id);
           check_words_on_screen(session);
           const StatusLine status = Presenter{session}.status_line();
           if (!status.control.empty()) CHECK(session.find(status.control)->is_enabled());
         }
         for (int i = 0; i < 100 && session.tasks().has_moves(); ++i)
-          session.act_in_task(&TaskPlayer::undo);
+          session.navigator().act_in_task(&TaskPlayer::undo);
         CHECK_FALSE(session.tasks().has_moves());
-        session.act_in_task(&TaskPlayer::restart);
+        session.navigator().act_in_task(&TaskPlayer::restart);
         CHECK(play::state(session.model()) == start);
       }
     }
@@ -301,14 +301,14 @@ TEST_CASE("The learner can play on from a win or a loss, and the verdict stands"
         return is_made;
       };
       const auto is_told = [&] { return player.status().is_final() && !player.hides_loss(); };
-      for (const std::string_view id : session.task_ids()) {
+      for (const std::string_view id : session.navigator().task_ids()) {
         play::open_task(session, id);
         if (player.task().attack) continue;  // a move there starts a new design
         if (seed == 1) play::do_it_for_me(session);
         for (int move = 0; move < 20 && !is_told(); ++move) move_at_random();
         if (!is_told()) continue;
         const auto verdict = player.status().kind;
-        const std::string progress = session.progress();
+        const std::string progress = session.navigator().progress();
         int moves = 0;
         for (; moves < 3 && !moves_in(player.task(), session.model()).empty(); ++moves) {
           INFO(sim->id << ", after " << play::link_to(session));
@@ -319,9 +319,10 @@ TEST_CASE("The learner can play on from a win or a loss, and the verdict stands"
           CHECK(player.status().kind == verdict);
         }
         INFO(sim->id << ", " << play::link_to(session));
-        CHECK(session.progress() == progress);
+        CHECK(session.navigator().progress() == progress);
         CHECK(play::open(*sim, play::link_to(session))->tasks().status().kind == verdict);
-        for (free_moves += moves; moves > 0; --moves) session.act_in_task(&TaskPlayer::undo);
+        for (free_moves += moves; moves > 0; --moves)
+          session.navigator().act_in_task(&TaskPlayer::undo);
         CHECK_FALSE(player.has_played_on());
         CHECK(player.status().kind == verdict);
       }
@@ -355,19 +356,19 @@ TEST_CASE("A visit to the Simulation view changes nothing in a task", "[all-sims
     Session session{*sim, 1};
     const auto plain = play::open(*sim, "?story=0&seed=1");
     distributed::Generator rng{1};
-    for (const std::string_view id : session.task_ids()) {
+    for (const std::string_view id : session.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
       play::open_task(session, id);
       play::use_any(session, rng);
-      const std::string link = play::link_to(session), progress = session.progress();
+      const std::string link = play::link_to(session), progress = session.navigator().progress();
       const TaskScreen screen = session.tasks().screen();
-      session.show_simulation();
+      session.navigator().show_simulation();
       CHECK(play::state(session.model()) == play::state(plain->model()));
       play::use_any(session, rng);
       session.reset();
-      session.show_story();
+      session.navigator().show_story();
       CHECK(play::link_to(session) == link);
-      CHECK(session.progress() == progress);
+      CHECK(session.navigator().progress() == progress);
       CHECK(session.tasks().screen() == screen);
     }
   }
@@ -376,7 +377,7 @@ TEST_CASE("A visit to the Simulation view changes nothing in a task", "[all-sims
 TEST_CASE("The hand points only at a move that a step offers", "[all-sims][tasks]") {
   for (const Sim* sim : tested_sims()) {
     Session session{*sim, 1};
-    for (const std::string_view id : session.task_ids()) {
+    for (const std::string_view id : session.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
       play::open_task(session, id);
       const TaskPlayer& player = session.tasks();
@@ -392,7 +393,7 @@ TEST_CASE("The recap can picture each task, and only a task", "[all-sims][tasks]
   const Still still{.width = 640, .pixel_ratio = 0.5f, .scene_height = 360};
   for (const Sim* sim : tested_sims()) {
     CHECK_FALSE(render_solved_task(*sim, 1, "end", still));
-    for (const std::string_view id : Session{*sim, 1}.task_ids()) {
+    for (const std::string_view id : Session{*sim, 1}.navigator().task_ids()) {
       INFO(sim->id << ", " << id);
       const auto picture = render_solved_task(*sim, 1, id, still);
       REQUIRE(picture);

@@ -10,11 +10,11 @@ namespace microsims {
 std::optional<Bitmap> render_solved_task(const Sim& sim, std::uint32_t seed, std::string_view id,
                                          const Still& still) {
   Session session{sim, seed};
-  if (!sim.tasks || session.open_task(id)) return std::nullopt;
-  if (session.tasks().task().asks()) session.advance_story();
-  session.act_in_task(&TaskPlayer::show_solution);
+  if (!sim.tasks || session.navigator().open_task(id)) return std::nullopt;
+  if (session.tasks().task().asks()) session.navigator().advance_story();
+  session.navigator().act_in_task(&TaskPlayer::show_solution);
   // Short steps keep the run from going far past the end of the solution.
-  while (session.is_performing()) (void)session.advance(seconds_of(20ms));
+  while (session.tasks().is_performing()) (void)session.advance(seconds_of(20ms));
 
   const RenderOptions options{
       .size = {static_cast<float>(still.width), static_cast<float>(still.scene_height)},

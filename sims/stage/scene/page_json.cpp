@@ -155,7 +155,7 @@ bool allows_things_to_try(const Session& session) {
 }
 
 void write_view(Json& json, const Session& session) {
-  json.member("view", session.is_in_simulation() ? "simulation" : "story");
+  json.member("view", session.simulation().is_on_screen() ? "simulation" : "story");
   json.member("hasSwitch", session.tasks().story() && session.page().offers_everything());
   json.key("thingsToTry").array([&] {
     if (!session.sim().things_to_try || !allows_things_to_try(session)) return;
@@ -205,13 +205,13 @@ void write_page_state(Json& json, const Session& session) {
                            ? stage_texts::time_waits.view()
                            : "");
   json.member("told", session.playback().state() == Playback::State::replay_finished);
-  json.member("touched", session.touched());
-  json.member("keepsSettingsOnReset", session.keeps_settings_on_reset());
-  json.member("hasRunToClear", session.has_run_to_clear());
-  json.member("canUndo", session.can_undo());
+  json.member("touched", session.navigator().has_changes_to_reset());
+  json.member("keepsSettingsOnReset", session.simulation().keeps_settings_on_reset());
+  json.member("hasRunToClear", session.simulation().has_run_to_clear());
+  json.member("canUndo", session.simulation().can_undo());
   json.member("running", session.running());
-  json.member("canAdvance",
-              (session.timeline().can_advance() && !session.is_held()) || session.is_performing());
+  json.member("canAdvance", (session.timeline().can_advance() && !session.tasks().holds_clock()) ||
+                                session.tasks().is_performing());
   json.member("caption", session.playback().caption());
   write_view(json, session);
   write_settings(json, session);

@@ -100,7 +100,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
     canvas.hand = Presenter{session_}.invitation();
   // An author who lists controls in `only` wants each of them seen.
   canvas.hides_chips = canvas.is_figure && !shows_chips && session_.page().offers_everything();
-  if (const std::uint64_t changes = session_.counters().changes; changes != drawn_changes_) {
+  if (const std::uint64_t changes = session_.run().counters().changes; changes != drawn_changes_) {
     drawn_changes_ = changes;
     panes_[scene_pane].pointer.gestures.reached.clear();
   }
@@ -139,7 +139,7 @@ std::vector<Command> Scene::draw(Pane pane, const Box& box, const RenderOptions&
 }
 
 void Scene::reach_for(std::string_view target) {
-  drawn_changes_ = session_.counters().changes;
+  drawn_changes_ = session_.run().counters().changes;
   panes_[scene_pane].pointer.gestures.reached = target;
 }
 

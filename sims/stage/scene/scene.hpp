@@ -123,7 +123,7 @@ class Scene {
   Canvas::ControlBounds control_bounds_;
   std::vector<Canvas::Target> targets_;
   std::vector<Canvas::OccupiedArea> occupied_areas_;
-  std::uint64_t drawn_changes_ = 0;  // Session::Counters::changes as of the last frame
+  std::uint64_t drawn_changes_ = 0;  // ActiveRun::Counters::changes as of the last frame
   Pane menu_pane_ = scene_pane;      // the pane in which a message's menu was last opened
 };
 

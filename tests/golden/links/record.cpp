@@ -129,7 +129,7 @@ std::unique_ptr<Session> open_whole(const Sim& sim, std::string_view link,
     const std::string_view name = member.substr(0, member.find('='));
     if (name == "link-version" || name == "seed" || name == "do" || name == "at") continue;
     if (name == "program" && session->editor()) continue;
-    if (member == phrase({"task=", session->current_task()})) continue;
+    if (member == phrase({"task=", session->navigator().current_task()})) continue;
     const Control* control = session->find(name);
     if (!control) {
       warnings.push_back(phrase({"there is no control '", name, "'"}));

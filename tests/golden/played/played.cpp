@@ -75,12 +75,12 @@ class Player {
 
   /// Tries each task at random, and then has the story show how it's done.
   Moves play_story() {
-    for (const std::string_view id : session_.task_ids()) {
-      (void)session_.open_task(id);
+    for (const std::string_view id : session_.navigator().task_ids()) {
+      (void)session_.navigator().open_task(id);
       note(phrase({"task ", id}));
       if (session_.tasks().is_in_task()) try_task();
-      for (int press = 0; press < 6 && session_.current_task() == id; ++press) {
-        session_.advance_story(0);
+      for (int press = 0; press < 6 && session_.navigator().current_task() == id; ++press) {
+        session_.navigator().advance_story(0);
         watch("advance the story");
       }
     }
@@ -89,17 +89,17 @@ class Player {
 
  private:
   void try_task() {
-    if (session_.tasks().task().asks()) session_.advance_story(draw(2));
+    if (session_.tasks().task().asks()) session_.navigator().advance_story(draw(2));
     for (int act = 0; act < acts_per_task; ++act) {
       std::vector<const Control*> usable = play::usable_in_run(session_);
       std::erase_if(usable, [&](const Control* each) { return session_.tasks().locks(each->id); });
       if (usable.empty() || session_.tasks().screen() != TaskPlayer::Screen::task) break;
       act_at_random(usable);
-      if (draw(8) == 0) session_.act_in_task(&TaskPlayer::undo);
+      if (draw(8) == 0) session_.navigator().act_in_task(&TaskPlayer::undo);
     }
-    session_.act_in_task(&TaskPlayer::attack);
+    session_.navigator().act_in_task(&TaskPlayer::attack);
     watch("attack");
-    session_.act_in_task(&TaskPlayer::restart);
+    session_.navigator().act_in_task(&TaskPlayer::restart);
   }
 
   void act_at_random(const std::vector<const Control*>& usable) {
@@ -112,7 +112,7 @@ class Player {
 
   void watch(const std::string& cause) {
     note(cause);
-    for (int tick = 0; tick < most_ticks && session_.is_performing(); ++tick) {
+    for (int tick = 0; tick < most_ticks && session_.tasks().is_performing(); ++tick) {
       (void)session_.advance(tick < 20 ? 0.7 : 5);
       note("watch");
     }

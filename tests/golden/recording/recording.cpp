@@ -51,11 +51,11 @@ class Recorder {
 
   void record() {
     observe("open");
-    if (session_->is_in_simulation()) {
+    if (session_->simulation().is_on_screen()) {
       for (int move = 0; move < moves_per_run; ++move) play_a_move();
       return;
     }
-    for (const std::string_view id : session_->task_ids()) play_task(id);
+    for (const std::string_view id : session_->navigator().task_ids()) play_task(id);
   }
 
  private:
@@ -64,7 +64,7 @@ class Recorder {
     std::vector<std::string> warnings;
     auto session = open_link(sim, phrase({query, "seed=", seed}), warnings);
     if (!query.starts_with("story")) {
-      session->show_simulation();
+      session->navigator().show_simulation();
       (void)session->offer_only(offers[seed % std::size(offers)]);
     }
     return session;
@@ -75,23 +75,23 @@ class Recorder {
   }
 
   void play_task(std::string_view id) {
-    (void)session_->open_task(id);
+    (void)session_->navigator().open_task(id);
     observe(phrase({"task ", id}));
     if (session_->tasks().is_in_task() && session_->tasks().task().asks())
-      session_->advance_story(draw(2));
+      session_->navigator().advance_story(draw(2));
     for (int move = 0; move < moves_per_task; ++move) {
       use_a_target();
       wait();
     }
-    session_->act_in_task(&TaskPlayer::attack);
+    session_->navigator().act_in_task(&TaskPlayer::attack);
     watch();
-    session_->act_in_task(&TaskPlayer::restart);
-    session_->act_in_task(&TaskPlayer::show_solution);
+    session_->navigator().act_in_task(&TaskPlayer::restart);
+    session_->navigator().act_in_task(&TaskPlayer::show_solution);
     watch();
   }
 
   void watch() {
-    for (int tick = 0; tick < 100 && session_->is_performing(); ++tick) {
+    for (int tick = 0; tick < 100 && session_->tasks().is_performing(); ++tick) {
       (void)session_->advance(tick < 20 ? 0.7 : 5);
       observe("watch");
     }
@@ -108,7 +108,7 @@ class Recorder {
     } else if (kind < 18) {
       use_a_control(kind < 14, kind == 17);
     } else if (kind == 18) {
-      session_->undo();
+      session_->simulation().undo();
       observe("undo");
     } else {
       session_->clear_run();

@@ -99,7 +99,7 @@ class Examples {
   void play(std::uint32_t seed) {
     Session session{sim_, seed % 8 + 1};
     if (seed % 4 == 3) SessionBuilder{session}.choose_defaults("link-version,story");
-    session.show_simulation();
+    session.navigator().show_simulation();
     distributed::Generator rng{seed};
     const auto draw = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n); };
     note(session);

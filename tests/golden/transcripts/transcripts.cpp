@@ -105,7 +105,7 @@ void print_heading(std::string_view kind, std::string_view id) {
 void print_task(const Sim& sim, const tasks::Task& task) {
   Session session{sim, story_seed};
   Transcript transcript{session};
-  (void)session.open_task(task.texts.id);
+  (void)session.navigator().open_task(task.texts.id);
   const TaskPlayer& player = session.tasks();
   print_heading(player.is_puzzle() ? "puzzle" : "step", task.texts.id);
   transcript.print_marks();
@@ -121,10 +121,10 @@ void print_task(const Sim& sim, const tasks::Task& task) {
   for (int press = 0; press < max_presses && !has_result(); ++press) {
     const bool is_asking = player.screen() == TaskPlayer::Screen::question;
     if (is_asking) print_line(phrase({"answer ", task.sentences().answers[task.correct - 1]}));
-    session.advance_story(is_asking ? std::optional{task.correct - 1} : std::nullopt);
+    session.navigator().advance_story(is_asking ? std::optional{task.correct - 1} : std::nullopt);
     observe();
     // Advancing in run time keeps the playback speed out of the transcript.
-    for (int frame = 0; frame < max_frames && session.is_performing(); ++frame) {
+    for (int frame = 0; frame < max_frames && session.tasks().is_performing(); ++frame) {
       (void)session.advance(0.02);
       observe();
     }

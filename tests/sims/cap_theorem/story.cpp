@@ -123,7 +123,7 @@ TEST_CASE("A read and a write can overdraw an account that stays linearizable", 
 TEST_CASE("A balance is marked until the other site has it", "[cap]") {
   namespace key = cap_theorem_texts;
   Session session{*find_sim("cap-theorem"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   const auto shows = [&](const char* balance, Text mark) {
     return play::scene_shows(session, phrase({balance, "\n", mark}));
   };
@@ -138,7 +138,7 @@ TEST_CASE("A balance is marked until the other site has it", "[cap]") {
 
 TEST_CASE("An overdraft is pointed out", "[cap]") {
   Session session{*find_sim("cap-theorem"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "opening=100 write-a ... write-a ...");
   check_bank_shows(session, {cap_theorem_texts::stamp_overdrawn, CapTheorem::dollars(-100)});
 }
@@ -165,7 +165,7 @@ TEST_CASE("A crashed replica doesn't count toward a majority", "[cap]") {
 TEST_CASE("A violation stays on the meter until the mode changes", "[cap]") {
   namespace texts = cap_theorem_texts;
   Session session{*find_sim("cap-theorem"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "choice=ap cut write-a ... write-b ... heal ...");
   play::set(session, "node-1", "false");
   check_bank_shows(session, {texts::not_consistent, texts::why_conflict});

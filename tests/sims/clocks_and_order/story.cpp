@@ -96,7 +96,7 @@ TEST_CASE("The scene and the Messages tab agree on times", "[clocks-and-order]")
 TEST_CASE("The scene compares the siblings for as long as the nodes keep them",
           "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::set(session, "stamp", "vector");
   for (const char* editor : {"1", "2", "2"}) {
     play::set(session, "node", editor);
@@ -131,7 +131,7 @@ TEST_CASE("TrueTime timestamps that differ by microseconds look different", "[cl
 TEST_CASE("With TrueTime, a receive shows no timestamp above the next save's",
           "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "save-1 ... send-1-2 ... save-2 ... stamp=truetime ...");
   CHECK(play::scene_shows(session, ms_text(120)));
   CHECK_FALSE(play::scene_shows(session, "120.0"));
@@ -147,7 +147,7 @@ TEST_CASE("The Lamport step works out each receive from the counters", "[clocks-
 
 TEST_CASE("The status line explains a new skew and unreplicated siblings", "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "save-1 ... skew=100");
   CHECK_THAT(play::narrated(session).status_line().news, HasSentence(clock_texts::skew_changed));
   play::moves(session, "save-2 ...");
@@ -169,7 +169,7 @@ TEST_CASE("With wall clocks, the only times in the diagram are the writes' times
 TEST_CASE("A write that loses on its own node is reported before any message is sent",
           "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "skew=100 save-1 ... skew=0 save-1 ...");
   CHECK_THAT(play::narrated(session).status_line().news, HasSentence(clock_texts::clock_set_back));
   CHECK_THAT(play::narrated(session).describe(), HasSentence(clock_texts::describe_lost));

@@ -56,7 +56,7 @@ TEST_CASE(
     "Consistency Levels: a post's envelopes can be delivered within three seconds of playback",
     "[consistency-levels]") {
   const auto session = play::open(*find_sim("consistency-levels"), "");
-  session->show_simulation();
+  session->navigator().show_simulation();
   REQUIRE_FALSE(session->press("post"));
   for (int frame = 0; frame < 60; ++frame) session->tick(0.05);
   CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(texts::deliver_cue));

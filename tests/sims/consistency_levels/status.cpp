@@ -106,7 +106,7 @@ TEST_CASE("Consistency Levels: each thing to try takes at most ten seconds of pl
        {"post read-a-3", "level=session post read-a-3 deliver-1-3",
         "level=session post deliver-1-2 read-b-2 reply-to-post deliver-2-3 read-c-3"}) {
     const auto session = play::open(*find_sim("consistency-levels"), "");
-    session->show_simulation();
+    session->navigator().show_simulation();
     double seconds = 0;
     for (std::string_view rest = moves; !rest.empty();) {
       play::moves(*session, take_until(rest, ' '));
@@ -123,7 +123,7 @@ TEST_CASE("Consistency Levels: every violation is mentioned", "[consistency-leve
   int violations = 0;
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 10 : 150); ++seed) {
     Session session{*find_sim("consistency-levels"), seed};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session, levels[seed % 3]);
     distributed::Generator rng{seed};
     for (int step = 0; step < 12; ++step) {

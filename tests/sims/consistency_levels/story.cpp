@@ -108,7 +108,7 @@ TEST_CASE("A strong read loses its label once a later write finishes", "[consist
 
 TEST_CASE("A node stops waiting as soon as it has caught up", "[consistency-levels]") {
   Session session{*find_sim("consistency-levels"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "level=session write +1000 node=3 read +1000");
   CHECK(play::scene_shows(session, texts::reason_catching_up));
   const auto store = [&] { return play::model_of<ConsistencyLevels>(session).store(); };
@@ -121,7 +121,7 @@ TEST_CASE("A node stops waiting as soon as it has caught up", "[consistency-leve
 TEST_CASE("A read after a change of level says that nothing has been written",
           "[consistency-levels]") {
   Session session{*find_sim("consistency-levels"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "write ... level=causal read ...");
   CHECK(play::narrated(session).status_line().news == texts::nothing_written.view());
 }
@@ -176,7 +176,7 @@ TEST_CASE("The things to try each have one answer", "[consistency-levels]") {
     for (const bool is_cut : {false, true}) {
       INFO(level << (is_cut ? ", partitioned" : ""));
       Session session{*find_sim("consistency-levels"), 1};
-      session.play_freely();
+      session.navigator().play_freely();
       play::moves(session, phrase({"level=", level, is_cut ? " cut=true" : "", " write +",
                                    level == "strong" ? 5000 : 1000, " node=3 read +30000"}));
       const StoreCall& read = play::model_of<ConsistencyLevels>(session).store().calls().back();
@@ -188,7 +188,7 @@ TEST_CASE("The things to try each have one answer", "[consistency-levels]") {
 
 TEST_CASE("The scene says why the feed is empty after a change of level", "[consistency-levels]") {
   Session session{*find_sim("consistency-levels"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   REQUIRE_FALSE(session.press("write"));
   REQUIRE_FALSE(session.advance(1));
   play::set(session, "level", "causal");
@@ -235,7 +235,7 @@ TEST_CASE("The cost chart draws the story's latencies to one scale", "[consisten
 TEST_CASE("The story's moves work in the Simulation view, and screen readers get the verdict",
           "[consistency-levels]") {
   Session session{*find_sim("consistency-levels"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "second-register=true");
   for (const Text chip : {texts::message_post, texts::message_reply, texts::reload})
     CHECK(play::scene_shows(session, chip));

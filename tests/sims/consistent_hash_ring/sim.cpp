@@ -39,7 +39,7 @@ Box ring_label(const Watched& watched, std::string_view words) {
 TEST_CASE("The figure has the counter inside the ring and the histogram below it",
           "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   for (const ImVec2 size : {ImVec2{688, 508}, {690, 385}, {358, 455}, {390, 410}}) {
     Watched watched{session};
     watched.options.size = size;
@@ -53,7 +53,7 @@ TEST_CASE("The figure has the counter inside the ring and the histogram below it
 
 TEST_CASE("In a book's column the ring is at least 320 px across", "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   Watched watched{session};
   watched.options.size = {688, 508};
   watched.frame();
@@ -65,7 +65,7 @@ TEST_CASE("In a book's column the ring is at least 320 px across", "[consistent-
 
 TEST_CASE("Each key's tag names the node that holds it", "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   for (const char* change : {"add-node", "remove-node-1"}) {
     play::press(session, change);
     REQUIRE_FALSE(session.advance(play::long_enough));
@@ -79,7 +79,7 @@ TEST_CASE("Each key's tag names the node that holds it", "[consistent-hash-ring]
 TEST_CASE("The figure calls no node a hot spot", "[consistent-hash-ring]") {
   namespace texts = consistent_hash_ring_texts;
   Session session{*find_sim("consistent-hash-ring"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::press(session, "remove-node-3");
   REQUIRE_FALSE(session.advance(play::long_enough));
   CHECK_FALSE(play::scene_shows(session, texts::hot_spot));
@@ -88,7 +88,7 @@ TEST_CASE("The figure calls no node a hot spot", "[consistent-hash-ring]") {
 TEST_CASE("Selecting a key traces it, and selecting a bar describes its node",
           "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   Watched watched{session};
   CHECK(watched.click(ring_label(watched, "k5").center()) ==
         std::vector<Command>{{"follow-key", 5.0}});
@@ -125,7 +125,7 @@ TEST_CASE("The ring stays in place from one step to the next", "[consistent-hash
     std::set<std::pair<float, float>> places;
     for (const char* id : ids) {
       Session session{*find_sim("consistent-hash-ring"), 1};
-      REQUIRE_FALSE(session.open_task(id));
+      REQUIRE_FALSE(session.navigator().open_task(id));
       const Box ring = bounds_in_ring_scene(Watched{session}, "follow-key");
       places.insert({ring.x, ring.width});
     }
@@ -158,14 +158,14 @@ TEST_CASE("With replicas, no count of owners is passed off as a change in a pile
           "[consistent-hash-ring]") {
   for (const bool has_replicas : {false, true}) {
     Session session{*find_sim("consistent-hash-ring"), 1};
-    session.play_freely();
+    session.navigator().play_freely();
     REQUIRE_FALSE(session.set("replicas", std::string{has_replicas ? "3" : "1"}));
     play::press(session, "add-node");
     REQUIRE_FALSE(session.advance(play::long_enough));
     CHECK((play::model_of<ConsistentHashRing>(session).piles()[2].lost == 2) != has_replicas);
     CHECK(play::HasSentence(consistent_hash_ring_texts::owners_only)
               .match(play::narrated(session).status_line().news) == has_replicas);
-    REQUIRE_FALSE(session.open_task(has_replicas ? "count-replicas" : "one-move"));
+    REQUIRE_FALSE(session.navigator().open_task(has_replicas ? "count-replicas" : "one-move"));
     REQUIRE_FALSE(session.set(has_replicas ? "place-6" : "place-3", has_replicas ? 10.0 : 50.0));
     REQUIRE_FALSE(session.advance(play::long_enough));
     CHECK(play::scene_shows(session, "+") != has_replicas);

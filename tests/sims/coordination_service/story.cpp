@@ -85,7 +85,7 @@ TEST_CASE("Distributed Locks: a worker played by hand finishes once the usual co
 TEST_CASE("Distributed Locks: the Simulation view is played by hand, and names a lost update",
           "[coordination-service]") {
   Session session{*find_sim("coordination-service"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   CHECK(play::scene_shows(session, texts::label_acquire));
   play::moves(session, "check-token=true server-3=false lock-a ...");
   CHECK(play::scene_shows(session, texts::move_write));

@@ -50,8 +50,8 @@ TEST_CASE("The learner's picks make the first round, and carry over", "[gossip-p
   CHECK(play::moves(session, "pick-12 ... pick-1 ...") == texts::detect_picking);
   CHECK(play::moves(session, "pick-7 ...") == texts::detect_result);
   CHECK(informed_in(session.model()) == std::vector<std::uint32_t>{1, 7, 12});
-  session.advance_story();
-  session.advance_story(0);
+  session.navigator().advance_story();
+  session.navigator().advance_story(0);
   CHECK(informed_in(session.model()) == std::vector<std::uint32_t>{1, 7, 12});
   CHECK(play::moves(session, "pick-3") == texts::converge_picking);
   CHECK(play::moves(session, "pick-2 ...") == texts::converge_left);
@@ -63,7 +63,7 @@ TEST_CASE("The first step follows the specified controls", "[gossip-protocol-spr
   CHECK(play::moves(session, "fanout=4 pick-1 pick-2 pick-3 pick-5 pick-6 ...") ==
         texts::detect_result);
   CHECK(informed_in(session.model()) == std::vector<std::uint32_t>{1, 2, 3, 5, 6});
-  session.act_in_task(&TaskPlayer::restart);
+  session.navigator().act_in_task(&TaskPlayer::restart);
   play::moves(session, "fanout=3 start +2000");
   CHECK(session.tasks().status().sentence == fill(texts::tell, {{"count", 3}}));
   CHECK(play::moves(session, "...") == texts::detect_result_all);
@@ -175,7 +175,7 @@ TEST_CASE("Held messages wait, and eight drops only delay the news", "[gossip-pr
   }
   CHECK(drops == 8);
 
-  session.act_in_task(&TaskPlayer::restart);
+  session.navigator().act_in_task(&TaskPlayer::restart);
   while (model().outcome().is_waiting()) play::moves(session, "deliver ...");
   CHECK(session.tasks().status().key == texts::stop_no_drops);
 }

@@ -195,7 +195,7 @@ TEST_CASE("After the dare come another fanout, 1,000 nodes and the story",
   activate(*session, watched, std::string{watched.scene.targets().at(0).id});
   CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(texts::trace_hops));
   CHECK(Presenter{*session}.idea().commands == story_command);
-  session->pin_story(false);
+  session->navigator().pin_story(false);
   CHECK(Presenter{*session}.idea().label.empty());
   session->clear_run();
   follow(texts::idea_back, texts::nobody_knows);
@@ -253,16 +253,16 @@ TEST_CASE("Only the Simulation view of a plain URL has the typical seed",
   const std::uint32_t typical = sim().default_seed;
   for (const char* query :
        {"?seed=1", "?do=start@0", "?link-version=2", "?story=1", "?task=converge"})
-    CHECK(play::open(sim(), query)->initial().seed == 1);
+    CHECK(play::open(sim(), query)->run().initial().seed == 1);
   for (const char* query : {"", "?fanout=3", "?story=1", "?task=converge", "?task=scale"}) {
     INFO(query);
     const auto session = play::open(sim(), query);
-    session->show_simulation();
-    CHECK(session->initial().seed == typical);
+    session->navigator().show_simulation();
+    CHECK(session->run().initial().seed == typical);
     session->reset();
-    CHECK(play::open(sim(), play::link_to(*session))->initial().seed == typical);
-    REQUIRE_FALSE(session->open_task("detect"));
-    CHECK(session->initial().seed == 1);
+    CHECK(play::open(sim(), play::link_to(*session))->run().initial().seed == typical);
+    REQUIRE_FALSE(session->navigator().open_task("detect"));
+    CHECK(session->run().initial().seed == 1);
   }
 }
 
@@ -333,13 +333,13 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
 }
 
 TEST_CASE("Links to tasks from before start-restarts still open them", "[gossip-protocol-spread]") {
-  for (const std::string_view id : Session{sim(), 1}.task_ids()) {
+  for (const std::string_view id : Session{sim(), 1}.navigator().task_ids()) {
     Session session{sim(), 1};
     play::open_task(session, id);
     play::do_it_for_me(session);
     std::string link = play::link_to(session);
     const std::size_t at = link.find("start-restarts=");
     link.erase(at, link.find('&', at) + 1 - at);
-    CHECK(play::open(sim(), link)->current_task() == id);
+    CHECK(play::open(sim(), link)->navigator().current_task() == id);
   }
 }

@@ -145,7 +145,7 @@ TEST_CASE("A replica that is added after the last copy went down comes from the 
         {"happen ... repair add-replica ... happen ...", false}}) {
     INFO(script);
     Session session{*find_sim("grow-a-database"), 1};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session, script);
     const std::string status = play::narrated(session).status_line().news;
     CHECK((status.find(texts::restored.view()) != std::string::npos) == is_restored);
@@ -155,7 +155,7 @@ TEST_CASE("A replica that is added after the last copy went down comes from the 
 
 TEST_CASE("Quorums without a replica are said to change nothing", "[grow-a-database]") {
   Session session{*find_sim("grow-a-database"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "grow grow toggle-quorum ...");
   CHECK(play::narrated(session).status_line().news.ends_with(texts::lone_quorum.view()));
   play::moves(session, "add-replica ...");
@@ -177,7 +177,7 @@ TEST_CASE("A design that serves its traffic has the capacity for it, whatever el
 
 TEST_CASE("The scene shows the price of a server and the total cost", "[grow-a-database]") {
   Session session{*find_sim("grow-a-database"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::set(session, "challenge", "forum");
   REQUIRE_FALSE(session.advance(4));
   CHECK(play::scene_shows(session, growth_sim::hourly_cost_text(0.33)));

@@ -28,7 +28,7 @@ TEST_CASE("Grow a Database: a loss, a failover or a repair is in the status line
   std::set<std::string> seen;
   for (std::uint32_t seed = 0; seed < 16; ++seed) {
     Session session{*find_sim("grow-a-database"), seed};
-    session.play_freely();
+    session.navigator().play_freely();
     distributed::Generator rng{seed};
     if (seed % 3 == 2) play::moves(session, "event=region");
     for (int step = 0; step < 14; ++step) {

@@ -53,7 +53,7 @@ TEST_CASE("Paxos: every move gets an answer", "[paxos]") {
 
 TEST_CASE("Paxos: a conflict is reported before the last messages arrive", "[paxos]") {
   Session session{*find_sim("paxos"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "adopt=false propose-b ... propose-a");
   std::string last_in_flight;
   while (session.model().moving()) {
@@ -78,7 +78,7 @@ TEST_CASE("Paxos: the hand points at an envelope until the first move", "[paxos]
 
 TEST_CASE("Paxos: each thing to try takes about ten seconds at most", "[paxos]") {
   const auto session = play::open(*find_sim("paxos"), "");
-  session->show_simulation();
+  session->navigator().show_simulation();
   play::press(*session, "propose-a");
   CHECK(play::watch_for(*session, key::news_chosen) < 11);
   play::press(*session, "propose-b");

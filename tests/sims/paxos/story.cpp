@@ -100,17 +100,17 @@ TEST_CASE("Paxos: later steps keep the learner's majorities, and so do their lin
   };
   const auto go_on = [&](std::string_view moves, std::string_view next) {
     play::moves(session, moves);
-    session.advance_story(0);
-    REQUIRE(session.current_task() == next);
+    session.navigator().advance_story(0);
+    REQUIRE(session.navigator().current_task() == next);
     CHECK(model().cluster().proposer(paxos_sim::proposer_a).promised_by == 0b101);
     const auto reopened = play::open(session.sim(), play::link_to(session));
-    CHECK(reopened->current_task() == next);
+    CHECK(reopened->navigator().current_task() == next);
     CHECK(reopened->tasks().screen() == session.tasks().screen());
     CHECK(play::scene_text(*reopened) == play::scene_text(session));
   };
   play::open_task(session, "promise");
   go_on("deliver-a3 ... deliver-a1 ...", "majority");
-  session.advance_story(1);
+  session.navigator().advance_story(1);
   go_on("deliver-a2 ... deliver-a3 ...", "adopt");
   CHECK(model().seat().choices[paxos_sim::ann].acceptors == 0b110);
   go_on("deliver-b1 deliver-b2 ...", "ignore");
@@ -150,7 +150,7 @@ TEST_CASE("Paxos: the status line names the winner of a duel while the loser is 
 
 TEST_CASE("Paxos: the Simulation view has envelopes, and says why a ballot's are gone", "[paxos]") {
   Session session{*find_sim("paxos"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   CHECK(play::scene_shows(session, paxos_texts::prepare));
   play::moves(session, "deliver-a1 deliver-a2 ... deliver-b1 ... deliver-a1 ...");
   const std::string reason = fill(paxos_texts::history_rejected, {{"ballot", 1}});
@@ -160,7 +160,7 @@ TEST_CASE("Paxos: the Simulation view has envelopes, and says why a ballot's are
 
 TEST_CASE("Paxos: a rejection stays in view until the next reply", "[paxos]") {
   Session session{*find_sim("paxos"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "deliver-a1 deliver-a2 ... deliver-b2 ... deliver-a2 ...");
   const auto& model = play::model_of<paxos_sim::Paxos>(session);
   REQUIRE(model.rejection_of(paxos_sim::proposer_a));
@@ -181,7 +181,7 @@ TEST_CASE("Paxos: the status line says that a choice is final while requests sti
 
 TEST_CASE("Paxos: the Simulation view has the story's chips", "[paxos]") {
   Session session{*find_sim("paxos"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "deliver-a1 ... acceptor-1=false");
   for (const ImVec2 size : play::scene_sizes) {
     CHECK(play::scene_shows(session, paxos_texts::erase_chip, size));

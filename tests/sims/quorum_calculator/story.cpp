@@ -44,15 +44,15 @@ TEST_CASE("The learner's write quorum carries over to the next two steps",
   Session session{calculator_sim(), 1};
   CHECK(play::moves(session, "deliver-5 ... deliver-3 ...") == texts::write_waiting);
   CHECK(play::moves(session, "deliver-2 ...") == texts::write_result);
-  session.advance_story();
+  session.navigator().advance_story();
   CHECK(shop_in(session.model()).store().missed() == std::vector{0, 3});
-  CHECK(play::open(calculator_sim(), play::link_to(session))->current_task() == "read");
+  CHECK(play::open(calculator_sim(), play::link_to(session))->navigator().current_task() == "read");
   CHECK(play::moves(session, "ask-2 ask-3 ask-4 ...") == texts::asked_fresh);
   CHECK(task_words(session.tasks()).note ==
         fill(texts::asked_fresh, {{"count", 2}, {"numbers", node_numbers({1, 2})}}));
   CHECK(play::moves(session, "ask-1 ask-4 ask-5 ...") == texts::read_result);
   CHECK(play::scene_shows(session, fill(texts::least_overlap, {{"sum", 6}})));
-  session.advance_story();
+  session.navigator().advance_story();
   CHECK(play::moves(session, "ask-1 ask-4 ask-5 ...") == texts::shrink_overlaps);
   CHECK(play::moves(session, "r=2 ask-1 ask-2 ...") == texts::asked_fresh);
   CHECK(play::moves(session, "ask-1 ask-4 ...") == texts::shrink_result);
@@ -65,10 +65,10 @@ TEST_CASE("The specified buttons are a route through the steps too", "[quorum-ca
   for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
     Session session{calculator_sim(), seed};
     CHECK(play::moves(session, "simulate-write ...") == texts::write_result);
-    session.advance_story();
+    session.navigator().advance_story();
     CHECK(play::moves(session, "simulate-read ... simulate-read ... simulate-read ...") ==
           texts::read_result);
-    session.advance_story();
+    session.navigator().advance_story();
     CHECK(play::moves(session, "r=2 simulate-stale-read ...") == texts::shrink_result);
   }
 }
@@ -113,7 +113,7 @@ TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum
 TEST_CASE("A link from before that default still opens its task", "[quorum-calculator][tasks]") {
   const auto session = play::open(
       calculator_sim(), "?n=5&w=3&r=3&write-anyway=false&task=shrink&link-version=2&seed=1");
-  CHECK(session->current_task() == "shrink");
+  CHECK(session->navigator().current_task() == "shrink");
   CHECK_FALSE(session->tasks().has_moves());
 }
 
@@ -274,7 +274,7 @@ TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fa
 TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll back",
           "[quorum-calculator]") {
   Session session{*find_sim("quorum-calculator"), 1};
-  session.show_simulation();
+  session.navigator().show_simulation();
   play::moves(session,
               "write-anyway=false w=4 r=2 simulate-write ... node-2-down=true node-5-down=true "
               "simulate-read ... "

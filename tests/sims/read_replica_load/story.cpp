@@ -63,7 +63,7 @@ TEST_CASE("Before a load runs, a node shows its expected load, unless a task ask
   Session session{*find_sim("read-replica-load"), 1};
   play::open_task(session, "limit");
   CHECK_FALSE(play::scene_shows(session, "%"));
-  session.play_freely();
+  session.navigator().play_freely();
   CHECK(play::scene_shows(session, percent_text(0.8, 0)));
   play::open_task(session, "fewest");
   CHECK(play::scene_shows(session, texts::load_unknown));
@@ -72,7 +72,7 @@ TEST_CASE("Before a load runs, a node shows its expected load, unless a task ask
 
 TEST_CASE("Replicas aren't charged with writes that the leader rejects", "[read-replica-load]") {
   Session session{*find_sim("read-replica-load"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   const auto check_after = [&](std::string_view script, Text heading, int rate) {
     play::moves(session, script);
     const auto& model = play::model_of<ReadReplicaLoad>(session);
@@ -110,7 +110,7 @@ TEST_CASE("A failed design shows its capacity", "[read-replica-load]") {
 TEST_CASE("With too many writes, replicas still serve reads beyond the error-free capacity",
           "[read-replica-load]") {
   Session session{*find_sim("read-replica-load"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "rate=15500 read-share=40 replicas=6 measure +6000");
   const auto& model = play::model_of<ReadReplicaLoad>(session);
   const auto second = model.recent().second.value_or(ReadReplicaLoad::Recent::Second{});

@@ -82,7 +82,7 @@ TEST_CASE("Replica Repair: copying a stale or deleted photo isn't called a fix",
                              "hints=false photo=1 node-2-down=true write ... node-3-down=true "
                              "write ... node-1-down=true node-3-down=false"}) {
     Session session{*find_sim("replica-repair"), 1};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session, script);
     play::moves(session, "node-2-down=false read ...");
     CHECK_THAT(play::narrated(session).describe(),
@@ -95,7 +95,7 @@ TEST_CASE("Replica Repair: read repair spreads a tombstone, or the photo once th
   CHECK_THAT(after("node-3-down=true days-later delete ... node-3-down=false read ..."),
              HasSentence(texts::tombstone_won));
   Session session{*find_sim("replica-repair"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "node-3-down=true delete ... days-later node-3-down=false read ...");
   CHECK(static_cast<const ReplicaRepair&>(session.model()).is_reading_revived());
 }
@@ -125,7 +125,7 @@ TEST_CASE("Replica Repair: each thing to try takes at most ten seconds of playba
                             "node-2-down=true days-later write node-2-down=false read",
                             "node-2-down=true delete days-later node-2-down=false compare"}) {
     const auto session = play::open(*find_sim("replica-repair"), "");
-    session->show_simulation();
+    session->navigator().show_simulation();
     double seconds = 0;
     for (std::string_view rest = moves; !rest.empty();) {
       play::moves(*session, take_until(rest, ' '));
@@ -145,7 +145,7 @@ TEST_CASE("Replica Repair: every loss, returning photo and restart is mentioned"
   int returns = 0;
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 20 : 100); ++seed) {
     Session session{*find_sim("replica-repair"), seed};
-    session.play_freely();
+    session.navigator().play_freely();
     distributed::Generator rng{seed};
     for (int step = 0; step < 30; ++step) {
       const auto& before = play::model_of<ReplicaRepair>(session);

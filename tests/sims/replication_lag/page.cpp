@@ -77,7 +77,7 @@ TEST_CASE("A write that was sent to a crashed leader isn't shown going to the ne
           "[replication-lag]") {
   namespace texts = replication_lag_texts;
   Session session{*find_sim("replication-lag"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::press(session, "write");
   CHECK(play::scene_shows(session, texts::group_write));
   CHECK(play::scene_shows(session, texts::phone_saving));

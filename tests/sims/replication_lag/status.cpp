@@ -65,7 +65,7 @@ TEST_CASE("Replication Lag: a new leader doesn't answer a request that it never 
 TEST_CASE("Replication Lag: the pause asks for a read or a crash, in either order",
           "[replication-lag]") {
   Session session{*find_sim("replication-lag"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   const auto watch = [&] {
     for (int i = 0; i < 400 && session.running(); ++i) session.tick(0.25);
   };
@@ -135,7 +135,7 @@ TEST_CASE("Replication Lag: each thing to try reaches its lesson within ten seco
                                       {"write crash-leader", "lost"},
                                       {"mode=synchronous write read-2", "read-answered"}}) {
     const auto session = play::open(*find_sim("replication-lag"), "");
-    session->show_simulation();
+    session->navigator().show_simulation();
     int frames = 0;
     for (std::string_view rest = moves; !rest.empty();) {
       play::moves(*session, take_until(rest, ' '));
@@ -161,7 +161,7 @@ TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is m
   int truncations = 0;
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 15 : 90); ++seed) {
     Session session{*find_sim("replication-lag"), seed};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session, modes[seed % 3]);
     distributed::Generator rng{seed};
     for (int step = 0; step < 20; ++step) {

@@ -81,7 +81,7 @@ TEST_CASE("Replication Lag: the status line explains the picture", "[replication
   namespace texts = replication_lag_texts;
   const auto status_after = [](std::string_view script) {
     Session session{*find_sim("replication-lag"), 1};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session, script);
     return play::narrated(session).status_line().news;
   };
@@ -170,7 +170,7 @@ TEST_CASE("Trying again after a failed attempt keeps the prediction", "[replicat
   const auto answer = session.tasks().answer();
   REQUIRE(play::moves(session, "deliver-1 ... leader-1=false ...") ==
           replication_lag_texts::failover_kept);
-  session.act_in_task(&TaskPlayer::restart);
+  session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(session.tasks().screen() == TaskPlayer::Screen::task);
   CHECK(session.tasks().answer() == answer);
   CHECK_FALSE(session.tasks().has_moves());

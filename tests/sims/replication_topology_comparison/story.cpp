@@ -92,7 +92,7 @@ TEST_CASE("A failover loses the deposit only if no live replica has a copy",
   CHECK(session.tasks().status().sentence == fill(texts::crash_result, {{"node", 3}}));
   check_labels(session, hundred_lost(), 1);
 
-  session.act_in_task(&TaskPlayer::restart);
+  session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(play::moves(session, "deliver-2 deliver-3 deliver-4 deliver-5 ...") == texts::crash_safe);
 }
 
@@ -101,7 +101,7 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
   Session session{topology_sim(), 1};
   const auto attempt = [&](std::string_view moves) {
     play::open_task(session, "conflict");
-    session.act_in_task(&TaskPlayer::restart);
+    session.navigator().act_in_task(&TaskPlayer::restart);
     return play::moves(session, moves);
   };
   CHECK(attempt("ann-to-2") == texts::write_replica);
@@ -257,7 +257,7 @@ TEST_CASE("Equal balances in conflict aren't stamped as a choice",
 TEST_CASE("Each panel gives its total, so that unequal balances don't look like losses",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "simulate-write ... write-all ...");
   check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(200)}}), 1);
   check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(100)}}), 2);
@@ -285,7 +285,7 @@ TEST_CASE("The board shows what decides each puzzle", "[replication-topology-com
   for (const NodeId node : World::all)
     CHECK(bens_read(node).has_value() == (node != 1 && node != 4));
 
-  session.act_in_task(&TaskPlayer::restart);
+  session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(play::moves(session, "ann-to-2 ... ben-to-2 ...") == texts::ghost_saw);
   CHECK(bens_read(1) == 100);
 }
@@ -303,7 +303,7 @@ TEST_CASE("A beaten design can be changed on the narrow board",
 TEST_CASE("The Simulation view shows all that is specified, whichever panel is highlighted",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   for (const Topology topology : all_topologies) {
     INFO(id_of(topology));
     play::set(session, "topology", id_of(topology));
@@ -333,7 +333,7 @@ TEST_CASE("The status line follows writes and crashes in each topology",
     INFO(moves << ": " << play::narrated(session).status_line().news);
     CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(sentence, values));
   };
-  session.play_freely();
+  session.navigator().play_freely();
   CHECK(play::narrated(session).status_line().news == texts::opening.view());
   status_after("simulate-write", texts::flow_single);
   status_after("...", texts::waited_for_none);
@@ -356,7 +356,7 @@ TEST_CASE("A client whose leader is down pays for the round trip to the other re
           "[replication-topology-comparison]") {
   for (const char* outage : {"node-1=false", "client-in-b=true node-3=false"}) {
     Session session{topology_sim(), 1};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session,
                 phrase({"topology=multi-leader regions=true ", outage, " ... simulate-write ..."}));
     const Time link = banks_in(session.model()).world().link(0, 2);
@@ -370,7 +370,7 @@ TEST_CASE("A client whose leader is down pays for the round trip to the other re
 TEST_CASE("Anti-entropy isn't said to have updated a node that is down",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "skip-down-nodes=true node-5=false topology=leaderless simulate-write ...");
   CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(texts::waited_for_w));
 }
@@ -380,7 +380,7 @@ TEST_CASE(
     "successor",
     "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   play::moves(session, "clients-retry=false node-1=false simulate-write ...");
   CHECK(play::narrated(session).status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
   play::moves(session, "simulate-write ...");
@@ -400,7 +400,7 @@ TEST_CASE("The status line explains a write during an outage, and a reset by a s
         {"replication=synchronous node-2=false write-all ...", texts::waits_for_crashed},
         {"write-all ... w=2", texts::started_over}}) {
     Session session{topology_sim(), 1};
-    session.play_freely();
+    session.navigator().play_freely();
     play::moves(session, moves);
     CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(sentence));
   }
@@ -409,7 +409,7 @@ TEST_CASE("The status line explains a write during an outage, and a reset by a s
 TEST_CASE("The arrows pulse once when the figure comes into view, unless motion is reduced",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   for (const bool is_reduced : {false, true}) {
     Watched watched{session};
     watched.options.reduced_motion = is_reduced;
@@ -430,7 +430,7 @@ TEST_CASE("The arrows pulse once when the figure comes into view, unless motion 
 TEST_CASE("A tap on any node crashes it, and a tap beside one highlights its panel",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   const ImVec2 size = Watched{session}.options.size;
   int nodes = 0;
   Box last;

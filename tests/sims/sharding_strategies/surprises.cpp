@@ -26,7 +26,7 @@ TEST_CASE("Sharding: a red mark, a crash or a restart is in the status line",
   std::set<std::string> seen;
   for (std::uint32_t seed = 0; seed < 40; ++seed) {
     Session session{*find_sim("sharding-strategies"), seed};
-    session.play_freely();
+    session.navigator().play_freely();
     distributed::Generator rng{seed};
     if (seed % 2 == 0) play::moves(session, "strategy=directory");
     constexpr const char* moves[] = {"add-shard",      "insert", "run-query", "run-query",

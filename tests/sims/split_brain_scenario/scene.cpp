@@ -14,7 +14,7 @@ namespace {
 class SceneAfter {
  public:
   SceneAfter(std::string_view task, std::string_view script) {
-    task.empty() ? session_.play_freely() : play::open_task(session_, task);
+    task.empty() ? session_.navigator().play_freely() : play::open_task(session_, task);
     play::moves(session_, script);
   }
 

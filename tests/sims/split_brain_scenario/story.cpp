@@ -102,10 +102,10 @@ TEST_CASE("The next two steps keep the learner's partition, and so do their link
     play::moves(session, cuts);
     const std::vector<NodeId> side = bank_in(session.model()).outcome().nodes[0].reaches;
     for (const char* step : {"diverge", "resolve"}) {
-      session.advance_story();
-      REQUIRE(session.current_task() == step);
+      session.navigator().advance_story();
+      REQUIRE(session.navigator().current_task() == step);
       CHECK(bank_in(session.model()).outcome().nodes[0].reaches == side);
-      CHECK(play::open(bank_sim(), play::link_to(session))->current_task() == step);
+      CHECK(play::open(bank_sim(), play::link_to(session))->navigator().current_task() == step);
       play::do_it_for_me(session);
     }
   }

@@ -142,13 +142,13 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
     for (const std::uint32_t seed : {1u, 2u, 3u}) {
       INFO(policy.id << " with seed " << seed);
       Session session{*find_sim("split-brain-scenario"), seed};
-      session.play_freely();
+      session.navigator().play_freely();
       REQUIRE_FALSE(session.set_text("promotion", policy.id));
       CHECK(seconds_for_writes(session) <= 13);
     }
   }
   Session session{*find_sim("split-brain-scenario"), 1};
-  session.play_freely();
+  session.navigator().play_freely();
   CHECK(seconds_for_writes(session) > heartbeat_timeout);
   for (const char* id : {"heal", "resolve-manual"}) {
     press(session, id);

@@ -54,7 +54,7 @@ TEST_CASE("Two-phase commit: each pause that the status line announces is a new 
 
 TEST_CASE("Two-phase commit: the second transfer pauses again after Reset", "[two-phase-commit]") {
   const auto session = play::open(*find_sim("two-phase-commit"), "");
-  session->show_simulation();
+  session->navigator().show_simulation();
   for (int run = 0; run < 2; ++run) {
     for (const int transfer : {1, 2}) {
       play::press(*session, "begin");

@@ -56,7 +56,7 @@ TEST_CASE("Two-phase commit: moves in another order say what to do differently",
 TEST_CASE("Two-phase commit: the second thing to try blocks within ten seconds",
           "[two-phase-commit]") {
   const auto session = play::open(*find_sim("two-phase-commit"), "");
-  session->show_simulation();
+  session->navigator().show_simulation();
   play::press(*session, "begin");
   CHECK(play::watch_for(*session, key::all_together) < 10);
   play::press(*session, "begin");

@@ -162,9 +162,9 @@ TEST_CASE("A search works in slices, also while paused, and any command ends it"
   CHECK(play::model_of<WriteANode>(*session).search()->tried() == 5);
   CHECK(play::state(session->model()).find("\"running\":true") != std::string::npos);
   play::set(*session, "nodes", "4");
-  CHECK_FALSE(session->working());
+  CHECK_FALSE(session->run().working());
   std::vector<std::string> warnings;
-  CHECK_FALSE(play::open(session->sim(), "?do=find@0", &warnings)->working());
+  CHECK_FALSE(play::open(session->sim(), "?do=find@0", &warnings)->run().working());
   CHECK(warnings.size() == 1);
 }
 
@@ -251,12 +251,12 @@ TEST_CASE("Another program starts over with the same seed and settings, and is i
           "[write-a-node]") {
   const auto session = open_node("");
   search(*session);
-  const std::uint32_t seed = session->initial().seed;
+  const std::uint32_t seed = session->run().initial().seed;
   EditorState& editor = *session->editor();
   REQUIRE_FALSE(editor.set_program(*session, "", false));
   CHECK(play::model_of<WriteANode>(*session).fails_at());
   REQUIRE_FALSE(editor.set_program(*session, "solution", false));
-  CHECK((session->timeline().end().at == 0ms && session->initial().seed == seed &&
+  CHECK((session->timeline().end().at == 0ms && session->run().initial().seed == seed &&
          play::model_of<WriteANode>(*session).setup().has_schedule()));
   play::press(*session, "run");
   CHECK(play::model_of<WriteANode>(*session).run_shown()->verdict.passed());

@@ -65,7 +65,7 @@ TEST_CASE("The story's challenge lasts through runs and searches until one finds
   CHECK(play::moves(session, "run ...") == texts::challenge_passed);
   finish_search(session);
   CHECK(session.tasks().status().key == texts::challenge_result);
-  CHECK(session.record().has("challenge", StoryRecord::Flag::scored));
+  CHECK(session.tasks().record().has("challenge", StoryRecord::Flag::scored));
 }
 
 TEST_CASE("A challenge that was done for the learner earns no point", "[write-a-node]") {
@@ -74,7 +74,7 @@ TEST_CASE("A challenge that was done for the learner earns no point", "[write-a-
   play::do_it_for_me(session);
   finish_search(session);
   CHECK(session.tasks().status().key == texts::challenge_result);
-  CHECK_FALSE(session.record().has("challenge", StoryRecord::Flag::scored));
+  CHECK_FALSE(session.tasks().record().has("challenge", StoryRecord::Flag::scored));
 }
 
 TEST_CASE("Another challenge leaves the story, and a success there doesn't count in it",
@@ -82,28 +82,28 @@ TEST_CASE("Another challenge leaves the story, and a success there doesn't count
   Session session{*find_sim("write-a-node"), 1};
   play::open_task(session, "challenge");
   play::moves(session, "run ...");
-  session.show_simulation();
+  session.navigator().show_simulation();
   play::set(session, "challenge", "echo");
   REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
   finish_search(session);
   REQUIRE(play::model_of<WriteANode>(session).solved());
-  session.show_story();
-  CHECK(session.current_task() == "challenge");
+  session.navigator().show_story();
+  CHECK(session.navigator().current_task() == "challenge");
   CHECK(session.tasks().screen() == TaskPlayer::Screen::task);
   play::set(session, "challenge", "echo");
-  CHECK(session.is_in_simulation());
+  CHECK(session.simulation().is_on_screen());
 }
 
 TEST_CASE("An edit restarts the run in the same step, with that step's faults", "[write-a-node]") {
   Session session{*find_sim("write-a-node"), 1};
   run_after(session, "restart");
   REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
-  CHECK(session.current_task() == "restart");
+  CHECK(session.navigator().current_task() == "restart");
   CHECK(session.timeline().end().at == 0ms);
   CHECK(play::moves(session, "run ...") == texts::restart_fixed);
   CHECK(session.tasks().screen() == TaskPlayer::Screen::result);
   CHECK(play::count_events(session.model(), "crashed") == 1);
-  CHECK(session.record().has("restart", StoryRecord::Flag::done));
+  CHECK(session.tasks().record().has("restart", StoryRecord::Flag::done));
 }
 
 TEST_CASE("A partition cuts only the links that cross it, and only while it lasts",
@@ -124,7 +124,7 @@ TEST_CASE("Restart brings back the program of a step", "[write-a-node]") {
   play::open_task(session, "partition");
   REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
   CHECK(play::moves(session, "run ...") == texts::own_passed);
-  session.act_in_task(&TaskPlayer::restart);
+  session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(play::model_of<WriteANode>(session).source().kind == Source::Kind::start);
 }
 

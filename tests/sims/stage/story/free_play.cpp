@@ -19,7 +19,7 @@ TEST_CASE("A puzzle keeps quiet about a loss until a hint or the end of the budg
   CHECK(task_words(player).note == play::narrated(session).status_line().news);
 
   SECTION("A hint") {
-    session.act_in_task(&TaskPlayer::open_hint);
+    session.navigator().act_in_task(&TaskPlayer::open_hint);
   }
   SECTION("The budget") {
     play::moves(session, "cut");
@@ -54,7 +54,7 @@ TEST_CASE("Meeting the goal in free play earns nothing, even after Undo or a see
   Session session{sim, 1};
   play::moves(session, "pull ... dial=7 pull ... pull ...");
   const TaskPlayer& player = session.tasks();
-  session.act_in_task(&TaskPlayer::undo);
+  session.navigator().act_in_task(&TaskPlayer::undo);
   REQUIRE(player.task().goal(player.attempt(), session.model()).kind == tasks::Status::Kind::won);
   session.retranslate();
   const Timeline::Position end = session.timeline().position();
@@ -63,13 +63,13 @@ TEST_CASE("Meeting the goal in free play earns nothing, even after Undo or a see
     REQUIRE_FALSE(session.advance(0));
   }
   CHECK(player.status().kind == tasks::Status::Kind::lost);
-  CHECK_FALSE(session.record().has("open", StoryRecord::Flag::done));
+  CHECK_FALSE(session.tasks().record().has("open", StoryRecord::Flag::done));
 }
 
 TEST_CASE("A gesture cuts short the animation that it has to wait for",
           "[task-player][cross-sim]") {
   Session session{*find_sim("replica-repair"), 1};
-  session.show_simulation();
+  session.navigator().show_simulation();
   play::moves(session, "write +100");
   const Command compare{"compare", {}};
   CHECK(session.press(compare.id));  // a script still gets its error
@@ -80,7 +80,7 @@ TEST_CASE("A gesture cuts short the animation that it has to wait for",
 TEST_CASE("No time is skipped for a control that waiting would not enable",
           "[task-player][cross-sim]") {
   Session session{*find_sim("cap-theorem"), 1};
-  session.show_simulation();
+  session.navigator().show_simulation();
   play::moves(session, "read-a +100");
   CHECK_FALSE(session.skip_until_enabled("heal"));
   CHECK(session.model().now() == 100ms);
