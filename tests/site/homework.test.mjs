@@ -9,7 +9,7 @@ import { beginTask, commandsOf, LONG_ENOUGH, solutionsOf, storyOf } from './solu
 
 const engine = await newEngine();
 const { ReplayPlayer } = await load('web/page/guide/replay-player.ts');
-const { TextView } = await load('web/controls/text-view.ts');
+const { TextView } = await load('web/controls/scene/text-view.ts');
 
 for (const sim of simIds) {
   const solutions = solutionsOf(engine, sim);

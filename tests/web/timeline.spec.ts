@@ -1,7 +1,7 @@
 // The run by keyboard and for screen readers: the bar, its events, the other run, what happened.
 
 import { expect, test, type Page } from './shared-tab';
-import { placeMarks } from '../../web/controls/marks';
+import { placeMarks } from '../../web/controls/timeline/marks';
 import { button, controls, openHelp, openSim, pressAndAdvance, settle, showTimeline, state, tabTo } from './sim';
 import texts from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';

@@ -6,17 +6,17 @@ import type { Control } from '../microsim';
 import { Pane, type Engine, type Page } from '../module/engine';
 import { meta } from '../module/meta';
 import { RESIZED, type Screen } from '../screen/screen';
-import type { Popups } from './popups';
-import { createTooltipNavigator, showTooltipOnFocus } from './details';
-import { Extras } from './extras';
-import { InFlightList } from './in-flight';
-import { ResetButtons, UNDO } from './reset';
-import { Stage } from './stage';
-import { Targets } from './targets';
-import { TextView } from './text-view';
-import { Timeline } from './timeline';
-import { onUndoKey, trackDrags } from './undo-key';
-import { Row, type Actions } from './widgets';
+import type { Popups } from './overlays/popups';
+import { createTooltipNavigator, showTooltipOnFocus } from './scene/details';
+import { Extras } from './settings/extras';
+import { InFlightList } from './tabs/in-flight';
+import { ResetButtons, UNDO } from './settings/reset';
+import { Stage } from './tabs/stage';
+import { Targets } from './scene/targets';
+import { TextView } from './scene/text-view';
+import { Timeline } from './timeline/timeline';
+import { onUndoKey, trackDrags } from './settings/undo-key';
+import { Row, type Actions } from './kit/widgets';
 import { say } from './say';
 
 /** The built-in controls that go under Settings. Pause joins them only if the timeline is hidden. */

@@ -98,7 +98,7 @@ export interface Engine {
   summary(): string;
   /**
    * Shows the tooltip for a control or a numbered hotspot in a pane, and returns it as JSON (TooltipResult in
-   * web/controls/details.ts).
+   * web/controls/scene/details.ts).
    */
   look(pane: number, control: string, place: number): string;
   /**

@@ -11,8 +11,8 @@ import { Help } from './help/help';
 import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
 import type { Parameters } from './api/parameters';
-import { closePopoversOnOutsideTap } from '../controls/popovers';
-import { Popups } from '../controls/popups';
+import { closePopoversOnOutsideTap } from '../controls/overlays/popovers';
+import { Popups } from '../controls/overlays/popups';
 import { ScreenReaderView } from '../reader/reader';
 import { say } from '../controls/say';
 import { onFirstView } from '../screen/first-view';
@@ -27,7 +27,7 @@ import { StoryNarrator } from './story/story';
 import { ViewSwitch } from './story/view-switch';
 import { addStyles } from './styles';
 import { trackSidewaysPhone, trackVisiblePart } from './visible-part';
-import type { Actions } from '../controls/widgets';
+import type { Actions } from '../controls/kit/widgets';
 
 /** The content of around.css, inserted by the bundler. */
 declare const AROUND_CSS: string;

@@ -2,7 +2,7 @@
 // It is kept up to date but never announced, and is visually hidden while the canvas is available.
 
 import { element, setHidden, setText } from '../common/element';
-import { syncChildren } from '../controls/dom';
+import { syncChildren } from '../controls/kit/dom';
 import type { Engine } from '../module/engine';
 import { instanceName } from '../module/meta';
 import type { FactText } from './runs';

@@ -42,7 +42,7 @@ export function forwardPointerEvents(
     gesture.state = 'void';
   };
   const isGesture = (event: PointerEvent) => event.pointerId === gesture?.start.pointerId;
-  // The buttons over the scene's targets (controls/targets.ts) count as part of the canvas.
+  // The buttons over the scene's targets (controls/scene/targets.ts) count as part of the canvas.
   const isPartOfCanvas = (target: EventTarget | null) =>
     target === canvas || (target instanceof Element && target.matches('[data-target]') && parent.contains(target));
   // On the window, because a second finger or a release can land anywhere.

@@ -18,14 +18,14 @@ const TALL_FRAME_HEIGHT = 640;
 
 const importScript = async (path) =>
   import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
-/** @type {typeof import('../../controls/markup')} */
-const { controlMarkup } = await importScript('web/controls/markup.ts');
+/** @type {typeof import('../../controls/kit/markup')} */
+const { controlMarkup } = await importScript('web/controls/kit/markup.ts');
 /** @type {typeof import('../../page/story/markup')} */
 const { actionMarkup, sentenceMarkup, stopsMarkup, withoutMarkup } = await importScript('web/page/story/markup.ts');
 
 const toHtml = (children) => children.map((child) => child.html ?? escapeHtml(child)).join('');
 
-/** @type {import('../../controls/markup').ElementFactory<{ html: string }>} */
+/** @type {import('../../controls/kit/markup').ElementFactory<{ html: string }>} */
 function element(name, attributes, ...children) {
   const attributeHtml = Object.entries(attributes).map(([key, value]) =>
     value === false ? '' : value === true ? ` ${key}` : ` ${key}="${escapeHtml(value)}"`,

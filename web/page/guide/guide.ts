@@ -17,7 +17,7 @@ import english from './guide.texts.json';
 import { reportScore, restoreProgress, saveProgress } from './progress';
 import type { Column } from '../story/column';
 import { richText } from '../story/markup';
-import { createElement } from '../../controls/dom';
+import { createElement } from '../../controls/kit/dom';
 import type { Narration, Narrator } from '../story/narration';
 import { twinSuffix } from '../../common/twins';
 import { locale, createTranslator } from '../../common/words';

@@ -8,7 +8,7 @@ import { createTranslator, languages } from '../../common/words';
 import type { HelpContent } from './content';
 import { language } from './manual.texts.json';
 import { results } from '../results/results.texts.json';
-import { closeOnChoice } from '../../controls/popovers';
+import { closeOnChoice } from '../../controls/overlays/popovers';
 import { say } from '../../controls/say';
 
 const sayPageText = createTranslator('page', { language, results });

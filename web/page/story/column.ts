@@ -2,9 +2,9 @@
 
 import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
 import { announceIn, LIVE } from '../../common/live';
-import { createElement, syncChildren } from '../../controls/dom';
-import { focusHeading } from '../../controls/heading-focus';
-import type { Popups } from '../../controls/popups';
+import { createElement, syncChildren } from '../../controls/kit/dom';
+import { focusHeading } from '../../controls/kit/heading-focus';
+import type { Popups } from '../../controls/overlays/popups';
 import { say as sayControlText } from '../../controls/say';
 import { glossaryTerms } from '../help/terms';
 import { announcement } from './announcement';

@@ -1,8 +1,8 @@
 // A puzzle's hints, which stay readable once opened, and the button for its solution.
 
 import { contentChanged, element, setHidden } from '../../common/element';
-import { createElement } from '../../controls/dom';
-import { close, openAbove } from '../../controls/popovers';
+import { createElement } from '../../controls/kit/dom';
+import { close, openAbove } from '../../controls/overlays/popovers';
 import { richText } from './markup';
 import type { Hints } from './narration';
 import { say } from './say';

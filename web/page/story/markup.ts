@@ -1,7 +1,7 @@
 // The HTML for the parts of the story column that the generator prerenders. The page uses it too.
 
 import { splitAtBold } from '../../common/emphasis.mjs';
-import type { ElementFactory } from '../../controls/markup';
+import type { ElementFactory } from '../../controls/kit/markup';
 import type { Action, Narration, Stop } from './narration';
 
 const TERM = /\[\[(.+?)\]\]/g;

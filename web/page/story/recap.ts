@@ -1,7 +1,7 @@
 // The recap of a story or a scenario, which takes the whole stage.
 
 import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
-import { createElement } from '../../controls/dom';
+import { createElement } from '../../controls/kit/dom';
 import { richText, withoutMarkup } from './markup';
 import type { Action, Recap, Topic } from './narration';
 import { say } from './say';

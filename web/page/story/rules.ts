@@ -1,8 +1,8 @@
 // A puzzle's rules, once a remark on the learner's move has taken their place.
 
 import { contentChanged, element, setHidden } from '../../common/element';
-import { createElement } from '../../controls/dom';
-import { close, openAbove } from '../../controls/popovers';
+import { createElement } from '../../controls/kit/dom';
+import { close, openAbove } from '../../controls/overlays/popovers';
 import { richText } from './markup';
 import { say } from './say';
 

@@ -3,7 +3,7 @@
 import { localizedPage } from '../../common/language';
 import { translated } from '../../common/words';
 import { say as sayControlText } from '../../controls/say';
-import type { Actions } from '../../controls/widgets';
+import type { Actions } from '../../controls/kit/widgets';
 import type { Control, Value } from '../../microsim';
 import type { Page } from '../../module/engine';
 import { meta } from '../../module/meta';

@@ -2,8 +2,8 @@
 // the line, which opens the stations as a list.
 
 import { contentChanged, element, requireElement, setHidden } from '../../common/element';
-import { createElement } from '../../controls/dom';
-import { closeOnChoice } from '../../controls/popovers';
+import { createElement } from '../../controls/kit/dom';
+import { closeOnChoice } from '../../controls/overlays/popovers';
 import { stationClass, stationSign, stopsMarkup } from './markup';
 import type { Stop } from './narration';
 import { say } from './say';

@@ -5,7 +5,7 @@ import { language, locale, localizedPage } from '../../common/language';
 import { element, setText } from '../../common/element';
 import { requestResults } from '../../common/results-request';
 import { hasUnsavedWork } from '../../common/storage';
-import type { Actions } from '../../controls/widgets';
+import type { Actions } from '../../controls/kit/widgets';
 import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
 import type { Parameters as UrlParameters } from '../api/parameters';

@@ -1,8 +1,8 @@
 // What the Simulation view suggests: things to try, and the story. A small layout opens them from a button.
 
 import { contentChanged, element, requireElement, setHidden } from '../../common/element';
-import { createElement } from '../../controls/dom';
-import { close, openAbove } from '../../controls/popovers';
+import { createElement } from '../../controls/kit/dom';
+import { close, openAbove } from '../../controls/overlays/popovers';
 import { richText } from './markup';
 import type { Suggestions } from './narration';
 import { say } from './say';

@@ -1,6 +1,6 @@
 // Chooses which of a run's moments get a mark on the timeline.
 
-import type { TimelineMark } from '../module/engine';
+import type { TimelineMark } from '../../module/engine';
 
 const MAX_EVENTS = 4;
 /** In pixels. A mark's hit area is as wide as the first. */

@@ -1,7 +1,7 @@
 // The HTML for a control. The generator uses it to prerender the first screen in main.html, and the page uses it for
 // all other controls.
 
-import type { Control } from '../microsim';
+import type { Control } from '../../microsim';
 
 /** Creates an element: an HTML string in the generator, a DOM node in the page. False attributes are omitted. */
 export type ElementFactory<Result> = (

@@ -1,8 +1,8 @@
 // Decides which controls stand in for the scene in the text-only view. A task's board may draw any of the sim's controls,
 // including those that have no widget anywhere else.
 
-import type { Control, Entry } from '../microsim';
-import type { Engine, Page, StoryState } from '../module/engine';
+import type { Control, Entry } from '../../microsim';
+import type { Engine, Page, StoryState } from '../../module/engine';
 
 export class TextView {
   private readonly solutions = new Map<string, string[]>();

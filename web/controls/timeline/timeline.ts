@@ -1,13 +1,13 @@
 // The timeline plays the run, steps between events, seeks to any time and names the run's main moments.
 
-import { contentChanged, element, setHidden, setText } from '../common/element';
-import type { Control } from '../microsim';
-import type { Engine, Page, TimelineState } from '../module/engine';
-import { syncChildren } from './dom';
+import { contentChanged, element, setHidden, setText } from '../../common/element';
+import type { Control } from '../../microsim';
+import type { Engine, Page, TimelineState } from '../../module/engine';
+import { syncChildren } from '../kit/dom';
 import { placeMarks, type PlacedMark } from './marks';
-import type { Popups } from './popups';
-import type { Actions } from './widgets';
-import { say } from './say';
+import type { Popups } from '../overlays/popups';
+import type { Actions } from '../kit/widgets';
+import { say } from '../say';
 
 const ANNOUNCE_DELAY_MS = 500;
 /** In multiples of the labels' font size. The first matches their max-width in timeline.css. */

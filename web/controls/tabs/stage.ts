@@ -1,15 +1,15 @@
 // The stage's tabs: Scene, Messages and Experiments. They swap in place. The sim tracks which one is open, through the
 // controls 'diagram' and 'explore'.
 
-import { element, requireElement, setHidden, setText } from '../common/element';
-import type { Control } from '../microsim';
-import { Pane, type Engine, type Page, type QuestionState } from '../module/engine';
-import type { Screen } from '../screen/screen';
+import { element, requireElement, setHidden, setText } from '../../common/element';
+import type { Control } from '../../microsim';
+import { Pane, type Engine, type Page, type QuestionState } from '../../module/engine';
+import type { Screen } from '../../screen/screen';
 import { createChart } from './chart';
 import { Experiments } from './experiments';
 import { InFlightList } from './in-flight';
-import { say } from './say';
-import type { Actions } from './widgets';
+import { say } from '../say';
+import type { Actions } from '../kit/widgets';
 
 const TABS = ['scene', 'messages', 'experiments'] as const;
 type Tab = (typeof TABS)[number];

@@ -2,10 +2,10 @@
 // range input steps through the hotspots: it is positioned over the current one, and its value text is the tooltip.
 // Controls in the scene get their tooltip as an ARIA description.
 
-import { element } from '../common/element';
-import { Pane, type Engine } from '../module/engine';
-import { RESIZED, type Screen } from '../screen/screen';
-import { say } from './say';
+import { element } from '../../common/element';
+import { Pane, type Engine } from '../../module/engine';
+import { RESIZED, type Screen } from '../../screen/screen';
+import { say } from '../say';
 
 interface TooltipResult {
   /** The number of hotspots in the pane. */

@@ -1,10 +1,10 @@
 // Undo, Reset and Restore Defaults. Where Reset keeps the learner's settings, Restore Defaults does what
 // `microsim.press('reset')` does, and a changed setting can start over or replay the run.
 
-import type { Control, Value } from '../microsim';
-import type { Engine, Page } from '../module/engine';
-import { say } from './say';
-import type { Actions } from './widgets';
+import type { Control, Value } from '../../microsim';
+import type { Engine, Page } from '../../module/engine';
+import { say } from '../say';
+import type { Actions } from '../kit/widgets';
 
 export const UNDO = 'undo';
 const RESTORE_DEFAULTS = 'restore-defaults';

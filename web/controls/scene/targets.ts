@@ -1,11 +1,11 @@
 // Covers the scene's targets with named buttons, which share one tab stop and are reached with the arrow keys. Pointer
 // events pass on to the canvas (screen/canvas.ts), so the sim handles a tap, a drag and a stroke in one place.
 
-import { element, setHidden } from '../common/element';
-import { Pane, type Engine, type Page, type Target } from '../module/engine';
-import type { Screen } from '../screen/screen';
-import { focusHeading } from './heading-focus';
-import { say } from './say';
+import { element, setHidden } from '../../common/element';
+import { Pane, type Engine, type Page, type Target } from '../../module/engine';
+import type { Screen } from '../../screen/screen';
+import { focusHeading } from '../kit/heading-focus';
+import { say } from '../say';
 
 /** Targets whose centers are no farther apart vertically than this, in the scene's units, form a row. */
 const ROW_HEIGHT = 24;

@@ -1,15 +1,15 @@
 // The Experiments tab. It shows one figure at a time: a headline with the finding, a chart, a table or
 // code, and its controls.
 
-import { contentChanged, element, setHidden, setText } from '../common/element';
-import type { Control } from '../microsim';
-import { Pane, type Engine, type QuestionState } from '../module/engine';
-import type { Screen } from '../screen/screen';
+import { contentChanged, element, setHidden, setText } from '../../common/element';
+import type { Control } from '../../microsim';
+import { Pane, type Engine, type QuestionState } from '../../module/engine';
+import type { Screen } from '../../screen/screen';
 import { createChart } from './chart';
-import { syncChildren } from './dom';
+import { syncChildren } from '../kit/dom';
 import { isListing, Listing } from './listing';
-import { say } from './say';
-import { Row, type Actions } from './widgets';
+import { say } from '../say';
+import { Row, type Actions } from '../kit/widgets';
 
 export class Experiments {
   readonly row: Row;

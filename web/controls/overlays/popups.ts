@@ -1,12 +1,12 @@
 // Temporary overlays: the tooltip, the menu for a message in flight, and the confirmation dialog for destructive
 // commands.
 
-import { element, requireElement, setHidden, setText } from '../common/element';
-import type { Engine, PointerTarget } from '../module/engine';
-import type { Screen } from '../screen/screen';
-import { createMessageMenu } from './in-flight';
-import type { Actions } from './widgets';
-import { say } from './say';
+import { element, requireElement, setHidden, setText } from '../../common/element';
+import type { Engine, PointerTarget } from '../../module/engine';
+import type { Screen } from '../../screen/screen';
+import { createMessageMenu } from '../tabs/in-flight';
+import type { Actions } from '../kit/widgets';
+import { say } from '../say';
 
 const BRIEF_TOOLTIP_MS = 3000;
 const HOVER_GRACE_MS = 300;

@@ -1,11 +1,11 @@
 // The Settings button and its popover, which groups the settings by what they do to the run.
 
-import { element, requireElement, setHidden } from '../common/element';
-import type { Control } from '../microsim';
-import type { Page, SettingEffect } from '../module/engine';
-import { close } from './popovers';
-import { say } from './say';
-import { Row, type Actions } from './widgets';
+import { element, requireElement, setHidden } from '../../common/element';
+import type { Control } from '../../microsim';
+import type { Page, SettingEffect } from '../../module/engine';
+import { close } from '../overlays/popovers';
+import { say } from '../say';
+import { Row, type Actions } from '../kit/widgets';
 
 export class Settings {
   readonly button = element('button', { type: 'button', className: 'subtle settings-opener' }, say('settings'));

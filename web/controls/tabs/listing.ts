@@ -1,9 +1,9 @@
 // A block of code in an experiment's answer, with a button that copies it.
 
-import { copyFrom } from '../common/copy';
-import { contentChanged, element, setHidden, setText } from '../common/element';
-import { LIVE } from '../common/live';
-import { say } from './say';
+import { copyFrom } from '../../common/copy';
+import { contentChanged, element, setHidden, setText } from '../../common/element';
+import { LIVE } from '../../common/live';
+import { say } from '../say';
 
 /** A sim marks a paragraph of its answer as code by including a line break. */
 export const isListing = (paragraph: string): boolean => paragraph.includes('\n');

@@ -1,6 +1,6 @@
 // The input that Undo depends on: its shortcut, and where the drag of a slider begins and ends.
 
-import type { Engine } from '../module/engine';
+import type { Engine } from '../../module/engine';
 
 /** Elements that have an undo of their own, or that cover the sim. */
 const EXEMPT = 'textarea, [contenteditable], dialog, [type=text], [type=number]';

@@ -1,14 +1,14 @@
 // Renders a sim's controls as native HTML inputs, and sends the user's input to the sim.
 
-import { setText } from '../common/element';
-import { formatNumber } from '../common/fill.mjs';
+import { setText } from '../../common/element';
+import { formatNumber } from '../../common/fill.mjs';
 import { createElement } from './dom';
 import { controlMarkup } from './markup';
-import type { Control, Value } from '../microsim';
-import type { Engine } from '../module/engine';
-import { inputValue, placeKnob } from '../common/inputs';
-import { say } from './say';
-import { locale } from '../common/words';
+import type { Control, Value } from '../../microsim';
+import type { Engine } from '../../module/engine';
+import { inputValue, placeKnob } from '../../common/inputs';
+import { say } from '../say';
+import { locale } from '../../common/words';
 
 /** The commands that widgets send to the sim. */
 export interface Actions {

@@ -1,4 +1,4 @@
-import { requireElement } from '../common/element';
+import { requireElement } from '../../common/element';
 
 /** Moves the focus to the story column's heading, where one press of Enter too many does nothing. */
 export function focusHeading(): void {

@@ -1,10 +1,10 @@
 // Lists the messages in flight while the sim is paused, with buttons to drop, delay or duplicate each one. Focusing or
 // hovering over a row highlights its message in the scene and the diagram.
 
-import { element, setHidden, setText } from '../common/element';
-import type { Message } from '../module/engine';
-import type { Actions } from './widgets';
-import { say } from './say';
+import { element, setHidden, setText } from '../../common/element';
+import type { Message } from '../../module/engine';
+import type { Actions } from '../kit/widgets';
+import { say } from '../say';
 
 const MAX_ROWS = 100;
 

@@ -1,13 +1,13 @@
 // What the Simulation view keeps one press away: the stage's tabs, the timeline and Settings. They are a row of
 // links, which folds into a More menu where the page has no room for it. A specified sim has them in the header's menu.
 
-import { element, requireElement, setHidden } from '../common/element';
-import type { Control } from '../microsim';
-import type { Engine, Page } from '../module/engine';
-import { closeOnChoice, openAbove } from './popovers';
-import { say } from './say';
+import { element, requireElement, setHidden } from '../../common/element';
+import type { Control } from '../../microsim';
+import type { Engine, Page } from '../../module/engine';
+import { closeOnChoice, openAbove } from '../overlays/popovers';
+import { say } from '../say';
 import { Settings } from './settings';
-import { Row, type Actions } from './widgets';
+import { Row, type Actions } from '../kit/widgets';
 
 interface Content {
   settings: Control[];
