@@ -52,6 +52,7 @@ struct Rules {
   bool leaders_wait = false;  // for three copies, counting their own
   bool allows_stale_reads = false;
 
+  bool do_quorums_overlap() const { return w + r > World::nodes; }
   bool operator==(const Rules&) const = default;
 };
 

@@ -66,7 +66,8 @@ std::string conditions_of_ratings(const Comparison& model) {
 Text confirmation_of_ratings(const Comparison& model) {
   const Rules& rules = model.clusters().rules();
   const TrialKind kind = model.trial()->kind;
-  if (kind == TrialKind::reads && rules.w + rules.r > World::nodes) return texts::found_own_writes;
+  if (kind == TrialKind::reads)
+    return rules.do_quorums_overlap() ? texts::found_own_writes : texts::found_no_overlap;
   if (result_in(model, Topology::leaderless).ending == TrialResult::merged)
     return texts::found_merged;
   if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
@@ -251,6 +252,9 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::dare_open:
       sentence = texts::dare_open;
       break;
+    case Situation::dare_won:
+      sentence = texts::dare_won;
+      break;
     case Situation::dare_missed:
       sentence = texts::dare_missed;
       break;
@@ -419,7 +423,7 @@ std::string explanation_of(const Rules& rules, Topology topology) {
   if (topology == Topology::multi_leader)
     return texts::explain_policies[static_cast<std::size_t>(rules.policy)];
   const std::size_t sum = rules.w + rules.r;
-  return fill(sum > World::nodes ? texts::explain_overlap : texts::explain_no_overlap,
+  return fill(rules.do_quorums_overlap() ? texts::explain_overlap : texts::explain_no_overlap,
               {{"sum", sum}});
 }
 

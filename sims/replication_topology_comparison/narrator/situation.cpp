@@ -157,7 +157,8 @@ Situation situation_of_trial(const Comparison& model) {
     return clusters.conflicts(Topology::multi_leader).empty() ? Situation::trial_running
                                                               : Situation::trial_found_conflict;
   }
-  if (single.ending == TrialResult::lost) return Situation::trial_lost_write;
+  if (single.ending == TrialResult::lost)
+    return model.trial()->is_dare ? Situation::dare_won : Situation::trial_lost_write;
   if (model.trial()->is_dare && clusters.up(0) && !clusters.failover())
     return model.is_healthy() ? Situation::dare_open : Situation::dare_missed;
   if (multi.ending == TrialResult::no_leader && single.is_answered())

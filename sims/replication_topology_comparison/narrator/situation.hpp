@@ -67,6 +67,7 @@ enum class Situation {
   trial_contradicts_rating,
   trial_confirms_ratings,
   dare_open,
+  dare_won,
   dare_missed,
 };
 

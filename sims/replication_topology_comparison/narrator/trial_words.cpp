@@ -21,7 +21,9 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
     return {texts::why_survived, texts::why_survived_short};
   if (trial.kind == TrialKind::reads) {
     if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
-    if (is_leaderless) return {texts::why_read_quorum};
+    if (is_leaderless)
+      return {clusters.rules().do_quorums_overlap() ? texts::why_read_quorum
+                                                    : texts::why_changed_leader};
     if (result.busiest < Clusters::reads) return {texts::why_two_readers};
     return {topology == Topology::multi_leader ? texts::why_changed_leader : texts::why_one_reader};
   }

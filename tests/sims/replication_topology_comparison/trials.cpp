@@ -401,6 +401,14 @@ TEST_CASE("After a test, the status line answers a replica's crash and its resta
   }
 }
 
+TEST_CASE("Leaderless doesn't claim to show users their own writes unless its quorums overlap",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim, "?r=2&test=reads"};
+  figure.settle();
+  CHECK(figure.said() == texts::found_no_overlap.view());
+  CHECK(figure.shows(texts::why_changed_leader));
+}
+
 TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim};
@@ -413,7 +421,7 @@ TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
   figure.settle();
   CHECK_THAT(figure.said(), play::HasSentence(texts::dare_missed));
   figure.accept_invitation();
-  CHECK(figure.said() == texts::found_lost.view());
+  CHECK(figure.said() == texts::dare_won.view());
   const auto& [single, multi, peers] = *comparison_in(figure).results(TrialKind::latency);
   CHECK(single.ending == TrialResult::lost);
   CHECK(multi.ending == TrialResult::stranded);
