@@ -349,7 +349,7 @@ export interface Page {
   /** The label of the link that a figure offers after the status line. Empty if there is none. */
   idea: string;
   ideaOpensStory: boolean;
-  /** Whether `words` invites a move in the scene, which ends a figure's tour. */
+  /** Whether `words` invites a move in the scene, as a figure's dare does. */
   invitesMove?: boolean;
   /** The definition of each glossary term in the status line. */
   terms: Record<string, string>;

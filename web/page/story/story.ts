@@ -109,7 +109,7 @@ export class StoryNarrator {
       eyebrow: say('early_simulation'),
       title: document.title,
       sentence: statusOf(page),
-      // A sim that has paused itself says what it is waiting for, and a tour ends by inviting a move.
+      // A sim that has paused itself says what it is waiting for, and a dare invites a move.
       question: page.waits || page.invitesMove ? page.news && page.words : '',
       suggestions:
         this.isFigure || page.isSpecified
