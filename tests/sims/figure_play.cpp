@@ -94,7 +94,7 @@ std::vector<std::string> Figure::follow_tour() {
   while (true) {
     for (int second = 0; second < long_enough && link().commands.empty(); ++second) wait(1);
     if (link().commands.empty() || offers_story()) return followed;
-    if (followed.size() == 3) FAIL(moves_ << ": a fourth link, '" << link().label << "'");
+    if (followed.size() == 2) FAIL(moves_ << ": a third link, '" << link().label << "'");
     followed.push_back(link().label);
     follow_link();
   }

@@ -55,7 +55,7 @@ class Figure {
   /// Waits until the model is idle, or for `long_enough` if it never is.
   void settle();
   /// Waits for each link and follows it, until the figure invites a move or offers the story. Returns
-  /// their labels. More than three fail the test.
+  /// their labels. More than two fail the test.
   std::vector<std::string> follow_tour();
   /// Gives the invited command, and waits for its result.
   void accept_invitation();

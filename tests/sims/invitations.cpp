@@ -47,7 +47,7 @@ std::unique_ptr<Session> at_end_of_tour(const Sim& sim) {
     for (int second = 0; second < play::long_enough && session->model().moving(); ++second)
       REQUIRE_FALSE(session->advance(1));
   }
-  CHECK(links <= 3);
+  CHECK(links <= 2);
   return session;
 }
 
