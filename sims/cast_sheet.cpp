@@ -20,8 +20,6 @@ class Controlled : public ModelOf<Controlled> {
   Controlled() { declare(); }
   Milliseconds busy_for() const override { return 0ms; }
   void state(Json&) const override {}
-  std::string describe() const override { return ""; }
-  StatusLine status_line() const override { return {}; }
 
  protected:
   void declare() override {

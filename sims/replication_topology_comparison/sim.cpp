@@ -16,14 +16,25 @@ using namespace topology_sim;
 
 // The scorecard's tests answer the unlisted ones.
 constexpr Question questions[] = {
-    {"leader", texts::ask_leader, leader_question_controls, draw_with_model<draw_cost_of_waiting>,
-     220, false},
-    {"conflicts", texts::ask_conflicts, conflicts_question_controls,
-     draw_with_model<explain_conflicts>, 0, false},
-    {"quorum", texts::ask_quorum, quorum_question_controls, draw_with_model<explain_quorums>, 0,
-     false},
-    {"distance", texts::ask_distance, {}, draw_with_model<draw_cost_of_distance>, 220, false},
-    {"scorecard", texts::ask_scorecard, {}, draw_with_model<explain_ratings>}};
+    {.id = "leader",
+     .words = texts::ask_leader,
+     .answer = draw_with_model<draw_cost_of_waiting>,
+     .chart_height = 220,
+     .is_listed = false},
+    {.id = "conflicts",
+     .words = texts::ask_conflicts,
+     .answer = draw_with_model<explain_conflicts>,
+     .is_listed = false},
+    {.id = "quorum",
+     .words = texts::ask_quorum,
+     .answer = draw_with_model<explain_quorums>,
+     .is_listed = false},
+    {.id = "distance",
+     .words = texts::ask_distance,
+     .answer = draw_with_model<draw_cost_of_distance>,
+     .chart_height = 220,
+     .is_listed = false},
+    {.id = "scorecard", .words = texts::ask_scorecard, .answer = draw_with_model<explain_ratings>}};
 
 constexpr Named moments[] = {{"elected", texts::moment_failover},
                              {"conflict", texts::moment_conflict},

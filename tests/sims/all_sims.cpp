@@ -99,14 +99,6 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
         if (!session->find(name)) FAIL_CHECK(sim->id << " has no control " << name);
       }
     };
-    check_names(sim->first);
-    check_names(sim->first_screen_override);
-    check_names(sim->unlisted);
-    check_names(sim->settings.apply_from_now_on);
-    check_names(sim->settings.replay_moves);
-    check_names(sim->settings.start_over);
-    check_names(sim->settings.reset_scene);
-    check_names(sim->settings.change_view);
     if (sim->released) {
       check_names(sim->released().only_first);
       check_names(sim->released().only_explore);
@@ -122,14 +114,11 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
       INFO(sim->id << ", " << question.id);
       CHECK(ids.insert(question.id).second);
       CHECK((question.answer || question.chart_height == 0));
-      check_names(session->page().controls_of(question));
     }
     for (const Control* control : session->controls()) {
       if (control->place != ControlPlace::explore || control->id == "question") continue;
       INFO(sim->id << ", " << control->id);
-      const auto has_it = [&](const Question& each) {
-        return is_listed(control->id, session->page().controls_of(each));
-      };
+      const auto has_it = [&](const Question& each) { return each.has(*control); };
       CHECK(std::count_if(session->page().questions().begin(), session->page().questions().end(),
                           has_it) == 1);
     }

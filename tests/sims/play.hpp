@@ -13,6 +13,7 @@
 #include "random/generator.hpp"
 #include "snapshot.hpp"
 #include "stage/session/link.hpp"
+#include "test_narrator.hpp"
 
 namespace play {
 
@@ -24,8 +25,8 @@ microsims::Sim sim_of_model(std::string_view id) {
   sim.make_model = [](std::uint64_t seed) -> std::unique_ptr<microsims::Model> {
     return std::make_unique<M>(seed);
   };
-  if constexpr (std::is_base_of_v<microsims::SelfNarrating, M>) {
-    sim.narrator = microsims::narrator_in_model<M>;
+  if constexpr (requires(const M& model) { model.status_line(); }) {
+    sim.narrator = narrator_of<M>;
   } else {
     sim.narrator = microsims::find_sim(id)->narrator;
   }

@@ -26,6 +26,8 @@ struct VisibleSideEffect {
 constexpr VisibleSideEffect visible_side_effects[] = {
     {"quorum-calculator", "n,preset-*", "n,w,r"},
     {"read-replica-load", "add-replica,more-traffic,admit-*", "replicas,rate"},
+    // Its label is "Add a Replica".
+    {"read-replica-load", "compare-guess", "replicas"},
     {"grow-a-database", "next-challenge", "challenge"},
     // Only the story has this button.
     {"replication-lag", "post", "hold"},
@@ -38,7 +40,7 @@ class RandomLearner {
   RandomLearner(const Sim& sim, std::uint32_t seed) : session_(play::open(sim, "")), rng_(seed) {
     session_->navigator().show_simulation();
     for (const Control& control : session_->model().controls().all()) {
-      const auto effect = sim.effect_of(control);
+      const auto effect = control.declared_effect;
       if (effect && effect != Effect::changes_view) chosen_[control.id] = text_of(control.value());
     }
   }
@@ -50,8 +52,7 @@ class RandomLearner {
     INFO(session_->sim().id << moves_);
     const std::string before = snapshot();
     const Control* used = session_->find(command.id);
-    if (used && session_->sim().effect_of(*used) == Effect::replays_moves)
-      check_round_trip(command);
+    if (used && used->declared_effect == Effect::replays_moves) check_round_trip(command);
     const bool is_slider = command.value && std::holds_alternative<double>(*command.value);
     if (!(is_slider ? drag(command) : perform(command))) return;
     states_.push_back(before);
@@ -116,7 +117,7 @@ class RandomLearner {
       // An experiment's buttons take long, and a parameter has no widget.
       const bool runs_experiment = control->place == ControlPlace::explore &&
                                    control->kind == ControlKind::button &&
-                                   session_->page().lists(control->id);
+                                   session_->page().lists(*control);
       return wants_setting || runs_experiment || control->place == ControlPlace::parameter;
     });
     return command_for(*usable[below(usable.size())]);

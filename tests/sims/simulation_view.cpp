@@ -16,7 +16,7 @@ namespace {
 std::map<std::string, std::string> setting_values(const Session& session) {
   std::map<std::string, std::string> values;
   for (const Control& control : session.model().controls().all()) {
-    if (session.sim().effect_of(control)) values[control.id] = text_of(control.value());
+    if (control.declared_effect) values[control.id] = text_of(control.value());
   }
   return values;
 }
@@ -37,9 +37,8 @@ TEST_CASE("Settings holds only settings, and each declares its effect", "[all-si
     const auto session = play::open(*sim, "");
     for (const Control& control : session->model().controls().all()) {
       INFO(sim->id << ", " << control.id);
-      const bool is_setting = sim->effect_of(control).has_value();
-      if (control.place != ControlPlace::panel || control.prompt ||
-          !session->page().lists(control.id))
+      const bool is_setting = control.declared_effect.has_value();
+      if (control.place != ControlPlace::panel || control.prompt || !session->page().lists(control))
         continue;
       if (control.kind == ControlKind::button) {
         // A figure has its other buttons in the menu.
@@ -56,7 +55,7 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
     if (sim->make_editor) continue;
     const auto declared = sim->make_model(1);
     for (const Control& control : declared->controls().all()) {
-      const auto effect = sim->effect_of(control);
+      const auto effect = control.declared_effect;
       if (!effect) continue;
       const auto session = play::open(*sim, "");
       session->navigator().show_simulation();
@@ -87,18 +86,21 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
 }
 
 TEST_CASE(
-    "An unlisted control appears if the URL names it, unless a generated link only spells it out",
+    "A control on request appears if the URL names it, unless a generated link only spells it out",
     "[all-sims]") {
+  const auto has_widget = [](const Session& session, std::string_view id) {
+    return session.page().lists(*session.find(id));
+  };
   for (const Sim* sim : tested_sims()) {
     if (sim->id != "clocks-and-order") continue;
     const auto plain = play::open(*sim, "");
-    CHECK_FALSE(plain->page().lists("node"));
-    CHECK_FALSE(plain->page().lists("diagram"));
-    CHECK_FALSE(play::open(*sim, play::link_to(*plain))->page().lists("node"));
-    CHECK(play::open(*sim, "?node=" + text_of(plain->find("node")->value()))->page().lists("node"));
-    CHECK(play::open(*sim, "?diagram=true")->page().lists("diagram"));
+    CHECK_FALSE(has_widget(*plain, "node"));
+    CHECK_FALSE(has_widget(*plain, "diagram"));
+    CHECK_FALSE(has_widget(*play::open(*sim, play::link_to(*plain)), "node"));
+    CHECK(has_widget(*play::open(*sim, "?node=" + text_of(plain->find("node")->value())), "node"));
+    CHECK(has_widget(*play::open(*sim, "?diagram=true"), "diagram"));
     REQUIRE_FALSE(plain->offer_only("node,write"));
-    CHECK(plain->page().lists("node"));
+    CHECK(has_widget(*plain, "node"));
   }
 }
 

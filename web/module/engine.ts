@@ -398,7 +398,7 @@ export interface Page {
   settings: Record<string, SettingEffect>;
   /** By id, why a setting has no effect with the current values of the others. */
   irrelevant: Record<string, string>;
-  /** The controls that get no widget. See Sim::unlisted. */
+  /** The controls that get no widget. See Control::on_request(). */
   unlisted: string[];
   /** False if `only` is in use. */
   offersEverything: boolean;

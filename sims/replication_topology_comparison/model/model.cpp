@@ -230,11 +230,14 @@ void ReplicationTopologyComparison::declare_settings() {
   const auto setting = [](Control& control) -> Control& {
     return control.effect(Effect::resets_scene).on_request();
   };
+  // A setting with an `experiment` keeps its place, but also appears under that question if a link opens it.
   controls_.group(texts::topology_single_leader);
-  setting(controls_.choice("replication", texts::replication, rules_.mode, texts::modes));
+  setting(controls_.choice("replication", texts::replication, rules_.mode, texts::modes))
+      .experiment = texts::ask_leader;
 
   controls_.group(texts::conflicts_group);
-  setting(controls_.choice("conflicts", texts::conflicts, rules_.policy, texts::policies));
+  setting(controls_.choice("conflicts", texts::conflicts, rules_.policy, texts::policies))
+      .experiment = texts::ask_conflicts;
   for (std::size_t which = 0; which < 2; ++which) {
     const auto keep = [this, which] {
       if (!protocol_.undecided(Topology::multi_leader).empty()) topology_ = Topology::multi_leader;
@@ -247,9 +250,12 @@ void ReplicationTopologyComparison::declare_settings() {
 
   controls_.group(texts::topology_leaderless);
   constexpr Range quorum{1, World::nodes, 1};
-  setting(controls_.slider("w", texts::write_quorum, rules_.w, quorum));
-  setting(controls_.slider("r", texts::read_quorum, rules_.r, quorum));
-  setting(controls_.toggle("write-to-all", texts::write_to_all, rules_.write_to_all));
+  setting(controls_.slider("w", texts::write_quorum, rules_.w, quorum)).experiment =
+      texts::ask_quorum;
+  setting(controls_.slider("r", texts::read_quorum, rules_.r, quorum)).experiment =
+      texts::ask_quorum;
+  setting(controls_.toggle("write-to-all", texts::write_to_all, rules_.write_to_all)).experiment =
+      texts::ask_quorum;
 
   controls_.group(texts::network);
   setting(controls_.slider("link", texts::link, world_.link_ms, {10, 100, 5}));

@@ -152,13 +152,7 @@ Control& Control::shown(Shown where) {
 }
 
 void Controls::group(std::string_view heading) {
-  place_ = ControlPlace::panel;
   section_ = heading;
-}
-
-void Controls::explore(std::string_view section) {
-  place_ = ControlPlace::explore;
-  section_ = section;
 }
 
 Control& Controls::add(std::string_view id, std::string_view label, ControlKind kind) {
@@ -166,7 +160,6 @@ Control& Controls::add(std::string_view id, std::string_view label, ControlKind 
   control.id = id;
   control.label = label;
   control.kind = kind;
-  control.place = place_;
   control.section = section_;
   return control;
 }

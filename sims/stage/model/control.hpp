@@ -231,10 +231,6 @@ class Controls {
   /// sections to tell which controls belong together.
   void group(std::string_view heading);
 
-  /// Puts the controls declared after this in the Experiments panel. Each must also be listed in one
-  /// of Sim::questions, which determines the question that it appears under.
-  void explore(std::string_view section = "");
-
   /// Changes where controls appear: all those from index `from` on, or the one with `id`.
   void place(ControlPlace place, std::size_t from);
   void place(ControlPlace place, std::string_view id);
@@ -294,9 +290,7 @@ class Controls {
 
   Callback<void()> reset_scene_;
   std::vector<Control> controls_;
-  // The place and section for the controls that are declared next.
-  ControlPlace place_ = ControlPlace::panel;
-  std::string section_;
+  std::string section_;  // for the controls that are declared next
 };
 
 }  // namespace microsims

@@ -2,8 +2,6 @@
 // What changing a setting does to the Simulation view's run. Session::change_setting() carries it out.
 
 #include <cstdint>
-#include <optional>
-#include <string_view>
 
 namespace microsims {
 
@@ -20,18 +18,6 @@ enum class Effect : std::uint8_t {
   resets_scene,
   /// Only the picture changes.
   changes_view
-};
-
-/// The ids of a sim's settings, such as "lag,level", for a sim that doesn't use Control::effect().
-struct SettingLists {
-  std::string_view apply_from_now_on{};
-  std::string_view replay_moves{};
-  std::string_view start_over{};
-  std::string_view reset_scene{};
-  std::string_view change_view{};
-
-  /// Returns nullopt if the control isn't listed.
-  std::optional<Effect> effect_of(std::string_view control) const;
 };
 
 }  // namespace microsims

@@ -10,8 +10,6 @@
 
 #include "stage/model/model.hpp"
 #include "stage/model/narrator.hpp"
-#include "stage/model/self_narrating.hpp"
-#include "stage/model/setting_effect.hpp"
 #include "stage/model/staging.hpp"
 
 namespace microsims {
@@ -28,13 +26,16 @@ struct Story;
 struct Question {
   const char* id;  // kebab-case; the value of the `question` URL parameter
   Text words;      // "How often is a read stale?"
-  /// The ids of its controls, such as "rate,burst", in a sim that lists them instead.
-  std::string_view controls{};
   /// Fills in Canvas::answer() and draws the chart in the box. See `draw_with_model` in draw/view.hpp.
   void (*answer)(Canvas&, const Box&, const Model&) = nullptr;
   int chart_height = 0;  // in CSS pixels; 0 for no chart
   /// An unlisted question appears only if a URL or a script asks for it by id.
   bool is_listed = true;
+
+  /// Whether the control appears under this question.
+  bool has(const Control& control) const {
+    return control.experiment.english() == std::string_view{words.english()};
+  }
 };
 
 /// What the URL parameter `only` meant in earlier releases. Embeds depend on it, so it never changes.
@@ -55,19 +56,6 @@ struct Sim {
   const Narrator& (*narrator)() = nullptr;
   /// Null in a sim that has never been released.
   Released (*released)() = nullptr;
-
-  // A sim that doesn't declare its controls with Control::shown() and Control::effect() lists their ids here.
-
-  /// The main controls, and those that `only=first` offers. Don't change this after a release.
-  std::string_view first{};
-  /// If not empty, these are the main controls instead.
-  std::string_view first_screen_override{};
-  /// See Released::only_explore.
-  std::string_view moved_from_experiments{};
-  SettingLists settings{};
-  /// See Control::on_request().
-  std::string_view unlisted{};
-
   /// If false, the Messages tab appears only if a task, a guide or a URL asks for it.
   bool has_messages_tab = true;
   /// Puts the main controls above the stage instead of below it.
@@ -99,14 +87,6 @@ struct Sim {
   /// The modes in which those things are possible, as in "by-hand=false&item=none,in-stock". They aren't
   /// suggested while one of these controls has another value.
   std::string_view things_to_try_need{};
-
-  /// Returns nullopt if the control isn't a setting.
-  std::optional<Effect> effect_of(const Control& control) const {
-    return control.declared_effect ? control.declared_effect : settings.effect_of(control.id);
-  }
-  bool is_on_request(const Control& control) const {
-    return control.is_on_request || is_listed(control.id, unlisted);
-  }
 };
 
 /// Fills in a Sim's factories from its model and view classes:
@@ -117,7 +97,6 @@ constexpr Sim sim_of(Sim sim) {
     return std::make_unique<M>(seed);
   };
   sim.make_view = []() -> std::unique_ptr<View> { return std::make_unique<V>(); };
-  if constexpr (std::is_base_of_v<SelfNarrating, M>) sim.narrator = narrator_in_model<M>;
   return sim;
 }
 

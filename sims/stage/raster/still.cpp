@@ -48,10 +48,9 @@ std::string settings_summary(const Session& session, const Still& still) {
   std::string text;
   for (const Control* control : session.controls()) {
     const bool shown =
-        control->place == ControlPlace::panel || session.sim().effect_of(*control) ||
+        control->place == ControlPlace::panel || control->declared_effect ||
         (control->place == ControlPlace::explore && session.page().panel() == Panel::experiments);
-    if (!shown || !session.page().lists(control->id) || control->kind == ControlKind::button)
-      continue;
+    if (!shown || !session.page().lists(*control) || control->kind == ControlKind::button) continue;
     if (is_listed(control->id, "explore,question,speed,pause")) continue;
     if (default_figure && !belongs_in_caption(session, *control, *default_figure)) continue;
     append(text, {text.empty() ? "" : "  ·  ", control->value_text

@@ -7,9 +7,9 @@
 namespace microsims {
 namespace {
 
-bool affects_scene(const Sim& sim, const Control& control) {
-  if (const auto effect = sim.effect_of(control)) return *effect != Effect::changes_view;
-  return control.place != ControlPlace::explore || sim.is_on_request(control);
+bool affects_scene(const Control& control) {
+  if (const auto effect = control.declared_effect) return *effect != Effect::changes_view;
+  return control.place != ControlPlace::explore || control.is_on_request;
 }
 
 std::string fault_name(const Model& model, const Mark& move, Fault fault) {
@@ -32,7 +32,7 @@ std::vector<const Mark*> learner_moves(const Session& session) {
   for (const Mark& mark : record.marks()) {
     if (!mark.command || (last_hidden && mark.at < last_hidden->ended)) continue;
     const Control* control = session.model().controls().find(mark.id);
-    if (!control || affects_scene(session.sim(), *control)) moves.push_back(&mark);
+    if (!control || affects_scene(*control)) moves.push_back(&mark);
   }
   return moves;
 }

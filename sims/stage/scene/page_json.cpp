@@ -54,6 +54,15 @@ const Question* shown_question(const PageState& page) {
   return nullptr;
 }
 
+// Comma-separated, such as "rate,burst".
+std::string control_ids_of(const Question& question, const Session& session) {
+  std::string ids;
+  for (const Control* control : session.controls()) {
+    if (question.has(*control)) append(ids, {ids.empty() ? "" : ",", control->id});
+  }
+  return ids;
+}
+
 void write_pane(Json& json, const Session& session, Pane pane) {
   json.member("height", height_of(session, pane));
   if (pane < first_question_pane) return;
@@ -61,7 +70,7 @@ void write_pane(Json& json, const Session& session, Pane pane) {
   const bool is_shown = &question == shown_question(session.page());
   json.member("id", question.id);
   json.member("words", question.words.view());
-  json.member("controls", session.page().controls_of(question));
+  json.member("controls", control_ids_of(question, session));
   json.member("listed", question.is_listed);
   json.member("open", is_shown);
   if (is_shown) write_answer(json, answer_of(session, pane));
@@ -170,7 +179,7 @@ void write_settings(Json& json, const Session& session) {
   constexpr const char* effects[] = {"applies", "replays", "restarts", "restarts", "view"};
   json.key("settings").object([&] {
     for (const Control* control : session.controls()) {
-      if (const auto effect = session.sim().effect_of(*control))
+      if (const auto effect = control->declared_effect)
         json.member(control->id, effects[static_cast<int>(*effect)]);
     }
   });
@@ -182,7 +191,7 @@ void write_settings(Json& json, const Session& session) {
   });
   json.key("unlisted").array([&] {
     for (const Control* control : session.controls()) {
-      if (!session.page().lists(control->id)) json.value(control->id);
+      if (!session.page().lists(*control)) json.value(control->id);
     }
   });
   json.member("offersEverything", session.page().offers_everything());

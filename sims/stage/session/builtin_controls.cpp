@@ -28,21 +28,23 @@ std::string describe_position(const Timeline& timeline) {
              : fill(stage_texts::at_beginning, {{"time", time}});
 }
 
-void declare_panel_toggle(Controls& controls, const char* id, Text label, PageState& page,
-                          Panel panel) {
-  controls.toggle(
+Control& declare_panel_toggle(Controls& controls, const char* id, Text label, PageState& page,
+                              Panel panel) {
+  return controls.toggle(
       id, label, [&page, panel] { return page.panel() == panel; },
       [&page, panel](bool open) { page.set_open(panel, open); });
 }
 
 void declare_pause(Controls& controls, Session& session) {
-  controls.toggle(
-      "pause", stage_texts::pause, [&session] { return session.playback().paused(); },
-      [&session](bool pause) {
-        Playback& playback = session.playback();
-        if (pause) return playback.pause(Playback::State::paused_by_user);
-        playback.resume();
-      });
+  controls
+      .toggle(
+          "pause", stage_texts::pause, [&session] { return session.playback().paused(); },
+          [&session](bool pause) {
+            Playback& playback = session.playback();
+            if (pause) return playback.pause(Playback::State::paused_by_user);
+            playback.resume();
+          })
+      .experiment = stage_texts::ask_time;
 }
 
 // Declares the controls that move through the run: back, forward, the time slider, and the button
@@ -120,19 +122,21 @@ void declare_speed(Controls& controls, Playback& playback) {
   std::vector<Option> options;
   for (const SpeedOption& option : speed_options)
     options.push_back({std::string{option.id}, option.label});
-  controls.choice(
-      "speed", stage_texts::speed, options,
-      [&playback] {
-        for (const SpeedOption& option : speed_options) {
-          if (option.factor == playback.speed()) return option.id;
-        }
-        return std::string_view{};
-      },
-      [&playback](std::string_view id) {
-        for (const SpeedOption& option : speed_options) {
-          if (option.id == id) playback.set_speed(option.factor);
-        }
-      });
+  controls
+      .choice(
+          "speed", stage_texts::speed, options,
+          [&playback] {
+            for (const SpeedOption& option : speed_options) {
+              if (option.factor == playback.speed()) return option.id;
+            }
+            return std::string_view{};
+          },
+          [&playback](std::string_view id) {
+            for (const SpeedOption& option : speed_options) {
+              if (option.id == id) playback.set_speed(option.factor);
+            }
+          })
+      .in_experiment(stage_texts::ask_time);
 }
 
 void declare_all(Controls& controls, Session& session, PageState& page) {
@@ -145,16 +149,18 @@ void declare_all(Controls& controls, Session& session, PageState& page) {
   declare_pause(controls, session);
   declare_navigation(controls, session.timeline());
   if (!session.model().lanes().empty()) {
-    declare_panel_toggle(controls, "diagram", stage_texts::diagram, page, Panel::messages);
+    declare_panel_toggle(controls, "diagram", stage_texts::diagram, page, Panel::messages)
+        .is_on_request = !session.sim().has_messages_tab;
     declare_faults(controls, session.timeline());
   }
   controls.place(ControlPlace::timeline, first_timeline_index);
 
   if (has_experiments) {
-    controls.explore();
     declare_question(controls, page);
-    controls.explore(stage_texts::time);
-    controls.button("step", stage_texts::step, [&session] { session.step(); });
+    controls.place(ControlPlace::explore, "question");
+    controls.group(stage_texts::time);
+    controls.button("step", stage_texts::step, [&session] { session.step(); })
+        .in_experiment(stage_texts::ask_time);
     declare_speed(controls, session.playback());
   }
 

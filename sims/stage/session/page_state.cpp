@@ -9,48 +9,22 @@
 namespace microsims {
 namespace {
 
-// Appends the ids of the controls that are wanted to a comma-separated list.
-std::string with_ids(std::string_view listed, const Controls& controls,
-                     Callback<bool(const Control&)> is_wanted) {
-  std::string ids{listed};
-  for (const Control& control : controls.all()) {
-    if (is_wanted(control)) append(ids, {ids.empty() ? "" : ",", control.id});
+std::string main_ids_and_reset(std::span<const Control* const> controls) {
+  std::string ids;
+  for (const Control* control : controls) {
+    if (control->is_main) append(ids, {control->id, ","});
   }
-  return ids;
+  return ids + "reset";
 }
 
 }  // namespace
 
-PageState::PageState(const Sim& sim, const Controls& controls)
-    : sim_(&sim),
-      main_ids_(with_ids(sim.first_screen_override.empty() ? sim.first : sim.first_screen_override,
-                         controls, [](const Control& control) { return control.is_main; })),
-      on_request_ids_(with_ids(sim.unlisted, controls,
-                               [](const Control& control) { return control.is_on_request; })) {
-  const Released released =
-      sim.released ? sim.released() : Released{sim.first, sim.moved_from_experiments};
-  only_first_ids_ = released.only_first;
-  if (only_first_ids_.empty() && !main_ids_.empty()) only_first_ids_ = main_ids_ + ",reset";
-  only_explore_ids_ = released.only_explore;
-  if (!sim.has_messages_tab) on_request_ids_ += ",diagram";
-
-  if (sim.questions.empty()) return;
-  questions_.assign(sim.questions.begin(), sim.questions.end());
-  // The page has these controls under Settings, but `question=time` is a released URL parameter.
-  questions_.push_back({.id = "time",
-                        .words = stage_texts::ask_time,
-                        .controls = "pause,step,speed",
-                        .is_listed = false});
-  for (const Question& question : questions_) {
-    question_controls_.push_back(
-        with_ids(question.controls, controls, [&question](const Control& control) {
-          return control.experiment.english() == std::string_view{question.words.english()};
-        }));
-  }
-}
-
-std::string_view PageState::controls_of(const Question& question) const {
-  return question_controls_[static_cast<std::size_t>(&question - questions_.data())];
+PageState::PageState(const Sim& sim)
+    : released_(sim.released ? sim.released() : Released{}),
+      questions_(sim.questions.begin(), sim.questions.end()) {
+  if (questions_.empty()) return;
+  // The page has the clock controls under Settings, but `question=time` is a released URL parameter.
+  questions_.push_back({.id = "time", .words = stage_texts::ask_time, .is_listed = false});
 }
 
 void PageState::set_open(Panel panel, bool open) {
@@ -86,7 +60,11 @@ bool PageState::is_open(const Question& question) const {
 
 std::optional<Error> PageState::offer_only(std::string_view ids,
                                            std::span<const Control* const> controls) {
-  if (ids == "first") ids = only_first_ids_;
+  if (ids == "first") {
+    offered_ids_ = released_.only_first;
+    if (offered_ids_.empty()) offered_ids_ = main_ids_and_reset(controls);
+    return std::nullopt;
+  }
   for (std::string_view rest = ids; !rest.empty();) {
     const std::string_view id = take_until(rest, ',');
     const auto matches = [id](const Control* control) { return control->id == id; };
@@ -110,17 +88,17 @@ bool PageState::offers(const Control& control) const {
   }
   // Offering the Experiments toggle ("explore") offers everything inside that panel.
   return is_listed("explore", offered_ids_) &&
-         (control.place == ControlPlace::explore || is_listed(control.id, only_explore_ids_));
+         (control.place == ControlPlace::explore || is_listed(control.id, released_.only_explore));
 }
 
 void PageState::ask_for(std::string_view control) {
-  if (!lists(control)) append(requested_ids_, {control, ","});
+  if (!is_listed(control, requested_ids_)) append(requested_ids_, {control, ","});
 }
 
-bool PageState::lists(std::string_view control) const {
-  if (!offers_everything() || is_listed(control, requested_ids_)) return true;
-  if (control == "step") return !shows_timeline_;  // the timeline has Next event
-  return !is_listed(control, on_request_ids_);
+bool PageState::lists(const Control& control) const {
+  if (!offers_everything() || is_listed(control.id, requested_ids_)) return true;
+  if (control.id == "step") return !shows_timeline_;  // the timeline has Next event
+  return !control.is_on_request;
 }
 
 bool PageState::on_first_screen(const Control& control) const {
@@ -129,11 +107,11 @@ bool PageState::on_first_screen(const Control& control) const {
   if (control.id == "explore" || control.id == "question" || control.prompt) return false;
   // Under `only=first`, a ControlPlace::parameter control gets no widget. That list has it only
   // so that the user can still operate it by clicking the scene.
-  if (place == ControlPlace::parameter && offered_ids_ == only_first_ids_) return false;
+  if (place == ControlPlace::parameter && offered_ids_ == released_.only_first) return false;
   if (!offered_ids_.empty()) return is_listed(control.id, offered_ids_);
   if (control.id == "reset") return true;
-  if (place != ControlPlace::panel && !sim_->effect_of(control)) return false;
-  return lists(control.id) && (main_ids_.empty() || is_listed(control.id, main_ids_));
+  if (place != ControlPlace::panel && !control.declared_effect) return false;
+  return control.is_main && lists(control);
 }
 
 }  // namespace microsims

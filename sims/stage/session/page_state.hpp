@@ -17,8 +17,7 @@ enum class Panel { none, experiments, messages };
 
 class PageState {
  public:
-  /// `controls` are those of any of the sim's models.
-  PageState(const Sim& sim, const Controls& controls);
+  explicit PageState(const Sim& sim);
 
   Panel panel() const { return panel_; }
   /// Opens or closes a panel. Opening one closes the other.
@@ -30,8 +29,6 @@ class PageState {
   /// The entries of Experiments: the sim's questions, then a built-in one with the clock controls.
   /// Empty if the sim has no questions.
   const std::vector<Question>& questions() const { return questions_; }
-  /// The ids of the controls under one of questions(), such as "rate,burst".
-  std::string_view controls_of(const Question& question) const;
   /// The id of the expanded question, or "all" or "none".
   std::string_view question() const { return question_; }
   /// Expands the question with this id, or "all" or "none". Selecting a single question also opens
@@ -54,18 +51,14 @@ class PageState {
   /// Gives a control its widget, if it has one only on request.
   void ask_for(std::string_view control);
   /// Whether an offered control has a widget. With `only`, each one does.
-  bool lists(std::string_view control) const;
+  bool lists(const Control& control) const;
   /// Whether the control is visible below the scene without opening anything.
   bool on_first_screen(const Control& control) const;
 
  private:
-  const Sim* sim_;
+  Released released_;
   Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
   std::vector<Question> questions_;
-  std::vector<std::string> question_controls_;  // for each of questions_
-  // Comma-separated ids. If there are no main controls, every control is one.
-  std::string main_ids_, on_request_ids_, only_first_ids_;
-  std::string_view only_explore_ids_;
   std::string question_ = "all", stowed_question_;
   std::string offered_ids_;    // comma-separated ids; empty means that all controls are offered
   std::string requested_ids_;  // see ask_for()

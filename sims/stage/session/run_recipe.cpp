@@ -3,8 +3,8 @@
 namespace microsims {
 namespace {
 
-bool is_replaying_setting(const Sim& sim, const Control* control) {
-  return control && sim.effect_of(*control) == Effect::replays_moves;
+bool is_replaying_setting(const Control* control) {
+  return control && control->declared_effect == Effect::replays_moves;
 }
 
 // Empty if nobody has chosen a value for the control.
@@ -42,19 +42,18 @@ MessageNumber counterpart_of(const Message& wanted, const Model& replayed) {
 }  // namespace
 
 // What the learner does in the scene, or answers to a prompt, belongs to the run instead.
-bool survives_reset(const Sim& sim, const Control& control) {
-  if (sim.effect_of(control)) return true;
+bool survives_reset(const Control& control) {
+  if (control.declared_effect) return true;
   if (control.kind == ControlKind::button || control.prompt) return false;
-  return control.place == ControlPlace::explore && !sim.is_on_request(control);
+  return control.place == ControlPlace::explore && !control.is_on_request;
 }
 
-void carry_settings(const Sim& sim, const RunRecipe& run, const Model& model, Carry which,
-                    InitialSettings& next) {
+void carry_settings(const RunRecipe& run, const Model& model, Carry which, InitialSettings& next) {
   next.disabled.clear();
   for (const Control& control : model.controls().all()) {
-    if (!survives_reset(sim, control)) continue;
-    if (!control.is_enabled() && sim.effect_of(control)) append(next.disabled, {control.id, ","});
-    if (which == Carry::replaying_settings && !is_replaying_setting(sim, &control)) continue;
+    if (!survives_reset(control)) continue;
+    if (!control.is_enabled() && control.declared_effect) append(next.disabled, {control.id, ","});
+    if (which == Carry::replaying_settings && !is_replaying_setting(&control)) continue;
     // One setting can adjust another, so the model knows best. But a disabled one may show a stand-in.
     const std::string text =
         control.is_enabled() ? text_of(control.value()) : last_chosen_value(run, control.id);
@@ -71,7 +70,7 @@ SkippedMoves replay_moves(const Sim& sim, const RunRecipe& original, RunRecipe& 
   for (const TimedCommand& move : original.moves) {
     run_both_until(move.at, *before, *after);
     // A script may have changed such a setting midway. The replay has one value throughout.
-    if (!is_replaying_setting(sim, before->controls().find(move.command.id))) {
+    if (!is_replaying_setting(before->controls().find(move.command.id))) {
       Command command = move.command;
       if (fault_of(command.id))
         command.value = phrase({"m", counterpart_of(targeted_message(*before, command), *after)});

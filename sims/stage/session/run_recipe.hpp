@@ -18,15 +18,14 @@ struct RunRecipe {
 };
 
 /// Whether Reset keeps the control's value: it is a setting, or a parameter of an experiment.
-bool survives_reset(const Sim& sim, const Control& control);
+bool survives_reset(const Control& control);
 
 /// Which of the learner's values the next run starts with. In a replay, a change to any of the others is
 /// a move, and keeps its place.
 enum class Carry { all_settings, replaying_settings };
 
 /// Writes into `next` the values that the learner has chosen by the end of `run`, whose model is `model`.
-void carry_settings(const Sim& sim, const RunRecipe& run, const Model& model, Carry which,
-                    InitialSettings& next);
+void carry_settings(const RunRecipe& run, const Model& model, Carry which, InitialSettings& next);
 
 /// The moves that a replay couldn't make.
 struct SkippedMoves {

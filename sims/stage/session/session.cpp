@@ -13,7 +13,7 @@ Session::Session(const Sim& sim, std::uint32_t seed)
     : run_(sim, seed),
       tasks_(sim.tasks ? &sim.tasks() : nullptr, sim.narrator(), run_.timeline(), run_.playback(),
              record_),
-      page_(sim, run_.model().controls()) {
+      page_(sim) {
   timeline().on_jump = [this] {
     playback().after_jump();
     tasks_.check();
@@ -73,14 +73,14 @@ std::optional<Error> Session::execute(Command command) {
 
 std::optional<Error> Session::change_setting(std::string_view id, const Value& value) {
   const Control* control = find(id);
-  const auto effect = control ? sim().effect_of(*control) : std::nullopt;
+  const auto effect = control ? control->declared_effect : std::nullopt;
   if (!effect || !simulation_.keeps_settings_on_reset()) return set(id, value);
   if (effect == Effect::replays_moves || effect == Effect::starts_over)
     return simulation_.replace_run(id, value, *effect);
 
   // A stepper in the scene shows its effect by itself, and a figure's narrator words it.
   const bool needs_notice = effect == Effect::applies_from_now_on && simulation_.has_played() &&
-                            page_.lists(id) && !sim().is_specified;
+                            page_.lists(*control) && !sim().is_specified;
   auto error = set(id, value);
   if (!error && needs_notice) simulation_.show_notice(stage_texts::setting_applies.view());
   return error;

@@ -127,7 +127,7 @@ std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::strin
   const std::uint32_t seed = settings.current().seed;
   bool needs_new_model = is_setting && !settings.current().defaults.empty();
   // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
-  if (is_generated_link_ && control && !control->is_enabled() && sim.effect_of(*control)) {
+  if (is_generated_link_ && control && !control->is_enabled() && control->declared_effect) {
     if (auto error = sim.make_model(seed)->controls().preset(id, text)) return error;
     append(settings.edit().disabled, {id, ","});
     needs_new_model = true;

@@ -7,10 +7,10 @@ namespace microsims {
 namespace {
 
 // Whether the learner has done more than choose settings.
-bool has_actions(const Sim& sim, const Model& model, std::span<const TimedCommand> moves) {
+bool has_actions(const Model& model, std::span<const TimedCommand> moves) {
   for (const TimedCommand& move : moves) {
     const Control* control = model.controls().find(move.command.id);
-    if (!control || !survives_reset(sim, *control)) return true;
+    if (!control || !survives_reset(*control)) return true;
   }
   return false;
 }
@@ -22,10 +22,9 @@ std::string replay_notice(const SkippedMoves& skipped) {
 }
 
 // Names a setting that the model has adjusted to fit the one with this id.
-std::string adjustment_notice(const Sim& sim, std::string_view id, const Model& before,
-                              const Model& after) {
+std::string adjustment_notice(std::string_view id, const Model& before, const Model& after) {
   for (const Control& control : after.controls().all()) {
-    if (control.id == id || !sim.effect_of(control)) continue;
+    if (control.id == id || !control.declared_effect) continue;
     const Control& earlier = *before.controls().find(control.id);
     if (control.is_enabled() && earlier.is_enabled() && control.value() != earlier.value())
       return as_sentence(command_label(control, control.value()));
@@ -59,7 +58,7 @@ bool SimulationView::has_run_to_clear() const {
 
 bool SimulationView::has_played() const {
   const Timeline& timeline = run_.timeline();
-  return timeline.now() > 0ms || has_actions(run_.sim(), run_.model(), timeline.past());
+  return timeline.now() > 0ms || has_actions(run_.model(), timeline.past());
 }
 
 void SimulationView::start_over() {
@@ -70,7 +69,7 @@ std::optional<Error> SimulationView::replace_run(std::string_view setting, const
                                                  Effect effect) {
   const auto changed = run_.model().copy();
   if (auto error = changed->controls().set(setting, value)) return error;
-  const std::string adjustment = adjustment_notice(run_.sim(), setting, run_.model(), *changed);
+  const std::string adjustment = adjustment_notice(setting, run_.model(), *changed);
   const bool replays = effect == Effect::replays_moves && !run_.timeline().truncated();
   std::string news;
   if (replays) {
@@ -163,8 +162,7 @@ void SimulationView::finish_replacement(std::unique_ptr<Replacement> replacement
 
 void SimulationView::start_over_with(const Model& chosen) {
   RunRecipe next{run_.settings().for_simulation()};
-  carry_settings(run_.sim(), run_until(run_.timeline().position()), chosen, Carry::all_settings,
-                 next.settings);
+  carry_settings(run_until(run_.timeline().position()), chosen, Carry::all_settings, next.settings);
   start_instead(next, begin_replacement());
 }
 
@@ -181,10 +179,10 @@ std::string SimulationView::replay_with(const Model& chosen) {
   if (follows_replay) replacement->played_on = latest->played_on + position.at - latest->after.at;
 
   RunRecipe next{run_.initial()};
-  carry_settings(run_.sim(), played, chosen, Carry::replaying_settings, next.settings);
+  carry_settings(played, chosen, Carry::replaying_settings, next.settings);
   const SkippedMoves skipped = replay_moves(run_.sim(), replacement->original, next);
   start_instead(next, std::move(replacement));
-  if (skipped.count == 0 && !has_actions(run_.sim(), run_.model(), next.moves)) return {};
+  if (skipped.count == 0 && !has_actions(run_.model(), next.moves)) return {};
   return replay_notice(skipped);
 }
 

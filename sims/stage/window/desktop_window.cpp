@@ -103,9 +103,8 @@ void draw_page_widgets(Session& session, const Stage& stage, TextureScreen& text
     const Question& question = session.page().questions()[pane - first_question_pane];
     if (!session.page().is_open(question)) continue;
     ImGui::SeparatorText(std::string{question.words}.c_str());
-    const std::string_view ids = session.page().controls_of(question);
-    draw_control_widgets(session, [&ids](const Control& control) {
-      return control.place == ControlPlace::explore && is_listed(control.id, ids);
+    draw_control_widgets(session, [&question](const Control& control) {
+      return control.place == ControlPlace::explore && question.has(control);
     });
     draw_pane_widgets(pane);
   }

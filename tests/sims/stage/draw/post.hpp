@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "stage/draw/view.hpp"
-#include "stage/model/self_narrating.hpp"
 #include "stage/session/session.hpp"
+#include "test_narrator.hpp"
 
 namespace microsims {
 
-class Post : public ModelOf<Post>, public SelfNarrating {
+class Post : public ModelOf<Post> {
  public:
   /// With this seed a millisecond of the post takes 50 ms of the run.
   static constexpr std::uint32_t slow = 50;
@@ -22,8 +22,8 @@ class Post : public ModelOf<Post>, public SelfNarrating {
   }
   Milliseconds busy_for() const override { return std::max<Milliseconds>(0ms, end_ - now()); }
   void state(Json& json) const override { json.member("sent", sent_); }
-  std::string describe() const override { return "Letters."; }
-  StatusLine status_line() const override {
+  std::string describe() const { return "Letters."; }
+  StatusLine status_line() const {
     return {.news = sent_ > 0 ? "The leader has mail." : "",
             .words = "Send a letter.",
             .control = "send"};
@@ -50,13 +50,12 @@ class Post : public ModelOf<Post>, public SelfNarrating {
  protected:
   void declare() override {
     controls_.slider("lanes", "Lanes", lanes_, {3, 2000, 1});
-    controls_.button("send", "Send", [this] { send(); });
+    controls_.button("send", "Send", [this] { send(); }).shown(Shown::main);
     controls_.button("send-far", "Send Far", [this] {
       record_.send({.from = lanes_ - 2, .to = lanes_ - 1, .sent = now(), .due = now() + 1s});
       end_ = now() + 40s;
     });
-    controls_.explore();
-    controls_.toggle("express", "Express", express_);
+    controls_.toggle("express", "Express", express_).in_experiment("How much?");
   }
   void simulate(Milliseconds time) override {
     for (const Message& message : std::vector<Message>(record_.messages())) {
@@ -94,9 +93,10 @@ inline void explain_price(Canvas& canvas, const Box&, const Model&) {
   canvas.answer() = {{"It depends.", ""}, {{{"Letter"}, {"2", Tone::bad}}}};
 }
 
-inline constexpr Question post_questions[] = {
-    {"price", "How much?", "express", explain_price, 100}};
-inline const Sim post = sim_of<Post, PostView>(
-    {.id = "post", .title = "Post", .first = "send,reset", .questions = post_questions});
+inline constexpr Question post_questions[] = {{"price", "How much?", explain_price, 100}};
+inline const Sim post = sim_of<Post, PostView>({.id = "post",
+                                                .title = "Post",
+                                                .narrator = play::narrator_of<Post>,
+                                                .questions = post_questions});
 
 }  // namespace microsims

@@ -1,26 +1,24 @@
 #include "stage/model/status_line.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "stage/model/words.hpp"
 #include "stage/narration/presenter.hpp"
 #include "stage/session/session.hpp"
+#include "test_narrator.hpp"
 
 using namespace microsims;
 
 namespace {
 
 // A letter that is under way for two seconds; half-way there is a decisive moment.
-class Letter : public ModelOf<Letter>, public SelfNarrating {
+class Letter : public ModelOf<Letter> {
  public:
   explicit Letter(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return left_; }
   void state(Json& json) const override { json.member("left", left_.count()); }
-  std::string describe() const override {
-    return phrase({"The letter needs ", left_.count(), " ms."});
-  }
-  StatusLine status_line() const override {
+  std::string describe() const { return phrase({"The letter needs ", left_.count(), " ms."}); }
+  StatusLine status_line() const {
     if (!stamp_) return {.words = "Switch Stamp on.", .control = "stamp", .value = true};
     if (left_ > 0ms) return {.news = "The letter is under way."};
     return {.words = "Press Send.", .control = "send"};
@@ -31,11 +29,11 @@ class Letter : public ModelOf<Letter>, public SelfNarrating {
 
  protected:
   void declare() override {
-    Control& send = controls_.button("send", "Send", [this] { left_ = 2000ms; });
+    Control& send = controls_.button("send", "Send", [this] { left_ = 2000ms; }).shown(Shown::main);
     send.enabled = [this] { return stamp_; };
     send.why = [] { return Text{"The letter has no stamp."}; };
-    controls_.explore("Post");
-    controls_.toggle("stamp", "Stamp", stamp_);
+    controls_.group("Post");
+    controls_.toggle("stamp", "Stamp", stamp_).in_experiment("How much?");
   }
   void simulate(Milliseconds time) override {
     left_ -= time;
@@ -48,14 +46,13 @@ class Letter : public ModelOf<Letter>, public SelfNarrating {
   Milliseconds left_ = 0ms;
 };
 
-constexpr Question letter_questions[] = {{"price", "How much?", "stamp", nullptr, 100}};
+constexpr Question letter_questions[] = {{"price", "How much?", nullptr, 100}};
 const Sim letter{.id = "letter",
                  .title = "Letter",
                  .make_model = [](std::uint64_t seed) -> std::unique_ptr<Model> {
                    return std::make_unique<Letter>(seed);
                  },
-                 .narrator = narrator_in_model<Letter>,
-                 .first = "send",
+                 .narrator = play::narrator_of<Letter>,
                  .questions = letter_questions};
 
 }  // namespace

@@ -1,5 +1,4 @@
 #include "stage/narration/announcer.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -13,21 +12,19 @@ namespace {
 
 // A lamp that warms up for three seconds; its temperature changes with every tick. That of seed 2 has
 // a decisive moment after one second.
-class Lamp : public ModelOf<Lamp>, public SelfNarrating {
+class Lamp : public ModelOf<Lamp> {
  public:
   explicit Lamp(std::uint64_t seed) : decisive_(seed == 2) { declare(); }
   Milliseconds busy_for() const override {
     return on_ && warm_ < 3000ms ? 100ms - warm_ % 100 : 0ms;
   }
   void state(Json& json) const override { json.member("warm", warm_.count()); }
-  std::string describe() const override {
+  std::string describe() const {
     return phrase(
         {"The lamp has ", warm_.count(), " degrees. It has ", watts_, " W. It stands still."});
   }
-  std::string describe_experiments() const override {
-    return phrase({"It costs ", watts_, " cents."});
-  }
-  StatusLine status_line() const override {
+  std::string describe_experiments() const { return phrase({"It costs ", watts_, " cents."}); }
+  StatusLine status_line() const {
     if (moment().empty()) {
       return {.words = !on_ ? "Press Switch On." : moving() ? "It warms up." : "It is warm."};
     }
@@ -63,14 +60,14 @@ class Lamp : public ModelOf<Lamp>, public SelfNarrating {
 const Sim lamp = play::sim_of_model<Lamp>("lamp");
 
 // Writes its own responses. Once it has boiled, it asks a question, and then it offers a link.
-class Kettle : public ModelOf<Kettle>, public SelfNarrating {
+class Kettle : public ModelOf<Kettle> {
  public:
   explicit Kettle(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return left_; }
   void state(Json&) const override {}
-  std::string describe() const override { return "A kettle."; }
-  std::optional<std::string> response() const override { return moving() ? "" : result_; }
-  StatusLine status_line() const override {
+  std::string describe() const { return "A kettle."; }
+  std::optional<std::string> response() const { return moving() ? "" : result_; }
+  StatusLine status_line() const {
     if (!is_poured_) return {.news = "The cup is empty."};
     return {.news = "The cup is full.", .idea = {"Boil more", "boil"}};
   }
@@ -188,15 +185,13 @@ TEST_CASE("Where the clock waits at a decisive moment, it says so once, and what
 }
 
 TEST_CASE("An event that the hint describes isn't announced twice", "[announcer]") {
-  class Move : public ModelOf<Move>, public SelfNarrating {
+  class Move : public ModelOf<Move> {
    public:
     explicit Move(std::uint64_t) { declare(); }
     Milliseconds busy_for() const override { return left_; }
     void state(Json&) const override {}
-    std::string describe() const override { return "Keys."; }
-    StatusLine status_line() const override {
-      return {.news = moved_ ? "2 of 10 keys moved." : "Wait."};
-    }
+    std::string describe() const { return "Keys."; }
+    StatusLine status_line() const { return {.news = moved_ ? "2 of 10 keys moved." : "Wait."}; }
 
    protected:
     void declare() override {
@@ -226,15 +221,15 @@ TEST_CASE("Where nothing was done there is nothing to say", "[announcer]") {
 }
 
 TEST_CASE("When much has changed, the first three changes are told", "[announcer]") {
-  class Row : public ModelOf<Row>, public SelfNarrating {
+  class Row : public ModelOf<Row> {
    public:
     explicit Row(std::uint64_t) { declare(); }
     Milliseconds busy_for() const override { return 0ms; }
     void state(Json&) const override {}
-    std::string describe() const override {
+    std::string describe() const {
       return phrase({"One: ", n_, ". Two: ", n_, ". Three: ", n_, ". Four: ", n_, "."});
     }
-    StatusLine status_line() const override { return {.words = "Move it."}; }
+    StatusLine status_line() const { return {.words = "Move it."}; }
 
    protected:
     void declare() override { controls_.slider("n", "N", n_, {1, 9, 1}); }

@@ -1,5 +1,4 @@
 #include "stage/protocol/nodes_model.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -16,7 +15,7 @@ struct Player {
 };
 
 // Node 0 serves to all others, and whoever gets a ball plays it back once. Each way takes 10 ms.
-class Tennis : public NodesModelOf<Tennis, Player, TennisMessage>, public SelfNarrating {
+class Tennis : public NodesModelOf<Tennis, Player, TennisMessage> {
  public:
   explicit Tennis(const Named& above = {})
       : NodesModelOf({.nodes = 3,
@@ -38,8 +37,8 @@ class Tennis : public NodesModelOf<Tennis, Player, TennisMessage>, public SelfNa
   NodeAppearance appearance(NodeId id) const override {
     return {fill("{n} {n|ball|balls}", {{"n", node(id).balls}})};
   }
-  std::string describe() const override { return describe_nodes(); }
-  StatusLine status_line() const override { return {}; }
+  std::string describe() const { return describe_nodes(); }
+  StatusLine status_line() const { return {}; }
 
  protected:
   void declare() override { declare_nodes("Players", {2, 4, 1}); }

@@ -1,5 +1,4 @@
 #include "stage/protocol/protocol_model.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -31,7 +30,7 @@ class PingPong : public Cluster<Ball> {
 };
 
 // 10 ms of the protocol take 200 ms of the run.
-class Game : public ProtocolModelOf<Game, PingPong>, public SelfNarrating {
+class Game : public ProtocolModelOf<Game, PingPong> {
  public:
   Game() : ProtocolModelOf({20}, {}) { declare(); }
 
@@ -42,8 +41,8 @@ class Game : public ProtocolModelOf<Game, PingPong>, public SelfNarrating {
   void restart_protocol() { replace({}); }
 
   void state(Json&) const override {}
-  std::string describe() const override { return {}; }
-  StatusLine status_line() const override { return {}; }
+  std::string describe() const { return {}; }
+  StatusLine status_line() const { return {}; }
 
  protected:
   void declare() override {}

@@ -34,7 +34,6 @@ TEST_CASE("A still picture has title, sentence and settings, and grows by what i
 TEST_CASE("A printed figure lists a hidden setting only once it has changed", "[still]") {
   Sim figure = post;
   figure.is_specified = true;
-  figure.first = "send";
   const auto height = [&](std::string_view link) {
     return still_height(*play::open(figure, link), {.fills_frame = true});
   };

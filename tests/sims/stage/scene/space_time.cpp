@@ -173,7 +173,8 @@ TEST_CASE("The legend explains the cross once a message has been lost", "[space-
 }
 
 TEST_CASE("Heartbeats are folded once there is something else to show", "[space-time]") {
-  const Sim sim = sim_of<HeartbeatPost, PostView>({.id = "heartbeats", .title = "Heartbeats"});
+  const Sim sim = sim_of<HeartbeatPost, PostView>(
+      {.id = "heartbeats", .title = "Heartbeats", .narrator = play::narrator_of<HeartbeatPost>});
   Session session{sim, 1};
   REQUIRE_FALSE(session.press("send"));
   REQUIRE_FALSE(session.advance(1));

@@ -1,12 +1,11 @@
 #pragma once
 
 #include "stage/model/model.hpp"
-#include "stage/model/self_narrating.hpp"
 
 namespace microsims {
 
 /// Keeps moving while it is on, and records an event at every whole second.
-class Counter : public ModelOf<Counter>, public SelfNarrating {
+class Counter : public ModelOf<Counter> {
  public:
   explicit Counter(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return on_ ? 1000ms - time_ % 1000 : 0ms; }
@@ -14,8 +13,8 @@ class Counter : public ModelOf<Counter>, public SelfNarrating {
     json.member("time", in_milliseconds(time_));
     json.member("sum", sum_);
   }
-  std::string describe() const override { return phrase({time_.count(), " ms, sum ", sum_}); }
-  StatusLine status_line() const override { return {}; }
+  std::string describe() const { return phrase({time_.count(), " ms, sum ", sum_}); }
+  StatusLine status_line() const { return {}; }
 
  protected:
   void declare() override {

@@ -77,10 +77,11 @@ TEST_CASE("A control's declaration gives its place on the page", "[session]") {
   const PageState& page = session.page();
   CHECK(page.on_first_screen(*session.find("fan")));
   CHECK_FALSE(page.on_first_screen(*session.find("shelves")));
-  CHECK(page.lists("shelves"));
-  CHECK_FALSE(page.lists("gas"));
-  CHECK(page.controls_of(page.questions()[0]).empty());
-  CHECK(page.controls_of(page.questions()[1]) == "yeast");
+  CHECK(page.lists(*session.find("shelves")));
+  CHECK_FALSE(page.lists(*session.find("gas")));
+  CHECK_FALSE(page.questions()[0].has(*session.find("yeast")));
+  CHECK(page.questions()[1].has(*session.find("yeast")));
+  CHECK_FALSE(page.questions()[1].has(*session.find("fan")));
 
   REQUIRE_FALSE(session.offer_only("first"));
   CHECK(page.offers(*session.find("fan")));

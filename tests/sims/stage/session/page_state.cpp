@@ -9,7 +9,7 @@ using namespace microsims;
 
 TEST_CASE("Leaving Experiments forgets the selected question", "[page-state]") {
   const Sim sim = play::sim_of_model<Counter>("counter");
-  PageState page{sim, {}};
+  PageState page{sim};
   page.select_question("why");
   CHECK(page.panel() == Panel::experiments);
   CHECK(page.is_open(page.questions().front()));
@@ -27,7 +27,7 @@ TEST_CASE("A list with an unknown control leaves the offered controls unchanged"
   const Counter model{1};
   const Control *add = model.controls().find("add"), *twice = model.controls().find("double");
   const Control* const controls[] = {add, twice};
-  PageState page{sim, {}};
+  PageState page{sim};
   REQUIRE_FALSE(page.offer_only("add", controls));
   CHECK(page.offer_only("double,triple", controls));
   CHECK(page.offers(*add));

@@ -1,12 +1,11 @@
 #pragma once
 // A hands-on story about a safe whose door opens a second after the right number is dialed.
 
-#include "stage/model/self_narrating.hpp"
 #include "task_walk.hpp"
 
 namespace microsims {
 
-class Safe : public ModelOf<Safe>, public SelfNarrating {
+class Safe : public ModelOf<Safe> {
  public:
   explicit Safe(std::uint64_t /*seed*/) { declare(); }
 
@@ -17,8 +16,8 @@ class Safe : public ModelOf<Safe>, public SelfNarrating {
     json.member("dial", dial);
     json.member("locks", locks);
   }
-  std::string describe() const override { return {}; }
-  StatusLine status_line() const override { return {.news = "The safe."}; }
+  std::string describe() const { return {}; }
+  StatusLine status_line() const { return {.news = "The safe."}; }
 
  protected:
   void declare() override {

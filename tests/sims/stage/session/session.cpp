@@ -1,5 +1,4 @@
 #include "stage/session/session.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <array>
 #include <catch2/catch_test_macros.hpp>
@@ -16,7 +15,7 @@ using namespace microsims;
 namespace {
 
 // Counts down from a number that can be set.
-class Countdown : public ModelOf<Countdown>, public SelfNarrating {
+class Countdown : public ModelOf<Countdown> {
  public:
   explicit Countdown(std::uint64_t seed) : seed_(seed) { declare(); }
   Milliseconds busy_for() const override { return left_; }
@@ -24,8 +23,8 @@ class Countdown : public ModelOf<Countdown>, public SelfNarrating {
     json.member("left", seconds_of(left_));
     json.member("seed", seed_);
   }
-  std::string describe() const override { return phrase({seconds_of(left_), " seconds left"}); }
-  StatusLine status_line() const override { return {.words = "Wait."}; }
+  std::string describe() const { return phrase({seconds_of(left_), " seconds left"}); }
+  StatusLine status_line() const { return {.words = "Wait."}; }
 
  protected:
   void declare() override {
@@ -187,12 +186,8 @@ TEST_CASE("Messages or Experiments is open, never both; links and Reset keep it 
   CHECK(session->set_text("question", "weight"));
 }
 
-TEST_CASE("The first screen has the first or the specified controls, or an author's", "[session]") {
-  const auto first_screen = [](std::string_view first, std::string_view specified,
-                               std::string_view only) {
-    Sim sim = post;
-    sim.first = first;
-    sim.first_screen_override = specified;
+TEST_CASE("The first screen has the main controls, or an author's", "[session]") {
+  const auto first_screen = [](const Sim& sim, std::string_view only) {
     Session session{sim, 1};
     REQUIRE_FALSE(session.offer_only(only));
     std::string ids;
@@ -201,9 +196,12 @@ TEST_CASE("The first screen has the first or the specified controls, or an autho
     }
     return ids;
   };
-  CHECK(first_screen("", "", "") == "lanes send send-far reset ");
-  CHECK(first_screen("send", "", "") == "send reset ");
-  CHECK(first_screen("send", "lanes,reset", "") == "lanes reset ");
-  CHECK(first_screen("send", "lanes,reset", "first") == "send ");
-  CHECK(first_screen("send", "", "send-far,express,explore,pause") == "send-far express ");
+  CHECK(first_screen(post, "") == "send reset ");
+  CHECK(first_screen(post, "first") == "send reset ");
+  CHECK(first_screen(post, "send-far,express,explore,pause") == "send-far express ");
+
+  Sim released = post;
+  released.released = [] { return Released{.only_first = "lanes"}; };
+  CHECK(first_screen(released, "") == "send reset ");
+  CHECK(first_screen(released, "first") == "lanes ");
 }

@@ -1,7 +1,6 @@
 // How the wall clock drives a run: reading time and time scale.
 
 #include "stage/timeline/pacer.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
@@ -20,13 +19,13 @@ using Catch::Matchers::ContainsSubstring;
 namespace {
 
 // A parcel is packed for 0.2 s, travels for 10 s, and is then weighed.
-class Parcel : public ModelOf<Parcel>, public SelfNarrating {
+class Parcel : public ModelOf<Parcel> {
  public:
   explicit Parcel(std::uint64_t) { declare(); }
   Milliseconds busy_for() const override { return left_; }
   void state(Json& json) const override { json.member("left", left_.count()); }
-  std::string describe() const override { return "A parcel."; }
-  StatusLine status_line() const override {
+  std::string describe() const { return "A parcel."; }
+  StatusLine status_line() const {
     if (left_ > 10s) return {.news = "It is packed."};
     if (left_ > 0s) return {.news = phrase({left_.count(), " ms left."})};
     return {.words = "Press Send.", .control = "send"};

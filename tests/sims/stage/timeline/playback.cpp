@@ -1,20 +1,21 @@
 #include "stage/timeline/playback.hpp"
-#include "stage/model/self_narrating.hpp"
 
 #include <catch2/catch_test_macros.hpp>
+
+#include "test_narrator.hpp"
 
 using namespace microsims;
 
 namespace {
 
 // Has a moment from 1.0 s to 1.1 s.
-class ClockWithMoment : public ModelOf<ClockWithMoment>, public SelfNarrating {
+class ClockWithMoment : public ModelOf<ClockWithMoment> {
  public:
   ClockWithMoment() { declare(); }
   Milliseconds busy_for() const override { return 1s; }
   void state(Json&) const override {}
-  std::string describe() const override { return {}; }
-  StatusLine status_line() const override { return {}; }
+  std::string describe() const { return {}; }
+  StatusLine status_line() const { return {}; }
   std::string_view moment() const override { return now() >= 1s && now() < 1100ms ? "one" : ""; }
 
  protected:
@@ -40,7 +41,7 @@ struct PlaybackFixture {
   }
 
   Timeline timeline{std::make_unique<ClockWithMoment>()};
-  Playback playback{timeline, narrator_in_model<ClockWithMoment>()};
+  Playback playback{timeline, play::narrator_of<ClockWithMoment>()};
 };
 
 }  // namespace

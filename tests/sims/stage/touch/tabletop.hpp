@@ -8,21 +8,20 @@
 #include <functional>
 
 #include "../draw/paper.hpp"
-#include "stage/model/self_narrating.hpp"
 #include "stage/touch/touch.hpp"
 
 namespace microsims {
 
 /// The buttons "a" to "d", a toggle "cut", a slider "place", and two disabled buttons.
-class Switchboard : public ModelOf<Switchboard>, public SelfNarrating {
+class Switchboard : public ModelOf<Switchboard> {
  public:
   static constexpr const char* reason = "It is locked.";
   Switchboard() { declare(); }
 
   Milliseconds busy_for() const override { return 0ms; }
   void state(Json&) const override {}
-  std::string describe() const override { return {}; }
-  StatusLine status_line() const override { return {}; }
+  std::string describe() const { return {}; }
+  StatusLine status_line() const { return {}; }
 
  protected:
   void declare() override {
