@@ -65,8 +65,7 @@ bool has_new_gain(const ReadReplicaLoad& model) {
   if (!has_gains(model)) return false;
   const std::vector<Mark>& marks = model.record().marks();
   for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
-    if (mark->command)
-      return mark->id == "replicas" || mark->id == "add-replica" || mark->id == "read-share";
+    if (mark->command) return is_listed(mark->id, "replicas,add-replica,compare-guess,read-share");
   }
   return false;
 }
