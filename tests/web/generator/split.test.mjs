@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
 import { linkedChunks } from '../../../web/generator/splitter/pointers.mjs';
-import { splitModule, assignParts } from '../../../web/generator/splitter/split.mjs';
+import { splitModule, assignParts, unshareGuesses } from '../../../web/generator/splitter/split.mjs';
 import { assemble, disassemble } from '../../../web/generator/splitter/wat.mjs';
 
 // In the form of wasm-dis. The table has $double and $word.
@@ -216,4 +216,17 @@ test('a new sim adds no function to the part that all pages load first', () => {
     assert.ok(before.length > 0);
     assert.deepEqual(firstOf(sims + 1).filter((index) => !before.includes(index)), [], `${sims} sims and one more`);
   }
+});
+
+test('the last shared part keeps only what most sims can reach', () => {
+  const ids = [...'abcdefghij'];
+  const names = ids.flatMap((id) => [id, `${id}-moves`, `${id}-more`]);
+  const parts = new Map(names.map((name) => [name, new Set()]));
+  const [common, rare] = [1, 2];
+  parts.set('more', new Set([common, rare]));
+  parts.get('b-moves').add(rare);
+  const reachable = ids.map((id) => new Set('ab'.includes(id) ? [common, rare] : [common]));
+  unshareGuesses(parts, ids, reachable);
+  assert.deepEqual([...parts.get('more')], [common]);
+  assert.deepEqual(names.filter((name) => parts.get(name).has(rare)), ['a-more', 'b-moves']);
 });

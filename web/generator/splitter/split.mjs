@@ -47,6 +47,9 @@ const MAX_SIMS_IN_CHAPTER = 8;
 // A function that at most this fraction of the sims need is a clue to which sims its callers belong to.
 const FEW_SIMS = 1 / 4;
 
+/** @param {string[]} ids */
+const leastToShare = (ids) => Math.max(MIN_SIMS_USING, ids.length - MAX_SIMS_NOT_USING);
+
 /**
  * Assigns functions, identified by their index in the module, to parts. A function can be in several parts.
  * @param {Map<string, import('./usage.mjs').Usage>} uses  the profile of each sim, by id
@@ -69,7 +72,7 @@ export function assignParts(
     ]),
   );
   const calls = callGraph(functions);
-  const areMostSims = (sims) => sims.length >= Math.max(MIN_SIMS_USING, ids.length - MAX_SIMS_NOT_USING);
+  const areMostSims = (sims) => sims.length >= leastToShare(ids);
   const areFewSims = (sims) => sims.length <= Math.max(1, ids.length * FEW_SIMS);
   // Functions that only run on translated pages. They go into the language parts, even if other code can call them.
   const usedInEnglish = new Set([...usedByScript, ...ids.flatMap((id) => [...uses.get(id).all])]);
@@ -205,6 +208,18 @@ export function completeParts(parts, uses, wat, { slotsBySim, tableSize }) {
     throw new Error(`the object file lists ${slots.length} sims instead of ${ids.length}`);
   if (ids.length > 1 && tableSize !== table.length)
     throw new Error(`the object file accounts for ${tableSize} table slots, but the module has ${table.length}`);
+  if (ids.length > MAX_SIMS_IN_CHAPTER) {
+    const reachableBySim = ids.map((id, i) => {
+      const reached = new Set([
+        ...[FIRST_PART, MOVES_PART].flatMap((part) => [...parts.get(part)]),
+        ...uses.get(id).all,
+        ...slots[i].flatMap((s) => table[s] ?? []),
+      ]);
+      for (const from of reached) for (const to of calls[from]) reached.add(to);
+      return reached;
+    });
+    unshareGuesses(parts, ids, reachableBySim);
+  }
   return new Map(
     ids.map((id, i) => {
       const own = [FIRST_PART, MOVES_PART, DEFERRED_PART, ...ownPartsOf(id)];
@@ -220,6 +235,26 @@ export function completeParts(parts, uses, wat, { slotsBySim, tableSize }) {
       return [id, all];
     }),
   );
+}
+
+/**
+ * A function that never ran may have been guessed into the last shared part, with all that it calls. This moves whatever
+ * too few sims can reach from there into those sims' own parts.
+ * @param {Map<string, Set<number>>} parts
+ * @param {string[]} ids
+ * @param {Set<number>[]} reachableBySim  in the order of `ids`
+ */
+export function unshareGuesses(parts, ids, reachableBySim) {
+  const shared = parts.get(DEFERRED_PART);
+  for (const index of shared) {
+    const sims = ids.filter((_, i) => reachableBySim[i].has(index));
+    if (sims.length >= leastToShare(ids)) continue;
+    shared.delete(index);
+    for (const id of sims) {
+      const isLoaded = parts.get(id).has(index) || parts.get(movesPartOf(id)).has(index);
+      if (!isLoaded) parts.get(deferredPartOf(id)).add(index);
+    }
+  }
 }
 
 /** The call graph: for each function, the indices of the functions that it calls directly. */
