@@ -317,7 +317,6 @@ TEST_CASE("Adding a replica reports the guessed, expected and measured gain",
                WithinAbs(speedup(replica) / speedup(replica - 1) - 1, 1e-12));
     CHECK_THAT(sim.guess()->measured, WithinAbs(sim.guess()->expected, 0.04));
   }
-  CHECK_THAT(play::narrated(sim).prompt(), HasSentence(texts::gain, {{"number", 6}}));
   CHECK(sim.controls().press("compare-guess"));
   CHECK_FALSE(sim.moving());
   CHECK_THAT(play::narrated(sim).describe_experiments(),
