@@ -54,11 +54,15 @@ const Question* shown_question(const PageState& page) {
   return nullptr;
 }
 
-// Comma-separated, such as "rate,burst".
+// Comma-separated, in the order of declaration: "rate,burst".
 std::string control_ids_of(const Question& question, const Session& session) {
   std::string ids;
+  const auto add = [&](const Control& control) {
+    if (question.has(control)) append(ids, {ids.empty() ? "" : ",", control.id});
+  };
+  for (const Control& control : session.model().controls().all()) add(control);
   for (const Control* control : session.controls()) {
-    if (question.has(*control)) append(ids, {ids.empty() ? "" : ",", control->id});
+    if (session.run().is_builtin(control->id)) add(*control);
   }
   return ids;
 }
