@@ -67,8 +67,10 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
   } else {
     server.glows = touch::tap_also(canvas, model_, target, crash.command).is_hovered;
   }
-  // The panels have no room for chips, so Node Actions lights up the nodes, which are their own buttons.
-  server.glows |= !canvas.hides_chips && board_.offers(crash.command);
+  // The panels have no room for chips, so Node Actions circles the nodes, which are their own buttons.
+  if (canvas.is_figure && !canvas.hides_chips && board_.offers(crash.command))
+    board_.disc(seats_[node], 1.24f * radius_,
+                {board_.theme().region, board_.theme().text, 0.12f * em_});
   if (radius_ >= 1.5f * em_ || !is_up || server.value.empty()) {
     draw_server(board_, server);
     return;

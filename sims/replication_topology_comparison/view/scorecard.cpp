@@ -77,52 +77,40 @@ void draw_test_cue(Board& board, const Command& test, Text label, const Anchor& 
   board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
 }
 
-float mark_width(const Board& board) {
-  return board.pick(0.95f, 0.8f) * board.em();
+// A rating that the run contradicts is in doubt, whether the result is better or worse.
+std::string rating_text(const ReplicationTopologyComparison& model, TrialKind kind, std::size_t i) {
+  const Text rating = texts::scores[static_cast<std::size_t>(kind)].ratings[i];
+  if (!model.results(kind) || !(*model.results(kind))[i].contradicts_rating) return rating;
+  return fill(texts::rating_in_doubt, {{"rating", rating}});
 }
 
-float least_width_of(const Board& board, TrialKind kind, const TrialResult& result) {
-  const float text =
-      board.measure(topology_sim::cell_text(kind, result).in_short, {.is_bold = false}).x;
-  return result.contradicts_rating ? mark_width(board) + text : text;
-}
-
-// Takes the mark's room from the cell. Where "but" would crowd out the result, it is an exclamation mark.
-void draw_contradiction_mark(Board& board, Box& cell, std::string_view result) {
-  const float word = board.measure(texts::cell_but).x + 0.3f * board.em();
-  if (word + board.measure(result, {.is_bold = false}).x + board.em() / 2 <= cell.width) {
-    board.text(cut_left(cell, word).left_middle(), texts::cell_but, {.align = Align::left});
-    return;
-  }
-  const Pen::Scope placed =
-      board.place(cut_left(cell, mark_width(board)).left_middle(), board.em() / 20);
-  board.disc({7, 0}, 7, {board.theme().text});
-  board.line({{7, -4.5f}, {7, 1}}, board.theme().region, 2.2f);
-  board.disc({7, 3.8f}, 1.3f, {board.theme().region});
-}
-
-// A result that contradicts its rating is marked, whether it's better or worse. Red is for damage.
-void draw_cell_result(Board& board, Box cell, TrialKind kind, const TrialResult& result) {
+// Red is for a result that is itself the damage.
+void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const TrialResult& result) {
   const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
-  const bool shows_stall = result.has_waited_for_failover && kind != TrialKind::conflicts;
-  const bool is_damage = result.missing > 0 || result.is_blocked() || shows_stall;
-  const ImU32 color = is_damage ? board.hue(Color::bad).text : board.theme().text;
-  if (result.contradicts_rating) draw_contradiction_mark(board, cell, in_full);
+  const bool is_bad =
+      kind == TrialKind::conflicts ? result.missing > 0 : result.has_waited_for_failover;
+  const ImU32 color =
+      is_bad || result.is_blocked() ? board.hue(Color::bad).text : board.theme().text;
+  const bool says_here = result.contradicts_rating && kind != TrialKind::conflicts;
+  const std::string longest = says_here ? fill(texts::cell_here, {{"result", in_full}}) : in_full;
   const Type type{.color = color, .align = Align::left, .is_bold = false};
-  board.text(cell.left_middle(), board.fitting({in_full, in_short, ""}, cell.width, type), type);
+  board.text(cell.left_middle(), board.fitting({longest, in_full, in_short, ""}, cell.width, type),
+             type);
 }
 
 void draw_cells(Board& board, const ReplicationTopologyComparison& model, const PanelPlan& panels,
                 TrialKind kind, const Box& row, const Box& ratings, float result_line) {
-  const auto& words = texts::scores[static_cast<std::size_t>(kind)].ratings;
   const std::optional<TrialResults>& results = model.results(kind);
   const float gap = board.pick(0.4f, 0.2f) * board.em();
   const float spacing = board.em() / 4;
   std::array<float, 3> widths{};  // the least that each cell needs on the ratings' line
   float needed = 0;               // by the cells that have yet to be drawn
   for (std::size_t i = 0; i < widths.size(); ++i) {
-    widths[i] = board.measure(words[i]).x + spacing;
-    if (results && result_line == 0) widths[i] += gap + least_width_of(board, kind, (*results)[i]);
+    widths[i] = board.measure(rating_text(model, kind, i)).x + spacing;
+    if (results && result_line == 0) {
+      const std::string shortest = topology_sim::cell_text(kind, (*results)[i]).in_short;
+      widths[i] += gap + board.measure(shortest, {.is_bold = false}).x;
+    }
     needed += widths[i];
   }
   // A cell leaves its column's edge rather than lose its result.
@@ -132,8 +120,8 @@ void draw_cells(Board& board, const ReplicationTopologyComparison& model, const 
     const Box column = third_of(row, topology, panels.gap);
     const float start =
         std::max(free_from, std::min(column.x + panels.margin, row.right() - needed));
-    const Box rating = board.text(right_of(box_around({start, ratings.center().y}), 0), words[i],
-                                  {.align = Align::left});
+    const Box rating = board.text(right_of(box_around({start, ratings.center().y}), 0),
+                                  rating_text(model, kind, i), {.align = Align::left});
     free_from = start + widths[i];
     needed -= widths[i];
     if (!results) continue;

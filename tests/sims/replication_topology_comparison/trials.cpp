@@ -334,7 +334,8 @@ TEST_CASE("The smallest and largest boards show each result and reason, and each
         const auto cell = topology_sim::cell_text(given.row, result);
         INFO(cell.in_short);
         CHECK(std::ranges::any_of(figure.labels(), [&](const std::string& label) {
-          return label == cell.in_full || label == cell.in_short;
+          return label == cell.in_full || label == cell.in_short ||
+                 label == fill(texts::cell_here, {{"result", cell.in_full}});
         }));
       }
     }
@@ -363,6 +364,10 @@ TEST_CASE("A cell is marked where the run contradicts its rating, and the status
     figure.use(moves);
     figure.settle();
     CHECK(marks_in(figure, row) == marks);
+    for (std::size_t i = 0; i < marks.size(); ++i) {
+      const Text rating = texts::scores[static_cast<int>(row)].ratings[i];
+      if (marks[i]) CHECK(figure.shows(fill(texts::rating_in_doubt, {{"rating", rating}})));
+    }
     CHECK_THAT(figure.said(), play::HasSentence(sentence));
   }
   for (const TrialKind row : all_trials) CHECK(comparison_in(figure).results(row));
