@@ -101,7 +101,8 @@ bool contradicts_rating(const Trial& trial, const TrialResults& results, Topolog
       return !result.has_waited_for_failover && (result.busiest < Clusters::reads) == is_single;
     case TrialKind::conflicts:
       if (topology == Topology::multi_leader) return result.ending == TrialResult::ordered;
-      return result.ending == TrialResult::overwritten;
+      // Either way, the conflict policy decided, and not the quorum.
+      return result.ending == TrialResult::overwritten || result.ending == TrialResult::merged;
     case TrialKind::geography:
       break;
   }

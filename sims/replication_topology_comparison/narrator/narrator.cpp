@@ -42,6 +42,9 @@ std::string news_of_blocked(const Comparison& model) {
   if (names.size() == 1 && result_in(model, Topology::leaderless).is_blocked() &&
       model.trial()->is_timed() && clusters.copies_needed(Topology::single_leader) == 1)
     return fill(texts::found_no_quorum, {{"w", clusters.rules().w}});
+  if (names.size() == 2 && result_in(model, Topology::multi_leader).is_answered() &&
+      model.trial()->kind == TrialKind::reads && !clusters.rules().allows_stale_reads)
+    return texts::found_only_multi_reads;
   return fill(texts::found_blocked,
               {{"count", clusters.single().live()}, {"names", list_of(names)}});
 }
@@ -54,6 +57,7 @@ std::string conditions_of_ratings(const Comparison& model) {
       texts::rating_conditions[static_cast<int>(kind)];
   Text of_others;
   if (leaderless.contradicts_rating) of_others = of_leaderless;
+  if (leaderless.ending == TrialResult::merged) of_others = texts::found_merged;
   if (multi.contradicts_rating) of_others = of_multi;
   if (!single.contradicts_rating) return of_others;
   if (kind == TrialKind::geography) return joined(of_single, of_others);
@@ -68,8 +72,6 @@ Text confirmation_of_ratings(const Comparison& model) {
   const TrialKind kind = model.trial()->kind;
   if (kind == TrialKind::reads)
     return rules.do_quorums_overlap() ? texts::found_own_writes : texts::found_no_overlap;
-  if (result_in(model, Topology::leaderless).ending == TrialResult::merged)
-    return texts::found_merged;
   if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
   return texts::found_as_rated;
 }

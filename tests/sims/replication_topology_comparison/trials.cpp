@@ -214,6 +214,8 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::found_lost, !given.is_up(1) && single.missing > 0},
       {texts::found_no_leaders, !given.is_up(1) && !given.is_up(3)},
       {texts::found_blocked, is_blocked},
+      {texts::found_only_multi_reads,
+       single.is_blocked() && peers.is_blocked() && !given.is_up(1) && !given.is_switched},
       {texts::found_no_quorum, given.count() < 3 && !given.waits() && !single.is_blocked()},
       {texts::found_stranded, has(TrialResult::stranded)},
       {texts::found_stranded_multi, multi.ending == TrialResult::stranded && !has_replica_got_all},
@@ -355,8 +357,7 @@ TEST_CASE("A cell is marked where the run contradicts its rating, and the status
         {"reads-see=stale", TrialKind::reads, Marks{true, false, false},
          texts::assumes_leader_reads},
         {"test-conflicts", TrialKind::conflicts, Marks{false, false, true}, texts::assumes_merge},
-        {"on-conflict=merge", TrialKind::conflicts, Marks{false, false, false},
-         texts::found_merged},
+        {"on-conflict=merge", TrialKind::conflicts, Marks{false, false, true}, texts::found_merged},
         {"test-geography", TrialKind::geography, Marks{false, false, false}, texts::found_tokyo},
         {"ben-in=new-york", TrialKind::geography, Marks{true, false, true},
          texts::assumes_near_quorum}}) {
