@@ -90,7 +90,7 @@ void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& mo
     const std::size_t rounds = expected_spread(settings, settings.exchange, nodes).size() - 1;
     chart.bars.push_back({.label = nodes < 1000 ? phrase({nodes})
                                    : nodes < 1'000'000
-                                       ? fill(texts::scaling_thousands, {{"count", nodes / 1000}})
+                                       ? with_count(texts::scaling_thousands, nodes / 1000)
                                        : std::string{texts::scaling_million.view()},
                           .value = static_cast<double>(rounds),
                           .hue = canvas.theme().orange});
@@ -111,7 +111,7 @@ void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& mo
 void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   const Theme& theme = canvas.theme();
   const Hue* hues[] = {&theme.orange, &theme.blue, &theme.green};  // indexed by Exchange
-  const std::uint32_t live = model.outcome().spread.live();
+  const std::uint32_t live = model.settings().live();
   Answer& answer = canvas.answer();
   answer.lines = {texts::costs_finding,
                   fill(texts::costs_settings, {{"nodes", model.settings().nodes},
@@ -119,7 +119,7 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
                                                {"loss", model.settings().loss_percent}})};
   if (model.measurements().runs() > 0) {
     append(answer.lines.back(),
-           {" ", fill(texts::costs_measured, {{"count", model.measurements().runs()}}), " ",
+           {" ", with_count(texts::costs_measured, model.measurements().runs()), " ",
             texts::replies_uncounted});
     answer.table = {{{texts::exchange}, {texts::fact_rounds}, {texts::fact_mean_messages}}};
   }
@@ -144,7 +144,7 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
 }
 
 void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
-  const std::uint32_t count = model.measurements().runs(), live = model.outcome().spread.live();
+  const std::uint32_t count = model.measurements().runs(), live = model.settings().live();
   const std::vector<std::uint32_t> runs =
       model.measurements().trials().tally(model.settings().exchange, count).rounds;
   const auto& analytic = model.outcome().theory.complete;
@@ -152,7 +152,7 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
   if (!finding.empty()) canvas.answer().lines.push_back(finding);
   canvas.answer().lines.push_back(count == 0
                                       ? std::string{canvas.call_to_action(texts::press_for_runs)}
-                                      : fill(texts::rounds_in_runs, {{"count", count}}));
+                                      : with_count(texts::rounds_in_runs, count));
   if (count == 0 && analytic.empty()) return;
   const auto probability = [&](std::size_t round) {
     if (round >= analytic.size()) return 0.0;

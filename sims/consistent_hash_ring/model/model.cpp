@@ -15,7 +15,7 @@ namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
-constexpr Named counted_keys[] = {{"shown", texts::keys_on_ring},
+constexpr Named counted_keys[] = {{"shown", texts::keys_automatic},
                                   {"background", texts::keys_10000}};
 constexpr Named copies_kept[] = {
     {"1", texts::copies_1}, {"2", texts::copies_2}, {"3", texts::copies_3}};

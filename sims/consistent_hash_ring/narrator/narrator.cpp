@@ -111,6 +111,8 @@ Situation situation_in(const ConsistentHashRing& model) {
     return outcome.example && model.moving() ? Situation::rule_shown : Situation::opening;
   if (change.kind == Kind::bound) return Situation::limit_removed;
   if (outcome.is_comparing()) return Situation::compared_with_hash_mod;
+  // The goal stays on screen from one drag to the next.
+  if (outcome.dare.stage == Dare::Stage::balancing) return situation_in_dare(model);
   if (outcome.is_migrating()) return situation_during_migration(change, settings);
   if (outcome.dare.is_on()) return situation_in_dare(model);
   if (change.kind == Kind::vnodes) return situation_after_slider(model);
@@ -273,7 +275,7 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
 
     case Situation::ring_uneven:
       return {
-          .status = {.news = about_balance(texts::dare_uneven, model)},
+          .status = {.news = joined(about_balance(texts::dare_uneven, model), texts::dare_goal)},
           .spoken = joined(about_balance(texts::heard_uneven, model), about_busiest_arc(model))};
     case Situation::ring_even:
       return {.status = {.news = texts::dare_even},
@@ -326,7 +328,6 @@ void lead_through_dare(StatusLine& line, const ConsistentHashRing& model) {
     invite_removal(line, model);
   } else {
     const Command move = spacing_move(model);
-    line.words = texts::dare_goal;
     line.control = move.id;
     line.value = move.value;
   }
@@ -367,9 +368,13 @@ void add_next_step(Narration& narration, const ConsistentHashRing& model) {
     return;
   }
   lead_to_dare(line, model);
-  // Remove Node has just been disabled.
-  if (outcome.change.kind == Kind::left && !model.can_remove())
-    line.words = joined(texts::at_minimum, line.words);
+  // Remove Node has just been disabled. The reason is news, since a page may leave out advice.
+  if (outcome.change.kind == Kind::left && !model.can_remove()) {
+    const Text reason =
+        is_fixed(model.nodes().end()[-1].id) ? texts::fixed_nodes : texts::at_minimum;
+    line.news = joined(line.news, reason);
+    narration.spoken = joined(narration.spoken.value_or(""), reason);
+  }
   // The Announcer adds only invitations and links.
   if (!line.invitation) narration.spoken = joined(narration.spoken.value_or(""), line.words);
 }

@@ -34,7 +34,7 @@ Reference reference_of(const Board& board, const ConsistentHashRing& model, doub
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
   if (shows_outlines(board, model)) return {0, texts::with_one_each, board.theme().text};
   if (const auto most = model.even_load())
-    return {static_cast<double>(*most), fill(texts::most, {{"count", *most}}), red};
+    return {static_cast<double>(*most), fill(texts::goal, {{"count", *most}}), red};
   if (mean == 0) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
@@ -229,11 +229,12 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
   const Point entry = board.measure(reference.name, entry_type);
   Box name;
   if (const bool is_row = box.height < 2 * em; is_row) {
-    board.text(
-        box.left_middle(),
-        board.fitting({title, texts::keys_10000}, box.width - entry.x - 1.5f * swatch, title_type),
-        title_type);
-    name = board.text(Point{box.right_middle()} - Point{entry.x, 0}, reference.name, entry_type);
+    const float from_right = entry.x + 0.6f * em;
+    board.text(box.left_middle(),
+               board.fitting({title, texts::keys_10000}, box.width - from_right - 1.5f * swatch,
+                             title_type),
+               title_type);
+    name = board.text(Point{box.right_middle()} - Point{from_right, 0}, reference.name, entry_type);
   } else {
     // A legend that is taller than its box grows upward, since the board ends below it.
     const float excess =

@@ -52,18 +52,14 @@ void draw_positions(Board& board, const Dial& dial, int now) {
   if (has_chip) draw_chip(board, below(words), split);
 }
 
-// The counter breaks after its slash, in the languages that have one. Returns its first line's bounds.
+// The counter breaks before its slash, in the languages that have one. Returns its first line's bounds.
 Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float width) {
   const std::string counter = counter_text(model.turnover());
-  const std::size_t slash = counter.find("/ ");
-  std::size_t half = slash == counter.npos ? slash : slash + 1;
-  // In a small ring, the slash would wrap onto a line of its own.
-  if (slash != counter.npos && !board.fits(counter.substr(0, half), width + board.em()))
-    half = counter.rfind(' ', slash);
+  const std::size_t half = counter.find(" /");
   const std::string first = counter.substr(0, half);
   const ImU32 color = model.outcome().change.moved > 0 ? board.hue(Color::write).text : 0;
   Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
-  type.width = width + (half == counter.npos ? 0 : board.em());  // leaves room for the slash
+  type.width = width + (half == counter.npos ? 0 : board.em());  // keeps each half on one line
   const Box box = board.text(at, first, type);
   if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
   return box;

@@ -207,23 +207,6 @@ struct RingScene {
     }
   }
 
-  void name_fixed_nodes() const {
-    const Type type{.color = board.theme().text_soft,
-                    .align = Align::left,
-                    .width = board.pick(9.f, 5.5f) * em,
-                    .is_bold = false};
-    const Point size = board.measure(texts::fixed_nodes, type);
-    for (const Flush flush : {Flush::start, Flush::end}) {
-      for (const Side side : {Side::left, Side::right}) {
-        const Anchor corner =
-            inside(plan.zone.inset_by(board.pick(0.6f, 0.3f) * em), side, 0, flush);
-        if (!outskirts.is_free(board.box_at(corner, size))) continue;
-        board.text(corner, texts::fixed_nodes, type);
-        return;
-      }
-    }
-  }
-
   // A wire from the arc's old owner to its new one, with the keys that went along it.
   void draw_transfer(const Handover& arc) {
     const Token *from = picture.token_of(arc.from), *to = picture.token_of(arc.to);
@@ -353,8 +336,6 @@ struct RingScene {
       if (const auto arc = picture.handover()) draw_transfer(*arc);
     }
     if (!is_in_hub && !instruction.view().empty()) write_in_corner(instruction);
-    if (is_figure && board.offers({"remove-node", {}}) && !model.counts_sample())
-      name_fixed_nodes();
     picture.draw_moving_things();
   }
 };

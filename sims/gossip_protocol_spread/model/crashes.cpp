@@ -12,8 +12,8 @@ void GossipProtocolSpread::declare_sources() {
              (!outcome_.is_running() || outcome_.converged_in());
     };
     controls_
-        .button(start_at_id(node), fill(texts::start_at, {{"node", name_of(node)}}),
-                MarkKind::write, [this, node] { start_at(node); })
+        .button(start_at_id(node), about_node(texts::start_at, node), MarkKind::write,
+                [this, node] { start_at(node); })
         .shown(Shown::in_scene)
         .when(can_start, texts::cannot_start_at);
   }
@@ -22,8 +22,8 @@ void GossipProtocolSpread::declare_sources() {
 void GossipProtocolSpread::declare_crashes() {
   for (std::uint32_t node = 0; node < specified_nodes; ++node) {
     controls_
-        .button(crash_id(node), fill(stage_texts::click_to_stop, {{"node", name_of(node)}}),
-                MarkKind::cut, [this, node] { crash(node); })
+        .button(crash_id(node), about_node(stage_texts::click_to_stop, node), MarkKind::cut,
+                [this, node] { crash(node); })
         .shown(Shown::in_scene)
         .when([this, node] { return why_not_crash(node).empty(); },
               [this, node] { return why_not_crash(node); });

@@ -224,8 +224,7 @@ void GossipProtocolSpread::send_broadcast() {
     reached[node] = arrives || node == sender;
     informed += reached[node];
   }
-  record_.mark(now(), MarkKind::write, "broadcast-sent",
-               fill(texts::broadcast_sent, {{"node", name_of(sender)}}));
+  record_.mark(now(), MarkKind::write, "broadcast-sent", about_node(texts::broadcast_sent, sender));
   const std::uint32_t live = direct.live();
   outcome_.broadcast = Broadcast{sender,
                                  std::move(reached),

@@ -8,6 +8,14 @@ std::string name_of(std::uint32_t node) {
   return node_name(static_cast<int>(node));
 }
 
+std::string about_node(Text sentence, std::uint32_t node) {
+  return fill(sentence, {{"node", name_of(node)}});
+}
+
+std::string with_count(Text sentence, std::uint64_t count) {
+  return fill(sentence, {{"count", count}});
+}
+
 std::string start_at_id(std::uint32_t node) {
   return phrase({"start-at-", node + 1});
 }

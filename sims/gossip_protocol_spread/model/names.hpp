@@ -19,6 +19,9 @@ inline Text label_of(Exchange exchange) {
 }
 /// "Node 1" for node 0.
 std::string name_of(std::uint32_t node);
+/// Fill in a sentence whose only placeholder is {node}, or {count}.
+std::string about_node(Text sentence, std::uint32_t node);
+std::string with_count(Text sentence, std::uint64_t count);
 /// The ids of the controls that start the news at a node, and that crash it.
 std::string start_at_id(std::uint32_t node);
 std::string crash_id(std::uint32_t node);

@@ -151,7 +151,7 @@ Situation situation_in(const Outcome& outcome) {
 std::string gossip_rule(const Settings& settings) {
   if (settings.is_flood) return texts::tell_once;
   constexpr Text rules[] = {texts::tell, texts::ask, texts::swap};  // indexed by Exchange
-  return fill(rules[static_cast<int>(settings.exchange)], {{"count", settings.fanout}});
+  return with_count(rules[static_cast<int>(settings.exchange)], settings.fanout);
 }
 
 std::string rule_with_loss(const Settings& settings) {
@@ -193,7 +193,7 @@ std::string spoken_round(const Outcome& outcome) {
     if (outcome.shown(node) == NodeStatus::fresh) fresh.push_back(static_cast<int>(node));
   }
   if (fresh.empty() || fresh.size() > longest_spoken_list)
-    return joined(count, as_sentence(fill(texts::heard_now, {{"count", fresh.size()}})));
+    return joined(count, as_sentence(with_count(texts::heard_now, fresh.size())));
   return joined(count, fill(texts::round_reached, {{"nodes", node_names(fresh)}}));
 }
 
@@ -276,7 +276,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::automatic_run:
       return {.status = {gossip_rule(settings)}, .spoken = cluster_and_rule(outcome)};
     case Situation::messages_held:
-      return plain(fill(texts::messages_wait, {{"count", outcome.drops_left()}}));
+      return plain(with_count(texts::messages_wait, outcome.drops_left()));
     case Situation::stepped_flood:
     case Situation::round_in_flight:
     case Situation::round_with_replies:
@@ -313,10 +313,10 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(fill(texts::too_late, {{"round", outcome.too_late->round},
                                           {"count", outcome.too_late->informed}}));
     case Situation::survivor:
-      return plain(fill(texts::survivor, {{"node", name_of(outcome.first_survivor())}}));
+      return plain(about_node(texts::survivor, outcome.first_survivor()));
 
     case Situation::flood_missed_nodes:
-      return plain(fill(texts::rumor_died, {{"count", outcome.uninformed()}}));
+      return plain(with_count(texts::rumor_died, outcome.uninformed()));
     case Situation::higher_fanout_faster:
       return fanouts_result(texts::faster_but_busier, outcome);
     case Situation::fanouts_compared:
@@ -352,7 +352,7 @@ std::string dare_after(Situation situation) {
   if (situation == Situation::too_late || situation == Situation::survivor)
     return texts::dare_again;
   // Only the shortest result leaves room to say how. The hand always shows it.
-  const std::string dare = fill(texts::dare, {{"count", most_crashes}});
+  const std::string dare = with_count(texts::dare, most_crashes);
   return situation == Situation::converged ? joined(dare, texts::pick_source) : dare;
 }
 
@@ -412,8 +412,7 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
 std::string trial_results(const GossipProtocolSpread& model) {
   const std::uint32_t runs = model.measurements().runs();
   if (runs == 0) return phrase({texts::told_no_runs, " ", rounds_finding(model)});
-  std::string text =
-      phrase({fill(texts::told_runs, {{"count", runs}}), " ", rounds_finding(model)});
+  std::string text = phrase({with_count(texts::told_runs, runs), " ", rounds_finding(model)});
   for (const Exchange exchange : distributed::gossip::all_exchanges) {
     const auto cost = model.costs(exchange);
     append(text, {fill(texts::told_cost, {{"exchange", label_of(exchange)},
@@ -480,7 +479,7 @@ std::string rounds_finding(const GossipProtocolSpread& model) {
                    " "});
   }
   if (model.settings().has_bounds()) {
-    const std::uint32_t live = model.outcome().spread.live();
+    const std::uint32_t live = model.settings().live();
     append(words, {fill(texts::bounds, {{"least", number_text(push_rounds_lower(live), 1)},
                                         {"most", number_text(push_rounds_upper(live), 1)}}),
                    " "});

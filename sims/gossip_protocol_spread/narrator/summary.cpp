@@ -61,7 +61,7 @@ std::vector<std::string> about_run(const Outcome& outcome) {
     items.push_back(with_note_on_replies(
         fill(texts::calls_so_far, {{"count", messages}, {"vain", wasted}}), outcome));
   }
-  items.push_back(fill(texts::noticed_first, {{"node", name_of(outcome.source)}}));
+  items.push_back(about_node(texts::noticed_first, outcome.source));
   return items;
 }
 
@@ -108,7 +108,7 @@ std::string about_cluster(const Outcome& outcome) {
 
 std::string about_broadcast(const Outcome& outcome) {
   if (!outcome.broadcast_reach())
-    return as_sentence(fill(texts::broadcast_sent, {{"node", name_of(outcome.broadcast->sender)}}));
+    return as_sentence(about_node(texts::broadcast_sent, outcome.broadcast->sender));
   const Reach& reach = outcome.broadcast->reach;
   return fill(
       texts::broadcast_result,

@@ -56,13 +56,12 @@ Route current_route(const Board& board, const Plot& plot, const Curve& curve,
 // Each fanout keeps its color, whichever one ran last.
 Color curve_color(const Curve& curve) {
   constexpr Color by_series[] = {Color::conflict, Color::good, Color::read, Color::write};
-  if (curve.series > 0) return by_series[curve.series - 1];
-  if (curve.is_expected) return Color::idle;
-  return curve.is_current ? Color::peer : Color::down;
+  return curve.series > 0 ? by_series[curve.series - 1] : Color::idle;
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
-  return curve.is_expected ? board.theme().text_soft : board.hue(curve_color(curve)).text;
+  if (curve.series > 0) return board.hue(curve_color(curve)).text;
+  return curve.is_current ? board.theme().text : board.theme().text_soft;
 }
 
 // Each series has a shape too, so that color isn't the only cue.
@@ -98,7 +97,8 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
   }
   draw_point(board, curve, route.at(1), 0.34f * em);
-  if (!curve.converged_in) return;
+  // In the dare, an earlier run's mark would be taken for this one's result.
+  if (!curve.converged_in || (outcome.dare.head_start && !curve.is_current)) return;
   const Point foot = plot.at(*curve.converged_in, 0);
   board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }

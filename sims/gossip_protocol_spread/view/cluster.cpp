@@ -6,15 +6,12 @@
 #include "gossip_protocol_spread/view/parts.hpp"
 #include "stage/cast/movable.hpp"
 #include "stage/model/words.hpp"
+#include "stage/touch/outcome.hpp"
 
 namespace microsims::gossip_sim {
 namespace {
 
 using namespace cast;
-
-std::string about_node(Text sentence, std::uint32_t node) {
-  return fill(sentence, {{"node", name_of(node)}});
-}
 
 Command pick_of(std::uint32_t node) {
   return {phrase({"pick-", node + 1}), {}};
@@ -55,8 +52,18 @@ Chips pick_chips(const Drawing& drawing, Room& room, std::uint32_t node) {
   if (!is_offered) return {};
   const Box token = board.to_canvas(drawing.grid.token(node));
   const Text why_not = why_not_pick(outcome, node);
-  if (!why_not.empty()) touch::explain(board.canvas(), token, about_node(why_not, node));
-  if (!why_not.empty() || !board.shows(Part::picks)) return {};
+  if (!why_not.empty()) {
+    // A learner may also try to drag the news from the source to a peer.
+    Canvas& canvas = board.canvas();
+    const touch::Thing thing{canvas.input().unnamed_key("explain"), token};
+    const Interaction gesture = canvas.input().reach({.key = thing.key,
+                                                      .box = token,
+                                                      .layer = Area::Layer::backdrop,
+                                                      .is_draggable = node == outcome.source});
+    if (gesture.clicked || gesture.dropped) touch::refuse(canvas, thing, about_node(why_not, node));
+    return {};
+  }
+  if (!board.shows(Part::picks)) return {};
   Chip chip{texts::probe, {pick_of(node), about_node(texts::touch_notice, node)}, Color::read};
   if (outcome.has_started) {
     const Command last{"tell-last", {}};
@@ -213,7 +220,7 @@ void label_outcome(const Drawing& drawing, Room& room) {
   }
   const std::uint32_t missed = outcome.uninformed();
   const std::string words =
-      missed > 1 ? fill(texts::never_heard_many, {{"count", missed}}) : texts::never_heard;
+      missed > 1 ? with_count(texts::never_heard_many, missed) : texts::never_heard;
   const Color color = outcome.settings.is_flood ? Color::bad : Color::down;
   for (std::uint32_t node = 0; node < drawing.grid.size(); ++node) {
     if (outcome.shown(node) == NodeStatus::unknown && pin(drawing, room, node, words, color))

@@ -13,7 +13,7 @@ namespace {
 using namespace cast;
 
 touch::Action trace_action(std::uint32_t node) {
-  return {{"trace", node + 1.}, fill(texts::touch_trace, {{"node", name_of(node)}})};
+  return {{"trace", node + 1.}, about_node(texts::touch_trace, node)};
 }
 
 // Where draw_crowd() puts its dots.
@@ -180,7 +180,7 @@ void draw_tree(const Drawing& drawing) {
       if (is_traced) {
         draw_message_arrow(board, route, true);
       } else {
-        const Pen::Scope faint = board.fade(recedes ? 0.58f : 0);
+        const Pen::Scope faint = board.fade(recedes ? 0.3f : 0);
         draw_branch(board, route);
       }
     }

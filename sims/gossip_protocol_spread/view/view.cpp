@@ -85,9 +85,8 @@ void draw_counter(const Drawing& drawing, const Box& line) {
 // While messages are held, a chip lets the rest of them go.
 void draw_drop_controls(const Drawing& drawing, const Box& line) {
   const auto& [board, plan, grid, outcome] = drawing;
-  const Box count =
-      draw_text(board, inside(line, Side::right, 0.2f),
-                fill(texts::drops_left, {{"count", outcome.drops_left()}}), Color::bad);
+  const Box count = draw_text(board, inside(line, Side::right, 0.2f),
+                              with_count(texts::drops_left, outcome.drops_left()), Color::bad);
   if (const Command deliver{"deliver", {}}; board.allows(deliver))
     draw_chip(board, left_of(count, 0.6f),
               {outcome.held_count() > 0 ? texts::deliver : texts::next_round, {deliver}});
@@ -173,8 +172,7 @@ void draw_tally(const Drawing& drawing, Box line) {
   const auto& [board, plan, grid, outcome] = drawing;
   const auto [all, wasted] = outcome.shown_calls();
   if (all == 0 || outcome.settings.is_flood || !outcome.settings.is_small()) return;
-  const std::string title = texts::tally_title,
-                    news = fill(texts::tally_news, {{"count", all - wasted}});
+  const std::string title = texts::tally_title, news = with_count(texts::tally_news, all - wasted);
   const std::string rest =
       fill(outcome.is_all_waste_redundant() ? texts::tally_redundant : texts::tally_wasted,
            {{"count", wasted}});
@@ -222,8 +220,8 @@ void draw_reach(const Drawing& drawing, const Box& ground, const Reach& reach) {
   const auto& [board, plan, grid, outcome] = drawing;
   const std::string lines[] = {
       fill(texts::cost_reached, {{"count", reach.informed}, {"live", outcome.spread.live()}}),
-      fill(texts::cost_total, {{"count", reach.messages}}),
-      fill(texts::cost_busiest, {{"count", reach.most_sent}})};
+      with_count(texts::cost_total, reach.messages),
+      with_count(texts::cost_busiest, reach.most_sent)};
   const Point pitch{0, plan.race.cost_height};
   const Seats seats{.first = Point{ground.bottom_middle()} + pitch, .step = pitch};
   for (int line = 0; line < 3; ++line)
@@ -234,8 +232,7 @@ void draw_reach(const Drawing& drawing, const Box& ground, const Reach& reach) {
     draw_label(board, edge, texts::none_missed, Color::good);
     return;
   }
-  draw_stamp(board, edge, fill(texts::missed, {{"count", *reach.missed}}), Color::bad,
-             plan.race.stamp);
+  draw_stamp(board, edge, with_count(texts::missed, *reach.missed), Color::bad, plan.race.stamp);
 }
 
 void draw_race(const Drawing& drawing) {
@@ -284,9 +281,9 @@ void draw_budget(const Drawing& drawing) {
              texts::fact_messages, fill(texts::spent, {{"used", used}, {"most", message_budget}}));
   if (is_over_budget(used)) draw_stamp(board, plan.budget.crowd.center(), texts::over_budget);
   draw_style(drawing, plan.budget.push, {texts::push_chip, {{"push-round", {}}}, Color::write},
-             fill(texts::pushes_sent, {{"count", used - outcome.pulls}}), texts::push_rule);
+             with_count(texts::pushes_sent, used - outcome.pulls), texts::push_rule);
   draw_style(drawing, plan.budget.pull, {texts::pull_chip, {{"pull-round", {}}}, Color::read},
-             fill(texts::requests_sent, {{"count", outcome.pulls}}), texts::pull_rule);
+             with_count(texts::requests_sent, outcome.pulls), texts::pull_rule);
 }
 
 }  // namespace

@@ -153,6 +153,7 @@ TEST_CASE("The dare can be played with three drags and a tap", "[consistent-hash
     CHECK_THAT(ring.words(), ContainsSubstring(" F k5 "));
     ring.drop();
     CHECK_THAT(ring.said(), play::HasSentence(figure_words::dare_goal));
+    CHECK_THAT(ring.words(), ContainsSubstring(fill(figure_words::goal, {{"count", 2083}})));
     ring.carry(3, 280);
     const std::string previewed = number_text(ring.model().preview(3, 0, 280).sample().keys[4], 0);
     CHECK_THAT(ring.words(), ContainsSubstring(previewed));
@@ -199,15 +200,31 @@ TEST_CASE("The keyboard's spots are enough to even out any ring", "[consistent-h
   }
 }
 
-TEST_CASE("The figure names its fixed nodes, and says why no more can be removed",
-          "[consistent-hash-ring]") {
-  for (const ImVec2 size : figure_boards) {
-    play::Figure figure{"consistent-hash-ring", "", size};
-    CHECK(figure.shows(figure_words::fixed_nodes));
-    figure.use("remove-node");
+// A page shows the news, and may leave out the advice.
+TEST_CASE("The dare's goal is in the news during and after every drag", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("add-node");
+  figure.settle();
+  figure.check = [&] {
+    CHECK_THAT(play::narrated(figure.session()).status_line().news,
+               play::HasSentence(figure_words::dare_goal));
+  };
+  for (const char* drag : {"place-2=140", "place-3=280"}) {
+    figure.use(drag);
     figure.settle();
-    CHECK_THAT(figure.said(), play::HasSentence(figure_words::at_minimum));
-    CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::at_minimum));
+  }
+}
+
+TEST_CASE("The news says why no more nodes can be removed, once that is so",
+          "[consistent-hash-ring]") {
+  for (const auto& [removal, reason] : {std::pair{"remove-node", figure_words::fixed_nodes},
+                                        {"remove-node-1", figure_words::at_minimum}}) {
+    play::Figure figure{"consistent-hash-ring"};
+    CHECK_FALSE(figure.shows(reason));
+    figure.use(removal);
+    figure.settle();
+    CHECK_THAT(play::narrated(figure.session()).status_line().news, play::HasSentence(reason));
+    CHECK_THAT(heard_from_ring(figure), play::HasSentence(reason));
   }
 }
 

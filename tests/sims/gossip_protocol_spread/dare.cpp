@@ -144,6 +144,18 @@ TEST_CASE("With any fanout, the first attempt can be won, and one that only watc
   }
 }
 
+TEST_CASE("The experiments describe the whole cluster, whatever the reader has crashed",
+          "[gossip-protocol-spread]") {
+  Darer reader{play::laptop_figure, "?fanout=1"};
+  const auto results = [&] {
+    return reader.session->narrator().describe_experiments(reader.session->model());
+  };
+  const std::string before = results();
+  play::moves(*reader.session, "start ... start-at-9 ... crash-1 crash-2 crash-3 ...");
+  REQUIRE(reader.outcome().crashes.size() == 3);
+  CHECK(results() == before);
+}
+
 TEST_CASE("A message to a node that crashes is lost, whatever the gossip style",
           "[gossip-protocol-spread]") {
   for (const char* style : {"push", "pull", "push-pull"}) {

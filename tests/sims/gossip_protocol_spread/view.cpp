@@ -108,6 +108,29 @@ TEST_CASE("The chart and the counter end in the round in which every node knew",
   }
 }
 
+TEST_CASE("Dragging from the source to a peer says how to tell it", "[gossip-protocol-spread]") {
+  Session session{sim(), 1};
+  play::moves(session, "pick-6 ...");
+  Watched watched{session};
+  watched.frame();
+  watched.frame(10);
+  const auto center_of = [&](std::string_view number) {
+    for (const Canvas::OccupiedArea& area : watched.scene.occupied_areas()) {
+      if (area.words == number) return area.box.center();
+    }
+    return ImVec2{};
+  };
+  const ImVec2 peer = center_of("1");
+  auto& pointer = watched.scene.pointer(scene_pane);
+  watched.point(center_of("6"));
+  pointer.press();
+  watched.frame();
+  watched.point(peer);
+  pointer.release();
+  CHECK(watched.frame().empty());
+  CHECK(pointer.gestures.refusal.words == fill(texts::pick_knows, {{"node", "Node 6"}}));
+}
+
 TEST_CASE("In a book's column, the chart's plot is at least 120 px tall",
           "[gossip-protocol-spread]") {
   for (const auto& [query, top] : {std::pair{"", "11"}, {"?nodes=1000", "999"}}) {
