@@ -94,7 +94,7 @@ std::size_t SplitBrainScenario::latest_write_to(NodeId node) const {
 }
 
 std::vector<Lane> SplitBrainScenario::lanes() const {
-  return lanes_of({{texts::client_a}, {texts::client_b}}, static_cast<int>(settings_.nodes()));
+  return lanes_of({{texts::ann}, {texts::ben}}, static_cast<int>(settings_.nodes()));
 }
 
 int SplitBrainScenario::lane_of(NodeId node, NodeId other) const {

@@ -118,9 +118,10 @@ void SplitBrainScenario::begin_episode(distributed::Generator rng) {
     record_.mark(now(), MarkKind::heal, "powered-on",
                  fill(texts::powered_on, {{"node", node_name(node)}}), lane_of_node(node));
   }
+  leave_verdict();
+  dare_ = {.has_ended = dare_.has_ended};
   replace(cluster_of(settings_, rng));
   episode_ = {};
-  dare_ = {.has_ended = dare_.has_ended || dare_.is_spent()};
   journal_ = {.policy = settings_.promotion, .sides = settings_.sides()};
 }
 

@@ -5,7 +5,7 @@
 //   healthy ──► partitioned ──► elected ──► conflict ──► resolved
 //        partition         10 s         heal        resolve
 //
-//        Client A ──► (1)   ¦   (2) ◄── Client B        each client reaches its own side only
+//             Ann ──► (1)   ¦   (2) ◄── Ben             each client reaches its own side only
 //                           ¦   (3)
 //
 // One pass through these phases is an episode, and each has a new LogCluster.
@@ -162,6 +162,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   static std::size_t link_index(NodeId a, NodeId b) { return std::size_t{a} * max_nodes + b; }
 
   // play.cpp
+  bool is_dare_set() const { return settings_.promotion == Promotion::majority; }
+  void leave_verdict();
   void take_over();
   void open_statement();
   void play_write(int client);

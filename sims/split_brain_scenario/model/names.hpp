@@ -45,7 +45,7 @@ std::string cut_id(NodeId a, NodeId b);
 /// "heal-1-2", for a < b.
 std::string heal_id(NodeId a, NodeId b);
 
-/// The lanes are Client A, Client B, Node 1, Node 2, ...
+/// The lanes are Ann, Ben, Node 1, Node 2, ...
 constexpr int lane_of_node(NodeId node) {
   return static_cast<int>(node) + 2;
 }

@@ -32,11 +32,21 @@ bool has_write(const LogCluster::Log& log, std::uint32_t number) {
                      [number](const LogClusterEntry& entry) { return entry.write == number; });
 }
 
+// The verdict waits for the clients' replies, but not for the cluster to come to rest.
+bool is_verdict_due(const Outcome& outcome) {
+  const auto& [ann, ben] = outcome.clients;
+  if (ann.fate == Fate::under_way || ben.fate == Fate::under_way) return false;
+  if (outcome.dare.is_attempted()) return true;
+  return outcome.dare.is_out_of_moves() && (outcome.journal.latest_writer || !outcome.is_moving);
+}
+
 DareStage stage_of_dare(const Outcome& outcome) {
-  if (outcome.dare.has_ended) return DareStage::ended;
   const bool is_set = outcome.settings.plays_freely() && outcome.has_policy(Promotion::majority);
-  if (!is_set || outcome.is_fresh || outcome.is_moving || outcome.rerun) return DareStage::unset;
-  return outcome.dare.is_spent() ? DareStage::verdict : DareStage::open;
+  if (is_set && !outcome.rerun && is_verdict_due(outcome)) return DareStage::verdict;
+  if (outcome.dare.has_ended) return DareStage::ended;
+  const bool is_replaying = outcome.is_moving && outcome.is_split && !outcome.journal.is_live;
+  if (!is_set || outcome.is_fresh || is_replaying || outcome.rerun) return DareStage::unset;
+  return DareStage::open;
 }
 
 bool has_leaderless_replica(const Outcome& outcome) {

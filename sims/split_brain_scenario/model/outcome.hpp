@@ -2,7 +2,7 @@
 // What the reader has chosen and what has happened, as plain values. The narrator, the view, the story's goals and
 // state() read this, and work none of it out again. Note a new fact in the Journal at the moment that it happens.
 //
-// Nodes count from 0. Client 0 is Ann, or Client A, and client 1 is Ben.
+// Nodes count from 0. Client 0 is Ann, and client 1 is Ben.
 
 #include <array>
 #include <bitset>
@@ -117,13 +117,14 @@ struct Dare {
 
   int moves = 0;
   bool has_cut = false;                // the reader has changed the links, and some are cut
-  std::array<bool, 2> have_written{};  // since then
-  bool has_ended = false;              // the reader has moved on from the verdict
+  std::array<bool, 2> have_written{};  // during the partition, since the links last changed
+  bool has_ended = false;              // the reader has moved on from a verdict
 
-  /// Whether it has had a fair try.
-  bool is_spent() const {
-    return moves >= most_moves || (has_cut && have_written[0] && have_written[1]);
+  /// Whether both clients have written. After the first verdict, an attempt also takes new cuts.
+  bool is_attempted() const {
+    return have_written[0] && have_written[1] && (has_cut || !has_ended);
   }
+  bool is_out_of_moves() const { return moves >= most_moves && !has_ended; }
 };
 
 enum class DareStage : std::uint8_t { unset, open, verdict, ended };

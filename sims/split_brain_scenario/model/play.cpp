@@ -10,13 +10,18 @@
 
 namespace microsims::split_brain {
 
+// A move that is made while the cluster is still busy leaves the verdict standing, so that it gets read.
+void SplitBrainScenario::leave_verdict() {
+  if (moving()) return;
+  if (dare_.is_attempted()) dare_ = {.has_ended = true};
+  if (dare_.is_out_of_moves()) dare_.has_ended = true;
+}
+
 // Every move in the scene starts here.
 void SplitBrainScenario::take_over() {
   has_just_compared_ = false;
-  if (settings_.promotion == Promotion::majority) {
-    if (dare_.is_spent() && !moving()) dare_.has_ended = true;
-    ++dare_.moves;
-  }
+  leave_verdict();
+  if (is_dare_set()) ++dare_.moves;
   if (!journal_.is_live) {
     for (const int client : {0, 1})
       episode_.owes_write[client] = protocol_.split() && !latest_write_of(client, writes());
@@ -100,14 +105,17 @@ void SplitBrainScenario::write_now(int client) {
 
 void SplitBrainScenario::play_write(int client) {
   take_over();
-  dare_.have_written[static_cast<std::size_t>(client)] = true;
+  if (is_dare_set() && protocol_.split())
+    dare_.have_written[static_cast<std::size_t>(client)] = true;
   act([this, client] { write_now(client); });
 }
 
 void SplitBrainScenario::play_cuts(const std::vector<NodePair>& cuts) {
   take_over();
-  dare_.has_cut = settings_.promotion == Promotion::majority && !cuts.empty();
-  dare_.have_written = {};
+  if (!dare_.is_attempted()) {
+    dare_.has_cut = !cuts.empty();
+    dare_.have_written = {};
+  }
   episode_.owes_write = {};
   journal_.is_custom = true;
   journal_.latest_writer.reset();

@@ -608,8 +608,15 @@ std::optional<int> idle_client(const Outcome& outcome) {
 
 // The dare can't be won, so the hand shows only its two gestures.
 void add_dare(StatusLine& line, const Outcome& outcome) {
-  if (outcome.dare.has_cut)
-    return invite_write(line, texts::dare_write, outcome.dare.have_written[0] ? 1 : 0);
+  // A page shows an invitation only at rest, so until then the goal goes with the news.
+  if (outcome.is_moving) {
+    line.news = joined(line.news, texts::dare);
+    return;
+  }
+  const auto [has_ann_written, has_ben_written] = outcome.dare.have_written;
+  const bool has_begun = outcome.dare.has_cut || has_ann_written || has_ben_written;
+  if (has_begun && !outcome.leaders.empty())
+    return invite_write(line, texts::dare_write, has_ann_written ? 1 : 0);
   line.words = texts::dare;
   const auto [a, b] = outcome.cuts.empty() ? NodePair{0, 1} : outcome.cuts.back();
   line.invitation = Command{outcome.cuts.empty() ? cut_id(a, b) : heal_id(a, b), {}};
@@ -626,9 +633,9 @@ const char* next_control(const Controls& controls, const Settings& settings) {
 }
 
 void add_next_step(StatusLine& line, const Outcome& outcome, const Controls& controls) {
-  if (outcome.is_moving && outcome.journal.is_live) return;
   if (!outcome.is_moving) line.control = next_control(controls, outcome.settings);
   if (outcome.dare_stage == DareStage::open) return add_dare(line, outcome);
+  if (outcome.is_moving && outcome.journal.is_live) return;
   if (const auto client = idle_client(outcome))
     return invite_write(line, texts::invite_write, *client);
   line.idea = next_idea(outcome);

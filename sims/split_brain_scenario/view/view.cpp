@@ -403,7 +403,7 @@ struct Picture {
     const bool is_sent = fate != Fate::unsent;
     // One client's retry is the only thing to watch.
     const bool is_bystander = outcome.retrier == 1 - client && fate != Fate::under_way;
-    const bool shows_write = !is_bystander && !shows_overlap && !(is_figure && has_statement);
+    const bool shows_write = !is_bystander && !shows_overlap && !has_statement;
     if (is_sent && shows_write && !outcome.is_syncing && !plan.logs_replace_writes)
       draw_wire(board, client_route(client), Color::write, is_write_past(client));
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);

@@ -357,7 +357,7 @@ TEST_CASE("Nodes can change sides, but not during a partition", "[split-brain-sc
 TEST_CASE("Every participant has a lane, and every message a type", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   CHECK(play::lane_names(sim) ==
-        std::vector<std::string>{texts::client_a, texts::client_b, "Node 1", "Node 2", "Node 3"});
+        std::vector<std::string>{texts::ann, texts::ben, "Node 1", "Node 2", "Node 3"});
   set(sim, "nodes", "5");
   CHECK(sim.lanes().size() == 7);
   press_and_wait(sim, "partition", 30);
