@@ -252,7 +252,7 @@ void QuorumCalculator::deliver(int node) {
 }
 
 void QuorumCalculator::ask(int node) {
-  const Outcome before = outcome();
+  const bool is_daring = outcome().would_read_answer_dare();
   std::vector<int> picked = journal_.picked;
   picked.push_back(node);
   const bool is_complete = std::ssize(picked) == quorum().r;
@@ -262,7 +262,7 @@ void QuorumCalculator::ask(int node) {
   if (!can_wait && !try_to_begin(Operation::read)) return;
   store_.forget_read();
   journal_.rejection.reset();
-  journal_.is_daring = before.is_dare_open() || before.dare == Dare::picking;
+  journal_.is_daring = is_daring;
   note_event(Event::request);
   if (!is_complete) {
     journal_.picked = std::move(picked);
@@ -286,7 +286,9 @@ void QuorumCalculator::read_worst_case() {
 
 // If too few replicas lack the last write, this sends a new one first.
 void QuorumCalculator::read_stale() {
+  const bool is_daring = outcome().would_read_answer_dare();
   begin_request();
+  journal_.is_daring = is_daring;
   if (std::ssize(store_.missed()) >= quorum().r) {
     store_.read_past(quorum().r);
   } else {

@@ -47,20 +47,20 @@ Dare result_of_dare(const Outcome& outcome) {
     return Dare::none;
   if (outcome.verdict == Verdict::stale) return Dare::won;
   if (outcome.verdict == Verdict::lucky) return Dare::missed;
-  return outcome.quorum.consistent() ? Dare::impossible : Dare::too_late;
+  return outcome.must_overlap ? Dare::impossible : Dare::too_late;
 }
 
-// The dare is set after a read or a new R, until the reader has seen what such quorums allow.
+// The dare is set after a read or a new W or R, until the reader has seen what such quorums allow.
 Dare dare_in(const Outcome& outcome) {
   const Journal& journal = outcome.journal;
-  if (!journal.has_read_write || outcome.write != Progress::succeeded || outcome.down > 0 ||
-      outcome.acknowledged_w != outcome.quorum.w)
+  if (!journal.has_read_write || outcome.write != Progress::succeeded || outcome.down > 0)
     return Dare::none;
   if (journal.is_daring) return result_of_dare(outcome);
   const bool has_read = journal.last_event == Event::request && outcome.sale;
   if (!has_read && journal.last_event != Event::quorum_change) return Dare::none;
   if (outcome.quorum.consistent()) return journal.has_met_overlap ? Dare::none : Dare::open;
-  return !journal.has_read_stale && outcome.lagging >= outcome.quorum.r ? Dare::open : Dare::none;
+  const bool can_be_won = outcome.lagging >= outcome.quorum.r || outcome.awaits_next_write;
+  return can_be_won && !journal.has_read_stale ? Dare::open : Dare::none;
 }
 
 }  // namespace

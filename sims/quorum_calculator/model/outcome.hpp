@@ -150,6 +150,7 @@ struct Outcome {
   Dare dare = Dare::none;
 
   bool is_dare_open() const { return dare == Dare::open || dare == Dare::missed; }
+  bool would_read_answer_dare() const { return is_dare_open() || dare == Dare::picking; }
   bool has_write_failed() const { return write == Progress::failed || write == Progress::rejected; }
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.

@@ -359,7 +359,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return successful_read(texts::fresh_by_rule, outcome, {});
 
     case Situation::dare_won:
-      return plain(read_status(texts::dare_won, outcome));
+      return plain(read_status(is_consistent ? texts::stale_earlier_w : texts::dare_won, outcome));
     case Situation::dare_missed:
       return plain(read_status(texts::dare_missed, outcome));
     case Situation::dare_impossible:
@@ -410,7 +410,7 @@ std::string first_control(std::string_view prefix, const Outcome& outcome, const
 // Where the dare can't be won, it begins with the best try. Otherwise that would be the answer.
 Command first_move_of_dare(const Outcome& outcome) {
   const auto is_best_try = [&](const Replica& replica) {
-    return outcome.quorum.consistent() && replica.version < outcome.latest_version;
+    return outcome.must_overlap && replica.version < outcome.latest_version;
   };
   return {first_control("ask-", outcome, is_best_try), {}};
 }

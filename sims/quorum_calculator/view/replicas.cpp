@@ -95,16 +95,15 @@ struct Replicas {
 
   void draw_reasons() const {
     const std::optional<Sale>& sale = outcome.sale;
-    int labels_left = board.has_layout(Layout::calculator) ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const bool is_shared = color_of(node) == Color::good;
       const Text reason = reason_at(node, *sale);
       if (reason.empty()) continue;
-      // A check mark stands in for a label that has no room, or that the story has shown already.
+      // A check mark stands in for a label that has no room.
       const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
       const Anchor place = above(box_around(seats[node], radius), is_shared ? 1.25f : 0.7f);
       const bool fits = board.fits(words, pitch - 0.6f * board.em(), {.width = 1});
-      if (is_shared && (!fits || labels_left == 0)) {
+      if (is_shared && !fits) {
         draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
                    Color::good);
         continue;
@@ -112,7 +111,6 @@ struct Replicas {
       draw_label(board, place, words, is_shared ? Color::good : Color::bad,
                  is_shared ? pitch - board.em() : 1.05f * pitch);
       if (!is_shared) return;
-      --labels_left;
     }
   }
 
@@ -333,15 +331,17 @@ struct Replicas {
       return packet.id == message.number && store.delayed_progress(packet);
     });
     if (is_delayed || node >= count) return std::nullopt;
+    // An envelope stops short of the reader, whose label it would cover.
+    const Route to_reader = read_route(node).trimmed(0, 1.4f * board.em());
     switch (static_cast<Store::Kind>(message.kind)) {
       case Store::Kind::write:
         return Flight{write_route(node), price_of(outcome.latest_version)};
       case Store::Kind::acknowledgement:
         return Flight{write_route(node).reversed(), texts::acknowledgement, Color::good};
       case Store::Kind::read:
-        return Flight{read_route(node).reversed(), "", Color::read};
+        return Flight{to_reader.reversed(), "", Color::read};
       default:
-        return Flight{read_route(node), price_of(replica(node).answered_version), Color::read};
+        return Flight{to_reader, price_of(replica(node).answered_version), Color::read};
     }
   }
 

@@ -193,7 +193,7 @@ void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome&
   draw_panel(board, model, outcome, plan,
              cut_bottom(area, board.stretch(plan.panel_height)).middle(area.width, 0.8f * em));
   // Where the dare can be won, the hand would give the answer away or mislead, so it stays off the board.
-  if (is_inviting(board) && !outcome.quorum.consistent())
+  if (is_inviting(board) && !outcome.must_overlap)
     board.invite(*board.canvas().hand, moved(area, {-2 * area.width, 0}));
   const Box writer = draw_writer(board, outcome, area), reader = draw_reader(board, outcome, area);
   draw_replicas(board, model, outcome,

@@ -130,6 +130,36 @@ TEST_CASE("The dare is lost while W + R > N, and can be missed and then won with
   }
 }
 
+TEST_CASE("The dare survives the sliders, and Simulate Stale Read wins it", "[quorum-calculator]") {
+  for (const std::string_view sliders : {"w=2", "r=2", "w=2 r=2", "r=2 w=2", "w=4 w=1"}) {
+    INFO(sliders);
+    QuorumByHand figure{play::laptop_figure};
+    figure.use("simulate-write,simulate-read");
+    for (std::size_t at = 0; at < sliders.size(); at += 4) {
+      figure.use(std::string{sliders.substr(at, 3)});
+      CHECK_THAT(figure.said(), HasSentence(hand_words::dare));
+      CHECK(figure.shows(hand_words::read));
+    }
+    figure.use("simulate-stale-read");
+    CHECK_THAT(figure.said(), HasSentence(hand_words::dare_won));
+  }
+}
+
+TEST_CASE("After a new W, the dare's verdict is about the W that the write used",
+          "[quorum-calculator]") {
+  QuorumByHand lowered{play::laptop_figure};
+  lowered.use("simulate-write,simulate-read");
+  lowered.use("w=2");
+  lowered.tap_replicas({3, 5, 1});
+  CHECK_THAT(lowered.said(), HasSentence(hand_words::dare_impossible, {{"w", 3}}));
+
+  QuorumByHand raised{play::laptop_figure};
+  raised.use("simulate-write,simulate-read");
+  raised.use("r=2,w=4");
+  raised.tap_replicas({3, 5});
+  CHECK_THAT(raised.said(), HasSentence(hand_words::stale_earlier_w));
+}
+
 TEST_CASE("A dare that a delivery has spoiled still gets a verdict", "[quorum-calculator]") {
   QuorumByHand figure{play::laptop_figure};
   figure.use("simulate-write,simulate-read");

@@ -143,9 +143,9 @@ class QuorumTally {
     if (!is_acknowledged()) return;
     CHECK(figure_.shows(quorum_words::stale_stamp) == (newest < version_));
     CHECK(std::ssize(green) >= written_w_ + r_ - n_);
-    if (says(quorum_words::dare_impossible)) CHECK((w_ + r_ > n_ && !green.empty()));
+    if (says(quorum_words::dare_impossible)) CHECK((written_w_ + r_ > n_ && !green.empty()));
     if (says(quorum_words::dare_won)) CHECK((w_ + r_ <= n_ && newest < version_));
-    if (says(quorum_words::dare_missed)) CHECK((w_ + r_ <= n_ && newest == version_));
+    if (says(quorum_words::dare_missed)) CHECK((written_w_ + r_ <= n_ && newest == version_));
     if (!says(quorum_words::fresh_by_rule)) return;
     std::vector<int> price_and_nodes{dollars()};
     for (const int node : green) price_and_nodes.push_back(node);
