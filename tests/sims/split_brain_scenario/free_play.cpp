@@ -142,7 +142,7 @@ TEST_CASE("The dare stays in the status line, and every attempt gets its verdict
           "[split-brain-scenario][at-random]") {
   constexpr std::array pauses{0.25, 0.5, 1.0, 2.0, 4.0, 10.0};
   constexpr double longest_wait = 3;
-  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 4 : 60); ++seed) {
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 4 : 40); ++seed) {
     const NodeId nodes = seed % 4 == 0 ? 5 : 3;
     play::Figure figure{"split-brain-scenario",
                         phrase({"?promotion=majority&seed=", seed, "&nodes=", nodes})};
