@@ -95,15 +95,16 @@ struct Replicas {
 
   void draw_reasons() const {
     const std::optional<Sale>& sale = outcome.sale;
+    int labels_left = board.has_layout(Layout::calculator) ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const bool is_shared = color_of(node) == Color::good;
       const Text reason = reason_at(node, *sale);
       if (reason.empty()) continue;
-      // A check mark stands in for a label that has no room.
+      // A check mark stands in for a label that has no room, or that the story has shown already.
       const std::string words = fill(reason, {{"name", customer_name(sale->customer)}});
       const Anchor place = above(box_around(seats[node], radius), is_shared ? 1.25f : 0.7f);
       const bool fits = board.fits(words, pitch - 0.6f * board.em(), {.width = 1});
-      if (is_shared && !fits) {
+      if (is_shared && (!fits || labels_left == 0)) {
         draw_badge(board, Icon::check, {seats[node].x, envelopes_y}, 0.8f * board.em(),
                    Color::good);
         continue;
@@ -111,6 +112,7 @@ struct Replicas {
       draw_label(board, place, words, is_shared ? Color::good : Color::bad,
                  is_shared ? pitch - board.em() : 1.05f * pitch);
       if (!is_shared) return;
+      --labels_left;
     }
   }
 
