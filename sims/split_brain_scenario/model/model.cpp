@@ -164,6 +164,7 @@ void SplitBrainScenario::send_write(int client) {
 
 // The clients write here, so that their messages are recorded as soon as they are sent.
 void SplitBrainScenario::record_messages() {
+  if (journal_.is_live) note_finished_writes();
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (holds(node, 0)) journal_.had_a[node] = true;
   }
@@ -290,7 +291,7 @@ bool SplitBrainScenario::answered() const {
   const auto& writes = protocol_.writes();
   return protocol_.now() >= answered_at() &&
          std::none_of(writes.begin(), writes.end(),
-                      [this](const LogCluster::Write& write) { return protocol_.pending(write); });
+                      [this](const LogCluster::Write& write) { return is_pending(write); });
 }
 
 }  // namespace microsims::split_brain

@@ -89,6 +89,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     // Once it is live.
     std::vector<int> senders{};        // the client of each write
     std::size_t settled_writes = 0;    // how many came before Journal::opening_balance
+    std::vector<bool> is_finished{};   // whether each write has ever stopped pending
     std::array<bool, 2> owes_write{};  // Partition Network has yet to send this client's
     int round = 0;
     bool is_rewired = false;                 // a link has changed since this round began
@@ -185,6 +186,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool has_leader_without_majority() const;
   NodeId home_of(int client) const;
   NodeId recipient_of(int client) const;
+  void note_finished_writes();
+  bool is_pending(const LogCluster::Write& write) const;
   Text why_not_write(int client) const;
 
   // retries.cpp

@@ -186,7 +186,7 @@ Fate SplitBrainScenario::fate_of(const LogCluster::Write& write) const {
   if (write.confirmed) return Fate::confirmed;
   if (write.refused) return Fate::refused;
   const bool is_reply_due = settings_.writes_by_hand() || protocol_.now() >= answered_at();
-  return is_reply_due && !protocol_.pending(write) ? Fate::unanswered : Fate::under_way;
+  return is_reply_due && !is_pending(write) ? Fate::unanswered : Fate::under_way;
 }
 
 Text SplitBrainScenario::name_of(std::size_t write, NodeId node) const {

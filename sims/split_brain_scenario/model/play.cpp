@@ -83,6 +83,20 @@ NodeId SplitBrainScenario::recipient_of(int client) const {
   return leader_heard_by(home).value_or(home);
 }
 
+void SplitBrainScenario::note_finished_writes() {
+  episode_.is_finished.resize(protocol_.writes().size());
+  for (const LogCluster::Write& write : protocol_.writes()) {
+    if (write.arrived && !protocol_.pending(write)) episode_.is_finished[write.number - 1] = true;
+  }
+}
+
+// To the protocol, an unanswered write is pending again once its node leads again. Its client has moved on.
+bool SplitBrainScenario::is_pending(const LogCluster::Write& write) const {
+  const std::vector<bool>& finished = episode_.is_finished;
+  return protocol_.pending(write) &&
+         (write.number > finished.size() || !finished[write.number - 1]);
+}
+
 Text SplitBrainScenario::why_not_write(int client) const {
   if (in_conflict()) return texts::decide_first;
   if (is_syncing()) return texts::still_syncing;
@@ -90,7 +104,7 @@ Text SplitBrainScenario::why_not_write(int client) const {
   const NodeId node = recipient_of(client);
   for (const LogCluster::Write& write : protocol_.writes()) {
     const bool is_in_the_way = write.at == node || client_of(write.number, write.at) == client;
-    if (is_in_the_way && protocol_.pending(write)) return texts::wait_for_answers;
+    if (is_in_the_way && is_pending(write)) return texts::wait_for_answers;
   }
   return protocol_.value(node) + change_by(client) < 0 ? texts::account_is_empty : Text{};
 }
