@@ -250,7 +250,8 @@ function playFirstMoves(engine, runFrame, open) {
   }
   // Only a script can use an unlisted control on a plain page, so it's never a reader's first move.
   const isOnPage = ({ id, place }) => ['panel', 'picture'].includes(place) && !unlisted.includes(id);
-  for (const control of controls.filter(isOfScene).filter(isOnPage)) {
+  const offered = controls.filter(isOfScene).filter(isOnPage);
+  for (const control of offered) {
     // A step draws only the controls that it needs, and the others belong to later steps.
     const { rect } = JSON.parse(engine.controls()).find(({ id }) => id === control.id) ?? {};
     if (view === 'story' && control.place === 'picture' && !rect) continue;
@@ -264,6 +265,13 @@ function playFirstMoves(engine, runFrame, open) {
     engine.skipUntilEnabled(control.id);
   }
   engine.closeMenu();
+  // Most readers press the first button before they change a setting, and it may run other code then.
+  const firstButton = offered.find(({ place, value, enabled }) => place === 'panel' && value === undefined && enabled);
+  if (view === 'simulation' && firstButton) {
+    begin();
+    engine.press(firstButton.id);
+    watch();
+  }
 }
 
 /** Follows the story to its end, if there is one. Then it opens each task, and makes moves in it. */
