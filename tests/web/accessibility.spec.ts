@@ -107,7 +107,7 @@ test('every control is there for screen readers, with its name, value and range,
     // A target in the scene replaces the control's widget, and is named for its effect.
     if (await target(page, id).count()) {
       await expect(target(page, id), id).toHaveAccessibleName(/\w/);
-      await expect(named, id).toHaveCount(0);
+      await expect(named.and(page.locator(`:not([data-target="${id}"])`)), id).toHaveCount(0);
       continue;
     }
     // What is not shown is hidden from everybody.
@@ -207,7 +207,6 @@ const tip = (number: number) => fill(stage.click_to_stop, { node: `Node ${number
 test('the keyboard can stop the nodes that a mouse can stop', async ({ page }) => {
   await openSim(page);
   const node = downBox(page, 3);
-  const { x, y } = await centerOf(node);
   await tabTo(page, target(page, 'write-1'));
   for (const id of ['ask-1', 'node-1-down', 'write-2', 'ask-2', 'node-2-down', 'write-3', 'ask-3', 'node-3-down']) {
     await settle(page); // the focused node's chips move off it
@@ -217,7 +216,9 @@ test('the keyboard can stop the nodes that a mouse can stop', async ({ page }) =
   await expect(node).toHaveAccessibleName(tip(3));
   await page.keyboard.press('Space');
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: true });
-  await page.mouse.click(x, y); // the native control lies over the node
+  await settle(page);
+  const { x, y } = await centerOf(node);
+  await page.mouse.click(x, y); // the native control lies over the node's chip
   await expect.poll(async () => (await state(page)).nodes[2]).toMatchObject({ down: false });
 });
 
