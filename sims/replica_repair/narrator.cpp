@@ -290,7 +290,8 @@ std::string words_for(Situation situation, const ReplicaRepair& album) {
     case Situation::opening:
       break;
   }
-  return in_context(album, texts::three_copies);
+  if (!album.is_selected(album.current_row())) return in_context(album, texts::three_copies);
+  return in_context(album, fill(texts::photo_selected, {{"row", album.current_row() + 1}}));
 }
 
 const char* next_control(const ReplicaRepair& album) {

@@ -53,6 +53,7 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .questions = questions,
      .tasks = replica_repair_story,
      .moments = moments,
+     .defaults = "photo=9",
      .has_board = true,
      .shows = show(repair_scene::Layout::trees, repair_scene::Part::client,
                    repair_scene::Part::stand_ins),

@@ -195,7 +195,7 @@ struct AlbumScene : Shelves {
     }
   }
 
-  // Until a photo is selected, Edit acts on another photo than Delete and Read do, so each chip names its own.
+  // A link may have no photo selected. Edit then acts on another photo than Delete and Read do, so each chip names its own.
   std::array<Chip, 3> client_chips(float room) const {
     const auto chip_for = [](const char* id, Text verb, RowId row, Color color) {
       return Chip{verb, {{id, {}}, phrase({verb, " ", row + 1})}, color};

@@ -34,7 +34,7 @@ TEST_CASE("Replica Repair's three things to try work in order", "[replica-repair
     figure.change("read-repair=false");
     CHECK_THAT(figure.said(), play::HasSentence(key::read_without_repair));
     figure.change("hints=false");
-    CHECK(figure.shows(fill(key::has_old, {{"count", 2}})));
+    CHECK(figure.shows(fill(key::has_old, {{"count", 1}})));
   }
 }
 
@@ -51,7 +51,7 @@ TEST_CASE("An edit that only hints had is reported lost when they expire", "[rep
   CHECK(figure.said() == key::read_stale.view());
   figure.use("write");
   figure.settle();
-  CHECK(figure.said() == joined(fill(key::you_edited, {{"row", 16}}), key::all_agree));
+  CHECK(figure.said() == joined(fill(key::you_edited, {{"row", 9}}), key::all_agree));
 }
 
 TEST_CASE("Each replica is behind by the photos whose edits it missed", "[replica-repair]") {
@@ -77,4 +77,24 @@ TEST_CASE("Each replica is behind by the photos whose edits it missed", "[replic
                                      fill(key::still_old, count))) == !missed.empty());
     }
   }
+}
+
+TEST_CASE("The chips act on one photo until another is selected", "[replica-repair]") {
+  namespace key = replica_repair_texts;
+  play::Figure figure{"replica-repair"};
+  const auto check_tap = [&](const char* chip, Text news, int photo) {
+    figure.tap(chip);
+    figure.settle();
+    CHECK_THAT(figure.said(), play::HasSentence(news, {{"row", photo}}));
+  };
+  CHECK(figure.said() == fill(key::photo_selected, {{"row", 9}}));
+  CHECK_FALSE(figure.shows(phrase({key::write, " ", 9})));
+  figure.tap("read");
+  figure.settle();
+  CHECK(figure.said() == key::read_latest.view());
+  check_tap("write", key::you_edited, 9);
+  check_tap("write", key::you_edited, 9);
+  check_tap("delete", key::you_deleted, 9);
+  figure.use("photo=3");
+  check_tap("write", key::you_edited, 3);
 }

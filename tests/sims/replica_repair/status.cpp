@@ -106,8 +106,9 @@ TEST_CASE("Replica Repair: moves in the wrong order say what to do instead", "[r
   CHECK_THAT(after("delete ..."), HasSentence(texts::deleted_everywhere));
 }
 
-TEST_CASE("Replica Repair: a chip names the photo that it will act on", "[replica-repair]") {
-  play::Figure figure{"replica-repair"};
+TEST_CASE("Replica Repair: with no selection, a chip names the photo that it will act on",
+          "[replica-repair]") {
+  play::Figure figure{"replica-repair", "?photo=0"};
   for (const auto& [id, verb, news] : {std::tuple{"delete", texts::erase, texts::you_deleted},
                                        {"write", texts::write, texts::you_edited}}) {
     int named = 0;
