@@ -245,6 +245,28 @@ std::string about_page(const ReplicationLag& site) {
                     read->node);
 }
 
+// An earlier comment may have survived without an acknowledgment, so the phone still shows it dashed.
+std::string about_unacknowledged_loss(const ReplicationLag& site) {
+  const std::string lost = site.comment_name(site.set().last_own()->number);
+  std::string kept;
+  for (const auto& [number, how] : site.page().comments) {
+    const WriteRecord& write = site.set().cluster().writes()[number - 1];
+    if (how == ReplicationLag::OnPhone::sending && !write.confirmed &&
+        site.survived_failover(write))
+      kept = site.comment_name(number);
+  }
+  return fill(kept.empty() ? texts::lost_untold : texts::lost_and_kept,
+              {{"comment", lost}, {"kept", kept}});
+}
+
+std::string about_lost_copy(const ReplicationLag& site) {
+  const WriteRecord& own = *site.set().last_own();
+  const NodeId node = *replica_with_lost_copy(site);
+  return fill(
+      site.arrived_after_failover(own, node) ? texts::lost_with_late_copy : texts::lost_with_copy,
+      {{"comment", site.comment_name(own.number)}, {"node", site.name(node)}});
+}
+
 StatusLine after_loss(std::string_view news, const ReplicationLag& site) {
   return {.news = joined(about_page(site), news), .control = "write"};
 }
@@ -303,10 +325,9 @@ StatusLine status_for(Situation situation, const ReplicationLag& site) {
       return after_loss(
           joined(as_sentence(texts::write_returned), as_sentence(texts::returned_because)), site);
     case Situation::lost_unacknowledged:
-      return after_loss(texts::lost_untold, site);
+      return after_loss(about_unacknowledged_loss(site), site);
     case Situation::lost_with_copy:
-      return after_loss(about_node(texts::lost_with_copy, site, *replica_with_lost_copy(site)),
-                        site);
+      return after_loss(about_lost_copy(site), site);
     case Situation::lost_though_saved:
       return after_loss(texts::lost_though_saved, site);
 

@@ -154,7 +154,8 @@ TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is m
   constexpr const char* moves[] = {"write", "write", "burst", "read-2", "crash-leader"};
   const auto mentions_loss = [](const std::string& said) {
     return (HasSentence(texts::visitors_lost) || HasSentence(texts::lost_though_saved) ||
-            HasSentence(texts::lost_with_copy) || HasSentence(texts::write_returned))
+            HasSentence(texts::lost_with_copy) || HasSentence(texts::lost_with_late_copy) ||
+            HasSentence(texts::write_returned))
         .match(said);
   };
   int losses = 0;
@@ -177,7 +178,9 @@ TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is m
       const Model& site = session.model();
       const std::string said = play::narrated(session).prompt();
       INFO(play::link_to(session) << "\n" << said);
-      const bool is_about_loss = mentions_loss(said) || HasSentence(texts::lost_untold).match(said);
+      const bool is_about_loss =
+          mentions_loss(said) ||
+          (HasSentence(texts::lost_untold) || HasSentence(texts::lost_and_kept)).match(said);
       if (is_restart) CHECK_THAT(said, HasSentence(texts::restarted));
       if (is_news(site, "lost")) {
         ++losses;
@@ -194,6 +197,24 @@ TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is m
   }
   CHECK(losses > 0);
   CHECK(truncations > 0);
+}
+
+TEST_CASE("Replication Lag: a loss names the comment, and one that survived unacknowledged",
+          "[replication-lag]") {
+  const std::string cute = fill(texts::your_comment, {{"words", texts::comment_cute}});
+  const std::string wow = fill(texts::your_comment, {{"words", texts::comment_wow}});
+  CHECK_THAT(after("mode=synchronous write +500 crash-leader ..."),
+             HasSentence(texts::lost_untold, {{"comment", cute}}));
+  CHECK_THAT(after("mode=synchronous write +4000 write +500 crash-leader ..."),
+             HasSentence(texts::lost_and_kept, {{"comment", wow}, {"kept", cute}}));
+  CHECK_THAT(after("mode=synchronous write ... write +500 crash-leader ..."),
+             HasSentence(texts::lost_untold, {{"comment", wow}}));
+}
+
+TEST_CASE("Replication Lag: a copy from before the failover isn't called late",
+          "[replication-lag]") {
+  CHECK_THAT(after("post ... deliver-2 ... replica-2=false crash-leader replica-2=true"),
+             HasSentence(texts::lost_with_copy, {{"node", texts::replica_2}}));
 }
 
 }  // namespace microsims::replication_lag_status

@@ -94,7 +94,9 @@ TEST_CASE("Replication Lag: the status line explains the picture", "[replication
                fill(texts::write_waits, {{"count", 3}})));
   CHECK(status_after("write +1000 crash-leader +1400") ==
         joined(fill(texts::crashed, {{"node", texts::the_first_leader}}),
-               fill(texts::lost_with_copy, {{"node", replica_2}})));
+               fill(texts::lost_with_late_copy,
+                    {{"comment", fill(texts::your_comment, {{"words", texts::comment_cute}})},
+                     {"node", replica_2}})));
 }
 
 TEST_CASE("Replication Lag: the leader is labeled with its mode", "[replication-lag]") {
