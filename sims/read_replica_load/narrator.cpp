@@ -132,11 +132,14 @@ std::string words_for(Situation situation, const ReadReplicaLoad& model) {
     if (model.serves_stale_reads()) return with_layout(words);
     return joined(about_load(words), model.is_lagging() ? texts::throttled : Text{});
   };
+  // A remark leaves room for only one short sentence.
+  const bool has_remark = !layout_remark(model).empty();
   switch (situation) {
     case Situation::backlog_draining:
       return with_layout(texts::old_line_drains);
     case Situation::storm:
-      return with_lag(texts::storm);
+      if (model.serves_stale_reads() || model.is_lagging()) return with_lag(texts::storm);
+      return joined(texts::storm_cause, texts::storm);
     case Situation::ended_in_storm:
       return texts::storm_at_end;
     case Situation::too_many_writes:
@@ -152,7 +155,7 @@ std::string words_for(Situation situation, const ReadReplicaLoad& model) {
     case Situation::capacity_changed:
       return with_layout(texts::expected_capacity);
     case Situation::opening:
-      return with_layout(texts::begin);
+      return with_layout(has_remark ? texts::expected_capacity : texts::begin);
     case Situation::opening_with_retries:
       return with_layout(texts::begin_with_retries);
     case Situation::spike_sent:
@@ -171,8 +174,8 @@ std::string words_for(Situation situation, const ReadReplicaLoad& model) {
     case Situation::recovered_without_retries:
       return with_layout(texts::recovered_without_retries);
     case Situation::keeping_up:
-      if (has_new_gain(model)) return with_layout(texts::keeps_up);
-      return joined(texts::keeps_up, with_layout(texts::expected_capacity));
+      if (has_remark) return with_layout(texts::keeps_up);
+      return joined(texts::keeps_up, about_load(texts::expected_capacity));
     case Situation::kept_up:
       break;
   }

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "queueing/read_replicas_law.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
 #include "read_replica_load/view/view.hpp"
@@ -13,6 +14,13 @@ namespace {
 using namespace cast;
 namespace texts = read_replica_load_texts;
 
+// A replica gets only the writes that the leader has time for.
+std::string writes_label(const ReadReplicaLoad& model, double rate) {
+  const double all = load_of(model.options(), 0).writes;
+  return fill(all - rate >= 1 ? texts::layer_some_writes : texts::layer_writes,
+              {{"rate", number_text(rate, 0)}, {"all", number_text(all, 0)}});
+}
+
 void draw_load_bar(Board& board, const ReadReplicaLoad& model, const Box& bar) {
   const ReadReplicaLoad::Demand demand = model.busiest_node();
   const bool is_known = board.shows(Part::forecast) || !model.recent().nodes.empty();
@@ -24,7 +32,7 @@ void draw_load_bar(Board& board, const ReadReplicaLoad& model, const Box& bar) {
             total > demand.limit + 0.5 ? Color::bad : Color::idle);
   board.box({bar.x, bar.y, limit.x - bar.x, bar.height}, 4, {board.theme().region});
   Box rest = bar;
-  const auto draw_layer = [&](Text words, double rate, Color color) {
+  const auto draw_layer = [&](std::string_view label, double rate, Color color) {
     Box layer = cut_left(rest, static_cast<float>(unit * rate));
     const Pen::Scope noun = board.as_noun(color);
     board.box(layer, 3, {board.hue(color).fill});
@@ -33,14 +41,13 @@ void draw_load_bar(Board& board, const ReadReplicaLoad& model, const Box& bar) {
       const Box left = cut_left(layer, limit.x - layer.x);
       if (left.width > layer.width) layer = left;
     }
-    board.text(layer.center(),
-               board.fitting({rate_text(words, rate), number_text(rate, 0), ""}, layer.width - 6),
+    board.text(layer.center(), board.fitting({label, number_text(rate, 0), ""}, layer.width - 6),
                {.color = board.hue(color).ink});
   };
   if (is_known) {
-    draw_layer(texts::layer_writes, demand.writes, Color::write);
-    draw_layer(texts::layer_reads, demand.reads, Color::read);
-    draw_layer(texts::layer_retries, demand.retries, Color::bad);
+    draw_layer(writes_label(model, demand.writes), demand.writes, Color::write);
+    draw_layer(rate_text(texts::layer_reads, demand.reads), demand.reads, Color::read);
+    draw_layer(rate_text(texts::layer_retries, demand.retries), demand.retries, Color::bad);
   }
   board.box(limit, 0, {board.theme().text});
   board.text(below(limit, 0), fill(texts::node_limit, {{"limit", number_text(demand.limit, 0)}}));

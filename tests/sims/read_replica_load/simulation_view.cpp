@@ -98,7 +98,8 @@ TEST_CASE("The status line gives the load's result in every layout", "[read-repl
                                        {"?replicas=1", key::scaling_first},
                                        {"?reads-go-to=leader", key::only_leader_reads}}) {
     play::Figure figure{"read-replica-load", layout};
-    CHECK_THAT(figure.said(), HasSentence(key::begin, {{"capacity", 4000}}));
+    CHECK_THAT(figure.said(),
+               HasSentence(key::expected_capacity, {{"capacity", 4000}}) && HasSentence(remark));
     figure.tap("measure");
     figure.wait(2);
     CHECK_THAT(figure.said(), HasSentence(key::refused) && HasSentence(remark));
@@ -149,4 +150,15 @@ TEST_CASE("The status line names the replica that an experiment adds", "[read-re
   play::Figure figure{"read-replica-load"};
   figure.use("compare-guess");
   CHECK_THAT(figure.said(), play::HasSentence(read_replica_load_texts::gain, {{"number", 4}}));
+}
+
+TEST_CASE("The demand bar says how many of the writes reach a replica", "[read-replica-load]") {
+  namespace key = read_replica_load_texts;
+  play::Figure figure{"read-replica-load", "?rate=9500&replicas=5&read-share=49"};
+  figure.tap("measure");
+  figure.wait(6);
+  // 51% of 9500 requests/s are writes, and the leader can't pass on more than 4000.
+  CHECK(figure.shows(fill(key::writes_rate, {{"rate", 4845}})));
+  CHECK(figure.shows(fill(key::layer_some_writes, {{"rate", 4000}, {"all", 4845}})));
+  CHECK(figure.said() == joined(fill(key::writes_fill, {{"writes", 4845}}), key::throttled));
 }
