@@ -213,8 +213,9 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
         laid_out_again:  // fresh ranges are even, which hides where the next rows will go
       return joined(texts::laid_out_again, key_assessment(model));
     case Situation::opening:
-      return fill(texts::same_rows,
-                  {{"rows", rows}, {"shards", shards}, {"by", by_strategy(model, 0)}});
+      return fill(
+          texts::same_rows,
+          {{"rows", rows}, {"by", by_strategy(model, 0)}, {"beside", by_strategy(model, 1)}});
   }
   return {};
 }

@@ -73,4 +73,11 @@ TEST_CASE("Sharding: a query that changed with the shard key says so", "[shardin
   CHECK_THAT(after("shard-key=country query=country run-query ..."), !follows_key);
 }
 
+TEST_CASE("Sharding: the opening names the strategy on each side", "[sharding-strategies]") {
+  CHECK_THAT(after("strategy=directory"),
+             HasSentence(key::same_rows, {{"by", key::by_directory}, {"beside", key::by_range}}));
+  CHECK_THAT(after("beside=geographic"),
+             HasSentence(key::same_rows, {{"by", key::by_hash}, {"beside", key::by_geographic}}));
+}
+
 }  // namespace microsims::sharding_surprises
