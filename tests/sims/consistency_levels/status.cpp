@@ -146,4 +146,13 @@ TEST_CASE("Consistency Levels: every violation is mentioned", "[consistency-leve
   CHECK(violations > 0);
 }
 
+TEST_CASE("Consistency Levels: a blind reply's status fits in 140 characters",
+          "[consistency-levels]") {
+  const play::Figure figure{"consistency-levels",
+                            "?level=causal&seed=2&do=post@0,reply@2.625&at=5.25"};
+  CHECK_THAT(figure.said(), HasSentence(texts::replied_blind));
+  CHECK(figure.said().size() <= 140);
+  CHECK(texts::missed_no_cause.view().size() + 1 + texts::is_cut.view().size() <= 140);
+}
+
 }  // namespace microsims::consistency_levels_status
