@@ -4,7 +4,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { execFileSync } from 'node:child_process';
 import type { Entry } from '../../web/microsim';
 import texts from '../../web/page/story/story.texts.json';
-import { advance, button, openStory, settle, SITE } from './sim';
+import { advance, button, openStory, settle, SITE, target } from './sim';
 import { ROOT } from './site';
 
 /** Longer than any solution or attack, in simulated seconds. */
@@ -88,9 +88,15 @@ function findWinningPresses(page: Page, task: string): Promise<Move[]> {
 export async function playStory(page: Page, sim: string, player: Player): Promise<void> {
   const attack = button(page, texts.story_attack);
   const makeMoves = async (moves: Move[]) => {
-    for (const move of moves) {
+    for (const [i, move] of moves.entries()) {
       if (move.wait > 0) await settleAfter(page, move.wait);
       if (await nextButton(page).isVisible()) break;
+      if (await player.make(move)) continue;
+      // An answer that needs a value offers its stepper only once it has been chosen.
+      const answer = target(page, moves[i + 1]?.id ?? '').and(page.locator('[data-answers]'));
+      if (typeof move.value !== 'number' || !(await answer.count())) return false;
+      await player.press(answer);
+      await pauseAndSettle(page);
       if (!(await player.make(move))) return false;
     }
     return true;
