@@ -55,6 +55,7 @@ test('tapping a cut link heals that link, and the leaders sync once both are hea
 });
 
 test('Ann writes at the first tap, and a cut continues the run', async ({ page }) => {
+  await open(page, '?paused=1&free-play=true');
   await target(page, 'write-a').click();
   await expect.poll(() => commands(page)).toBe(1);
   await advance(page, 10);
