@@ -85,11 +85,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool holds_read(NodeId node) const;
   /// Whether the current leader inherited this write from an earlier leader.
   bool survived_failover(const distributed::replication::WriteRecord& write) const;
-  /// Whether the write reached this node only after the latest failover.
-  bool arrived_after_failover(const distributed::replication::WriteRecord& write,
-                              NodeId node) const {
-    return write.had(node) && write.had_at[node] > failed_over_at_;
-  }
   /// Whether a failover lost the write, and no later one promoted a node that still had it.
   bool is_lost(const distributed::replication::WriteRecord& write) const {
     return write.lost && !survived_failover(write);
@@ -183,7 +178,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   distributed::replication::Remedy remedy_ = distributed::replication::Remedy::none;
   int read_after_ms_ = 60;
   LastMove last_move_;
-  Time failed_over_at_ = distributed::simulation::never;
   std::optional<NodeId> chosen_node_;  // for the latest read, which a strategy may send elsewhere
   std::uint32_t loaded_ = 0;           // the latest answered read, or 0
   std::vector<std::uint32_t> loaded_comments_{1, 2};

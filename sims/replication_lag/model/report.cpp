@@ -129,10 +129,7 @@ void ReplicationLag::record_event(Milliseconds at, const ReplicaSetEvent& event)
                         fill(how.words, {{"node", node}, {"last", comment_name(read.version)}}),
                         lane);
   }
-  if (event.kind == ReplicaSetEvent::promoted) {
-    last_move_.has_failed_over = true;
-    failed_over_at_ = protocol_.now();
-  }
+  if (event.kind == ReplicaSetEvent::promoted) last_move_.has_failed_over = true;
   if (event.kind == ReplicaSetEvent::diverged) last_move_.diverged = event.node;
   const std::string comments = comment_names(event.write ? std::vector{event.write} : event.writes);
   record_.mark(at, how.kind, how.id, fill(how.words, {{"node", node}, {"comments", comments}}),

@@ -262,9 +262,9 @@ std::string about_unacknowledged_loss(const ReplicationLag& site) {
 std::string about_lost_copy(const ReplicationLag& site) {
   const WriteRecord& own = *site.set().last_own();
   const NodeId node = *replica_with_lost_copy(site);
-  return fill(
-      site.arrived_after_failover(own, node) ? texts::lost_with_late_copy : texts::lost_with_copy,
-      {{"comment", site.comment_name(own.number)}, {"node", site.name(node)}});
+  // A write's record lists only the nodes that got it before it was lost.
+  return fill(own.had(node) ? texts::lost_with_copy : texts::lost_with_late_copy,
+              {{"comment", site.comment_name(own.number)}, {"node", site.name(node)}});
 }
 
 StatusLine after_loss(std::string_view news, const ReplicationLag& site) {

@@ -76,8 +76,8 @@ TEST_CASE("Sharding: a query that changed with the shard key says so", "[shardin
 TEST_CASE("Sharding: the opening names the strategy on each side", "[sharding-strategies]") {
   CHECK_THAT(after("strategy=directory"),
              HasSentence(key::same_rows, {{"by", key::by_directory}, {"beside", key::by_range}}));
-  CHECK_THAT(after("beside=geographic"),
-             HasSentence(key::same_rows, {{"by", key::by_hash}, {"beside", key::by_geographic}}));
+  CHECK_THAT(after("beside=directory"),
+             HasSentence(key::same_rows, {{"by", key::by_hash}, {"beside", key::by_directory}}));
 }
 
 }  // namespace microsims::sharding_surprises
