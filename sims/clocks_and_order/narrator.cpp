@@ -222,8 +222,7 @@ std::string why_kept(const ClocksAndOrder& model, std::size_t kept, std::size_t 
     const bool is_same_node = model.event(kept).node == model.event(rival).node;
     return fill(is_same_node ? texts::kept_own_tie : texts::kept_tie, values);
   }
-  const std::string reason = fill(kept > rival ? texts::kept_later : texts::kept_earlier, values);
-  return joined(reason, model.stamp() == Stamp::hybrid ? texts::pair_order : Text{});
+  return fill(kept > rival ? texts::kept_later : texts::kept_earlier, values);
 }
 
 std::string commit_wait_text(const ClocksAndOrder& model) {
@@ -328,7 +327,9 @@ std::string words_for(Situation situation, const ClocksAndOrder& model) {
     case Situation::wall_clock_was_right:
     case Situation::one_write_wins: {
       const Contest contest = *latest_contest(model);
-      return why_kept(model, contest.kept, contest.rival);
+      const bool is_tie = model.timestamp(contest.kept) == model.timestamp(contest.rival);
+      return joined(why_kept(model, contest.kept, contest.rival),
+                    model.stamp() == Stamp::hybrid && !is_tie ? texts::pair_order : Text{});
     }
     case Situation::two_nodes_agree:
       return joined(move_news(model), texts::two_agree);

@@ -28,6 +28,7 @@ enum class Situation {
   preparing_again,
   preparing,
   backing_off,
+  chosen_but_unheard,
   proposing,
   adopting,
   // One value is chosen.
@@ -87,6 +88,11 @@ Situation situation_in_flight(const Paxos& model) {
   if (model.rejection_of(trying_proposer(model))) return Situation::preparing_again;
   if (self.phase == Phase::preparing) return Situation::preparing;
   if (self.phase == Phase::rejected) return Situation::backing_off;
+  const auto is_its_choice = [&](const Attempt& each) {
+    return each.ballot == self.ballot && each.fate == Attempt::Fate::chosen;
+  };
+  if (std::any_of(seat.attempts.begin(), seat.attempts.end(), is_its_choice))
+    return Situation::chosen_but_unheard;
   return self.value == self.wanted ? Situation::proposing : Situation::adopting;
 }
 
@@ -176,6 +182,8 @@ std::string sentence_for(Situation situation, const Paxos& model) {
       return about_proposer(texts::news_preparing, model);
     case Situation::backing_off:
       return about_proposer(texts::news_rejected, model);
+    case Situation::chosen_but_unheard:
+      return about_proposer(texts::news_unheard, model);
     case Situation::proposing:
       return about_proposer(texts::news_proposing, model);
     case Situation::adopting:
@@ -256,6 +264,17 @@ void add_next_step(Situation situation, const Paxos& model, StatusLine& status) 
   }
 }
 
+// Turning the rule off changes nothing until the chosen value's rival finishes phase 1.
+bool awaits_rivals_proposal(Situation situation, const Paxos& model) {
+  const bool is_before_phase_2 = situation == Situation::preparing ||
+                                 situation == Situation::preparing_again ||
+                                 situation == Situation::backing_off;
+  const protocol::Cluster& cluster = model.cluster();
+  return is_before_phase_2 && cluster.options.adoption == protocol::Adoption::off &&
+         !cluster.chosen().empty() &&
+         !model.is_chosen(cluster.proposer(trying_proposer(model)).wanted);
+}
+
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class PaxosNarrator final : public NarratorOf<Paxos, Situation> {
   Situation situation_of(const Paxos& model) const override {
@@ -266,11 +285,17 @@ class PaxosNarrator final : public NarratorOf<Paxos, Situation> {
 
   Narration narrate(Situation situation, const Paxos& model) const override {
     StatusLine status{.news = sentence_for(situation, model), .control = next_control(model)};
+    // Phase 2 is one step, so playback doesn't slow down again when a majority accepts.
+    if (situation == Situation::proposing || situation == Situation::adopting ||
+        situation == Situation::chosen_but_unheard)
+      status.id = "phase-2";
     // There is room for either the answer to a move or what comes next.
     if (model.seat().last_move.kind != Move::Kind::none) {
       status.news = joined(answer(model), status.news);
     } else if (!model.moving()) {
       add_next_step(situation, model, status);
+    } else if (awaits_rivals_proposal(situation, model)) {
+      status.words = texts::advise_phase_2.view();
     }
     return {std::move(status)};
   }

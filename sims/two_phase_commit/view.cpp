@@ -279,10 +279,17 @@ struct CommitScene {
                                 fill(texts::total, {{"sum", TwoPhaseCommit::dollars(sum)}}),
                                 missing != 0 ? Color::bad : Color::idle, {plan.summary_size});
     const Anchor under = below(total, 0.1f, Flush::start);
-    if (const std::string damage = discrepancy(bank); !damage.empty()) {
-      draw_stamp(board, under, damage);
-    } else if (pending != 0) {
-      draw_note(board, under, fill(texts::money_pending, {{"amount", signed_dollars(pending)}}));
+    const std::string damage = discrepancy(bank);
+    if (!damage.empty()) draw_stamp(board, under, damage);
+    if (pending == 0) return;
+    const std::string amount = signed_dollars(pending);
+    const std::string note = fill(texts::money_pending, {{"amount", amount}});
+    if (damage.empty()) {
+      draw_note(board, under, note);
+    } else {
+      // The stamp has the note's place, but the sums add up only with both.
+      const float room = plan.summary.width - total.width;
+      draw_note(board, right_of(total, 0.4f), board.fitting({note, amount}, room));
     }
   }
 

@@ -161,7 +161,13 @@ bool Retries::has_write(Write::Progress progress) const {
 }
 
 bool Retries::awaits_timeout() const {
-  return status() == Status::waiting && protocol_.in_flight().empty() &&
+  // The protocol lists a lost message until the time when it would have arrived.
+  const auto flights = protocol_.in_flight();
+  const bool may_arrive = std::any_of(flights.begin(), flights.end(), [this](const auto& flight) {
+    const Message* sent = message(flight.id);
+    return sent && sent->is_in_flight();
+  });
+  return status() == Status::waiting && !may_arrive &&
          (protocol_.writes().empty() ||
           protocol_.writes().back().progress != Write::Progress::running);
 }

@@ -139,7 +139,10 @@ std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
     case Situation::money_created:
       return about_shards_in(Phase::aborted_alone, texts::half_too_much, bank);
     case Situation::commit_lost:
-      return about_shards_in(Phase::aborted_alone, texts::commit_lost, bank);
+      // If the total is wrong, the next sentence says what was lost.
+      return about_shards_in(Phase::aborted_alone,
+                             bank.money().missing == 0 ? texts::commit_lost : texts::commit_missed,
+                             bank);
     case Situation::blocked_and_down:
       return about_shards_in(Phase::blocked, texts::blocked_and_down, bank);
     case Situation::blocked_without_asking:
@@ -186,14 +189,28 @@ std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
   return {};
 }
 
-// Explains the stamp on the total, unless the situation's sentence has the same amount.
-std::string damage_news(Situation situation, const TwoPhaseCommit& bank) {
+// For a status line that has no room for the situation's own sentence.
+std::string brief_sentence(const TwoPhaseCommit& bank) {
+  if (has_shard_in(bank, Phase::aborted_alone))
+    return about_shards_in(Phase::aborted_alone, texts::no_harm, bank);
+  if (has_shard_in(bank, Phase::blocked))
+    return about_shards_in(Phase::blocked, texts::still_in_doubt, bank);
+  return {};
+}
+
+// Explains the stamp on the total.
+std::string total_news(const TwoPhaseCommit& bank) {
   const int missing = bank.money().missing;
-  const bool has_amount =
-      situation == Situation::money_lost || situation == Situation::money_created;
-  if (missing == 0 || (has_amount && missing == amount_skipped(bank))) return {};
+  if (missing == 0) return {};
   return fill(missing > 0 ? texts::total_short : texts::total_over,
               {{"amount", TwoPhaseCommit::dollars(std::abs(missing))}});
+}
+
+// Empty if the situation's sentence has the same amount.
+std::string damage_news(Situation situation, const TwoPhaseCommit& bank) {
+  const bool has_amount =
+      situation == Situation::money_lost || situation == Situation::money_created;
+  return has_amount && bank.money().missing == amount_skipped(bank) ? "" : total_news(bank);
 }
 
 // What the learner's last move did. Empty if the outcome says it all.
@@ -264,6 +281,25 @@ std::string next_control(const TwoPhaseCommit& bank) {
   return "begin";
 }
 
+bool is_too_long(const StatusLine& status) {
+  constexpr int most_characters = 140;
+  const std::string text = status.text();
+  const auto starts_character = [](unsigned char byte) { return (byte & 0xC0U) != 0x80U; };
+  return std::count_if(text.begin(), text.end(), starts_character) > most_characters;
+}
+
+// The hints go first. If several faults still compete for the line, the explanation goes too.
+void shorten(StatusLine& status, Situation situation, const TwoPhaseCommit& bank) {
+  const std::string move = answer(bank), damage = damage_news(situation, bank);
+  const bool is_down = !bank.up(coordinator);
+  if (!is_down) status.news = joined(move, joined(sentence_for(situation, bank), damage));
+  if (!needs_restart(bank) && bank.moment().empty()) status.words.clear();
+  const bool is_crowded = !damage.empty() || (is_down && !move.empty());
+  if (!is_crowded || !is_too_long(status)) return;
+  status.news = joined(move, joined(brief_sentence(bank), total_news(bank)));
+  if (is_down && status.words.empty()) status.news = joined(status.news, texts::is_down_now);
+}
+
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class CommitNarrator final : public NarratorOf<TwoPhaseCommit, Situation> {
   Situation situation_of(const TwoPhaseCommit& bank) const override {
@@ -282,6 +318,7 @@ class CommitNarrator final : public NarratorOf<TwoPhaseCommit, Situation> {
       status.words = advice(situation, bank).view();
       status.control = next_control(bank);
     }
+    if (is_too_long(status)) shorten(status, situation, bank);
     return {std::move(status)};
   }
 

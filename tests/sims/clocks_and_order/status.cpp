@@ -48,4 +48,17 @@ TEST_CASE("Clocks: with vectors, a write wins because it saw the other", "[clock
              HasSentence(texts::kept_successor));
 }
 
+TEST_CASE("Clocks: the hybrid clock and the commit wait fit the status line",
+          "[clocks-and-order]") {
+  const std::string corrected = "stamp=hybrid save-1 ... send-1-2 ... save-2 ...";
+  CHECK_THAT(after(corrected), HasSentence(texts::pair_order));
+  for (const std::string& script :
+       {corrected, std::string{"stamp=truetime save-1 ..."},
+        std::string{"stamp=hybrid skew=100 save-1 ... save-2 ... send-1-2 ... send-1-2 ..."}}) {
+    const std::string said = after(script);
+    CAPTURE(said);
+    CHECK(std::ranges::count_if(said, [](char byte) { return (byte & 0xC0) != 0x80; }) <= 140);
+  }
+}
+
 }  // namespace microsims::clocks_and_order_status

@@ -110,4 +110,27 @@ TEST_CASE("Paxos: the status line mentions each conflict, erased disk, crash and
   });
 }
 
+TEST_CASE("Paxos: a choice is reported before its proposer hears of it", "[paxos]") {
+  const auto session = play::open(*find_sim("paxos"), "");
+  session->navigator().show_simulation();
+  play::press(*session, "propose-a");
+  const auto& model = play::model_of<paxos_sim::Paxos>(*session);
+  while (model.cluster().chosen().empty()) REQUIRE_FALSE(session->advance(0.01));
+  CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(key::news_unheard));
+}
+
+TEST_CASE("Paxos: with the rule off during phase 1, the status line says what to wait for",
+          "[paxos]") {
+  const std::string rival = "propose-a ... propose-a ... propose-b";
+  CHECK_THAT(after("adopt=false " + rival), HasSentence(key::advise_phase_2));
+  CHECK_THAT(after(rival), !HasSentence(key::advise_phase_2));
+  CHECK_THAT(after("adopt=false propose-a ... propose-a"), !HasSentence(key::advise_phase_2));
+}
+
+TEST_CASE("Paxos: a rejection and its retry fit the status line", "[paxos]") {
+  const std::string said = after("deliver-b3 ... deliver-a3 ...");
+  CHECK_THAT(said, HasSentence(key::duel_retried));
+  CHECK(said.size() <= 140);
+}
+
 }  // namespace microsims::paxos_status

@@ -95,4 +95,18 @@ TEST_CASE("Retries: the status line mentions each repeat, loss and crash",
   });
 }
 
+TEST_CASE("Retries: a lost message is reported as soon as the scene marks it",
+          "[retries-and-idempotency]") {
+  play::Figure figure{"retries-and-idempotency", "?story=0"};
+  figure.use("deliver");
+  figure.settle();
+  figure.use("discard");
+  CHECK(figure.shows(key::reply_lost));
+  CHECK_THAT(figure.said(), HasSentence(key::silent_reply_lost));
+  figure.settle();
+  figure.use("discard");
+  CHECK(figure.shows(key::request_lost));
+  CHECK_THAT(figure.said(), HasSentence(key::silent_request_lost));
+}
+
 }  // namespace microsims::retries_and_idempotency_status

@@ -2,6 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "../figure_play.hpp"
 #include "../status_after.hpp"
 #include "../wander.hpp"
 #include "../watch_for.hpp"
@@ -74,6 +75,9 @@ TEST_CASE("Two-phase commit: the status line mentions each loss, crash and resta
         const auto mentions = [&](const std::string& words) {
           return said.find(words) != std::string::npos;
         };
+        const std::string line = play::narrated(bank).status_line().text();
+        CAPTURE(line);
+        CHECK(std::ranges::count_if(line, [](char byte) { return (byte & 0xC0) != 0x80; }) <= 140);
         if (const int missing = bank.money().missing; missing != 0)
           CHECK(mentions(TwoPhaseCommit::dollars(std::abs(missing))));
         if (!bank.shards_in(CommitNode::Phase::aborted_alone).empty() &&
@@ -86,6 +90,27 @@ TEST_CASE("Two-phase commit: the status line mentions each loss, crash and resta
         if (marks.back().kind == MarkKind::heal) CHECK(mentions("back up"));
         if (marks.back().kind == MarkKind::cut) CHECK((mentions("down") || mentions("Restart")));
       });
+}
+
+TEST_CASE("Two-phase commit: pending money stays on screen beside missing money",
+          "[two-phase-commit]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    play::Figure figure{"two-phase-commit", "?story=0", size};
+    figure.use("abort-alone=true,deliver-1,deliver-2,deliver-3");
+    figure.settle();
+    figure.use("deliver-1");
+    figure.settle();
+    // A shard that is down can't time out, so its deposit stays pending.
+    figure.use("node-2=false,time-out");
+    figure.settle();
+    CHECK(figure.shows(fill(key::total, {{"sum", "$900"}})));
+    CHECK(figure.shows(fill(key::money_missing, {{"amount", "$50"}})));
+    // One is on each payee's plate, and the third is beside the total.
+    const auto is_deposit = [](const std::string& label) { return label.starts_with("+$50"); };
+    CHECK(std::ranges::count_if(figure.labels(), is_deposit) == 3);
+    CHECK_THAT(figure.said(), HasSentence(key::commit_missed) &&
+                                  HasSentence(key::total_short, {{"amount", "$50"}}));
+  }
 }
 
 }  // namespace microsims::two_phase_commit_status
