@@ -109,7 +109,7 @@ class Stage {
   // The session's change counter as of the last frame and the last notification.
   std::uint64_t drawn_changes_ = 0, notified_changes_ = 0;
   bool notified_running_ = false;  // Session::running() as of the last notification
-  std::string drawn_chips_;  // whose chips the last frame showed
+  std::string drawn_chips_;        // whose chips the last frame showed
   std::string notified_targets_;   // their ids, labels and states
   bool was_animating_ = false;     // Scene::moving() as of the last frame
   // The scene's size now and at the last notification.
