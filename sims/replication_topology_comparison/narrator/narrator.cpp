@@ -247,6 +247,8 @@ std::string news_of(Situation situation, const Comparison& model) {
       break;
     case Situation::trial_failed_over_late:
       sentence = texts::found_late_failover;
+      if (model.trial()->is_timed() && clusters.copies_needed(Topology::single_leader) > 1)
+        sentence = texts::found_kept_by_waiting;
       break;
     case Situation::trial_overwritten_despite_crash:
       sentence = texts::found_overwritten;

@@ -227,6 +227,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::found_stalled_alone, has_stalled && multi.is_answered() && peers.is_answered()},
       {texts::found_retried, given.count() < 5 && peers.latency > 50000},
       {texts::found_late_failover, !given.is_up(1) && single.latency < 1000000},
+      {texts::found_kept_by_waiting, given.waits() && !given.is_up(1) && single.missing == 0},
       {texts::found_survived, !is_blocked && given.count() < 5},
       {texts::found_overwritten, has(TrialResult::overwritten) && single.missing == 0},
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
@@ -413,6 +414,16 @@ TEST_CASE("Leaderless doesn't claim to show users their own writes unless its qu
   figure.settle();
   CHECK(figure.said() == texts::found_no_overlap.view());
   CHECK(figure.shows(texts::why_changed_leader));
+}
+
+TEST_CASE("A leader that waits for replicas keeps the write that the dare loses",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim};
+  for (const char* move : {"dare", "leader-waits=yes", "node-1=false"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  CHECK_THAT(figure.said(), play::HasSentence(texts::found_kept_by_waiting, {{"node", 2}}));
 }
 
 TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
