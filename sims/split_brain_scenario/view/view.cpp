@@ -27,7 +27,6 @@ constexpr Text sends[] = {texts::ann_sends, texts::ben_sends};
 constexpr Text tap_names[] = {texts::ann_tap, texts::ben_tap};
 constexpr Text amounts[] = {texts::amount_out, texts::amount_in};
 constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
-constexpr Text claims[] = {texts::ann_claims, texts::ben_claims};
 constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
 constexpr Text majorities[] = {texts::one_majority, texts::other_majority};
 constexpr Color majority_colors[] = {Color::peer, Color::conflict};
@@ -327,6 +326,13 @@ struct Picture {
       draw_flying_envelope(board, bend, texts::power_off, Color::conflict);
   }
 
+  std::string timer_label() const {
+    // The figure's timer stays beside Node 2, so any other node's timer needs a name.
+    const NodeId node = outcome.journal.timed_node;
+    if (is_figure && node != 1) return fill(texts::timer_of, {{"node", node_name(node)}});
+    return outcome.has_timed_out() ? texts::timed_out : texts::no_heartbeat;
+  }
+
   void draw_countdown() const {
     // Once it has run out, it gives way to the story's people, and to a lower node's label and wire.
     const bool has_room =
@@ -339,8 +345,7 @@ struct Picture {
       const Box dial = draw_timer(board, at(plan.timer), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
       draw_text(board, right_of(dial, 0.3f), tenths_text(seconds), Color::bad, {Size::subhead});
-      draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0},
-                outcome.has_timed_out() ? texts::timed_out : texts::no_heartbeat, Align::center,
+      draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0}, timer_label(), Align::center,
                 plan.timer_width);
     } else if (board.offers({"start-timeout", {}}) &&
                (outcome.can_start_timeout || (outcome.settings.by_hand && outcome.is_fresh))) {
@@ -458,7 +463,13 @@ struct Picture {
     if (outcome.first_victim != client) return {};
     if (is_turned_away(client)) return texts::will_retry;
     if (fate == Fate::unanswered) return texts::wonders;
-    return (fate == Fate::refused ? complaints : claims)[client];
+    if (fate == Fate::refused) return complaints[client];
+    if (client == 0) return fill(texts::ann_claims, {{"amount", money(-outcome.clients[0].total)}});
+    std::int64_t lost_deposits = 0;
+    for (const ClientWrite& write : outcome.writes) {
+      if (write.client == client && write.lost) lost_deposits += change_by(client);
+    }
+    return fill(texts::ben_claims, {{"amount", money(lost_deposits)}});
   }
 
   // Returns the bubble's bounds or, if there are no words, the person's.

@@ -130,6 +130,13 @@ TEST_CASE("The timer counts the silence, so it appears only once there is some",
   SceneAfter{"split", "cut-1-2 cut-1-3 +3000"}.shows({tenths_text(3), texts::no_heartbeat});
 }
 
+TEST_CASE("The figure names the timer of any node but Node 2", "[split-brain-scenario]") {
+  const SceneAfter scene{"", "promotion=majority partition ... heal ... cut-2-3 +3000"};
+  REQUIRE(scene.model().outcome().leaders == std::vector<NodeId>{1});
+  scene.shows({fill(texts::timer_of, {{"node", "Node 3"}})});
+  SceneAfter{"", "partition +3000"}.shows({texts::no_heartbeat});
+}
+
 TEST_CASE("Nothing gives away the right balance before the conflict is resolved",
           "[split-brain-scenario]") {
   const std::string answer = money(balance_of_both);
@@ -185,7 +192,19 @@ TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
 TEST_CASE("In the story, only the client whose write was lost speaks", "[split-brain-scenario]") {
   const SceneAfter resolved{"resolve", "heal ... resolve-lww ..."};
   resolved.shows({fill(texts::ann_gains, {{"amount", money(100)}})});
-  CHECK(resolved.boards_with(texts::ben_claims) == 0);
+  CHECK(resolved.boards_with(fill(texts::ben_claims, {{"amount", money(150)}})) == 0);
+}
+
+TEST_CASE("A client who wrote twice claims both writes", "[split-brain-scenario]") {
+  const std::string conflict = "partition ... write-a ... write-b ... ";
+  const auto check = [&](const char* ending, Text claim, Text item, int amount) {
+    const SceneAfter scene{"", conflict + ending};
+    scene.shows({fill(item, {{"amount", money(amount)}})});
+    // On the narrow board, the logs take the place of the speech bubbles.
+    CHECK(scene.boards_with(fill(claim, {{"amount", money(amount)}})) == 1);
+  };
+  check("heal ... resolve-manual ...", texts::ann_claims, texts::amount_out, 200);
+  check("write-a ... heal ... resolve-lww ...", texts::ben_claims, texts::amount_in, 300);
 }
 
 TEST_CASE("No link moves, whichever node takes over", "[split-brain-scenario]") {
