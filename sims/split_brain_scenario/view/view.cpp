@@ -154,7 +154,7 @@ struct Picture {
   // Two of the smallest majorities, as far apart as they can be.
   NodeId shared_node() const { return five ? 3 : 2; }
   void draw_majorities() const {
-    for (const NodeId top : {0U, 1U}) {
+    for (NodeId top = 0; top < 2; ++top) {
       Route band{at(top)};
       if (five) band.add(at(top == 0 ? 4U : 2U));
       band.add(at(shared_node()));
@@ -165,7 +165,7 @@ struct Picture {
     }
   }
   void label_majorities() const {
-    for (const NodeId top : {0U, 1U})
+    for (NodeId top = 0; top < 2; ++top)
       draw_tag(board, above_top_node(top, 1.6f * radius), majorities[top], majority_colors[top],
                plan.label_width);
     const Box ring = Box::around(at(shared_node()), 2.9f * radius, 2.9f * radius);

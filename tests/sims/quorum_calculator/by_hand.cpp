@@ -27,8 +27,8 @@ class QuorumByHand {
       replicas_.push_back(place_of(phrase({"node-", node, "-down"})));
   }
 
-  void use(std::string commands) {
-    REQUIRE_FALSE(session_->follow({.commands = std::move(commands)}));
+  void use(const std::string& commands) {
+    REQUIRE_FALSE(session_->follow({.commands = commands}));
     settle();
   }
   void follow_link() { use(Presenter{*session_}.idea().commands); }
