@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "stage/text/sentences.hpp"
+#include "stage/text/wording.hpp"
 #include "two_phase_commit/narrator/labels.hpp"
 
 namespace microsims::two_phase_commit_sim {
@@ -289,15 +290,41 @@ bool is_too_long(const StatusLine& status) {
 }
 
 // The hints go first. If several faults still compete for the line, the explanation goes too.
-void shorten(StatusLine& status, Situation situation, const TwoPhaseCommit& bank) {
-  const std::string move = answer(bank), damage = damage_news(situation, bank);
+enum class Detail { full, without_hints, brief };
+
+StatusLine status_for(Situation situation, const TwoPhaseCommit& bank, Detail detail) {
+  const std::string move = answer(bank);
   const bool is_down = !bank.up(coordinator);
-  if (!is_down) status.news = joined(move, joined(sentence_for(situation, bank), damage));
-  if (!needs_restart(bank) && bank.moment().empty()) status.words.clear();
-  const bool is_crowded = !damage.empty() || (is_down && !move.empty());
-  if (!is_crowded || !is_too_long(status)) return;
-  status.news = joined(move, joined(brief_sentence(bank), total_news(bank)));
-  if (is_down && status.words.empty()) status.news = joined(status.news, texts::is_down_now);
+  StatusLine status;
+  if (!bank.moment().empty()) {
+    status.words = texts::advise_crash.view();
+    status.control = bank.node_control_id(coordinator);
+  } else if (!bank.moving()) {
+    if (detail == Detail::full || needs_restart(bank))
+      status.words = advice(situation, bank).view();
+    status.control = next_control(bank);
+  }
+  if (detail == Detail::brief) {
+    status.news = joined(move, joined(brief_sentence(bank), total_news(bank)));
+    if (is_down && status.words.empty()) status.news = joined(status.news, texts::is_down_now);
+    return status;
+  }
+  status.news = joined(move, joined(sentence_for(situation, bank), damage_news(situation, bank)));
+  if (detail == Detail::full || is_down)
+    status.news = joined(status.news, obstacle(situation, bank));
+  return status;
+}
+
+// It measures the English, so that every language says the same things.
+Detail detail_that_fits(Situation situation, const TwoPhaseCommit& bank) {
+  const StringTable* language = set_string_table(nullptr);
+  const bool is_crowded =
+      !damage_news(situation, bank).empty() || (!bank.up(coordinator) && !answer(bank).empty());
+  Detail detail = Detail::full;
+  if (is_too_long(status_for(situation, bank, detail))) detail = Detail::without_hints;
+  if (is_crowded && is_too_long(status_for(situation, bank, detail))) detail = Detail::brief;
+  set_string_table(language);
+  return detail;
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
@@ -309,17 +336,7 @@ class CommitNarrator final : public NarratorOf<TwoPhaseCommit, Situation> {
   }
 
   Narration narrate(Situation situation, const TwoPhaseCommit& bank) const override {
-    const std::string outcome = joined(sentence_for(situation, bank), damage_news(situation, bank));
-    StatusLine status{.news = joined(joined(answer(bank), outcome), obstacle(situation, bank))};
-    if (!bank.moment().empty()) {
-      status.words = texts::advise_crash.view();
-      status.control = bank.node_control_id(coordinator);
-    } else if (!bank.moving()) {
-      status.words = advice(situation, bank).view();
-      status.control = next_control(bank);
-    }
-    if (is_too_long(status)) shorten(status, situation, bank);
-    return {std::move(status)};
+    return {status_for(situation, bank, detail_that_fits(situation, bank))};
   }
 
   SceneSummary summary_of(const TwoPhaseCommit&) const override { return {}; }
