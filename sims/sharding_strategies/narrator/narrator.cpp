@@ -198,6 +198,14 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
     case Situation::hot_spot: {
       std::string news = hot_spot_news(model, model.hot_spot(0) ? 0 : 1);
       if (model.table().change().kind != Change::inserted) return news;
+      // The other side's answer matters too, if only this one is hot.
+      const int other = model.hot_spot(0) ? 1 : 0;
+      if (!model.hot_spot(other) && model.table().scheme().key != Column::user_id &&
+          model.shards_contacted(other) > 1) {
+        return joined(fill(texts::inserts_spread, {{"by", by_strategy(model, other)},
+                                                   {"count", model.shards_contacted(other)}}),
+                      news);
+      }
       return joined(fill(texts::table_grew, {{"rows", rows}}), news);
     }
     case Situation::inserted:

@@ -20,10 +20,15 @@ TEST_CASE("A hot spot in the scene is explained, and is a shard with extra rows"
     if (!hot) return;
     ++explained;
     if (sim.table().change().kind == ShardingStrategies::Kind::inserted) {
-      const std::string size =
+      std::string opening =
           fill(sharding_strategies_texts::table_grew, {{"rows", sim.table().users().size()}});
+      const int spread = sim.shards_contacted(1 - side);
+      if (sim.table().scheme().key != distributed::Column::user_id && !sim.hot_spot(1 - side) &&
+          spread > 1)
+        opening = fill(sharding_strategies_texts::inserts_spread,
+                       {{"by", sharding_sim::by_strategy(sim, 1 - side)}, {"count", spread}});
       CHECK(play::narrated(sim).status_line().news ==
-            joined(size, sharding_sim::hot_spot_news(sim, side)));
+            joined(opening, sharding_sim::hot_spot_news(sim, side)));
       return;
     }
     CHECK(play::narrated(sim).status_line().news == sharding_sim::hot_spot_news(sim, side));

@@ -64,6 +64,7 @@ TEST_CASE("Sharding: each suggestion reaches its lesson", "[sharding-strategies]
   CHECK_THAT(after("add-shard ... insert ..."), HasSentence(key::runs_hot));
   CHECK_THAT(after("beside=directory insert ..."), HasSentence(key::advise_increasing_key));
   CHECK_THAT(after("query=range run-query ..."), HasSentence(key::hash_scatters));
+  CHECK_THAT(after("add-shard ... shard-key=name insert ..."), HasSentence(key::inserts_spread));
 }
 
 TEST_CASE("Sharding: a query that changed with the shard key says so", "[sharding-strategies]") {
