@@ -101,12 +101,16 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
       CHECK(play::link_to(*copy) != play::link_to(session));
     };
     play_at_random(*sim, observe);
-    // A reader who presses what the figure suggests, and follows every link.
+    // A reader who presses what the figure suggests, and follows every link. If the dare comes before
+    // the first link, they play it.
     const auto session = play::open(*sim, "");
-    for (int step = 0; step < 12; ++step) {
+    for (int step = 0; step < 24; ++step) {
       const StatusLine status = Presenter{*session}.status_line();
-      if (status.invitation || status.idea.commands == story_command) break;
-      if (!status.idea.label.empty()) {
+      if ((status.invitation && ideas > 0) || status.idea.commands == story_command) break;
+      if (status.invitation) {
+        const Command move = *status.invitation;
+        REQUIRE_FALSE(session->perform_gesture({&move, 1}));
+      } else if (!status.idea.label.empty()) {
         REQUIRE_FALSE(session->follow(status.idea));
       } else if (play::can_follow(*session, status)) {
         play::follow(*session, status);
