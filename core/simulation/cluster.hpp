@@ -7,6 +7,14 @@
 //   raft.advance_to(milliseconds(160));
 //   for (const auto& pulse : raft.in_flight()) raft.duplicate(pulse.id);
 //   raft.take_trace();                       // simulation/trace.hpp
+//
+// Protocols add the following under the same names, so that one driver, such as
+// simulation/harness.hpp, works for all of them:
+//
+//   advance_to(time)              handles every event up to that time
+//   crash(node), restart(node)    no effect if the node is already down, or up
+//   settled()                     whether nothing is left to do until a call or a repair
+//   agrees()                      whether the replicas that are up hold the same state
 
 #include <cstdint>
 #include <vector>
@@ -46,13 +54,12 @@ class Cluster : public Base {
   void release(MessageId message, Time after = 0) { simulation_.release(message, after); }
   void record(bool on) { simulation_.record(on); }
   std::vector<TraceEvent<Kind>> take_trace() { return simulation_.take_trace(); }
+  Transcript& transcript() { return simulation_.transcript(); }
 
  protected:
   Cluster(const Network& nodes_and_links, Generator rng) : simulation_(nodes_and_links, rng) {}
 
   Simulation<Message> simulation_;
 };
-
-using Alone = NoBase;  // the name of NoBase up to version 0.3.0
 
 }  // namespace distributed::simulation

@@ -50,8 +50,13 @@ void Network::cut(NodeId a, NodeId b) {
 }
 
 void Network::restore(NodeId a, NodeId b) {
-  link(a, b).is_cut = false;
-  link(b, a).is_cut = false;
+  restore(link(a, b));
+  restore(link(b, a));
+}
+
+void Network::restore(Link& way) {
+  if (way.is_cut) ++restores_;
+  way.is_cut = false;
 }
 
 void Network::partition(const std::vector<std::vector<NodeId>>& groups, std::size_t among) {
@@ -69,7 +74,7 @@ void Network::partition(const std::vector<std::vector<NodeId>>& groups, std::siz
   for (NodeId from = 0; from < among; ++from) {
     for (NodeId to = 0; to < among; ++to) {
       if (group_of[from] == group_of[to]) {
-        link(from, to).is_cut = false;
+        restore(link(from, to));
       } else {
         cut_one_way(from, to);
       }
@@ -78,7 +83,7 @@ void Network::partition(const std::vector<std::vector<NodeId>>& groups, std::siz
 }
 
 void Network::heal() {
-  for (Link& way : links_) way.is_cut = false;
+  for (Link& way : links_) restore(way);
 }
 
 void Network::crash(NodeId node) {

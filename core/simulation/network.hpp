@@ -35,6 +35,7 @@ class Network {
 
   /// Throws std::invalid_argument unless 0 <= loss <= 1.
   void set_loss(NodeId from, NodeId to, double loss);
+  double loss(NodeId from, NodeId to) const { return link(from, to).loss; }
 
   /// Cuts the link from one node to the other, one way.
   void cut_one_way(NodeId from, NodeId to);
@@ -77,6 +78,9 @@ class Network {
   /// The total number of cuts on all links. When it grows, messages in flight may have been lost.
   std::uint64_t cuts() const { return cuts_; }
 
+  /// How many times any cut link has been restored.
+  std::uint64_t restores() const { return restores_; }
+
   /// Whether a message sent now is lost at random. Draws from `rng` only if the link is lossy.
   bool loses(NodeId from, NodeId to, Generator& rng) const;
 
@@ -101,10 +105,12 @@ class Network {
   const Node& at(NodeId node) const;
   const Link& link(NodeId from, NodeId to) const;
   Link& link(NodeId from, NodeId to);
+  void restore(Link& way);
 
   std::vector<Node> nodes_;
   std::vector<Link> links_;  // row `from`, column `to`
   std::uint64_t cuts_ = 0;
+  std::uint64_t restores_ = 0;
 };
 
 }  // namespace distributed::simulation

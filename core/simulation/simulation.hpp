@@ -39,24 +39,14 @@
 #include "network.hpp"
 #include "time.hpp"
 #include "trace.hpp"
+#include "transcript.hpp"
 
 namespace distributed::simulation {
-
-/// The kind of a message. This is `message.kind`, or kind_of(message) for a type with no nested
-/// Kind, as was allowed before version 0.1.0.
-template <typename Message>
-auto kind_in(const Message& message) {
-  if constexpr (requires { typename Message::Kind; }) {
-    return message.kind;
-  } else {
-    return kind_of(message);
-  }
-}
 
 template <typename Message>
 class Simulation {
  public:
-  using Kind = decltype(kind_in(std::declval<const Message&>()));
+  using Kind = typename Message::Kind;
 
   Simulation(Network network, Generator rng) : network_(std::move(network)), rng_(rng) {}
 
@@ -112,12 +102,26 @@ class Simulation {
     cancel([&](const Event& event) { return event.flight.to == node; });
   }
 
+  /// From now on, restoring any cut link is an event, which is due at once and calls the protocol's
+  /// links_restored(). A protocol that stops retrying over a cut link resumes there.
+  void watch_links() {
+    watches_links_ = true;
+    restores_seen_ = network_.restores();
+  }
+
   /// When the next event is due; `never` if there is none.
-  Time next_event() const { return queue_.next_time(); }
+  Time next_event() const { return has_restored_link() ? now_ : queue_.next_time(); }
 
   /// Moves the clock to the next event and handles it; false if there is none.
   template <typename Protocol>
   bool step(Protocol& protocol) {
+    if constexpr (requires { protocol.links_restored(); }) {
+      if (has_restored_link()) {
+        restores_seen_ = network_.restores();
+        protocol.links_restored();
+        return true;
+      }
+    }
     if (queue_.empty()) return false;
     notice_cuts();
     now_ = queue_.next_time();
@@ -126,6 +130,7 @@ class Simulation {
     Flight& flight = event.flight;
     if (event.is_timer()) {
       if (network_.up(flight.to) && network_.crashes(flight.to) == event.epoch) {
+        if (transcript_.is_on()) transcript_.add_timer(now_, flight.to, event.token);
         protocol.timer(flight.to, event.token);
       }
     } else if (flight.loss == Loss::none && network_.up(flight.to)) {
@@ -144,7 +149,7 @@ class Simulation {
   template <typename Protocol>
   void advance_to(Time time, Protocol& protocol) {
     if (time > end_of_time) time = end_of_time;
-    while (queue_.next_time() <= time && step(protocol)) {
+    while (next_event() <= time && step(protocol)) {
     }
     if (time <= now_) return;
     notice_cuts();
@@ -156,7 +161,7 @@ class Simulation {
     std::vector<Pulse<Kind>> pulses;
     queue_.for_each([&](Time, const Event& event) {
       if (event.is_timer()) return;
-      pulses.push_back({event.flight, kind_in(event.message)});
+      pulses.push_back({event.flight, event.message.kind});
       if (cut_off(event)) pulses.back().lose(now_, Loss::cut);
     });
     return pulses;
@@ -232,6 +237,12 @@ class Simulation {
     return std::exchange(trace_, {});
   }
 
+  /// The run in words, for people. It is off until you call start() on it.
+  Transcript& transcript() {
+    notice_cuts();
+    return transcript_;
+  }
+
  private:
   using What = typename TraceEvent<Kind>::What;
 
@@ -258,8 +269,13 @@ class Simulation {
   static Time later(Time at, Time by) { return by > 0 ? (std::min)(at, never - by) + by : at; }
 
   void note(What what, const Event& event) {
-    if (records_) trace_.push_back({what, now_, {event.flight, kind_in(event.message)}});
+    if (records_) trace_.push_back({what, now_, {event.flight, event.message.kind}});
+    if (transcript_.is_on()) {
+      transcript_.add_message(now_, what, event.flight, message_text(event.message));
+    }
   }
+
+  bool has_restored_link() const { return watches_links_ && restores_seen_ != network_.restores(); }
 
   void lose(Event& event, Loss loss) {
     event.flight.lose(now_, loss);
@@ -303,11 +319,14 @@ class Simulation {
   EventQueue<Event> queue_;
   LostMessages lost_;
   std::vector<TraceEvent<Kind>> trace_;
+  Transcript transcript_;
   Time now_ = 0;
   std::uint64_t sent_ = 0;
   std::uint64_t handled_ = 0;
   std::uint64_t cuts_seen_ = 0;
+  std::uint64_t restores_seen_ = 0;
   bool records_ = false;
+  bool watches_links_ = false;
 };
 
 }  // namespace distributed::simulation

@@ -445,20 +445,27 @@ TEST_CASE("A message delayed for ever never arrives, and nothing overflows", "[s
   CHECK(diary.pages.empty());
 }
 
-namespace {
-
-struct Remark {};
-std::string_view kind_of(const Remark&) {
-  return "remark";
-}
-
-}  // namespace
-
-TEST_CASE("The kind of a message without one is what kind_of says, as before 0.1.0",
-          "[simulation]") {
-  Simulation<Remark> simulation(three(), Generator{1});
-  simulation.record(true);
-  simulation.send(0, 1, {});
-  CHECK(simulation.in_flight().front().kind == "remark");
-  CHECK(simulation.take_trace().front().message.kind == "remark");
+TEST_CASE("A protocol that watches the links hears at once that one was restored", "[simulation]") {
+  struct Watcher {
+    struct Note {
+      enum class Kind : std::uint8_t { note };
+      Kind kind = Kind::note;
+    };
+    Simulation<Note> simulation{three(), Generator{1}};
+    std::vector<Time> heard{};
+    void receive(NodeId, NodeId, const Note&) {}
+    void timer(NodeId, std::uint64_t) {}
+    void links_restored() { heard.push_back(simulation.now()); }
+  } watcher;
+  Simulation<Watcher::Note>& simulation = watcher.simulation;
+  simulation.watch_links();
+  simulation.network().heal();  // nothing was cut
+  simulation.network().cut(0, 1);
+  simulation.advance_to(10, watcher);
+  CHECK(watcher.heard.empty());
+  simulation.network().restore(0, 1);
+  CHECK(simulation.next_event() == 10);
+  simulation.advance_to(20, watcher);
+  CHECK(watcher.heard == std::vector<Time>{10});
+  CHECK(simulation.next_event() == never);
 }

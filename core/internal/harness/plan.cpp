@@ -1,0 +1,59 @@
+#include "plan.hpp"
+
+#include <algorithm>
+
+#include "../../random/distributions.hpp"
+
+namespace distributed::simulation {
+namespace {
+
+constexpr Fault all_faults[] = {Fault::crash,       Fault::power_loss, Fault::partition,
+                                Fault::one_way_cut, Fault::loss,       Fault::delay,
+                                Fault::duplicate};
+
+// The kinds of step that a run uses, each listed once for every unit of its weight. Leaving kinds
+// out finds more than mixing them all, because one kind often undoes what another has set up.
+std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
+  std::vector<Step> mix;
+  const auto enable = [&](Step step, double probability, std::uint32_t greatest_weight) {
+    if (bernoulli(rng, probability)) {
+      mix.insert(mix.end(), 1 + uniform_below(rng, greatest_weight), step);
+    }
+  };
+  for (std::size_t which = 0; which < test.operations.size(); ++which) {
+    enable({Step::Kind::operation, which}, 0.8, 6);
+  }
+  const std::vector<Fault>& without = test.options.without;
+  for (const Fault fault : all_faults) {
+    if (std::find(without.begin(), without.end(), fault) != without.end()) continue;
+    enable({Step::Kind::fault, static_cast<std::size_t>(fault)}, 0.5, 3);
+  }
+  enable({Step::Kind::restart}, 0.8, 4);
+  enable({Step::Kind::heal}, 0.7, 2);
+  if (bernoulli(rng, 0.25)) {  // such a run is played twice
+    for (std::size_t which = 0; which < test.invalid_calls.size(); ++which) {
+      enable({Step::Kind::invalid_call, which}, 0.5, 1);
+    }
+  }
+  enable({Step::Kind::wait}, 1, 2 + static_cast<std::uint32_t>(mix.size()));
+  return mix;
+}
+
+}  // namespace
+
+Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
+  Generator rng{seed};
+  Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
+  const std::vector<Step> mix = draw_mix(test, rng);
+  const std::uint32_t most_steps = test.options.steps;
+  const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
+  for (std::int64_t serial = 1; serial <= steps; ++serial) {
+    Step step = mix[uniform_below(rng, static_cast<std::uint32_t>(mix.size()))];
+    step.seed = rng();
+    step.serial = serial;
+    plan.steps.push_back(step);
+  }
+  return plan;
+}
+
+}  // namespace distributed::simulation

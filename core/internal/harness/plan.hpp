@@ -1,0 +1,28 @@
+#pragma once
+// The steps of one run of the harness. Each step has its own seed and picks its target only when it
+// is played, so the others keep their meaning when the shrinker removes one.
+
+#include <cstdint>
+#include <vector>
+
+#include "../../simulation/random_runs.hpp"
+
+namespace distributed::simulation {
+
+struct Step {
+  enum class Kind : std::uint8_t { wait, operation, invalid_call, fault, restart, heal };
+  Kind kind = Kind::wait;
+  std::size_t which = 0;  ///< the index of the operation or call, or the Fault
+  std::uint64_t seed = 0;
+  std::int64_t serial = 0;  ///< the step's place in the original plan, from 1
+};
+
+struct Plan {
+  std::uint64_t options_seed = 0;
+  std::uint64_t repair_seed = 0;
+  std::vector<Step> steps;
+};
+
+Plan plan_run(const ProtocolTest& test, std::uint64_t seed);
+
+}  // namespace distributed::simulation

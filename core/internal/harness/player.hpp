@@ -1,0 +1,24 @@
+#pragma once
+// Plays one plan of the harness on a new cluster, and checks the test's properties as it goes.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "plan.hpp"
+
+namespace distributed::simulation {
+
+inline constexpr const char* rejection_changes_nothing = "a rejected call changes nothing";
+
+struct Played {
+  std::optional<std::string> broken;  ///< the first property that didn't hold
+  std::uint64_t fingerprint = 0;      ///< of the times of all events, and the final state
+  std::string transcript;
+};
+
+enum class Transcribe : std::uint8_t { no, yes };
+
+Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe);
+
+}  // namespace distributed::simulation

@@ -1,0 +1,187 @@
+#pragma once
+// Deterministic simulation testing: random options, requests and faults for any protocol that has
+// the interface of simulation/cluster.hpp.
+//
+//   Harness harness{[](Draw& draw) {
+//     return SingleLeader{{.nodes = draw.number("nodes", 1u, 5u)}, draw.rng()};
+//   }};
+//   harness.operation("write", [](auto& db, Draw& draw) { db.write(draw.unique()); });
+//   harness.invalid_call("crash node 99", [](auto& db, Draw&) { db.crash(99); });
+//   harness.always("no follower is ahead", [](const auto& db) { return ...; });
+//   harness.at_rest("every write has ended", [](const auto& db) { return ...; });
+//   if (const auto failure = harness.search(10'000)) std::cout << failure->text();
+//
+// A seed decides a whole run:
+//
+//   1. It builds the cluster, and enables a random subset of the operations and kinds of fault.
+//   2. It takes random steps: an operation, a fault, a repair or a wait. Every always() property is
+//      checked after each step, and after each instant at which the cluster handles an event.
+//   3. The faults stop, and all links and nodes are repaired. The cluster must become settled().
+//      Then agrees() and every at_rest() property must hold, and still hold a while later.
+//
+// An invalid call must throw std::logic_error, and the run must go on exactly as it would have
+// without that call. Any other exception is a failure. A failing run is shrunk until no step can be
+// removed, and is reported with its transcript.
+//
+// The cluster needs now(), next_event(), advance_to() and settled(). The harness uses the rest of
+// the interface where it exists. If the cluster has size(), the nodes from that number on are
+// clients, which never crash. To keep a model of what should happen, derive a struct from it.
+//
+// Sources: J. Zhou et al., "FoundationDB: A Distributed Unbundled Transactional Key Value Store",
+// SIGMOD 2021, section 4; A. Groce et al., "Swarm Testing", ISSTA 2012.
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "draw.hpp"
+#include "random_runs.hpp"
+
+namespace distributed::simulation {
+
+template <typename Protocol>
+class Harness {
+ public:
+  using Action = std::function<void(Protocol&, Draw&)>;
+  using Property = std::function<bool(const Protocol&)>;
+
+  /// `make` builds a cluster from options that it draws.
+  explicit Harness(std::function<Protocol(Draw&)> make, HarnessOptions options = {}) {
+    test_.options = std::move(options);
+    test_.make = [build = std::move(make)](Draw& draw) -> std::unique_ptr<TestedCluster> {
+      return std::make_unique<Adapter>(build, draw);
+    };
+    if constexpr (requires(const Protocol& protocol) { protocol.agrees(); }) {
+      test_.agrees = [](const TestedCluster& cluster) { return unwrap(cluster).agrees(); };
+    }
+  }
+
+  /// A client's request, a change of options, or a fault of your own.
+  void operation(std::string name, Action action) {
+    test_.operations.push_back({std::move(name), wrap(std::move(action))});
+  }
+
+  /// A call that the cluster must reject.
+  void invalid_call(std::string name, Action action) {
+    test_.invalid_calls.push_back({std::move(name), wrap(std::move(action))});
+  }
+
+  /// A safety property.
+  void always(std::string name, Property holds) {
+    test_.always.push_back({std::move(name), wrap(std::move(holds))});
+  }
+
+  /// A property of the cluster once it has been repaired and has settled.
+  void at_rest(std::string name, Property holds) {
+    test_.at_rest.push_back({std::move(name), wrap(std::move(holds))});
+  }
+
+  /// Runs after the harness's own repairs, to undo your faults or to start a failover.
+  void repair(Action action) { test_.repair = wrap(std::move(action)); }
+
+  /// For protocols that promise to settle, or to agree, only under some options.
+  void settles_if(Property is_promised) { test_.promises_rest = wrap(std::move(is_promised)); }
+  void agrees_if(Property is_promised) { test_.promises_agreement = wrap(std::move(is_promised)); }
+
+  /// The cluster's state in words. A failure ends with it, and a rejected call must not change it.
+  void state(std::function<std::string(const Protocol&)> describe) {
+    test_.state = wrap(std::move(describe));
+  }
+
+  /// Runs one seed. The same seed gives the same result, as long as the test is unchanged.
+  std::optional<Failure> run(std::uint64_t seed) const { return run_seed(test_, seed); }
+
+  /// Runs `seeds` consecutive seeds, and stops at the first failure.
+  std::optional<Failure> search(std::uint64_t seeds, std::uint64_t first_seed = 1) const {
+    for (std::uint64_t done = 0; done < seeds; ++done) {
+      if (auto failure = run(first_seed + done)) return failure;
+    }
+    return std::nullopt;
+  }
+
+ private:
+  struct Adapter final : TestedCluster {
+    Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw) : protocol(make(draw)) {}
+
+    Time now() const override { return protocol.now(); }
+    Time next_event() const override { return protocol.next_event(); }
+    void advance_to(Time time) override { protocol.advance_to(time); }
+    bool settled() const override { return protocol.settled(); }
+
+    std::size_t servers() const override {
+      if constexpr (requires { protocol.size(); }) {
+        return static_cast<std::size_t>(protocol.size());
+      } else {
+        return protocol.network().size();
+      }
+    }
+    Network* network() override {
+      if constexpr (requires { protocol.network().heal(); }) return &protocol.network();
+      return nullptr;
+    }
+    Transcript* transcript() override {
+      if constexpr (requires { protocol.transcript(); }) return &protocol.transcript();
+      return nullptr;
+    }
+    bool crash([[maybe_unused]] NodeId node) override {
+      constexpr bool can_crash = requires {
+        protocol.crash(node), protocol.restart(node);
+      };
+      if constexpr (can_crash) protocol.crash(node);
+      return can_crash;
+    }
+    void restart([[maybe_unused]] NodeId node) override {
+      if constexpr (requires { protocol.restart(node); }) protocol.restart(node);
+    }
+
+    static constexpr bool has_messages = requires(Protocol & cluster) {
+      cluster.drop(MessageId{});
+    };
+    std::vector<Flight> in_flight() const override {
+      std::vector<Flight> flights;
+      if constexpr (has_messages) {
+        for (const Flight& flight : protocol.in_flight()) {
+          if (!flight.lost()) flights.push_back(flight);
+        }
+      }
+      return flights;
+    }
+    void drop([[maybe_unused]] MessageId message) override {
+      if constexpr (has_messages) protocol.drop(message);
+    }
+    void delay([[maybe_unused]] MessageId message, [[maybe_unused]] Time by) override {
+      if constexpr (has_messages) protocol.delay(message, by);
+    }
+    void duplicate([[maybe_unused]] MessageId message, [[maybe_unused]] Time behind) override {
+      if constexpr (has_messages) protocol.duplicate(message, behind);
+    }
+
+    Protocol protocol;
+  };
+
+  static const Protocol& unwrap(const TestedCluster& cluster) {
+    return static_cast<const Adapter&>(cluster).protocol;
+  }
+  static ProtocolTest::Action wrap(Action action) {
+    return [act = std::move(action)](TestedCluster& cluster, Draw& draw) {
+      act(static_cast<Adapter&>(cluster).protocol, draw);
+    };
+  }
+  template <typename Result>
+  static std::function<Result(const TestedCluster&)> wrap(
+      std::function<Result(const Protocol&)> query) {
+    return [ask = std::move(query)](const TestedCluster& cluster) { return ask(unwrap(cluster)); };
+  }
+
+  ProtocolTest test_;
+};
+
+template <typename Make>
+Harness(Make) -> Harness<std::invoke_result_t<Make, Draw&>>;
+template <typename Make>
+Harness(Make, HarnessOptions) -> Harness<std::invoke_result_t<Make, Draw&>>;
+
+}  // namespace distributed::simulation

@@ -1,0 +1,102 @@
+#pragma once
+// The options and results of simulation/harness.hpp, and the part of it that doesn't depend on the
+// protocol's type.
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "draw.hpp"
+
+namespace distributed::simulation {
+
+enum class Fault : std::uint8_t {
+  crash,        ///< a server goes down, and restarts later or at once
+  power_loss,   ///< a crash that also loses the messages that the server has in flight
+  partition,    ///< the nodes are split into two or three groups
+  one_way_cut,  ///< a link fails in one direction
+  loss,         ///< a message is dropped, or a link starts to lose some of its messages
+  delay,        ///< a message is delayed, so that others overtake it
+  duplicate,    ///< a message arrives twice
+};
+
+struct HarnessOptions {
+  /// Most waits are about this long or shorter; a few are up to 100 times as long. Choose about
+  /// one round trip.
+  Time pace = milliseconds(20);
+  /// How long the cluster may take to settle after the repairs.
+  Time time_to_settle = seconds(120);
+  /// The most steps in one run.
+  std::uint32_t steps = 60;
+  /// Faults that the protocol doesn't claim to tolerate.
+  std::vector<Fault> without{};
+  /// Whether the links between clients and servers fail too.
+  bool cuts_client_links = true;
+};
+
+struct Failure {
+  std::uint64_t seed = 0;  ///< Harness::run(seed) fails in the same way
+  std::string property;    ///< the name of what should have held
+  std::size_t steps = 0;   ///< how many steps are left after shrinking
+  std::string transcript;  ///< the options, the shrunk run and the final state
+
+  /// All of the above, for printing.
+  std::string text() const;
+};
+
+/// A cluster as the harness drives it. What the protocol lacks returns null or has no effect.
+class TestedCluster {
+ public:
+  virtual ~TestedCluster() = default;
+  virtual Time now() const = 0;
+  virtual Time next_event() const = 0;
+  virtual void advance_to(Time time) = 0;
+  virtual bool settled() const = 0;
+  virtual std::size_t servers() const = 0;
+  virtual Network* network() = 0;
+  virtual Transcript* transcript() = 0;
+  /// False if the protocol's nodes can't crash.
+  virtual bool crash(NodeId node) = 0;
+  virtual void restart(NodeId node) = 0;
+  /// The messages that are going to arrive.
+  virtual std::vector<Flight> in_flight() const = 0;
+  virtual void drop(MessageId message) = 0;
+  virtual void delay(MessageId message, Time by) = 0;
+  virtual void duplicate(MessageId message, Time behind) = 0;
+};
+
+/// What a Harness has been told. Its functions explain the members.
+struct ProtocolTest {
+  using Action = std::function<void(TestedCluster&, Draw&)>;
+  using Property = std::function<bool(const TestedCluster&)>;
+  struct NamedAction {
+    std::string name;
+    Action act;
+  };
+  struct NamedProperty {
+    std::string name;
+    Property holds;
+  };
+
+  HarnessOptions options;
+  std::function<std::unique_ptr<TestedCluster>(Draw&)> make;
+  std::vector<NamedAction> operations;
+  std::vector<NamedAction> invalid_calls;
+  std::vector<NamedProperty> always;
+  std::vector<NamedProperty> at_rest;
+  // Each of these may be empty.
+  Action repair;
+  Property agrees;
+  Property promises_rest;
+  Property promises_agreement;
+  std::function<std::string(const TestedCluster&)> state;
+};
+
+/// Plans the seed's run, plays it, and shrinks it if it fails.
+std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed);
+
+}  // namespace distributed::simulation
