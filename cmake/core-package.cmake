@@ -1,6 +1,5 @@
 # The package that find_package(distributed-data) finds.
 
-# microsims_install_core([core]) installs the library, and its older name if that is given.
 function(microsims_install_core)
   include(GNUInstallDirs)
   include(CMakePackageConfigHelpers)
@@ -11,15 +10,11 @@ function(microsims_install_core)
   set(headers "${CMAKE_INSTALL_INCLUDEDIR}/distributed")
 
   install(TARGETS distributed-core EXPORT distributed-data INCLUDES DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}")
-  if(ARGN)
-    install(TARGETS ${ARGN} EXPORT distributed-data INCLUDES DESTINATION "${headers}")
-  endif()
   install(DIRECTORY "${source}/" DESTINATION "${headers}" FILES_MATCHING PATTERN *.hpp PATTERN internal EXCLUDE)
   install(EXPORT distributed-data FILE distributed-data-targets.cmake DESTINATION "${package}")
   configure_package_config_file("${CMAKE_CURRENT_FUNCTION_LIST_DIR}/distributed-data-config.cmake.in"
                                 "${build}/to-install/distributed-data-config.cmake" INSTALL_DESTINATION "${package}"
                                 NO_SET_AND_CHECK_MACRO NO_CHECK_REQUIRED_COMPONENTS_MACRO)
-  # What is written against these headers keeps working in every later release.
   write_basic_package_version_file("${build}/distributed-data-config-version.cmake"
                                    VERSION ${version} COMPATIBILITY AnyNewerVersion)
   install(FILES "${build}/to-install/distributed-data-config.cmake" "${build}/distributed-data-config-version.cmake"
@@ -52,18 +47,12 @@ endfunction()
 # only into programs installs nothing of ours.
 function(microsims_finish_enclosing_project)
   set(names "distributed::core|distributed-core")
-  set(older_name "")
-  if(NOT TARGET core)
-    set(older_name core)
-    string(APPEND names "|core")
-  endif()
   get_target_property(should_install distributed-core MICROSIMS_INSTALL)
   if(should_install STREQUAL "AUTO")
     microsims_is_passed_on(should_install "${CMAKE_SOURCE_DIR}" "${names}")
   endif()
-  microsims_add_core_as_before()
   if(should_install)
-    microsims_install_core(${older_name})
+    microsims_install_core()
     get_target_property(build distributed-core BINARY_DIR)
     export(EXPORT distributed-data FILE "${build}/distributed-data-config.cmake")
   endif()

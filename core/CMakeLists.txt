@@ -1,5 +1,4 @@
 # The truth about distributed data. Knows the standard library and xxHash, nothing else.
-include(../cmake/core-as-before.cmake)
 include(../cmake/core-package.cmake)
 include(../cmake/xxhash.cmake)
 
@@ -71,7 +70,10 @@ endif()
 set_target_properties(distributed-core PROPERTIES
   EXPORT_NAME distributed::core MICROSIMS_VERSION ${PROJECT_VERSION} MICROSIMS_INSTALL "${MICROSIMS_INSTALL}")
 if(PROJECT_IS_TOP_LEVEL)
-  microsims_add_core_as_before()
+  # Our own code includes the headers as "partition/ring.hpp", and may use the internal ones.
+  add_library(core INTERFACE)
+  target_include_directories(core INTERFACE "${CMAKE_CURRENT_SOURCE_DIR}")
+  target_link_libraries(core INTERFACE distributed-core)
   if(MICROSIMS_INSTALL)
     microsims_install_core()
   endif()

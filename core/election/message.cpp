@@ -1,5 +1,7 @@
 #include "election/message.hpp"
 
+#include "text/phrase.hpp"
+
 namespace distributed::election {
 
 std::string_view name_of(ElectionMessage::Kind kind) {
@@ -9,11 +11,15 @@ std::string_view name_of(ElectionMessage::Kind kind) {
   return names[static_cast<std::size_t>(kind)];
 }
 
-bool operator==(ElectionMessage::Kind kind, std::string_view word) {
-  if (word == "request-vote") return kind == ElectionMessage::Kind::vote_request;
-  if (word == "vote-refused") return kind == ElectionMessage::Kind::refusal;
-  if (word == "heartbeat-reply") return kind == ElectionMessage::Kind::ack;
-  return name_of(kind) == word;
+std::string describe(const ElectionMessage& message) {
+  using Kind = ElectionMessage::Kind;
+  std::string text = phrase({name_of(message.kind), ", term ", message.term});
+  if (message.kind == Kind::append) {
+    append(text, {", entries ", message.log.index + 1, " to ", message.log.index + message.count});
+  } else if (message.kind == Kind::ack) {
+    append(text, {message.taken ? ", has entry " : ", retry after entry ", message.log.index});
+  }
+  return text;
 }
 
 }  // namespace distributed::election

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -63,9 +64,7 @@ struct ElectionMessage {
 /// The name of a message kind, such as "vote-request" or "vote".
 std::string_view name_of(ElectionMessage::Kind kind);
 
-/// Compares a kind with its name, for code from before 0.1.0, when kinds were strings. It also
-/// accepts the old names "request-vote", "vote-refused" and "heartbeat-reply".
-[[deprecated("it is an ElectionMessage::Kind")]] bool operator==(ElectionMessage::Kind kind,
-                                                                 std::string_view word);
+/// A message as a transcript shows it (simulation/transcript.hpp).
+std::string describe(const ElectionMessage& message);
 
 }  // namespace distributed::election

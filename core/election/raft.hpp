@@ -140,22 +140,6 @@ class Raft : public simulation::Cluster<ElectionMessage> {
 
   std::uint64_t events() const { return simulation_.handled(); }
 
-  // Names from before 0.1.0.
-
-  [[deprecated("it is write(node)")]] bool append(NodeId node) { return write(node); }
-  [[deprecated("it is set_past(node, log, term)")]] void set_log(NodeId node, LogPosition end) {
-    set_past(node, Log(end.index, {end.term, 0}), end.term);
-  }
-  [[deprecated("it is end_of(promises().applied())")]] LogPosition committed() const {
-    return end_of(promises_.applied());
-  }
-  [[deprecated("it is promises().broken()")]] bool one_leader_per_term() const {
-    return !promises_.broken() || promises_.broken()->promise != RaftPromise::election_safety;
-  }
-  [[deprecated("it is promises().broken()")]] bool leaders_complete() const {
-    return !promises_.broken() || promises_.broken()->promise != RaftPromise::leader_completeness;
-  }
-
   // Called by the engine.
   void receive(NodeId from, NodeId to, const ElectionMessage& message);
   void timer(NodeId node, std::uint64_t token);

@@ -57,8 +57,6 @@ class RaftPromises {
   /// Every entry that at least one node has applied, in log order. No crash may change these.
   const Log& applied() const { return applied_; }
 
-  using Sight = NodeState;  // the name of NodeState up to 0.3.0
-
  private:
   struct Seen {
     bool led = false;

@@ -26,16 +26,10 @@ struct ScheduleResult {
   std::uint32_t committed = 0;  ///< entries committed
   std::uint32_t mishaps = 0;    ///< crashes, restarts, network changes and message faults
   std::uint64_t events = 0;     ///< messages and timers handled
-  /// Kept from before 0.1.0. Not marked deprecated, because Clang would warn on every struct copy.
-  bool safe = !broken;
 };
 
 /// Runs one random schedule for one simulated second. With a rule left out, some schedules violate
 /// a safety property, which shows that the check can fail.
 ScheduleResult run_random_schedule(Generator& rng, RaftRule left_out = RaftRule::none);
-[[deprecated("it is RaftRule::durable_votes that is left out")]] inline ScheduleResult
-run_random_schedule(Generator& rng, bool durable_votes) {
-  return run_random_schedule(rng, durable_votes ? RaftRule::none : RaftRule::durable_votes);
-}
 
 }  // namespace distributed::election

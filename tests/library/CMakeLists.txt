@@ -33,19 +33,11 @@ elseif(WAY STREQUAL "fetched")
   FetchContent_MakeAvailable(distributed-data)
 endif()
 
-# What was written when the library was called `core`, here where nothing else is.
-if(WAY STREQUAL "fetched")
-  add_executable(as-before as_before.cpp)
-  target_link_libraries(as-before core)
-  set(name_of_core core)
-else()
-  add_library(core OBJECT core.cpp)
-  set(name_of_core distributed::core)
-endif()
+add_library(core OBJECT core.cpp)
 
 # A library of its own that passes the core on.
 add_library(storage INTERFACE)
-set_target_properties(storage PROPERTIES INTERFACE_LINK_LIBRARIES ${name_of_core})
+set_target_properties(storage PROPERTIES INTERFACE_LINK_LIBRARIES distributed::core)
 install(TARGETS storage EXPORT storage)
 install(EXPORT storage DESTINATION lib)
 export(EXPORT storage FILE storage.cmake)
