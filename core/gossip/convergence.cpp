@@ -33,10 +33,16 @@ void check_exact(std::uint32_t nodes, std::uint32_t fanout) {
                          " takes too long, see expected_curve");
 }
 
-// The probability that a node gets no news when it asks `calls` distinct nodes among its `peers`.
+// Either can be too small to compute as 1 minus the other.
+struct PullChances {
+  double missed = 0.0;
+  double heard = 0.0;
+};
+
+// The probability that a node gets no news, or some, when it asks `calls` distinct nodes among its `peers`.
 // `informed` of the peers have the news, and each answer arrives with probability `arrives`.
 // `informed` may be a mean, so it need not be a whole number.
-double missed_pull(double informed, double peers, std::uint32_t calls, double arrives) {
+PullChances pull_chances(double informed, double peers, std::uint32_t calls, double arrives) {
   std::vector<double> found(calls + 1, 0.0);  // found[i]: P(i of the peers asked are informed)
   found[0] = 1.0;
   for (std::uint32_t draw = 0; draw < calls; ++draw) {
@@ -46,11 +52,16 @@ double missed_pull(double informed, double peers, std::uint32_t calls, double ar
       found[count] *= 1.0 - hit;
     }
   }
-  double missed = 0.0;  // P(no informed peer's answer arrives)
-  for (std::uint32_t count = calls + 1; count-- > 0;) {
-    missed = missed * (1.0 - arrives) + found[count];
+  PullChances chances;
+  double all_lost = 1.0, any_arrives = 0.0;  // among the answers of `count` informed peers
+  for (std::uint32_t count = 0; count <= calls; ++count) {
+    chances.missed += found[count] * all_lost;
+    chances.heard += found[count] * any_arrives;
+    any_arrives += all_lost * arrives;
+    all_lost *= 1.0 - arrives;
   }
-  return missed;
+  const double total = chances.missed + chances.heard;  // 1, but for rounding
+  return {chances.missed / total, chances.heard / total};
 }
 
 // A Markov chain over the number of uninformed nodes.
@@ -109,13 +120,13 @@ class Chain {
   // of the others.
   std::vector<double> pulled(std::uint32_t uninformed) const {
     const double informed = nodes_ - uninformed;
-    const double misses = missed_pull(informed, nodes_ - 1.0, fanout_, arrives_);
+    const auto [misses, hears] = pull_chances(informed, nodes_ - 1.0, fanout_, arrives_);
     // The number left uninformed is binomial. Build it up node by node to avoid overflow.
     std::vector<double> state(uninformed + 1, 0.0);
     state[0] = 1.0;
     for (std::uint32_t node = 0; node < uninformed; ++node) {
       for (std::uint32_t left = node + 2; left-- > 0;) {
-        state[left] = state[left] * (1.0 - misses) + (left > 0 ? state[left - 1] * misses : 0.0);
+        state[left] = state[left] * hears + (left > 0 ? state[left - 1] * misses : 0.0);
       }
     }
     return state;
@@ -185,7 +196,7 @@ std::vector<double> expected_curve(Exchange exchange, std::uint32_t nodes, std::
     double misses = 1.0;
     if (nodes > 1) {
       if (exchange != Exchange::pull) misses *= power_of_rest(calls * arrives / peers, now);
-      if (exchange != Exchange::push) misses *= missed_pull(now, peers, calls, arrives);
+      if (exchange != Exchange::push) misses *= pull_chances(now, peers, calls, arrives).missed;
     }
     curve.push_back(nodes - (nodes - now) * misses);
   }
@@ -208,8 +219,8 @@ SpreadLaw spread_law(Exchange exchange, std::uint32_t nodes, std::uint32_t fanou
     for (std::uint32_t uninformed = 0; uninformed < nodes; ++uninformed) {
       mean += state[uninformed] * (nodes - uninformed);
     }
-    analytic.expected.push_back(mean);
-    analytic.complete.push_back(state[0]);
+    analytic.expected.push_back(std::clamp(mean, 1.0, n));  // rounding can exceed the bounds
+    analytic.complete.push_back(std::min(state[0], 1.0));
     return analytic.complete.size() <= rounds;
   });
   return analytic;

@@ -166,9 +166,14 @@ class AnalyticModel {
 
   double answered() const {
     const double others = setup_.shards - 1;
-    return cached_ + first_.reads * first_.reads_answered + first_.writes * first_.answers +
-           others * (other_.reads * other_.reads_answered + other_.writes * other_.answers) +
-           searches_answered();
+    const double answers =
+        cached_ + first_.reads * first_.reads_answered + first_.writes * first_.answers +
+        others * (other_.reads * other_.reads_answered + other_.writes * other_.answers) +
+        searches_answered();
+    // This is 1, but with the same rounding errors, so a shop that answers everything gets exactly 1.
+    const double requests = cached_ + first_.reads + first_.writes +
+                            others * (other_.reads + other_.writes) + searches_;
+    return answers / requests;
   }
 
   // The fraction of stale reads when customers reread their own writes. Those rows are never in the

@@ -247,6 +247,29 @@ class Search {
   std::vector<Change> trail_;
 };
 
+// An unanswered read says nothing. An unanswered write whose value nobody read can be assumed to have
+// never happened, and trying it anyway would double the states to search.
+std::vector<bool> operations_that_matter(const History& history) {
+  const auto is_answered = [](const Operation& operation) { return operation.answered(); };
+  if (std::all_of(history.begin(), history.end(), is_answered)) {
+    return std::vector<bool>(history.size(), true);
+  }
+  Visited values_read(2);
+  std::size_t distinct = 0;
+  for (const Operation& operation : history) {
+    if (operation.kind != Operation::read || !operation.answered()) continue;
+    distinct = std::max(distinct, values_read.number({operation.key, operation.value}) + 1);
+  }
+  std::vector<bool> matters;
+  for (const Operation& operation : history) {
+    const auto was_read = [&] {
+      return values_read.number({operation.key, operation.value}) < distinct;
+    };
+    matters.push_back(operation.answered() || (operation.kind == Operation::write && was_read()));
+  }
+  return matters;
+}
+
 }  // namespace
 
 Lines lines_of(const History& history, std::uint32_t key, bool wander) {
@@ -254,10 +277,11 @@ Lines lines_of(const History& history, std::uint32_t key, bool wander) {
   // Numbers the owners of lines. Each client is one owner, and its wandering reads are another.
   Visited owners(2);
   std::vector<std::size_t> last;  // each owner's latest line
+  const std::vector<bool> matters = operations_that_matter(history);
   for (std::size_t place = 0; place < history.size(); ++place) {
     const Operation& operation = history[place];
     const bool reads = operation.kind == Operation::read, alone = wander && reads;
-    if ((key != every_key && operation.key != key) || (reads && !operation.answered())) continue;
+    if ((key != every_key && operation.key != key) || !matters[place]) continue;
     const std::size_t owner = owners.number({operation.client, alone});
     if (owner == last.size()) {
       last.push_back(lines.size());

@@ -34,7 +34,7 @@ constexpr std::uint32_t every_key = 0xffffffff;
 
 /// One list per client, with its operations on register `key`. With `wander`, reads need not keep
 /// their place in their client's order, so each read (or multi-register read) gets its own list.
-/// Unanswered reads carry no information and are omitted.
+/// Unanswered reads are omitted, and so are unanswered writes of a value that nobody read.
 Lines lines_of(const History& history, std::uint32_t key = every_key, bool wander = false);
 
 /// Searches for an order of the operations in `lines` in which every read sees the last write

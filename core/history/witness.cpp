@@ -38,8 +38,11 @@ struct SentenceKey {
   std::size_t index = 0;
 };
 
-std::string_view letter(std::string_view letters, std::uint32_t number) {
-  return letters.substr(number % letters.size(), 1);
+// When the letters run out, they repeat with a number: A to Z, then A2 to Z2, and so on.
+std::string letter(std::string_view letters, std::uint32_t number) {
+  const std::string_view first = letters.substr(number % letters.size(), 1);
+  const std::size_t round = number / letters.size();
+  return round == 0 ? std::string{first} : phrase({first, round + 1});
 }
 
 // The operations of a contradiction in words.

@@ -56,9 +56,9 @@ Balance arc_balance(const HashRing<Scheme>& ring) {
   const auto points = ring.table().points();
   for (std::size_t i = 0; i < points.size(); ++i) {
     const auto arc = points[i] - points[i == 0 ? points.size() - 1 : i - 1];
-    // A single point owns the whole circle, but its arc of 2^32 or 2^64 wraps around to 0.
-    arcs[ring.nodes().index(ring.table().owner(i))] +=
-        points.size() == 1 ? 1.0 : static_cast<double>(arc);
+    // If all points coincide, the first owns the whole circle, but that arc wraps around to 0.
+    const bool owns_all = i == 0 && points.front() == points.back();
+    arcs[ring.nodes().index(ring.table().owner(i))] += owns_all ? 1.0 : static_cast<double>(arc);
   }
   return balance(ring.nodes(), arcs);
 }

@@ -1,6 +1,7 @@
 #pragma once
-// Maglev hashing: a lookup is one access to a table of prime size, in which every node has its
-// exact share of entries, give or take one.
+// Maglev hashing: a lookup is one access to a table of prime size, in which nodes of equal weight
+// have the same number of entries, give or take one. Every node gets a turn in the first round,
+// however light it is, so a heavy node can fall short of its share by up to one entry per node.
 //
 //   MaglevPartitioner cluster{{{.id = 1, .name = "a"}, {.id = 2, .name = "b"}}};
 //   cluster.owner("alice");

@@ -26,12 +26,13 @@ struct MembershipChange {
   Node node;  ///< the node that joined or left
 
   bool joined() const { return after.nodes().size() > before.nodes().size(); }
-  /// The smallest fraction of keys that must move to keep all nodes' shares equal: 1/N, where N is
-  /// the larger of the node counts before and after.
+  /// The smallest fraction of keys that must move to keep all shares in proportion to the weights:
+  /// the share of the node that joined or left. With equal weights, that is 1/N.
   double least() const;
   /// The expected fraction of keys that hash mod N moves, if all weights are 1.
   double hash_mod_law() const { return hash_mod_moves(before.nodes(), after.nodes()); }
-  /// How many of `keys` hash mod N actually moves.
+  /// How many of `keys` hash mod N actually moves. That method needs whole weights, so others are
+  /// scaled. Throws std::invalid_argument if that takes numbers above 1,000,000.
   std::size_t moved_by_hash_mod(std::span<const std::string> keys) const;
   /// How many nodes took over arcs from the node that left.
   std::size_t heirs() const;
@@ -44,7 +45,7 @@ struct MethodMoves {
 };
 
 /// Applies the change to five methods and returns the results in this order: the ring, rendezvous,
-/// Maglev, jump hash and hash mod N.
+/// Maglev, jump hash and hash mod N. Throws as moved_by_hash_mod() does.
 std::vector<MethodMoves> compare_methods(const MembershipChange& change,
                                          std::span<const std::string> keys);
 

@@ -57,6 +57,7 @@ void ShardMap::split(std::size_t shard) {
 }
 
 void ShardMap::merge(std::size_t shard) {
+  check_shard(shard);  // or the sum below could wrap around
   check_shard(shard + 1);
   --size_;
   if (!owners_.empty()) owners_.erase(owners_.begin() + static_cast<long>(shard) + 1);

@@ -182,6 +182,8 @@ std::optional<double> stale_share_law(const ReadReplicasOptions& options) {
   const double writes = writes_of(options);
   const bool spread = options.readers == Readers::replicas || options.routing == Routing::random ||
                       options.routing == Routing::round_robin;
+  // In a shared queue, a read waits while the replicas apply writes that came after it.
+  if (options.routing == Routing::one_queue) return std::nullopt;
   if (options.applying != Applying::in_line || options.traffic.seconds_off > 0 || !spread ||
       load_of(options, 0).all() >= options.service_rate) {
     return std::nullopt;

@@ -17,10 +17,13 @@ std::string UserQuery::condition() const {
   if (kind != QueryKind::range) return phrase({name_of(column), " = ", Users::text(column, low)});
   if (column == Column::country) {  // countries sort by region, not by name, so list each one
     std::string words = phrase({name_of(column), " = ", Users::text(column, low)});
-    for (std::uint32_t value = low + 1; value < high; ++value) {
+    for (std::uint32_t value = low + 1; value < std::min(high, Users::countries); ++value) {
       append(words, {" or ", Users::text(column, value)});
     }
     return words;
+  }
+  if (column == Column::name && high >= Users::names) {
+    return phrase({name_of(column), " from ", Users::text(column, low), " on"});
   }
   return phrase({name_of(column), " from ", Users::text(column, low), " to before ",
                  Users::text(column, high)});

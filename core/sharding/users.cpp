@@ -1,6 +1,7 @@
 #include "sharding/users.hpp"
 
 #include "random/distributions.hpp"
+#include "text/error.hpp"
 #include "text/phrase.hpp"
 
 namespace distributed {
@@ -38,6 +39,15 @@ std::string date(std::uint32_t day) {
                  digits(of_year - (153 * from_march + 2) / 5 + 1, 2)});
 }
 
+void check_value(Column column, std::uint32_t value) {
+  if (column == Column::name && value >= Users::names) {
+    throw_out_of_range("users: there is no name ", value, ", only ", Users::names);
+  }
+  if (column == Column::country && value >= Users::countries) {
+    throw_out_of_range("users: there is no country ", value, ", only ", Users::countries);
+  }
+}
+
 }  // namespace
 
 Users::Users(std::uint64_t seed, std::uint32_t rows, double exponent)
@@ -57,6 +67,7 @@ void Users::add(std::uint32_t rows) {
 }
 
 std::uint32_t Users::value(std::uint32_t row, Column column) const {
+  if (row >= size()) throw_out_of_range("users: there is no row ", row, ", only ", size());
   switch (column) {
     case Column::user_id:
       return row;
@@ -83,11 +94,13 @@ std::vector<std::size_t> Users::rows_of_values(Column column) const {
 }
 
 std::string Users::key(Column column, std::uint32_t value) {
+  check_value(column, value);
   if (column == Column::user_id) return phrase({"u", digits(value + 1, 7)});
   return column == Column::country ? all_countries[value].key : text(column, value);
 }
 
 std::string Users::text(Column column, std::uint32_t value) {
+  check_value(column, value);
   switch (column) {
     case Column::user_id:
       return phrase({value + 1});

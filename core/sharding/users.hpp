@@ -33,6 +33,7 @@ class Users {
   void add(std::uint32_t rows);
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(names_.size()); }
+  /// Throws std::out_of_range if there is no such row.
   std::uint32_t value(std::uint32_t row, Column column) const;
   /// How many values the column has so far.
   std::uint32_t values(Column column) const;
@@ -40,6 +41,7 @@ class Users {
   std::vector<std::size_t> rows_of_values(Column column) const;
   const Zipf& zipf() const { return zipf_; }
 
+  /// key() and text() throw std::out_of_range if there is no such name or country.
   static std::string key(Column column, std::uint32_t value);
   /// The value for people to read: "17", "US".
   static std::string text(Column column, std::uint32_t value);
