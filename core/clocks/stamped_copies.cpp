@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "text/error.hpp"
+
 namespace distributed {
 
 using simulation::Latency, simulation::Network, simulation::Time;
@@ -13,6 +15,8 @@ StampedCopies::StampedCopies(const std::vector<Time>& offsets, Generator rng,
       known_(offsets.size()) {}
 
 void StampedCopies::set_clocks(const std::vector<Time>& offsets, const BoundedClock& bounds) {
+  if (offsets.size() > known_.size())
+    throw_out_of_range("stamped copies: there are too many offsets");
   for (NodeId node = 0; node < offsets.size(); ++node) events_.set_offset(node, offsets[node]);
   events_.set_bounds(bounds);
 }
@@ -37,6 +41,9 @@ std::size_t StampedCopies::write(NodeId node, bool broadcast) {
 }
 
 void StampedCopies::send(NodeId from, const std::vector<NodeId>& to) {
+  for (const NodeId other : to) {
+    if (other >= known_.size()) throw_out_of_range("stamped copies: there is no node ", other);
+  }
   const std::size_t event = events_.send(from, now());
   for (const NodeId other : to) {
     simulation_.send(from, other, {CopyMessage::Kind::value, event, known_[from]});

@@ -39,7 +39,8 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
   /// See StampedEvents for `offsets` and `bounds`.
   StampedCopies(const std::vector<Time>& offsets, Generator rng, const BoundedClock& bounds = {});
 
-  /// Resets every node's clock offset. Clocks may jump backward.
+  /// Resets every node's clock offset. Clocks may jump backward. Throws std::out_of_range if there
+  /// are more offsets than nodes.
   void set_clocks(const std::vector<Time>& offsets, const BoundedClock& bounds);
 
   /// Writes on `node` and, if `broadcast` is set, sends to all other nodes. Returns the event
@@ -60,6 +61,7 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
   /// writers finish waiting.
   void let_writers_wait(bool wait) { writers_wait_ = wait; }
   Time next_event() const;
+  bool settled() const { return next_event() == simulation::never; }
   void advance_to(Time time) { simulation_.advance_to(time, *this); }
 
   // Called by the engine.

@@ -1,6 +1,7 @@
 #include "coordination/lock_service.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "text/error.hpp"
@@ -31,6 +32,15 @@ const LockServiceOptions& checked(const LockServiceOptions& options) {
 }
 
 }  // namespace
+
+std::string describe(const LockMessage& message) {
+  constexpr const char* names[] = {"keep-alive", "status",   "elsewhere",
+                                   "write",      "accepted", "refused"};
+  std::string text = names[static_cast<std::size_t>(message.kind)];
+  if (message.session != 0) append(text, {", session ", message.session});
+  if (message.token != 0) append(text, {", token ", message.token});
+  return text;
+}
 
 LockService::LockService(const LockServiceOptions& options, Generator rng)
     : Cluster({std::size_t{checked(options).servers} + options.workers + 1, options.latency},
@@ -108,10 +118,8 @@ void LockService::follow_log() {
 }
 
 void LockService::expire() {
-  for (const Session& session : sessions_) {
-    if (table_.has(session.id) && now() - session.heard >= options_.session_timeout) {
-      log(LockOperation::end, session.id);
-    }
+  for (const SessionId session : table_.sessions()) {
+    if (now() - find(session)->heard >= options_.session_timeout) log(LockOperation::end, session);
   }
 }
 
@@ -150,13 +158,16 @@ void LockService::notify(const Session& session) {
 }
 
 void LockService::store(NodeId worker, Token token) {
-  const bool is_old = token < largest_, accepted = !is_old || !options_.check_tokens;
-  largest_ = (std::max)(largest_, token);
-  writes_.push_back({worker, token, now(), accepted, accepted && is_old});
-  const auto kind = !accepted ? Event::refused : is_old ? Event::overwritten : Event::written;
-  events_.push_back({kind, worker, now(), token});
+  if (!is_accepted_.contains(token)) {
+    const bool is_old = token < largest_, accepted = !is_old || !options_.check_tokens;
+    largest_ = (std::max)(largest_, token);
+    is_accepted_[token] = accepted;
+    writes_.push_back({worker, token, now(), accepted, accepted && is_old});
+    const auto kind = !accepted ? Event::refused : is_old ? Event::overwritten : Event::written;
+    events_.push_back({kind, worker, now(), token});
+  }
   simulation_.send(store(), node_of(worker),
-                   {.kind = accepted ? Kind::accepted : Kind::refused, .token = token});
+                   {.kind = is_accepted_[token] ? Kind::accepted : Kind::refused, .token = token});
 }
 
 // --- The workers ---------------------------------------------------------------------------------
@@ -246,6 +257,8 @@ void LockService::read(NodeId worker, NodeId from, const LockMessage& message) {
     inner.server = *message.leader;
     keep_alive(worker);
   } else if (message.kind == Kind::refused) {
+    if (message.token <= inner.retried) return;
+    inner.retried = message.token;
     if (message.token == self.token) forget_lock(worker);
     if (!std::exchange(self.wants, true)) begin_session(worker);  // the worker retries
   } else if (message.kind == Kind::status && message.session == self.session) {
@@ -297,14 +310,14 @@ void LockService::timer(NodeId node, std::uint64_t token) {
   }
 }
 
-void LockService::crash_server(NodeId server) {
+void LockService::crash(NodeId server) {
   if (server >= options_.servers) throw_no_server(server);
   servers_.crash(server);
   network().crash(server);
   follow_log();
 }
 
-void LockService::restart_server(NodeId server) {
+void LockService::restart(NodeId server) {
   if (server >= options_.servers) throw_no_server(server);
   servers_.restart(server);
   network().restart(server);
@@ -322,7 +335,7 @@ NodeId LockService::servers_up() const {
   return up;
 }
 
-bool LockService::moves() const {
+bool LockService::settled() const {
   const bool served = has_majority();
   const bool works = std::any_of(workers_.begin(), workers_.end(), [&](const Worker& worker) {
     return !worker.paused && (served ? worker.session != 0 : worker.believes());
@@ -334,7 +347,15 @@ bool LockService::moves() const {
     all_know &= !servers_.up(server) || known >= servers_.promises().applied().size();
   }
   // Every session eventually ends, because its worker either closes it or goes silent.
-  return works || (served && !(table_.sessions().empty() && simulation_.quiet() && all_know));
+  return !works && (!served || (table_.sessions().empty() && simulation_.quiet() && all_know));
+}
+
+bool LockService::agrees() const {
+  std::vector<std::optional<NodeId>> holders;
+  for (NodeId server = 0; server < options_.servers; ++server) {
+    if (servers_.up(server)) holders.push_back(holder_known_by(server));
+  }
+  return std::adjacent_find(holders.begin(), holders.end(), std::not_equal_to{}) == holders.end();
 }
 
 std::optional<NodeId> LockService::holder() const {

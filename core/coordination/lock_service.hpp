@@ -27,7 +27,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -55,6 +57,9 @@ struct LockMessage {
   Token token = 0;
   std::optional<NodeId> leader{};
 };
+
+/// A message as a transcript shows it (simulation/transcript.hpp).
+std::string describe(const LockMessage& message);
 
 struct LockServiceOptions {
   NodeId servers = 3;  ///< 1 ... 9
@@ -116,11 +121,12 @@ class LockService : public simulation::Cluster<LockMessage> {
 
   void advance_to(Time time);
   Time next_event() const { return (std::min)(simulation_.next_event(), servers_.next_event()); }
-  /// Whether anything other than server-to-server traffic will happen without outside input. With a
-  /// majority up, that is until all sessions have ended and the servers know it. Without one, it is
-  /// only while a running worker believes that it holds the lock.
-  bool moves() const;
-  Time next_happening() const { return next_event(); }
+  /// Whether nothing but server-to-server traffic will happen without outside input. With a majority
+  /// up, that is once all sessions have ended and the servers know it. Without one, it is as soon as
+  /// no running worker believes that it holds the lock.
+  bool settled() const;
+  /// Whether the servers that are up know of the same holder, or all know of none.
+  bool agrees() const;
   /// The events since the last call.
   std::vector<Event> take_events() { return std::exchange(events_, {}); }
 
@@ -139,8 +145,10 @@ class LockService : public simulation::Cluster<LockMessage> {
   /// The number of servers that are up. The lock can change hands only while a majority is up.
   NodeId servers_up() const;
   bool has_majority() const { return 2 * servers_up() > options_.servers; }
-  void crash_server(NodeId server);
-  void restart_server(NodeId server);
+  /// Only servers crash. Both throw std::out_of_range for any other node.
+  void crash(NodeId server);
+  void restart(NodeId server);
+  std::size_t size() const { return options_.servers; }
 
   const LockServiceOptions& options() const { return options_; }
   const Worker& worker(NodeId worker) const { return workers_.at(worker); }
@@ -165,7 +173,7 @@ class LockService : public simulation::Cluster<LockMessage> {
   const election::Raft& servers() const { return servers_; }
   /// The largest token that reached the store; 0 before the first.
   Token largest_token() const { return largest_; }
-  /// The writes that reached the store, in order.
+  /// The writes that reached the store, in order. A duplicated message doesn't write again.
   const std::vector<Write>& writes() const { return writes_; }
 
   // The nodes that exchange messages: first the servers, then the workers, then the store.
@@ -186,6 +194,7 @@ class LockService : public simulation::Cluster<LockMessage> {
     Task task = Task::none;
     std::uint64_t tasks = 0;  // counts scheduled tasks; only the latest runs
     bool task_is_due = false;
+    Token retried = 0;  // the largest token whose refusal has made the worker retry
     std::vector<std::pair<NodeId, LockMessage>> unread{};
   };
   struct Session {
@@ -221,7 +230,8 @@ class LockService : public simulation::Cluster<LockMessage> {
   std::vector<Inner> inner_;
   std::vector<Write> writes_;
   std::vector<Event> events_;
-  Token largest_ = 0;  // the largest token that the store has seen
+  std::map<Token, bool> is_accepted_;  // a holder writes once, so its token identifies the write
+  Token largest_ = 0;                  // the largest token that the store has seen
 };
 
 }  // namespace distributed::coordination

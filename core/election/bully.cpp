@@ -1,5 +1,7 @@
 #include "election/bully.hpp"
 
+#include <algorithm>
+
 #include "text/error.hpp"
 
 namespace distributed::election {
@@ -85,9 +87,33 @@ std::vector<NodeId> Bully::coordinators() const {
   return found;
 }
 
+bool Bully::agrees() const {
+  const Node* first = nullptr;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!up(node)) continue;
+    if (!first) first = &nodes_[node];
+    if (coordinator(node) != first->coordinator) return false;
+  }
+  return true;
+}
+
+bool Bully::settled() const {
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!up(node)) continue;
+    if (holds_election(node)) return false;
+    auto highest = static_cast<NodeId>(size() - 1);
+    while (highest > node && !(up(highest) && network().connected(highest, node))) --highest;
+    if (options_.heartbeat_interval > 0 && coordinator(node) != highest) return false;
+  }
+  const auto messages = in_flight();
+  return std::all_of(messages.begin(), messages.end(),
+                     [](const auto& message) { return message.kind == Kind::heartbeat; });
+}
+
 void Bully::set_timeout(NodeId node, Time delay) {
   Node& self = nodes_.at(node);
   if (self.deadline == simulation::never) return;
+  delay = std::clamp<Time>(delay, 0, simulation::end_of_time);
   self.waits_since = now();
   self.deadline = now() + delay;
   set_timer(node, delay);

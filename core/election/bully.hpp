@@ -107,6 +107,13 @@ class Bully : public simulation::Cluster<ElectionMessage> {
   /// The processes that are up and believe that they are the coordinator.
   std::vector<NodeId> coordinators() const;
 
+  /// Whether the processes that are up follow the same coordinator, or all follow none.
+  bool agrees() const;
+
+  /// Whether only heartbeats are left. If there are any, every process must also follow the highest
+  /// one that it can hear.
+  bool settled() const;
+
   /// The messages sent so far, without heartbeats.
   const BullyMessages& messages() const { return messages_; }
 

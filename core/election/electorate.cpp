@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "election/failover_times.hpp"
+#include "text/error.hpp"
 
 namespace distributed::election {
 
@@ -16,6 +17,9 @@ constexpr Time longest_scene = simulation::seconds(3);
 constexpr Time links_lost_for = milliseconds(800), links_back_for = milliseconds(1000);
 
 RaftOptions raft_options(const Electorate::Settings& settings) {
+  if (settings.nodes < 3 || settings.nodes > 64) {
+    throw_invalid_argument("Electorate: there are ", settings.nodes, " nodes, must be 3 to 64");
+  }
   RaftOptions options = continental_raft();
   options.nodes = settings.nodes;
   options.pre_vote = settings.pre_vote;
@@ -45,14 +49,14 @@ Electorate::Electorate(const Settings& settings, Generator rng, Situation situat
   for (int i = 0; i < 2; ++i) write();
   settle();
   upset();
-  rests_ = true;
+  settled_ = true;
   begin(situation, *leader());
   elections_.clear();
   events_.clear();
 }
 
 void Electorate::settle() {
-  while (!rests_) advance_to(next_event());
+  while (!settled_) advance_to(next_event());
 }
 
 void Electorate::begin(Situation situation, NodeId leader) {
@@ -61,7 +65,7 @@ void Electorate::begin(Situation situation, NodeId leader) {
     case Situation::leader_leads:
       break;
     case Situation::split_vote:
-      set_up(leader, false);
+      crash(leader);
       for (NodeId node = 0; node < size(); ++node) set_timeout(node, milliseconds(200));
       break;
     case Situation::stale_candidate:
@@ -69,7 +73,7 @@ void Electorate::begin(Situation situation, NodeId leader) {
       write();
       advance_to(now() + milliseconds(100));
       isolate(other, false);
-      set_up(leader, false);
+      crash(leader);
       set_timeout(other, milliseconds(100));
       break;
     case Situation::flapping_node:
@@ -100,7 +104,10 @@ simulation::Cluster<ElectionMessage>& Electorate::cluster() {
 }
 
 Time Electorate::next_event() const {
-  return std::min(cluster().next_event(), flaps_.next);
+  const Time next = std::min(cluster().next_event(), flaps_.next);
+  // With every node down, no timer is left to notice that the cluster has become idle.
+  const Time may_settle_at = woken_at_ + shortest_scene;
+  return next == simulation::never && may_settle_at > now() ? may_settle_at : next;
 }
 
 void Electorate::advance_to(Time time) {
@@ -123,7 +130,7 @@ void Electorate::flap() {
 void Electorate::wake() {
   woken_at_ = now();
   candidacies_ = 0;
-  rests_ = false;
+  settled_ = false;
 }
 
 void Electorate::upset() {
@@ -133,18 +140,22 @@ void Electorate::upset() {
   wake();
 }
 
-void Electorate::set_up(NodeId node, bool up) {
+void Electorate::crash(NodeId node) {
+  if (!up(node)) return;
   upset();
-  if (is_raft()) {
-    up ? raft_.restart(node) : raft_.crash(node);
-  } else {
-    up ? bully_.restart(node) : bully_.crash(node);
-  }
+  is_raft() ? raft_.crash(node) : bully_.crash(node);
+  look_at(node);
+}
+
+void Electorate::restart(NodeId node) {
+  if (up(node)) return;
+  upset();
+  is_raft() ? raft_.restart(node) : bully_.restart(node);
   look_at(node);
 }
 
 void Electorate::crash_leader() {
-  if (const auto leader = this->leader()) set_up(*leader, false);
+  if (const auto leader = this->leader()) crash(*leader);
 }
 
 std::optional<NodeId> Electorate::first_down() const {
@@ -155,12 +166,12 @@ std::optional<NodeId> Electorate::first_down() const {
 }
 
 void Electorate::restart_any() {
-  if (const auto node = first_down()) set_up(*node, true);
+  if (const auto node = first_down()) restart(*node);
 }
 
 void Electorate::cut(NodeId a, NodeId b, bool cut) {
-  upset();
   cut ? cluster().network().cut(a, b) : cluster().network().restore(a, b);
+  upset();
 }
 
 void Electorate::heal() {
@@ -186,9 +197,10 @@ void Electorate::isolate(NodeId node, bool cut) {
 // Partitions the nodes into `sides` groups of consecutive nodes, starting at node `first`. Only the
 // last group can be a majority.
 void Electorate::split(NodeId sides, NodeId first) {
-  const NodeId most = sides == 2 ? size() / 2 : (size() + 2) / 3;
+  const NodeId most = sides == 2 ? (size() - 1) / 2 : (size() + 2) / 3;
   const auto side_of = [&](NodeId node) {
-    return std::min((node + size() - first) % size() / most, sides - 1);
+    const NodeId place = (node + size() - first) % size();
+    return place == size() - 1 ? sides - 1 : std::min(place / most, sides - 1);
   };
   for (NodeId a = 0; a < size(); ++a) {
     for (NodeId b = 0; b < a; ++b) {
@@ -208,9 +220,10 @@ void Electorate::write() {
 }
 
 void Electorate::write_to(NodeId node) {
+  if (node >= size()) throw_out_of_range("Electorate: there is no node ", node);
   if (!is_raft()) return;
-  wake();
   raft_.write(node);
+  wake();
 }
 
 Electorate::Role Electorate::role(NodeId node) const {
@@ -282,12 +295,12 @@ void Electorate::emit(ElectionEvent::Kind kind, NodeId node, std::uint32_t write
 // Records what has changed since the last event, and decides whether the cluster is idle.
 void Electorate::look() {
   for (NodeId node = 0; node < size(); ++node) look_at(node);
-  settled_ = is_settled();
+  agreed_ = agrees();
   const Time awake = now() - woken_at_;
   const bool reported =
-      awake >= longest_scene || (awake >= shortest_scene && (settled_ || is_hopeless()));
+      awake >= longest_scene || (awake >= shortest_scene && (agreed_ || is_hopeless()));
   const bool quiet = reported && cluster().in_flight().empty();
-  rests_ = flaps_.left == 0 && quiet;
+  settled_ = flaps_.left == 0 && quiet;
 }
 
 void Electorate::look_at(NodeId node) {
@@ -314,7 +327,8 @@ void Electorate::look_at(NodeId node) {
   seen.allegiance = allegiance;
   if (!is_raft()) return;
   const Log& log = raft_.log(node);
-  for (std::size_t i = 0; i < seen.log.size(); ++i) {
+  const std::size_t stable = std::min<std::size_t>(seen.committed, seen.log.size());
+  for (std::size_t i = stable; i < seen.log.size(); ++i) {
     const std::uint32_t write = seen.log[i].write;
     if (write > 0 && (i >= log.size() || log[i] != seen.log[i])) {
       emit(ElectionEvent::given_up, node, write);
@@ -325,7 +339,8 @@ void Electorate::look_at(NodeId node) {
     if (log[i].write > 0) emit(ElectionEvent::committed, node, log[i].write);
   }
   seen.committed = committed;
-  if (log != seen.log) seen.log = log;
+  seen.log.resize(stable);
+  seen.log.insert(seen.log.end(), log.begin() + static_cast<std::ptrdiff_t>(stable), log.end());
 }
 
 bool Electorate::is_behind(NodeId node) const {
@@ -337,7 +352,7 @@ bool Electorate::is_behind(NodeId node) const {
   return size() - ahead < majority_of(size());
 }
 
-bool Electorate::is_settled() const {
+bool Electorate::agrees() const {
   const auto leader = this->leader();
   if (!leader || (is_raft() && (raft_.leaders().size() > 1 || !reaches_majority(*leader)))) {
     return false;
@@ -352,7 +367,7 @@ bool Electorate::is_settled() const {
       if (bully_.coordinator(node) != highest) return false;
     } else if (linked(node, *leader)) {
       const Log& log = raft_.log(node);
-      if (raft_.term(node) != raft_.term(*leader) || log != raft_.log(*leader) ||
+      if (raft_.term(node) != raft_.term(*leader) || end_of(log) != end_of(raft_.log(*leader)) ||
           raft_.committed(node) != log.size()) {
         return false;
       }
@@ -375,10 +390,10 @@ bool Electorate::reaches_majority(NodeId node) const {
 
 // Whether there is no leader and none can be elected, after some live nodes (if any) have tried.
 bool Electorate::is_hopeless() const {
-  if (!is_raft() || !leaders().empty()) return false;
+  if (!leaders().empty()) return false;
   std::uint32_t living = 0;
   for (NodeId node = 0; node < size(); ++node) {
-    if (reaches_majority(node)) return false;
+    if (is_raft() ? reaches_majority(node) : up(node)) return false;
     living += up(node);
   }
   return candidacies_ >= std::min(living, 2u);

@@ -3,12 +3,12 @@
 // what happened, how long an election took, and when the cluster is idle.
 //
 //   Electorate nodes({.algorithm = ElectionAlgorithm::raft}, Generator{42});   // a node leads
-//   nodes.set_up(*nodes.leader(), false);
-//   while (!nodes.rests()) nodes.advance_to(nodes.next_event());
+//   nodes.crash(*nodes.leader());
+//   while (!nodes.settled()) nodes.advance_to(nodes.next_event());
 //   nodes.elections().back().took;                  // 334 ms
 //   nodes.take_events();                            // stood, elected, ...
 //
-// Heartbeats never stop, so the cluster counts as idle (rests()) once every node that a leader can
+// Heartbeats never stop, so the cluster counts as idle (settled()) once every node that a leader can
 // reach follows it, once it is certain that no node can be elected, or 3 s after the last outside
 // change. It is never idle within 300 ms of such a change, while a message is in flight, or while a
 // node is still flapping.
@@ -65,7 +65,8 @@ class Electorate {
     bool pre_vote = false;    ///< Raft only; set_pre_vote() can change it during a run
   };
 
-  /// Starts with the situation already set up. take_events() omits the events of the setup.
+  /// Starts with the situation already set up. take_events() omits the events of the setup. Throws
+  /// std::invalid_argument unless there are 3 to 64 nodes.
   Electorate(const Settings& settings, Generator rng,
              Situation situation = Situation::leader_leads);
 
@@ -82,18 +83,21 @@ class Electorate {
 
   NodeId size() const { return settings_.nodes; }
   Time now() const { return cluster().now(); }
-  bool rests() const { return rests_; }
+  bool settled() const { return settled_; }
+  /// Whether every node that is up follows a leader that it will keep, as far as its links allow.
+  bool agrees() const;
   /// Whether the cluster is idle without an agreed leader, because more elections would fail in the
   /// same way.
-  bool undecided() const { return rests_ && !settled_; }
+  bool undecided() const { return settled_ && !agreed_; }
   /// When the next event is due. It may have no visible effect.
   Time next_event() const;
   /// Simulates up to and including `time`, even if the cluster becomes idle before then.
   void advance_to(Time time);
 
-  // Changes from outside.
+  // Changes from outside. Those that take a node throw std::out_of_range if there is no such node.
 
-  void set_up(NodeId node, bool up);
+  void crash(NodeId node);
+  void restart(NodeId node);
   /// No effect if no node leads.
   void crash_leader();
   /// Restarts the lowest-numbered node that is down. No effect if all nodes are up.
@@ -152,7 +156,7 @@ class Electorate {
  private:
   struct Seen {
     Role role = Role::follower;
-    std::uint32_t allegiance = 0, committed = 0;
+    std::uint32_t allegiance = 0, committed = 0;  // the first `committed` entries never change
     Log log;
   };
   /// The schedule of a flapping node.
@@ -170,7 +174,6 @@ class Electorate {
   void look();
   void look_at(NodeId node);
   void emit(ElectionEvent::Kind kind, NodeId node, std::uint32_t write = 0);
-  bool is_settled() const;
   bool is_hopeless() const;
   bool reaches_majority(NodeId node) const;
   void upset();
@@ -187,7 +190,7 @@ class Electorate {
   Flaps flaps_;
   Time upset_at_ = 0, woken_at_ = 0;
   std::uint32_t candidacies_ = 0;  // elections and pre-votes started since the last wake()
-  bool rests_ = false, settled_ = false;
+  bool settled_ = false, agreed_ = false;
 };
 
 }  // namespace distributed::election

@@ -12,11 +12,10 @@ std::string_view name_of(ElectionMessage::Kind kind) {
 }
 
 std::string describe(const ElectionMessage& message) {
-  using Kind = ElectionMessage::Kind;
   std::string text = phrase({name_of(message.kind), ", term ", message.term});
-  if (message.kind == Kind::append) {
+  if (message.kind == ElectionMessage::Kind::append) {
     append(text, {", entries ", message.log.index + 1, " to ", message.log.index + message.count});
-  } else if (message.kind == Kind::ack) {
+  } else if (message.kind == ElectionMessage::Kind::ack) {
     append(text, {message.taken ? ", has entry " : ", retry after entry ", message.log.index});
   }
   return text;

@@ -46,18 +46,57 @@ void Raft::restart(NodeId node) {
   judge(node);
 }
 
-bool Raft::write(NodeId node) {
-  if (!up(node) || role(node) != RaftRole::leader) return false;
+std::uint32_t Raft::write(NodeId node) {
+  if (!up(node) || role(node) != RaftRole::leader) return 0;
   Node& self = nodes_[node];
-  self.log.push_back({self.ballot.term, ++writes_});
+  const auto number = static_cast<std::uint32_t>(writes_.size() + 1);
+  self.log.push_back({self.ballot.term, number});
+  writes_.push_back(end_of(self.log));
   commit(node);
   broadcast_entries(node);
   judge(node);
+  return number;
+}
+
+Raft::Fate Raft::fate(std::uint32_t write) const {
+  if (write == 0 || write > writes_.size()) throw_out_of_range("Raft: there is no write ", write);
+  const LogPosition place = writes_[write - 1];
+  const Log& applied = promises_.applied();
+  if (place.index <= applied.size()) {
+    return applied[place.index - 1].write == write ? Fate::committed : Fate::lost;
+  }
+  // Terms never fall along a log, so no entry can follow one from a later term.
+  return end_of(applied).term > place.term ? Fate::lost : Fate::pending;
+}
+
+bool Raft::agrees() const {
+  const Log* first = nullptr;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!up(node)) continue;
+    if (!first) first = &log(node);
+    if (log(node) != *first) return false;
+  }
   return true;
+}
+
+bool Raft::settled() const {
+  const std::optional<NodeId> head = leader();
+  if (!head) return false;
+  const LogPosition end = end_of(log(*head));
+  std::size_t live = 0;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!up(node)) continue;
+    ++live;
+    const bool follows = node == *head || role(node) == RaftRole::follower;
+    const bool has_all = end_of(log(node)) == end && committed(node) == end.index;
+    if (!follows || !has_all || term(node) != term(*head)) return false;
+  }
+  return live >= majority_of(size());
 }
 
 void Raft::set_past(NodeId node, const Log& log, std::uint32_t term) {
   nodes_.at(node).log = log;
+  nodes_[node].checked = 0;
   step_down(node, term);
   judge(node);
 }
@@ -153,7 +192,10 @@ void Raft::take_entries(NodeId from, NodeId to, const ElectionMessage& message) 
     for (std::uint32_t i = 0; i < message.count; ++i) {
       const LogEntry& entry = message.entries[i];
       // Truncate the log at the first entry that conflicts with the leader's.
-      if (index < log.size() && log[index].term != entry.term) log.resize(index);
+      if (index < log.size() && log[index].term != entry.term) {
+        log.resize(index);
+        self.checked = std::min(self.checked, log.size());
+      }
       if (index == log.size()) log.push_back(entry);
       ++index;
     }
@@ -225,6 +267,7 @@ void Raft::restart_timeout(NodeId node) {
 
 void Raft::wait(NodeId node, Time delay) {
   Node& self = nodes_[node];
+  delay = std::clamp<Time>(delay, 0, simulation::end_of_time);
   self.waits_since = now();
   self.deadline = now() + delay;
   // Most deadlines are postponed before they expire, so leave the timer alone and rearm it if it
@@ -307,9 +350,10 @@ void Raft::reply(NodeId from, NodeId to, Kind kind) {
 }
 
 void Raft::judge(NodeId node) {
-  const Node& self = nodes_[node];
-  promises_.look(node,
-                 {self.role == RaftRole::leader, self.ballot.term, self.committed, &self.log});
+  Node& self = nodes_[node];
+  promises_.look(node, {self.role == RaftRole::leader, self.ballot.term, self.committed, &self.log,
+                        self.checked});
+  self.checked = self.log.size();
 }
 
 }  // namespace distributed::election

@@ -88,9 +88,21 @@ class Raft : public simulation::Cluster<ElectionMessage> {
   /// Starts a crashed node as a follower with the term, vote and log that it had written to disk.
   void restart(NodeId node);
 
-  /// A client sends a write to a node, which appends it to its log. Returns false, and appends
-  /// nothing, if the node is down or is not a leader.
-  bool write(NodeId node);
+  /// A client sends a write to a node, which appends it to its log. Returns the write's number, from
+  /// 1. Returns 0, and appends nothing, if the node is down or is not a leader.
+  std::uint32_t write(NodeId node);
+
+  /// What has become of a write, as an observer sees it. Once `committed` or `lost`, it stays so.
+  /// Throws std::out_of_range for a number that write() didn't return.
+  enum class Fate : std::uint8_t { pending, committed, lost };
+  Fate fate(std::uint32_t write) const;
+
+  /// Whether the nodes that are up have the same log.
+  bool agrees() const;
+
+  /// Whether only heartbeats are left: a majority is up, and all of those nodes follow one leader and
+  /// know that its whole log is committed.
+  bool settled() const;
 
   /// Gives a node a log and a term without simulating how it got them. The state must be one that
   /// Raft could reach: a majority must know of every term that had a leader.
@@ -155,6 +167,7 @@ class Raft : public simulation::Cluster<ElectionMessage> {
     RaftRole role = RaftRole::follower;
     Ballot ballot;
     Log log;
+    std::size_t checked = 0;  // this many entries haven't changed since promises_ last saw the log
     std::uint32_t committed = 0;
     Votes backers;
     std::vector<Progress> others;  // used only while the node is leader
@@ -186,7 +199,7 @@ class Raft : public simulation::Cluster<ElectionMessage> {
   std::vector<Victory> victories_;
   RaftPromises promises_;
   std::uint64_t campaigns_ = 0;
-  std::uint32_t writes_ = 0;
+  std::vector<LogPosition> writes_;  // where each write was appended, by number - 1
 };
 
 }  // namespace distributed::election

@@ -5,9 +5,8 @@
 namespace distributed::election {
 namespace {
 
-// The length of the common prefix.
-std::size_t common(const Log& a, const Log& b) {
-  std::size_t length = 0;
+// The length of the common prefix, which is known to be at least `length`.
+std::size_t common(const Log& a, const Log& b, std::size_t length = 0) {
   while (length < a.size() && length < b.size() && a[length] == b[length]) ++length;
   return length;
 }
@@ -15,19 +14,26 @@ std::size_t common(const Log& a, const Log& b) {
 }  // namespace
 
 void RaftPromises::look(NodeId node, const NodeState& state) {
-  Seen& seen = nodes_[node];
-  const bool wrote = seen.log != *state.log;
+  Seen& seen = nodes_.at(node);
+  const Log& log = *state.log;
+  const std::size_t known = std::min({state.unchanged, seen.log.size(), log.size()});
+  const std::size_t unchanged = common(seen.log, log, known);
+  const bool dropped = unchanged < seen.log.size();
+  const bool wrote = dropped || unchanged < log.size();
   const bool reigns = state.leads && !(seen.led && seen.term == state.term);
-  if (wrote && state.leads && !reigns && common(seen.log, *state.log) < seen.log.size()) {
-    breach(RaftPromise::leader_append_only, node, state.term);
+  if (dropped && state.leads && !reigns) breach(RaftPromise::leader_append_only, node, state.term);
+  if (wrote) {
+    seen.log.resize(unchanged);
+    seen.log.insert(seen.log.end(), log.begin() + static_cast<std::ptrdiff_t>(unchanged),
+                    log.end());
+    seen.applied = std::min(seen.applied, unchanged);
+    look_at_log(node, unchanged);
   }
-  if (wrote) look_at_log(node, *state.log);
   if (reigns) look_at_leader(node, state);
   if (wrote || state.committed > seen.committed) look_at_applied(node, state);
   seen.led = state.leads;
   seen.term = state.term;
   seen.committed = state.committed;
-  if (wrote) seen.log = *state.log;
 }
 
 void RaftPromises::breach(RaftPromise promise, NodeId node, std::uint32_t at) {
@@ -48,21 +54,25 @@ void RaftPromises::look_at_leader(NodeId node, const NodeState& state) {
   reigns_.push_back({state.term, node, *state.log});
 }
 
-void RaftPromises::look_at_log(NodeId node, const Log& log) {
-  for (const Seen& other : nodes_) {
-    if (&other == &nodes_[node]) continue;
-    // Find the last index at which the terms match. The logs must be identical up to there.
-    std::size_t i = std::min(log.size(), other.log.size());
-    while (i > 0 && log[i - 1].term != other.log[i - 1].term) --i;
-    if (common(log, other.log) < i) {
-      breach(RaftPromise::log_matching, node, static_cast<std::uint32_t>(i));
-    }
+void RaftPromises::look_at_log(NodeId node, std::size_t unchanged) {
+  const Log& log = nodes_[node].log;
+  for (NodeId other = 0; other < nodes_.size(); ++other) {
+    if (other == node) continue;
+    const Log& others = nodes_[other].log;
+    std::size_t& shared = shared_[std::min(node, other) * nodes_.size() + std::max(node, other)];
+    shared = common(log, others, std::min(shared, unchanged));
+    // Beyond their common prefix, two logs must never have the same term at an index.
+    const std::size_t checked = std::max(shared, unchanged);
+    std::size_t i = std::min(log.size(), others.size());
+    while (i > checked && log[i - 1].term != others[i - 1].term) --i;
+    if (i > checked) breach(RaftPromise::log_matching, node, static_cast<std::uint32_t>(i));
   }
 }
 
 void RaftPromises::look_at_applied(NodeId node, const NodeState& state) {
   const Log& log = *state.log;
-  const std::size_t same = common(applied_, log);
+  std::size_t& same = nodes_[node].applied;
+  same = common(applied_, log, same);
   if (same < std::min<std::size_t>(applied_.size(), state.committed)) {
     breach(RaftPromise::state_machine_safety, node, static_cast<std::uint32_t>(same + 1));
   }

@@ -34,13 +34,15 @@ enum class RaftPromise : std::uint8_t {
 
 class RaftPromises {
  public:
-  explicit RaftPromises(std::size_t nodes) : nodes_(nodes) {}
+  explicit RaftPromises(std::size_t nodes) : nodes_(nodes), shared_(nodes * nodes) {}
 
   /// A node's state after one of its steps.
   struct NodeState {
     bool leads;
     std::uint32_t term, committed;  ///< `committed`: how many committed entries it has applied
     const Log* log;
+    /// How many entries are known to be as in the node's last state. These aren't checked again.
+    std::size_t unchanged = 0;
   };
   /// Checks a node's state. Call it in step order; nodes that did nothing can be skipped.
   void look(NodeId node, const NodeState& state);
@@ -62,6 +64,7 @@ class RaftPromises {
     bool led = false;
     std::uint32_t term = 0, committed = 0;
     Log log;
+    std::size_t applied = 0;  // at least this many entries of `log` equal those of applied_
   };
   struct Reign {
     std::uint32_t term;
@@ -71,10 +74,11 @@ class RaftPromises {
 
   void breach(RaftPromise promise, NodeId node, std::uint32_t at);
   void look_at_leader(NodeId node, const NodeState& state);
-  void look_at_log(NodeId node, const Log& log);
+  void look_at_log(NodeId node, std::size_t unchanged);
   void look_at_applied(NodeId node, const NodeState& state);
 
   std::vector<Seen> nodes_;
+  std::vector<std::size_t> shared_;  // the common prefix of the logs of a < b, at a * nodes + b
   std::vector<Reign> reigns_;
   Log applied_;
   std::vector<std::uint32_t> committed_in_;  // for each applied entry, the term of its commit

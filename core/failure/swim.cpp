@@ -57,10 +57,10 @@ std::size_t Swim::place(std::uint32_t from, std::uint32_t to) const {
   return std::size_t{from} * options_.members + to;
 }
 
-void Swim::stop(std::uint32_t member) {
+void Swim::crash(std::uint32_t member) {
   running_.at(member) = 0;
 }
-void Swim::resume(std::uint32_t member) {
+void Swim::restart(std::uint32_t member) {
   running_.at(member) = 1;
 }
 
@@ -189,7 +189,7 @@ void Swim::hear(std::uint32_t observer, const MemberUpdate& update) {
     std::uint32_t next = update.incarnation;
     conclude(observer, {observer, MemberState::alive, count_up(next, "SWIM: the incarnation")});
   } else if (update.state == MemberState::dead) {
-    stop(observer);
+    crash(observer);
   }
 }
 

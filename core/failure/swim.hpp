@@ -3,7 +3,7 @@
 // alive.
 //
 //   Swim group{{.members = 20}, rng};
-//   group.stop(7);
+//   group.crash(7);
 //   group.run_period(rng);               // every member probes another one
 //   group.opinion(0, 7).state;              // alive, then suspect, then dead
 //
@@ -70,7 +70,7 @@ struct Opinion {
   std::uint32_t since = 0;  ///< the period in which the opinion was formed
 };
 
-/// A message from the last period. `lost` covers packet loss, cut links and stopped receivers.
+/// A message from the last period. `lost` covers packet loss, cut links and crashed receivers.
 struct SwimMessage {
   enum class Kind : std::uint8_t { ping, ack, ping_request };
   Kind kind = Kind::ping;
@@ -90,10 +90,10 @@ class Swim {
   /// members, no room for updates, a multiplier of 0 or a loss outside 0 to 1.
   Swim(const SwimOptions& options, Generator& rng);
 
-  /// A stopped member neither acts nor answers until it is resumed. stop() and resume() throw
-  /// std::out_of_range for an unknown member.
-  void stop(std::uint32_t member);
-  void resume(std::uint32_t member);
+  /// A crashed member neither acts nor answers until it restarts, with the list that it had. Both
+  /// throw std::out_of_range for an unknown member.
+  void crash(std::uint32_t member);
+  void restart(std::uint32_t member);
 
   /// Cuts or restores the one-way link from `from` to `to`. Throws std::out_of_range for an unknown
   /// member.

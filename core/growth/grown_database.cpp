@@ -82,7 +82,8 @@ bool GrownDatabase::is_leader(std::uint32_t machine) const {
 }
 
 void GrownDatabase::set_up(std::uint32_t machine, bool up) {
-  machines_.at(machine).up = up;
+  if (machines_.at(machine).up == up) return;
+  machines_[machine].up = up;
   machines_[machine].free_at = now_;
   count(shard_of(machine));
 }

@@ -58,7 +58,8 @@ class GrownDatabase {
   std::uint32_t machines() const { return static_cast<std::uint32_t>(machines_.size()); }
   bool is_leader(std::uint32_t machine) const;
   bool up(std::uint32_t machine) const { return machines_.at(machine).up; }
-  void set_up(std::uint32_t machine, bool up);
+  void crash(std::uint32_t machine) { set_up(machine, false); }
+  void restart(std::uint32_t machine) { set_up(machine, true); }
   /// While the cache is down, the database serves all reads. The cache comes back warm, with the
   /// popular rows already in it.
   void set_cache_up(bool up);
@@ -84,6 +85,8 @@ class GrownDatabase {
   std::uint64_t asked(std::uint32_t machine) const { return machines_.at(machine).asked; }
 
  private:
+  void set_up(std::uint32_t machine, bool up);
+
   struct Machine {
     bool up = true, is_far = false;
     Time free_at = 0, worked = 0, reports_until = 0;

@@ -6,7 +6,7 @@
 //   directory.look_up(7);                          // hit: asks the shard directly
 //   directory.move(7, 3);                          // the client's cache does not change
 //   directory.look_up(7);                          // stale: asks the old shard first, in vain
-//   directory.set_up(false);                       // directory down: uncached rows now fail
+//   directory.crash();                             // directory down: uncached rows now fail
 //
 //              miss    client -> directory, client -> shard                          2 requests
 //              hit     client -> shard                                               1
@@ -59,7 +59,8 @@ class CachedDirectory {
   /// Adds a row and returns its index.
   std::size_t add(NodeId owner);
 
-  void set_up(bool up) { up_ = up; }
+  void crash() { up_ = false; }
+  void restart() { up_ = true; }
   void set_redirects(bool shards_redirect) { redirects_ = shards_redirect; }
   bool up() const { return up_; }
   bool redirects() const { return redirects_; }

@@ -83,11 +83,11 @@ std::vector<ReplicaGroup::Hint> ReplicaGroup::hand_off() {
   return delivered;
 }
 
-void ReplicaGroup::fail(int node) {
+void ReplicaGroup::crash(int node) {
   up_[index(node)] = false;
 }
 
-void ReplicaGroup::recover(int node) {
+void ReplicaGroup::restart(int node) {
   up_[index(node)] = true;
 }
 

@@ -3,9 +3,9 @@
 // operation.
 //
 //   ReplicaGroup group{{3, 2, 2}, 5, QuorumKind::sloppy};
-//   group.fail(1);
+//   group.crash(1);
 //   group.write();            // version 1 on nodes 0 and 2, and on node 3 with a hint for node 1
-//   group.recover(1);
+//   group.restart(1);
 //   group.hand_off();         // node 3 gives version 1 to node 1 and forgets it
 //   group.read(rng);          // needs two answers, and repairs out-of-date replicas
 //
@@ -75,10 +75,10 @@ class ReplicaGroup {
   std::vector<Hint> hand_off();
 
   /// Throws std::out_of_range for an unknown node.
-  void fail(int node);
+  void crash(int node);
 
   /// Throws std::out_of_range for an unknown node.
-  void recover(int node);
+  void restart(int node);
 
   /// Throws std::out_of_range for an unknown node.
   bool is_up(int node) const;

@@ -14,6 +14,8 @@ namespace {
 using Kind = RowMessage::Kind;
 
 constexpr Time read_timeout = milliseconds(200);  // how long a read waits for missing answers
+constexpr Time hint_timeout =
+    milliseconds(500);  // how long a fallback node waits before it resends
 
 ReplicatedRowsOptions checked(const ReplicatedRowsOptions& options) {
   if (options.copies < 1 || options.nodes < options.copies || options.nodes > 64) {
@@ -31,11 +33,21 @@ ReplicatedRowsOptions checked(const ReplicatedRowsOptions& options) {
 
 }  // namespace
 
+std::string describe(const RowMessage& message) {
+  constexpr const char* names[] = {"write",  "hint",   "handoff", "read",
+                                   "answer", "repair", "hashes",  "rows"};
+  std::string text = names[static_cast<std::size_t>(message.kind)];
+  for (const auto& [row, copy] : message.rows)
+    append(text, {", row ", row, " version ", copy.version});
+  return text;
+}
+
 ReplicatedRows::ReplicatedRows(const ReplicatedRowsOptions& options, Generator rng)
     : Cluster(simulation::Network(checked(options).nodes + std::size_t{1}, options.latency), rng),
       options_(options),
       nodes_(options.copies),
       forgotten_(options.rows) {
+  simulation_.watch_links();
   for (Node& node : nodes_) node.copies.resize(options.rows);
   // Give each row the next unused key that hashes to the row's leaf.
   const HashTree tree(options.tree_levels);
@@ -87,19 +99,48 @@ void ReplicatedRows::keep(const Hint& hint) {
   }
 }
 
-// Hands off the hints, with one message from each holder to each owner.
+bool ReplicatedRows::can_hand_back(const Hint& hint) const {
+  return up(hint.keeper) && up(hint.owner) && network().connected(hint.keeper, hint.owner);
+}
+
 void ReplicatedRows::hand_back() {
-  for (NodeId keeper = options_.copies; keeper < options_.nodes; ++keeper) {
-    for (NodeId owner = 0; owner < options_.copies; ++owner) {
-      RowMessage message{Kind::hand_back};
-      for (const Hint& hint : hints_) {
-        if (hint.keeper == keeper && hint.owner == owner) {
-          message.rows.push_back({hint.row, hint.copy});
-        }
+  for (NodeId keeper = options_.copies; keeper < options_.nodes; ++keeper) hand_back(keeper);
+}
+
+// Hands off the node's hints, with one message to each owner.
+void ReplicatedRows::hand_back(NodeId keeper) {
+  for (NodeId owner = 0; owner < options_.copies; ++owner) {
+    RowMessage message{Kind::hand_back};
+    for (const Hint& hint : hints_) {
+      if (hint.keeper == keeper && hint.owner == owner && can_hand_back(hint)) {
+        message.rows.push_back({hint.row, hint.copy});
       }
-      if (!message.rows.empty() && up(owner)) simulation_.send(keeper, owner, std::move(message));
     }
+    if (message.rows.empty()) continue;
+    simulation_.send(keeper, owner, std::move(message));
+    simulation_.cancel_timers(keeper);
+    simulation_.set_timer(keeper, hint_timeout, 0);
   }
+}
+
+void ReplicatedRows::timer(NodeId node, std::uint64_t token) {
+  node == client() ? finish_read(static_cast<std::uint32_t>(token)) : hand_back(node);
+}
+
+bool ReplicatedRows::settled() const {
+  return simulation_.quiet() && readings_.empty() &&
+         std::none_of(hints_.begin(), hints_.end(),
+                      [this](const Hint& hint) { return can_hand_back(hint); });
+}
+
+bool ReplicatedRows::agrees() const {
+  const Node* first = nullptr;
+  for (NodeId node = 0; node < options_.copies; ++node) {
+    if (!up(node)) continue;
+    if (!first) first = &nodes_[node];
+    if (nodes_[node].copies != first->copies) return false;
+  }
+  return true;
 }
 
 void ReplicatedRows::read(RowId row) {
@@ -221,6 +262,9 @@ void ReplicatedRows::receive(NodeId from, NodeId to, const RowMessage& message) 
     case Kind::answer:
       for (Reading& reading : readings_) {
         if (reading.number != message.about) continue;
+        for (const auto& [node, copy] : reading.answers) {
+          if (node == from) return;  // a duplicate
+        }
         reading.answers.emplace_back(from, message.rows[0].copy);
         if (reading.answers.size() == reading.awaited) finish_read(message.about);
         return;
@@ -247,7 +291,7 @@ void ReplicatedRows::restart(NodeId node) {
 }
 
 void ReplicatedRows::skip(Time time) {
-  if (time > 0) skipped_ += time;
+  skipped_ += std::clamp<Time>(time, 0, simulation::end_of_time - skipped_);
   forget_tombstones();
 }
 

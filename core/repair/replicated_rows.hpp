@@ -13,6 +13,7 @@
 //
 //   hint         a fallback node keeps a write for a replica that is down. Once the replica has
 //                been down for longer than `hint_window`, no more hints are stored for it.
+//                When it is back, the fallback node sends it the hint until that arrives.
 //   read         asks all live replicas, and writes the newest version to those that are behind
 //   comparison   two nodes compare their hash trees (hash_tree.hpp) from the root down, message by
 //                message, and exchange the rows of the leaves that differ
@@ -30,6 +31,7 @@
 // version 4.0 a read repairs only the replicas that its consistency level requires (none at ONE).
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "../simulation/cluster.hpp"
@@ -75,6 +77,9 @@ struct RowMessage {
   std::uint32_t about = 0;
 };
 
+/// A message as a transcript shows it (simulation/transcript.hpp).
+std::string describe(const RowMessage& message);
+
 class ReplicatedRows : public simulation::Cluster<RowMessage> {
  public:
   using NodeId = simulation::NodeId;
@@ -103,6 +108,8 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   /// Throws std::out_of_range if `nodes`, `copies`, `tree_levels` or `rows` is out of range.
   ReplicatedRows(const ReplicatedRowsOptions& options, Generator rng);
 
+  /// The number of replicas and fallback nodes.
+  std::size_t size() const { return options_.nodes; }
   /// The client's id, which follows the last node's.
   NodeId client() const { return options_.nodes; }
 
@@ -141,13 +148,15 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   const ReplicatedRowsOptions& options() const { return options_; }
 
   void advance_to(Time time) { simulation_.advance_to(time, *this); }
-  /// Whether any events or reads are still pending.
-  bool moves() const { return !simulation_.quiet() || !readings_.empty(); }
-  Time next_happening() const { return next_event(); }
+  /// Whether no message or read is pending, and no hint can be handed off.
+  bool settled() const;
+  /// Whether the replicas that are up have the same version of every row.
+  bool agrees() const;
 
   // Called by the engine.
   void receive(NodeId from, NodeId to, const RowMessage& message);
-  void timer(NodeId, std::uint64_t read) { finish_read(static_cast<std::uint32_t>(read)); }
+  void timer(NodeId node, std::uint64_t token);
+  void links_restored() { hand_back(); }
 
  private:
   struct Node {
@@ -157,14 +166,16 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   struct Reading {
     RowId row;
     std::uint32_t number, awaited;
-    std::vector<std::pair<NodeId, RowCopy>> answers{};
+    std::vector<std::pair<NodeId, RowCopy>> answers{};  // at most one per replica
   };
 
   Time age() const { return now() + skipped_; }
   void put(RowId row, bool deleted);
   bool take(NodeId node, const RowMessage::Row& row);
   void keep(const Hint& hint);
+  bool can_hand_back(const Hint& hint) const;
   void hand_back();
+  void hand_back(NodeId keeper);
   void forget_tombstones();
   void finish_read(std::uint32_t number);
   HashTree tree(NodeId node) const;

@@ -51,7 +51,7 @@ Handover hand_over_from(std::uint32_t writer, const SiteRules& rules, Time link)
   for (const std::uint32_t client : {writer, 1 - writer}) {
     client == writer ? sites.write(client) : sites.read(client);
     while (sites.requests().back().outcome == SiteRequest::waiting) {
-      sites.advance_to(sites.next_happening());
+      sites.advance_to(sites.next_event());
     }
     waited += sites.requests().back().ended - sites.requests().back().called;
   }

@@ -5,6 +5,7 @@
 
 #include "random/distributions.hpp"
 #include "replication/lost_writes.hpp"
+#include "text/error.hpp"
 
 namespace distributed::replication {
 
@@ -45,6 +46,13 @@ ReplicaSet::ReplicaSet(std::uint64_t seed)
 }
 
 void ReplicaSet::change(const Settings& settings) {
+  if (settings.acks < 1 || settings.acks >= static_cast<int>(Settings::nodes) ||
+      settings.ack_timeout_ms <= 0 || settings.link_ms < 0 || settings.apply_ms < 0 ||
+      settings.rate <= 0) {
+    throw_invalid_argument(
+        "ReplicaSet: needs 1 <= acks <= 3, ack_timeout_ms > 0, link_ms >= 0, apply_ms >= 0 and "
+        "rate > 0");
+  }
   // Ignore changes to apply_ms and rate, which don't affect the latency of a pending write.
   Settings same = settings;
   same.apply_ms = settings_.apply_ms;
@@ -59,20 +67,12 @@ void ReplicaSet::change(const Settings& settings) {
   note();
 }
 
-void ReplicaSet::write() {
-  write(never);
-}
-
-void ReplicaSet::write_long() {
-  write(long_work);
-}
-
 void ReplicaSet::disturbed() {
   uneven_ = true;
   if (!own_.empty() && !own_.back().told) expected_latency_.reset();
 }
 
-void ReplicaSet::write(Time apply) {
+std::uint32_t ReplicaSet::write(Time apply) {
   uneven_ = uneven_ && !cluster_.settled();
   const bool whole =
       cluster_.live() == Settings::nodes && !cut_ && !cluster_.degraded() && !uneven_;
@@ -81,9 +81,11 @@ void ReplicaSet::write(Time apply) {
                         *expected_latency_ > settings_.ack_timeout_ms;
   if (runs_out) expected_latency_.reset();
   own_.push_back({cluster_.write(0, apply)});
+  return own_.back().number;
 }
 
-void ReplicaSet::read(std::optional<NodeId> node) {
+std::uint32_t ReplicaSet::read(std::optional<NodeId> node) {
+  if (node && *node >= Settings::nodes) throw_out_of_range("ReplicaSet: there is no node ", *node);
   std::vector<NodeId> candidates;
   for (NodeId each = 0; each < Settings::nodes; ++each) {
     if (node ? each == *node : cluster_.up(each)) candidates.push_back(each);
@@ -96,6 +98,7 @@ void ReplicaSet::read(std::optional<NodeId> node) {
   asked_.push_back({acknowledged_, read_, own_.empty() ? 0 : own_.back().number});
   unread_.push_back(
       cluster_.read(plan.node, waits ? plan.needs : acknowledged_, waits ? patience : 0));
+  return unread_.back();
 }
 
 void ReplicaSet::come(Time at) {
@@ -116,9 +119,18 @@ void ReplicaSet::burst() {
   for (int i = 0; i < 10; ++i) come(now() + milliseconds(i));
 }
 
-void ReplicaSet::crash_or_restart(NodeId node, bool up) {
+void ReplicaSet::crash(NodeId node) {
+  cluster_.crash(node);
+  replace_dead_leader();
+}
+
+void ReplicaSet::restart(NodeId node) {
+  cluster_.restart(node);
+  replace_dead_leader();
+}
+
+void ReplicaSet::replace_dead_leader() {
   disturbed();
-  up ? cluster_.restart(node) : cluster_.crash(node);
   take_over(cluster_.fail_over());
   note();
 }
@@ -142,7 +154,13 @@ void ReplicaSet::take_over(const std::optional<Failover>& failover) {
   ++failovers_;
   promotion_.reset();
   const NodeId before = failover->old_leader;
-  lost_last_ = failover->lost_confirmed.size();
+  // The new leader may have writes that an earlier failover lost, and may lack them like the old one.
+  std::erase_if(lost_, [this](std::uint32_t write) { return !cluster_.writes()[write - 1].lost; });
+  std::vector<std::uint32_t> newly_lost = failover->lost_confirmed;
+  std::erase_if(newly_lost, [this](std::uint32_t write) {
+    return std::find(lost_.begin(), lost_.end(), write) != lost_.end();
+  });
+  lost_last_ = newly_lost.size();
   expected_lost_.reset();
   // The writes since the partition, plus those that were in flight to the new leader at the time.
   const double lag = settings_.way(before, failover->new_leader) +
@@ -153,11 +171,12 @@ void ReplicaSet::take_over(const std::optional<Failover>& failover) {
   }
   events_.push_back({ReplicaSetEvent::promoted, failover->new_leader});
   const auto lose = [&](ReplicaSetEvent::Kind kind, const std::vector<std::uint32_t>& writes) {
+    ever_lost_.insert(writes.begin(), writes.end());
     if (!writes.empty()) events_.push_back({kind, failover->new_leader, 0, writes});
   };
-  lose(ReplicaSetEvent::lost, failover->lost_confirmed);
+  lose(ReplicaSetEvent::lost, newly_lost);
   lose(ReplicaSetEvent::gone, failover->lost_unconfirmed);
-  lost_.insert(lost_.end(), failover->lost_confirmed.begin(), failover->lost_confirmed.end());
+  lost_.insert(lost_.end(), newly_lost.begin(), newly_lost.end());
 }
 
 bool ReplicaSet::is_own(std::uint32_t write) const {
@@ -240,18 +259,7 @@ bool ReplicaSet::waits_for_acks() const {
          !cluster_.writes()[log.back().write - 1].confirmed;
 }
 
-bool ReplicaSet::moves() const {
-  if (!coming_.empty() || promotion_ || !cluster_.settled() || waits_for_acks()) return true;
-  for (NodeId node = 0; node < Settings::nodes; ++node) {
-    if (cluster_.up(node) && cluster_.applied(node) < cluster_.log(node).size()) return true;
-  }
-  return std::any_of(unread_.begin(), unread_.end(), [this](std::uint32_t number) {
-    const NodeRead& read = cluster_.reads()[number - 1];
-    return read.arrived_at != never && read.served_at == never && cluster_.up(read.node);
-  });
-}
-
-Time ReplicaSet::next_happening() const {
+Time ReplicaSet::next_event() const {
   Time next = cluster_.next_event();
   if (!coming_.empty()) next = std::min(next, coming_.front());
   if (promotion_) next = std::min(next, *promotion_);
@@ -264,7 +272,7 @@ Time ReplicaSet::next_happening() const {
 }
 
 void ReplicaSet::advance_to(Time time) {
-  for (Time next = next_happening(); next <= time && next != never; next = next_happening()) {
+  for (Time next = next_event(); next <= time && next != never; next = next_event()) {
     cluster_.advance_to(next);
     for (; !coming_.empty() && coming_.front() <= next; coming_.erase(coming_.begin())) {
       cluster_.write(0);
@@ -324,7 +332,7 @@ void ReplicaSet::note_reads() {
     if (read.served_at == now() && asked.sent > 0) {
       asked.sees_last = cluster_.visible_at(read.node, asked.sent) <= now();
     }
-    if (read.answered_at == never) return false;
+    if (read.answered_at == never) return read.discarded_at != never;
     client_.saw(read.version);
     read_ = std::max(read_, read.version);
     events_.push_back({ReplicaSetEvent::read, read.node, number});

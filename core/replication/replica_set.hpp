@@ -9,7 +9,7 @@
 //   set.read(2);                                     // too early: stale
 //   set.advance_to(set.now() + milliseconds(10));
 //   set.outcome(set.cluster().reads().back()).stale; // true
-//   set.crash_or_restart(0, false);                  // the replica with the least lag takes over
+//   set.crash(0);                                    // the replica with the least lag takes over
 //   set.take_events();                               // committed, answered, read, promoted, ...
 //
 //   client ─5 ms─ leader ── link/2 ── replica 1
@@ -26,6 +26,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "remedies.hpp"
@@ -96,25 +97,28 @@ class ReplicaSet {
   Time origin() const { return origin_; }
 
   const Settings& settings() const { return settings_; }
-  /// Applies to messages that are sent and writes that arrive from now on.
+  /// Applies to messages that are sent and writes that arrive from now on. Throws
+  /// std::invalid_argument unless 1 <= acks <= 3, ack_timeout_ms > 0, link_ms >= 0, apply_ms >= 0 and
+  /// rate > 0.
   void change(const Settings& settings);
   void set_remedy(Remedy remedy) { client_.set_remedy(remedy); }
 
   /// The tracked client writes. write_long() makes a long transaction, which takes a replica
-  /// `long_work` to apply.
-  void write();
-  void write_long();
+  /// `long_work` to apply. Both return the write's number in cluster().
+  std::uint32_t write() { return write(simulation::never); }
+  std::uint32_t write_long() { return write(long_work); }
   /// The tracked client reads from `node`, or if that is empty from a random node that is up,
-  /// unless its remedy says otherwise.
-  void read(std::optional<NodeId> node);
+  /// unless its remedy says otherwise. Returns the read's number in cluster(). Throws
+  /// std::out_of_range if there is no such node.
+  std::uint32_t read(std::optional<NodeId> node);
   /// Other clients write at random for half a second, at `Settings::rate`.
   void others_write();
   /// Other clients make ten writes, one each millisecond.
   void burst();
-  void crash_leader() { crash_or_restart(leader(), false); }
-  /// Crashes a node, or restarts it if `up`. A leader that crashes is replaced at once, if a
-  /// replica is up.
-  void crash_or_restart(NodeId node, bool up);
+  /// A leader that crashes is replaced at once if a replica is up, and otherwise when one restarts.
+  void crash(NodeId node);
+  void restart(NodeId node);
+  void crash_leader() { crash(leader()); }
   /// Cuts the leader off from all other nodes, or connects it again.
   void cut_off_leader(bool cut);
   std::optional<NodeId> cut_off() const { return cut_; }
@@ -153,13 +157,17 @@ class ReplicaSet {
   /// How many answered reads have the given flag set in their Outcome.
   int reads_that_are(bool Outcome::*bad) const;
 
-  /// lost() lists the acknowledged writes lost in all failovers, and lost_last() counts those of
-  /// the last failover. lost_by_law() is the expected value of that count: the background write
+  /// lost() lists the acknowledged writes that are lost, each once, and lost_last() counts those that
+  /// the last failover added at the end of that list. lost_by_law() is the expected value of that count: the background write
   /// rate times the new leader's lag, or 0 if the old leader waited for acknowledgments. It is
   /// empty unless other clients were writing at a steady rate.
   const std::vector<std::uint32_t>& lost() const { return lost_; }
   std::size_t lost_last() const { return lost_last_; }
   std::optional<double> lost_by_law() const { return expected_lost_; }
+  /// Whether a failover lost the write, and a later one promoted a node that still had it.
+  bool has_returned(const WriteRecord& write) const {
+    return !write.lost && ever_lost_.contains(write.number);
+  }
   /// Call after dropping, delaying or duplicating a message, because the expected latency then no
   /// longer applies.
   void disturbed();
@@ -173,10 +181,11 @@ class ReplicaSet {
   /// Whether a semi-synchronous leader waits for acknowledgements of its last write.
   bool waits_for_acks() const;
 
-  /// Whether anything more will happen without further calls, and when the next event is due
-  /// (`never` if there is none). The event may change nothing that can be seen.
-  bool moves() const;
-  Time next_happening() const;
+  /// Whether nothing more will happen without further calls.
+  bool settled() const { return coming_.empty() && !promotion_ && cluster_.settled(); }
+  bool agrees() const { return cluster_.agrees(); }
+  /// When the next event is due; `never` if there is none. It may change nothing that can be seen.
+  Time next_event() const;
 
   /// Simulates up to `time`, in steps of any size.
   void advance_to(Time time);
@@ -195,7 +204,8 @@ class ReplicaSet {
     bool sees_last = false;
   };
 
-  void write(Time apply);
+  std::uint32_t write(Time apply);
+  void replace_dead_leader();
   void come(Time at);
   void take_over(const std::optional<Failover>& failover);
   void note();
@@ -215,6 +225,7 @@ class ReplicaSet {
   std::vector<Asked> asked_;           // indexed by read number - 1
   std::vector<std::uint32_t> unread_;  // reads whose answer has not come
   std::vector<std::uint32_t> lost_;
+  std::set<std::uint32_t> ever_lost_;  // acknowledged or not
   std::vector<ReplicaSetEvent> events_;
   std::optional<double> expected_lost_, expected_latency_;
   // The newest write acknowledged to the tracked client, and the newest that it has read.

@@ -4,6 +4,7 @@
 
 #include "history/linearizability.hpp"
 #include "random/distributions.hpp"
+#include "text/error.hpp"
 
 namespace distributed::replication {
 
@@ -18,6 +19,10 @@ constexpr NodeId first_of[] = {0, TwoSites::larger, TwoSites::nodes};
 // Clients are numbered after the nodes.
 std::uint32_t site_of(NodeId node) {
   return node < TwoSites::nodes ? node >= TwoSites::larger : node - TwoSites::nodes;
+}
+
+void check_site(std::uint32_t site) {
+  if (site > 1) throw_out_of_range("TwoSites: there is no site or client ", site, ", only 0 and 1");
 }
 
 LeaderlessOptions options_of_two_sites() {
@@ -35,6 +40,9 @@ TwoSites::TwoSites(std::uint64_t seed)
 }
 
 void TwoSites::set_link(Time one_way) {
+  if (one_way <= 0 || one_way > simulation::seconds(3600)) {
+    throw_invalid_argument("TwoSites: the link's latency must be above 0 and at most an hour");
+  }
   link_ = one_way;
   cluster_.set_anti_entropy_interval(link_ + 2 * beside);
   for (NodeId a = 0; a < nodes + 2; ++a) {
@@ -60,7 +68,7 @@ void TwoSites::cut(Cut cut) {
     }
   }
   begin_measure();
-  apart_ = !all_agree();
+  apart_ = !agrees();
   cluster_.compare_now();
   for (Round& round : rounds_) {
     if (round.needs == Needs::majority && reaches_majority(requests_[round.request].client)) {
@@ -87,6 +95,7 @@ std::uint32_t TwoSites::version(std::uint32_t site) const {
 }
 
 std::uint32_t TwoSites::value(std::uint32_t site) const {
+  check_site(site);
   return value_of(version(site));
 }
 
@@ -95,23 +104,32 @@ std::uint32_t TwoSites::value_of(std::uint32_t version) const {
 }
 
 TwoSites::Both TwoSites::both(std::uint32_t value) const {
-  for (const auto& [kept, parts] : both_) {
-    if (kept == value) return parts;
-  }
-  return {};
+  const auto found = both_.find(value);
+  return found == both_.end() ? Both{} : found->second;
 }
 
-// Whether `version` is `other` or descends from it, so that its writer knew of `other`.
-bool TwoSites::knows(std::uint32_t version, std::uint32_t other) const {
-  while (version > other) {
-    const Origin& origin = origins_[version - 1];
-    if (origin.also >= other && knows(origin.also, other)) return true;
-    version = origin.before;
-  }
-  return version == other;
+std::array<std::uint32_t, 2> TwoSites::included_in(std::uint32_t version) const {
+  return version == 0 ? std::array<std::uint32_t, 2>{} : origins_[version - 1].includes;
 }
 
-bool TwoSites::all_agree() const {
+// Whether `version` includes every client's write that `other` does.
+bool TwoSites::covers(std::uint32_t version, std::uint32_t other) const {
+  const auto has = included_in(version);
+  const auto needs = included_in(other);
+  return has[0] >= needs[0] && has[1] >= needs[1];
+}
+
+// Majority writes take effect in the order of their versions, like the commands in a replicated log.
+std::uint32_t TwoSites::last_majority_write(std::uint32_t at_least) const {
+  auto version = static_cast<std::uint32_t>(origins_.size());
+  for (; version > at_least; --version) {
+    const SiteRequest& write = requests_[origins_[version - 1].request];
+    if (!write.alone && write.outcome != SiteRequest::error) break;
+  }
+  return version;
+}
+
+bool TwoSites::agrees() const {
   for (NodeId node = 1; node < nodes; ++node) {
     if (cluster_.version(node) != cluster_.version(0)) return false;
   }
@@ -119,6 +137,7 @@ bool TwoSites::all_agree() const {
 }
 
 NodeId TwoSites::reached(std::uint32_t client) const {
+  check_site(client);
   const simulation::Network& network = cluster_.network();
   const NodeId self = cluster_.client(client);
   NodeId reached = 0;
@@ -142,15 +161,17 @@ TwoSites::Round TwoSites::begun(std::uint32_t client, bool writes, Needs needs) 
   return {requests_.size() - 1, needs, rules_.otherwise};
 }
 
-void TwoSites::request(std::uint32_t client, bool writes) {
+std::size_t TwoSites::request(std::uint32_t client, bool writes) {
+  check_site(client);
   Round round = begun(client, writes, writes ? rules_.writes : rules_.reads);
   if (writes && round.needs == Needs::site) {
-    store(round, version(client));
+    store(round, seen_[client]);
   } else {
     ask(round);
     round.expected = cluster_.reads().back().expected;
   }
   rounds_.push_back(round);
+  return round.request;
 }
 
 void TwoSites::ask(Round& round) {
@@ -169,8 +190,15 @@ void TwoSites::store(Round& round, std::uint32_t before, std::uint32_t also) {
   SiteRequest& request = requests_[round.request];
   const std::size_t quorum = round.needs == Needs::majority ? majority : 1;
   request.version = round.number = cluster_.write(request.value, {request.client, quorum});
-  origins_.push_back({round.request, before, also});
+  request.follows = value_of(before);
+  std::array<std::uint32_t, 2> includes = included_in(before);
+  for (const std::uint32_t client : {0u, 1u}) {
+    includes[client] = std::max(includes[client], included_in(also)[client]);
+  }
+  if (also == 0) includes[request.client] = request.version;
+  origins_.push_back({round.request, includes});
   request.alone = round.needs == Needs::site;
+  if (request.alone) seen_[request.client] = request.version;
   round.stores = true;
   round.until = now() + patience();
 }
@@ -185,12 +213,13 @@ void TwoSites::again(Round& round) {
 bool TwoSites::go_on(Round& round) {
   SiteRequest& request = requests_[round.request];
   if (round.stores) {
-    if (cluster_.writes()[round.number - 1].acknowledged_at == never) return false;
+    const std::size_t needed = round.needs == Needs::majority ? majority : 1;
+    if (cluster_.acknowledged_by(round.number).size() < needed) return false;
   } else {
     const ReadRecord& read = cluster_.reads()[round.number - 1];
     if (!read.done()) return false;
     if (request.writes) {
-      store(round, read.version);
+      store(round, last_majority_write(read.version));
       return false;
     }
     if (round.needs == Needs::majority && read.holders < majority) {
@@ -215,11 +244,8 @@ bool TwoSites::time_out(Round& round) {
   if (round.needs == Needs::majority && round.otherwise == Otherwise::site) {
     round.needs = Needs::site;
     request.alone = true;
-    if (round.stores) {  // it is stored at its own site, at least
-      end(round, SiteRequest::ok);
-      return true;
-    }
-    request.writes ? store(round, version(request.client)) : ask(round);
+    if (round.stores && go_on(round)) return true;  // some node has it
+    request.writes && !round.stores ? store(round, seen_[request.client]) : again(round);
     return false;
   }
   if (round.needs == Needs::majority && !request.overdue) {
@@ -289,13 +315,13 @@ history::History TwoSites::history() const {
   return history;
 }
 
-bool TwoSites::moves() const {
-  return !coming_.empty() || !cluster_.settled() ||
-         std::any_of(rounds_.begin(), rounds_.end(),
-                     [](const Round& round) { return round.until != never; });
+bool TwoSites::settled() const {
+  return coming_.empty() && cluster_.settled() &&
+         std::none_of(rounds_.begin(), rounds_.end(),
+                      [](const Round& round) { return round.until != never; });
 }
 
-Time TwoSites::next_happening() const {
+Time TwoSites::next_event() const {
   Time next = cluster_.next_event();
   for (const Round& round : rounds_) next = std::min(next, round.until);
   for (const Coming& coming : coming_) next = std::min(next, coming.at);
@@ -303,7 +329,7 @@ Time TwoSites::next_happening() const {
 }
 
 void TwoSites::advance_to(Time time) {
-  for (Time next = next_happening(); next <= time && next != never; next = next_happening()) {
+  for (Time next = next_event(); next <= time && next != never; next = next_event()) {
     cluster_.advance_to(next);
     note();
     std::erase_if(coming_, [=, this](const Coming& each) {
@@ -316,6 +342,9 @@ void TwoSites::advance_to(Time time) {
 }
 
 void TwoSites::note() {
+  // First, so that a request that falls back to its site builds on what that site holds now.
+  note_site(0);
+  note_site(1);
   for (std::size_t i = 0; i < rounds_.size();) {
     Round& round = rounds_[i];
     if (go_on(round) || (now() >= round.until && time_out(round))) {
@@ -324,9 +353,7 @@ void TwoSites::note() {
       ++i;
     }
   }
-  note_site(0);
-  note_site(1);
-  if (!apart_ || cut_ != Cut::none || !all_agree()) return;
+  if (!apart_ || cut_ != Cut::none || !agrees()) return;
   apart_ = false;
   events_.push_back({SiteEvent::agreed, now()});
 }
@@ -335,12 +362,13 @@ void TwoSites::note() {
 // lost write or merges the two values.
 void TwoSites::note_site(std::uint32_t site) {
   const std::uint32_t before = seen_[site], after = version(site);
+  if (after <= before) return;
   seen_[site] = after;
-  if (after == before || knows(after, before)) return;
+  if (covers(after, before)) return;
   const SiteRequest &older = requests_[origins_[before - 1].request],
                     &newer = requests_[origins_[after - 1].request];
-  // Nothing is lost if the old write was never acknowledged, or if a majority ordered both writes.
-  if (older.outcome != SiteRequest::ok || !(older.alone || newer.alone)) return;
+  // Nothing is lost if the old write has failed, or if a majority ordered both writes.
+  if (older.outcome == SiteRequest::error || !(older.alone || newer.alone)) return;
   const Both parts{older.value, newer.value};
   if (!keeps_both_) {
     events_.push_back(
@@ -350,7 +378,7 @@ void TwoSites::note_site(std::uint32_t site) {
   Round round = begun(site, true, Needs::site);
   store(round, after, before);
   rounds_.push_back(round);
-  both_.push_back({written_, parts});
+  both_[written_] = parts;
 }
 
 std::vector<SiteEvent> TwoSites::take_events() {

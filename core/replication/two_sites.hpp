@@ -29,7 +29,7 @@
 
 #include <array>
 #include <cstdint>
-#include <utility>
+#include <map>
 #include <vector>
 
 #include "../history/operation.hpp"
@@ -71,6 +71,9 @@ struct SiteRequest {
   std::uint32_t missed = 0;   ///< for a stale read, the acknowledged value that it missed; else 0
   std::uint32_t value = 0;    ///< the value written or read
   std::uint32_t version = 0;  ///< the value's version in cluster(); 0 for a write never stored
+  /// For a stored write, the value that it follows: the newest that its client knew of or, with a
+  /// majority, the last majority write that hadn't failed, if that is newer.
+  std::uint32_t follows = 0;
   Time called = 0, ended = simulation::never;
 };
 
@@ -104,7 +107,8 @@ class TwoSites {
   Leaderless& cluster() { return cluster_; }
   Time now() const { return cluster_.now(); }
 
-  /// The one-way latency between the sites, initially 40.5 ms. It must be above 0.
+  /// The one-way latency between the sites, initially 40.5 ms. set_link() throws
+  /// std::invalid_argument unless it is above 0 and at most an hour.
   Time link() const { return link_; }
   void set_link(Time one_way);
   /// The client's timeout for each phase of a majority request: three one-way latencies between the
@@ -122,8 +126,10 @@ class TwoSites {
   /// How many nodes can exchange messages with a client now.
   NodeId reached(std::uint32_t client) const;
 
-  void write(std::uint32_t client) { request(client, true); }
-  void read(std::uint32_t client) { request(client, false); }
+  /// Both return the request's index in requests(), and throw std::out_of_range unless `client` is 0
+  /// or 1.
+  std::size_t write(std::uint32_t client) { return request(client, true); }
+  std::size_t read(std::uint32_t client) { return request(client, false); }
   /// Both clients write and read at random for `duration`, each about every 60 ms.
   void steady(Time duration);
 
@@ -154,10 +160,12 @@ class TwoSites {
   std::vector<std::size_t> judged() const;
   history::History history() const;
 
-  /// Whether anything more will happen without further calls, and when the next event is due
-  /// (`never` if there is none).
-  bool moves() const;
-  Time next_happening() const;
+  /// Whether nothing more will happen without further calls.
+  bool settled() const;
+  /// Whether all five nodes have the same version.
+  bool agrees() const;
+  /// When the next event is due; `never` if there is none.
+  Time next_event() const;
   /// Simulates up to `time`, in steps of any size.
   void advance_to(Time time);
 
@@ -180,15 +188,16 @@ class TwoSites {
     std::uint32_t client;
     bool writes;
   };
-  // Where a version came from: the request that wrote it, and the version that it replaced
-  // (`before`). For a merged value, `also` is the second version that it replaced; otherwise 0.
+  // Where a version came from: the request that wrote it, and for each client, the version of its
+  // latest write that this one includes. A merge is no client's write, so merging two versions that
+  // include the same writes is never needed.
   struct Origin {
     std::size_t request;
-    std::uint32_t before, also;
+    std::array<std::uint32_t, 2> includes;
   };
 
   Round begun(std::uint32_t client, bool writes, Needs needs);
-  void request(std::uint32_t client, bool writes);
+  std::size_t request(std::uint32_t client, bool writes);
   void ask(Round& round);
   void store(Round& round, std::uint32_t before, std::uint32_t also = 0);
   void again(Round& round);
@@ -201,8 +210,9 @@ class TwoSites {
   void note_site(std::uint32_t site);
   void begin_measure();
   std::uint32_t version(std::uint32_t site) const;
-  bool knows(std::uint32_t version, std::uint32_t other) const;
-  bool all_agree() const;
+  std::array<std::uint32_t, 2> included_in(std::uint32_t version) const;
+  bool covers(std::uint32_t version, std::uint32_t other) const;
+  std::uint32_t last_majority_write(std::uint32_t at_least) const;
 
   Generator rng_;
   Leaderless cluster_;
@@ -213,9 +223,10 @@ class TwoSites {
   std::vector<SiteRequest> requests_;
   std::vector<Round> rounds_;
   std::vector<Coming> coming_;
-  std::vector<Origin> origins_;          // indexed by version - 1
-  std::array<std::uint32_t, 2> seen_{};  // each site's version at the last note()
-  std::vector<std::pair<std::uint32_t, Both>> both_;
+  std::vector<Origin> origins_;  // indexed by version - 1
+  std::array<std::uint32_t, 2>
+      seen_{};                          // the newest version that each site has held, or sent alone
+  std::map<std::uint32_t, Both> both_;  // by merged value
   std::uint32_t written_ = 0;
   std::size_t first_ = 0;  // index of the first measured request
   Measured measured_;

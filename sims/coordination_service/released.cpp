@@ -14,7 +14,7 @@ void run_until_both_expire(LockService& service) {
     while (!service.worker(worker).believes()) service.advance_to(service.next_event());
     service.pause(worker);
   }
-  while (service.moves()) service.advance_to(service.next_event());
+  while (!service.settled()) service.advance_to(service.next_event());
 }
 
 }  // namespace

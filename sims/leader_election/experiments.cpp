@@ -18,7 +18,7 @@ using distributed::election::ElectionAlgorithm;
 Electorate run_until_idle(const Electorate::Settings& settings, std::uint64_t seed,
                           StartingPoint situation) {
   Electorate nodes{settings, distributed::Generator{seed}, situation};
-  while (!nodes.rests()) nodes.advance_to(nodes.next_event());
+  while (!nodes.settled()) nodes.advance_to(nodes.next_event());
   return nodes;
 }
 

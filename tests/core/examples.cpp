@@ -356,8 +356,8 @@ void examples_of_election() {
   {
     Example example("election/electorate.hpp");
     LINE(Electorate nodes({.algorithm = ElectionAlgorithm::raft}, Generator{42}));
-    LINE(nodes.set_up(*nodes.leader(), false));
-    while (!nodes.rests()) nodes.advance_to(nodes.next_event());
+    LINE(nodes.crash(*nodes.leader()));
+    while (!nodes.settled()) nodes.advance_to(nodes.next_event());
     FIGURE(nodes.elections().back().took);
   }
   {

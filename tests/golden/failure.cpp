@@ -27,9 +27,9 @@ void golden::failure() {
     Swim group{{.members = 20, .loss = 0.1, .probing = probing}, rng};
     Digest story;
     for (int period = 0; period < 60; ++period) {
-      if (period == 5) group.stop(7);
-      if (period == 10) group.stop(9);
-      if (period == 12) group.resume(9);
+      if (period == 5) group.crash(7);
+      if (period == 10) group.crash(9);
+      if (period == 12) group.restart(9);
       group.run_period(rng);
       for (const SwimChange& change : group.changes()) {
         story.add(change.observer * 100 + change.update.member);

@@ -37,9 +37,9 @@ void golden::quorum() {
     for (int step = 0; step < 500; ++step) {
       const int node = static_cast<int>(uniform_below(rng, 6));
       if (bernoulli(rng, 0.4)) {
-        group.fail(node);
+        group.crash(node);
       } else {
-        group.recover(node);
+        group.restart(node);
       }
       const auto write = group.write();
       const auto read = group.read(rng);

@@ -31,6 +31,9 @@ const rows = [
   ['WARS trial, disk, R1 W1, against the plain way', 'wars_ours/disk_r1_w1', 'wars_plain/disk_r1_w1', 'x 4'],
   ['WARS trial, disk, R2 W2, against the plain way', 'wars_ours/disk_r2_w2', 'wars_plain/disk_r2_w2', 'x 4'],
   ['Raft schedule', 'raft_schedule'],
+  ...['single_leader', 'multi_leader', 'leaderless', 'tunable_store', 'log_cluster', 'replica_set', 'two_sites', 'replicated_rows',
+    'raft', 'bully', 'electorate', 'lock_service', 'paxos', 'checkout'].map((protocol) =>
+    [`${protocol}: an operation of 20,000, against one of 2,000`, `${protocol}_operations/20000`, `${protocol}_operations/2000`, 'cost 1.5']),
   ['200 operations of 5 clients, linearizable?', 'judge_linearizable'],
   ['the same, sequential?', 'judge_sequential'],
   ['the same, all session guarantees?', 'judge_guarantees'],

@@ -60,8 +60,7 @@ void Cluster::start_duel() {
   simulation_.set_timer(1, retry_cycle / 2, 0);
 }
 
-void Cluster::set_up(NodeId node, bool is_up) {
-  if (is_up) return network().restart(node);
+void Cluster::crash(NodeId node) {
   network().crash(node);
   simulation_.cancel_timers(node);
   if (node >= first_acceptor) return;

@@ -55,7 +55,9 @@ class Cluster : public simulation::Cluster<Message> {
   /// Starts proposer 0 now and proposer 1 half a retry cycle later, so that each one's Prepare
   /// arrives between the other's Prepare and Accept.
   void start_duel();
-  void set_up(NodeId node, bool is_up);
+  void crash(NodeId node);
+  void restart(NodeId node) { network().restart(node); }
+  bool settled() const { return next_event() == simulation::never; }
   void advance_to(Time time) { simulation_.advance_to(time, *this); }
 
   const Proposer& proposer(NodeId node) const { return proposers_.at(node); }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "../../text/error.hpp"
 #include "../invariant.hpp"
 
 namespace distributed::retries {
@@ -23,11 +24,13 @@ Checkout::Checkout(const Settings& settings, Generator rng)
 
 OrderId Checkout::pay(bool needs_item) {
   orders_.push_back({.needs_item = needs_item});
+  writes_of_order_.emplace_back();
   send_request(orders_.size() - 1, Operation::charge, 1);
   return orders_.size() - 1;
 }
 
 void Checkout::crash(NodeId node, Time downtime) {
+  if (node >= size()) throw_out_of_range("Checkout: there is no node ", node);
   if (!up(node)) return;
   network().crash(node);
   simulation_.cancel_timers(node);
@@ -35,6 +38,7 @@ void Checkout::crash(NodeId node, Time downtime) {
   for (Write& write : writes_) {
     if (write.progress != Write::Progress::running) continue;
     if (server_for(attempts_[write.attempt].operation) != node) continue;
+    items_held_ -= holds_item(write) && !write.is_committed;
     write.progress = Write::Progress::interrupted;
     events_.push_back({Event::What::interrupted, write.attempt});
   }
@@ -53,20 +57,19 @@ void Checkout::restart(NodeId node) {
 }
 
 int Checkout::count(OrderId order, Operation operation) const {
-  return static_cast<int>(std::count_if(writes_.begin(), writes_.end(), [&](const Write& write) {
-    const Attempt& attempt = attempts_[write.attempt];
-    return attempt.order == order && attempt.operation == operation && write.is_committed &&
-           !write.is_sold_out;
-  }));
+  int count = 0;
+  if (order >= orders_.size()) return count;
+  for (const std::size_t index : writes_of_order_[order]) {
+    const Write& write = writes_[index];
+    count +=
+        attempts_[write.attempt].operation == operation && write.is_committed && !write.is_sold_out;
+  }
+  return count;
 }
 
-int Checkout::items_left() const {
-  int left = settings_.stock;
-  for (const Write& write : writes_) {
-    left -= attempts_[write.attempt].operation == Operation::reserve && !write.is_sold_out &&
-            !write.is_rolled_back();
-  }
-  return left;
+bool Checkout::holds_item(const Write& write) const {
+  return attempts_[write.attempt].operation == Operation::reserve && !write.is_sold_out &&
+         !write.is_rolled_back();
 }
 
 void Checkout::receive(NodeId /*from*/, NodeId to, const Message& message) {
@@ -132,9 +135,9 @@ void Checkout::time_out(OrderId id) {
 
 void Checkout::receive_request(AttemptId id) {
   Attempt& attempt = attempts_[id];
-  for (const Write& write : writes_) {
-    const Attempt& earlier = attempts_[write.attempt];
-    if (earlier.order != attempt.order || earlier.operation != attempt.operation) continue;
+  for (const std::size_t index : writes_of_order_[attempt.order]) {
+    const Write& write = writes_[index];
+    if (attempts_[write.attempt].operation != attempt.operation) continue;
     if (write.has_key) {
       attempt.was_replayed = true;
       events_.push_back({Event::What::replayed, id});
@@ -147,6 +150,8 @@ void Checkout::receive_request(AttemptId id) {
   writes_.push_back({.attempt = id,
                      .is_sold_out = attempt.operation == Operation::reserve && items_left() <= 0,
                      .is_committed = settings_.dedupe != Dedupe::key_in_transaction});
+  writes_of_order_[attempt.order].push_back(writes_.size() - 1);
+  items_held_ += holds_item(writes_.back());
   events_.push_back({Event::What::wrote, id});
   simulation_.set_timer(server_for(attempt.operation), write_time, writes_.size() - 1);
 }

@@ -127,9 +127,13 @@ class Checkout : public simulation::Cluster<Message> {
   /// Starts an order. Several can be in progress at once.
   OrderId pay(bool needs_item = false);
   /// Crashes a node, which restarts by itself after `downtime`. Does nothing if it is down already.
-  void crash(NodeId node, Time downtime);
+  void crash(NodeId node, Time downtime = simulation::never);
   void restart(NodeId node);
   void advance_to(Time time) { simulation_.advance_to(time, *this); }
+
+  /// The client and the two servers.
+  static std::size_t size() { return stock_server + 1; }
+  bool settled() const { return next_event() == simulation::never; }
 
   const Settings& settings() const { return settings_; }
   void set_retry(bool retry) { settings_.retry = retry; }
@@ -141,7 +145,7 @@ class Checkout : public simulation::Cluster<Message> {
   /// How many times an operation has taken effect for an order.
   int count(OrderId order, Operation operation) const;
   /// The items that are neither reserved nor held by an open transaction.
-  int items_left() const;
+  int items_left() const { return settings_.stock - items_held_; }
   /// The events since the last call.
   std::vector<Event> take_events() { return std::exchange(events_, {}); }
 
@@ -155,6 +159,7 @@ class Checkout : public simulation::Cluster<Message> {
   void time_out(OrderId id);
 
   void receive_request(AttemptId id);
+  bool holds_item(const Write& write) const;
   void finish(Write& write);
   void send_reply(AttemptId id, bool is_sold_out);
 
@@ -165,6 +170,8 @@ class Checkout : public simulation::Cluster<Message> {
   std::vector<Order> orders_;
   std::vector<Attempt> attempts_;
   std::vector<Write> writes_;
+  std::vector<std::vector<std::size_t>> writes_of_order_;  // indices into writes_
+  int items_held_ = 0;  // the number of writes for which holds_item() is true
   std::vector<Event> events_;
 };
 

@@ -2,26 +2,7 @@
 
 namespace microsims {
 
-using distributed::replication::Cut, distributed::replication::SiteRequest,
-    distributed::replication::TwoSites;
-
-namespace {
-
-// The newest earlier value that a writer knows: its own, that of its site, or one of a majority.
-std::uint32_t known_to(const SiteRequest& write, const TwoSites& sites) {
-  const SiteRequest* newest = nullptr;
-  for (const SiteRequest& other : sites.requests()) {
-    if (!other.writes || other.version == 0 || other.version >= write.version) continue;
-    const bool reached = other.client == write.client || (!write.alone && sites.cut() == Cut::none);
-    const bool confirmed = !write.alone && !other.alone && other.outcome == SiteRequest::ok;
-    const bool known = sites.value(write.client) == other.value || confirmed ||
-                       (reached && other.outcome != SiteRequest::error);
-    if (known && (!newest || other.version > newest->version)) newest = &other;
-  }
-  return newest ? newest->value : 0;
-}
-
-}  // namespace
+using distributed::replication::SiteRequest, distributed::replication::TwoSites;
 
 void Account::follow(const TwoSites& sites) {
   for (std::size_t i = 0; i < sites.requests().size(); ++i) {
@@ -34,7 +15,7 @@ void Account::follow(const TwoSites& sites) {
     const auto base = bases_.find(i);
     entry = newer != 0 ? Entry{true, 0, 0, older, newer}
                        : Entry{true, withdrawal[write.client], 0,
-                               base != bases_.end() ? base->second : known_to(write, sites)};
+                               base != bases_.end() ? base->second : write.follows};
     entry.taken = taken({write.value});
   }
 }

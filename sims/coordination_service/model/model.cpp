@@ -34,7 +34,7 @@ void run_until_late_write(LockService& service) {
   while (!service.about_to_write()) service.advance_to(service.next_event());
   service.pause(0);
   service.take_lock(1);
-  while (service.moves()) service.advance_to(service.next_event());
+  while (!service.settled()) service.advance_to(service.next_event());
 }
 
 }  // namespace
@@ -303,7 +303,7 @@ void CoordinationService::declare_scene_controls() {
         },
         [this, server](bool on) {
           last_move_ = {.server = server};
-          on ? protocol_.restart_server(server) : protocol_.crash_server(server);
+          on ? protocol_.restart(server) : protocol_.crash(server);
         })
         .when([this, server] { return server < protocol_.options().servers; },
               texts::no_such_server);

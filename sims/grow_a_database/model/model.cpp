@@ -355,7 +355,7 @@ void GrowADatabase::apply_event() {
     const bool fails = event_ == Event::machine  ? i == 0
                        : event_ == Event::region ? !database_.is_far(i)
                                                  : false;
-    database_.set_up(i, !fails);
+    fails ? database_.crash(i) : database_.restart(i);
   }
   database_.set_cache_up(event_ != Event::region);  // the cache is in the main region
   if (!has_survivor()) needs_backup_ = true;
@@ -369,7 +369,7 @@ void GrowADatabase::end_event() {
   database_.set_cache_up(true);
   demand_.hot_share = spec_of(challenge_).demand.hot_share;
   for (std::uint32_t i = 0; i < database_.machines(); ++i) {
-    if (!database_.up(i)) database_.set_up(i, true);
+    if (!database_.up(i)) database_.restart(i);
   }
 }
 

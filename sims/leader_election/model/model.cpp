@@ -147,7 +147,7 @@ void LeaderElection::declare_nodes() {
         [this, node](bool on) {
           begin_episode();
           episode_.toggled_node = node;
-          protocol_.set_up(node, on);
+          on ? protocol_.restart(node) : protocol_.crash(node);
         })
         .when([this, node] { return node < protocol_.size(); }, texts::no_such_node);
   }
@@ -196,7 +196,7 @@ void LeaderElection::declare_experiments() {
   pre_votes.why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
   Control& go_on = action("go-on", texts::let_it_run, MarkKind::act, &Electorate::wake);
   go_on.in_experiment(texts::ask_situations)
-      .when([this] { return protocol_.rests(); }, texts::runs_already);
+      .when([this] { return protocol_.settled(); }, texts::runs_already);
   controls_.group(texts::section_experiment);
   controls_
       .button("crashes", texts::crashes, MarkKind::cut,
@@ -358,10 +358,6 @@ std::uint32_t LeaderElection::last_committed() const {
 double LeaderElection::downtime_ms() const {
   const Time ongoing = down_since_ ? protocol_.now() - *down_since_ : 0;
   return distributed::simulation::to_milliseconds(past_downtime_ + ongoing);
-}
-
-Time LeaderElection::next_event_time() const {
-  return protocol_.rests() ? distributed::simulation::never : protocol_.next_event();
 }
 
 void LeaderElection::inject_fault(const Message& message, Fault fault) {

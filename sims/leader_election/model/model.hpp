@@ -172,7 +172,6 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
 
  protected:
   void declare() override;
-  Time next_event_time() const override;
   void record_messages() override;
   void record_new_events(Milliseconds at) override;
 

@@ -165,7 +165,7 @@ std::vector<Metric> LeaderElection::message_counts() const {
                              {"messagesOfElection", texts::count_all}};
   const auto sent = protocol_.bully_messages();
   // The formula applies only to a finished election with no injected faults.
-  const bool holds = protocol_.rests() && !fault_injected_ && !protocol_.elections().empty();
+  const bool holds = protocol_.settled() && !fault_injected_ && !protocol_.elections().empty();
   const auto analytic = holds ? protocol_.bully_messages_by_law() : std::nullopt;
   const auto expected_count = analytic.value_or(sent);
   const std::uint64_t counts[][2] = {{sent.election, expected_count.election},

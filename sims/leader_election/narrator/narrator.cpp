@@ -194,7 +194,7 @@ Situation situation_in(const LeaderElection& model) {
       return Situation::two_leaders;
   }
   if (model.cut_off_leader()) return Situation::leader_cut_off;
-  if (model.nodes().rests()) return situation_at_rest(model);
+  if (model.nodes().settled()) return situation_at_rest(model);
   if (model.episode().is_new) return Situation::new_cluster;
   const auto leader = model.working_leader();
   return leader ? situation_under(model, *leader) : situation_without_leader(model);
@@ -368,7 +368,7 @@ std::string aside_to(Situation situation, const LeaderElection& model) {
     if (finding->kind == Finding::Kind::stale) return fill(texts::lacks_write, values);
   }
   const bool has_new_leader = model.is_raft() && model.episode().elected && model.working_leader();
-  if (!has_new_leader || model.nodes().rests() || situation == Situation::took_over) return {};
+  if (!has_new_leader || model.nodes().settled() || situation == Situation::took_over) return {};
   return with_node(texts::took_over, model.working_leader());
 }
 
@@ -393,7 +393,7 @@ StatusLine status_in(Situation situation, const LeaderElection& model) {
   if (situation == Situation::log_full)
     return {.news = line.news, .words = texts::press_reset, .control = "reset", .id = "full"};
   const LeaderElection::Episode& episode = model.episode();
-  const bool is_settled = model.nodes().rests() && !model.cut_off_leader();
+  const bool is_settled = model.nodes().settled() && !model.cut_off_leader();
   if (model.cut_off_leader()) {
     line.words = texts::advise_write.view();
     line.control = "write";

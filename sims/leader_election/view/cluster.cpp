@@ -114,7 +114,7 @@ struct ClusterPicture {
     const bool is_crowded = nodes.cluster().in_flight().size() > 6;
     draw_traffic(board, [&](const Message& message) -> std::optional<Flight> {
       // Time stops when the cluster is at rest, so a lost message would never fade.
-      if (nodes.rests()) return {};
+      if (nodes.settled()) return {};
       const bool is_heartbeat = !has_logs && static_cast<Kind>(message.kind) == Kind::append;
       const EnvelopeStyle& style =
           envelope_styles[is_heartbeat ? static_cast<int>(Kind::heartbeat) : message.kind];
@@ -140,7 +140,7 @@ struct ClusterPicture {
   void draw_cluster_chips() const {
     Anchor at = inside(board.bounds(), Side::above, 0.1f, Flush::start) + Point{2, 0};
     const auto add = [&](const Chip& chip) { at = right_of(draw_chip(board, at, chip)); };
-    if (nodes.rests() && !nodes.leader() && model.is_electable()) {
+    if (nodes.settled() && !nodes.leader() && model.is_electable()) {
       add({texts::let_it_run, {{"go-on", {}}}});
     } else if (model.is_raft() && nodes.leaders().size() > 1) {
       Text words = texts::write_to;

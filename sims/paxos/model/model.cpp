@@ -63,7 +63,7 @@ void Paxos::declare() {
         [this, node] { return protocol_.up(node); },
         [this, node](bool on) {
           note_move({Move::Kind::crash_or_restart, node});
-          protocol_.set_up(node, on);
+          on ? protocol_.restart(node) : protocol_.crash(node);
         });
   }
   controls_.button("half-accept", texts::half_accept, [this] { open_half_accepted_seat(); })

@@ -37,14 +37,14 @@ std::array<OutageStage, 3> play_outage(distributed::QuorumKind kind) {
   ReplicaGroup retried = group;
   retried.write();
 
-  for (const int node : {1, 2}) group.fail(node);
+  for (const int node : {1, 2}) group.crash(node);
   ReplicaGroup::WriteOutcome write = group.write();
   for (const ReplicaGroup::Hint& hint : write.hinted) write.written.push_back(hint.holder);
   OutageStage during = stage_of(group, write.written);
   during.succeeded = write.succeeded;
   during.version = static_cast<int>(write.version);
 
-  for (const int node : {1, 2}) group.recover(node);
+  for (const int node : {1, 2}) group.restart(node);
   const OutageStage after = unlucky_read(group);
   group.hand_off();
   return {during, after, unlucky_read(write.succeeded ? group : retried)};

@@ -180,7 +180,7 @@ void ReplicationLag::send_read(std::optional<NodeId> node) {
 void ReplicationLag::crash_or_restart(NodeId node, bool up) {
   last_move_ = {up ? Move::restart : Move::crash, node};
   if (!up) drop_held_from(lane_of(node, node));
-  protocol_.crash_or_restart(node, up);
+  up ? protocol_.restart(node) : protocol_.crash(node);
 }
 
 // A new leader's first message may bring nothing new, and then there is nothing to hold back.
@@ -211,7 +211,7 @@ std::optional<NodeId> ReplicationLag::read_from() const {
 }
 
 bool ReplicationLag::should_fast_forward() const {
-  const Time next = protocol_.next_happening();
+  const Time next = protocol_.next_event();
   return !protocol_.others_are_writing() && protocol_.cluster().in_flight().empty() &&
          next != never && next - protocol_.now() >= fast_forward_threshold;
 }

@@ -85,10 +85,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool holds_read(NodeId node) const;
   /// Whether the current leader inherited this write from an earlier leader.
   bool survived_failover(const distributed::replication::WriteRecord& write) const;
-  /// Whether a failover lost the write, and no later one promoted a node that still had it.
-  bool is_lost(const distributed::replication::WriteRecord& write) const {
-    return write.lost && !survived_failover(write);
-  }
   /// Whether the write never reached a leader and is no longer on its way to one.
   bool never_reached_leader(const distributed::replication::WriteRecord& write) const;
   /// Whether the read saw the user's latest write while the leader was still waiting for ACKs.

@@ -51,11 +51,11 @@ ReplicationLag::Page ReplicationLag::page() const {
     const auto add = [&](OnPhone how) { page.comments.push_back({write.number, how}); };
     const bool acknowledged = write.acknowledged_at != never;
     const auto& loaded = loaded_comments_;
-    if (is_lost(write) && (&write == own || (visitors && acknowledged))) {
+    if (write.lost && (&write == own || (visitors && acknowledged))) {
       add(OnPhone::lost);
     } else if (std::find(loaded.begin(), loaded.end(), write.number) != loaded.end()) {
       add(OnPhone::there);
-    } else if (is_lost(write)) {
+    } else if (write.lost) {
       continue;
     } else if (visitors) {
       if (acknowledged)

@@ -24,7 +24,7 @@ bool ReplicationLag::would_miss() const {
 bool ReplicationLag::is_pending(const NodeRead& read) const {
   const SingleLeader& cluster = protocol_.cluster();
   if (read.answered_at != never || !cluster.up(read.node)) return false;
-  if (read.arrived_at != never && read.served_at == never) return protocol_.moves();
+  if (read.arrived_at != never && read.served_at == never) return read.discarded_at == never;
   for (const auto& packet : cluster.in_flight()) {
     if (packet.kind == DatabaseMessageKind::read && packet.to == read.node) return true;
     if (packet.kind == DatabaseMessageKind::reply && packet.from == read.node) return true;

@@ -59,7 +59,7 @@ Caption node_caption(const ReplicationLag& site, NodeId node) {
     return {texts::mode_captions[static_cast<int>(site.mode())]};
   }
   const auto& log = cluster.log(node);
-  if (!log.empty() && site.is_lost(cluster.writes()[log.back().write - 1]))
+  if (!log.empty() && cluster.writes()[log.back().write - 1].lost)
     return {texts::has_diverged, Tone::bad};
   if (cluster.unseen(node) == 0) return {texts::in_step};
   // Under heavy traffic, this caption would flicker.
@@ -83,10 +83,7 @@ Caption ack_count(const ReplicationLag& site) {
 }
 
 std::string losses(const ReplicationLag& site) {
-  auto lost = site.set().lost();
-  std::erase_if(lost, [&site](std::uint32_t write) {
-    return !site.is_lost(site.set().cluster().writes()[write - 1]);
-  });
+  const auto& lost = site.set().lost();
   auto dropped = site.set().diverged();
   // One node may have dropped what another still has.
   std::erase_if(dropped, [&site](std::uint32_t write) { return site.is_in_a_log(write); });

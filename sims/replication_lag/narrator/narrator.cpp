@@ -95,7 +95,7 @@ Situation situation_without_write(const ReplicationLag& site) {
 }
 
 Situation situation_after_loss(const ReplicationLag& site, const WriteRecord& own) {
-  if (!site.is_lost(own)) return Situation::write_returned;
+  if (site.set().has_returned(own)) return Situation::write_returned;
   if (!own.confirmed) return Situation::lost_unacknowledged;
   return replica_with_lost_copy(site) ? Situation::lost_with_copy : Situation::lost_though_saved;
 }
@@ -154,7 +154,7 @@ Situation situation_in(const ReplicationLag& site) {
     return site.holds_read(read->node) ? Situation::read_held : Situation::read_in_flight;
   if (read && read->answered_at == never) return Situation::read_unanswered;
   if (!own) return situation_without_write(site);
-  if (own->lost) return situation_after_loss(site, *own);
+  if (own->lost || set.has_returned(*own)) return situation_after_loss(site, *own);
   if (read && site.last_move().kind == Move::request && read == site.loaded_read() &&
       set.outcome(*read).backwards)
     return Situation::went_back;

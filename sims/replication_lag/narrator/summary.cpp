@@ -24,7 +24,7 @@ News news_of(const ReplicationLag& site, const WriteRecord& write) {
                            {"copies", site.live_copies(write)},
                            {"all", site.live_nodes()}});
   };
-  if (write.lost && !site.is_lost(write))
+  if (site.set().has_returned(write))
     return {Tone::plain, texts::write_returned, texts::returned_because};
   if (known == never) {
     if (!write.confirmed && site.survived_failover(write))
@@ -91,7 +91,7 @@ std::string lag_words(const ReplicationLag& site, NodeId node) {
   // A former leader keeps its lost writes until the new leader's log arrives.
   const std::vector<LogEntry>& log = cluster.log(node);
   const auto lost = std::count_if(log.begin(), log.end(), [&](const LogEntry& entry) {
-    return site.is_lost(cluster.writes()[entry.write - 1]);
+    return cluster.writes()[entry.write - 1].lost;
   });
   if (lost > 0) return fill(texts::has_lost, {{"count", lost}});
   if (unseen == 0) return node == site.set().leader() ? texts::leads : texts::in_step;

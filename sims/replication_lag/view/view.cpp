@@ -184,9 +184,9 @@ struct SiteScene {
         continue;
       }
       const std::uint32_t write = log[i].write;
-      const Color color = model.is_lost(cluster.writes()[write - 1]) ? Color::bad
-                          : write > ReplicaSet::writes_before        ? Color::write
-                                                                     : Color::idle;
+      const Color color = cluster.writes()[write - 1].lost    ? Color::bad
+                          : write > ReplicaSet::writes_before ? Color::write
+                                                              : Color::idle;
       draw_comment(board, model, grid, place++, write,
                    {"", color, color == Color::bad || i < cluster.applied(node)});
     }

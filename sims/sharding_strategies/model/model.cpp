@@ -130,7 +130,7 @@ void ShardingStrategies::declare_directory() {
   down.mark = MarkKind::cut;
   down.mark_off = MarkKind::heal;
   down.on_request().on_change([this] {
-    router_.directory().set_up(!directory_down_);
+    directory_down_ ? router_.directory().crash() : router_.directory().restart();
     forget_outcome();
     has_directory_restarted_ = !directory_down_;
   });
@@ -240,7 +240,7 @@ void ShardingStrategies::set_up_router() {
   router_ = Router{table().placement(), cache_percent_ / 100, shards_redirect_};
   expected_hit_rate_.reset();
   directory_down_ = directory_down_ && router_.has_directory();
-  if (directory_down_) router_.directory().set_up(false);
+  if (directory_down_) router_.directory().crash();
 }
 
 // Starts the animation of whatever just changed in the tables.

@@ -18,8 +18,7 @@
 //
 // A protocol is a copyable value with now(), next_event() and advance_to(time). It also has
 // take_trace() and the other message tracing members of core's simulation/cluster.hpp, or a
-// cluster() that has them. If its timers never stop, it needs two more members: moves(), which is
-// false while it is idle, and next_happening(), the time of its next event while it isn't idle.
+// cluster() that has them. If it has settled(), its clock stops while that is true.
 
 #include <utility>
 
@@ -140,11 +139,10 @@ class ProtocolModelOf : public ModelOf<M, ProtocolModelBase> {
   }
 
   Time next_event_time() const override {
-    if constexpr (requires { protocol_.next_happening(); }) {
-      return protocol_.moves() ? protocol_.next_happening() : distributed::simulation::never;
-    } else {
-      return protocol_.next_event();
+    if constexpr (requires { protocol_.settled(); }) {
+      if (protocol_.settled()) return distributed::simulation::never;
     }
+    return protocol_.next_event();
   }
   Time protocol_now() const final { return cluster_or_self(protocol_).now(); }
   void advance_protocol_to(Time time) final { protocol_.advance_to(time); }

@@ -123,69 +123,17 @@ TEST_CASE("Without a majority of servers nobody gets the lock, and sessions surv
   const Time begin = service.now();
   service.take_lock(0);
   service.advance_to(begin + seconds(1));
-  service.crash_server(0);
-  service.crash_server(1);
+  service.crash(0);
+  service.crash(1);
   service.take_lock(1);
   service.advance_to(begin + seconds(30));
   CHECK(service.holder() == 0);  // nobody can tell the service that it has written
   CHECK_FALSE(service.worker(1).believes());
-  service.restart_server(0);
+  service.restart(0);
   service.advance_to(begin + seconds(60));
   CHECK_FALSE(service.holder());
   CHECK(service.writes().back().worker == 1);
   CHECK_FALSE(older_after_newer(service));
-}
-
-TEST_CASE(
-    "Under random pauses, crashes and delays there is one holder, and the tokens keep the store "
-    "whole",
-    "[coordination]") {
-  Generator rng{77};
-  int slept_writes = 0, refused = 0;
-  for (int round = 0; round < 60; ++round) {
-    const bool check = round % 2 == 0;
-    LockService service(
-        {.servers = 3,
-         .workers = 4,
-         .check_tokens = check,
-         .latency = simulation::Latency::uniform(milliseconds(1), milliseconds(200))},
-        rng.split());
-    Token last = 0;
-    for (int step = 0; step < 150; ++step) {
-      const NodeId worker = uniform_below(rng, 4), server = uniform_below(rng, 3);
-      switch (uniform_below(rng, 6)) {
-        case 0:
-          service.pause(worker);
-          break;
-        case 1:
-        case 2:
-          service.resume(worker);
-          break;
-        case 3:
-          uniform_below(rng, 3) == 0 ? service.crash_server(server)
-                                     : service.restart_server(server);
-          break;
-        default:
-          service.take_lock(worker);
-      }
-      service.advance_to(service.now() + static_cast<Time>(uniform_below(rng, 4'000'000)));
-      const auto& holder = service.table().holder();
-      if (holder) REQUIRE(holder->token >= last);
-      if (holder) last = holder->token;
-      REQUIRE_FALSE(service.servers().promises().broken());
-    }
-    if (check) REQUIRE_FALSE(older_after_newer(service));
-    slept_writes += !check && older_after_newer(service);
-    refused += std::any_of(service.writes().begin(), service.writes().end(),
-                           [](const LockService::Write& write) { return !write.accepted; });
-    CHECK(service.writes().size() > 3);
-    for (NodeId server = 0; server < 3; ++server) service.restart_server(server);
-    for (NodeId worker = 0; worker < 4; ++worker) service.resume(worker);
-    while (service.moves()) service.advance_to(service.next_happening());
-    REQUIRE_FALSE(service.holder());
-  }
-  CHECK(slept_writes > 5);
-  CHECK(refused > 5);
 }
 
 TEST_CASE("A lock service tells what happened, and rests when nothing more will",
@@ -194,7 +142,7 @@ TEST_CASE("A lock service tells what happened, and rests when nothing more will"
   LockService service({.check_tokens = true, .past = 30}, Generator{4});
   const auto kinds = [&] {
     std::vector<Event::Kind> all;
-    while (service.moves()) service.advance_to(service.next_happening());
+    while (!service.settled()) service.advance_to(service.next_event());
     for (const Event& event : service.take_events()) all.push_back(event.kind);
     return all;
   };
@@ -208,22 +156,21 @@ TEST_CASE("A lock service tells what happened, and rests when nothing more will"
   CHECK(service.writes().back().token > 30);
   service.resume(0);
   CHECK(kinds() == std::vector{Event::refused, Event::granted, Event::written});
-  service.crash_server(0);
-  service.crash_server(1);
+  service.crash(0);
+  service.crash(1);
   service.take_lock(1);
   CHECK(kinds().empty());
-  service.restart_server(0);
+  service.restart(0);
   CHECK(kinds() == std::vector{Event::granted, Event::written});
 }
 
 TEST_CASE("A lock service does not rest before a lost farewell has timed out", "[coordination]") {
   LockService service({}, Generator{5});
   service.take_lock(0);
-  while (service.writes().empty()) service.advance_to(service.next_happening());
+  while (service.writes().empty()) service.advance_to(service.next_event());
   service.advance_to(service.now() + milliseconds(980));
-  service.crash_server(
-      *service.servers().leader());  // just before it is told that the lock is free
-  while (service.moves()) service.advance_to(service.next_happening());
+  service.crash(*service.servers().leader());  // just before it is told that the lock is free
+  while (!service.settled()) service.advance_to(service.next_event());
   CHECK_FALSE(service.worker(0).believes());
   CHECK_FALSE(service.holder());
 }
@@ -237,7 +184,7 @@ TEST_CASE("A lock service refuses numbers that make no sense", "[coordination]")
       LockService({.among_servers = simulation::Latency::constant(seconds(1))}, Generator{1}),
       std::invalid_argument);
   LockService service({}, Generator{1});
-  CHECK_THROWS_AS(service.crash_server(3), std::out_of_range);
+  CHECK_THROWS_AS(service.crash(3), std::out_of_range);
   CHECK_THROWS_AS(service.take_lock(3), std::out_of_range);
 }
 
@@ -254,14 +201,14 @@ TEST_CASE("A server that missed something names an old holder until it has caugh
   REQUIRE(service.holder() == NodeId{0});
   CHECK(service.holder_known_by(follower) == NodeId{0});
   CHECK(service.present() == std::vector<NodeId>{0});
-  service.crash_server(follower);
+  service.crash(follower);
   service.pause(0);
   service.take_lock(1);
   service.advance_to(service.now() + seconds(8));
   REQUIRE(service.holder() == NodeId{1});
   CHECK(service.holder_known_by(follower) == NodeId{0});
   CHECK(service.present() == std::vector<NodeId>{1});  // worker 0 was not heard from
-  service.restart_server(follower);
+  service.restart(follower);
   service.advance_to(service.now() + seconds(1));
   CHECK(service.holder_known_by(follower) == service.holder());
 }

@@ -13,7 +13,7 @@ namespace {
 constexpr ElectionAlgorithm both[] = {ElectionAlgorithm::raft, ElectionAlgorithm::bully};
 
 std::vector<ElectionEvent> play(Electorate& nodes) {
-  while (!nodes.rests()) nodes.advance_to(nodes.next_event());
+  while (!nodes.settled()) nodes.advance_to(nodes.next_event());
   return nodes.take_events();
 }
 
@@ -29,7 +29,7 @@ TEST_CASE("An electorate begins at rest, with a leader that all know", "[electio
     for (const std::uint32_t size : {3u, 5u, 7u}) {
       for (std::uint64_t seed = 0; seed < 30; ++seed) {
         Electorate nodes({algorithm, size}, Generator{seed});
-        REQUIRE(nodes.rests());
+        REQUIRE(nodes.settled());
         REQUIRE_FALSE(nodes.undecided());
         REQUIRE(nodes.leaders().size() == 1);
         for (NodeId node = 0; node < size; ++node) {
@@ -47,7 +47,7 @@ TEST_CASE("After a crash another node leads, and the electorate rests again", "[
     for (std::uint64_t seed = 0; seed < 100; ++seed) {
       Electorate nodes({algorithm}, Generator{seed});
       const NodeId old = *nodes.leader();
-      nodes.set_up(old, false);
+      nodes.crash(old);
       const auto events = play(nodes);
       REQUIRE_FALSE(nodes.undecided());
       REQUIRE(nodes.leader() != old);
@@ -57,7 +57,7 @@ TEST_CASE("After a crash another node leads, and the electorate rests again", "[
       REQUIRE(election.took > milliseconds(150));
       // Bully costs what its law says, whichever process noticed first.
       if (!nodes.is_raft()) REQUIRE(nodes.bully_messages() == *nodes.bully_messages_by_law());
-      nodes.set_up(old, true);
+      nodes.restart(old);
       play(nodes);
       REQUIRE((nodes.leader() == old) == !nodes.is_raft());
     }
@@ -162,12 +162,12 @@ TEST_CASE("If the nodes can never agree, the electorate rests after a while, and
   nodes.cut(*nodes.leader(), (*nodes.leader() + 1) % 5, true);
   const Time began = nodes.now();
   play(nodes);
-  CHECK(nodes.rests());
+  CHECK(nodes.settled());
   CHECK(nodes.now() < began + seconds(4));
   nodes.wake();
-  CHECK_FALSE(nodes.rests());
+  CHECK_FALSE(nodes.settled());
   play(nodes);
-  for (NodeId node = 0; node < 5; ++node) nodes.set_up(node, false);
+  for (NodeId node = 0; node < 5; ++node) nodes.crash(node);
   play(nodes);
   CHECK(nodes.leaders().empty());
 }

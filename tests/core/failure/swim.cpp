@@ -48,7 +48,7 @@ TEST_CASE("A failure is first noticed after as many periods as SWIM's analysis s
   constexpr int runs = 1500;
   for (int run = 0; run < runs; ++run) {
     Swim group{{.members = members, .probing = Probing::random}, rng};
-    group.stop(members / 2);
+    group.crash(members / 2);
     while (group.observers(members / 2, suspect) == 0) group.run_period(rng);
     periods += group.period();
   }
@@ -62,7 +62,7 @@ TEST_CASE("Every member finds out about a dead one, and about nobody else", "[fa
   Swim group{{.members = members, .suspicion_periods = 4, .probing = probing}, rng};
   for (int period = 0; period < 10; ++period) group.run_period(rng);
   CHECK(group.changes().empty());
-  group.stop(1);
+  group.crash(1);
   while (group.observers(1, dead) < members - 1) {
     group.run_period(rng);
     REQUIRE(group.period() < 200);
@@ -93,7 +93,7 @@ TEST_CASE("Round-robin probing notices within two passes", "[failure]") {
         if (from != to && from != 0 && to != 0) group.set_link(from, to, false);
       }
     }
-    group.stop(3);
+    group.crash(3);
     while (group.opinion(0, 3).state == alive) group.run_period(rng);
     CHECK(group.period() - start <= 2 * 6 - 1);
   }
@@ -103,7 +103,7 @@ TEST_CASE("A dead member is declared dead when its suspicion times out, not befo
   const std::uint32_t patience = GENERATE(1u, 3u, 8u);
   Generator rng{patience};
   Swim group{{.members = 12, .suspicion_periods = patience}, rng};
-  group.stop(4);
+  group.crash(4);
   std::uint32_t suspected = 0;
   while (group.observers(4, dead) == 0) {
     group.run_period(rng);
@@ -116,13 +116,13 @@ TEST_CASE("A dead member is declared dead when its suspicion times out, not befo
 TEST_CASE("A member that was only slow refutes with a higher incarnation", "[failure]") {
   Generator rng{3};
   Swim group{{.members = 10, .suspicion_periods = 8}, rng};
-  group.stop(6);
+  group.crash(6);
   while (group.observers(6, suspect) < 9) {
     group.run_period(rng);
     REQUIRE(group.observers(6, dead) == 0);
   }
   CHECK(group.incarnation(6) == 0);
-  group.resume(6);
+  group.restart(6);
   for (int period = 0; period < 8; ++period) group.run_period(rng);
   CHECK(group.incarnation(6) == 1);
   CHECK(group.observers(6, alive) == 9);
@@ -176,10 +176,10 @@ TEST_CASE("A cut link between two members is bridged by the others", "[failure]"
 TEST_CASE("A member that hears of its own death leaves", "[failure]") {
   Generator rng{8};
   Swim group{{.members = 6, .suspicion_periods = 1}, rng};
-  group.stop(2);
+  group.crash(2);
   while (group.observers(2, dead) < 5) group.run_period(rng);
   CHECK_FALSE(group.running(2));
-  group.resume(2);
+  group.restart(2);
   CHECK(group.running(2));
   // The others no longer call it; it hears of its death in an ack.
   for (int period = 0; period < 3; ++period) group.run_period(rng);
@@ -201,8 +201,8 @@ TEST_CASE("Opinions obey SWIM in every run: no incarnation falls, nobody rises f
                rng};
     std::vector<Opinion> before(members * members);
     for (int period = 0; period < 60; ++period) {
-      if (bernoulli(rng, 0.1)) group.stop(uniform_below(rng, members));
-      if (bernoulli(rng, 0.1)) group.resume(uniform_below(rng, members));
+      if (bernoulli(rng, 0.1)) group.crash(uniform_below(rng, members));
+      if (bernoulli(rng, 0.1)) group.restart(uniform_below(rng, members));
       group.run_period(rng);
       for (std::uint32_t a = 0; a < members; ++a) {
         for (std::uint32_t b = 0; b < members; ++b) {
@@ -226,8 +226,8 @@ TEST_CASE("Swim refuses what makes no sense", "[failure]") {
   CHECK_THROWS_AS(Swim({.members = 5, .piggyback = 0}, rng), std::invalid_argument);
   CHECK_THROWS_AS(Swim({.members = 5, .loss = 1.5}, rng), std::invalid_argument);
   Swim group{{.members = 3}, rng};
-  CHECK_THROWS_AS(group.stop(3), std::out_of_range);
-  CHECK_THROWS_AS(group.resume(3), std::out_of_range);
+  CHECK_THROWS_AS(group.crash(3), std::out_of_range);
+  CHECK_THROWS_AS(group.restart(3), std::out_of_range);
   CHECK_THROWS_AS(group.running(3), std::out_of_range);
   CHECK_THROWS_AS(group.opinion(0, 3), std::out_of_range);
   CHECK_THROWS_AS(group.set_link(3, 0, true), std::out_of_range);

@@ -119,10 +119,10 @@ TEST_CASE("After a failure simulated machines do what the law says", "[growth]")
       const Demand demand{4000, 0.3, 8e6, 0.2};
       const Gauges law = gauges_after(setup, demand, failure);
       GrownDatabase database(setup, demand, Generator{7});
-      if (failure == Failure::machine) database.set_up(0, false);
+      if (failure == Failure::machine) database.crash(0);
       if (failure != Failure::machine) database.set_cache_up(false);
       for (std::uint32_t i = 0; failure == Failure::region && i < database.machines(); ++i) {
-        if (!database.is_far(i)) database.set_up(i, false);
+        if (!database.is_far(i)) database.crash(i);
       }
       database.advance_to(seconds(20));
       const Gauges measured = database.gauges();
@@ -212,7 +212,7 @@ TEST_CASE("With majorities no read is old, and no confirmed write is on one mach
 
     GrownDatabase database(setup, demand, Generator{3});
     for (int down = 1; down <= quorum.write_tolerance() + 1; ++down) {
-      database.set_up(static_cast<std::uint32_t>(down - 1), false);
+      database.crash(static_cast<std::uint32_t>(down - 1));
       database.measure_anew();
       database.advance_to(database.now() + seconds(1));
       CHECK(database.gauges().answered_share == (down <= quorum.write_tolerance() ? 1 : 0));
@@ -246,12 +246,12 @@ TEST_CASE("A shard without a leader answers nobody until a machine is back", "[g
   for (const std::uint32_t replicas : {0u, 1u}) {
     GrownDatabase database({16, true, true, 20, replicas, 2, false}, {1000, 0.5, 1e6},
                            Generator{3});
-    database.set_up(0, false);
+    database.crash(0);
     database.advance_to(seconds(10));
     const double answered = database.gauges().answered_share;
     CHECK(answered == (replicas > 0 ? Approx(1) : Approx(0.5).margin(0.03)));
     CHECK(database.is_leader(1));
-    database.set_up(0, true);
+    database.restart(0);
     database.measure_anew();
     database.advance_to(seconds(20));
     CHECK(database.gauges().answered_share == 1);
@@ -271,7 +271,7 @@ TEST_CASE("With a second region a shop goes on when the first is cut off", "[gro
   for (const bool second : {false, true}) {
     GrownDatabase database({16, true, true, 20, 2, 2, second}, {1000, 0.5, 1e6}, Generator{3});
     for (std::uint32_t i = 0; i < database.machines(); ++i) {
-      if (!database.is_far(i)) database.set_up(i, false);
+      if (!database.is_far(i)) database.crash(i);
     }
     database.advance_to(seconds(10));
     CHECK(database.gauges().answered_share == (second ? 1 : 0));
@@ -340,10 +340,10 @@ TEST_CASE("Some requests of the last second are kept to be drawn", "[growth]") {
       CHECK(recent[i].machine < database.machines());
       if (i > 0) CHECK(recent[i].at >= recent[i - 1].at);
     }
-    database.set_up(0, false);
-    database.set_up(1, false);
-    database.set_up(2, false);
-    database.set_up(3, false);
+    database.crash(0);
+    database.crash(1);
+    database.crash(2);
+    database.crash(3);
     database.set_cache_up(false);
     database.advance_to(seconds(35));
     for (const SampledRequest& each : recent) CHECK((each.refused && !each.cached));
@@ -490,7 +490,7 @@ TEST_CASE("A failure crowds the machines that remain, unless they have a pool", 
       GrownDatabase database(setup, demand, Generator{7});
       database.advance_to(seconds(5));
       CHECK(database.gauges().p99_ms < 10);
-      cache ? database.set_cache_up(false) : database.set_up(0, false);
+      cache ? database.set_cache_up(false) : database.crash(0);
       database.advance_to(seconds(15));
       database.measure_anew();
       database.advance_to(seconds(20));

@@ -47,7 +47,7 @@ TEST_CASE("With the directory down only remembered rows are found", "[partition]
   CachedDirectory directory({1, 2, 3}, 3);
   directory.look_up(0);
   directory.look_up(1);
-  directory.set_up(false);
+  directory.crash();
   check(directory.look_up(0), Lookup::hit, 1, 1);
   check(directory.look_up(2), Lookup::failed, 0, 1);
   directory.move(1, 3);
@@ -56,7 +56,7 @@ TEST_CASE("With the directory down only remembered rows are found", "[partition]
   directory.set_redirects(true);
   directory.move(0, 2);
   check(directory.look_up(0), Lookup::stale, 2, 2);
-  directory.set_up(true);
+  directory.restart();
   check(directory.look_up(2), Lookup::miss, 3, 2);
 }
 
@@ -74,7 +74,7 @@ TEST_CASE("The client remembers the rows that it looked up last", "[partition]")
         owners[moved] = 1 + uniform_below(rng, 3);
         directory.move(moved, owners[moved]);
       }
-      if (bernoulli(rng, 0.01)) directory.set_up(!directory.up());
+      if (bernoulli(rng, 0.01)) directory.up() ? directory.crash() : directory.restart();
       const auto known = std::find_if(remembered.begin(), remembered.end(),
                                       [&](const auto& entry) { return entry.first == row; });
       const bool right = known != remembered.end() && known->second == owners[row];

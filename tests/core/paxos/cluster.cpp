@@ -22,11 +22,11 @@ void deliver_and_wait(Cluster& cluster, NodeId proposer, std::initializer_list<N
 
 TEST_CASE("A Paxos cluster needs a majority of its acceptors", "[paxos]") {
   Cluster cluster{{}, Generator{1}};
-  cluster.set_up(2, false);
-  cluster.set_up(3, false);
+  cluster.crash(2);
+  cluster.crash(3);
   propose_and_wait(cluster, 0);
   CHECK(cluster.chosen().empty());
-  cluster.set_up(3, true);
+  cluster.restart(3);
   propose_and_wait(cluster, 0);
   CHECK(cluster.chosen() == std::vector<Value>{0});
   CHECK(cluster.proposer(0).phase == Proposer::Phase::succeeded);
@@ -35,12 +35,12 @@ TEST_CASE("A Paxos cluster needs a majority of its acceptors", "[paxos]") {
 TEST_CASE("One restarted acceptor carries a chosen value to the next Paxos majority", "[paxos]") {
   for (const Adoption adoption : {Adoption::on, Adoption::off}) {
     Cluster cluster{{adoption}, Generator{1}};
-    cluster.set_up(4, false);
+    cluster.crash(4);
     propose_and_wait(cluster, 0);
-    cluster.set_up(2, false);
-    cluster.set_up(3, false);
-    cluster.set_up(3, true);
-    cluster.set_up(4, true);
+    cluster.crash(2);
+    cluster.crash(3);
+    cluster.restart(3);
+    cluster.restart(4);
     propose_and_wait(cluster, 1);
     CHECK(cluster.proposer(1).phase == Proposer::Phase::succeeded);
     CHECK(cluster.chosen() ==

@@ -28,10 +28,10 @@ int play_at_random(ReplicaGroup& group, int nodes, int steps, Generator& rng) {
     const int node = static_cast<int>(uniform_below(rng, static_cast<std::uint32_t>(nodes)));
     switch (uniform_below(rng, 5)) {
       case 0:
-        group.fail(node);
+        group.crash(node);
         break;
       case 1:
-        group.recover(node);
+        group.restart(node);
         break;
       case 2:
         group.hand_off();
@@ -61,7 +61,7 @@ TEST_CASE("A write goes to the home of its key while the home is up", "[quorum]"
 
 TEST_CASE("A sloppy quorum lets a stand-in keep the write, which it hands off later", "[quorum]") {
   ReplicaGroup group{{3, 3, 1}, 5, QuorumKind::sloppy};
-  group.fail(1);
+  group.crash(1);
   const auto outcome = group.write();
   CHECK(outcome.succeeded);
   CHECK(outcome.written == std::vector<int>{0, 2});
@@ -69,10 +69,10 @@ TEST_CASE("A sloppy quorum lets a stand-in keep the write, which it hands off la
   CHECK(versions(group, 5) == Versions{1, 0, 1, 1, 0});
 
   CHECK(group.hand_off().empty());  // node 1 is still down
-  group.recover(1);
-  group.fail(3);
+  group.restart(1);
+  group.crash(3);
   CHECK(group.hand_off().empty());  // the stand-in is down, and keeps its hint
-  group.recover(3);
+  group.restart(3);
   CHECK(group.hand_off() == std::vector<Hint>{{3, 1, 1}});
   CHECK(versions(group, 5) == Versions{1, 1, 1, 0, 0});
   CHECK(group.hints().empty());
@@ -80,22 +80,22 @@ TEST_CASE("A sloppy quorum lets a stand-in keep the write, which it hands off la
 
 TEST_CASE("Each stand-in keeps the write of one node, and only its latest version", "[quorum]") {
   ReplicaGroup group{{3, 2, 2}, 6, QuorumKind::sloppy};
-  for (const int node : {0, 2, 4}) group.fail(node);
+  for (const int node : {0, 2, 4}) group.crash(node);
   const auto outcome = group.write();
   CHECK(outcome.written == std::vector<int>{1});
   CHECK(outcome.hinted == std::vector<Hint>{{3, 0, 1}, {5, 2, 1}});
   group.write();
   CHECK(group.hints() == std::vector<Hint>{{3, 0, 2}, {5, 2, 2}});
-  group.recover(0);
+  group.restart(0);
   CHECK(group.hand_off() == std::vector<Hint>{{3, 0, 2}});
   CHECK(versions(group, 6) == Versions{2, 2, 0, 0, 0, 2});
 }
 
 TEST_CASE("A late hint does not overwrite a newer version", "[quorum]") {
   ReplicaGroup group{{3, 2, 2}, 4, QuorumKind::sloppy};
-  group.fail(0);
+  group.crash(0);
   group.write();
-  group.recover(0);
+  group.restart(0);
   group.write();
   CHECK(group.hand_off() == std::vector<Hint>{{3, 0, 1}});
   CHECK(versions(group, 4) == Versions{2, 2, 2, 0});
@@ -106,8 +106,8 @@ TEST_CASE("A strict quorum refuses what a sloppy one accepts", "[quorum]") {
   ReplicaGroup strict{{3, 2, 2}, 5, QuorumKind::strict}, sloppy{{3, 2, 2}, 5, QuorumKind::sloppy};
   for (ReplicaGroup* group : {&strict, &sloppy}) {
     group->write();
-    group->fail(0);
-    group->fail(1);
+    group->crash(0);
+    group->crash(1);
   }
   CHECK_FALSE(strict.write().succeeded);
   CHECK_FALSE(strict.read(rng).succeeded);
@@ -123,9 +123,9 @@ TEST_CASE("A read repairs every node that answered with an older version", "[quo
   Generator rng{62};
   ReplicaGroup group{{3, 2, 2}, 3, QuorumKind::strict};
   group.write();
-  group.fail(2);
+  group.crash(2);
   group.write();
-  group.recover(2);
+  group.restart(2);
   CHECK(versions(group, 3) == Versions{2, 2, 1});
   const auto outcome = group.read(rng);
   CHECK(outcome.succeeded);
@@ -140,7 +140,7 @@ TEST_CASE("A read repairs every node that answered with an older version", "[quo
 TEST_CASE("A read repair leaves nodes that are down as they are", "[quorum]") {
   Generator rng{63};
   ReplicaGroup group{{3, 1, 1}, 3, QuorumKind::strict};
-  group.fail(2);
+  group.crash(2);
   group.write();
   group.read(rng);
   CHECK(versions(group, 3) == Versions{1, 1, 0});
@@ -152,11 +152,11 @@ TEST_CASE("Reads of one node are stale as often as it is out of date", "[quorum]
   constexpr int rounds = 6000;
   for (int i = 0; i < rounds; ++i) {
     ReplicaGroup group{{3, 1, 1}, 3, QuorumKind::strict};
-    group.fail(0);
-    group.fail(1);
+    group.crash(0);
+    group.crash(1);
     group.write();
-    group.recover(0);
-    group.recover(1);
+    group.restart(0);
+    group.restart(1);
     stale += group.read(rng).stale;
   }
   CHECK(std::abs(stale - rounds * 2 / 3) < 200);
@@ -166,9 +166,9 @@ TEST_CASE("A sloppy quorum can be stale although w + r > n", "[quorum]") {
   Generator rng{65};
   ReplicaGroup group{{3, 2, 2}, 5, QuorumKind::sloppy};
   group.write();
-  for (const int node : {0, 1, 2}) group.fail(node);
+  for (const int node : {0, 1, 2}) group.crash(node);
   CHECK(group.write().succeeded);  // on nodes 3 and 4 alone
-  for (const int node : {0, 1, 2}) group.recover(node);
+  for (const int node : {0, 1, 2}) group.restart(node);
   const auto missed = group.read(rng);
   CHECK(missed.version == 1);
   CHECK(missed.stale);
@@ -196,7 +196,7 @@ TEST_CASE("Once all nodes are back and hints handed off, the home has every conf
   for (int run = 0; run < 300; ++run) {
     ReplicaGroup group{{3, 2, 1}, 6, QuorumKind::sloppy};
     play_at_random(group, 6, 60, rng);
-    for (int node = 0; node < 6; ++node) group.recover(node);
+    for (int node = 0; node < 6; ++node) group.restart(node);
     group.hand_off();
     CHECK(group.hints().empty());
     std::uint64_t newest = 0;
@@ -212,7 +212,7 @@ TEST_CASE("A replica group refuses unknown nodes and too few of them", "[quorum]
   CHECK_THROWS_AS(ReplicaGroup({3, 2, 2}, 2, QuorumKind::sloppy), std::out_of_range);
   CHECK_THROWS_AS(ReplicaGroup({3, 4, 2}, 5, QuorumKind::sloppy), std::out_of_range);
   ReplicaGroup group{{3, 2, 2}, 3, QuorumKind::strict};
-  CHECK_THROWS_AS(group.fail(3), std::out_of_range);
-  CHECK_THROWS_AS(group.recover(-1), std::out_of_range);
+  CHECK_THROWS_AS(group.crash(3), std::out_of_range);
+  CHECK_THROWS_AS(group.restart(-1), std::out_of_range);
   CHECK_THROWS_AS(group.version(7), std::out_of_range);
 }

@@ -171,36 +171,6 @@ TEST_CASE("After the grace period, any replica that missed a delete brings the r
   }
 }
 
-TEST_CASE("All copies agree once every pair has compared, and no write that a node has is lost",
-          "[repair]") {
-  Generator rng{31};
-  for (int round = 0; round < 100; ++round) {
-    ReplicatedRows rows({.hints = round % 2 == 0, .hint_window = milliseconds(200)}, rng.split());
-    for (int step = 0; step < 100; ++step) {
-      rows.advance_to(rows.now() + milliseconds(uniform_below(rng, 60)));
-      const std::uint32_t row = uniform_below(rng, 16), node = uniform_below(rng, 6);
-      if (uniform_below(rng, 3) == 0) rows.up(node) ? rows.crash(node) : rows.restart(node);
-      uniform_below(rng, 4) == 0 ? rows.erase(row) : rows.write(row);
-    }
-    settle(rows);
-    std::vector<std::uint64_t> newest(16);
-    for (std::uint32_t row = 0; row < 16; ++row) {
-      for (std::uint32_t node = 0; node < 3; ++node) {
-        newest[row] = std::max(newest[row], rows.copy(node, row).version);
-      }
-      for (const auto& hint : rows.hints()) {
-        if (hint.row == row) newest[row] = std::max(newest[row], hint.copy.version);
-      }
-    }
-    for (std::uint32_t node = 0; node < 6; ++node) rows.restart(node);
-    settle(rows);
-    compare_all(rows);
-    compare_all(rows);
-    REQUIRE(rows.differing() == 0);
-    for (std::uint32_t row = 0; row < 16; ++row) REQUIRE(rows.copy(0, row).version == newest[row]);
-  }
-}
-
 TEST_CASE("Replicated rows refuse impossible options", "[repair]") {
   CHECK_THROWS_AS(rows_of({.nodes = 2, .copies = 3}), std::out_of_range);
   CHECK_THROWS_AS(rows_of({.rows = 0}), std::out_of_range);

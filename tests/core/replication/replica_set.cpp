@@ -30,8 +30,8 @@ std::vector<int> kinds(const std::vector<Event>& events) {
 // Lets it come to rest; returns whether it did within a minute.
 bool rests(ReplicaSet& set) {
   const Time end = set.now() + seconds(60);
-  while (set.moves() && set.next_happening() < end) set.advance_to(set.next_happening());
-  return !set.moves() || set.next_happening() == never;
+  while (!set.settled() && set.next_event() < end) set.advance_to(set.next_event());
+  return set.settled() || set.next_event() == never;
 }
 
 }  // namespace
@@ -40,7 +40,7 @@ TEST_CASE("A write is committed, received, applied and answered, each at the rig
           "[replication]") {
   ReplicaSet set(1);
   CHECK(set.longest_log() == 2);
-  CHECK_FALSE(set.moves());
+  CHECK(set.settled());
   set.write();
   CHECK(set.latency_by_law() == 10);
   pass(set, 5);
@@ -159,7 +159,7 @@ TEST_CASE("The replica with the least lag takes over; what it lacks was confirme
   CHECK(kinds(set.take_events()) == std::vector<int>{Event::promoted, Event::lost});
   set.write();
   pass(set, 100);
-  set.crash_or_restart(0, true);
+  set.restart(0);
   CHECK(rests(set));
   CHECK(set.diverged() == std::vector<std::uint32_t>{3});
   for (NodeId node = 0; node < 4; ++node) CHECK(set.cluster().version(node) == 4);
@@ -170,11 +170,11 @@ TEST_CASE("The replica with the least lag takes over; what it lacks was confirme
 
 TEST_CASE("No node leads until one is up", "[replication]") {
   ReplicaSet set(1);
-  for (NodeId node = 1; node < 4; ++node) set.crash_or_restart(node, false);
+  for (NodeId node = 1; node < 4; ++node) set.crash(node);
   set.crash_leader();
   CHECK_FALSE(set.cluster().up(set.leader()));
-  CHECK_FALSE(set.moves());
-  set.crash_or_restart(2, true);
+  CHECK(set.settled());
+  set.restart(2);
   CHECK(set.leader() == 2);
 }
 
@@ -204,7 +204,7 @@ TEST_CASE("A semi-synchronous leader waits, turns asynchronous after its time-ou
   ReplicaSet::Settings settings;
   settings.mode = ReplicationMode::semi_synchronous;
   set.change(settings);
-  for (NodeId node = 1; node < 4; ++node) set.crash_or_restart(node, false);
+  for (NodeId node = 1; node < 4; ++node) set.crash(node);
   set.write();
   CHECK_FALSE(set.latency_by_law());
   pass(set, 9999);
@@ -214,7 +214,7 @@ TEST_CASE("A semi-synchronous leader waits, turns asynchronous after its time-ou
   CHECK(set.told() == 3);
   CHECK(set.last_own()->latency() == seconds(10) + milliseconds(10));
   set.take_events();
-  set.crash_or_restart(1, true);
+  set.restart(1);
   CHECK(rests(set));
   const auto events = kinds(set.take_events());
   CHECK(std::count(events.begin(), events.end(), int{Event::restored}) == 1);
@@ -268,9 +268,11 @@ TEST_CASE("A replica set does not depend on the size of the time steps", "[repli
         case 1:
           set.read(uniform_below(rng, 4));
           break;
-        case 2:
-          set.crash_or_restart(uniform_below(rng, 4), bernoulli(rng, 0.6));
+        case 2: {
+          const NodeId node = uniform_below(rng, 4);
+          bernoulli(rng, 0.6) ? set.restart(node) : set.crash(node);
           break;
+        }
         case 3:
           set.others_write();
           break;
@@ -301,7 +303,7 @@ TEST_CASE("No law for the cost of a write is given while nodes catch up after a 
   set.write();
   pass(set, 10);
   set.crash_leader();
-  set.crash_or_restart(0, true);
+  set.restart(0);
   set.write();
   CHECK_FALSE(set.latency_by_law());
   CHECK(rests(set));

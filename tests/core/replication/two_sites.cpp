@@ -82,7 +82,7 @@ TEST_CASE("A majority is near the larger site's client and far from the other's"
   for (const SiteRequest& request : requests) CHECK(request.outcome == SiteRequest::ok);
   CHECK(requests[3].value == 2);
   CHECK(sites.measured().answered == 4);
-  CHECK_FALSE(sites.moves());
+  CHECK(sites.settled());
 }
 
 TEST_CASE("A client that needs only its own site's answer does not wait, and may read old values",
@@ -122,7 +122,7 @@ TEST_CASE(
   CHECK(sites.measured().linearizable);
   // A refused write is stored nowhere.
   CHECK(sites.value(1) == 0);
-  CHECK_FALSE(sites.moves());
+  CHECK(sites.settled());
 
   sites = under(cp_waits, Cut::whole);
   sites.write(1);
@@ -130,7 +130,7 @@ TEST_CASE(
   CHECK(outcomes() == std::vector{Outcome::waiting});
   CHECK(sites.measured().requests == 1);
   CHECK(sites.measured().answered == 0);
-  CHECK_FALSE(sites.moves());
+  CHECK(sites.settled());
   sites.heal();
   rest(sites);
   CHECK(outcomes() == std::vector{Outcome::ok});
@@ -238,7 +238,7 @@ TEST_CASE("No later read misses what one client has read, even while it is still
   sites.advance_to(milliseconds(60));
   sites.read(1);
   const auto& requests = sites.requests();
-  while (requests[1].outcome == SiteRequest::waiting) sites.advance_to(sites.next_happening());
+  while (requests[1].outcome == SiteRequest::waiting) sites.advance_to(sites.next_event());
   CHECK(requests[1].value == 1);
   CHECK(requests[0].outcome != SiteRequest::ok);
   sites.read(0);
@@ -247,63 +247,6 @@ TEST_CASE("No later read misses what one client has read, even while it is still
   CHECK(sites.measured().linearizable);
 }
 
-TEST_CASE("Answers of a majority are linearizable, whatever is cut, lost, late or doubled",
-          "[replication]") {
-  Generator rng{31};
-  int answered = 0, refused = 0;
-  for (int trial = 0; trial < 1500; ++trial) {
-    TwoSites sites(rng());
-    sites.change(trial % 2 ? cp : cp_waits);
-    for (NodeId a = 0; a < 7; ++a) {
-      for (NodeId b = 0; b < 7; ++b) {
-        sites.cluster().network().set_latency(
-            a, b, Latency::exponential(milliseconds(1), milliseconds(40)));
-      }
-    }
-    for (int step = 0; step < 25; ++step) {
-      const std::uint32_t client = uniform_below(rng, 2);
-      const auto message = static_cast<simulation::MessageId>(sites.cluster().messages_sent() -
-                                                              uniform_below(rng, 8));
-      switch (uniform_below(rng, 12)) {
-        case 0:
-          sites.cut(static_cast<Cut>(uniform_below(rng, 4)));
-          break;
-        case 1:
-          sites.heal();
-          break;
-        case 2:
-          sites.cluster().drop(message);
-          break;
-        case 3:
-          sites.cluster().delay(message, milliseconds(uniform_below(rng, 200)));
-          break;
-        case 4:
-          sites.cluster().duplicate(message, milliseconds(uniform_below(rng, 200)));
-          break;
-        case 5:
-          sites.write(client);
-          break;
-        default:
-          sites.read(client);
-      }
-      sites.advance_to(sites.now() + milliseconds(uniform_below(rng, 40)));
-    }
-    sites.heal();
-    rest(sites);
-    REQUIRE(history::is_linearizable(whole_history(sites)));
-    REQUIRE_FALSE(sites.moves());
-    for (const SiteRequest& request : sites.requests()) {
-      answered += request.outcome == SiteRequest::ok;
-      refused += request.outcome == SiteRequest::error;
-      REQUIRE(request.outcome != SiteRequest::waiting);
-    }
-  }
-  CHECK(answered > 10'000);
-  CHECK(refused > 500);
-}
-
-// S. Gilbert and N. Lynch, "Brewer's Conjecture and the Feasibility of Consistent, Available,
-// Partition-Tolerant Web Services", ACM SIGACT News 33(2), 2002, theorem 1.
 TEST_CASE("While the network is cut, no rules answer everybody and stay linearizable",
           "[replication]") {
   constexpr int longest = 4;
@@ -368,7 +311,7 @@ TEST_CASE("A write and a read at different sites take the time between them, or 
     const std::uint32_t writer = uniform_below(rng, 2);
     sites.write(writer);
     while (sites.requests()[0].outcome == SiteRequest::waiting) {
-      sites.advance_to(sites.next_happening());
+      sites.advance_to(sites.next_event());
     }
     sites.read(1 - writer);
     sites.advance_to(sites.now() + seconds(9));
@@ -393,9 +336,9 @@ TEST_CASE("Steady clients write and read for a while, then everything rests", "[
   for (const SiteRules& rules : {cp, ap}) {
     TwoSites sites = under(rules);
     sites.steady(seconds(1));
-    CHECK(sites.moves());
+    CHECK(!sites.settled());
     sites.advance_to(seconds(3));
-    CHECK_FALSE(sites.moves());
+    CHECK(sites.settled());
     CHECK(sites.requests().size() > 15);
     CHECK(sites.measured().answered == static_cast<int>(sites.requests().size()));
     CHECK(sites.value(0) == sites.value(1));

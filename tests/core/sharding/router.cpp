@@ -46,7 +46,7 @@ TEST_CASE("A move leaves the router's cache wrong, and a directory that is down 
     CHECK(route.shards.front() == placement.owner(value));
   }
   Router fresh{placement, 1, false};
-  fresh.directory().set_up(false);
+  fresh.directory().crash();
   CHECK(fresh.find(for_user(7), placement).shards.empty());
   const UserQuery range{QueryKind::range, Column::user_id, 3, 9};
   CHECK(fresh.find(range, placement).shards.size() == 5);

@@ -101,7 +101,7 @@ std::string untrue(const LeaderElection& sim) {
   if (const std::string violation = other_candidate(sim); !violation.empty()) return violation;
   if (sim.promises().empty() == sim.is_raft()) return "promises are judged that nobody gave";
   for (const Metric& metric : sim.is_raft() ? std::vector<Metric>{} : sim.message_counts()) {
-    if (metric.expected && (!nodes.rests() || !nodes.is_whole())) return "too early to predict";
+    if (metric.expected && (!nodes.settled() || !nodes.is_whole())) return "too early to predict";
   }
   return {};
 }
@@ -112,7 +112,7 @@ std::string broken(const LeaderElection& sim) {
     return violation;
   const auto& nodes = sim.nodes();
   if (nodes.raft().promises().broken()) return "Raft has broken a promise";
-  if (sim.is_raft() || !nodes.rests() || nodes.undecided() || !nodes.is_whole()) return {};
+  if (sim.is_raft() || !nodes.settled() || nodes.undecided() || !nodes.is_whole()) return {};
   distributed::simulation::NodeId highest = 0;
   for (distributed::simulation::NodeId node = 0; node < nodes.size(); ++node) {
     if (nodes.up(node)) highest = node;
