@@ -336,7 +336,7 @@ TEST_CASE("Steady clients write and read for a while, then everything rests", "[
   for (const SiteRules& rules : {cp, ap}) {
     TwoSites sites = under(rules);
     sites.steady(seconds(1));
-    CHECK(!sites.settled());
+    CHECK_FALSE(sites.settled());
     sites.advance_to(seconds(3));
     CHECK(sites.settled());
     CHECK(sites.requests().size() > 15);
