@@ -2,7 +2,6 @@
 
 #include "cap_theorem/experiments.hpp"
 #include "cap_theorem/narrator.hpp"
-#include "cap_theorem/released.hpp"
 #include "cap_theorem/staging.hpp"
 #include "cap_theorem/story.hpp"
 #include "cap_theorem/texts.hpp"
@@ -63,7 +62,7 @@ const Sim cap_theorem =
                                              .texts = cap_theorem_texts::all_texts,
                                              .step = 0.5,
                                              .narrator = cap_sim::narrator,
-                                             .released = cap_sim::released,
+                                             .only_first = "write-a,read-b,cut,heal",
                                              .questions = questions,
                                              .tasks = cap_theorem_story,
                                              .moments = moments,

@@ -2,7 +2,6 @@
 
 #include "clocks_and_order/experiments.hpp"
 #include "clocks_and_order/narrator.hpp"
-#include "clocks_and_order/released.hpp"
 #include "clocks_and_order/staging.hpp"
 #include "clocks_and_order/story.hpp"
 #include "clocks_and_order/texts.hpp"
@@ -47,7 +46,7 @@ const Sim clocks_and_order = sim_of<ClocksAndOrder, ClocksView>(
      .texts = clocks_and_order_texts::all_texts,
      .step = 0.4,
      .narrator = clocks_sim::narrator,
-     .released = clocks_sim::released,
+     .only_first = "node,write,stamp,reset",
      .has_messages_tab = false,
      .questions = questions,
      .tasks = clocks_and_order_story,

@@ -1,6 +1,5 @@
 #include "consistency_levels/experiments/experiments.hpp"
 #include "consistency_levels/narrator/narrator.hpp"
-#include "consistency_levels/released.hpp"
 #include "consistency_levels/staging.hpp"
 #include "consistency_levels/story.hpp"
 #include "consistency_levels/texts.hpp"
@@ -50,7 +49,7 @@ const Sim consistency_levels =
                                                       .texts = t::all_texts,
                                                       .step = 0.5,
                                                       .narrator = levels_sim::narrator,
-                                                      .released = levels_sim::released,
+                                                      .only_first = "write,node,read",
                                                       .questions = questions,
                                                       .tasks = consistency_levels_story,
                                                       .moments = moments,

@@ -1,20 +1,11 @@
 // What only the links and embeds of earlier releases need.
 
-#include "consistent_hash_ring/released.hpp"
-
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
 
 namespace microsims::ring_sim {
 
 namespace texts = consistent_hash_ring_texts;
-
-Released released() {
-  return {.only_first =
-              "add-node,reset,remove-node-1,remove-node-2,remove-node-3,remove-node-4,"
-              "remove-node-5,remove-node-6,remove-node-7,remove-node-8",
-          .only_explore = "replicas,histogram"};
-}
 
 void ConsistentHashRing::declare_look_up() {
   controls_.button("look-up", texts::look_up, MarkKind::read, [this] { start_demo(Demo::lookup); })

@@ -2,7 +2,6 @@
 
 #include "consistent_hash_ring/experiments.hpp"
 #include "consistent_hash_ring/narrator/narrator.hpp"
-#include "consistent_hash_ring/released.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/story.hpp"
 #include "consistent_hash_ring/texts.hpp"
@@ -44,7 +43,8 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .texts = texts::all_texts,
     .step = 0.5,
     .narrator = narrator,
-    .released = released,
+    .only_first = "add-node,reset,remove-node-1,remove-node-2,remove-node-3,remove-node-4,remove-"
+                  "node-5,remove-node-6,remove-node-7,remove-node-8",
     .questions = questions,
     .tasks = story,
     .moments = moments,

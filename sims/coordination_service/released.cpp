@@ -1,7 +1,5 @@
 // What only the links and embeds of earlier releases need.
 
-#include "coordination_service/released.hpp"
-
 #include "coordination_service/model/model.hpp"
 
 namespace microsims {
@@ -18,10 +16,6 @@ void run_until_both_expire(LockService& service) {
 }
 
 }  // namespace
-
-Released lock_sim::released() {
-  return {.only_first = "take-lock,pause-worker,worker,check-token,reset"};
-}
 
 void CoordinationService::declare_released_buttons() {
   namespace texts = coordination_service_texts;

@@ -2,7 +2,6 @@
 
 #include "coordination_service/experiments.hpp"
 #include "coordination_service/narrator.hpp"
-#include "coordination_service/released.hpp"
 #include "coordination_service/staging.hpp"
 #include "coordination_service/story.hpp"
 #include "coordination_service/view.hpp"
@@ -45,7 +44,7 @@ const Sim coordination_service = sim_of<CoordinationService, CoordinationService
      .texts = texts::all_texts,
      .step = 0.5,
      .narrator = lock_sim::narrator,
-     .released = lock_sim::released,
+     .only_first = "take-lock,pause-worker,worker,check-token,reset",
      .questions = questions,
      .tasks = coordination_service_story,
      .moments = moments,

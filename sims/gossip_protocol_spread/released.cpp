@@ -1,15 +1,8 @@
 // What only the links and embeds of earlier releases need.
 
-#include "gossip_protocol_spread/released.hpp"
-
 #include "gossip_protocol_spread/model/model.hpp"
 
 namespace microsims::gossip_sim {
-
-Released released() {
-  return {.only_first = "start,fanout,reset,down-node,trace",
-          .only_explore = "exchange,nodes,loss"};
-}
 
 // Sim::defaults turns both on. Links from before they existed replay with them off.
 void GossipProtocolSpread::declare_released_pacing() {

@@ -2,7 +2,6 @@
 
 #include "gossip_protocol_spread/experiments.hpp"
 #include "gossip_protocol_spread/narrator/narrator.hpp"
-#include "gossip_protocol_spread/released.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/story.hpp"
 #include "gossip_protocol_spread/view/view.hpp"
@@ -58,7 +57,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .texts = texts::all_texts,
      .step = 0.25,
      .narrator = narrator,
-     .released = released,
+     .only_first = "start,fanout,reset,down-node,trace",
      .has_messages_tab = false,
      .questions = questions,
      .tasks = story,

@@ -2,7 +2,6 @@
 
 #include "grow_a_database/experiments.hpp"
 #include "grow_a_database/narrator/narrator.hpp"
-#include "grow_a_database/released.hpp"
 #include "grow_a_database/staging.hpp"
 #include "grow_a_database/story.hpp"
 #include "grow_a_database/texts.hpp"
@@ -55,7 +54,7 @@ const Sim grow_a_database = sim_of<GrowADatabase, growth_scene::GrowADatabaseVie
      .texts = grow_a_database_texts::all_texts,
      .step = 1,
      .narrator = narrator,
-     .released = released,
+     .only_first = "grow,remedy,apply,take-back,reset",
      .questions = questions,
      .tasks = grow_a_database_story,
      .moments = moments,

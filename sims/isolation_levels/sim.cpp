@@ -2,7 +2,6 @@
 
 #include "isolation_levels/experiments.hpp"
 #include "isolation_levels/narrator/narrator.hpp"
-#include "isolation_levels/released.hpp"
 #include "isolation_levels/staging.hpp"
 #include "isolation_levels/story.hpp"
 #include "isolation_levels/view/view.hpp"
@@ -36,7 +35,7 @@ const Sim isolation_levels =
         .texts = isolation_levels_texts::all_texts,
         .step = 0.4,
         .narrator = isolation_levels_sim::narrator,
-        .released = isolation_levels_sim::released,
+        .only_first = "step-1,step-2,retry,start-over,level,scenario,reset",
         .has_messages_tab = false,
         .questions = isolation_levels_sim::questions,
         .tasks = isolation_levels_sim::story,

@@ -2,7 +2,6 @@
 
 #include "leader_election/experiments.hpp"
 #include "leader_election/narrator/narrator.hpp"
-#include "leader_election/released.hpp"
 #include "leader_election/story/story.hpp"
 #include "leader_election/texts.hpp"
 #include "leader_election/view/view.hpp"
@@ -56,7 +55,7 @@ const Sim leader_election = sim_of<LeaderElection, election_scene::SceneView>(
      .texts = leader_election_texts::all_texts,
      .step = 0.5,
      .narrator = narrator,
-     .released = released,
+     .only_first = "crash-leader,restart,reset",
      .questions = questions,
      .tasks = leader_election_story,
      .moments = moments,

@@ -2,7 +2,6 @@
 
 #include "paxos/experiments.hpp"
 #include "paxos/narrator.hpp"
-#include "paxos/released.hpp"
 #include "paxos/story.hpp"
 #include "paxos/view.hpp"
 
@@ -34,7 +33,8 @@ const Sim paxos = sim_of<paxos_sim::Paxos, paxos_sim::PaxosView>({
     .texts = paxos_texts::all_texts,
     .step = 0.2,
     .narrator = paxos_sim::narrator,
-    .released = paxos_sim::released,
+    .only_first = "propose-a,propose-b,duel,adopt,reset,proposer-a,proposer-b,acceptor-1,acceptor-"
+                  "2,acceptor-3",
     .questions = paxos_sim::questions,
     .tasks = paxos_sim::story,
     .moments = paxos_sim::moments,

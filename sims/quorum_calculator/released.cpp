@@ -1,15 +1,9 @@
 // What only the links and embeds of earlier releases need.
 
-#include "quorum_calculator/released.hpp"
-
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 
 namespace microsims::quorum_sim {
-
-Released released() {
-  return {.only_first = "simulate-write,simulate-read,r"};
-}
 
 void QuorumCalculator::declare_presets() {
   namespace texts = quorum_calculator_texts;

@@ -2,7 +2,6 @@
 
 #include "quorum_calculator/experiments/experiments.hpp"
 #include "quorum_calculator/narrator/narrator.hpp"
-#include "quorum_calculator/released.hpp"
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/story.hpp"
 #include "quorum_calculator/texts.hpp"
@@ -47,7 +46,7 @@ const Sim quorum_calculator =
                                                     .texts = texts::all_texts,
                                                     .step = 0.5,
                                                     .narrator = narrator,
-                                                    .released = released,
+                                                    .only_first = "simulate-write,simulate-read,r",
                                                     .questions = questions,
                                                     .tasks = story,
                                                     .moments = moments,

@@ -1,15 +1,9 @@
 // What only the links and embeds of earlier releases need.
 
-#include "read_replica_load/released.hpp"
-
 #include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
 
 namespace microsims {
-
-Released replica_sim::released() {
-  return {.only_first = "replicas,measure"};
-}
 
 void ReadReplicaLoad::declare_more_traffic() {
   namespace texts = read_replica_load_texts;

@@ -2,7 +2,6 @@
 
 #include "read_replica_load/experiments.hpp"
 #include "read_replica_load/narrator.hpp"
-#include "read_replica_load/released.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/story.hpp"
 #include "read_replica_load/texts.hpp"
@@ -49,7 +48,7 @@ const Sim read_replica_load = sim_of<ReadReplicaLoad, replica_scene::ReadReplica
      .texts = texts::all_texts,
      .step = 1,
      .narrator = replica_sim::narrator,
-     .released = replica_sim::released,
+     .only_first = "replicas,measure",
      .questions = questions,
      .tasks = read_replica_load_story,
      .moments = moments,

@@ -1,6 +1,5 @@
 #include "replica_repair/experiments/experiments.hpp"
 #include "replica_repair/narrator.hpp"
-#include "replica_repair/released.hpp"
 #include "replica_repair/staging.hpp"
 #include "replica_repair/story.hpp"
 #include "replica_repair/texts.hpp"
@@ -49,7 +48,7 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .texts = texts::all_texts,
      .step = 0.5,
      .narrator = repair_sim::narrator,
-     .released = repair_sim::released,
+     .only_first = "write,delete,read,compare,days-later,reset",
      .questions = questions,
      .tasks = replica_repair_story,
      .moments = moments,

@@ -2,7 +2,6 @@
 
 #include "replication_lag/experiments.hpp"
 #include "replication_lag/narrator/narrator.hpp"
-#include "replication_lag/released.hpp"
 #include "replication_lag/staging.hpp"
 #include "replication_lag/story.hpp"
 #include "replication_lag/texts.hpp"
@@ -30,7 +29,7 @@ const Sim replication_lag = sim_of<ReplicationLag, replication_lag_sim::SiteView
      .texts = texts::all_texts,
      .step = 0.5,
      .narrator = replication_lag_sim::narrator,
-     .released = replication_lag_sim::released,
+     .only_first = "write,read,crash-leader",
      .questions = replication_lag_questions,
      .tasks = replication_lag_story,
      .moments = moments,

@@ -1,13 +1,6 @@
-#include "replication_topology_comparison/released.hpp"
-
 #include "replication_topology_comparison/model/model.hpp"
 
 namespace microsims {
-
-Released topology_sim::released() {
-  return {.only_first = "topology,simulate-write,reset",
-          .only_explore = "replication,conflicts,keep-first,keep-second,w,r,write-to-all,link"};
-}
 
 void ReplicationTopologyComparison::declare_released_writes() {
   namespace texts = replication_topology_comparison_texts;

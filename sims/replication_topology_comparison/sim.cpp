@@ -3,7 +3,6 @@
 
 #include "replication_topology_comparison/experiments.hpp"
 #include "replication_topology_comparison/narrator/narrator.hpp"
-#include "replication_topology_comparison/released.hpp"
 #include "replication_topology_comparison/story.hpp"
 #include "replication_topology_comparison/view/staging.hpp"
 #include "replication_topology_comparison/view/view.hpp"
@@ -60,7 +59,7 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .texts = texts::all_texts,
      .step = 0.15,
      .narrator = narrator,
-     .released = released,
+     .only_first = "topology,simulate-write,reset",
      .has_controls_on_top = true,
      .questions = questions,
      .tasks = replication_topology_comparison_story,

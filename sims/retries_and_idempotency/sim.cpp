@@ -2,7 +2,6 @@
 
 #include "retries_and_idempotency/experiments.hpp"
 #include "retries_and_idempotency/narrator/narrator.hpp"
-#include "retries_and_idempotency/released.hpp"
 #include "retries_and_idempotency/story.hpp"
 #include "retries_and_idempotency/view.hpp"
 
@@ -35,7 +34,7 @@ const Sim retries_and_idempotency = sim_of<retries_sim::Retries, retries_sim::Re
     .texts = retries_and_idempotency_texts::all_texts,
     .step = 0.2,
     .narrator = retries_sim::narrator,
-    .released = retries_sim::released,
+    .only_first = "pay,retry,lose,dedupe,reset,server",
     .has_messages_tab = false,
     .questions = retries_sim::questions,
     .tasks = retries_sim::story,

@@ -2,7 +2,6 @@
 
 #include "sharding_strategies/experiments.hpp"
 #include "sharding_strategies/narrator/narrator.hpp"
-#include "sharding_strategies/released.hpp"
 #include "sharding_strategies/staging.hpp"
 #include "sharding_strategies/story.hpp"
 #include "sharding_strategies/texts.hpp"
@@ -54,7 +53,7 @@ const Sim sharding_strategies = sim_of<ShardingStrategies, ShardingStrategiesVie
      .texts = sharding_strategies_texts::all_texts,
      .step = 0.5,
      .narrator = narrator,
-     .released = released,
+     .only_first = "add-shard,strategy",
      .has_messages_tab = false,
      .questions = questions,
      .tasks = sharding_strategies_story,

@@ -1,14 +1,8 @@
 // What only the links and embeds of earlier releases need.
 
-#include "split_brain_scenario/released.hpp"
-
 #include "split_brain_scenario/model/model.hpp"
 
 namespace microsims::split_brain {
-
-Released released() {
-  return {.only_first = "partition,heal,reset"};
-}
 
 // Sim::defaults turns the retries on. Only stored links have trials.
 void SplitBrainScenario::declare_released_options() {

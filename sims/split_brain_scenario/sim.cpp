@@ -2,7 +2,6 @@
 
 #include "split_brain_scenario/experiments.hpp"
 #include "split_brain_scenario/narrator/narrator.hpp"
-#include "split_brain_scenario/released.hpp"
 #include "split_brain_scenario/staging.hpp"
 #include "split_brain_scenario/story.hpp"
 #include "split_brain_scenario/view/view.hpp"
@@ -33,7 +32,7 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, SceneView>(
      .texts = texts::all_texts,
      .step = 0.5,
      .narrator = narrator,
-     .released = released,
+     .only_first = "partition,heal,reset",
      .questions = questions,
      .tasks = story,
      .moments = moments,

@@ -1,7 +1,6 @@
 // Two-Phase Commit: can a transfer across shards be all or nothing when nodes crash?
 
 #include "two_phase_commit/narrator/narrator.hpp"
-#include "two_phase_commit/released.hpp"
 #include "two_phase_commit/story.hpp"
 #include "two_phase_commit/view.hpp"
 
@@ -29,7 +28,7 @@ const Sim two_phase_commit =
         .texts = two_phase_commit_texts::all_texts,
         .step = 0.2,
         .narrator = two_phase_commit_sim::narrator,
-        .released = two_phase_commit_sim::released,
+        .only_first = "begin,reset,coordinator,node-1,node-2,node-3,node-4,node-5",
         .tasks = two_phase_commit_sim::story,
         .moments = two_phase_commit_sim::moments,
         .has_board = true,

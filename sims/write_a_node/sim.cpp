@@ -2,7 +2,6 @@
 
 #include "stage/draw/view.hpp"
 #include "write_a_node/narrator/narrator.hpp"
-#include "write_a_node/released.hpp"
 #include "write_a_node/story.hpp"
 #include "write_a_node/view/view.hpp"
 
@@ -35,7 +34,7 @@ const Sim write_a_node = sim_of<write_a_node_sim::WriteANode, write_a_node_sim::
     .texts = write_a_node_texts::all_texts,
     .step = 0.1,
     .narrator = write_a_node_sim::narrator,
-    .released = write_a_node_sim::released,
+    .only_first = "challenge,run,find,reset",
     .tasks = write_a_node_sim::node_story,
     .moments = write_a_node_sim::moments,
     .defaults = "rules=3",

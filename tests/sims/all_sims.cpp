@@ -99,10 +99,7 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
         if (!session->find(name)) FAIL_CHECK(sim->id << " has no control " << name);
       }
     };
-    if (sim->released) {
-      check_names(sim->released().only_first);
-      check_names(sim->released().only_explore);
-    }
+    check_names(sim->only_first);
     for (std::string_view rest = sim->things_to_try_need; !rest.empty();) {
       std::string_view values = take_until(rest, '&');
       const std::string_view mode = take_until(values, '=');

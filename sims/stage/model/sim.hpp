@@ -38,14 +38,6 @@ struct Question {
   }
 };
 
-/// What the URL parameter `only` meant in earlier releases. Embeds depend on it, so it never changes.
-struct Released {
-  /// The controls that `only=first` offers, such as "add-node,reset". If empty, it offers the main controls.
-  std::string_view only_first{};
-  /// Controls that used to be in Experiments, which `only=explore` still offers.
-  std::string_view only_explore{};
-};
-
 struct Sim {
   std::string_view id;                              // "quorum-calculator"
   Text title;                                       // "Quorum Calculator"
@@ -54,8 +46,8 @@ struct Sim {
   std::unique_ptr<Model> (*make_model)(std::uint64_t seed) = nullptr;
   std::unique_ptr<View> (*make_view)() = nullptr;
   const Narrator& (*narrator)() = nullptr;
-  /// Null in a sim that has never been released.
-  Released (*released)() = nullptr;
+  /// The controls that `only=first` offers, such as "add-node,reset". If empty, it offers the main controls.
+  std::string_view only_first{};
   /// If false, the Messages tab appears only if a task, a guide or a URL asks for it.
   bool has_messages_tab = true;
   /// Puts the main controls above the stage instead of below it.

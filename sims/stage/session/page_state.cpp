@@ -20,8 +20,7 @@ std::string main_ids_and_reset(std::span<const Control* const> controls) {
 }  // namespace
 
 PageState::PageState(const Sim& sim)
-    : released_(sim.released ? sim.released() : Released{}),
-      questions_(sim.questions.begin(), sim.questions.end()) {
+    : only_first_(sim.only_first), questions_(sim.questions.begin(), sim.questions.end()) {
   if (questions_.empty()) return;
   // The page has the clock controls under Settings, but `question=time` is a released URL parameter.
   questions_.push_back({.id = "time", .words = stage_texts::ask_time, .is_listed = false});
@@ -61,7 +60,7 @@ bool PageState::is_open(const Question& question) const {
 std::optional<Error> PageState::offer_only(std::string_view ids,
                                            std::span<const Control* const> controls) {
   if (ids == "first") {
-    offered_ids_ = released_.only_first;
+    offered_ids_ = only_first_;
     if (offered_ids_.empty()) offered_ids_ = main_ids_and_reset(controls);
     return std::nullopt;
   }
@@ -87,8 +86,7 @@ bool PageState::offers(const Control& control) const {
     return true;
   }
   // Offering the Experiments toggle ("explore") offers everything inside that panel.
-  return is_listed("explore", offered_ids_) &&
-         (control.place == ControlPlace::explore || is_listed(control.id, released_.only_explore));
+  return is_listed("explore", offered_ids_) && control.place == ControlPlace::explore;
 }
 
 void PageState::ask_for(std::string_view control) {
@@ -107,7 +105,7 @@ bool PageState::on_first_screen(const Control& control) const {
   if (control.id == "explore" || control.id == "question" || control.prompt) return false;
   // Under `only=first`, a ControlPlace::parameter control gets no widget. That list has it only
   // so that the user can still operate it by clicking the scene.
-  if (place == ControlPlace::parameter && offered_ids_ == released_.only_first) return false;
+  if (place == ControlPlace::parameter && offered_ids_ == only_first_) return false;
   if (!offered_ids_.empty()) return is_listed(control.id, offered_ids_);
   if (control.id == "reset") return true;
   if (place != ControlPlace::panel && !control.declared_effect) return false;

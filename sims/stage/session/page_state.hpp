@@ -56,7 +56,7 @@ class PageState {
   bool on_first_screen(const Control& control) const;
 
  private:
-  Released released_;
+  std::string_view only_first_;
   Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
   std::vector<Question> questions_;
   std::string question_ = "all", stowed_question_;

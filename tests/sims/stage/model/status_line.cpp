@@ -53,7 +53,7 @@ const Sim letter{.id = "letter",
                    return std::make_unique<Letter>(seed);
                  },
                  .narrator = play::narrator_of<Letter>,
-                 .released = [] { return Released{.only_first = "send"}; },
+                 .only_first = "send",
                  .questions = letter_questions};
 
 }  // namespace

@@ -88,7 +88,7 @@ TEST_CASE("A control's declaration gives its place on the page", "[session]") {
   CHECK(page.offers(*session.find("reset")));
   CHECK_FALSE(page.offers(*session.find("shelves")));
 
-  sim.released = [] { return Released{.only_first = "shelves"}; };
+  sim.only_first = "shelves";
   Session embedded{sim, 1};
   REQUIRE_FALSE(embedded.offer_only("first"));
   CHECK(embedded.page().offers(*embedded.find("shelves")));

@@ -201,7 +201,7 @@ TEST_CASE("The first screen has the main controls, or an author's", "[session]")
   CHECK(first_screen(post, "send-far,express,explore,pause") == "send-far express ");
 
   Sim released = post;
-  released.released = [] { return Released{.only_first = "lanes"}; };
+  released.only_first = "lanes";
   CHECK(first_screen(released, "") == "send reset ");
   CHECK(first_screen(released, "first") == "lanes ");
 }

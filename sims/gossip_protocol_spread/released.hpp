@@ -1,9 +1,0 @@
-#pragma once
-
-#include "stage/model/sim.hpp"
-
-namespace microsims::gossip_sim {
-
-Released released();
-
-}  // namespace microsims::gossip_sim
