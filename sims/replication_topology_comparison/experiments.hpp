@@ -6,12 +6,6 @@
 
 namespace microsims::topology_sim {
 
-void draw_cost_of_waiting(const Canvas& canvas, const Box& box,
-                          const ReplicationTopologyComparison& model);
-void draw_cost_of_distance(const Canvas& canvas, const Box& box,
-                           const ReplicationTopologyComparison& model);
-void explain_conflicts(const Canvas& canvas, const Box& box,
-                       const ReplicationTopologyComparison& model);
 void explain_quorums(const Canvas& canvas, const Box& box,
                      const ReplicationTopologyComparison& model);
 void explain_ratings(const Canvas& canvas, const Box& box,

@@ -13,26 +13,8 @@ namespace {
 namespace texts = replication_topology_comparison_texts;
 using namespace topology_sim;
 
-// The scorecard's tests answer the unlisted ones.
 constexpr Question questions[] = {
-    {.id = "leader",
-     .words = texts::ask_leader,
-     .answer = draw_with_model<draw_cost_of_waiting>,
-     .chart_height = 220,
-     .is_listed = false},
-    {.id = "conflicts",
-     .words = texts::ask_conflicts,
-     .answer = draw_with_model<explain_conflicts>,
-     .is_listed = false},
-    {.id = "quorum",
-     .words = texts::ask_quorum,
-     .answer = draw_with_model<explain_quorums>,
-     .is_listed = false},
-    {.id = "distance",
-     .words = texts::ask_distance,
-     .answer = draw_with_model<draw_cost_of_distance>,
-     .chart_height = 220,
-     .is_listed = false},
+    {.id = "quorum", .words = texts::ask_quorum, .answer = draw_with_model<explain_quorums>},
     {.id = "scorecard", .words = texts::ask_scorecard, .answer = draw_with_model<explain_ratings>}};
 
 constexpr Named moments[] = {{"elected", texts::moment_failover},
@@ -64,7 +46,6 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .questions = questions,
      .tasks = replication_topology_comparison_story,
      .moments = moments,
-     .defaults = "skip-down-nodes=true&clients-retry=true",
      .has_board = true,
      .shows = show(topology_scene::Layout::compared),
      .is_specified = true});

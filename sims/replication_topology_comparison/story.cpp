@@ -18,9 +18,7 @@ using tasks::Status;
 constexpr int outlive_crashes = 2;
 
 bool was_reset(const Attempt& attempt) {
-  return attempt.count(
-             "replication,conflicts,w,r,write-to-all,link,hold-copies,regions,between,"
-             "client-in-b,test*,dare") > 0;
+  return attempt.count("replication,conflicts,w,r,write-to-all,hold-copies,regions,test*,dare") > 0;
 }
 
 // What to say instead of judging a step that is about one bank, if anything.
@@ -55,7 +53,8 @@ Status crash_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
   const auto& bank = clusters.single();
   const NodeId leader = bank.leader() + 1;
   if (bank.writes().front().lost) return tasks::won(texts::crash_result, {{"node", leader}});
-  if (bank.live() == 0) return tasks::lost(texts::crash_nobody);
+  if (!bank.up(bank.leader()) && !clusters.is_failover_pending())
+    return tasks::lost(texts::crash_nobody);
   std::size_t copies = 0;
   for (const NodeId node : World::all) copies += bank.up(node) && !bank.log(node).empty();
   if (copies == bank.live()) return tasks::lost(texts::crash_safe);
@@ -143,7 +142,6 @@ Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison&
   const auto& bank = banks.clusters().single();
   if (banks.ledger(Topology::single_leader).acknowledged_losses() > 0)
     return tasks::won(texts::outlive_result);
-  if (bank.writes().front().lost) return tasks::lost(texts::lost_unacknowledged);
   if (banks.moving()) return {};
   const int crashes_left = outlive_crashes - attempt.count("node-*");
   const int copies = live_copies(banks.clusters(), Topology::single_leader);
@@ -205,7 +203,8 @@ Status ocean_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
   if (attempt.count("cable-cut") == 0) return {};
   if (banks.clusters().is_cable_cut())
     return tasks::note(banks.clusters().up(0) ? texts::ocean_cut : texts::ocean_destroyed);
-  if (attempt.count("sync") == 0 || banks.moving()) return tasks::note(texts::ocean_repaired);
+  if (attempt.count("sync") == 0 || banks.clusters().moving(topology))
+    return tasks::note(texts::ocean_repaired);
   switch (banks.outcome(topology).kind) {
     case TopologyOutcome::merged:
       return tasks::won(texts::ocean_result);
@@ -223,91 +222,82 @@ Status ocean_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
 const tasks::Story& replication_topology_comparison_story() {
   using tasks::goal;
   using topology_scene::Layout, topology_scene::Part;
-  // Saved links to a task must match its settings, and they are older than `skip-down-nodes` and
-  // `clients-retry`.
   static const tasks::Story story{
-      .steps =
-          {{.texts = texts::tasks::write(),
-            .controls = "ann-to-*",
-            .shows = show(Layout::bank),
-            .shows_once_won = parts(Part::roles),
-            .goal = goal<write_goal>,
-            .solution = "ann-to-1 ..."},
-           {.texts = texts::tasks::crash(),
-            .settings = "hold-copies=true&skip-down-nodes=false&clients-retry=false",
-            .start = "ann-to-1 ...",
-            .controls = "deliver-*,node-*",
-            .shows = show(Layout::bank),
-            .hides_hand = true,
-            .goal = goal<crash_goal>,
-            .solution = "+500 node-1=false ..."},
-           {.texts = texts::tasks::conflict(),
-            .settings = "topology=multi-leader&conflicts=ask&hold-copies=true&regions=true",
-            .former_settings = "topology=multi-leader&conflicts=ask&hold-copies=true&"
-                               "skip-down-nodes=false&clients-retry=false",
-            .controls = "ann-to-*,ben-to-*,deliver-*",
-            .shows = show(Layout::bank, Part::ben, Part::cities),
-            .goal = goal<conflict_goal>,
-            .solution = "ben-to-3 ... +2500 ann-to-1 ... +900 deliver-3 ..."},
-           {.texts = texts::tasks::quorum(),
-            .settings =
-                "topology=leaderless&hold-copies=true&skip-down-nodes=false&clients-retry=false",
-            .start = "node-1=false ...",
-            .controls = "ann-to-*,sync",
-            .shows = show(Layout::bank),
-            .correct = 1,
-            .goal = goal<quorum_goal>,
-            .solution = "ann-to-2 +400 ann-to-3 +400 ann-to-4 ... +1200 sync ..."},
-           {.texts = texts::tasks::last_write_wins(),
-            .settings = "skip-down-nodes=false&clients-retry=false",
-            .controls = "concurrent-all",
-            .shows = show(Layout::race),
-            .correct = 3,
-            .goal = goal<last_write_wins_goal>,
-            .solution = "concurrent-all ..."},
-           {.texts = texts::tasks::crdt(),
-            .settings = "topology=multi-leader&conflicts=ask",
-            .start = "ann-to-1 ... ann-to-1 ben-to-3 ...",
-            .controls = "merge-*",
-            .shows = show(Layout::bank, Part::ben, Part::merges),
-            .hides_hand = true,
-            .goal = goal<crdt_goal>,
-            .solution = "merge-larger ... +1500 merge-sum ... +1500 merge-per-writer ..."}},
-      .puzzles =
-          {{.texts = texts::tasks::outlive(),
-            .settings = "replication=semi-synchronous&hold-copies=true&skip-down-nodes=false&"
-                        "clients-retry=false",
-            .start = "ann-to-1 ...",
-            .controls = "deliver-*,node-*",
-            .shows = show(Layout::bank),
-            .goal = goal<outlive_goal>,
-            .solution = "deliver-3 ... +900 node-3=false +900 node-1=false ...",
-            .budget = {"node-*", outlive_crashes},
-            .depth = 4},
-           {.texts = texts::tasks::ghost(),
-            .settings =
-                "topology=leaderless&hold-copies=true&skip-down-nodes=false&clients-retry=false",
-            .start = "node-5=false ...",
-            .controls = "ann-to-1,ann-to-2,ann-to-3,ann-to-4,ben-to-1,ben-to-2,ben-to-3,"
-                        "ben-to-4,sync",
-            .shows = show(Layout::bank, Part::ben),
-            .goal = goal<ghost_goal>,
-            .solution = "ann-to-1 ... +500 ben-to-4 ... +500 ann-to-2 +400 ann-to-3 ... "
-                        "+900 sync ...",
-            .depth = 5},
-           {.texts = texts::tasks::ocean(),
-            .settings = "r=1&hold-copies=true&skip-down-nodes=false&clients-retry=false",
-            .controls = "topology,conflicts,w",
-            .shows = show(Layout::bank, Part::ben, Part::cable),
-            .goal = goal<ocean_goal>,
-            .solution = "topology=leaderless +600 w=2 +600 conflicts=merge +600",
-            .attack =
-                [](const ReplicationTopologyComparison& banks) { return cut_and_crash(banks); },
-            .depth = 3}},
+      .steps = {{.texts = texts::tasks::write(),
+                 .controls = "ann-to-*",
+                 .shows = show(Layout::bank),
+                 .shows_once_won = parts(Part::roles),
+                 .goal = goal<write_goal>,
+                 .solution = "ann-to-1 ..."},
+                {.texts = texts::tasks::crash(),
+                 .settings = "hold-copies=true",
+                 .start = "ann-to-1 ...",
+                 .controls = "deliver-*,node-*",
+                 .shows = show(Layout::bank),
+                 .hides_hand = true,
+                 .goal = goal<crash_goal>,
+                 .solution = "+500 node-1=false ..."},
+                {.texts = texts::tasks::conflict(),
+                 .settings = "topology=multi-leader&conflicts=ask&hold-copies=true&regions=true",
+                 .controls = "ann-to-*,ben-to-*,deliver-*",
+                 .shows = show(Layout::bank, Part::ben, Part::cities),
+                 .goal = goal<conflict_goal>,
+                 .solution = "ben-to-3 ... +2500 ann-to-1 ... +900 deliver-3 ..."},
+                {.texts = texts::tasks::quorum(),
+                 .settings = "topology=leaderless&hold-copies=true",
+                 .start = "node-1=false ...",
+                 .controls = "ann-to-*,sync",
+                 .shows = show(Layout::bank),
+                 .correct = 1,
+                 .goal = goal<quorum_goal>,
+                 .solution = "ann-to-2 +400 ann-to-3 +400 ann-to-4 ... +1200 sync ..."},
+                {.texts = texts::tasks::last_write_wins(),
+                 .controls = "concurrent-all",
+                 .shows = show(Layout::race),
+                 .correct = 3,
+                 .goal = goal<last_write_wins_goal>,
+                 .solution = "concurrent-all ..."},
+                {.texts = texts::tasks::crdt(),
+                 .settings = "topology=multi-leader&conflicts=ask",
+                 .start = "ann-to-1 ... ann-to-1 ben-to-3 ...",
+                 .controls = "merge-*",
+                 .shows = show(Layout::bank, Part::ben, Part::merges),
+                 .hides_hand = true,
+                 .goal = goal<crdt_goal>,
+                 .solution = "merge-larger ... +1500 merge-sum ... +1500 merge-per-writer ..."}},
+      .puzzles = {{.texts = texts::tasks::outlive(),
+                   .settings = "replication=semi-synchronous&hold-copies=true",
+                   .start = "ann-to-1 ...",
+                   .controls = "deliver-*,node-*",
+                   .shows = show(Layout::bank),
+                   .goal = goal<outlive_goal>,
+                   .solution = "deliver-3 ... +900 node-3=false +900 node-1=false ...",
+                   .budget = {"node-*", outlive_crashes},
+                   .depth = 4},
+                  {.texts = texts::tasks::ghost(),
+                   .settings = "topology=leaderless&hold-copies=true",
+                   .start = "node-5=false ...",
+                   .controls = "ann-to-1,ann-to-2,ann-to-3,ann-to-4,ben-to-1,ben-to-2,ben-to-3,"
+                               "ben-to-4,sync",
+                   .shows = show(Layout::bank, Part::ben),
+                   .goal = goal<ghost_goal>,
+                   .solution = "ann-to-1 ... +500 ben-to-4 ... +500 ann-to-2 +400 ann-to-3 ... "
+                               "+900 sync ...",
+                   .depth = 5},
+                  {.texts = texts::tasks::ocean(),
+                   .settings = "r=1&hold-copies=true",
+                   .controls = "topology,conflicts,w",
+                   .shows = show(Layout::bank, Part::ben, Part::cable),
+                   .goal = goal<ocean_goal>,
+                   .solution = "topology=leaderless +600 w=2 +600 conflicts=merge +600",
+                   .attack =
+                       [](const ReplicationTopologyComparison& banks) {
+                         return cut_and_crash(banks);
+                       },
+                   .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "skip-down-nodes,clients-retry",
-      .drawn_controls = "topology,w,concurrent-all"};
+      .drawn_controls = "topology,w"};
   return story;
 }
 

@@ -85,8 +85,4 @@ constexpr const RowSwitch& switch_of(TrialKind kind) {
   return row_switches[static_cast<std::size_t>(kind)];
 }
 
-constexpr Text explain_modes[] = {explain_asynchronous, explain_semi_synchronous,
-                                  explain_synchronous};
-constexpr Text explain_policies[] = {explain_last_write_wins, explain_merge, explain_ask};
-
 }  // namespace microsims::replication_topology_comparison_texts

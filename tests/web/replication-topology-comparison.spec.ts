@@ -87,7 +87,7 @@ test('concurrent writes conflict everywhere but in Single-Leader', async ({ page
   expect(ALL.map((id) => panels[id].nodes[0]?.value)).toEqual(['300', '200', '200']);
 });
 
-test('Compare All appears only when a URL asks for it', async ({ page }) => {
+test('Compare All is on the first screen only when a URL asks for it', async ({ page }) => {
   await open(page, '?paused=1');
   await expect(button(page, texts.write_all)).toBeHidden();
   await open(page, '?paused=1&only=write-all');

@@ -33,22 +33,15 @@ void set_latencies(Database& database, const World& world, Topology topology) {
   }
 }
 
-Time redirect_time(const Rules& rules) {
-  return rules.clients_retry ? milliseconds(Clusters::redirect_ms) : distributed::simulation::never;
-}
-
 SingleLeaderOptions single_leader_options(const Rules& rules) {
   SingleLeaderOptions options{.mode = rules.mode,
-                              .failover_after = milliseconds(150),
-                              .clients_retry = rules.clients_retry,
+                              .failover_after = milliseconds(Clusters::failover_ms),
+                              .failover_quorum = Clusters::majority,
+                              .clients_retry = true,
                               .clients = 2};
   if (rules.leaders_wait) {
     options.mode = ReplicationMode::semi_synchronous;
     options.acks = Clusters::majority - 1;
-  }
-  if (rules.clients_retry) {
-    options.failover_after = milliseconds(Clusters::failover_ms);
-    options.failover_quorum = Clusters::majority;
   }
   return options;
 }
@@ -68,12 +61,11 @@ void crash(Database& database, NodeId node) {
 Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds)
     : world_(world),
       rules_(rules),
-      seeds_(seeds),
       single_(single_leader_options(rules), Generator{seeds[0]}),
       multi_({.leaders = {leaders[0], leaders[1]},
               .policy = rules.policy,
               .acks = rules.leaders_wait ? majority - 1 : 0,
-              .redirect_after = redirect_time(rules),
+              .redirect_after = milliseconds(redirect_ms),
               .clients = 2},
              Generator{seeds[1]}),
       leaderless_(
@@ -83,8 +75,8 @@ Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds)
            .write_targets = write_targets(),
            .anti_entropy_interval = milliseconds(world.site == World::Site::no_trial ? 80 : 50),
            .policy = rules.policy,
-           .skips_down_nodes = rules.skips_down_nodes,
-           .redirect_after = redirect_time(rules)},
+           .skips_down_nodes = true,
+           .redirect_after = milliseconds(redirect_ms)},
           Generator{seeds[2]}) {
   for (const Topology topology : all_topologies) {
     set_latencies(of(topology), world, topology);
@@ -170,7 +162,7 @@ const Conflict* Clusters::last_conflict(Topology topology) const {
 Figures Clusters::expected(Topology topology) const {
   if (topology == Topology::single_leader) return single_.law();
   if (topology == Topology::leaderless) return leaderless_.law();
-  return multi_.law(multi_.takers().empty() ? world_.home() : multi_.takers().back());
+  return multi_.law(multi_.takers().empty() ? World::home : multi_.takers().back());
 }
 
 void Clusters::deposit(Topology topology, Deposit deposit, std::vector<NodeId> targets) {
@@ -223,9 +215,9 @@ std::vector<NodeId> Clusters::nodes_by_distance(std::size_t from) const {
 void Clusters::write(Topology topology) {
   std::size_t from = 0;
   if (topology == Topology::multi_leader) {
-    // The leaders take turns unless the client is in a region of its own. If its leader is down, it
+    // The leaders take turns unless they are in different regions. If the client's leader is down, it
     // uses the other one.
-    from = world_.regions ? world_.client_in_b : multi_.writes().size() % 2;
+    from = world_.regions ? 0 : multi_.writes().size() % 2;
     if (!up(leaders[from]) && up(leaders[1 - from])) from = 1 - from;
   }
   deposit(topology, {.amount = amounts[0], .client = from, .is_from_home = world_.regions});
@@ -463,7 +455,7 @@ void Clusters::note_waiting_requests() {
 void Clusters::advance_to(Time until) {
   const bool fails_over = single_.failover_due() <= until;
   for (const Topology topology : all_topologies) of(topology).advance_to(until);
-  if (fails_over && rules_.clients_retry) note_waiting_requests();
+  if (fails_over) note_waiting_requests();
   for (const Topology topology : all_topologies) send_due_reads(topology);
   close_idle_links();
 }

@@ -8,8 +8,9 @@
 //     / | | \              |      / \           W acknowledgments
 //   (2)(3)(4)(5)          (2)   (4) (5)
 //
-// A node that crashes is down in all three. Only the single-leader database fails over. All times
-// are on the network's clock.
+// A node that crashes is down in all three. Only the single-leader database fails over, which
+// takes a majority. Clients resend a write that a crash has interrupted. All times are on the network's
+// clock.
 //
 // A leader is sent only a deposit's amount. To get a balance, ask the Ledger.
 //
@@ -43,11 +44,6 @@ struct Rules {
   std::size_t w = 3, r = 3;   // the leaderless quorums
   bool write_to_all = false;  // whether a leaderless write goes to all nodes instead of W
   bool holds_copies = false;  // whether nodes update each other only on request
-  /// Whether a leaderless client picks its W nodes among the live ones.
-  bool skips_down_nodes = false;
-  /// Whether clients resend a write that a crash has interrupted, and a failover takes 2 s and needs a
-  /// majority. Otherwise such a write is gone, and any replica takes over after 150 ms.
-  bool clients_retry = false;
   // Only a trial's switches set these two.
   bool leaders_wait = false;  // for three copies, counting their own
   bool allows_stale_reads = false;
@@ -81,7 +77,7 @@ struct Deposit {
   std::int64_t base = 0;  // the balance that a leaderless client read
   /// What each node returned to that read, if the reader carried the deposit there.
   std::array<std::optional<std::int64_t>, World::nodes> read_results{};
-  /// In Multi-Leader, whether it comes from World::home() even if its leader is in the other region.
+  /// In Multi-Leader, whether it comes from World::home even if its leader is in the other region.
   bool is_from_home = false;
 };
 
@@ -97,8 +93,8 @@ class Clusters {
 
   using Seeds = std::array<distributed::Generator::result_type, 3>;
 
-  // With Rules::clients_retry. Replacing a leader too soon risks having two, so a failover waits much
-  // longer than a client, for which another node is a safe bet.
+  // Replacing a leader too soon risks having two, so a failover waits much longer than a client, for
+  // which another node is a safe bet.
   static constexpr int failover_ms = 2000;
   static constexpr int redirect_ms = 50;
   static constexpr std::size_t majority = 3;
@@ -120,7 +116,6 @@ class Clusters {
 
   const World& world() const { return world_; }
   const Rules& rules() const { return rules_; }
-  const Seeds& seeds() const { return seeds_; }
   /// How many nodes must have a write before it is acknowledged.
   std::size_t copies_needed(Topology topology) const;
   bool has_live_leader(Topology topology) const;
@@ -182,7 +177,6 @@ class Clusters {
   bool can_merge() const;
   /// The application merges those two versions, replacing any earlier merge of them.
   void merge(MergeRule rule);
-  void set_skips_down_nodes(bool skips) { leaderless_.set_skips_down_nodes(skips); }
   /// Crashes or restarts a node.
   void set_up(NodeId node, bool up);
 
@@ -288,7 +282,6 @@ class Clusters {
 
   World world_;
   Rules rules_;
-  Seeds seeds_;
   distributed::replication::SingleLeader single_;
   distributed::replication::MultiLeader multi_;
   distributed::replication::Leaderless leaderless_;

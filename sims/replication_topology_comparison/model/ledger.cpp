@@ -89,15 +89,8 @@ NodeId Ledger::authority_on(const WriteRecord& write) const {
 }
 
 DepositFate Ledger::find_fate(const WriteRecord& write) const {
-  if (write.copies(clusters_.now()) == 0) {
-    if (clusters_.rules().clients_retry && clusters_.moving(topology_))
-      return DepositFate::in_flight;
-    for (const auto& packet : database_.in_flight()) {
-      if (packet.from >= Clusters::client && packet.sent_at == write.sent_at)
-        return DepositFate::in_flight;
-    }
-    return DepositFate::failed;
-  }
+  if (write.copies(clusters_.now()) == 0)
+    return clusters_.moving(topology_) ? DepositFate::in_flight : DepositFate::failed;
   const Entry& entry = entries_[write.number];
   const NodeId authority = authority_on(write);
   if (!entry.is_held_by[authority]) return DepositFate::lost;

@@ -35,27 +35,22 @@ ReplicationTopologyComparison::ReplicationTopologyComparison(const World& world,
 
 // Old measurements would be misleading under new settings, so any change resets all three databases.
 void ReplicationTopologyComparison::reset_scene() {
-  start_over(draw_seeds());
-}
-
-void ReplicationTopologyComparison::start_over(const Clusters::Seeds& seeds) {
   // URL parameters come in any order, so a node that is down before the run starts stays down.
   const bool has_started = !record_.marks().empty();
   const bool was_cut = protocol_.is_cable_cut();
   results_ = {};
-  use_clusters(world_, rules_, seeds, has_started ? 0 : down_nodes());
+  use_clusters(world_, rules_, has_started ? 0 : down_nodes());
   if (!has_started && was_cut) protocol_.set_cable_cut(true);
 }
 
 void ReplicationTopologyComparison::use_clusters(const World& world, const Rules& rules,
-                                                 const Clusters::Seeds& seeds,
                                                  std::bitset<World::nodes> down) {
   // A trial that is cut short has no result.
   if (trial_) {
     std::optional<TrialResults>& results = results_[static_cast<std::size_t>(trial_->kind)];
     if (results && !are_decided(*results)) results.reset();
   }
-  Clusters fresh{world, rules, seeds};
+  Clusters fresh{world, rules, {rng_(), rng_(), rng_()}};
   for (const NodeId node : World::all) fresh.set_up(node, !down[node]);
   replace(std::move(fresh));
   logged_ = {};
@@ -91,13 +86,6 @@ Control& ReplicationTopologyComparison::write_button(
       .when([this] { return !full(); }, full_run);
 }
 
-Control& ReplicationTopologyComparison::race_button(const char* id, Text label,
-                                                    void (*write)(ReplicationTopologyComparison&)) {
-  return write_button(id, label, write)
-      .when([this] { return are_both_leaders_up() && !full(); },
-            [this] { return full() ? full_run : texts::leader_is_down; });
-}
-
 void ReplicationTopologyComparison::declare_writes() {
   using Self = ReplicationTopologyComparison;
   write_button("simulate-write", texts::simulate_write, [](Self& self) {
@@ -105,20 +93,14 @@ void ReplicationTopologyComparison::declare_writes() {
   }).shown(Shown::main);
   write_button("write-all", texts::write_all, [](Self& self) {
     for (const Topology topology : all_topologies) self.protocol_.write(topology);
-  }).on_request();
-  race_button("concurrent-all", texts::concurrent_all, [](Self& self) {
+  });
+  const auto race = [](Self& self) {
     for (const Topology topology : all_topologies) self.protocol_.write_concurrently(topology);
-  }).on_request();
-  declare_released_writes();
-  // Every page sets these two when it opens, so they must not draw new random numbers.
-  controls_.toggle("skip-down-nodes", texts::skip_down_nodes, rules_.skips_down_nodes)
-      .on_change([this] {
-        if (!trial_) protocol_.set_skips_down_nodes(rules_.skips_down_nodes);
-      })
-      .shown(Shown::never);
-  controls_.toggle("clients-retry", texts::clients_retry, rules_.clients_retry)
-      .on_change([this] { start_over(protocol_.seeds()); })
-      .shown(Shown::never);
+  };
+  write_button("concurrent-all", texts::concurrent_all, race)
+      .when([this] { return are_both_leaders_up() && !full(); },
+            [this] { return full() ? full_run : texts::leader_is_down; })
+      .shown(Shown::in_scene);
 }
 
 bool ReplicationTopologyComparison::is_healthy() const {
@@ -226,18 +208,14 @@ bool ReplicationTopologyComparison::has_finished_race() const {
 }
 
 void ReplicationTopologyComparison::declare_settings() {
-  // A figure has no room for these, so each gets a widget only if a URL or a task asks for it.
   const auto setting = [](Control& control) -> Control& {
-    return control.effect(Effect::resets_scene).on_request();
+    return control.effect(Effect::resets_scene);
   };
-  // A setting with an `experiment` keeps its place, but also appears under that question if a link opens it.
   controls_.group(texts::topology_single_leader);
-  setting(controls_.choice("replication", texts::replication, rules_.mode, texts::modes))
-      .experiment = texts::ask_leader;
+  setting(controls_.choice("replication", texts::replication, rules_.mode, texts::modes));
 
   controls_.group(texts::conflicts_group);
-  setting(controls_.choice("conflicts", texts::conflicts, rules_.policy, texts::policies))
-      .experiment = texts::ask_conflicts;
+  setting(controls_.choice("conflicts", texts::conflicts, rules_.policy, texts::policies));
   for (std::size_t which = 0; which < 2; ++which) {
     const auto keep = [this, which] {
       if (!protocol_.undecided(Topology::multi_leader).empty()) topology_ = Topology::multi_leader;
@@ -245,29 +223,19 @@ void ReplicationTopologyComparison::declare_settings() {
     };
     controls_.button(texts::keeps[which].id, texts::keeps[which].label, keep)
         .when([this] { return protocol_.has_undecided(); }, texts::nothing_to_keep)
-        .on_request();
+        .shown(Shown::in_scene);
   }
 
   controls_.group(texts::topology_leaderless);
   constexpr Range quorum{1, World::nodes, 1};
-  setting(controls_.slider("w", texts::write_quorum, rules_.w, quorum)).experiment =
-      texts::ask_quorum;
-  setting(controls_.slider("r", texts::read_quorum, rules_.r, quorum)).experiment =
-      texts::ask_quorum;
-  setting(controls_.toggle("write-to-all", texts::write_to_all, rules_.write_to_all)).experiment =
-      texts::ask_quorum;
+  setting(controls_.slider("w", texts::write_quorum, rules_.w, quorum));
+  setting(controls_.slider("r", texts::read_quorum, rules_.r, quorum));
+  setting(controls_.toggle("write-to-all", texts::write_to_all, rules_.write_to_all));
 
   controls_.group(texts::network);
-  setting(controls_.slider("link", texts::link, world_.link_ms, {10, 100, 5}));
-  setting(controls_.toggle("hold-copies", texts::hold_copies, rules_.holds_copies));
-  // Links apply settings in this order, and `between` needs `regions`.
-  setting(controls_.toggle("regions", texts::regions, world_.regions))
-      .in_experiment(texts::ask_distance);
-  setting(controls_.slider("between", texts::between, world_.between_ms, {50, 300, 10}))
-      .when([this] { return world_.regions; }, texts::one_region)
-      .in_experiment(texts::ask_distance);
-  setting(controls_.toggle("client-in-b", texts::client_in_b, world_.client_in_b))
-      .in_experiment(texts::ask_distance);
+  setting(controls_.toggle("hold-copies", texts::hold_copies, rules_.holds_copies))
+      .shown(Shown::never);
+  setting(controls_.toggle("regions", texts::regions, world_.regions)).shown(Shown::never);
 }
 
 // A hop between a client and a nearby node would otherwise be over in 75 ms, and a leader takes
@@ -277,8 +245,8 @@ double ReplicationTopologyComparison::time_scale() const {
   if (!moving()) return 1;
   const bool is_race = trial_ && trial_->kind == TrialKind::conflicts;
   const Milliseconds short_hop{(trial_ ? 20 : World::beside_ms) * slow_motion};
-  double scale = protocol_.is_failover_pending() || protocol_.moving(Topology::leaderless) ? 2 : 3;
-  if (protocol_.rules().clients_retry && protocol_.is_failover_pending()) scale = 10;
+  double scale = protocol_.moving(Topology::leaderless) ? 2 : 3;
+  if (protocol_.is_failover_pending()) scale = 10;
   for (const Message& message : record_.messages()) {
     if (!message.is_in_flight()) continue;
     const Kind kind{message.kind};
@@ -376,15 +344,13 @@ void ReplicationTopologyComparison::log_failover(Milliseconds at) {
   const int lane = Clusters::lane(Topology::single_leader, logged_.leader);
   record_.mark(at, MarkKind::elected, "elected",
                fill(texts::elected, {{"node", node_name(logged_.leader)}}), lane);
-  const auto log_loss = [&](const char* id, Text words, std::uint32_t write) {
-    record_.mark(at, MarkKind::lost, id,
-                 fill(words, {{"write", write_text(protocol_, Topology::single_leader, write)}}),
+  // Clients resend the lost writes that weren't acknowledged.
+  for (const std::uint32_t write : failover->lost_confirmed) {
+    record_.mark(at, MarkKind::lost, "lost",
+                 fill(texts::lost_confirmed,
+                      {{"write", write_text(protocol_, Topology::single_leader, write)}}),
                  lane);
-  };
-  for (const auto write : failover->lost_confirmed) log_loss("lost", texts::lost_confirmed, write);
-  if (protocol_.rules().clients_retry) return;  // the others are sent again
-  for (const auto write : failover->lost_unconfirmed)
-    log_loss("gone", texts::lost_unconfirmed, write);
+  }
 }
 
 void ReplicationTopologyComparison::record_new_events(Milliseconds at) {

@@ -109,13 +109,9 @@ class ReplicationTopologyComparison
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
   Control& write_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
-  Control& race_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
   void declare_writes();
-  void declare_released_writes();  // in released.cpp
   void declare_settings();
-  void start_over(const Clusters::Seeds& seeds);
-  void use_clusters(const World& world, const Rules& rules, const Clusters::Seeds& seeds,
-                    std::bitset<World::nodes> down);
+  void use_clusters(const World& world, const Rules& rules, std::bitset<World::nodes> down);
   void act_on_clusters(Callback<void()> action);
   void log_writes(Topology topology, Milliseconds at);
   void log_conflicts(Topology topology, Milliseconds at);
@@ -127,7 +123,6 @@ class ReplicationTopologyComparison
   void start_trial(const Trial& trial);
   void start_trial(TrialKind kind);
   void leave_trial();
-  Clusters::Seeds draw_seeds() { return {rng_(), rng_(), rng_()}; }
 
   /// What has already been logged about the current clusters.
   struct Logged {

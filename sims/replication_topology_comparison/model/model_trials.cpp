@@ -74,7 +74,7 @@ void ReplicationTopologyComparison::start_trial(TrialKind kind) {
 }
 
 void ReplicationTopologyComparison::start_trial(const Trial& trial) {
-  use_clusters(world_for(trial, world_), rules_for(trial, rules_), draw_seeds(), down_nodes());
+  use_clusters(world_for(trial, world_), rules_for(trial, rules_), down_nodes());
   trial_ = trial;
   tested_rows_[static_cast<std::size_t>(trial.kind)] = true;
   has_dared_ |= trial.is_dare;
@@ -83,7 +83,7 @@ void ReplicationTopologyComparison::start_trial(const Trial& trial) {
 
 void ReplicationTopologyComparison::leave_trial() {
   if (!trial_) return;
-  use_clusters(world_, rules_, draw_seeds(), down_nodes());
+  use_clusters(world_, rules_, down_nodes());
   act([] {});
 }
 

@@ -75,13 +75,11 @@ std::string ReplicationTopologyComparison::note(Topology topology) const {
   if (!failover || !protocol_.up(failover->new_leader)) return unanswered;
   const NodeId leader = failover->new_leader + 1;
   const auto& lost = failover->lost_confirmed;
-  const bool are_resent = lost.empty() && protocol_.rules().clients_retry;
-  if (const auto& missing = lost.empty() ? failover->lost_unconfirmed : lost;
-      !missing.empty() && !are_resent) {
-    return fill(lost.empty() ? texts::state_now_leads_gone : texts::state_now_leads_lost,
+  if (!lost.empty()) {
+    return fill(texts::state_now_leads_lost,
                 {{"node", leader},
-                 {"count", missing.size()},
-                 {"numbers", list_of_numbers({missing.begin(), missing.end()})}});
+                 {"count", lost.size()},
+                 {"numbers", list_of_numbers({lost.begin(), lost.end()})}});
   }
   if (!unanswered.empty()) return unanswered;
   return fill(texts::now_leads_nothing_lost, {{"node", leader}});

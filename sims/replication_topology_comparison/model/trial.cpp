@@ -125,8 +125,6 @@ Rules rules_for(const Trial& trial, Rules rules) {
   rules.allows_stale_reads = trial.is_switched(TrialKind::reads);
   if (trial.is_switched(TrialKind::conflicts)) rules.policy = ConflictPolicy::crdt;
   rules.holds_copies = trial.is_dare;
-  rules.skips_down_nodes = true;
-  rules.clients_retry = true;
   return rules;
 }
 

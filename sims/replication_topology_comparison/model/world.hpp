@@ -1,9 +1,8 @@
 #pragma once
 // The network that all three topologies share.
 //
-//     region A          :  region B          With one region, the client is next to node 1. With
-//   client (1)   (2)    :  (3)  (4)  (5)     two, links that cross the border are slower, and a
-//                       :                    client in region B is next to node 3.
+//     region A          :  region B          The client is next to node 1. With two regions,
+//   client (1)   (2)    :  (3)  (4)  (5)     links that cross the border are slower.
 
 #include <algorithm>
 #include <array>
@@ -24,7 +23,10 @@ class World {
  public:
   static constexpr NodeId nodes = 5;
   static constexpr std::array<NodeId, nodes> all{0, 1, 2, 3, 4};
-  static constexpr int beside_ms = 5;  // between a client and the node next to it
+  static constexpr int beside_ms = 5;     // between a client and the node next to it
+  static constexpr int link_ms = 40;      // the mean latency within a region
+  static constexpr int between_ms = 120;  // the mean latency between regions
+  static constexpr NodeId home = 0;       // the node next to the client
   static constexpr Time ocean = distributed::simulation::milliseconds(80);
 
   /// Where a trial's clients are. With two cities, region A is New York and region B is Tokyo.
@@ -38,15 +40,10 @@ class World {
     }
   }
 
-  int link_ms = 40;      // the mean latency within a region
-  int between_ms = 120;  // the mean latency between regions
   bool regions = false;
-  bool client_in_b = false;
   Site site = Site::no_trial;
 
   static constexpr bool is_in_region_b(NodeId node) { return node >= 2; }
-  /// The node next to the client.
-  NodeId home() const { return regions && client_in_b ? 2 : 0; }
   bool has_two_cities() const { return site >= Site::tokyo; }
   /// Whether the ocean lies between a trial's client and this node.
   bool is_overseas(NodeId node) const {
@@ -67,7 +64,7 @@ class World {
       if (has_two_cities()) closer = is_in_region_b(node) ? node - 2 : node;
       return distributed::simulation::milliseconds(10 + 2 * closer) + is_overseas(node) * ocean;
     }
-    return node == home() ? distributed::simulation::milliseconds(beside_ms) : link(home(), node);
+    return node == home ? distributed::simulation::milliseconds(beside_ms) : link(home, node);
   }
 
  private:

@@ -176,9 +176,6 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::too_few_acks:
       sentence = texts::too_few_acks;
       break;
-    case Situation::sent_to_crashed_leader:
-      sentence = texts::leader_crashed;
-      break;
     case Situation::reached_no_leader:
       sentence = texts::reached_no_leader;
       break;
@@ -404,10 +401,7 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
   }
 
   std::string experiment_results_of(const Comparison& model) const override {
-    std::string text;
-    for (const Topology topology : all_topologies)
-      text = joined(text, explanation_of(model.rules(), topology));
-    return text;
+    return explanation_of_quorums(model.rules());
   }
 };
 
@@ -418,11 +412,7 @@ const Narrator& narrator() {
   return only;
 }
 
-std::string explanation_of(const Rules& rules, Topology topology) {
-  if (topology == Topology::single_leader)
-    return texts::explain_modes[static_cast<std::size_t>(rules.mode)];
-  if (topology == Topology::multi_leader)
-    return texts::explain_policies[static_cast<std::size_t>(rules.policy)];
+std::string explanation_of_quorums(const Rules& rules) {
   const std::size_t sum = rules.w + rules.r;
   return fill(rules.do_quorums_overlap() ? texts::explain_overlap : texts::explain_no_overlap,
               {{"sum", sum}});

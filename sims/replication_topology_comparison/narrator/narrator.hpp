@@ -8,7 +8,7 @@ namespace microsims::topology_sim {
 
 const Narrator& narrator();
 
-/// What the topology's current settings mean, in a sentence or two.
-std::string explanation_of(const Rules& rules, Topology topology);
+/// Whether the leaderless quorums overlap, and what follows from that.
+std::string explanation_of_quorums(const Rules& rules);
 
 }  // namespace microsims::topology_sim

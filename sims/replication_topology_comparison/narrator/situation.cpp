@@ -80,8 +80,6 @@ Situation situation_without_ack(const Comparison& model) {
   }
   const std::vector<Deposit>& deposits = clusters.deposits(topology);
   const bool is_single = topology == Topology::single_leader;
-  if (is_single && deposits.back().single_leader != clusters.single().leader())
-    return Situation::sent_to_crashed_leader;
   if (model.ledger(topology).fate(deposits.size()) == DepositFate::failed)
     return Situation::reached_no_leader;
   if (is_single && !model.is_healthy() && clusters.has_live_leader(topology) &&

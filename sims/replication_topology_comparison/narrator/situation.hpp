@@ -32,7 +32,6 @@ enum class Situation {
   // One that wasn't
   too_few_nodes_up,
   too_few_acks,
-  sent_to_crashed_leader,
   reached_no_leader,
   waiting_for_crashed_replica,
   unanswered,

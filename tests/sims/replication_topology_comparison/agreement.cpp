@@ -21,8 +21,7 @@ TEST_CASE("Every write that a failover loses is logged", "[replication-topology-
                                          sim.clusters().single().writes().size());
     const auto& marks = sim.record().marks();
     CHECK(std::any_of(marks.begin(), marks.end(), [&](const Mark& mark) {
-      return mark.words == fill(texts::lost_confirmed, {{"write", write}}) ||
-             mark.words == fill(texts::lost_unconfirmed, {{"write", write}});
+      return mark.words == fill(texts::lost_confirmed, {{"write", write}});
     }));
   });
   CHECK(losses > 0);

@@ -99,25 +99,27 @@ TEST_CASE("A reset loses the messages in flight and continues their numbering",
 
 TEST_CASE("A failover is logged with the writes it lost", "[replication-topology-comparison]") {
   const auto session =
-      play::open(played_comparison, "?seed=7&do=simulate-write@0,node-1=false@0.3&at=6");
+      play::open(played_comparison, "?seed=7&do=simulate-write@0,node-1=false@0.3&at=33");
   const Record& record = session->timeline().record();
   CHECK(record.marks()[2].kind == MarkKind::cut);
   REQUIRE(find(record, "elected"));
-  CHECK(find(record, "elected")->at == 300ms + 150ms * 15);
+  CHECK(find(record, "elected")->at == 300ms + 2000ms * 15);
   CHECK(find(record, "elected")->words == fill(texts::elected, {{"node", "Node 2"}}));
   CHECK(find(record, "lost")->words == fill(texts::lost_confirmed, {{"write", first_deposit()}}));
 }
 
 TEST_CASE("A conflict is logged when it is detected and when it is resolved",
           "[replication-topology-comparison]") {
-  const auto last = play::open(played_comparison, "?seed=8&do=concurrent-writes@0&at=6");
+  const auto last =
+      play::open(played_comparison, "?topology=multi-leader&seed=8&do=ann-to-1@0,ben-to-3@0&at=6");
   CHECK(find(last->timeline().record(), "conflict")->words ==
         fill(texts::found_conflict, {{"topology", texts::topology_multi_leader}, {"node", 3}}));
   CHECK(find(last->timeline().record(), "lost")->words ==
         fill(texts::overwritten,
              {{"topology", texts::topology_multi_leader}, {"write", first_deposit()}}));
-  const auto ask = play::open(played_comparison,
-                              "?conflicts=ask&seed=8&do=concurrent-writes@0,keep-first@3&at=6");
+  const auto ask = play::open(
+      played_comparison,
+      "?topology=multi-leader&conflicts=ask&seed=8&do=ann-to-1@0,ben-to-3@0,keep-first@3&at=6");
   CHECK(find(ask->timeline().record(), "settled")->at > 3000ms);  // the other leader hears of it
   CHECK(play::count_events(ask->model(), "lost") == 0);
 }

@@ -30,17 +30,4 @@ TEST_CASE("Only links between regions use the inter-region latency",
   world.regions = true;
   CHECK(world.link(0, 1) == within);
   CHECK(world.link(1, 2) > 2 * across);
-  world.between_ms = world.link_ms;
-  CHECK(world.link(1, 2) == across);
-}
-
-TEST_CASE("The client is next to a node in its region", "[replication-topology-comparison]") {
-  distributed::Generator rng{1};
-  World world{rng};
-  world.client_in_b = true;
-  CHECK(world.home() == 0);  // there is one region only
-  world.regions = true;
-  CHECK(world.home() == 2);
-  CHECK(world.from_client(2) == milliseconds(World::beside_ms));
-  CHECK(world.from_client(0) == world.link(2, 0));
 }

@@ -10,7 +10,6 @@
 #include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "quorum/staleness.hpp"
-#include "replication_topology_comparison/model/latency.hpp"
 
 using namespace microsims;
 using namespace play;
@@ -213,7 +212,6 @@ TEST_CASE("Measurements match their expected values under any settings",
       for (const bool regions : {false, true}) {
         auto sim = model_with<Comparison>("replication", rule, seed);
         set(sim, "regions", regions ? "true" : "false");
-        if (seed % 2) set(sim, "client-in-b", "true");
         press_and_wait(sim, "write-all", long_enough);
         for (const Topology topology : {single_leader, multi_leader}) {
           const auto figures = sim.clusters().of(topology).figures();
@@ -266,16 +264,6 @@ TEST_CASE(
   }
 }
 
-TEST_CASE("A client far from the only leader waits for the way between the regions",
-          "[replication-topology-comparison]") {
-  auto sim = model_with<Comparison>("regions", "true", 6);
-  set(sim, "client-in-b", "true");
-  press_and_wait(sim, "write-all", long_enough);
-  CHECK(*sim.clusters().of(single_leader).figures()->latency_ms > 2 * 0.6 * sim.world().between_ms);
-  CHECK(*sim.clusters().of(multi_leader).figures()->latency_ms == 10);
-  CHECK(sim.clusters().multi().takers() == std::vector<NodeId>{2});
-}
-
 TEST_CASE("An asynchronous leader that dies before a replica has an acknowledged write loses it",
           "[replication-topology-comparison]") {
   Comparison sim{7};
@@ -316,8 +304,7 @@ TEST_CASE("A semi-synchronous leader never loses an acknowledged write to a fail
 TEST_CASE("Two concurrent writes at both leaders are a conflict, found by their version vectors",
           "[replication-topology-comparison]") {
   Comparison sim{8};
-  press(sim, "concurrent-writes");
-  CHECK(sim.topology() == multi_leader);
+  press(sim, "concurrent-all");
   sim.advance(long_enough);
   REQUIRE(sim.clusters().multi().conflicts().size() == 1);
   CHECK_FALSE(sim.moving());
@@ -330,7 +317,7 @@ TEST_CASE("Two concurrent writes at both leaders are a conflict, found by their 
 
 TEST_CASE("Merging counts both concurrent writes", "[replication-topology-comparison]") {
   auto sim = model_with<Comparison>("conflicts", "merge", 8);
-  press_and_wait(sim, "concurrent-writes", long_enough);
+  press_and_wait(sim, "concurrent-all", long_enough);
   check_values(sim, "300");
   CHECK(sim.note(multi_leader) == texts::conflict_merged.view());
 }
@@ -340,7 +327,7 @@ TEST_CASE("Asking the application keeps both values until it has chosen one",
   for (const auto& [keep, value] : {std::pair{"keep-first", "100"}, {"keep-second", "200"}}) {
     auto sim = model_with<Comparison>("conflicts", "ask", 8);
     CHECK(sim.controls().press(keep));
-    press_and_wait(sim, "concurrent-writes", long_enough);
+    press_and_wait(sim, "concurrent-all", long_enough);
     CHECK(sim.clusters().undecided(multi_leader).size() == 2);
     check_values(sim, "100 | 200");
     press_and_wait(sim, keep, long_enough);
@@ -365,21 +352,18 @@ TEST_CASE("A crashed replica blocks synchronous writes until it is back",
   CHECK(all_have(sim, single_leader, 1));
 }
 
-TEST_CASE("A leaderless write to W nodes hangs on one that is down; a write to all does not",
-          "[replication-topology-comparison]") {
-  for (const bool to_all : {false, true}) {
-    int answered = 0;
+TEST_CASE(
+    "A leaderless write gets its quorum with a node down, whether it goes to W nodes or to all",
+    "[replication-topology-comparison]") {
+  for (const char* to_all : {"false", "true"}) {
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
-      auto sim = model_with<Comparison>("write-to-all", to_all ? "true" : "false", seed);
+      auto sim = model_with<Comparison>("write-to-all", to_all, seed);
       set(sim, "node-2", "false");
       choose(sim, leaderless);
       press_and_wait(sim, "simulate-write", long_enough);
       CHECK_FALSE(sim.moving());
-      answered += sim.clusters().of(leaderless).figures()->latency_ms.has_value();
+      CHECK(sim.clusters().of(leaderless).figures()->latency_ms);
     }
-    // A node is among 3 of 5 with probability 0.6.
-    if (to_all) CHECK(answered == 40);
-    if (!to_all) CHECK_THAT(answered / 40.0, WithinAbs(0.4, 0.25));
   }
 }
 
@@ -417,7 +401,7 @@ TEST_CASE("All nodes converge after any sequence of crashes and restarts",
 TEST_CASE("Changing a setting resets all three databases", "[replication-topology-comparison]") {
   Comparison sim{11};
   press(sim, "write-all");
-  set(sim, "link", "60");
+  set(sim, "w", "2");
   for (const Topology topology : all_topologies) {
     CHECK(sim.clusters().of(topology).writes().empty());
     CHECK(all_have(sim, topology, 0));
@@ -427,6 +411,7 @@ TEST_CASE("Changing a setting resets all three databases", "[replication-topolog
 
 TEST_CASE("Only Single-Leader fails over", "[replication-topology-comparison]") {
   auto sim = model_with<Comparison>("node-1", "false");
+  sim.advance(1);
   CHECK(sim.clusters().moving(single_leader));
   CHECK_FALSE(sim.clusters().moving(multi_leader));
   CHECK_FALSE(sim.clusters().moving(leaderless));
@@ -489,23 +474,6 @@ TEST_CASE("The application's choice resolves the conflict in both databases",
   CHECK_FALSE(sim.controls().find("keep-first")->is_enabled());
   check_values(sim, "100");
   for (const NodeId node : World::all) CHECK(sim.clusters().value(leaderless, node) == "100");
-}
-
-TEST_CASE("The charted latency is the mean of the measured ones",
-          "[replication-topology-comparison]") {
-  auto sim = model_with<Comparison>("regions", "true", 3);
-  set(sim, "client-in-b", "true");
-  for (const Topology topology : all_topologies) {
-    choose(sim, topology);
-    double total = 0;
-    constexpr int writes = 60;
-    for (int i = 0; i < writes; ++i) {
-      press_and_wait(sim, "simulate-write", long_enough);
-      total += find_metric(sim.measured(topology), "clientLatencyMs").value.value_or(0);
-    }
-    const double charted = mean_write_latency(sim.world(), sim.rules(), topology);
-    CHECK_THAT(total / writes, WithinAbs(charted, topology == leaderless ? charted / 8 : 1e-9));
-  }
 }
 
 TEST_CASE("The description gives the outcomes", "[replication-topology-comparison]") {

@@ -84,16 +84,19 @@ TEST_CASE("A failover loses the deposit only if no live replica has a copy",
   Session session{topology_sim(), 1};
   play::open_task(session, "crash");
   check_labels(session, stage_texts::crash_chip, 5);
-  CHECK(play::moves(session, "node-2=false") == texts::crash_replica);
   CHECK(play::moves(session, "deliver-4 ...") == texts::crash_delivered);
   CHECK(play::moves(session, "node-1=false") == texts::crash_failing_over);
   CHECK(play::moves(session, "...") == texts::crash_survived);
   CHECK(play::moves(session, "node-4=false ...") == texts::crash_result);
-  CHECK(session.tasks().status().sentence == fill(texts::crash_result, {{"node", 3}}));
+  CHECK(session.tasks().status().sentence == fill(texts::crash_result, {{"node", 2}}));
   check_labels(session, hundred_lost(), 1);
 
   session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(play::moves(session, "deliver-2 deliver-3 deliver-4 deliver-5 ...") == texts::crash_safe);
+
+  session.navigator().act_in_task(&TaskPlayer::restart);
+  CHECK(play::moves(session, "node-2=false node-3=false") == texts::crash_replica);
+  CHECK(play::moves(session, "node-1=false") == texts::crash_nobody);
 }
 
 TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
@@ -228,6 +231,7 @@ TEST_CASE("An attempt that can no longer succeed says so at once",
   play::check_outcomes(topology_sim().id,
                        {{"conflict", "ann-to-1 ... deliver-3 ...", texts::conflict_too_soon},
                         {"outlive", "node-2=false ...", texts::outlive_too_early},
+                        {"outlive", "node-1=false ...", texts::outlive_too_early},
                         {"outlive", "deliver-2 deliver-3 ...", texts::outlive_spread},
                         {"outlive", "deliver-2 ... node-3=false ...", texts::outlive_spread},
                         {"ghost", "ann-to-1 ... ann-to-2 ...", texts::ghost_too_late}});
@@ -236,8 +240,7 @@ TEST_CASE("An attempt that can no longer succeed says so at once",
 TEST_CASE("The status line says when a lost deposit was never acknowledged",
           "[replication-topology-comparison][tasks]") {
   for (const auto& [task, moves, news] :
-       {std::tuple{"outlive", "node-1=false ...", texts::lost_unacknowledged},
-        {"ghost", "ann-to-1 ... ben-to-4 ... sync ...", texts::lost_unacknowledged},
+       {std::tuple{"ghost", "ann-to-1 ... ben-to-4 ... sync ...", texts::lost_unacknowledged},
         {"crash", "node-1=false ...", texts::lost_for_good}}) {
     Session session{topology_sim(), 1};
     play::open_task(session, task);
@@ -354,37 +357,22 @@ TEST_CASE("The status line follows writes and crashes in each topology",
 
 TEST_CASE("A client whose leader is down pays for the round trip to the other region",
           "[replication-topology-comparison]") {
-  for (const char* outage : {"node-1=false", "client-in-b=true node-3=false"}) {
-    Session session{topology_sim(), 1};
-    session.navigator().play_freely();
-    play::moves(session,
-                phrase({"topology=multi-leader regions=true ", outage, " ... simulate-write ..."}));
-    const Time link = banks_in(session.model()).world().link(0, 2);
-    const double round_trip = 2 * distributed::simulation::to_milliseconds(link);
-    CHECK_THAT(play::narrated(session).status_line().news,
-               play::HasSentence(texts::answered_with_orphans));
-    CHECK(play::figure(session.model(), "clientLatencyMs") == round_trip);
-  }
+  Session session{topology_sim(), 1};
+  session.navigator().play_freely();
+  play::moves(session, "topology=multi-leader regions=true node-1=false ... simulate-write ...");
+  const Time link = banks_in(session.model()).world().link(0, 2);
+  const double round_trip = 2 * distributed::simulation::to_milliseconds(link);
+  CHECK_THAT(play::narrated(session).status_line().news,
+             play::HasSentence(texts::answered_with_orphans));
+  CHECK(play::figure(session.model(), "clientLatencyMs") == round_trip);
 }
 
 TEST_CASE("Anti-entropy isn't said to have updated a node that is down",
           "[replication-topology-comparison]") {
   Session session{topology_sim(), 1};
   session.navigator().play_freely();
-  play::moves(session, "skip-down-nodes=true node-5=false topology=leaderless simulate-write ...");
+  play::moves(session, "node-5=false topology=leaderless simulate-write ...");
   CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(texts::waited_for_w));
-}
-
-TEST_CASE(
-    "Unless clients retry, a write to a leader that has just crashed must be sent again, to its "
-    "successor",
-    "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.navigator().play_freely();
-  play::moves(session, "clients-retry=false node-1=false simulate-write ...");
-  CHECK(play::narrated(session).status_line().news == fill(texts::leader_crashed, {{"node", 2}}));
-  play::moves(session, "simulate-write ...");
-  CHECK_THAT(play::narrated(session).status_line().news, !play::HasSentence(texts::leader_crashed));
 }
 
 TEST_CASE("The status line explains a write during an outage, and a reset by a setting",
