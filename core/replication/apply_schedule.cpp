@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "replication/retries.hpp"
+
 namespace distributed::replication {
 
 void ApplySchedule::append(Time now, Time work) {
@@ -35,7 +37,7 @@ std::size_t ApplySchedule::visible(Time now) const {
 
 void ApplySchedule::schedule(std::size_t entry, Time from) {
   const Time before = entry > 0 ? entries_[entry - 1].at : from;
-  entries_[entry].at = std::max(before, from) + entries_[entry].work;
+  entries_[entry].at = deadline(std::max(before, from), entries_[entry].work);
 }
 
 }  // namespace distributed::replication

@@ -1,5 +1,7 @@
 #include "replication/cluster.hpp"
 
+#include "text/error.hpp"
+
 namespace distributed::replication {
 
 simulation::Network network_with_clients(std::size_t nodes, const simulation::Latency& link,
@@ -23,10 +25,57 @@ std::string_view name_of(DatabaseMessageKind kind) {
   return names[static_cast<std::size_t>(kind)];
 }
 
-bool operator==(DatabaseMessageKind kind, std::string_view word) {
-  using Kind = DatabaseMessageKind;
-  if (word == "append" || word == "state" || word == "repair") return kind == Kind::data;
-  return name_of(kind) == word || (word == "answer" && kind == Kind::reply);
+void Database::partition(const std::vector<std::vector<NodeId>>& groups) {
+  network().partition(groups, size());
+  links_restored();
+}
+
+void Database::heal() {
+  network().heal();
+  links_restored();
+}
+
+void Database::links_restored() {
+  const simulation::Network& links = network();
+  cuts_seen_.resize(links.size() * links.size());
+  for (NodeId from = 0; from < links.size(); ++from) {
+    for (NodeId to = 0; to < links.size(); ++to) {
+      const std::uint32_t cuts = links.cuts(from, to) + links.cuts(to, from);
+      std::uint32_t& seen = cuts_seen_[from * links.size() + to];
+      if (seen == cuts || !links.connected(from, to) || !links.connected(to, from)) continue;
+      seen = cuts;
+      if (from != to && reachable(from, to)) reconnect(from, to);
+    }
+  }
+}
+
+void Database::reconnect_links_of(NodeId node) {
+  for (NodeId from = 0; from < network().size(); ++from) {
+    for (NodeId to = 0; to < network().size(); ++to) {
+      if ((from == node) != (to == node) && reachable(from, to)) reconnect(from, to);
+    }
+  }
+}
+
+bool Database::agrees() const {
+  std::optional<NodeId> first;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!up(node)) continue;
+    if (!first) first = node;
+    if (!have_same_writes(*first, node)) return false;
+  }
+  return true;
+}
+
+void Database::check_node(NodeId node) const {
+  if (node >= size()) throw_out_of_range("Database: there is no node ", node, " among ", size());
+}
+
+NodeId Database::checked_client(std::size_t which) const {
+  if (which >= clients_) {
+    throw_out_of_range("Database: there is no client ", which, " among ", clients_);
+  }
+  return client(which);
 }
 
 bool Database::acked(NodeId node) const {

@@ -3,9 +3,13 @@
 // every write, and a write's measured and expected cost.
 //
 //   for (Database* database : {&single_leader, &multi_leader, &leaderless}) {
+//     database->write(500);
 //     database->advance_to(seconds(1));
 //     database->figures()->latency_ms;       // how long the client of the last write waited
 //   }
+//
+// Senders retry until they get an answer. So that a run can end, they pause while the receiver is
+// down or cut off, and resume as soon as it restarts or its link is restored.
 
 #include <cstddef>
 #include <cstdint>
@@ -42,11 +46,6 @@ enum class DatabaseMessageKind : std::uint8_t {
 /// "write", "data", "ack", "answer", "anti-entropy", "read" or "reply".
 std::string_view name_of(DatabaseMessageKind kind);
 
-/// Compares a kind with a string, for code written before 0.1.0, when kinds were strings. The old
-/// names "append", "state" and "repair" all match `data`.
-[[deprecated("it is a DatabaseMessageKind")]] bool operator==(DatabaseMessageKind kind,
-                                                              std::string_view word);
-
 /// The interface of all replicated databases: single-leader, multi-leader and leaderless.
 class Database {
  public:
@@ -67,8 +66,17 @@ class Database {
   virtual std::vector<simulation::TraceEvent<DatabaseMessageKind>> take_trace() = 0;
 
   virtual void advance_to(Time time) = 0;
+
+  /// A node keeps its data through a crash. Both throw std::out_of_range unless node < size().
   virtual void crash(NodeId node) = 0;
   virtual void restart(NodeId node) = 0;
+
+  /// Cuts the links between groups of nodes (see simulation::Network), but none of a client's.
+  void partition(const std::vector<std::vector<NodeId>>& groups);
+  void heal();
+
+  /// The first client sends a write now. Returns its number; its record is writes()[number - 1].
+  virtual std::uint32_t write(std::int64_t value) = 0;
 
   /// The number of database nodes, without clients.
   std::size_t size() const { return network().size() - clients_; }
@@ -85,9 +93,12 @@ class Database {
   /// received, which reads see only once it is applied (see visible_value()).
   virtual std::int64_t value(NodeId node) const = 0;
 
-  /// Whether no message is in flight and every reachable node is up to date. Timers may still be
-  /// set, but they will change nothing.
+  /// Whether nothing is left to do until a call or a repair. Timers may still be set, but they will
+  /// change nothing.
   virtual bool settled() const = 0;
+
+  /// Whether the nodes that are up have the same writes.
+  bool agrees() const;
 
   const std::vector<WriteRecord>& writes() const { return writes_; }
 
@@ -101,7 +112,24 @@ class Database {
   /// The measured latency and staleness of the last write; empty before the first write.
   std::optional<Figures> figures() const;
 
+  // Called by the engine.
+  void links_restored();
+
  protected:
+  /// Resumes what `from` has to send to `to`, which it can reach again. Either may be a client.
+  virtual void reconnect(NodeId from, NodeId to) = 0;
+
+  /// Calls reconnect() for the links of a node that has restarted.
+  void reconnect_links_of(NodeId node);
+
+  virtual bool have_same_writes(NodeId a, NodeId b) const = 0;
+
+  /// Throws std::out_of_range unless it is a database node.
+  void check_node(NodeId node) const;
+
+  /// Like client(), but throws std::out_of_range if there is no such client.
+  NodeId checked_client(std::size_t which) const;
+
   /// Adds and returns the record of a write that a client sends now.
   WriteRecord& begin_write(std::int64_t value);
 
@@ -119,11 +147,13 @@ class Database {
 
   std::vector<WriteRecord> writes_;
   std::size_t clients_ = 1;
+
+ private:
+  // For each ordered pair, how often its two links had been cut when they were last seen intact.
+  std::vector<std::uint32_t> cuts_seen_;
 };
 
 template <class Message>
 using Cluster = simulation::Cluster<Message, Database>;
-
-using Errand = DatabaseMessageKind;  // the name of this type up to 0.3.0
 
 }  // namespace distributed::replication

@@ -8,6 +8,8 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "../crdt/version_vector.hpp"
 #include "write_record.hpp"
@@ -42,5 +44,32 @@ inline bool includes(const VersionVector& first, const VersionVector& second) {
   const Order order = compare(first, second);
   return order == Order::after || order == Order::equal;
 }
+
+/// Each writer and its count: "[0:2 3:1]".
+std::string describe(const VersionVector& clock);
+
+/// Conflicts in the order in which they were found, each pair once.
+class ConflictLog {
+ public:
+  /// No effect if the pair is known.
+  void add(const Conflict& conflict);
+  const std::vector<Conflict>& all() const { return conflicts_; }
+
+ private:
+  std::vector<Conflict> conflicts_;
+  std::vector<std::vector<std::uint32_t>> rivals_;  // each `first`, by `second` - 1
+};
+
+/// The range of the values that a counter's replicas can have, whichever of its writes they get.
+class CounterRange {
+ public:
+  /// Throws std::out_of_range, and changes nothing, if the positive amounts or the negative ones
+  /// would add up to more than std::int64_t holds.
+  void admit(std::int64_t amount);
+
+ private:
+  std::int64_t lowest_ = 0;
+  std::int64_t highest_ = 0;
+};
 
 }  // namespace distributed::replication

@@ -9,6 +9,13 @@
 namespace distributed::replication {
 namespace {
 
+// In the token of a client's timer, beside the write's number.
+constexpr std::uint64_t for_redirect = std::uint64_t{1} << 32;
+
+void check_interval(Time interval) {
+  if (interval <= 0) throw_invalid_argument("Leaderless: an interval must be above 0");
+}
+
 LeaderlessOptions checked(LeaderlessOptions options) {
   if (options.write_targets == 0) options.write_targets = options.nodes;
   if (options.read_targets == 0) options.read_targets = options.nodes;
@@ -20,11 +27,10 @@ LeaderlessOptions checked(LeaderlessOptions options) {
       options.read_targets > options.nodes) {
     throw_invalid_argument("Leaderless: must satisfy 1 <= R <= read targets <= N");
   }
-  if (options.anti_entropy_interval <= 0) {
-    throw_invalid_argument("Leaderless: the interval of anti-entropy must be above 0");
-  }
-  if (options.redirect_after < 0) {
-    throw_invalid_argument("Leaderless: redirect_after must be 0 or more");
+  check_interval(options.anti_entropy_interval);
+  check_interval(options.retry_interval);
+  if (options.redirect_after < 0 || options.clients < 1) {
+    throw_invalid_argument("Leaderless: needs redirect_after >= 0 and clients >= 1");
   }
   return options;
 }
@@ -40,116 +46,196 @@ simulation::Network network_of(const LeaderlessOptions& options) {
 
 }  // namespace
 
+std::string describe(const LeaderlessMessage& message) {
+  std::string text{name_of(message.kind)};
+  if (message.operation > 0) append(text, {" #", message.operation});
+  if (message.version > 0) append(text, {", version ", message.version});
+  if (message.value != 0) append(text, {" = ", message.value});
+  if (message.clock != VersionVector{}) append(text, {" ", describe(message.clock)});
+  return text;
+}
+
 Leaderless::Leaderless(const LeaderlessOptions& options, Generator rng)
-    : Cluster(network_of(options), rng), options_(checked(options)), nodes_(options.nodes) {
+    : Cluster(network_of(checked(options)), rng),
+      options_(checked(options)),
+      nodes_(options.nodes),
+      own_writes_(options.clients) {
   clients_ = options.clients;
+  simulation_.watch_links();
+}
+
+bool Leaderless::Progress::awaits(NodeId node) const {
+  return !is_among(answered, node);
+}
+
+void Leaderless::check(const LeaderlessRequest& by) const {
+  checked_client(by.client);
+  for (const NodeId node : by.spares) check_node(node);
+  for (const NodeId node : by.targets) {
+    check_node(node);
+    if (std::count(by.targets.begin(), by.targets.end(), node) > 1) {
+      throw_invalid_argument("Leaderless: replica ", node, " is a target twice");
+    }
+  }
+  if (by.quorum > size()) {
+    throw_invalid_argument("Leaderless: a quorum of ", by.quorum, " needs more replicas");
+  }
+  if (options_.policy && by.context && !includes(latest_, *by.context)) {
+    throw_invalid_argument("Leaderless: the context includes a write that has not been sent");
+  }
 }
 
 Leaderless::Progress Leaderless::begin(const LeaderlessRequest& by, std::size_t quorum,
                                        std::size_t targets) {
   Progress progress{client(by.client), by.quorum ? by.quorum : quorum, by.targets};
-  if (progress.targets.empty()) progress.targets = draw_targets(targets);
+  if (!progress.targets.empty()) return progress;
+  progress.targets = sample(simulation_.chance(), static_cast<std::uint32_t>(size()),
+                            static_cast<std::uint32_t>(std::max(targets, progress.quorum)));
+  stable_sort(progress.targets);
   return progress;
 }
 
 std::uint32_t Leaderless::write(std::int64_t value, const LeaderlessRequest& by) {
-  const std::uint32_t number = begin_write(value).number;
-  Progress progress = begin(by, options_.write_quorum, options_.write_targets);
-  progress.spares = by.spares;
+  check(by);
+  const bool is_amount = options_.policy == ConflictPolicy::crdt;
+  if (is_amount) counter_range_.admit(value);
+
+  const std::uint32_t write = begin_write(value).number;
+  WriteProgress progress{begin(by, options_.write_quorum, options_.write_targets), by.spares,
+                         value};
   for (NodeId node = 0; by.spares.empty() && node < size(); ++node) progress.spares.push_back(node);
   if (options_.skips_down_nodes) replace_down_targets(progress);
   if (options_.policy) {
-    progress.clock = by.context.value_or(latest_);
-    const auto is_own = [&](const Progress& each) { return each.client == progress.client; };
-    const auto own = std::find_if(write_progress_.rbegin(), write_progress_.rend(), is_own);
-    if (own != write_progress_.rend()) progress.clock.merge(own->clock);
-    progress.clock.increment(static_cast<ReplicaId>(by.client));
+    progress.clock = next_clock(by);
     latest_.merge(progress.clock);
+    std::vector<OwnWrite>& own = own_writes_[by.client];
+    const std::int64_t sum = own.empty() ? 0 : own.back().sum;
+    own.push_back({write, is_amount ? sum + value : 0});
   }
   write_progress_.push_back(std::move(progress));
-  repeat(number);
-  return number;
+  if (options_.redirect_after != simulation::never) retries_.add(write);
+  repeat(write);
+  redirect_soon(write);
+  return write;
+}
+
+// A write supersedes its context and its client's last write, and so all that those supersede.
+VersionVector Leaderless::next_clock(const LeaderlessRequest& by) const {
+  std::vector<OwnWrite> superseded = last_writes_in(by.context.value_or(latest_));
+  if (!own_writes_[by.client].empty()) superseded.push_back(own_writes_[by.client].back());
+  VersionVector next;
+  for (const OwnWrite& each : superseded) next.merge(write_progress_[each.write - 1].clock);
+  next.increment(static_cast<ReplicaId>(by.client));
+  return next;
 }
 
 void Leaderless::repeat(std::uint32_t write) {
-  const Progress& progress = write_progress_.at(write - 1);
-  for (const NodeId node : progress.targets) {
-    if (progress.first_answer_of(node)) send_write(write, node);
+  for (const NodeId node : targets(write)) {
+    if (write_progress_[write - 1].awaits(node)) send_write(write, node);
   }
 }
 
 void Leaderless::extend(std::uint32_t write, NodeId node) {
-  (void)nodes_.at(node);
-  std::vector<NodeId>& targets = write_progress_.at(write - 1).targets;
-  if (!is_among(targets, node)) targets.push_back(node);
-  stable_sort(targets);
+  check_node(node);
+  if (!is_among(targets(write), node)) write_progress_[write - 1].targets.push_back(node);
+  stable_sort(write_progress_[write - 1].targets);
   send_write(write, node);
+  redirect_soon(write);
 }
 
 void Leaderless::send_write(std::uint32_t write, NodeId node) {
-  const Progress& progress = write_progress_[write - 1];
+  const WriteProgress& progress = write_progress_[write - 1];
   simulation_.send(progress.client, node,
-                   {Kind::write, write, write, writes_[write - 1].value, progress.clock});
+                   {Kind::write, write, write, progress.value, progress.clock});
+  retries_.set_timer(simulation_, progress.client, write, options_.retry_interval);
 }
 
-void Leaderless::replace_down_targets(Progress& progress) const {
+bool Leaderless::should_resend(const WriteProgress& progress, NodeId node) const {
+  return is_among(progress.targets, node) && progress.awaits(node) &&
+         reachable(progress.client, node);
+}
+
+bool Leaderless::has_down_target(const WriteProgress& progress) const {
+  return std::any_of(progress.targets.begin(), progress.targets.end(),
+                     [&](NodeId node) { return !up(node) && progress.awaits(node); });
+}
+
+std::optional<NodeId> Leaderless::live_spare(const WriteProgress& progress) const {
+  for (const NodeId spare : progress.spares) {
+    if (up(spare) && !is_among(progress.targets, spare)) return spare;
+  }
+  return std::nullopt;
+}
+
+// Returns the new targets.
+std::vector<NodeId> Leaderless::replace_down_targets(WriteProgress& progress) const {
+  std::vector<NodeId> replacements;
   for (NodeId& target : progress.targets) {
-    if (!progress.first_answer_of(target)) continue;
-    for (const NodeId spare : progress.spares) {
-      if (!up(target) && up(spare) && !is_among(progress.targets, spare)) target = spare;
-    }
+    if (up(target) || !progress.awaits(target)) continue;
+    const std::optional<NodeId> spare = live_spare(progress);
+    if (!spare) break;
+    target = *spare;
+    replacements.push_back(target);
   }
   stable_sort(progress.targets);
+  return replacements;
 }
 
-void Leaderless::redirect_writes() {
-  for (const WriteRecord& write : writes_) {
-    if (write.confirmed) continue;
-    Progress& progress = write_progress_[write.number - 1];
-    replace_down_targets(progress);
-    for (const NodeId node : progress.targets) {
-      if (up(node) && !write.had(node)) send_write(write.number, node);
-    }
-  }
+void Leaderless::redirect_soon(std::uint32_t write) {
+  const WriteProgress& progress = write_progress_[write - 1];
+  if (!retries_.is_pending(write) || !has_down_target(progress)) return;
+  simulation_.set_timer(progress.client, options_.redirect_after, for_redirect | write);
+}
+
+void Leaderless::redirect(std::uint32_t write) {
+  if (!retries_.is_pending(write)) return;
+  for (const NodeId node : replace_down_targets(write_progress_[write - 1]))
+    send_write(write, node);
 }
 
 std::uint32_t Leaderless::read(const LeaderlessRequest& by) {
-  ReadRecord record;
-  record.number = static_cast<std::uint32_t>(reads_.size() + 1);
+  check(by);
+  read_progress_.push_back({begin(by, options_.read_quorum, options_.read_targets)});
+  const auto read = static_cast<std::uint32_t>(read_progress_.size());
+  for (const NodeId node : read_progress_.back().targets) {
+    simulation_.send(client(by.client), node, {Kind::read, read, 0, 0});
+  }
+  ReadRecord& record = reads_.emplace_back();
+  record.number = read;
   record.sent_at = now();
   record.expected = latest_acknowledged_;
-  reads_.push_back(record);
-  Progress progress = begin(by, options_.read_quorum, options_.read_targets);
-  for (const NodeId node : progress.targets) {
-    simulation_.send(progress.client, node, {Kind::read, record.number, 0, 0});
-  }
-  read_progress_.push_back(std::move(progress));
-  return record.number;
+  if (options_.policy != ConflictPolicy::last_write_wins)
+    record.expected_context = all_acknowledged_;
+  return read;
 }
 
 void Leaderless::crash(NodeId node) {
-  nodes_.at(node).compares = false;
+  check_node(node);
+  if (!up(node)) return;
+  nodes_[node].compares = false;
   simulation_.network().crash(node);
-  if (options_.redirect_after == simulation::never) return;
-  ++redirects_due_;
-  simulation_.set_timer(client(), options_.redirect_after, 0);
+  for (const std::uint32_t write : retries_.pending()) redirect_soon(write);
 }
 
 void Leaderless::restart(NodeId node) {
-  (void)nodes_.at(node);
-  const bool was_down = !up(node);
+  check_node(node);
+  if (up(node)) return;
   simulation_.network().restart(node);
-  compare_all_soon();
-  if (was_down && options_.redirect_after != simulation::never) redirect_writes();
+  reconnect_links_of(node);
+  for (const std::uint32_t write : retries_.pending()) redirect(write);
 }
 
-void Leaderless::partition(const std::vector<std::vector<NodeId>>& groups) {
-  simulation_.network().partition(groups, size());
-  compare_all_soon();
+void Leaderless::reconnect(NodeId from, NodeId to) {
+  if (from < size()) return compare_soon(from);
+  for (const std::uint32_t write : retries_.pending()) {
+    const WriteProgress& progress = write_progress_[write - 1];
+    if (progress.client == from && should_resend(progress, to)) send_write(write, to);
+  }
 }
 
-void Leaderless::heal() {
-  simulation_.network().heal();
+void Leaderless::set_anti_entropy_interval(Time interval) {
+  check_interval(interval);
+  options_.anti_entropy_interval = interval;
   compare_all_soon();
 }
 
@@ -176,14 +262,16 @@ bool Leaderless::acked(NodeId node) const {
 
 Figures Leaderless::law() const {
   Figures law;
+  const bool has_written = !write_progress_.empty();
+  const NodeId from = has_written ? write_progress_.back().client : client();
+  const std::size_t w = has_written ? write_progress_.back().quorum : options_.write_quorum;
   std::vector<Time> trips;
   Time farthest = 0;
   for (const NodeId node : targets()) {
-    trips.push_back(way(client(), node) + way(node, client()));
-    farthest = std::max(farthest, way(client(), node));
+    trips.push_back(way(from, node) + way(node, from));
+    farthest = std::max(farthest, way(from, node));
   }
   stable_sort(trips);
-  const std::size_t w = options_.write_quorum;
   if (trips.size() >= w) law.latency_ms = simulation::to_milliseconds(trips[w - 1]);
   if (trips.size() == size()) law.everywhere_ms = simulation::to_milliseconds(farthest);
   law.stale_share = missed_probability(size(), w, options_.read_quorum);
@@ -191,7 +279,14 @@ Figures Leaderless::law() const {
 }
 
 bool Leaderless::settled() const {
-  if (redirects_due_ > 0 || !simulation_.quiet()) return false;
+  if (!simulation_.quiet()) return false;
+  for (const std::uint32_t write : retries_.pending()) {
+    const WriteProgress& progress = write_progress_[write - 1];
+    if (has_down_target(progress) && live_spare(progress)) return false;
+    for (const NodeId node : progress.targets) {
+      if (should_resend(progress, node)) return false;
+    }
+  }
   if (options_.anti_entropy_interval == simulation::never) return true;
   for (NodeId node = 0; node < size(); ++node) {
     if (other_view(node) != node) return false;
@@ -229,13 +324,19 @@ void Leaderless::receive(NodeId from, NodeId to, const LeaderlessMessage& messag
   }
 }
 
-void Leaderless::timer(NodeId node, std::uint64_t) {
-  if (node == client()) {
-    --redirects_due_;
-    return redirect_writes();
+void Leaderless::timer(NodeId node, std::uint64_t token) {
+  if (node < size()) return compare_with_random_peer(node);
+  const auto write = static_cast<std::uint32_t>(token);
+  if ((token & for_redirect) != 0) return redirect(write);
+  if (!retries_.take_due(write, now())) return;
+  for (const NodeId target : targets(write)) {
+    if (should_resend(write_progress_[write - 1], target)) send_write(write, target);
   }
+}
+
+void Leaderless::compare_with_random_peer(NodeId node) {
   nodes_[node].compares = false;
-  if (other_view(node) == node) return;
+  if (options_.anti_entropy_interval == simulation::never || other_view(node) == node) return;
   std::vector<NodeId> peers;
   for (NodeId peer = 0; peer < size(); ++peer) {
     if (peer != node && reachable(node, peer)) peers.push_back(peer);
@@ -244,13 +345,6 @@ void Leaderless::timer(NodeId node, std::uint64_t) {
       peers[uniform_below(simulation_.chance(), static_cast<std::uint32_t>(peers.size()))];
   simulation_.send(node, peer, state_of(node, Kind::anti_entropy));
   compare_soon(node);
-}
-
-std::vector<NodeId> Leaderless::draw_targets(std::size_t count) {
-  std::vector<NodeId> targets = sample(simulation_.chance(), static_cast<std::uint32_t>(size()),
-                                       static_cast<std::uint32_t>(count));
-  stable_sort(targets);
-  return targets;
 }
 
 LeaderlessMessage Leaderless::state_of(NodeId node, Kind kind, std::uint32_t operation) const {
@@ -271,59 +365,65 @@ void Leaderless::take(NodeId node, const LeaderlessMessage& message) {
 }
 
 void Leaderless::acknowledge(NodeId from, std::uint32_t write) {
-  Progress& progress = write_progress_[write - 1];
-  if (!progress.first_answer_of(from)) return;
+  WriteProgress& progress = write_progress_[write - 1];
+  if (!progress.awaits(from)) return;
   progress.answered.push_back(from);
   if (progress.answered.size() != progress.quorum) return;
-  WriteRecord& record = writes_[write - 1];
-  record.acknowledged_at = now();
-  record.confirmed = true;
+  retries_.finish(write);
+  tell_client(write);
+  writes_[write - 1].confirmed = true;
   latest_acknowledged_ = std::max(latest_acknowledged_, write);
-}
-
-bool Leaderless::Progress::first_answer_of(NodeId node) const {
-  return !is_among(answered, node);
+  all_acknowledged_.merge(progress.clock);
 }
 
 void Leaderless::answer(NodeId from, const LeaderlessMessage& message) {
-  ReadRecord& record = reads_[message.operation - 1];
-  Progress& progress = read_progress_[message.operation - 1];
-  if (!progress.first_answer_of(from)) return;
+  ReadProgress& progress = read_progress_[message.operation - 1];
+  if (!progress.awaits(from)) return;
   progress.answered.push_back(from);
-  progress.versions.push_back(message.version);
-  progress.clocks.push_back(message.clock);
-  if (!record.done()) {
-    record.consulted.push_back(from);
-    if (message.version > record.version) {
-      record.version = message.version;
-      record.value = message.value;
-      record.holders = 0;
-    }
-    record.context.merge(message.clock);
-    if (options_.policy) record.value = value_in(record.context);
-    if (message.version == record.version) ++record.holders;
-    if (record.consulted.size() == progress.quorum) record.answered_at = now();
-  }
-  if (record.done() && options_.read_repair) repair(record, progress);
+  progress.states.push_back(message);
+  if (progress.answered.size() <= progress.quorum) record_answer(from, message, progress.quorum);
+  if (progress.answered.size() >= progress.quorum && options_.read_repair)
+    repair(message.operation);
 }
 
-void Leaderless::repair(ReadRecord& record, Progress& progress) {
-  if (options_.policy) return repair_versions(record, progress);
-  const std::uint32_t newest =
-      *std::max_element(progress.versions.begin(), progress.versions.end());
-  if (newest == 0) return;
-  for (std::size_t i = 0; i < progress.answered.size(); ++i) {
-    if (progress.versions[i] >= newest) continue;
-    progress.versions[i] = newest;
-    simulation_.send(progress.client, progress.answered[i],
-                     {Kind::data, record.number, newest, writes_[newest - 1].value});
+void Leaderless::record_answer(NodeId from, const LeaderlessMessage& message, std::size_t quorum) {
+  ReadRecord& record = reads_[message.operation - 1];
+  record.consulted.push_back(from);
+  if (message.version > record.version) {
+    record.version = message.version;
+    record.value = message.value;
+    record.holders = 0;
   }
+  record.context.merge(message.clock);
+  if (options_.policy) record.value = value_in(record.context);
+  if (message.version == record.version) ++record.holders;
+  if (record.consulted.size() == quorum) record.answered_at = now();
+}
+
+void Leaderless::repair(std::uint32_t read) {
+  ReadProgress& progress = read_progress_[read - 1];
+  LeaderlessMessage newest{Kind::data, read};
+  for (const LeaderlessMessage& state : progress.states) {
+    newest.clock.merge(state.clock);
+    if (state.version <= newest.version) continue;
+    newest.version = state.version;
+    newest.value = state.value;
+  }
+  for (std::size_t i = 0; i < progress.answered.size(); ++i) {
+    LeaderlessMessage& state = progress.states[i];
+    if (state.version == newest.version && state.clock == newest.clock) continue;
+    state = newest;
+    simulation_.send(progress.client, progress.answered[i], newest);
+  }
+}
+
+bool Leaderless::have_same_writes(NodeId a, NodeId b) const {
+  return version(a) == version(b) && clock(a) == clock(b);
 }
 
 NodeId Leaderless::other_view(NodeId node) const {
   for (NodeId peer = 0; peer < size(); ++peer) {
-    const bool differs = version(peer) != version(node) || clock(peer) != clock(node);
-    if (differs && reachable(node, peer)) return peer;
+    if (!have_same_writes(node, peer) && reachable(node, peer)) return peer;
   }
   return node;
 }
@@ -348,36 +448,38 @@ void Leaderless::compare_all_soon() {
   for (NodeId node = 0; node < size(); ++node) compare_soon(node);
 }
 
-// A write's version vector includes all that its client had read, so a vector alone says which
-// versions a replica or a message holds.
-bool Leaderless::is_in(const VersionVector& context, std::size_t index) const {
-  const Progress& write = write_progress_[index];
-  const auto writer = static_cast<ReplicaId>(write.client - size());
-  return options_.policy && context.at(writer) >= write.clock.at(writer);
+// Each client's last write in the context, by number. A client's write supersedes its earlier ones.
+std::vector<Leaderless::OwnWrite> Leaderless::last_writes_in(const VersionVector& context) const {
+  std::vector<OwnWrite> writes;
+  for (ReplicaId writer = 0; writer < own_writes_.size(); ++writer) {
+    const std::vector<OwnWrite>& own = own_writes_[writer];
+    const std::uint64_t count = std::min<std::uint64_t>(context.at(writer), own.size());
+    if (count > 0) writes.push_back(own[static_cast<std::size_t>(count - 1)]);
+  }
+  stable_sort(writes, [](const OwnWrite& a, const OwnWrite& b) { return a.write < b.write; });
+  return writes;
 }
 
 std::vector<Sibling> Leaderless::versions_in(const VersionVector& context) const {
   std::vector<Sibling> versions;
-  VersionVector superseded;
-  for (std::size_t i = writes_.size(); i-- > 0 && superseded != context;) {
-    if (!is_in(context, i) || is_in(superseded, i)) continue;
-    const Progress& progress = write_progress_[i];
-    versions.push_back(
-        {writes_[i].number, writes_[i].value, progress.client, writes_[i].sent_at, progress.clock});
-    superseded.merge(progress.clock);
+  for (const OwnWrite& last : last_writes_in(context)) {
+    const WriteProgress& progress = write_progress_[last.write - 1];
+    std::erase_if(versions,
+                  [&](const Sibling& each) { return includes(progress.clock, each.clock); });
+    versions.push_back({last.write, progress.value, progress.client,
+                        writes_[last.write - 1].sent_at, progress.clock});
   }
-  std::reverse(versions.begin(), versions.end());
   return versions;
 }
 
 std::int64_t Leaderless::value_in(const VersionVector& context) const {
-  std::int64_t total = 0;
-  for (std::size_t i = writes_.size(); i-- > 0;) {
-    if (!is_in(context, i)) continue;
-    if (options_.policy != ConflictPolicy::crdt) return writes_[i].value;
-    total += writes_[i].value;
-  }
-  return total;
+  const std::vector<OwnWrite> last_writes = last_writes_in(context);
+  if (last_writes.empty()) return 0;
+  if (options_.policy != ConflictPolicy::crdt)
+    return write_progress_[last_writes.back().write - 1].value;
+  std::int64_t sum = 0;
+  for (const OwnWrite& last : last_writes) sum += last.sum;
+  return sum;
 }
 
 std::vector<Sibling> Leaderless::siblings(NodeId node) const {
@@ -389,38 +491,25 @@ std::vector<Sibling> Leaderless::siblings(NodeId node) const {
 void Leaderless::merge(NodeId node, const VersionVector& incoming) {
   Node& self = nodes_[node];
   if (includes(self.clock, incoming)) return;
-  self.clock.merge(incoming);
-  for (std::size_t i = 0; i < writes_.size(); ++i) {
-    if (is_in(self.clock, i)) writes_[i].arrived(node, now());
+  for (const auto& [writer, count] : incoming.counters()) {
+    for (auto i = static_cast<std::size_t>(self.clock.at(writer)); i < count; ++i) {
+      writes_[own_writes_[writer][i].write - 1].arrived(node, now());
+    }
   }
+  self.clock.merge(incoming);
   const std::vector<Sibling> versions = versions_in(self.clock);
   self.log.push_back({versions.back().write, value_in(self.clock), now()});
   for (std::size_t second = 1; second < versions.size(); ++second) {
     for (std::size_t first = 0; first < second; ++first) {
-      found_conflict(node, versions[first].write, versions[second].write);
+      Conflict conflict{versions[first].write, versions[second].write, node, now(), {}};
+      if (options_.policy == ConflictPolicy::last_write_wins) {
+        conflict.winner = conflict.second;
+        writes_[conflict.first - 1].lost = true;
+      }
+      conflicts_.add(conflict);
     }
   }
   compare_all_soon();
-}
-
-void Leaderless::found_conflict(NodeId node, std::uint32_t first, std::uint32_t second) {
-  for (const Conflict& known : conflicts_) {
-    if (known.first == first && known.second == second) return;
-  }
-  conflicts_.push_back({first, second, node, now(), std::nullopt});
-  if (options_.policy != ConflictPolicy::last_write_wins) return;
-  conflicts_.back().winner = second;
-  writes_[first - 1].lost = true;
-}
-
-void Leaderless::repair_versions(const ReadRecord& record, Progress& progress) {
-  VersionVector all;
-  for (const VersionVector& each : progress.clocks) all.merge(each);
-  for (std::size_t i = 0; i < progress.answered.size(); ++i) {
-    if (progress.clocks[i] == all) continue;
-    progress.clocks[i] = all;
-    simulation_.send(progress.client, progress.answered[i], {Kind::data, record.number, 0, 0, all});
-  }
 }
 
 }  // namespace distributed::replication

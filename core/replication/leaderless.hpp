@@ -25,16 +25,19 @@
 //   cluster.siblings(2);                     // later, under ConflictPolicy::application: both
 //   cluster.write(300, {.context = cluster.reads().back().context});
 //
-// Source: G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
+// Source: G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007. Dynamo's
+// vectors have an entry for each coordinating node. Here, each client coordinates its own requests.
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "../random/generator.hpp"
 #include "cluster.hpp"
 #include "conflict.hpp"
+#include "retries.hpp"
 
 namespace distributed::replication {
 
@@ -59,12 +62,15 @@ struct LeaderlessOptions {
   /// Whether a client replaces a write's targets that are down with live replicas.
   bool skips_down_nodes = false;
   /// How long after a target's crash a client sends an unacknowledged write to another replica. It
-  /// also tries again when a replica restarts. With `never`, it does neither.
+  /// also tries again when a replica restarts. With `never`, a client sends each write once.
   Time redirect_after = simulation::never;
+  /// How long a client that redirects waits for a live target's acknowledgment before it resends.
+  Time retry_interval = simulation::milliseconds(500);
 };
 
 /// The client that sends a write or a read, the replicas that it asks, and how many answers are
-/// enough.
+/// enough. A request throws std::out_of_range if it names an unknown client or replica, and
+/// std::invalid_argument if it has a target twice, a quorum above N or a context with unsent writes.
 struct LeaderlessRequest {
   std::size_t client = 0;            ///< counted from 0
   std::size_t quorum = 0;            ///< answers to wait for; 0 uses W or R from the options
@@ -86,9 +92,14 @@ struct ReadRecord {
   std::uint32_t expected = 0;     ///< latest write that was acknowledged when the read began
   std::vector<NodeId> consulted;  ///< the replicas whose answers counted
   VersionVector context;          ///< with a policy: every write that those answers include
+  /// Where concurrent writes all count (crdt, application): all that were acknowledged when it began.
+  VersionVector expected_context;
 
   bool done() const { return answered_at != simulation::never; }
-  bool stale() const { return done() && version < expected; }
+  /// Whether it missed a write that had been acknowledged when it began, and that still counts.
+  bool stale() const {
+    return done() && (version < expected || !includes(context, expected_context));
+  }
 };
 
 struct LeaderlessMessage {
@@ -100,14 +111,18 @@ struct LeaderlessMessage {
   VersionVector clock{};  // with a policy, this stands for the versions that it includes
 };
 
-class Leaderless final : public Cluster<LeaderlessMessage> {
+std::string describe(const LeaderlessMessage& message);
+
+class Leaderless : public Cluster<LeaderlessMessage> {
  public:
   /// Throws std::invalid_argument unless 1 <= W <= write targets <= N, 1 <= R <= read targets <= N,
-  /// 0 <= loss <= 1, anti_entropy_interval > 0 and redirect_after >= 0.
+  /// 0 <= loss <= 1, clients >= 1, redirect_after >= 0, and both intervals are above 0.
   Leaderless(const LeaderlessOptions& options, Generator rng);
 
-  /// A client sends a write now; returns the write's number, which is also its version.
-  std::uint32_t write(std::int64_t value, const LeaderlessRequest& by = {});
+  /// A client sends a write now; returns the write's number, which is also its version. With
+  /// ConflictPolicy::crdt, it also throws as CounterRange does.
+  std::uint32_t write(std::int64_t value, const LeaderlessRequest& by);
+  std::uint32_t write(std::int64_t value) override { return write(value, {}); }
 
   /// The client sends the write again to the replicas that have not acknowledged it.
   void repeat(std::uint32_t write);
@@ -130,17 +145,12 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   void crash(NodeId node) override;
   void restart(NodeId node) override;
 
-  /// Cuts the links between groups of replicas (see simulation::Network); clients still reach every
-  /// replica.
-  void partition(const std::vector<std::vector<NodeId>>& groups);
-  void heal();
-
   /// Runs anti-entropy now. Each replica that differs from a reachable one compares versions with
   /// it.
   void compare_now();
 
-  /// Sets the anti-entropy interval, which must be above 0.
-  void set_anti_entropy_interval(Time interval) { options_.anti_entropy_interval = interval; }
+  /// Throws std::invalid_argument unless the interval is above 0.
+  void set_anti_entropy_interval(Time interval);
 
   void set_skips_down_nodes(bool skips) { options_.skips_down_nodes = skips; }
 
@@ -162,7 +172,7 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
   std::vector<Sibling> siblings(NodeId node) const;
 
   /// All conflicts in the order in which they were found, each pair once.
-  const std::vector<Conflict>& conflicts() const { return conflicts_; }
+  const std::vector<Conflict>& conflicts() const { return conflicts_.all(); }
 
   Role role(NodeId) const override { return Role::peer; }
 
@@ -183,8 +193,6 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
 
   bool acked(NodeId node) const override;
 
-  /// Whether no message is in flight and, unless anti-entropy is disabled, all replicas that can
-  /// reach each other have the same version.
   bool settled() const override;
 
   /// The expected cost of the last write while all nodes are up. Times are exact if latencies are
@@ -198,54 +206,83 @@ class Leaderless final : public Cluster<LeaderlessMessage> {
 
  private:
   struct Node {
-    std::vector<Version> log;
-    VersionVector clock;
-    bool compares = false;  // its anti-entropy timer is running
+    std::vector<Version> log;  // its last entry is the node's value; numbers never decrease
+    VersionVector clock;       // only grows, and includes the clock of each write that it includes
+    bool compares =
+        false;  // its anti-entropy timer is set, as it is while a reachable peer differs
   };
 
-  // What the client remembers of an operation beyond its record.
+  // What a client knows of its write or read.
   struct Progress {
     NodeId client;
     std::size_t quorum;
-    std::vector<NodeId> targets;
-    std::vector<NodeId> answered{};         // replicas that have responded
-    std::vector<std::uint32_t> versions{};  // for a read, the version in each answer
-    std::vector<VersionVector> clocks{};    // and its version vector
-    std::vector<NodeId> spares{};
-    VersionVector clock{};  // a write's own
+    std::vector<NodeId> targets;     // no replica twice
+    std::vector<NodeId> answered{};  // no replica twice; may include a target that was replaced
 
-    bool first_answer_of(NodeId node) const;
+    bool awaits(NodeId node) const;
+  };
+  struct WriteProgress : Progress {
+    std::vector<NodeId> spares{};
+    // These two never change.
+    std::int64_t value = 0;
+    VersionVector clock{};  // includes its client's earlier writes, and none with a higher number
+  };
+  struct ReadProgress : Progress {
+    // For each of `answered`, what it had or has been sent by read repair.
+    std::vector<LeaderlessMessage> states{};
   };
 
+  // A client's write, as counted in version vectors.
+  struct OwnWrite {
+    std::uint32_t write;
+    std::int64_t sum;  // with ConflictPolicy::crdt, of the client's amounts up to this one
+  };
+
+  void reconnect(NodeId from, NodeId to) override;
+  bool have_same_writes(NodeId a, NodeId b) const override;
   std::size_t asked() const override { return options_.read_quorum; }
+
+  void check(const LeaderlessRequest& by) const;
   Progress begin(const LeaderlessRequest& by, std::size_t quorum, std::size_t targets);
-  std::vector<NodeId> draw_targets(std::size_t count);
+  VersionVector next_clock(const LeaderlessRequest& by) const;
   void send_write(std::uint32_t write, NodeId node);
-  void replace_down_targets(Progress& progress) const;
-  void redirect_writes();
+  void acknowledge(NodeId from, std::uint32_t write);
+  bool should_resend(const WriteProgress& progress, NodeId node) const;
+  bool has_down_target(const WriteProgress& progress) const;
+  std::optional<NodeId> live_spare(const WriteProgress& progress) const;
+  std::vector<NodeId> replace_down_targets(WriteProgress& progress) const;
+  void redirect_soon(std::uint32_t write);
+  void redirect(std::uint32_t write);
+
+  void answer(NodeId from, const LeaderlessMessage& message);
+  void record_answer(NodeId from, const LeaderlessMessage& message, std::size_t quorum);
+  void repair(std::uint32_t read);
+
   LeaderlessMessage state_of(NodeId node, Kind kind, std::uint32_t operation = 0) const;
   void take(NodeId node, const LeaderlessMessage& message);
-  bool is_in(const VersionVector& context, std::size_t index) const;
   void merge(NodeId node, const VersionVector& incoming);
-  void found_conflict(NodeId node, std::uint32_t first, std::uint32_t second);
-  void repair_versions(const ReadRecord& record, Progress& progress);
-  void acknowledge(NodeId from, std::uint32_t write);
-  void answer(NodeId from, const LeaderlessMessage& message);
-  void repair(ReadRecord& record, Progress& progress);
+  std::vector<OwnWrite> last_writes_in(const VersionVector& context) const;
+
   /// A reachable replica whose version differs from the node's; the node itself if there is none.
   NodeId other_view(NodeId node) const;
+  void compare_with_random_peer(NodeId node);
   void compare_soon(NodeId node);
   void compare_all_soon();
 
   LeaderlessOptions options_;
   std::vector<Node> nodes_;
-  std::vector<ReadRecord> reads_;
-  std::vector<Progress> write_progress_;
-  std::vector<Progress> read_progress_;
-  std::vector<Conflict> conflicts_;
+  std::vector<WriteProgress> write_progress_;      // by number - 1
+  std::vector<ReadProgress> read_progress_;        // by number - 1
+  std::vector<std::vector<OwnWrite>> own_writes_;  // with a policy: by client, then by count - 1
   VersionVector latest_;
-  std::size_t redirects_due_ = 0;
+  Retries retries_;  // with redirects, the writes that lack a quorum; each to resend has a timer
+  CounterRange counter_range_;
+
+  // Records for observers.
+  std::vector<ReadRecord> reads_;
+  ConflictLog conflicts_;
   std::uint32_t latest_acknowledged_ = 0;
+  VersionVector all_acknowledged_;
 };
 
 }  // namespace distributed::replication

@@ -1,6 +1,7 @@
 #include "replication/multi_leader.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "order/stable_sort.hpp"
@@ -8,8 +9,6 @@
 
 namespace distributed::replication {
 namespace {
-
-using Kind = MultiLeaderMessage::Kind;
 
 const MultiLeaderOptions& checked(const MultiLeaderOptions& options) {
   if (options.leaders.empty()) throw_invalid_argument("MultiLeader: needs a leader");
@@ -28,13 +27,6 @@ const MultiLeaderOptions& checked(const MultiLeaderOptions& options) {
   return options;
 }
 
-MultiLeaderMessage client_message(Kind kind, std::uint32_t number) {
-  MultiLeaderMessage message;
-  message.kind = kind;
-  message.write = number;
-  return message;
-}
-
 bool is_leader(const MultiLeaderOptions& options, NodeId node) {
   return std::binary_search(options.leaders.begin(), options.leaders.end(), node);
 }
@@ -48,131 +40,183 @@ simulation::Network network_of(const MultiLeaderOptions& options) {
   return network;
 }
 
-bool later(const Sibling& a, const Sibling& b) {
-  return a.written_at != b.written_at ? a.written_at > b.written_at : a.leader > b.leader;
+// A total order on concurrent writes, which never share a leader.
+bool is_earlier(const Sibling& a, const Sibling& b) {
+  return std::pair{a.written_at, a.leader} < std::pair{b.written_at, b.leader};
+}
+
+bool is_set(const std::vector<bool>& flags, std::uint32_t write) {
+  return write < flags.size() && flags[write];
+}
+
+void set_flag(std::vector<bool>& flags, std::uint32_t write) {
+  if (flags.size() <= write) flags.resize(std::size_t{write} + 1);
+  flags[write] = true;
+}
+
+std::int64_t difference(std::int64_t to, std::int64_t from) {
+  using Limits = std::numeric_limits<std::int64_t>;
+  const bool fits = from < 0 ? to <= Limits::max() + from : to >= Limits::min() + from;
+  if (!fits) throw_out_of_range("MultiLeader: the counter cannot go from ", from, " to ", to);
+  return to - from;
 }
 
 }  // namespace
 
+std::string describe(const MultiLeaderMessage& message) {
+  if (message.write > 0) return phrase({name_of(message.kind), " #", message.write});
+  return phrase({name_of(message.kind), " ", describe(message.clock)});
+}
+
 MultiLeader::MultiLeader(const MultiLeaderOptions& options, Generator rng)
     : Cluster(network_of(checked(options)), rng), options_(options), nodes_(options.nodes) {
   clients_ = options.clients;
-  for (const NodeId leader : leaders()) nodes_[leader].peers.resize(size());
-}
-
-std::uint32_t MultiLeader::write(NodeId leader, std::int64_t value) {
-  return write_from(0, leader, value);
+  for (const NodeId leader : leaders()) nodes_[leader].peers.resize(options.nodes);
+  simulation_.watch_links();
 }
 
 std::uint32_t MultiLeader::write_from(std::size_t which, NodeId leader, std::int64_t value) {
-  if (which >= clients_) throw_out_of_range("MultiLeader: there is no such client");
-  if (!is_leader(options_, leader)) {
-    throw_invalid_argument("MultiLeader: only a leader takes writes");
+  const NodeId from = checked_client(which);
+  if (!leads(leader)) throw_invalid_argument("MultiLeader: only a leader takes writes");
+  const std::uint32_t write = begin_write_at(leader, value, from);
+  if (redirects()) retries_.add(write);
+  send_write(write);
+  return write;
+}
+
+std::uint32_t MultiLeader::resolve(NodeId leader, std::int64_t value) {
+  if (!leads(leader) || !up(leader)) {
+    throw_invalid_argument("MultiLeader: only a leader that is up resolves conflicts");
   }
-  const std::uint32_t number = begin_write_at(leader, value, client(which));
-  send_write(number);
-  return number;
+  if (options_.policy == ConflictPolicy::crdt) value = difference(value, nodes_[leader].sum);
+  const std::uint32_t write = begin_write_at(leader, value, client());
+  take_write(leader, write);
+  writes_.back().confirmed = true;
+  tell_client(write);
+  return write;
+}
+
+std::uint32_t MultiLeader::begin_write_at(NodeId leader, std::int64_t value, NodeId from) {
+  if (options_.policy == ConflictPolicy::crdt) counter_range_.admit(value);
+  requests_.push_back({from, value});
+  takers_.push_back(leader);
+  dots_.emplace_back();
+  return begin_write(value).number;
+}
+
+// The first live leader, starting with the one that the write last went to; that one if none is up.
+NodeId MultiLeader::next_taker(std::uint32_t write) const {
+  const NodeId last = takers_[write - 1];
+  const auto first = static_cast<std::size_t>(std::find(leaders().begin(), leaders().end(), last) -
+                                              leaders().begin());
+  for (std::size_t i = 0; i < leaders().size(); ++i) {
+    const NodeId leader = leaders()[(first + i) % leaders().size()];
+    if (up(leader)) return leader;
+  }
+  return last;
+}
+
+// Asking again changes nothing while that leader is working on the request.
+bool MultiLeader::should_resend(std::uint32_t write) const {
+  const NodeId leader = next_taker(write);
+  return reachable(requests_[write - 1].client, leader) &&
+         !is_set(nodes_[leader].owes_answer, write);
 }
 
 void MultiLeader::send_write(std::uint32_t write) {
-  NodeId& taker = takers_[write - 1];
-  if (redirects()) {
-    const auto first = static_cast<std::size_t>(
-        std::find(leaders().begin(), leaders().end(), taker) - leaders().begin());
-    // If all are down, this ends where it began.
-    for (std::size_t i = 1; i <= leaders().size() && !up(taker); ++i) {
-      taker = leaders()[(first + i) % leaders().size()];
-    }
-  }
-  simulation_.send(requests_[write - 1].client, taker, client_message(Kind::write, write));
-}
-
-void MultiLeader::redirect_writes() {
-  for (const WriteRecord& write : writes_) {
-    const NodeId taker = takers_[write.number - 1];
-    bool is_in_hand = false;
-    for (const Unanswered& each : nodes_[taker].unanswered)
-      is_in_hand |= each.write == write.number;
-    if (!write.confirmed && !(up(taker) && is_in_hand)) send_write(write.number);
-  }
+  if (redirects()) takers_[write - 1] = next_taker(write);
+  const NodeId from = requests_[write - 1].client;
+  simulation_.send(from, takers_[write - 1], {Kind::write, write});
+  retries_.set_timer(simulation_, from, write, options_.retry_interval);
 }
 
 std::uint32_t MultiLeader::read(NodeId node) {
-  (void)nodes_.at(node);
-  const auto number = static_cast<std::uint32_t>(reads_.size() + 1);
+  check_node(node);
+  has_read_arrived_.push_back(false);
+  const auto number = static_cast<std::uint32_t>(has_read_arrived_.size());
   reads_.push_back({.number = number, .node = node, .sent_at = now()});
-  simulation_.send(client(), node, client_message(Kind::read, number));
+  simulation_.send(client(), node, {Kind::read, number});
   return number;
 }
 
 void MultiLeader::serve(NodeId node, std::uint32_t read) {
+  if (has_read_arrived_[read - 1]) return;
+  has_read_arrived_[read - 1] = true;
+  simulation_.send(node, client(), {Kind::reply, read});
   NodeRead& record = reads_[read - 1];
-  if (record.served_at != simulation::never) return;  // a duplicate
   record.arrived_at = now();
   record.served_at = now();
   record.version = version(node);
   record.value = value(node);
   record.satisfied = true;
-  simulation_.send(node, client(), client_message(Kind::reply, read));
 }
 
-void MultiLeader::accept(NodeId leader, NodeId from, std::uint32_t write) {
-  if (!writes_[write - 1].had(leader)) take_write(leader, write);  // otherwise a duplicate
-  nodes_[leader].unanswered.push_back({write, from, clock(leader)});
+void MultiLeader::accept(NodeId leader, std::uint32_t write) {
+  Node& self = nodes_[leader];
+  if (is_set(self.owes_answer, write)) return;
+  if (!is_set(self.has, write)) take_write(leader, write);
+  set_flag(self.owes_answer, write);
+  self.unanswered.push_back({write, self.clock});
   if (options_.acks > 0) ship_news(leader);  // now to every node
   answer_what_is_safe(leader);
 }
 
-void MultiLeader::answer_what_is_safe(NodeId leader) {
-  Node& self = nodes_[leader];
-  while (!self.unanswered.empty()) {
-    const Unanswered& oldest = self.unanswered.front();
-    std::size_t holders = 0;
-    for (const Peer& peer : self.peers) holders += includes(peer.has, oldest.clock);
-    if (holders < options_.acks) return;
-    writes_[oldest.write - 1].confirmed = true;
-    simulation_.send(leader, oldest.client, client_message(Kind::answer, oldest.write));
-    self.unanswered.erase(self.unanswered.begin());
-  }
+void MultiLeader::take_write(NodeId leader, std::uint32_t write) {
+  VersionVector with_write = clock(leader);
+  dots_[write - 1].push_back({leader, with_write.increment(leader)});
+  nodes_[leader].accepted.push_back({write, requests_[write - 1].value, leader, now(), with_write});
+
+  all_accepted_.merge(with_write);
+  winner_ = versions_in(all_accepted_).back().write;
+  writes_[winner_ - 1].lost = false;
+  merge(leader, with_write);
 }
 
-std::uint32_t MultiLeader::resolve(NodeId leader, std::int64_t value) {
-  if (!is_leader(options_, leader) || !up(leader)) {
-    throw_invalid_argument("MultiLeader: only a leader that is up resolves conflicts");
+void MultiLeader::answer_what_is_safe(NodeId leader) {
+  Node& self = nodes_[leader];
+  auto next = self.unanswered.begin();
+  for (; next != self.unanswered.end(); ++next) {
+    std::size_t holders = 0;
+    for (const Peer& peer : self.peers) holders += includes(peer.has, next->clock);
+    if (holders < options_.acks) break;
+    const std::uint32_t write = next->write;
+    const NodeId to = requests_[write - 1].client;
+    self.owes_answer[write] = false;
+    simulation_.send(leader, to, {Kind::answer, write});
+    retries_.set_timer(simulation_, to, write, options_.retry_interval);  // the answer may be lost
+    writes_[write - 1].confirmed = true;
   }
-  const std::uint32_t number = begin_write_at(leader, value, client());
-  writes_.back().acknowledged_at = now();
-  writes_.back().confirmed = true;
-  take_write(leader, number);
-  return number;
+  self.unanswered.erase(self.unanswered.begin(), next);
 }
 
 void MultiLeader::crash(NodeId node) {
-  nodes_.at(node).retry_armed = false;
+  check_node(node);
+  if (!up(node)) return;
+  for (const std::uint32_t write : retries_.pending()) {
+    if (next_taker(write) != node) continue;
+    retries_.set_timer(simulation_, requests_[write - 1].client, write, options_.redirect_after);
+  }
+  nodes_[node].retry_armed = false;
   simulation_.network().crash(node);
-  if (!redirects() || !leads(node)) return;
-  ++redirects_due_;
-  simulation_.set_timer(client(), options_.redirect_after, 0);
 }
 
 void MultiLeader::restart(NodeId node) {
-  (void)nodes_.at(node);
-  const bool is_leader_back = leads(node) && !up(node);
+  check_node(node);
+  if (up(node)) return;
   simulation_.network().restart(node);
-  ship_to_all_behind();
-  if (redirects() && is_leader_back) redirect_writes();
+  reconnect_links_of(node);
 }
 
-void MultiLeader::partition(const std::vector<std::vector<NodeId>>& groups) {
-  simulation_.network().partition(groups, size());
-  for (const NodeId leader : leaders()) {
-    if (up(leader)) arm_retry(leader);
+void MultiLeader::reconnect(NodeId from, NodeId to) {
+  if (leads(from) && to < size() && should_ship(from, to)) {
+    ship(from, to);
+    arm_retry(from);
   }
-}
-
-void MultiLeader::heal() {
-  simulation_.network().heal();
-  ship_to_all_behind();
+  if (from < size()) return;
+  for (const std::uint32_t write : retries_.pending()) {
+    const bool uses_link = requests_[write - 1].client == from && next_taker(write) == to;
+    if (uses_link && should_resend(write)) send_write(write);
+  }
 }
 
 Role MultiLeader::role(NodeId node) const {
@@ -186,29 +230,27 @@ NodeId MultiLeader::leader_of(NodeId node) const {
 
 std::int64_t MultiLeader::value(NodeId node) const {
   const Node& self = nodes_.at(node);
-  if (options_.policy == ConflictPolicy::crdt) return self.counter.value();
-  if (self.siblings.empty()) return 0;
-  return std::max_element(self.siblings.begin(), self.siblings.end(),
-                          [](const Sibling& a, const Sibling& b) { return later(b, a); })
-      ->value;
+  if (options_.policy == ConflictPolicy::crdt) return self.sum;
+  return self.siblings.empty() ? 0 : self.siblings.back().value;
 }
 
 std::uint32_t MultiLeader::version(NodeId node) const {
-  std::uint32_t latest = 0;
-  for (const Sibling& sibling : siblings(node)) latest = std::max(latest, sibling.write);
-  return latest;
+  return siblings(node).empty() ? 0 : siblings(node).back().write;
 }
 
 bool MultiLeader::settled() const {
   for (const NodeId leader : leaders()) {
     for (NodeId peer = 0; peer < size(); ++peer) {
-      if (behind(leader, peer) && reachable(leader, peer)) return false;
+      if (should_ship(leader, peer)) return false;
     }
   }
-  return redirects_due_ == 0 && simulation_.quiet();
+  return simulation_.quiet() &&
+         std::none_of(retries_.pending().begin(), retries_.pending().end(),
+                      [this](std::uint32_t write) { return should_resend(write); });
 }
 
 Figures MultiLeader::law(NodeId taker) const {
+  if (!leads(taker)) throw_invalid_argument("MultiLeader: only a leader takes writes");
   const Time there = way(client(), taker);
   std::vector<Time> had_after;
   std::vector<Time> trips;
@@ -225,18 +267,14 @@ Figures MultiLeader::law(NodeId taker) const {
 void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& message) {
   switch (message.kind) {
     case Kind::write:
-      accept(to, from, message.write);
+      accept(to, message.write);
       break;
-    case Kind::data: {
+    case Kind::data:
       if (leads(to)) nodes_[to].peers[from].has.merge(message.clock);
-      merge(to, message);
-      MultiLeaderMessage ack;
-      ack.kind = Kind::ack;
-      ack.clock = clock(to);
-      simulation_.send(to, from, std::move(ack));
+      merge(to, message.clock);
+      simulation_.send(to, from, {Kind::ack, 0, clock(to)});
       answer_what_is_safe(to);
       break;
-    }
     case Kind::ack: {
       Peer& peer = nodes_[to].peers[from];
       if (includes(peer.has, message.clock)) break;  // a late or duplicate ack
@@ -254,6 +292,7 @@ void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& mess
       break;
     }
     case Kind::answer:
+      retries_.finish(message.write);
       tell_client(message.write);
       break;
     default:
@@ -262,25 +301,19 @@ void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& mess
 }
 
 void MultiLeader::timer(NodeId node, std::uint64_t token) {
-  if (node == client()) {
-    --redirects_due_;
-    return redirect_writes();
+  if (node >= size()) {
+    const auto write = static_cast<std::uint32_t>(token);
+    if (retries_.take_due(write, now()) && should_resend(write)) send_write(write);
+    return;
   }
   Node& self = nodes_[node];
   if (token != self.retry_set) return;
   self.retry_armed = false;
   for (NodeId peer = 0; peer < size(); ++peer) {
     const bool overdue = now() - self.peers[peer].waiting_since >= options_.retry_interval;
-    if (overdue && behind(node, peer) && reachable(node, peer)) ship(node, peer);
+    if (overdue && should_ship(node, peer)) ship(node, peer);
   }
   arm_retry(node);
-}
-
-std::uint32_t MultiLeader::begin_write_at(NodeId leader, std::int64_t value, NodeId from) {
-  const WriteRecord& write = begin_write(value);
-  takers_.push_back(leader);
-  requests_.push_back({from, leader});
-  return write.number;
 }
 
 bool MultiLeader::serves(NodeId leader, NodeId peer) const {
@@ -288,88 +321,85 @@ bool MultiLeader::serves(NodeId leader, NodeId peer) const {
   return peer != leader && (leads(peer) || leader_of(peer) == leader || is_waiting);
 }
 
-void MultiLeader::take_write(NodeId leader, std::uint32_t write) {
-  Node& self = nodes_[leader];
-  requests_[write - 1].origin = leader;
-  requests_[write - 1].count = self.clock.increment(leader);
-  const std::int64_t value = writes_[write - 1].value;
-  if (options_.policy == ConflictPolicy::crdt && redirects()) {
-    // Two leaders may take the same write, so it gets an entry of its own and counts once.
-    PnCounter amount;
-    amount.add(write, value);
-    self.counter.merge(amount);
-  } else if (options_.policy == ConflictPolicy::crdt) {
-    self.counter.add(leader, value);
-  }
-  self.siblings.assign(1, {write, value, leader, now(), self.clock});
-  changed(leader);
-}
-
-void MultiLeader::merge(NodeId node, const MultiLeaderMessage& message) {
+void MultiLeader::merge(NodeId node, const VersionVector& incoming) {
   Node& self = nodes_[node];
-  const VersionVector before = self.clock;
-  for (const Sibling& sibling : message.siblings) add_sibling(node, sibling);
-  self.counter.merge(message.counter);
-  self.clock.merge(message.clock);
-  if (self.clock != before) changed(node);
-}
-
-void MultiLeader::add_sibling(NodeId node, const Sibling& incoming) {
-  std::vector<Sibling>& siblings = nodes_[node].siblings;
-  Sibling merged = incoming;
-  std::vector<Sibling> kept;
-  for (const Sibling& held : siblings) {
-    const Order order = compare(held.clock, merged.clock);
-    if (order == Order::before) continue;
-    if (order != Order::concurrent) return;
-    // A write can have concurrent clocks if it won different conflicts at different leaders. That
-    // is not a conflict with itself.
-    if (held.write != merged.write) found_conflict(node, held, merged);
-    if (options_.policy == ConflictPolicy::application && held.write != merged.write) {
-      kept.push_back(held);
-    } else {
-      VersionVector both = held.clock;
-      both.merge(merged.clock);
-      if (later(held, merged)) merged = held;
-      merged.clock = both;
+  if (includes(self.clock, incoming)) return;
+  for (const auto& [leader, count] : incoming.counters()) {
+    for (auto i = static_cast<std::size_t>(self.clock.at(leader)); i < count; ++i) {
+      const Sibling& accepted = nodes_[leader].accepted[i];
+      if (is_set(self.has, accepted.write)) continue;
+      set_flag(self.has, accepted.write);
+      if (options_.policy == ConflictPolicy::crdt) self.sum += accepted.value;
+      writes_[accepted.write - 1].arrived(node, now());
     }
   }
-  kept.push_back(merged);
-  siblings = std::move(kept);
-}
-
-void MultiLeader::found_conflict(NodeId node, const Sibling& a, const Sibling& b) {
-  const bool a_wins = later(a, b);
-  if (options_.policy == ConflictPolicy::last_write_wins) {
-    writes_[(a_wins ? b : a).write - 1].lost = true;
-  }
-  const std::uint32_t first = std::min(a.write, b.write), second = std::max(a.write, b.write);
-  for (const Conflict& known : conflicts_) {
-    if (known.first == first && known.second == second) return;
-  }
-  Conflict conflict{first, second, node, now(), std::nullopt};
-  if (options_.policy == ConflictPolicy::last_write_wins) {
-    conflict.winner = (a_wins ? a : b).write;
-  }
-  conflicts_.push_back(conflict);
-}
-
-void MultiLeader::changed(NodeId node) {
-  Node& self = nodes_[node];
-  for (std::size_t i = 0; i < writes_.size(); ++i) {
-    const Request& request = requests_[i];
-    if (request.count > 0 && self.clock.at(request.origin) >= request.count) {
-      writes_[i].arrived(node, now());
-    }
+  self.clock.merge(incoming);
+  self.siblings = versions_in(self.clock);
+  record_conflicts(node, self.siblings);
+  if (options_.policy != ConflictPolicy::application) {
+    self.siblings.erase(self.siblings.begin(), self.siblings.end() - 1);
   }
   self.log.push_back({version(node), value(node), now()});
   if (leads(node)) ship_news(node);
 }
 
+bool MultiLeader::is_in(const VersionVector& context, std::uint32_t write) const {
+  return std::any_of(dots_[write - 1].begin(), dots_[write - 1].end(),
+                     [&](const Dot& dot) { return context.at(dot.leader) >= dot.count; });
+}
+
+// The writes that a version vector includes and that no other of them supersedes, earliest first.
+// Only each leader's last one can be among them.
+std::vector<Sibling> MultiLeader::versions_in(const VersionVector& context) const {
+  std::vector<Sibling> versions;
+  for (const auto& [leader, count] : context.counters()) {
+    const Sibling& last = nodes_[leader].accepted[static_cast<std::size_t>(count - 1)];
+    const auto has_seen_it = [&](const ReplicaCounts::Entry& other) {
+      const Sibling& its =
+          nodes_[other.replica].accepted[static_cast<std::size_t>(other.count - 1)];
+      return other.replica != last.leader && includes(its.clock, last.clock);
+    };
+    if (std::any_of(context.counters().begin(), context.counters().end(), has_seen_it)) continue;
+    versions.push_back(last);
+  }
+  stable_sort(versions, is_earlier);
+
+  // Those are concurrent, but one may have seen another's write under a different leader's dot.
+  for (std::size_t i = 0; i < versions.size();) {
+    const auto superseded = versions.begin() + static_cast<std::ptrdiff_t>(i);
+    const auto successor = std::find_if(versions.begin(), versions.end(), [&](const Sibling& each) {
+      return each.leader != superseded->leader && is_in(each.clock, superseded->write);
+    });
+    if (successor == versions.end()) {
+      ++i;
+      continue;
+    }
+    successor->clock.merge(superseded->clock);
+    versions.erase(superseded);
+  }
+  return versions;
+}
+
+void MultiLeader::record_conflicts(NodeId node, const std::vector<Sibling>& versions) {
+  for (std::size_t later = 1; later < versions.size(); ++later) {
+    for (std::size_t earlier = 0; earlier < later; ++earlier) {
+      const std::uint32_t loser = versions[earlier].write;
+      const std::uint32_t winner = versions[later].write;
+      Conflict conflict{std::min(loser, winner), std::max(loser, winner), node, now(), {}};
+      if (options_.policy == ConflictPolicy::last_write_wins) {
+        conflict.winner = winner;
+        // Another leader may have accepted the loser again since, which this node doesn't know yet.
+        writes_[loser - 1].lost = loser != winner_;
+      }
+      conflicts_.add(conflict);
+    }
+  }
+}
+
 void MultiLeader::ship_news(NodeId leader) {
   const Node& self = nodes_[leader];
   for (NodeId peer = 0; peer < size(); ++peer) {
-    if (!behind(leader, peer) || !reachable(leader, peer)) continue;
+    if (!should_ship(leader, peer)) continue;
     // Writes that are in flight are not resent.
     VersionVector expected = self.peers[peer].has;
     expected.merge(self.peers[peer].sent);
@@ -378,32 +408,23 @@ void MultiLeader::ship_news(NodeId leader) {
   arm_retry(leader);
 }
 
-bool MultiLeader::behind(NodeId leader, NodeId peer) const {
-  return serves(leader, peer) && !includes(nodes_[leader].peers[peer].has, clock(leader));
+bool MultiLeader::should_ship(NodeId leader, NodeId peer) const {
+  return serves(leader, peer) && !includes(nodes_[leader].peers[peer].has, clock(leader)) &&
+         reachable(leader, peer);
 }
 
 void MultiLeader::ship(NodeId leader, NodeId peer) {
   Node& self = nodes_[leader];
   self.peers[peer].waiting_since = now();
   self.peers[peer].sent = self.clock;
-  simulation_.send(leader, peer, {Kind::data, 0, self.siblings, self.counter, self.clock});
-}
-
-void MultiLeader::ship_to_all_behind() {
-  for (const NodeId leader : leaders()) {
-    if (!up(leader)) continue;
-    for (NodeId peer = 0; peer < size(); ++peer) {
-      if (behind(leader, peer) && reachable(leader, peer)) ship(leader, peer);
-    }
-    arm_retry(leader);
-  }
+  simulation_.send(leader, peer, {Kind::data, 0, self.clock});
 }
 
 void MultiLeader::arm_retry(NodeId leader) {
   Node& self = nodes_[leader];
   if (self.retry_armed) return;
   for (NodeId peer = 0; peer < size(); ++peer) {
-    if (!behind(leader, peer) || !reachable(leader, peer)) continue;
+    if (!should_ship(leader, peer)) continue;
     self.retry_armed = true;
     simulation_.set_timer(leader, options_.retry_interval, ++self.retry_set);
     return;

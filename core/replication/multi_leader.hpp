@@ -15,27 +15,32 @@
 //                v                                  v    v        leader with a lower number, or
 //             node 1                             node 3  node 4   else the first leader.
 //
-// conflict.hpp says what happens to a conflict. Under last_write_wins, a tie goes to the higher
-// leader.
+// A write supersedes all that its leader had when it accepted the write. conflict.hpp says what
+// happens to the others. Of two concurrent writes, the later is the one that was accepted later, and a
+// tie goes to the higher leader. Nodes with the same writes have the same value and siblings.
 //
 // By default a leader answers at once. With `acks`, it sends a write to every node itself and waits
 // for that many. With `redirect_after`, a client whose leader is down turns to the next live one,
 // so there is no failover to wait for. A crashed leader's followers fall behind until it restarts.
+//
+// Two leaders may then accept the same write. It is still one write: it counts once, has no conflict
+// with itself, and is superseded by whatever supersedes either copy. If two such writes supersede each
+// other at different leaders, the one that was accepted last stays.
 //
 // Source: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 5; version
 // vectors as in crdt/version_vector.hpp.
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
+#include <string>
 #include <vector>
 
-#include "../crdt/pn_counter.hpp"
 #include "../crdt/version_vector.hpp"
 #include "../random/generator.hpp"
 #include "cluster.hpp"
 #include "conflict.hpp"
 #include "node_read.hpp"
+#include "retries.hpp"
 
 namespace distributed::replication {
 
@@ -49,11 +54,11 @@ struct MultiLeaderOptions {
   /// Between leaders, which are in different regions.
   simulation::Latency remote_link = simulation::Latency::constant(simulation::milliseconds(80));
   double loss = 0;  ///< probability that a message between nodes is lost
-  /// How long a leader waits for an acknowledgment before it resends its data.
+  /// How long a leader, or a client that redirects, waits for an acknowledgment before it resends.
   Time retry_interval = simulation::milliseconds(500);
   std::size_t acks = 0;  ///< other nodes that must have a write before its leader answers
   /// How long after its leader's crash a client resends an unanswered write to another leader. It
-  /// skips a leader that is already down at once. No write counts twice. With `never`, it does neither.
+  /// skips a leader that is already down at once. No write counts twice. With `never`, a client sends each write once.
   Time redirect_after = simulation::never;
   std::size_t clients = 1;
 };
@@ -62,20 +67,23 @@ struct MultiLeaderMessage {
   using Kind = DatabaseMessageKind;
   Kind kind = Kind::write;
   std::uint32_t write = 0;  // the number of the write or read, between a client and a node
-  std::vector<Sibling> siblings;
-  PnCounter counter;
-  VersionVector clock;  // in `data` and `ack`: covers every write that the sender has
+  VersionVector clock{};    // in `data` and `ack`: stands for every write that the sender has
 };
 
-class MultiLeader final : public Cluster<MultiLeaderMessage> {
+std::string describe(const MultiLeaderMessage& message);
+
+class MultiLeader : public Cluster<MultiLeaderMessage> {
  public:
   /// Throws std::invalid_argument unless `leaders` is a nonempty, strictly ascending list of nodes,
   /// 0 <= loss <= 1, retry_interval > 0, acks < nodes, redirect_after >= 0 and clients >= 1.
   MultiLeader(const MultiLeaderOptions& options, Generator rng);
 
   /// A client sends a write (with ConflictPolicy::crdt: an amount to add) to a leader; returns its
-  /// number. Throws std::invalid_argument if the node is not a leader.
-  std::uint32_t write(NodeId leader, std::int64_t value);
+  /// number. Throws std::invalid_argument if the node is not a leader, and as CounterRange does.
+  std::uint32_t write(NodeId leader, std::int64_t value) { return write_from(0, leader, value); }
+
+  /// The same, to the first leader.
+  std::uint32_t write(std::int64_t value) override { return write(leaders().front(), value); }
 
   /// Like write(), from client `which`. Throws std::out_of_range if there is no such client.
   std::uint32_t write_from(std::size_t which, NodeId leader, std::int64_t value);
@@ -86,18 +94,14 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
   const std::vector<NodeRead>& reads() const { return reads_; }
 
   /// The application replaces all values that the leader holds with one value, at once and as a new
-  /// write. Returns the number of that write. Throws std::invalid_argument if the node is not a
-  /// leader or is down.
+  /// write. With ConflictPolicy::crdt, that write adds the difference. Returns its number. Throws
+  /// std::invalid_argument if the node is not a leader or is down, and as CounterRange does.
   std::uint32_t resolve(NodeId leader, std::int64_t value);
 
   void advance_to(Time time) override { simulation_.advance_to(time, *this); }
 
   void crash(NodeId node) override;
   void restart(NodeId node) override;
-
-  /// Cuts the links between groups of nodes (see simulation::Network); the client reaches everyone.
-  void partition(const std::vector<std::vector<NodeId>>& groups);
-  void heal();
 
   const std::vector<NodeId>& leaders() const { return options_.leaders; }
   Role role(NodeId node) const override;
@@ -106,11 +110,11 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
   NodeId leader_of(NodeId node) const;
 
   /// The values that the node holds side by side: one, or several if the application has a conflict
-  /// to resolve; none before the first write.
+  /// to resolve; none before the first write. The latest is last.
   const std::vector<Sibling>& siblings(NodeId node) const { return nodes_.at(node).siblings; }
 
   /// The value of the node's most recently written sibling, or 0 if it has none. With
-  /// ConflictPolicy::crdt, the value of the node's PN-counter.
+  /// ConflictPolicy::crdt, the sum of the amounts that the node has.
   std::int64_t value(NodeId node) const override;
   std::uint32_t version(NodeId node) const override;
 
@@ -121,7 +125,7 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
   const std::vector<Version>& log(NodeId node) const { return nodes_.at(node).log; }
 
   /// All conflicts in the order in which they were found, each pair once.
-  const std::vector<Conflict>& conflicts() const { return conflicts_; }
+  const std::vector<Conflict>& conflicts() const { return conflicts_.all(); }
 
   /// The leader that each write was last sent to, indexed by write number - 1.
   const std::vector<NodeId>& takers() const { return takers_; }
@@ -144,57 +148,83 @@ class MultiLeader final : public Cluster<MultiLeaderMessage> {
     Time waiting_since = 0;
   };
 
+  // What a client knows of its write.
+  struct Request {
+    NodeId client;
+    std::int64_t value;
+  };
+
   // A write whose client a leader has yet to answer.
   struct Unanswered {
     std::uint32_t write;
-    NodeId client;
     VersionVector clock;  // a node that has this has the write
   };
 
-  struct Node {
-    std::vector<Sibling> siblings;
-    PnCounter counter;
-    VersionVector clock;
-    std::vector<Version> log;
-    std::vector<Peer> peers;  // used only by leaders
-    std::vector<Unanswered> unanswered;
-    std::uint64_t retry_set = 0;
-    bool retry_armed = false;
+  // The `count`th write that a leader accepted.
+  struct Dot {
+    NodeId leader;
+    std::uint64_t count;
   };
 
-  struct Request {
-    NodeId client;
-    NodeId origin;            // the leader that last took the write
-    std::uint64_t count = 0;  // its sequence number there; 0 until a leader has taken it
+  struct Node {
+    VersionVector clock;  // only grows, and includes the clock of each write that it includes
+    // These three follow from `clock` alone.
+    std::vector<Sibling> siblings;
+    std::vector<bool> has;  // by write number
+    std::int64_t sum = 0;   // with ConflictPolicy::crdt
+
+    std::vector<Version> log;  // a record for observers
+    // Only leaders use the rest.
+    std::vector<Sibling>
+        accepted;  // by count - 1; an entry never changes, and no write is here twice
+    std::vector<Peer> peers;
+    std::vector<Unanswered> unanswered;  // in order of arrival; the first lacks copies
+    std::vector<bool> owes_answer;       // by write number: whether it is in `unanswered`
+    std::uint64_t retry_set = 0;         // the token of the current retry timer
+    bool retry_armed = false;            // true whenever should_ship() is for some peer
   };
+
+  void reconnect(NodeId from, NodeId to) override;
+  bool have_same_writes(NodeId a, NodeId b) const override { return clock(a) == clock(b); }
 
   std::uint32_t begin_write_at(NodeId leader, std::int64_t value, NodeId from);
   bool redirects() const { return options_.redirect_after != simulation::never; }
+  NodeId next_taker(std::uint32_t write) const;
+  bool should_resend(std::uint32_t write) const;
   void send_write(std::uint32_t write);
-  void redirect_writes();
-  void accept(NodeId leader, NodeId from, std::uint32_t write);
+
+  bool leads(NodeId node) const { return role(node) == Role::leader; }
+  void accept(NodeId leader, std::uint32_t write);
+  void take_write(NodeId leader, std::uint32_t write);
   void answer_what_is_safe(NodeId leader);
   void serve(NodeId node, std::uint32_t read);
-  void ship_news(NodeId leader);
-  bool leads(NodeId node) const { return role(node) == Role::leader; }
+
+  void merge(NodeId node, const VersionVector& incoming);
+  bool is_in(const VersionVector& context, std::uint32_t write) const;
+  std::vector<Sibling> versions_in(const VersionVector& context) const;
+  void record_conflicts(NodeId node, const std::vector<Sibling>& versions);
+
   bool serves(NodeId leader, NodeId peer) const;
-  void take_write(NodeId leader, std::uint32_t write);
-  void merge(NodeId node, const MultiLeaderMessage& message);
-  void add_sibling(NodeId node, const Sibling& incoming);
-  void found_conflict(NodeId node, const Sibling& a, const Sibling& b);
-  void changed(NodeId node);
-  bool behind(NodeId leader, NodeId peer) const;
+  bool should_ship(NodeId leader, NodeId peer) const;
   void ship(NodeId leader, NodeId peer);
-  void ship_to_all_behind();
+  void ship_news(NodeId leader);
   void arm_retry(NodeId leader);
 
   MultiLeaderOptions options_;
   std::vector<Node> nodes_;
-  std::vector<Request> requests_;  // one for each write
-  std::vector<NodeRead> reads_;
-  std::size_t redirects_due_ = 0;
+  // These three are indexed by write number - 1.
+  std::vector<Request> requests_;
   std::vector<NodeId> takers_;
-  std::vector<Conflict> conflicts_;
+  std::vector<std::vector<Dot>> dots_;  // its places in `accepted`; several only after a redirect
+  Retries retries_;  // with redirects, the unanswered writes; each to resend has a timer
+  CounterRange counter_range_;
+  std::vector<bool> has_read_arrived_;  // by number - 1, so that a node ignores duplicates
+
+  // Records for observers.
+  std::vector<NodeRead> reads_;
+  ConflictLog conflicts_;
+  VersionVector all_accepted_;
+  std::uint32_t winner_ = 0;  // the latest version in `all_accepted_`, which is never `lost`
 };
 
 }  // namespace distributed::replication

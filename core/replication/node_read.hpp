@@ -24,8 +24,9 @@ struct NodeRead {
   Time sent_at = 0;
   Time arrived_at = simulation::never;
   Time served_at = simulation::never;
-  Time answered_at = simulation::never;  ///< when the client received the answer
-  std::uint32_t version = 0;             ///< the last write that the node had applied; 0: none
+  Time discarded_at = simulation::never;  ///< when the node crashed while the read waited there
+  Time answered_at = simulation::never;   ///< when the client received the answer
+  std::uint32_t version = 0;              ///< the last write that the node had applied; 0: none
   std::int64_t value = 0;
   bool satisfied = false;  ///< whether the node had applied the write that the read needs
 

@@ -10,8 +10,6 @@
 namespace distributed::replication {
 namespace {
 
-using Kind = SingleLeaderMessage::Kind;
-
 void check_acks(std::size_t nodes, std::size_t acks, Time timeout) {
   if (acks >= 1 && acks < nodes && timeout > 0) return;
   throw_invalid_argument("SingleLeader: a leader of ", nodes, " nodes cannot wait for ", acks,
@@ -33,14 +31,22 @@ simulation::Network network_of(const SingleLeaderOptions& options) {
                               options.clients);
 }
 
-// The purpose of a timer, in the upper bits of its token.
-constexpr std::uint64_t for_acks = std::uint64_t{1} << 62, for_read = std::uint64_t{1} << 61;
-
-std::uint64_t acks_token(std::uint32_t terms, std::size_t entry) {
-  return for_acks | std::uint64_t{terms} << 32 | entry;
-}
+// The purpose of a node's timer is in the upper half of its token, and a number in the lower half.
+constexpr std::uint64_t for_acks = std::uint64_t{1} << 32;
+constexpr std::uint64_t for_read = std::uint64_t{2} << 32;
 
 }  // namespace
+
+std::string describe(const SingleLeaderMessage& message) {
+  std::string text{name_of(message.kind)};
+  if (message.kind != DatabaseMessageKind::write)
+    distributed::append(text, {" ", message.position});
+  if (message.epoch > 0) distributed::append(text, {", epoch ", message.epoch});
+  for (const LogEntry& entry : message.entries) {
+    distributed::append(text, {", #", entry.write, " = ", entry.value});
+  }
+  return text;
+}
 
 SingleLeader::SingleLeader(const SingleLeaderOptions& options, Generator rng)
     : Cluster(network_of(options), rng),
@@ -49,41 +55,45 @@ SingleLeader::SingleLeader(const SingleLeaderOptions& options, Generator rng)
       // A separate random stream, so that apply times do not affect the network's draws.
       apply_rng_(rng.split()) {
   clients_ = options.clients;
-}
-
-std::uint32_t SingleLeader::write(std::int64_t value, Time apply) {
-  return write_from(0, value, apply);
+  simulation_.watch_links();
 }
 
 std::uint32_t SingleLeader::write_from(std::size_t which, std::int64_t value, Time apply) {
-  if (which >= clients_) throw_out_of_range("SingleLeader: there is no such client");
-  requests_.push_back({client(which), apply});
-  send_write(begin_write(value));
-  return writes_.back().number;
+  const NodeId from = checked_client(which);
+  if (apply < 0) throw_invalid_argument("SingleLeader: a write cannot take ", apply, " to apply");
+  const std::uint32_t write = begin_write(value).number;
+  write_requests_.push_back({from, {.write = write, .value = value, .apply = apply}});
+  if (options_.clients_retry) retries_.add(write);
+  send_write(write);
+  return write;
 }
 
-void SingleLeader::send_write(const WriteRecord& record) {
-  const auto [from, apply] = requests_[record.number - 1];
-  simulation_.send(from, leader_,
-                   {Kind::write, 0, 0, {{0, record.number, record.value, 0, apply}}});
+void SingleLeader::send_write(std::uint32_t write) {
+  const auto& [from, entry] = write_requests_[write - 1];
+  simulation_.send(from, leader_, {Kind::write, epoch_, 0, {entry}});
+  retries_.set_timer(simulation_, from, write, options_.retry_interval);
 }
 
-void SingleLeader::retry_writes() {
-  if (!options_.clients_retry) return;
-  for (WriteRecord& record : writes_) {
-    if (record.confirmed) continue;
-    // The failover discarded the first attempt, so the write starts over.
-    if (record.lost) record.had_at.assign(size(), simulation::never);
-    record.lost = false;
-    if (!record.had(leader_)) send_write(record);
-  }
+// Asking again changes nothing while the leader is working on the request.
+bool SingleLeader::should_resend(std::uint32_t write) const {
+  if (!reachable(write_requests_[write - 1].client, leader_)) return false;
+  const std::optional<std::size_t> position = position_of(leader_, write);
+  return !position || !waiting_write(*position);
+}
+
+void SingleLeader::receive_answer(std::uint32_t write) {
+  retries_.finish(write);
+  tell_client(write);
+  record_fate(write);
 }
 
 std::uint32_t SingleLeader::read(NodeId node, std::uint32_t needs, Time patience) {
-  (void)nodes_.at(node);
-  if (needs > writes_.size() || patience < 0) {
+  check_node(node);
+  if (needs > write_requests_.size() || patience < 0) {
     throw_invalid_argument("SingleLeader: a read cannot wait ", patience, " for write ", needs);
   }
+  read_requests_.push_back({needs, patience});
+  has_read_arrived_.push_back(false);
   NodeRead& record = reads_.emplace_back();
   record.number = static_cast<std::uint32_t>(reads_.size());
   record.node = node;
@@ -100,29 +110,46 @@ void SingleLeader::change(ReplicationMode mode, std::size_t acks, Time ack_timeo
   options_.acks = acks;
   options_.ack_timeout = ack_timeout;
   degraded_ = false;
-  ++terms_;
   if (!up(leader_)) return;
   answer_what_is_safe();
-  for (std::size_t entry = answered_; entry < log(leader_).size(); ++entry) time_acks(entry);
+  for (WaitingWrite& write : waiting_writes_) time_acks(write);
 }
 
 void SingleLeader::crash(NodeId node) {
-  nodes_.at(node).early.clear();
-  nodes_[node].waiting.clear();
-  nodes_[node].applied.stop(now());
+  check_node(node);
+  if (!up(node)) return;
+  Node& self = nodes_[node];
+  for (const WaitingRead& each : self.waiting) reads_[each.read - 1].discarded_at = now();
+  self.waiting.clear();
+  self.early.clear();
+  self.applied.stop(now());
   simulation_.network().crash(node);
   if (node == leader_) retry_armed_ = false;
   watch_leader();
 }
 
 void SingleLeader::restart(NodeId node) {
-  (void)nodes_.at(node);
-  const bool is_leader_back = node == leader_ && !up(node);
+  check_node(node);
+  if (up(node)) return;
   simulation_.network().restart(node);
   nodes_[node].applied.resume(now());
-  ship_to_all_behind();
+  reconnect_links_of(node);
   watch_leader();
-  if (is_leader_back) retry_writes();
+  if (node != leader_) return;
+  // The mode may have changed meanwhile, and the crash canceled the timeouts.
+  answer_what_is_safe();
+  for (WaitingWrite& write : waiting_writes_) time_acks(write);
+}
+
+void SingleLeader::reconnect(NodeId from, NodeId to) {
+  if (from == leader_ && to < size() && behind(to)) {
+    ship(to);
+    arm_retry();
+  }
+  if (to != leader_ || from < size()) return;
+  for (const std::uint32_t write : retries_.pending()) {
+    if (write_requests_[write - 1].client == from && should_resend(write)) send_write(write);
+  }
 }
 
 void SingleLeader::watch_leader() {
@@ -130,12 +157,12 @@ void SingleLeader::watch_leader() {
   if (up(leader_) || live() < options_.failover_quorum) {
     failover_due_ = simulation::never;
   } else if (failover_due_ == simulation::never) {
-    failover_due_ = now() + std::min(options_.failover_after, simulation::never - now());
+    failover_due_ = deadline(now(), options_.failover_after);
   }
 }
 
 void SingleLeader::advance_to(Time time) {
-  if (failover_due_ != simulation::never && failover_due_ <= time) {
+  if (failover_due_ <= std::min(time, simulation::end_of_time)) {
     simulation_.advance_to(failover_due_, *this);
     fail_over();
   }
@@ -143,17 +170,11 @@ void SingleLeader::advance_to(Time time) {
 }
 
 Time SingleLeader::next_event() const {
-  return std::min(failover_due_, simulation_.next_event());
-}
-
-void SingleLeader::partition(const std::vector<std::vector<NodeId>>& groups) {
-  simulation_.network().partition(groups, size());
-  if (up(leader_)) arm_retry();
-}
-
-void SingleLeader::heal() {
-  simulation_.network().heal();
-  ship_to_all_behind();
+  Time next = std::min(failover_due_, simulation_.next_event());
+  for (NodeId node = 0; node < size(); ++node) {
+    if (all_applied_at(node) > now()) next = std::min(next, all_applied_at(node));
+  }
+  return next;
 }
 
 std::optional<Failover> SingleLeader::fail_over() {
@@ -167,7 +188,7 @@ std::optional<Failover> SingleLeader::depose() {
   return promote_best();
 }
 
-std::optional<Failover> SingleLeader::promote_best() {
+std::optional<NodeId> SingleLeader::best_replica() const {
   std::optional<NodeId> best;
   for (NodeId node = 0; node < size(); ++node) {
     if (!up(node) || node == leader_) continue;
@@ -176,32 +197,50 @@ std::optional<Failover> SingleLeader::promote_best() {
     };
     if (!best || rank(node) > rank(*best)) best = node;
   }
+  return best;
+}
+
+std::optional<Failover> SingleLeader::promote_best() {
+  const std::optional<NodeId> best = best_replica();
   if (!best) return std::nullopt;
 
   Failover failover{leader_, *best, {}, {}};
-  const std::vector<LogEntry>&before = log(leader_), &after = log(*best);
-  for (const LogEntry& entry : before) {
-    if (std::find(after.begin(), after.end(), entry) != after.end()) continue;
-    WriteRecord& record = writes_[entry.write - 1];
-    record.lost = true;
-    (record.confirmed ? failover.lost_confirmed : failover.lost_unconfirmed).push_back(entry.write);
-  }
+  nodes_[*best].epoch = count_up(epoch_, "SingleLeader: the epoch");
   leader_ = *best;
-  nodes_[leader_].epoch = count_up(epoch_, "SingleLeader: the epoch");
-  ++terms_;
   nodes_[leader_].early.clear();
   for (Node& node : nodes_) {
     node.confirmed = 0;
     node.greeted = false;
   }
-  answered_ = options_.answers_inherited_writes ? 0 : after.size();
+  waiting_writes_.clear();
   retry_armed_ = false;
   degraded_ = false;
   failover_due_ = simulation::never;
+  reconnect_links_of(leader_);
+
+  const std::vector<LogEntry>& before = log(failover.old_leader);
+  const std::vector<LogEntry>& after = log(leader_);
+  const std::size_t common = common_length(before, after);
+  for (std::size_t i = common; i < after.size(); ++i) record_fate(after[i].write);
+  for (std::size_t i = common; i < before.size(); ++i) {
+    const std::uint32_t write = before[i].write;
+    record_fate(write);
+    if (position_of(leader_, write)) continue;
+    (writes_[write - 1].confirmed ? failover.lost_confirmed : failover.lost_unconfirmed)
+        .push_back(write);
+  }
   last_failover_ = failover;
-  ship_to_all_behind();
-  retry_writes();
   return failover;
+}
+
+// Updates the record of a write that some leader has logged.
+void SingleLeader::record_fate(std::uint32_t write) {
+  WriteRecord& record = writes_[write - 1];
+  record.lost = !position_of(leader_, write) && !retries_.is_pending(write);
+  if (record.lost) return;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!position_of(node, write)) record.had_at[node] = simulation::never;
+  }
 }
 
 std::vector<std::uint32_t> SingleLeader::diverged(NodeId node) const {
@@ -224,10 +263,19 @@ std::int64_t SingleLeader::visible_value(NodeId node) const {
 }
 
 Time SingleLeader::visible_at(NodeId node, std::uint32_t write) const {
-  for (std::size_t i = log(node).size(); i > 0; --i) {
-    if (log(node)[i - 1].write == write) return nodes_[node].applied.visible_at(i - 1);
-  }
-  return simulation::never;
+  const std::optional<std::size_t> position = position_of(node, write);
+  return position ? nodes_[node].applied.visible_at(*position) : simulation::never;
+}
+
+std::optional<std::size_t> SingleLeader::position_of(NodeId node, std::uint32_t write) const {
+  const std::vector<std::size_t>& places = nodes_.at(node).places;
+  if (write >= places.size() || places[write] == 0) return std::nullopt;
+  return places[write] - 1;
+}
+
+Time SingleLeader::all_applied_at(NodeId node) const {
+  const ApplySchedule& applied = nodes_[node].applied;
+  return applied.size() == 0 ? 0 : applied.visible_at(applied.size() - 1);
 }
 
 std::size_t SingleLeader::unseen(NodeId node) const {
@@ -253,10 +301,25 @@ std::size_t SingleLeader::lag(NodeId node) const {
 }
 
 bool SingleLeader::settled() const {
-  for (NodeId replica = 0; replica < size(); ++replica) {
-    if (behind(replica) && reachable(leader_, replica)) return false;
+  if (failover_due_ != simulation::never || !simulation_.quiet()) return false;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (should_ship(node)) return false;
+    if (all_applied_at(node) > now() && all_applied_at(node) != simulation::never) return false;
+    for (const WaitingRead& read : nodes_[node].waiting) {
+      if (ready_at(node, read) != simulation::never) return false;
+    }
   }
-  return failover_due_ == simulation::never && simulation_.quiet();
+  if (up(leader_) && !waiting_writes_.empty() &&
+      waiting_writes_.front().times_out_at != simulation::never) {
+    return false;
+  }
+  return std::none_of(retries_.pending().begin(), retries_.pending().end(),
+                      [this](std::uint32_t write) { return should_resend(write); });
+}
+
+// A leader writes each position once, so logs that end with the same entry are equal.
+bool SingleLeader::have_same_writes(NodeId a, NodeId b) const {
+  return log(a).size() == log(b).size() && (log(a).empty() || log(a).back() == log(b).back());
 }
 
 Figures SingleLeader::law() const {
@@ -268,32 +331,19 @@ Figures SingleLeader::law() const {
     trips.push_back(way(leader_, replica) + way(replica, leader_));
   }
   stable_sort(trips);
-  return figures_by_law(had_after, there + trips[copies_needed()] + way(leader_, client()));
+  Time wait = trips[copies_needed()];
+  if (options_.mode == ReplicationMode::semi_synchronous) {
+    wait = std::min(wait, options_.ack_timeout);
+  }
+  return figures_by_law(had_after, there + wait + way(leader_, client()));
 }
 
 void SingleLeader::receive(NodeId from, NodeId to, const SingleLeaderMessage& message) {
   switch (message.kind) {
-    case Kind::write: {
-      if (to != leader_) break;  // `to` was replaced as leader after the client sent this
-      // Ignore a duplicate of a write that the leader already received, even if a failover has
-      // since discarded that write.
-      if (writes_[message.entries.front().write - 1].had(leader_)) break;
-      LogEntry entry = message.entries.front();
-      entry.epoch = epoch_;
-      entry.written_at = now();
-      append(leader_, entry);
-      for (NodeId replica = 0; replica < size(); ++replica) {
-        if (replica == leader_) continue;
-        if (nodes_[replica].confirmed + 1 == log(leader_).size()) {
-          nodes_[replica].waiting_since = now();
-        }
-        simulation_.send(leader_, replica, {Kind::data, epoch_, log(leader_).size() - 1, {entry}});
-      }
-      answer_what_is_safe();
-      if (answered_ < log(leader_).size()) time_acks(log(leader_).size() - 1);
-      arm_retry();
+    case Kind::write:
+      // A failover may have discarded the write since, so a late copy must not bring it back.
+      if (message.epoch == epoch_) accept(message);
       break;
-    }
     case Kind::data:
       if (message.epoch >= nodes_[to].epoch) take(to, message);
       if (message.epoch == nodes_[to].epoch) {
@@ -311,13 +361,10 @@ void SingleLeader::receive(NodeId from, NodeId to, const SingleLeaderMessage& me
       answer_what_is_safe();
       break;
     case Kind::answer:
-      tell_client(message.position);
+      receive_answer(static_cast<std::uint32_t>(message.position));
       break;
     case Kind::read:
-      if (reads_[message.position - 1].arrived_at == simulation::never) {
-        reads_[message.position - 1].arrived_at = now();
-        serve_or_wait(to, static_cast<std::uint32_t>(message.position));
-      }
+      receive_read(to, static_cast<std::uint32_t>(message.position));
       break;
     case Kind::reply: {
       NodeRead& record = reads_[message.position - 1];
@@ -330,37 +377,56 @@ void SingleLeader::receive(NodeId from, NodeId to, const SingleLeaderMessage& me
 }
 
 void SingleLeader::timer(NodeId node, std::uint64_t token) {
-  if ((token & for_acks) != 0) {
-    const std::size_t entry = token & 0xffffffff;
-    if (node == leader_ && token == acks_token(terms_, entry)) acks_overdue(entry);
-    return;
+  const auto number = static_cast<std::uint32_t>(token);
+  if (node >= size()) {
+    if (retries_.take_due(number, now()) && should_resend(number)) send_write(number);
+  } else if ((token & for_read) != 0) {
+    serve_or_wait(node, number);
+  } else if ((token & for_acks) != 0) {
+    if (node == leader_) acks_overdue(number);
+  } else if (node == leader_ && number == retry_set_) {
+    ship_overdue();
   }
-  if ((token & for_read) != 0) {
-    const auto read = static_cast<std::uint32_t>(token & 0xffffffff);
-    if (reads_[read - 1].served_at == simulation::never) serve_or_wait(node, read);
-    return;
-  }
-  if (node != leader_ || token != retry_set_) return;
-  retry_armed_ = false;
-  for (NodeId replica = 0; replica < size(); ++replica) {
-    const bool overdue = now() - nodes_[replica].waiting_since >= options_.retry_interval;
-    if (overdue && behind(replica) && reachable(leader_, replica)) ship(replica);
-  }
+}
+
+// Logs the write unless the leader has it already, and owes its client an answer either way.
+void SingleLeader::accept(const SingleLeaderMessage& message) {
+  const LogEntry& entry = message.entries.front();
+  if (!position_of(leader_, entry.write)) replicate(entry);
+  const std::size_t position = *position_of(leader_, entry.write);
+  if (waiting_write(position)) return;
+  auto place = waiting_writes_.end();
+  while (place != waiting_writes_.begin() && (place - 1)->position > position) --place;
+  time_acks(*waiting_writes_.insert(place, {position, simulation::never}));
+  answer_what_is_safe();
   arm_retry();
+}
+
+void SingleLeader::replicate(LogEntry entry) {
+  const std::size_t position = log(leader_).size();
+  entry.epoch = epoch_;
+  entry.written_at = now();
+  append(leader_, entry);
+  record_fate(entry.write);
+  for (NodeId replica = 0; replica < size(); ++replica) {
+    if (replica == leader_) continue;
+    if (nodes_[replica].confirmed == position) nodes_[replica].waiting_since = now();
+    simulation_.send(leader_, replica, {Kind::data, epoch_, position, {entry}});
+  }
 }
 
 void SingleLeader::append(NodeId node, const LogEntry& entry) {
   Node& self = nodes_[node];
   self.log.push_back(entry);
+  if (self.places.size() <= entry.write) self.places.resize(std::size_t{entry.write} + 1);
+  self.places[entry.write] = self.log.size();
   const Time usual = entry.apply == simulation::never ? options_.apply.draw(apply_rng_) : 0;
   const Time work = entry.apply == simulation::never ? usual : entry.apply;
   self.applied.append(now(), node == leader_ ? 0 : work);
-  WriteRecord& record = writes_[entry.write - 1];
-  if (!record.lost) record.arrived(node, now());
-  for (const std::uint32_t read : self.waiting) {
-    if (reads_[read - 1].needs != entry.write) continue;
-    simulation_.set_timer(node, self.applied.visible_at(self.log.size() - 1) - now(),
-                          for_read | read);
+  writes_[entry.write - 1].arrived(node, now());
+  for (const WaitingRead& each : self.waiting) {
+    if (read_requests_[each.read - 1].needs != entry.write) continue;
+    simulation_.set_timer(node, all_applied_at(node) - now(), for_read | each.read);
   }
 }
 
@@ -369,51 +435,68 @@ void SingleLeader::drop_from(NodeId node, std::size_t length) {
   if (length == self.log.size()) return;
   Dropped dropped{node, now(), {}};
   for (std::size_t i = length; i < self.log.size(); ++i) {
-    dropped.writes.push_back(self.log[i].write);
+    const std::uint32_t write = self.log[i].write;
+    dropped.writes.push_back(write);
+    self.places[write] = 0;
+    record_fate(write);
   }
   dropped_.push_back(std::move(dropped));
   self.log.resize(length);
   self.applied.truncate(length);
 }
 
-// Answers a read immediately if the node has applied the write that it needs. Otherwise a timer
-// answers it when the write is applied or the read times out.
-void SingleLeader::serve_or_wait(NodeId node, std::uint32_t read) {
-  NodeRead& record = reads_[read - 1];
-  const bool waits = record.needs != 0 && !sees(node, record.needs);
-  const Time waited = now() - record.arrived_at;
-  if (!waits || waited >= record.patience) {
-    serve(node, record);
-    return;
-  }
-  std::vector<std::uint32_t>& waiting = nodes_[node].waiting;
-  if (std::find(waiting.begin(), waiting.end(), read) != waiting.end()) return;
-  waiting.push_back(read);
-  const Time visible = visible_at(node, record.needs);
-  if (visible != simulation::never) simulation_.set_timer(node, visible - now(), for_read | read);
-  if (record.patience != simulation::never) {
-    simulation_.set_timer(node, record.patience, for_read | read);
-  }
+void SingleLeader::receive_read(NodeId node, std::uint32_t read) {
+  if (has_read_arrived_[read - 1]) return;
+  has_read_arrived_[read - 1] = true;
+  reads_[read - 1].arrived_at = now();
+  nodes_[node].waiting.push_back({read, deadline(now(), read_requests_[read - 1].patience)});
+  serve_or_wait(node, read);
 }
 
-void SingleLeader::serve(NodeId node, NodeRead& record) {
-  std::vector<std::uint32_t>& waiting = nodes_[node].waiting;
-  waiting.erase(std::remove(waiting.begin(), waiting.end(), record.number), waiting.end());
+// When the node can answer, as far as it knows now.
+Time SingleLeader::ready_at(NodeId node, const WaitingRead& read) const {
+  const std::uint32_t needs = read_requests_[read.read - 1].needs;
+  const Time ready = needs == 0 ? 0 : std::min(visible_at(node, needs), read.gives_up_at);
+  return node == leader_ ? std::max(ready, all_applied_at(node)) : ready;
+}
+
+void SingleLeader::serve_or_wait(NodeId node, std::uint32_t read) {
+  std::vector<WaitingRead>& waiting = nodes_[node].waiting;
+  // A read that has just arrived is the last.
+  const auto found = std::find_if(waiting.rbegin(), waiting.rend(),
+                                  [read](const WaitingRead& each) { return each.read == read; });
+  if (found == waiting.rend()) return;
+  const Time ready = ready_at(node, *found);
+  if (ready > now()) {
+    if (ready != simulation::never) simulation_.set_timer(node, ready - now(), for_read | read);
+    return;
+  }
+  waiting.erase(found.base() - 1);
+  simulation_.send(node, client(), {Kind::reply, 0, read, {}});
+  NodeRead& record = reads_[read - 1];
   record.served_at = now();
   record.version = visible_version(node);
   record.value = visible_value(node);
-  record.satisfied = record.needs == 0 || sees(node, record.needs);
-  simulation_.send(node, client(), {Kind::reply, 0, record.number, {}});
+  record.satisfied = record.needs == 0 || visible_at(node, record.needs) <= now();
 }
 
-void SingleLeader::time_acks(std::size_t entry) {
-  if (options_.mode != ReplicationMode::semi_synchronous) return;
-  if (options_.ack_timeout == simulation::never) return;
-  simulation_.set_timer(leader_, options_.ack_timeout, acks_token(terms_, entry));
+const SingleLeader::WaitingWrite* SingleLeader::waiting_write(std::size_t position) const {
+  const auto found = std::partition_point(
+      waiting_writes_.begin(), waiting_writes_.end(),
+      [position](const WaitingWrite& each) { return each.position < position; });
+  return found != waiting_writes_.end() && found->position == position ? &*found : nullptr;
 }
 
-void SingleLeader::acks_overdue(std::size_t entry) {
-  if (answered_ > entry) return;
+void SingleLeader::time_acks(WaitingWrite& write) {
+  const bool can_time_out = options_.mode == ReplicationMode::semi_synchronous;
+  write.times_out_at = can_time_out ? deadline(now(), options_.ack_timeout) : simulation::never;
+  if (write.times_out_at == simulation::never) return;
+  simulation_.set_timer(leader_, options_.ack_timeout, for_acks | write.position);
+}
+
+void SingleLeader::acks_overdue(std::size_t position) {
+  const WaitingWrite* write = waiting_write(position);
+  if (!write || write->times_out_at > now()) return;
   degraded_ = true;
   answer_what_is_safe();
 }
@@ -436,18 +519,18 @@ void SingleLeader::take(NodeId node, const SingleLeaderMessage& message) {
     self.early.clear();
     drop_from(node, common_length(self.log, message.entries));
   }
-  std::vector<LogEntry>& log = self.log;
+  const std::size_t length = self.log.size();
   for (std::size_t i = 0; i < message.entries.size(); ++i) {
-    if (message.position + i >= log.size()) {
-      self.early.push_back({message.position + i, message.entries[i]});
-    }
+    const std::size_t position = message.position + i;
+    if (position > self.log.size()) self.early.push_back({position, message.entries[i]});
+    if (position == self.log.size()) append(node, message.entries[i]);
   }
-  const auto next = [&] {
-    return std::find_if(self.early.begin(), self.early.end(),
-                        [&](const Early& each) { return each.position == log.size(); });
-  };
-  for (auto early = next(); early != self.early.end(); early = next()) append(node, early->entry);
-  std::erase_if(self.early, [&](const Early& each) { return each.position < log.size(); });
+  if (self.log.size() == length || self.early.empty()) return;
+  stable_sort(self.early, [](const Early& a, const Early& b) { return a.position < b.position; });
+  for (const Early& each : self.early) {
+    if (each.position == self.log.size()) append(node, each.entry);
+  }
+  std::erase_if(self.early, [&](const Early& each) { return each.position < self.log.size(); });
 }
 
 void SingleLeader::ship(NodeId replica) {
@@ -461,12 +544,17 @@ void SingleLeader::ship(NodeId replica) {
                     {entries.begin() + static_cast<std::ptrdiff_t>(first), entries.end()}});
 }
 
-void SingleLeader::ship_to_all_behind() {
-  if (!up(leader_)) return;
+void SingleLeader::ship_overdue() {
+  retry_armed_ = false;
   for (NodeId replica = 0; replica < size(); ++replica) {
-    if (behind(replica) && reachable(leader_, replica)) ship(replica);
+    const bool is_overdue = now() - nodes_[replica].waiting_since >= options_.retry_interval;
+    if (is_overdue && should_ship(replica)) ship(replica);
   }
   arm_retry();
+}
+
+bool SingleLeader::should_ship(NodeId replica) const {
+  return behind(replica) && reachable(leader_, replica);
 }
 
 bool SingleLeader::behind(NodeId replica) const {
@@ -475,18 +563,20 @@ bool SingleLeader::behind(NodeId replica) const {
 }
 
 void SingleLeader::answer_what_is_safe() {
-  for (; answered_ < log(leader_).size(); ++answered_) {
+  auto next = waiting_writes_.begin();
+  for (; next != waiting_writes_.end(); ++next) {
     std::size_t holders = 0;
     for (NodeId replica = 0; replica < size(); ++replica) {
-      if (replica != leader_) holders += nodes_[replica].confirmed > answered_;
+      if (replica != leader_) holders += nodes_[replica].confirmed > next->position;
     }
-    if (holders < copies_needed()) return;
-    WriteRecord& record = writes_[log(leader_)[answered_].write - 1];
-    if (record.confirmed) continue;
-    record.confirmed = true;
-    simulation_.send(leader_, requests_[record.number - 1].client,
-                     {Kind::answer, epoch_, record.number, {}});
+    if (holders < copies_needed()) break;
+    const std::uint32_t write = log(leader_)[next->position].write;
+    const NodeId to = write_requests_[write - 1].client;
+    simulation_.send(leader_, to, {Kind::answer, epoch_, write, {}});
+    retries_.set_timer(simulation_, to, write, options_.retry_interval);  // the answer may be lost
+    writes_[write - 1].confirmed = true;
   }
+  waiting_writes_.erase(waiting_writes_.begin(), next);
 }
 
 std::size_t SingleLeader::copies_needed() const {
@@ -504,7 +594,7 @@ std::size_t SingleLeader::copies_needed() const {
 void SingleLeader::arm_retry() {
   if (retry_armed_) return;
   for (NodeId replica = 0; replica < size(); ++replica) {
-    if (!behind(replica) || !reachable(leader_, replica)) continue;
+    if (!should_ship(replica)) continue;
     retry_armed_ = true;
     simulation_.set_timer(leader_, options_.retry_interval, ++retry_set_);
     return;

@@ -28,6 +28,8 @@
 //   cluster.read(2, 7, milliseconds(500));         // node 2 waits up to 500 ms for write 7
 //   cluster.reads().back().version;                // the write that was read
 //
+// A replica that is promoted answers no read until it has applied its log.
+//
 // If acknowledgements of a write time out, a semi-synchronous leader answers all waiting clients
 // and goes on asynchronously. It turns semi-synchronous again when `acks` replicas have its whole
 // log. MySQL 8.4 does the same if semi-synchronous replication is switched on, by default after 10
@@ -35,7 +37,8 @@
 // rpl_semi_sync_source_wait_for_replica_count).
 //
 // With `failover_after`, a crashed leader is replaced without a call to fail_over(). Meanwhile no
-// write is accepted. With `clients_retry`, those writes wait and are then sent again.
+// write is accepted. With `clients_retry`, those writes wait and are then sent again. A new leader
+// acknowledges a write that it got from the old one only if the client sends it again.
 //
 // Sources: M. Kleppmann, "Designing Data-Intensive Applications", O'Reilly, 2017, chapter 5; MySQL
 // Reference Manual, "Semisynchronous Replication".
@@ -43,12 +46,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "../random/generator.hpp"
 #include "apply_schedule.hpp"
 #include "cluster.hpp"
 #include "node_read.hpp"
+#include "retries.hpp"
 
 namespace distributed::replication {
 
@@ -61,20 +66,17 @@ struct SingleLeaderOptions {
   simulation::Latency client_link = simulation::Latency::constant(simulation::milliseconds(5));
   simulation::Latency link = simulation::Latency::constant(simulation::milliseconds(40));
   double loss = 0;  ///< probability that a message between nodes is lost
-  /// The time after which the leader resends what a replica has not acknowledged.
+  /// The time after which the leader, or a client that retries, resends what is not acknowledged.
   Time retry_interval = simulation::milliseconds(500);
   std::size_t acks = 1;  ///< replicas that a semi-synchronous leader waits for
   /// How long a semi-synchronous leader waits for acknowledgments before it turns asynchronous.
   Time ack_timeout = simulation::never;
   /// How long a replica takes to apply a write, unless write() gave a time of its own.
   simulation::Latency apply = simulation::Latency::constant(0);
-  /// Whether a new leader acknowledges the pending writes that it got from the old one, as if their
-  /// clients had asked it again. Otherwise those clients never learn the outcome.
-  bool answers_inherited_writes = true;
   /// How long after the leader's crash a replica takes over. With `never`, call fail_over().
   Time failover_after = simulation::never;
   std::size_t failover_quorum = 1;  ///< nodes that must be up for all of that time
-  /// Whether clients resend their unanswered writes once a leader is up. None is applied twice.
+  /// Whether clients resend their writes until a leader has answered. None is applied twice.
   bool clients_retry = false;
   std::size_t clients = 1;
 };
@@ -96,7 +98,7 @@ struct LogEntry {
 struct SingleLeaderMessage {
   using Kind = DatabaseMessageKind;
   Kind kind = Kind::write;
-  std::uint32_t epoch = 0;
+  std::uint32_t epoch = 0;  // of the leader that sends it, or that it is meant for
   // In `data`: the index of the first entry. In `ack`: how many entries the replica holds. In
   // `answer`: the number of the write. In `read` and `reply`: the number of the read.
   std::size_t position = 0;
@@ -104,12 +106,14 @@ struct SingleLeaderMessage {
   std::vector<LogEntry> entries;
 };
 
-/// What a failover did.
+std::string describe(const SingleLeaderMessage& message);
+
+/// What a failover did: the writes that the old leader had and the new one lacks.
 struct Failover {
   NodeId old_leader = 0;
   NodeId new_leader = 0;
-  std::vector<std::uint32_t> lost_confirmed;    ///< lost writes already acknowledged to clients
-  std::vector<std::uint32_t> lost_unconfirmed;  ///< lost writes not yet acknowledged
+  std::vector<std::uint32_t> lost_confirmed;    ///< already acknowledged to their clients
+  std::vector<std::uint32_t> lost_unconfirmed;  ///< not yet acknowledged; clients may resend them
 };
 
 /// The writes that a node dropped from its log because its new leader never had them.
@@ -119,7 +123,7 @@ struct Dropped {
   std::vector<std::uint32_t> writes;
 };
 
-class SingleLeader final : public Cluster<SingleLeaderMessage> {
+class SingleLeader : public Cluster<SingleLeaderMessage> {
  public:
   /// Throws std::invalid_argument unless nodes >= 2, 0 <= loss <= 1, retry_interval > 0,
   /// 1 <= acks < nodes, ack_timeout > 0, failover_after >= 0, 1 <= failover_quorum < nodes and
@@ -128,8 +132,9 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
 
   /// The client sends a write to the leader now; returns its number. A leader that is down never
   /// answers. `apply` is how long each replica takes to apply it, as for a long transaction;
-  /// `never` means use SingleLeaderOptions::apply.
-  std::uint32_t write(std::int64_t value, Time apply = simulation::never);
+  /// `never` means use SingleLeaderOptions::apply. Throws std::invalid_argument if it is negative.
+  std::uint32_t write(std::int64_t value, Time apply) { return write_from(0, value, apply); }
+  std::uint32_t write(std::int64_t value) override { return write_from(0, value); }
 
   /// Like write(), from client `which`. Throws std::out_of_range if there is no such client.
   std::uint32_t write_from(std::size_t which, std::int64_t value, Time apply = simulation::never);
@@ -154,10 +159,6 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
 
   void crash(NodeId node) override;
   void restart(NodeId node) override;
-
-  /// Cuts the links between groups of nodes (see simulation::Network); the client reaches everyone.
-  void partition(const std::vector<std::vector<NodeId>>& groups);
-  void heal();
 
   /// Promotes the most up-to-date live replica: the one with the latest epoch, then the longest
   /// log, then the lowest number. Does nothing and returns nullopt while the leader is up (that
@@ -231,58 +232,98 @@ class SingleLeader final : public Cluster<SingleLeaderMessage> {
     LogEntry entry;
   };
 
-  struct Node {
-    std::vector<LogEntry> log;
-    ApplySchedule applied;               // when each log entry becomes visible
-    std::vector<std::uint32_t> waiting;  // reads that need a write which is not applied yet
-    std::uint32_t epoch = 1;             // of the leader that it follows
-    std::vector<Early> early;            // entries that arrived out of order
-    // What the leader knows of this node as its replica.
-    std::size_t confirmed = 0;
-    bool greeted = true;     // it has acknowledged the current leader's epoch
-    Time waiting_since = 0;  // when it last acknowledged new entries, or its retry wait began
-  };
-
-  struct Request {
+  // What a client knows of its write or read. It never changes.
+  struct WriteRequest {
     NodeId client;
-    Time apply;
+    LogEntry entry;
+  };
+  struct ReadRequest {
+    std::uint32_t needs;
+    Time patience;
   };
 
-  void send_write(const WriteRecord& record);
-  void retry_writes();
-  void watch_leader();
+  struct WaitingRead {
+    std::uint32_t read;
+    Time gives_up_at;
+  };
+
+  // A log entry whose client the leader has yet to answer.
+  struct WaitingWrite {
+    std::size_t position;
+    Time times_out_at;  // `never` unless the leader is semi-synchronous and has a timeout
+  };
+
+  struct Node {
+    std::vector<LogEntry> log;  // a prefix of what the leader of `epoch` logged; no write twice
+    std::vector<std::size_t> places;   // by write number: its index in `log` plus 1, or 0
+    ApplySchedule applied;             // as long as `log`
+    std::vector<WaitingRead> waiting;  // empty while the node is down
+    std::uint32_t epoch = 1;           // of the leader that it follows; never decreases
+    std::vector<Early> early;          // entries of that leader that arrived beyond a gap
+    // What the current leader knows of this node as its replica.
+    std::size_t confirmed = 0;  // at most the length of their common prefix
+    bool greeted = true;        // it has acknowledged the leader's epoch
+    Time waiting_since = 0;     // when it last acknowledged new entries, or its retry wait began
+  };
+
+  void reconnect(NodeId from, NodeId to) override;
+  bool have_same_writes(NodeId a, NodeId b) const override;
+
+  void send_write(std::uint32_t write);
+  bool should_resend(std::uint32_t write) const;
+  void receive_answer(std::uint32_t write);
+
+  void accept(const SingleLeaderMessage& message);
+  void replicate(LogEntry entry);
+  const WaitingWrite* waiting_write(std::size_t position) const;
+  void time_acks(WaitingWrite& write);
+  void acks_overdue(std::size_t position);
+  void leave_degraded();
+  void answer_what_is_safe();
+  std::size_t copies_needed() const;
+  bool behind(NodeId replica) const;
+  bool should_ship(NodeId replica) const;
+  void ship(NodeId replica);
+  void ship_overdue();
+  void arm_retry();
+
+  std::optional<std::size_t> position_of(NodeId node, std::uint32_t write) const;
   void append(NodeId node, const LogEntry& entry);
   void take(NodeId node, const SingleLeaderMessage& message);
   void drop_from(NodeId node, std::size_t length);
-  std::optional<Failover> promote_best();
-  bool sees(NodeId node, std::uint32_t write) const { return visible_at(node, write) <= now(); }
+
+  void receive_read(NodeId node, std::uint32_t read);
+  Time ready_at(NodeId node, const WaitingRead& read) const;
   void serve_or_wait(NodeId node, std::uint32_t read);
-  void serve(NodeId node, NodeRead& record);
-  void time_acks(std::size_t entry);
-  void acks_overdue(std::size_t entry);
-  void leave_degraded();
-  void ship(NodeId replica);
-  void ship_to_all_behind();
-  bool behind(NodeId replica) const;
-  void answer_what_is_safe();
-  std::size_t copies_needed() const;
-  void arm_retry();
+  Time all_applied_at(NodeId node) const;
+
+  void watch_leader();
+  std::optional<NodeId> best_replica() const;
+  std::optional<Failover> promote_best();
+  void record_fate(std::uint32_t write);
 
   SingleLeaderOptions options_;
   std::vector<Node> nodes_;
-  std::vector<NodeRead> reads_;
-  std::vector<Dropped> dropped_;
-  std::vector<Request> requests_;  // one for each write
-  std::optional<Failover> last_failover_;
+  std::vector<WriteRequest> write_requests_;  // by number - 1
+  std::vector<ReadRequest> read_requests_;    // by number - 1
+  std::vector<bool> has_read_arrived_;        // by number - 1, so that a node ignores duplicates
+  Retries retries_;  // with clients_retry, the unanswered writes; each to resend has a timer
   Time failover_due_ = simulation::never;
   Generator apply_rng_;
+
+  // The leader's state. A failover resets it, and a restart doesn't.
   NodeId leader_ = 0;
-  std::uint32_t epoch_ = 1;
-  std::uint32_t terms_ = 1;   // incremented on a leader or mode change, to cancel old timeouts
-  std::size_t answered_ = 0;  // length of the log prefix whose clients are owed no answer
-  std::uint64_t retry_set_ = 0;
-  bool retry_armed_ = false;
+  std::uint32_t epoch_ = 1;  // the highest of any node
+  // In log order. While the leader is up, each lacks copies, and has a timer if it can time out.
+  std::vector<WaitingWrite> waiting_writes_;
+  std::uint32_t retry_set_ = 0;  // the number of the current retry timer
+  bool retry_armed_ = false;     // true whenever should_ship() is for some replica
   bool degraded_ = false;
+
+  // Records for observers.
+  std::vector<NodeRead> reads_;
+  std::vector<Dropped> dropped_;
+  std::optional<Failover> last_failover_;
 };
 
 }  // namespace distributed::replication

@@ -43,14 +43,19 @@ double missed_probability(std::size_t nodes, std::size_t copies, std::size_t rea
 /// missed_probability() does.
 double missed_share(std::vector<Time> had_at, Time from, Time until, std::size_t read_quorum = 1);
 
+/// What an observer knows of a write. No protocol decides anything from it.
 struct WriteRecord {
   std::uint32_t number = 0;  ///< 1, 2, ... in the order of writing
   std::int64_t value = 0;
   Time sent_at = 0;
   Time acknowledged_at = simulation::never;  ///< when the client received the acknowledgment
   bool confirmed = false;                    ///< the answer was sent; it may not have arrived yet
-  bool lost = false;                         ///< thrown away by a failover or a later write
-  std::vector<Time> had_at;                  ///< per node: when it got this or a later write
+  /// Whether it is missing from the leader's log after a failover, and won't be resent, or
+  /// last-write-wins has discarded it in a conflict. A write that comes back is no longer lost.
+  bool lost = false;
+  /// For each node, when it got this write or one that supersedes it; `never` if it lacks it. A lost
+  /// write keeps the times of the nodes that had it.
+  std::vector<Time> had_at;
 
   /// How long the client waited; `never` if it is still waiting.
   Time latency() const;
@@ -70,7 +75,7 @@ struct WriteRecord {
   /// as stale_probability, and std::invalid_argument if the rate is negative.
   double stale_reads(double reads_per_second, Time until, std::size_t read_quorum = 1) const;
 
-  /// Whether the node ever received the write.
+  /// Whether the node has received the write.
   bool had(NodeId node) const { return had_at[node] != simulation::never; }
 
   /// Records that the node received the write at `now`, unless an earlier arrival is recorded.

@@ -54,6 +54,7 @@ void crash(Database& database, NodeId node) {
     database.network().cut(node, other);
     database.network().restore(node, other);
   }
+  database.advance_to(database.now());  // handles the restored links
 }
 
 }  // namespace

@@ -41,12 +41,9 @@ void Clusters::set_links(Topology topology, bool are_open) {
   }
 }
 
-// Restarting a node that is up only makes the database look for replicas that are behind.
 void Clusters::resume_replication(Topology topology) {
   is_delivering_[static_cast<std::size_t>(topology)] = rules_.holds_copies;
-  for (const NodeId node : World::all) {
-    if (up(node)) return of(topology).restart(node);
-  }
+  of(topology).advance_to(now());  // handles the restored links
 }
 
 void Clusters::close_idle_links() {

@@ -93,7 +93,10 @@ DepositFate Ledger::find_fate(const WriteRecord& write) const {
     return clusters_.moving(topology_) ? DepositFate::in_flight : DepositFate::failed;
   const Entry& entry = entries_[write.number];
   const NodeId authority = authority_on(write);
-  if (!entry.is_held_by[authority]) return DepositFate::lost;
+  if (!entry.is_held_by[authority]) {
+    const bool is_resent = topology_ == Topology::single_leader && !write.lost;
+    return is_resent ? DepositFate::in_flight : DepositFate::lost;
+  }
   // A crashed leader's replicas can't pass a deposit on, so the other leader carries on without it.
   const bool is_a_leader_up =
       clusters_.up(Clusters::leaders[0]) || clusters_.up(Clusters::leaders[1]);

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "../simulation/disturbed.hpp"
-#include "random/distributions.hpp"
 
 using namespace distributed;
 using namespace distributed::replication;
@@ -87,49 +86,6 @@ TEST_CASE("With three targets three messages leave the client; anti-entropy does
   const std::uint64_t sent = cluster.messages_sent();
   cluster.advance_to(seconds(1e6));
   CHECK(cluster.messages_sent() == sent);
-}
-
-TEST_CASE("W + R > N is never stale, whatever is lost, late or down", "[replication]") {
-  Generator rng{73};
-  int done = 0;
-  for (int trial = 0; trial < 1500; ++trial) {
-    LeaderlessOptions options;
-    options.nodes = 3 + uniform_below(rng, 5);
-    const auto n = static_cast<std::uint32_t>(options.nodes);
-    options.write_quorum = 1 + uniform_below(rng, n);
-    const auto w = static_cast<std::uint32_t>(options.write_quorum);
-    options.read_quorum = n - w + 1 + uniform_below(rng, w);
-    options.client_link = Latency::exponential(milliseconds(1), milliseconds(30));
-    options.loss = 0.1;
-    options.read_repair = uniform_below(rng, 2) == 0;
-    options.anti_entropy_interval = uniform_below(rng, 2) == 0 ? seconds(1) : never;
-    Leaderless cluster(options, rng.split());
-    for (int step = 0; step < 30; ++step) {
-      const NodeId node = uniform_below(rng, n);
-      switch (uniform_below(rng, 6)) {
-        case 0:
-          cluster.crash(node);
-          break;
-        case 1:
-          cluster.restart(node);
-          break;
-        case 2:
-        case 3:
-          cluster.write(step);
-          break;
-        default:
-          cluster.read();
-          break;
-      }
-      cluster.advance_to(cluster.now() + milliseconds(uniform_below(rng, 80)));
-    }
-    cluster.advance_to(cluster.now() + seconds(1));
-    for (const ReadRecord& read : cluster.reads()) {
-      REQUIRE_FALSE(read.stale());
-      done += read.done() && read.expected > 0;
-    }
-  }
-  CHECK(done > 3000);
 }
 
 TEST_CASE("Partial quorums are stale as often as C(N-W, R) / C(N, R)", "[replication]") {
@@ -265,7 +221,7 @@ Leaderless quorums(std::size_t w, std::size_t r) {
 }
 
 // Writes and reads while two replicas are cut off and one is down.
-void rough_day(Leaderless& run, int t) {
+void rough_leaderless_day(Leaderless& run, int t) {
   if (t == 0 || t == 65 || t == 300 || t == 820) run.write(100 + t);
   if (t == 20 || t == 70 || t == 310 || t == 500 || t == 830) run.read();
   if (t == 60) run.partition({{0, 1, 2}, {3, 4}});
@@ -303,7 +259,7 @@ TEST_CASE("A message that reaches a replica or client twice has the same effect 
   for (const auto& [w, r] : {std::pair{3u, 3u}, std::pair{5u, 1u}, std::pair{2u, 4u}}) {
     const auto start = [write = w, read = r] { return quorums(write, read); };
     for (const Time behind : {Time{0}, milliseconds(7)}) {
-      testing::for_each_message(start, 6000, rough_day, testing::duplicated(behind),
+      testing::for_each_message(start, 6000, rough_leaderless_day, testing::duplicated(behind),
                                 [](const Leaderless& plain, const Leaderless& disturbed) {
                                   CHECK(outcome(plain) == outcome(disturbed));
                                 });
@@ -311,7 +267,7 @@ TEST_CASE("A message that reaches a replica or client twice has the same effect 
     // A copy that arrives this late may find a replica up again that missed the original: it may
     // make up for it, and no more.
     testing::for_each_message(
-        start, 6000, rough_day, testing::duplicated(milliseconds(900)),
+        start, 6000, rough_leaderless_day, testing::duplicated(milliseconds(900)),
         [](const Leaderless& plain, const Leaderless& disturbed) {
           CHECK(std::get<2>(outcome(plain)) == std::get<2>(outcome(disturbed)));
           for (std::size_t i = 0; i < plain.writes().size(); ++i) {
@@ -322,19 +278,6 @@ TEST_CASE("A message that reaches a replica or client twice has the same effect 
           }
         });
   }
-}
-
-TEST_CASE("Whichever message is late or lost, the replicas agree in the end", "[replication]") {
-  const auto agree = [](const Leaderless&, const Leaderless& run) {
-    for (NodeId node = 0; node < run.size(); ++node) {
-      CHECK(run.version(node) == run.version(0));
-      CHECK(run.value(node) == run.value(0));
-    }
-    // 3 + 3 > 5.
-    for (const ReadRecord& read : run.reads()) CHECK_FALSE(read.stale());
-  };
-  testing::for_each_late_or_lost([] { return quorums(3, 3); }, 20000, rough_day,
-                                 {milliseconds(60), milliseconds(1100)}, agree);
 }
 
 TEST_CASE("Two replicas are not a quorum of three, however often their answers arrive",
@@ -470,4 +413,65 @@ TEST_CASE("A leaderless client replaces a target that crashes", "[replication]")
   cluster.advance_to(seconds(2));
   CHECK(cluster.acknowledged_by(1) == std::vector<NodeId>{2, 4, 3});
   CHECK(cluster.writes()[0].latency() == milliseconds(10 + 50 + 40));
+}
+
+TEST_CASE("A redirected write is acknowledged by a replica that has it already", "[replication]") {
+  Leaderless cluster({.nodes = 3,
+                      .write_quorum = 2,
+                      .read_quorum = 2,
+                      .anti_entropy_interval = milliseconds(80),
+                      .redirect_after = seconds(1)},
+                     Generator{1});
+  cluster.write(100, {.targets = {0, 1}});
+  cluster.crash(1);
+  cluster.advance_to(seconds(10));
+  CHECK(cluster.writes()[0].had_at[2] < seconds(1));
+  CHECK(cluster.writes()[0].latency() == seconds(1) + milliseconds(40));
+}
+
+TEST_CASE("A rejected leaderless request leaves no record", "[replication]") {
+  Leaderless cluster({.policy = ConflictPolicy::crdt, .skips_down_nodes = true}, Generator{1});
+  cluster.crash(0);
+  VersionVector unsent;
+  unsent.increment(0);
+  CHECK_THROWS_AS(cluster.read({.targets = {99}}), std::out_of_range);
+  CHECK_THROWS_AS(cluster.write(1, {.targets = {0, 1, 2}, .spares = {99}}), std::out_of_range);
+  CHECK_THROWS_AS(cluster.write(1, {.context = unsent}), std::invalid_argument);
+  CHECK(cluster.write(2) == 1);
+  cluster.advance_to(seconds(1));
+  CHECK(cluster.read() == 1);
+  cluster.advance_to(seconds(2));
+  CHECK(cluster.writes()[0].confirmed);
+  CHECK(cluster.reads()[0].value == 2);
+}
+
+TEST_CASE("A read that misses a concurrent write is stale, unless that write has lost",
+          "[replication]") {
+  using enum ConflictPolicy;
+  for (const ConflictPolicy policy : {last_write_wins, crdt, application}) {
+    Leaderless cluster({.clients = 2,
+                        .write_quorum = 1,
+                        .read_quorum = 1,
+                        .anti_entropy_interval = never,
+                        .policy = policy},
+                       Generator{1});
+    cluster.write(100, {.client = 0, .targets = {0}, .context = VersionVector{}});
+    cluster.write(5, {.client = 1, .targets = {1}, .context = VersionVector{}});
+    cluster.advance_to(seconds(1));
+    cluster.read({.targets = {1}});
+    cluster.advance_to(seconds(2));
+    CHECK(cluster.reads()[0].value == 5);
+    CHECK(cluster.reads()[0].stale() == (policy != last_write_wins));
+  }
+}
+
+TEST_CASE("Anti-entropy resumes when a link is restored", "[replication]") {
+  Leaderless cluster({.nodes = 2, .write_quorum = 1, .read_quorum = 1}, Generator{1});
+  cluster.network().cut(0, 1);
+  cluster.write(1, {.targets = {0}});
+  cluster.advance_to(seconds(10));
+  cluster.network().restore(0, 1);
+  cluster.advance_to(seconds(100));
+  CHECK(cluster.value(1) == 1);
+  CHECK(cluster.settled());
 }

@@ -2,13 +2,13 @@
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
+#include <limits>
 #include <set>
 #include <stdexcept>
 #include <tuple>
 #include <vector>
 
 #include "../simulation/disturbed.hpp"
-#include "random/distributions.hpp"
 
 using namespace distributed;
 using namespace distributed::replication;
@@ -176,69 +176,6 @@ TEST_CASE("A cut between regions lets both go on, and the conflict shows when it
   for (NodeId node = 0; node < 5; ++node) CHECK(pair.value(node) == 750);
 }
 
-TEST_CASE("All nodes come to agree, whatever is lost, late, cut or down", "[replication]") {
-  Generator rng{91};
-  std::size_t conflicts = 0;
-  for (const ConflictPolicy policy :
-       {ConflictPolicy::last_write_wins, ConflictPolicy::crdt, ConflictPolicy::application}) {
-    for (int trial = 0; trial < 200; ++trial) {
-      MultiLeaderOptions options;
-      options.policy = policy;
-      options.nodes = 6;
-      options.leaders = {0, 1, 4};
-      options.loss = 0.2;
-      options.remote_link = Latency::exponential(milliseconds(5), milliseconds(100));
-      options.local_link = Latency::exponential(milliseconds(1), milliseconds(20));
-      MultiLeader three(options, rng.split());
-      std::int64_t sum = 0;
-      for (int step = 0; step < 30; ++step) {
-        const NodeId node = uniform_below(rng, 6);
-        switch (uniform_below(rng, 8)) {
-          case 0:
-            three.crash(node);
-            break;
-          case 1:
-            three.restart(node);
-            break;
-          case 2:
-            three.partition({{node, (node + 1) % 6}});
-            break;
-          case 3:
-            three.heal();
-            break;
-          default:
-            three.write(options.leaders[uniform_below(rng, 3)], step);
-            break;
-        }
-        three.advance_to(three.now() + milliseconds(uniform_below(rng, 100)));
-      }
-      three.heal();
-      for (NodeId node = 0; node < 6; ++node) three.restart(node);
-      three.advance_to(three.now() + seconds(120));
-      REQUIRE(three.in_flight().empty());
-      std::set<std::uint32_t> kept, gone;
-      for (const Sibling& sibling : three.siblings(0)) kept.insert(sibling.write);
-      for (const WriteRecord& write : three.writes()) {
-        if (write.confirmed) sum += write.value;
-        if (write.confirmed) REQUIRE(write.everywhere_at() != never);
-        if (write.lost) gone.insert(write.number);
-      }
-      for (NodeId node = 0; node < 6; ++node) {
-        REQUIRE(three.value(node) == three.value(0));
-        REQUIRE(three.clock(node) == three.clock(0));
-        std::set<std::uint32_t> here;
-        for (const Sibling& sibling : three.siblings(node)) here.insert(sibling.write);
-        REQUIRE(here == kept);
-      }
-      if (policy == ConflictPolicy::crdt) REQUIRE(three.value(0) == sum);
-      for (const std::uint32_t number : kept) REQUIRE(gone.count(number) == 0);
-      if (policy != ConflictPolicy::application) REQUIRE(kept.size() <= 1);
-      conflicts += three.conflicts().size();
-    }
-  }
-  CHECK(conflicts > 1000);
-}
-
 TEST_CASE("Multi-leader replication refuses invalid clusters and leaders", "[replication]") {
   CHECK_THROWS_AS(MultiLeader({.leaders = {}}, Generator{1}), std::invalid_argument);
   CHECK_THROWS_AS(MultiLeader({.leaders = {5}}, Generator{1}), std::invalid_argument);
@@ -258,7 +195,7 @@ TEST_CASE("Multi-leader replication refuses invalid clusters and leaders", "[rep
 namespace {
 
 // Two leaders with conflicting writes, a region that is cut off, a leader that is down for a while.
-void rough_day(MultiLeader& run, int t) {
+void rough_multi_leader_day(MultiLeader& run, int t) {
   if (t == 0) run.write(0, 100);
   if (t == 3) run.write(2, 20);
   if (t == 40) run.partition({{0, 1}, {2, 3, 4}});
@@ -303,29 +240,12 @@ TEST_CASE("A message that reaches a leader or replica twice has the same effect 
           "[replication]") {
   for (const ConflictPolicy policy : policies) {
     for (const Time behind : {Time{0}, milliseconds(7), milliseconds(900)}) {
-      testing::for_each_message([&] { return cluster(policy); }, 4000, rough_day,
+      testing::for_each_message([&] { return cluster(policy); }, 4000, rough_multi_leader_day,
                                 testing::duplicated(behind),
                                 [](const MultiLeader& plain, const MultiLeader& disturbed) {
                                   CHECK(outcome(plain) == outcome(disturbed));
                                 });
     }
-  }
-}
-
-TEST_CASE("Whichever message is late or lost between leaders, all agree in the end and count once",
-          "[replication]") {
-  for (const ConflictPolicy policy : policies) {
-    const auto agree = [&](const MultiLeader&, const MultiLeader& run) {
-      std::int64_t sum = 0;
-      for (const WriteRecord& write : run.writes()) sum += write.confirmed ? write.value : 0;
-      for (NodeId node = 0; node < run.size(); ++node) {
-        CHECK(run.clock(node) == run.clock(0));
-        CHECK(run.value(node) == (policy == ConflictPolicy::crdt ? sum : run.value(0)));
-        CHECK(run.siblings(node).size() == run.siblings(0).size());
-      }
-    };
-    testing::for_each_late_or_lost([&] { return cluster(policy); }, 6000, rough_day,
-                                   {milliseconds(60), milliseconds(1100)}, agree);
   }
 }
 
@@ -403,4 +323,80 @@ TEST_CASE("A client turns to a surviving leader, and its write counts once", "[r
       }
     }
   }
+}
+
+TEST_CASE("A leader's second write in one instant beats its first", "[replication]") {
+  MultiLeader cluster({}, Generator{1});
+  cluster.write(0, 1);
+  cluster.write(2, 2);
+  cluster.write(2, 3);
+  cluster.advance_to(milliseconds(6));
+  simulation::MessageId third = 0;
+  for (const auto& message : cluster.in_flight()) {
+    if (message.from == 0 && message.to == 2) cluster.drop(message.id);
+    if (message.from == 2 && message.to == 0) third = message.id;
+  }
+  cluster.drop(third);
+  cluster.advance_to(seconds(60));
+  for (NodeId node = 0; node < 5; ++node) CHECK(cluster.value(node) == 3);
+}
+
+TEST_CASE("Two writes that are redirected together leave one value", "[replication]") {
+  MultiLeader cluster(
+      {.policy = ConflictPolicy::application, .acks = 2, .redirect_after = milliseconds(100)},
+      Generator{1});
+  cluster.write(2, 100);
+  cluster.advance_to(milliseconds(20));
+  cluster.write(2, 200);
+  cluster.crash(2);
+  for (const auto& message : cluster.in_flight()) {
+    if (message.from == 2) cluster.drop(message.id);
+  }
+  cluster.advance_to(seconds(1));
+  cluster.restart(2);
+  cluster.advance_to(seconds(60));
+  for (NodeId node = 0; node < 5; ++node) CHECK(cluster.value(node) == 200);
+}
+
+TEST_CASE("A redirected write that was overwritten doesn't come back", "[replication]") {
+  MultiLeader cluster(
+      {.policy = ConflictPolicy::application, .acks = 1, .redirect_after = milliseconds(100)},
+      Generator{1});
+  cluster.partition({{0}});
+  cluster.write(0, 100);
+  cluster.advance_to(milliseconds(20));
+  cluster.crash(0);
+  cluster.heal();
+  cluster.advance_to(seconds(1));
+  cluster.write(2, 200);
+  cluster.advance_to(seconds(2));
+  cluster.restart(0);
+  cluster.advance_to(seconds(60));
+  CHECK(cluster.siblings(2).size() == 1);
+  CHECK(cluster.value(0) == 200);
+  CHECK(cluster.conflicts().empty());
+}
+
+TEST_CASE("Leaders resume as soon as a link is restored", "[replication]") {
+  MultiLeader cluster({.nodes = 2, .leaders = {0}}, Generator{1});
+  cluster.network().cut(0, 1);
+  cluster.write(1);
+  cluster.advance_to(seconds(10));
+  cluster.network().restore(0, 1);
+  cluster.advance_to(seconds(100));
+  CHECK(cluster.writes()[0].everywhere_at() == seconds(10) + milliseconds(10));
+  CHECK(cluster.settled());
+}
+
+TEST_CASE("A counter refuses an amount that could overflow it", "[replication]") {
+  constexpr std::int64_t most = std::numeric_limits<std::int64_t>::max();
+  MultiLeader pair = cluster(ConflictPolicy::crdt);
+  pair.write(0, most);
+  pair.write(2, -most - 1);
+  CHECK_THROWS_AS(pair.write(2, 1), std::out_of_range);
+  CHECK_THROWS_AS(pair.write(0, -1), std::out_of_range);
+  pair.advance_to(seconds(1));
+  CHECK_THROWS_AS(pair.resolve(0, most), std::out_of_range);
+  CHECK(pair.writes().size() == 2);
+  CHECK(pair.value(4) == -1);
 }

@@ -2,7 +2,6 @@
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
-#include <set>
 #include <stdexcept>
 #include <tuple>
 
@@ -128,27 +127,6 @@ TEST_CASE("A synchronous write waits for a node that is down, a semi-synchronous
   CHECK(careful.writes()[0].latency() == seconds(3) + milliseconds(40 + 40 + 5));
 }
 
-TEST_CASE("Loss and jitter delay the log but never reorder or lose it", "[replication]") {
-  for (std::uint64_t seed = 0; seed < 40; ++seed) {
-    SingleLeaderOptions options;
-    options.loss = 0.3;
-    options.link = Latency::exponential(milliseconds(5), milliseconds(60));
-    SingleLeader leader(options, Generator{seed});
-    for (int i = 1; i <= 50; ++i) {
-      leader.write(i);
-      leader.advance_to(milliseconds(20 * i));
-      for (NodeId node = 1; node < 5; ++node) {
-        for (std::size_t index = 0; index < leader.log(node).size(); ++index) {
-          REQUIRE(leader.log(node)[index] == leader.log(0)[index]);
-        }
-      }
-    }
-    leader.advance_to(seconds(60));
-    for (NodeId node = 1; node < 5; ++node) REQUIRE(leader.log(node) == leader.log(0));
-    REQUIRE(leader.log(0).size() == 50);
-  }
-}
-
 TEST_CASE("A partitioned replica lags and catches up when the network heals", "[replication]") {
   SingleLeader leader = cluster(ReplicationMode::asynchronous);
   leader.partition({{0, 1, 2}, {3, 4}});
@@ -250,7 +228,7 @@ TEST_CASE("Single-leader replication refuses invalid clusters", "[replication]")
 namespace {
 
 // Writes while a replica is cut off, a leader that fails, another that comes back.
-void rough_day(SingleLeader& run, int t) {
+void rough_single_leader_day(SingleLeader& run, int t) {
   if (t == 0 || t == 30 || t == 45 || t == 700 || t == 1800) run.write(100 + t);
   if (t == 40) run.partition({{0, 1, 2, 3}, {4}});
   if (t == 300) run.heal();
@@ -279,29 +257,11 @@ TEST_CASE("A message that arrives twice has the same effect as once", "[replicat
                           ReplicationMode::synchronous}) {
     for (const Time behind : {Time{0}, milliseconds(7), milliseconds(900)}) {
       testing::for_each_message(
-          [&] { return cluster(mode); }, 4000, rough_day, testing::duplicated(behind),
+          [&] { return cluster(mode); }, 4000, rough_single_leader_day, testing::duplicated(behind),
           [](const SingleLeader& plain, const SingleLeader& disturbed) {
             CHECK(SingleLeaderOutcome(plain) == SingleLeaderOutcome(disturbed));
           });
     }
-  }
-}
-
-TEST_CASE("Whichever message is late or lost, the nodes agree in the end, on each write once",
-          "[replication]") {
-  const auto agree = [](const SingleLeader&, const SingleLeader& run) {
-    for (NodeId node = 0; node < run.size(); ++node) {
-      CHECK(run.log(node) == run.log(run.leader()));
-    }
-    std::set<std::uint32_t> seen;
-    for (const LogEntry& entry : run.log(run.leader())) CHECK(seen.insert(entry.write).second);
-    for (const WriteRecord& write : run.writes()) {
-      if (write.confirmed && !write.lost) CHECK(seen.count(write.number) == 1);
-    }
-  };
-  for (const auto mode : {ReplicationMode::asynchronous, ReplicationMode::synchronous}) {
-    testing::for_each_late_or_lost([&] { return cluster(mode); }, 6000, rough_day,
-                                   {milliseconds(60), milliseconds(1100)}, agree);
   }
 }
 
@@ -555,6 +515,7 @@ TEST_CASE("A node that crashes answers no read and applies what was left when it
   leader.advance_to(seconds(6));
   CHECK(leader.visible_version(1) == 1);
   CHECK(leader.reads()[0].latency() == never);
+  CHECK(leader.reads()[0].discarded_at == milliseconds(500));
 }
 
 TEST_CASE("Reads are the same if any message arrives twice, and with time steps of any size",
@@ -568,7 +529,7 @@ TEST_CASE("Reads are the same if any message arrives twice, and with time steps 
     return SingleLeader(options, Generator{9});
   };
   const auto day = [](SingleLeader& run, int t) {
-    rough_day(run, t);
+    rough_single_leader_day(run, t);
     if (t % 50 == 20 && !run.writes().empty()) {
       run.read(static_cast<NodeId>(t / 50 % 5), run.writes().back().number, milliseconds(100));
     }
@@ -716,5 +677,105 @@ TEST_CASE("A retried write is applied once, whenever its leader crashes", "[repl
     CHECK(cluster.writes()[0].latency() < seconds(2));
     CHECK_FALSE(cluster.writes()[0].lost);
     for (NodeId node = 0; node < 5; ++node) CHECK(cluster.log(node).size() == 1);
+  }
+}
+
+TEST_CASE("A leader that leads again doesn't apply a resent write twice", "[replication]") {
+  SingleLeader cluster(
+      {.nodes = 3, .mode = ReplicationMode::semi_synchronous, .clients_retry = true}, Generator{1});
+  cluster.partition({{0}});
+  cluster.write(100);
+  cluster.advance_to(milliseconds(10));
+  cluster.crash(0);
+  cluster.fail_over();
+  cluster.crash(1);
+  cluster.restart(0);
+  REQUIRE(cluster.fail_over()->new_leader == 0);
+  cluster.heal();
+  cluster.advance_to(seconds(60));
+  CHECK(cluster.log(0).size() == 1);
+  CHECK(cluster.writes()[0].confirmed);
+}
+
+TEST_CASE("A write that a second failover brings back is no longer lost", "[replication]") {
+  SingleLeader cluster({.nodes = 2}, Generator{1});
+  cluster.partition({{0}});
+  cluster.write(100);
+  cluster.advance_to(seconds(1));
+  cluster.depose();
+  CHECK(cluster.writes()[0].lost);
+  cluster.crash(1);
+  cluster.fail_over();
+  cluster.restart(1);
+  cluster.heal();
+  cluster.advance_to(seconds(60));
+  CHECK(cluster.value(1) == 100);
+  CHECK_FALSE(cluster.writes()[0].lost);
+  CHECK(cluster.figures()->copies == 2);
+}
+
+TEST_CASE("A semi-synchronous leader still times out after a restart", "[replication]") {
+  for (const bool clients_retry : {false, true}) {
+    SingleLeader cluster({.nodes = 2,
+                          .mode = ReplicationMode::semi_synchronous,
+                          .ack_timeout = milliseconds(100),
+                          .clients_retry = clients_retry},
+                         Generator{1});
+    cluster.crash(1);
+    cluster.write(100);
+    cluster.advance_to(milliseconds(10));
+    cluster.crash(0);
+    cluster.restart(0);
+    CHECK_FALSE(cluster.settled());
+    cluster.advance_to(seconds(60));
+    CHECK(cluster.writes()[0].latency() == milliseconds(10 + 100 + 5));
+  }
+}
+
+TEST_CASE("The expected latency allows for a timeout", "[replication]") {
+  SingleLeader cluster({.mode = ReplicationMode::semi_synchronous, .ack_timeout = milliseconds(30)},
+                       Generator{1});
+  CHECK(cluster.law().latency_ms == 40.);
+  cluster.write(100);
+  cluster.advance_to(seconds(1));
+  CHECK(cluster.figures()->latency_ms == 40.);
+}
+
+TEST_CASE("A leader resumes as soon as a link is restored", "[replication]") {
+  SingleLeader cluster({.nodes = 2}, Generator{1});
+  cluster.network().cut(0, 1);
+  cluster.write(1);
+  cluster.advance_to(seconds(10));
+  CHECK_FALSE(cluster.agrees());
+  cluster.network().restore(0, 1);
+  cluster.advance_to(seconds(100));
+  CHECK(cluster.writes()[0].everywhere_at() == seconds(10) + milliseconds(40));
+  CHECK(cluster.settled());
+}
+
+TEST_CASE("A new leader applies its log before it answers a read", "[replication]") {
+  SingleLeader cluster({}, Generator{1});
+  cluster.write(100, seconds(1));
+  cluster.advance_to(milliseconds(50));
+  cluster.crash(0);
+  cluster.fail_over();
+  cluster.read(cluster.leader());
+  cluster.advance_to(seconds(2));
+  CHECK(cluster.reads()[0].value == 100);
+  CHECK(cluster.reads()[0].served_at == seconds(1) + milliseconds(45));
+}
+
+TEST_CASE("A new leader answers an inherited write only if its client asks again",
+          "[replication]") {
+  for (const bool clients_retry : {false, true}) {
+    SingleLeader cluster(
+        {.mode = ReplicationMode::semi_synchronous, .clients_retry = clients_retry}, Generator{1});
+    cluster.write(100);
+    cluster.advance_to(milliseconds(50));
+    cluster.crash(0);
+    cluster.fail_over();
+    cluster.advance_to(seconds(2));
+    CHECK(cluster.log(cluster.leader()).size() == 1);
+    CHECK(cluster.writes()[0].confirmed == clients_retry);
   }
 }

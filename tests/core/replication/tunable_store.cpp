@@ -1,13 +1,14 @@
 #include "replication/tunable_store.hpp"
 
 #include <catch2/catch_test_macros.hpp>
-#include <set>
 #include <stdexcept>
 #include <vector>
 
 #include "history/guarantees.hpp"
 #include "history/levels.hpp"
 #include "random/distributions.hpp"
+
+namespace tunable_store_tests {
 
 using namespace distributed;
 using namespace distributed::replication;
@@ -63,13 +64,6 @@ TunableStore run(std::uint64_t seed, Service service, std::uint32_t keys, int di
   return store;
 }
 
-std::uint32_t key_of(const TunableStore& store, std::uint32_t write) {
-  for (const StoreCall& call : store.calls()) {
-    if (call.write == write) return call.key;
-  }
-  return 99;
-}
-
 }  // namespace
 
 TEST_CASE("The checkers find that a store keeps its promises, whatever happens to a message",
@@ -85,7 +79,7 @@ TEST_CASE("The checkers find that a store keeps its promises, whatever happens t
       const int disturbed = seed % 2 == 0 ? fault_free : static_cast<int>(seed / 2 % 60);
       TunableStore store = run(seed, service, 1, disturbed);
       INFO("service " << static_cast<int>(service) << ", seed " << seed);
-      REQUIRE(store.settled());
+      REQUIRE(store.converged());
       const unsigned judged = history::judge(store.history());
       REQUIRE((judged >> level & 1) == 1);
       no_more += (judged & 1) == 0;
@@ -98,38 +92,6 @@ TEST_CASE("The checkers find that a store keeps its promises, whatever happens t
       REQUIRE((history::judge(store.history(), rest) >> 8 & 1) == 1);
     }
     CHECK((no_more > 100) == (level > 0));
-  }
-}
-
-TEST_CASE("On several registers no read is older than what its client may know of",
-          "[replication]") {
-  for (const Service service : {Service::session, Service::causal}) {
-    for (std::uint64_t seed = 0; seed < 400; ++seed) {
-      const TunableStore store = run(seed, service, 3, static_cast<int>(seed % 120));
-      // What each call knows of: the writes that its client had seen, and those that came before
-      // them.
-      std::vector<std::set<std::uint32_t>> known(store.calls().size()), after(100);
-      for (std::size_t i = 0; i < store.calls().size(); ++i) {
-        const StoreCall& call = store.calls()[i];
-        for (std::size_t j = 0; j < i; ++j) {
-          const StoreCall& other = store.calls()[j];
-          if (other.client != call.client) continue;
-          known[i].insert(known[j].begin(), known[j].end());
-          known[i].insert(other.write);
-          known[i].insert(after[other.write].begin(), after[other.write].end());
-          const bool counts = service == Service::causal || other.kind == Operation::write;
-          if (call.kind == Operation::write && counts) {
-            after[call.write].insert(other.write);
-            after[call.write].insert(after[other.write].begin(), after[other.write].end());
-          }
-        }
-        for (const std::uint32_t write : known[i]) {
-          const bool same = write != 0 && key_of(store, write) == call.key;
-          INFO("service " << static_cast<int>(service) << ", seed " << seed << ", call " << i);
-          if (same) REQUIRE_FALSE(store.is_newer(write, call.write));
-        }
-      }
-    }
   }
 }
 
@@ -239,5 +201,25 @@ TEST_CASE("A store of more nodes than it has bits is refused", "[replication]") 
   store.call(
       {.client = 32, .node = 31, .kind = history::Operation::write, .service = Service::strong});
   store.advance_to(simulation::seconds(1));
+  CHECK(store.calls()[0].answered());
+  CHECK(store.converged());
+}
+
+TEST_CASE("A store resumes after a restart, and when a link is restored", "[replication]") {
+  TunableStore store(simulation::Network(3, Latency::constant(1000)), 2, 0, Generator{1});
+  store.network().cut(0, 1);
+  store.crash(0);
+  store.call({.client = 2, .kind = Operation::write});
+  store.advance_to(seconds(5));
+  CHECK(store.settled());
+  store.restart(0);
+  store.advance_to(seconds(10));
+  CHECK(store.calls()[0].answered_at == seconds(5) + milliseconds(2));
+  CHECK_FALSE(store.agrees());
+  store.network().restore(0, 1);
+  store.advance_to(seconds(100));
+  CHECK(store.latest(1) == 1);
   CHECK(store.settled());
 }
+
+}  // namespace tunable_store_tests

@@ -133,7 +133,7 @@ TEST_CASE("A write that reaches all live nodes is logged once",
              play::HasSentence(texts::on_all_up));
 }
 
-TEST_CASE("A dropped copy is resent before the run goes idle",
+TEST_CASE("A dropped copy or answer is resent before the run goes idle",
           "[replication-topology-comparison]") {
   const auto session =
       play::open(played_comparison, "?seed=7&do=simulate-write@0,drop=m16@0.1,drop=m10@0.1");
@@ -144,8 +144,8 @@ TEST_CASE("A dropped copy is resent before the run goes idle",
   for (NodeId node = 0; node < World::nodes; ++node) {
     CHECK(comparison(session).clusters().of(Topology::single_leader).version(node) == 1);
   }
-  // The answer is not: the client never asks again.
-  CHECK(comparison(session).note(Topology::single_leader) == texts::no_answer_to_last.view());
+  CHECK(comparison(session).clusters().single().writes()[0].latency() ==
+        distributed::simulation::milliseconds(515));
 }
 
 TEST_CASE("A duplicated write is applied once", "[replication-topology-comparison]") {

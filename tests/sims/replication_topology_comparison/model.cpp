@@ -411,7 +411,6 @@ TEST_CASE("Changing a setting resets all three databases", "[replication-topolog
 
 TEST_CASE("Only Single-Leader fails over", "[replication-topology-comparison]") {
   auto sim = model_with<Comparison>("node-1", "false");
-  sim.advance(1);
   CHECK(sim.clusters().moving(single_leader));
   CHECK_FALSE(sim.clusters().moving(multi_leader));
   CHECK_FALSE(sim.clusters().moving(leaderless));

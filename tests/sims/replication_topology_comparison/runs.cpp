@@ -48,3 +48,37 @@ TEST_CASE("The last write wins, and two acknowledgments are not a quorum",
   CHECK_FALSE(hangs->model().moving());
   CHECK(find_metric(hangs->model().metrics(), "everywhereMs").value.has_value());
 }
+
+TEST_CASE("An overwritten balance doesn't win when two copies are dropped",
+          "[replication-topology-comparison]") {
+  const auto session = play::open(
+      played_comparison, "?topology=multi-leader&do=ann-to-1@0,ben-to-3@0,ben-to-3@0&at=0.09");
+  const auto last_copy = [&](NodeId from, NodeId to) {
+    MessageNumber number = 0;
+    for (const Message& message : session->timeline().record().messages()) {
+      if (message.from == Clusters::lane(Topology::multi_leader, from) &&
+          message.to == Clusters::lane(Topology::multi_leader, to))
+        number = message.number;
+    }
+    return phrase({"drop=m", number, "@0.09"});
+  };
+  const auto dropped = play::open(
+      played_comparison, phrase({"?topology=multi-leader&do=ann-to-1@0,ben-to-3@0,ben-to-3@0,",
+                                 last_copy(0, 2), ",", last_copy(2, 0), "&at=60"}));
+  const Clusters& clusters = play::model_of<ReplicationTopologyComparison>(*dropped).clusters();
+  for (const NodeId node : World::all) CHECK(clusters.value(Topology::multi_leader, node) == "400");
+}
+
+TEST_CASE("A leaderless write is acknowledged although two of its nodes crash in turn",
+          "[replication-topology-comparison]") {
+  for (const char* first : {"0", "0.1", "0.3"}) {
+    for (const char* second : {"1", "1.1", "1.3"}) {
+      const auto session =
+          play::open(played_comparison,
+                     phrase({"?topology=leaderless&seed=3&do=simulate-write@0,node-3=false@", first,
+                             ",node-4=false@", second, "&at=60"}));
+      INFO("crashes at " << first << " and " << second);
+      CHECK(find_metric(session->model().metrics(), "clientLatencyMs").value);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+#pragma once
+// The requests that a sender is still waiting for, each with one timer to resend it.
+//
+//   retries.add(7);
+//   retries.set_timer(simulation, client, 7, milliseconds(500));   // replaces its earlier timer
+//   if (retries.take_due(7, now)) resend(7);                       // in timer(client, 7)
+//   retries.finish(7);                                             // the answer has arrived
+//
+// Ids are small numbers, such as a write's.
+
+#include <cstdint>
+#include <vector>
+
+#include "../simulation/network.hpp"
+#include "../simulation/time.hpp"
+
+namespace distributed::replication {
+
+/// The instant that is `delay` after `now`, or `never` if that is too far off. Neither is negative.
+constexpr simulation::Time deadline(simulation::Time now, simulation::Time delay) {
+  return delay < simulation::never - now ? now + delay : simulation::never;
+}
+
+class Retries {
+ public:
+  void add(std::uint32_t id);
+  /// No effect if the request isn't pending.
+  void finish(std::uint32_t id);
+
+  bool is_pending(std::uint32_t id) const;
+  /// In ascending order.
+  const std::vector<std::uint32_t>& pending() const { return pending_; }
+
+  /// Sets a timer at `node`, with the token `tag | id`. No effect if the request isn't pending.
+  template <typename Simulation>
+  void set_timer(Simulation& simulation, simulation::NodeId node, std::uint32_t id,
+                 simulation::Time delay, std::uint64_t tag = 0) {
+    if (!is_pending(id)) return;
+    due_[id] = deadline(simulation.now(), delay);
+    simulation.set_timer(node, delay, tag | id);
+  }
+
+  /// Whether a timer that fires now is the request's current one. If so, the request has no timer
+  /// afterward.
+  bool take_due(std::uint32_t id, simulation::Time now);
+
+ private:
+  std::vector<std::uint32_t> pending_;
+  std::vector<simulation::Time> due_;  // by id; `never` unless it is pending and has a timer
+};
+
+}  // namespace distributed::replication
