@@ -3,7 +3,6 @@
 
 #include "replication_topology_comparison/experiments.hpp"
 #include "replication_topology_comparison/narrator/narrator.hpp"
-#include "replication_topology_comparison/released.hpp"
 #include "replication_topology_comparison/story.hpp"
 #include "replication_topology_comparison/view/staging.hpp"
 #include "replication_topology_comparison/view/view.hpp"
@@ -14,26 +13,8 @@ namespace {
 namespace texts = replication_topology_comparison_texts;
 using namespace topology_sim;
 
-// The scorecard's tests answer the unlisted ones.
 constexpr Question questions[] = {
-    {.id = "leader",
-     .words = texts::ask_leader,
-     .answer = draw_with_model<draw_cost_of_waiting>,
-     .chart_height = 220,
-     .is_listed = false},
-    {.id = "conflicts",
-     .words = texts::ask_conflicts,
-     .answer = draw_with_model<explain_conflicts>,
-     .is_listed = false},
-    {.id = "quorum",
-     .words = texts::ask_quorum,
-     .answer = draw_with_model<explain_quorums>,
-     .is_listed = false},
-    {.id = "distance",
-     .words = texts::ask_distance,
-     .answer = draw_with_model<draw_cost_of_distance>,
-     .chart_height = 220,
-     .is_listed = false},
+    {.id = "quorum", .words = texts::ask_quorum, .answer = draw_with_model<explain_quorums>},
     {.id = "scorecard", .words = texts::ask_scorecard, .answer = draw_with_model<explain_ratings>}};
 
 constexpr Named moments[] = {{"elected", texts::moment_failover},
@@ -60,12 +41,11 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .texts = texts::all_texts,
      .step = 0.15,
      .narrator = narrator,
-     .released = released,
+     .only_first = "topology,simulate-write,reset",
      .has_controls_on_top = true,
      .questions = questions,
      .tasks = replication_topology_comparison_story,
      .moments = moments,
-     .defaults = "skip-down-nodes=true&clients-retry=true",
      .has_board = true,
      .shows = show(topology_scene::Layout::compared),
      .is_specified = true});

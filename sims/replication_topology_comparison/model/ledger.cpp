@@ -89,18 +89,14 @@ NodeId Ledger::authority_on(const WriteRecord& write) const {
 }
 
 DepositFate Ledger::find_fate(const WriteRecord& write) const {
-  if (write.copies(clusters_.now()) == 0) {
-    if (clusters_.rules().clients_retry && clusters_.moving(topology_))
-      return DepositFate::in_flight;
-    for (const auto& packet : database_.in_flight()) {
-      if (packet.from >= Clusters::client && packet.sent_at == write.sent_at)
-        return DepositFate::in_flight;
-    }
-    return DepositFate::failed;
-  }
+  if (write.copies(clusters_.now()) == 0)
+    return clusters_.moving(topology_) ? DepositFate::in_flight : DepositFate::failed;
   const Entry& entry = entries_[write.number];
   const NodeId authority = authority_on(write);
-  if (!entry.is_held_by[authority]) return DepositFate::lost;
+  if (!entry.is_held_by[authority]) {
+    const bool is_resent = topology_ == Topology::single_leader && !write.lost;
+    return is_resent ? DepositFate::in_flight : DepositFate::lost;
+  }
   // A crashed leader's replicas can't pass a deposit on, so the other leader carries on without it.
   const bool is_a_leader_up =
       clusters_.up(Clusters::leaders[0]) || clusters_.up(Clusters::leaders[1]);

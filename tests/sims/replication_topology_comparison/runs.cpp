@@ -17,13 +17,12 @@ std::string note(const Session& session, Topology topology) {
 
 TEST_CASE("A failover loses an acknowledged write, unless the leader waited for a replica",
           "[replication-topology-comparison]") {
-  const std::string crash = "&seed=7&do=simulate-write@0,node-1=false@0.3&at=6";
+  const std::string crash = "&seed=7&do=simulate-write@0,node-1=false@0.3&at=33";
   const auto async = play::open(played_comparison, "?topology=single-leader" + crash);
   CHECK(note(*async, Topology::single_leader) ==
         fill(texts::state_now_leads_lost, {{"node", 2}, {"count", 1}, {"numbers", 1}}));
   const auto semi = play::open(played_comparison, "?replication=semi-synchronous" + crash);
-  CHECK(note(*semi, Topology::single_leader) ==
-        fill(texts::state_now_leads_gone, {{"node", 2}, {"count", 1}, {"numbers", 1}}));
+  CHECK(note(*semi, Topology::single_leader) == fill(texts::now_leads_nothing_lost, {{"node", 2}}));
 }
 
 TEST_CASE("A slow replica serves stale reads without delaying the client",
@@ -39,12 +38,47 @@ TEST_CASE("A slow replica serves stale reads without delaying the client",
 TEST_CASE("The last write wins, and two acknowledgments are not a quorum",
           "[replication-topology-comparison]") {
   const auto conflict =
-      play::open(played_comparison, "?topology=multi-leader&seed=8&do=concurrent-writes@0&at=3");
+      play::open(played_comparison, "?topology=multi-leader&seed=8&do=ann-to-1@0,ben-to-3@0&at=3");
   CHECK(note(*conflict, Topology::multi_leader) ==
         fill(texts::state_conflict_one_lost, {{"write", 1}}));
-  const auto hangs = play::open(
-      played_comparison, "?topology=leaderless&seed=7&do=node-2=false@0,simulate-write@0.5&at=6");
+  const auto hangs = play::open(played_comparison,
+                                "?topology=leaderless&seed=7&do=node-2=false@0,node-4=false@0,node-"
+                                "5=false@0,simulate-write@0.5&at=6");
   CHECK(note(*hangs, Topology::leaderless) == fill(texts::no_quorum, {{"w", 3}}));
   CHECK_FALSE(hangs->model().moving());
   CHECK(find_metric(hangs->model().metrics(), "everywhereMs").value.has_value());
+}
+
+TEST_CASE("An overwritten balance doesn't win when two copies are dropped",
+          "[replication-topology-comparison]") {
+  const auto session = play::open(
+      played_comparison, "?topology=multi-leader&do=ann-to-1@0,ben-to-3@0,ben-to-3@0&at=0.09");
+  const auto last_copy = [&](NodeId from, NodeId to) {
+    MessageNumber number = 0;
+    for (const Message& message : session->timeline().record().messages()) {
+      if (message.from == Clusters::lane(Topology::multi_leader, from) &&
+          message.to == Clusters::lane(Topology::multi_leader, to))
+        number = message.number;
+    }
+    return phrase({"drop=m", number, "@0.09"});
+  };
+  const auto dropped = play::open(
+      played_comparison, phrase({"?topology=multi-leader&do=ann-to-1@0,ben-to-3@0,ben-to-3@0,",
+                                 last_copy(0, 2), ",", last_copy(2, 0), "&at=60"}));
+  const Clusters& clusters = play::model_of<ReplicationTopologyComparison>(*dropped).clusters();
+  for (const NodeId node : World::all) CHECK(clusters.value(Topology::multi_leader, node) == "400");
+}
+
+TEST_CASE("A leaderless write is acknowledged although two of its nodes crash in turn",
+          "[replication-topology-comparison]") {
+  for (const char* first : {"0", "0.1", "0.3"}) {
+    for (const char* second : {"1", "1.1", "1.3"}) {
+      const auto session =
+          play::open(played_comparison,
+                     phrase({"?topology=leaderless&seed=3&do=simulate-write@0,node-3=false@", first,
+                             ",node-4=false@", second, "&at=60"}));
+      INFO("crashes at " << first << " and " << second);
+      CHECK(find_metric(session->model().metrics(), "clientLatencyMs").value);
+    }
+  }
 }
