@@ -1,10 +1,12 @@
 # The code that all sims share, in layers: model (standard C++), draw (ImGui), raster, window (SDL2).
-microsims_glob(model_sources . text/*.cpp model/*.cpp protocol/*.cpp timeline/*.cpp story/*.cpp session/*.cpp narration/*.cpp)
+microsims_glob(model_sources . text/*.cpp model/*.cpp protocol/*.cpp timeline/*.cpp story/*.cpp session/*.cpp narration/*.cpp
+               migrations/*.cpp)
 add_library(stage-model STATIC ${model_sources})
 target_include_directories(stage-model PUBLIC "${PROJECT_SOURCE_DIR}/sims" "${generated}")
 target_link_libraries(stage-model PUBLIC core PRIVATE own-code)
 include("${PROJECT_SOURCE_DIR}/cmake/glossary.cmake")
 add_glossary(stage-model)
+set_source_files_properties(session/link_format.cpp PROPERTIES COMPILE_OPTIONS "-DMICROSIMS_VERSION=\"${PROJECT_VERSION}\"")
 compile_together(stage-model)
 precompile(stage-model sims)
 target_sources(stage-model PRIVATE "${generated}/stage/texts.cpp")

@@ -66,7 +66,9 @@ void open_url(Bytes bytes) {
   if (moment_query(*session, link)) return;
   warnings.clear();
   const auto linked = open_link(sim, link, warnings);
-  expect(warnings.empty(), link + ": " + (warnings.empty() ? "" : warnings.front()));
+  const Timeline& timeline = session->timeline();
+  expect(warnings.size() == timeline.unmade_until(timeline.position()).size(),
+         link + ": " + (warnings.empty() ? "" : warnings.front()));
   expect(!moment_query(*linked, again) && again == link, link + " leads to " + again);
   expect(play::all_of(play::narrated(*linked)) == play::all_of(play::narrated(*session)),
          link + " leads elsewhere");

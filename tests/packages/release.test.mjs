@@ -28,7 +28,6 @@ for (const folder of ['dist', 'node_modules']) symlinkSync(resolve(folder), join
 for (const program of ['tools/setup', 'tools/build', 'build/cmake']) write(program, '#!/bin/sh\n');
 write('build/native/tests/golden/links/links', '#!/bin/sh\necho "$@"\n[ "$2" != "$BROKEN" ] || echo "?do=lost" >&2\n');
 write('tests/golden/links/programs.mjs', "console.log('links with programs');\n");
-for (const header of ['new/header', 'internal/header', 'partition/ring']) write(`core/${header}.hpp`, '');
 write(LESSONS, '');
 write('CHANGELOG.md', '## 100.0.0\n\nNewer.\n\n## 99.0.0\n\nOlder.\n\n## 98.0.0\n\n');
 git('init', '--quiet');
@@ -62,28 +61,27 @@ test('a broken link stops it, and nothing is left behind', () => {
   assert.equal(git('status', '--porcelain') + git('tag'), '');
 });
 
-test('it sets the version, records links and names, commits and tags', () => {
+test('it sets the version, records links, commits and tags', () => {
   const { status, stderr } = release('99.0.0');
   assert.equal(status, 0, stderr);
   assert.equal(git('status', '--porcelain') + git('describe'), 'v99.0.0\n');
   for (const file of ['package.json', 'package-lock.json', 'CITATION.cff']) assert.match(read(file), /version"?: "?99\.0\.0/);
   assert.ok(read('tests/released/releases.txt').endsWith(`\n99.0.0 ${git('rev-parse', 'HEAD~')}`), 'names a commit, since a clone may have no tags');
-  assert.equal(read('tests/released/99.0.0/headers.txt'), 'new/header.hpp\n');
   assert.equal(read('tests/golden/links/99.0.0/cap-theorem.txt'), 'record cap-theorem\n');
   assert.equal(read('tests/golden/links/99.0.0/programs/write-a-node.txt'), 'links with programs\n');
   for (const fingerprint of fingerprintsOf(read('dist/sims/paxos/index.md'))) assert.ok(read(LESSONS).includes(fingerprint));
-  assert.ok(git('grep', '-l', 'sims/SIM/sheet.html', 'tests/released'));
   assert.match(release('99.0.0').stderr, /must be higher than 99\.0\.0/);
 });
 
-test('the next release records only new names, and wants an example of a new message', () => {
-  write('web/microsim.d.ts', read('web/microsim.d.ts').replace('interface MicroSim {', '$&\n  shake(): void;').replace("| { op: '", "$&shake' | '"));
-  commit();
-  assert.match(release('100.0.0').stderr, /needs an example of the message “shake”\./);
-  write('tests/released/next/names.json', JSON.stringify({ parameters: {}, heights: {}, messages: [{ op: 'shake' }] }));
+test('the next release records only new links', () => {
+  write('tests/golden/links/99.0.0/paxos.txt', '?adopt=true&link-version=99.0.0&seed=1
+');
+  write('build/native/tests/golden/links/links', '#!/bin/sh
+for seed in 1 2; do echo "?adopt=true&link-version=100.0.0&seed=$seed"; done
+');
   commit();
   assert.equal(release('100.0.0').status, 0);
-  const { members, messages, addresses } = JSON.parse(read('tests/released/100.0.0/names.json'));
-  assert.deepEqual([members, messages, addresses], [['shake'], [{ op: 'shake' }], []]);
-  assert.ok(!existsSync(join(tree, 'tests/released/next')));
+  assert.equal(read('tests/golden/links/100.0.0/paxos.txt'), '?adopt=true&link-version=100.0.0&seed=2
+');
+  assert.ok(!existsSync(join(tree, 'tests/golden/links/100.0.0/programs/write-a-node.txt')));
 });

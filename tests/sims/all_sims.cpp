@@ -113,7 +113,8 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
       CHECK((question.answer || question.chart_height == 0));
     }
     for (const Control* control : session->controls()) {
-      if (control->place != ControlPlace::explore || control->id == "question") continue;
+      if (control->place != ControlPlace::explore || session->run().is_builtin(control->id))
+        continue;
       INFO(sim->id << ", " << control->id);
       const auto has_it = [&](const Question& each) { return each.has(*control); };
       CHECK(std::count_if(session->page().questions().begin(), session->page().questions().end(),

@@ -1,30 +1,33 @@
-// Links with programs that earlier releases handed out still lead to the same states.
+// Links with programs that earlier releases handed out still open with their program and settings, and run.
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { stateAt } from '../golden/links/programs.mjs';
+import { loadBuiltEngine } from '../../web/generator/engine/engine.mjs';
+import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
+
+const [engine, { unpack }] = await Promise.all([loadBuiltEngine('build/web'), importEditorModule('link')]);
 
 const files = readdirSync('tests/golden/links')
   .map((release) => `tests/golden/links/${release}/programs/write-a-node.txt`)
   .filter(existsSync);
 
-/** What a state promises: all members that `recorded` has. A sentence may be reworded, but it keeps its numbers. */
-function promised(value, recorded, key) {
-  if (key === 'words') return [...`${value}`.replace(/\D/g, '')].sort().join('');
-  if (Array.isArray(value)) return value.map((item, i) => promised(item, recorded?.[i]));
-  if (!value || !recorded || typeof value !== 'object') return value;
-  return Object.fromEntries(Object.keys(recorded).map((name) => [name, promised(value[name], recorded[name], name)]));
-}
-
 test('some release has recorded links with programs', () => assert.ok(files.length));
 
 for (const file of files) {
-  test(`the links in ${file} lead to the recorded states`, () => {
-    for (const entry of readFileSync(file, 'utf8').trim().split('\n\n')) {
-      const [link, state] = entry.split('\n');
-      const recorded = JSON.parse(state);
-      assert.deepEqual({ link, ...promised(stateAt(link), recorded) }, { link, ...promised(recorded, recorded) });
+  test(`the links in ${file} open with all their inputs`, () => {
+    for (const link of readFileSync(file, 'utf8').trim().split('\n')) {
+      const stored = new URLSearchParams(link);
+      const program = unpack(stored.get('program'));
+      stored.set('program', program);
+      const warnings = JSON.parse(engine.openLink('write-a-node', `${stored}`.replaceAll('+', '%20')));
+      const hadOtherRules = stored.get('link-version') === '2' && stored.get('rules') !== '3';
+      assert.equal(warnings.length, hadOtherRules ? 1 : 0, `${link}: ${warnings}`);
+      for (const warning of warnings) assert.match(warning, /may differ/);
+      assert.equal(engine.program(), program, link);
+      for (const { id, value } of JSON.parse(engine.controls()))
+        if (stored.has(id)) assert.equal(`${value}`, stored.get(id), link);
+      assert.equal(engine.press('run'), '', link);
     }
   });
 }

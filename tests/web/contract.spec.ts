@@ -155,7 +155,7 @@ test.describe('window.microsim', () => {
     });
     const [here] = page.url().split('?');
     expect(settings).toMatch(new RegExp(`^${here}\\?n=5&w=2&.*seed=1$`));
-    expect(moment).toMatch(new RegExp(`^${here}\\?n=5&w=3&.*&link-version=2&seed=1&do=w=2@0&at=0$`));
+    expect(moment).toMatch(new RegExp(`^${here}\\?n=5&w=3&.*&link-version=[\\d.]+&seed=1&do=w=2@0&at=0$`));
     for (const what of ['everything', '', 3, null, undefined]) {
       const error = await page.evaluate((what) => {
         try {

@@ -14,7 +14,7 @@ const link = (page: Page) => page.evaluate(() => microsim.link('moment'));
 const text = (page: Page) => page.evaluate(() => JSON.stringify(microsim.state()));
 const queryOf = (address: string) => new URL(address).search;
 /** Without the settings before the seed. */
-const runOf = (address: string) => queryOf(address).replace(/^.*&link-version=2&/, '?');
+const runOf = (address: string) => queryOf(address).replace(/^.*&link-version=[\d.]+&/, '?');
 
 for (const id of SIMS) {
   test(`link, run, link is the identity: ${id}`, slowFor(id), async ({ page }) => {
@@ -53,7 +53,7 @@ test('the settings of the beginning belong to the moment', async ({ page }) => {
     microsim.advance(60);
   });
   const [address, shown] = [await link(page), await text(page)];
-  expect(queryOf(address)).toMatch(/^\?n=7&w=2&r=2&.*&latency=.*&link-version=2&seed=1&do=r=3@0,simulate-write@0&at=[\d.]+&theme=dark$/);
+  expect(queryOf(address)).toMatch(/^\?n=7&w=2&r=2&.*&latency=.*&link-version=[\d.]+&seed=1&do=r=3@0,simulate-write@0&at=[\d.]+&theme=dark$/);
   await openSim(page, queryOf(address));
   expect(await text(page)).toBe(shown);
   await page.evaluate(() => microsim.reset());
@@ -136,7 +136,7 @@ for (const [what, text] of [
 
 test('links from the sims are not changed', () => {
   const folder = join(__dirname, '../golden/links/0.1.0');
-  const links = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/^\??[\w-]+=\S*&at=\S+$/gm) ?? []);
+  const links = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/^\?\S*&at=\S+$/gm) ?? []);
   expect(links.length).toBeGreaterThan(100);
   for (const link of links) expect(repairedQuery({ search: `?${link.replace(/^\?/, '')}`, hash: '' })).toBe(link.replace(/^\?/, ''));
 });

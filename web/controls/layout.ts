@@ -136,11 +136,8 @@ export class ControlLayout {
     this.timeline.show(page);
     const hasWidget = (id: string) => listsAll || !page.unlisted.includes(id);
     const isSetting = (id: string) => id in page.settings;
-    this.stage.show(page, listsAll, ({ controls, listed }) =>
-      take(({ id, place }) => {
-        if (!controls.split(',').includes(id) || place === 'timeline') return false;
-        return listsAll || !listed || (hasWidget(id) && !isSetting(id));
-      }),
+    this.stage.show(page, listsAll, ({ controls }) =>
+      take(({ id }) => controls.split(',').includes(id) && (listsAll || !isSetting(id))),
     );
     const isOffScreen = ({ id, place }: Control) =>
       (place === 'panel' || isSetting(id)) && hasWidget(id) && id !== 'explore' && !(id in page.prompts);

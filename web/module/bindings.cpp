@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "stage/migrations/migrate.hpp"
 #include "stage/model/controls_json.hpp"
 #include "stage/narration/announcer.hpp"
 #include "stage/narration/history.hpp"
@@ -127,6 +128,29 @@ std::string open_query(const std::string& sim_id, const std::string& query) {
   std::vector<std::string> warnings;
   builder->open(query, warnings);
   return warnings_json(warnings);
+}
+
+/// Returns the members of a MigratedLink for the current sim.
+std::string migrated_link_json(const std::string& query) {
+  const MigratedLink link = migrate(session->sim().id, query);
+  Json json;
+  json.object([&] {
+    json.member("query", link.query);
+    json.member("warnings", link.warnings);
+    json.member("retiredMoves", link.retired_moves);
+  });
+  return json.text();
+}
+
+std::string declared_ids() {
+  std::string ids;
+  for (const Control* control : session->run().controls_as_declared())
+    append(ids, {ids.empty() ? "" : ",", control->id});
+  return ids;
+}
+
+void ask_for(const std::string& id) {
+  session->page().ask_for(id);
 }
 
 /// Redirects all calls to a temporary session of another sim, until end_visit(). The page uses this
@@ -741,6 +765,9 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("simIds", &sim_ids_json);
   function("start", &start);
   function("openLink", &open_query);
+  function("migrate", &migrated_link_json);
+  function("declaredIds", &declared_ids);
+  function("askFor", &ask_for);
   function("visit", &visit);
   function("comeBack", &end_visit);
   function("beginWith", &set_initial);

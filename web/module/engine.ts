@@ -13,10 +13,16 @@ export interface Engine {
   start(simId: string, seed: number): string;
   /**
    * Starts a sim and opens a whole query in it: its seed, settings, `do`, `at`, `task` and `story`. A "+" isn't a space.
-   * Returns a JSON array with a warning for each invalid part. A page takes these steps one at a time instead, because
-   * it has parameters of its own to apply in between (page/api/parameters.ts).
+   * Returns a JSON array with a warning for each invalid part or move, and those of migrate(). A page takes these steps
+   * one at a time instead, because it has parameters of its own to apply in between (page/api/parameters.ts).
    */
   openLink(simId: string, query: string): string;
+  /** Rewrites a query that an earlier release may have stored for the current sim. Returns a MigratedLink as JSON. */
+  migrate(query: string): string;
+  /** Returns the comma-separated ids of the controls, in the order in which a URL sets them. */
+  declaredIds(): string;
+  /** Gives this control a widget if it has none and isn't in the scene. */
+  askFor(id: string): void;
   /**
    * Starts a second, offscreen sim and directs all calls to it until comeBack(). Returns false if there is no such sim.
    */
@@ -26,9 +32,8 @@ export interface Engine {
   /** Sets a control's initial value from a URL parameter. Returns '' or a plain-text error. */
   beginWith(id: string, text: string): string;
   /**
-   * Chooses which default settings apply. Call it before beginWith() with the names of the URL parameters, such as
-   * "n,seed,at". The names show whether the URL is a saved link, which must keep the defaults it was created with.
-   * They also choose the view: some sims open in the Simulation view unless a parameter asks for the story.
+   * Chooses the default seed and view. Call it before beginWith() with the names of the URL parameters, such as
+   * "n,seed,at". Some sims open in the Simulation view unless a parameter asks for the story.
    */
   chooseDefaults(names: string): void;
   /** Replaces the string table. `table` alternates keys and strings, each NUL-terminated. */
@@ -236,14 +241,20 @@ export interface PaneState {
   height: number;
 }
 
+export interface MigratedLink {
+  query: string;
+  /** Says so if the result may differ from the one that was stored. */
+  warnings: string[];
+  /** The ids of the moves whose controls are gone. They are still in the query. */
+  retiredMoves: string[];
+}
+
 /** One of the questions under Experiments. */
 export interface QuestionState extends PaneState {
   id: string;
   words: string;
   /** Comma-separated control ids, such as "rate,burst". */
   controls: string;
-  /** An unlisted question appears only if a URL or a script asks for it. */
-  listed: boolean;
   /** Whether this is the question on the stage. Only that one has `lines` and `table`. */
   open: boolean;
   /** The finding, then any further paragraphs. One with a line break is code. */
@@ -400,7 +411,7 @@ export interface Page {
   settings: Record<string, SettingEffect>;
   /** By id, why a setting has no effect with the current values of the others. */
   irrelevant: Record<string, string>;
-  /** The controls that get no widget. See Control::on_request(). */
+  /** The controls that get no widget. See PageState::lists(). */
   unlisted: string[];
   /** False if `only` is in use. */
   offersEverything: boolean;

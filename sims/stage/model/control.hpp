@@ -39,17 +39,16 @@ enum class Shown : std::uint8_t {
   in_settings,  ///< the default; a figure has it in its menu
   main,         ///< on the first screen
   in_scene,     ///< only where the view draws it, such as on a chip
-  never         ///< only scripts, links and the story use it
+  never         ///< nowhere, unless a task, a guide or `only` asks for a widget
 };
 
-/// The `place` that microsim.controls() reports. It also decides when a link applies the control's value
-/// (see control_order), so a released control must keep its place.
+/// The `place` that microsim.controls() reports.
 enum class ControlPlace {
   picture,   ///< as a clickable part of the scene, such as a node
   panel,     ///< among the controls that are visible from the start, or under Settings
   timeline,  ///< in the timeline
   explore,   ///< in the Experiments panel
-  parameter  ///< nowhere on screen, only as a URL parameter
+  parameter  ///< nowhere on a plain page
 };
 
 /// The value of a slider, a toggle, or a choice (an option's id).
@@ -88,7 +87,6 @@ struct Control {
 
   // The methods below set these.
   bool is_main = false;
-  bool is_on_request = false;
   std::optional<Effect> declared_effect;  // nullopt unless it is a setting
   Text experiment;                        // the question that it appears under, if any
 
@@ -154,11 +152,6 @@ struct Control {
   Control& in_experiment(Text question) {
     place = ControlPlace::explore;
     experiment = question;
-    return *this;
-  }
-  /// Gives the control a widget only if a task, a guide or a URL asks for it.
-  Control& on_request() {
-    is_on_request = true;
     return *this;
   }
   /// Calls `adjust` after the value has changed, before its effect.

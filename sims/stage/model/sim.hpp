@@ -29,8 +29,6 @@ struct Question {
   /// Fills in Canvas::answer() and draws the chart in the box. See `draw_with_model` in draw/view.hpp.
   void (*answer)(Canvas&, const Box&, const Model&) = nullptr;
   int chart_height = 0;  // in CSS pixels; 0 for no chart
-  /// An unlisted question appears only if a URL or a script asks for it by id.
-  bool is_listed = true;
 
   /// Whether the control appears under this question.
   bool has(const Control& control) const {
@@ -57,12 +55,8 @@ struct Sim {
   /// The events that get a labeled mark on the timeline: each Mark's id, and a label of one to three
   /// words.
   std::span<const Named> moments{};
-  /// Defaults that have changed since the sim's release, as a query string: "lag=200&level=causal".
-  /// Saved links start from the model as constructed, so the model's initial values must not
-  /// change.
-  std::string_view defaults{};
   /// The Simulation view's seed if the URL has none, for a sim in which seed 1 gives an untypical run.
-  /// Saved links and the story don't use it.
+  /// The story doesn't use it.
   std::uint32_t default_seed = 1;
   /// Creates the editor's state. Null unless the user writes a program in this sim (see
   /// editor_state.hpp).

@@ -117,12 +117,8 @@ struct Task {
   // The starting state: the sim's defaults, then `settings`, then `start`. The first step has no
   // seed and no start, and a URL's settings take the place of the defaults there.
   std::string_view settings{};  // "n=3&w=2"
-  /// What `settings` was in an earlier release, so that links to runs of that time still open the task.
-  std::optional<std::string_view> former_settings{};
-  std::uint32_t seed = 0;  // 0 for the page's
+  std::uint32_t seed = 0;       // 0 for the page's
   std::string_view start{};
-  /// What `start` was in an earlier release, for the same reason as `former_settings`.
-  std::optional<std::string_view> former_start{};
   /// Returns a script that replaces `start`, to keep what the learner chose in the step before, or
   /// nothing. It must take at least as long as `start`, and have at least as many commands.
   ModelFunction<std::string> carry{};

@@ -41,10 +41,7 @@ bool belongs_in_caption(const Session& session, const Control& control, const Mo
 // Summarizes the settings that affect the run, leaving out playback and display controls.
 std::string settings_summary(const Session& session, const Still& still) {
   std::unique_ptr<Model> default_figure;
-  if (is_full_figure(session, still)) {
-    default_figure = session.sim().make_model(1);
-    (void)InitialSettings{1, session.sim().defaults}.apply_to(*default_figure);
-  }
+  if (is_full_figure(session, still)) default_figure = session.sim().make_model(1);
   std::string text;
   for (const Control* control : session.controls()) {
     const bool shown =

@@ -9,7 +9,7 @@ namespace {
 
 bool affects_scene(const Control& control) {
   if (const auto effect = control.declared_effect) return *effect != Effect::changes_view;
-  return control.place != ControlPlace::explore || control.is_on_request;
+  return control.place != ControlPlace::explore;
 }
 
 std::string fault_name(const Model& model, const Mark& move, Fault fault) {

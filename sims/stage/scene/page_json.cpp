@@ -42,27 +42,19 @@ void write_answer(Json& json, const Answer& answer) {
   });
 }
 
-// The stage has room for one question. If all of them are open, that is the first listed one.
+// The stage has room for one question. If all of them are open, that is the first.
 const Question* shown_question(const PageState& page) {
   for (const Question& question : page.questions()) {
-    if (page.is_open(question) && (question.is_listed || page.question() == question.id))
-      return &question;
+    if (page.is_open(question)) return &question;
   }
-  // A URL can open Experiments in a sim that lists none.
-  if (!page.questions().empty() && page.is_open(page.questions().front()))
-    return &page.questions().front();
   return nullptr;
 }
 
 // Comma-separated, in the order of declaration: "rate,burst".
 std::string control_ids_of(const Question& question, const Session& session) {
   std::string ids;
-  const auto add = [&](const Control& control) {
+  for (const Control& control : session.model().controls().all()) {
     if (question.has(control)) append(ids, {ids.empty() ? "" : ",", control.id});
-  };
-  for (const Control& control : session.model().controls().all()) add(control);
-  for (const Control* control : session.controls()) {
-    if (session.run().is_builtin(control->id)) add(*control);
   }
   return ids;
 }
@@ -75,7 +67,6 @@ void write_pane(Json& json, const Session& session, Pane pane) {
   json.member("id", question.id);
   json.member("words", question.words.view());
   json.member("controls", control_ids_of(question, session));
-  json.member("listed", question.is_listed);
   json.member("open", is_shown);
   if (is_shown) write_answer(json, answer_of(session, pane));
 }
@@ -122,9 +113,10 @@ void write_marks(Json& json, const Session& session) {
 // Whether the task on screen is about this control, and the scene doesn't show it.
 bool is_wanted(const Session& session, const Control& control) {
   const TaskPlayer& player = session.tasks();
-  return player.is_in_task() && control.place == ControlPlace::panel &&
-         player.task().uses(control.id) && session.page().offers(control) &&
-         !is_listed(control.id, player.story()->drawn_controls);
+  const bool can_have_widget =
+      control.place == ControlPlace::panel || control.place == ControlPlace::parameter;
+  return player.is_in_task() && can_have_widget && player.task().uses(control.id) &&
+         session.page().offers(control) && !is_listed(control.id, player.story()->drawn_controls);
 }
 
 void write_task_controls(Json& json, const Session& session) {

@@ -6,7 +6,7 @@ namespace microsims {
 
 ActiveRun::ActiveRun(const Sim& sim, std::uint32_t seed)
     : sim_(&sim),
-      settings_(sim, seed, builtin_controls_),
+      settings_(seed, builtin_controls_),
       editor_(sim.make_editor ? sim.make_editor() : nullptr),
       timeline_(new_model(initial())),
       playback_(timeline_, sim.narrator()) {}
@@ -15,9 +15,19 @@ const Controls& ActiveRun::control_set_for(std::string_view id) const {
   return is_builtin(id) ? builtin_controls_ : model().controls();
 }
 
+std::vector<const Control*> ActiveRun::controls_as_declared() const {
+  std::vector<const Control*> declared;
+  for (const Controls* controls : {&model().controls(), &builtin_controls_}) {
+    for (const Control& control : controls->all()) declared.push_back(&control);
+  }
+  return declared;
+}
+
 void ActiveRun::rebuild_control_list() {
   controls_.clear();
-  for (const ControlPlace place : control_order) {
+  for (const ControlPlace place :
+       {ControlPlace::panel, ControlPlace::picture, ControlPlace::timeline, ControlPlace::explore,
+        ControlPlace::parameter}) {
     for (const Controls* controls : {&model().controls(), &std::as_const(builtin_controls_)}) {
       for (const Control& control : controls->all()) {
         if (control.place == place) controls_.push_back(&control);
@@ -40,6 +50,7 @@ void ActiveRun::start(const RunRecipe& run) {
     timeline_.wait_until(move.at);
     timeline_.append(move.command, move.continues_gesture);
   }
+  for (const UnmadeMove& move : run.unmade) timeline_.keep_unmade(move);
   if (run.end > 0ms) timeline_.wait_until(run.end);
   playback_.after_restart();
   after_jump();

@@ -40,8 +40,10 @@ class ActiveRun {
 
   // Controls.
 
-  /// The model's controls and the built-in ones, in control_order.
+  /// The model's controls and the built-in ones, grouped by their place on the page.
   const std::vector<const Control*>& controls() const { return controls_; }
+  /// The same, in the order in which a link sets them.
+  std::vector<const Control*> controls_as_declared() const;
   /// The set in which to look up this id: the built-in controls or the model's.
   const Controls& control_set_for(std::string_view id) const;
   bool is_builtin(std::string_view id) const { return builtin_controls_.find(id) != nullptr; }

@@ -36,15 +36,13 @@ Control& declare_panel_toggle(Controls& controls, const char* id, Text label, Pa
 }
 
 void declare_pause(Controls& controls, Session& session) {
-  controls
-      .toggle(
-          "pause", stage_texts::pause, [&session] { return session.playback().paused(); },
-          [&session](bool pause) {
-            Playback& playback = session.playback();
-            if (pause) return playback.pause(Playback::State::paused_by_user);
-            playback.resume();
-          })
-      .experiment = stage_texts::ask_time;
+  controls.toggle(
+      "pause", stage_texts::pause, [&session] { return session.playback().paused(); },
+      [&session](bool pause) {
+        Playback& playback = session.playback();
+        if (pause) return playback.pause(Playback::State::paused_by_user);
+        playback.resume();
+      });
 }
 
 // Declares the controls that move through the run: back, forward, the time slider, and the button
@@ -122,21 +120,19 @@ void declare_speed(Controls& controls, Playback& playback) {
   std::vector<Option> options;
   for (const SpeedOption& option : speed_options)
     options.push_back({std::string{option.id}, option.label});
-  controls
-      .choice(
-          "speed", stage_texts::speed, options,
-          [&playback] {
-            for (const SpeedOption& option : speed_options) {
-              if (option.factor == playback.speed()) return option.id;
-            }
-            return std::string_view{};
-          },
-          [&playback](std::string_view id) {
-            for (const SpeedOption& option : speed_options) {
-              if (option.id == id) playback.set_speed(option.factor);
-            }
-          })
-      .in_experiment(stage_texts::ask_time);
+  controls.choice(
+      "speed", stage_texts::speed, options,
+      [&playback] {
+        for (const SpeedOption& option : speed_options) {
+          if (option.factor == playback.speed()) return option.id;
+        }
+        return std::string_view{};
+      },
+      [&playback](std::string_view id) {
+        for (const SpeedOption& option : speed_options) {
+          if (option.id == id) playback.set_speed(option.factor);
+        }
+      });
 }
 
 void declare_all(Controls& controls, Session& session, PageState& page) {
@@ -149,23 +145,23 @@ void declare_all(Controls& controls, Session& session, PageState& page) {
   declare_pause(controls, session);
   declare_navigation(controls, session.timeline());
   if (!session.model().lanes().empty()) {
-    declare_panel_toggle(controls, "diagram", stage_texts::diagram, page, Panel::messages)
-        .is_on_request = !session.sim().has_messages_tab;
+    declare_panel_toggle(controls, "diagram", stage_texts::diagram, page, Panel::messages);
     declare_faults(controls, session.timeline());
   }
   controls.place(ControlPlace::timeline, first_timeline_index);
 
-  if (has_experiments) {
-    declare_question(controls, page);
-    controls.place(ControlPlace::explore, "question");
+  const std::size_t first_explore_index = controls.all().size();
+  if (has_experiments) declare_question(controls, page);
+  // Beside an editor, the page has no room for the clock's settings.
+  if (!session.editor()) {
     controls.group(stage_texts::time);
-    controls.button("step", stage_texts::step, [&session] { session.step(); })
-        .in_experiment(stage_texts::ask_time);
+    controls.button("step", stage_texts::step, [&session] { session.step(); });
     declare_speed(controls, session.playback());
   }
+  controls.place(ControlPlace::explore, first_explore_index);
 
   if (page.shows_timeline()) return;
-  // The timeline is hidden, so move Pause into Experiments and take its other controls off the page.
+  // The timeline is hidden, so move Pause to Settings and take its other controls off the page.
   controls.place(ControlPlace::explore, "pause");
   for (const char* id : {"time-back", "time-on", "time", "other-run", "diagram"}) {
     controls.place(ControlPlace::parameter, id);

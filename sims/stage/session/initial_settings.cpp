@@ -6,10 +6,6 @@ namespace microsims {
 
 std::optional<std::string_view> InitialSettings::value_of(std::string_view id) const {
   std::optional<std::string_view> text;
-  for (std::string_view rest = defaults; !rest.empty();) {
-    std::string_view parameter = take_until(rest, '&');
-    if (take_until(parameter, '=') == id) text = parameter;
-  }
   for (const auto& [given_id, given_text] : values) {
     if (given_id == id) text = given_text;
   }
@@ -37,21 +33,19 @@ std::optional<Error> InitialSettings::apply_to(const Model& model, std::string* 
     if (const auto text = value_of(id)) (void)model.controls().preset(id, *text);
   }
   std::optional<Error> last_error;
-  for (const ControlPlace place : control_order) {
-    for (const Control& control : model.controls().all()) {
-      if (control.place != place || control.kind == ControlKind::button) continue;
-      const auto text = value_of(control.id);
-      const bool is_preset = text && is_listed(control.id, disabled);
-      auto error = text && !is_preset ? model.controls().set_text(control.id, *text) : std::nullopt;
-      if (query && (control.is_enabled() || is_preset)) {
-        // Write the value that was requested rather than the control's current value, which the
-        // model may have adjusted.
-        const Value value =
-            text && !error ? *model.controls().value_of(control.id, *text) : control.value();
-        *query += query_parameter(control, value);
-      }
-      if (!values.empty() && values.back().first == control.id) last_error = std::move(error);
+  for (const Control& control : model.controls().all()) {
+    if (control.kind == ControlKind::button) continue;
+    const auto text = value_of(control.id);
+    const bool is_preset = text && is_listed(control.id, disabled);
+    auto error = text && !is_preset ? model.controls().set_text(control.id, *text) : std::nullopt;
+    if (query && (control.is_enabled() || is_preset)) {
+      // Write the value that was requested rather than the control's current value, which the
+      // model may have adjusted.
+      const Value value =
+          text && !error ? *model.controls().value_of(control.id, *text) : control.value();
+      *query += query_parameter(control, value);
     }
+    if (!values.empty() && values.back().first == control.id) last_error = std::move(error);
   }
   return last_error;
 }

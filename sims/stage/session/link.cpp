@@ -1,6 +1,7 @@
 #include "stage/session/link.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "stage/session/link_format.hpp"
 #include "stage/session/session_builder.hpp"
@@ -19,6 +20,31 @@ std::string task_parameter(const Session& session) {
   return task.empty() ? task : phrase({"task=", task, "&"});
 }
 
+// The moves up to now, including those that couldn't be made, with values that outlast this release.
+std::vector<TimedCommand> commands_to_store(const Session& session) {
+  const Timeline& timeline = session.timeline();
+  const std::vector<UnmadeMove> unmade = timeline.unmade_until(timeline.position());
+  std::vector<TimedCommand> commands;
+  auto next_unmade = unmade.begin();
+  const auto add_unmade = [&](std::size_t applied) {
+    for (; next_unmade != unmade.end() && next_unmade->applied == applied; ++next_unmade)
+      commands.push_back({next_unmade->at, next_unmade->command});
+  };
+  std::size_t applied = 0;
+  add_unmade(applied);
+  for (const TimedCommand& move : timeline.past()) {
+    Command command = move.command;
+    if (fault_of(command.id)) {
+      command.value = move.message;
+    } else if (command.value) {
+      command.value = session.find(command.id)->to_link_value(*command.value);
+    }
+    commands.push_back({move.at, std::move(command)});
+    add_unmade(++applied);
+  }
+  return commands;
+}
+
 }  // namespace
 
 std::string settings_query(const Session& session) {
@@ -35,7 +61,7 @@ std::string settings_query(const Session& session) {
     });
   };
   std::string query;
-  for (const Control* control : session.controls()) {
+  for (const Control* control : session.run().controls_as_declared()) {
     const bool builtin = is_builtin(session, control);
     const bool is_setting = control->kind != ControlKind::button && control->is_enabled() &&
                             control->place != ControlPlace::timeline &&
@@ -54,7 +80,7 @@ std::string settings_query(const Session& session) {
     }
     query += query_parameter(*control, control->value());
   }
-  append(query, {task_parameter(session), "link-version=", link_version,
+  append(query, {task_parameter(session), "link-version=", link_version(),
                  "&seed=", session.run().initial().seed});
   if (session.editor()) query += session.editor()->query(session.model());
 
@@ -78,11 +104,7 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
     return Error{Error::Kind::range,
                  fill(stage_texts::beginning_gone, {{"most", Timeline::max_commands}})};
   }
-  const auto past_commands = timeline.past();
-  std::vector<TimedCommand> commands{past_commands.begin(), past_commands.end()};
-  for (auto& [at, command, gesture] : commands) {
-    if (command.value) command.value = session.find(command.id)->to_link_value(*command.value);
-  }
+  const std::vector<TimedCommand> commands = commands_to_store(session);
   const std::string do_parameter = write_commands(commands);
   if (commands.size() > max_link_commands || do_parameter.size() > max_link_bytes) {
     return Error{Error::Kind::range,
@@ -102,7 +124,7 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
     if (page.question() != "all") append(query, {"question=", page.question(), "&"});
   }
   if (page.panel() == Panel::messages) query += "diagram=true&";
-  append(query, {task_parameter(session), "link-version=", link_version,
+  append(query, {task_parameter(session), "link-version=", link_version(),
                  "&seed=", session.run().initial().seed});
   if (session.editor()) query += session.editor()->query(*initial_model);
   if (!do_parameter.empty()) append(query, {"&do=", do_parameter});

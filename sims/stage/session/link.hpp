@@ -1,10 +1,10 @@
 #pragma once
 // Converts between sessions and URL query strings. link_format.hpp has the syntax.
 //
-//   n=5&w=3&link-version=2&seed=1                            a link to settings
-//   n=5&w=3&link-version=2&seed=1&do=simulate-write@0&at=2   a link to a moment
+//   n=5&w=3&link-version=1.2.0&seed=1                            a link to settings
+//   n=5&w=3&link-version=1.2.0&seed=1&do=simulate-write@0&at=2   a link to a moment
 //
-// Links that users have saved must keep opening the same state; tests/golden/links checks that.
+// A link from an earlier release goes through stage/migrations first.
 
 #include <memory>
 #include <optional>

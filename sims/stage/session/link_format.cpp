@@ -34,12 +34,16 @@ std::optional<LinkEntry> read_entry(std::string_view text, std::vector<std::stri
   entry.at = *at;
   const std::string_view command = text.substr(0, at_sign);
   const std::size_t equals = command.find('=');
-  entry.id = command.substr(0, equals);
+  entry.id = decoded(command.substr(0, equals));
   if (equals != command.npos) entry.value = decoded(command.substr(equals + 1));
   return entry;
 }
 
 }  // namespace
+
+std::string_view link_version() {
+  return MICROSIMS_VERSION;
+}
 
 std::string format_link_time(Milliseconds at) {
   std::string text = std::to_string(at / 1s);
@@ -109,12 +113,17 @@ std::string query_parameter(const Control& control, const Value& value) {
   return phrase({control.id, "=", encoded(text_of(control.to_link_value(value))), "&"});
 }
 
+std::string with_plain_separators(std::string_view commands) {
+  return commands.find('@') == commands.npos ? decoded(commands) : std::string{commands};
+}
+
 std::string write_commands(const std::vector<TimedCommand>& commands) {
   std::string text;
-  for (const auto& [at, command, gesture] : commands) {
-    append(text, {text.empty() ? "" : ",", command.id});
+  for (const TimedCommand& move : commands) {
+    const Command& command = move.command;
+    append(text, {text.empty() ? "" : ",", encoded(command.id)});
     if (command.value) append(text, {"=", encoded(text_of(*command.value))});
-    append(text, {"@", format_link_time(at)});
+    append(text, {"@", format_link_time(move.at)});
   }
   return text;
 }

@@ -1,7 +1,7 @@
 #pragma once
 // The syntax of links. The `do` parameter lists commands, each with its time in seconds:
 //
-//   do=partition@0.4,heal@13.2,manual-balance=600@15
+//   do=partition@0.4,drop=write.1.3@2,manual-balance=600@15
 //
 // Values are percent-encoded, so they can contain commas and other separators.
 
@@ -14,8 +14,8 @@
 
 namespace microsims {
 
-/// The value of `link-version` in generated links. Links from 0.3.0 and earlier don't have it.
-constexpr int link_version = 2;
+/// The value of `link-version` in new links: this release, such as "1.2.0".
+std::string_view link_version();
 
 /// Limits on the `do` parameter: its number of entries, and its length in bytes.
 constexpr std::size_t max_link_commands = 500, max_link_bytes = 8192;
@@ -33,6 +33,9 @@ std::string decoded(std::string_view text);
 
 /// One URL parameter with a trailing separator: "n=5&".
 std::string query_parameter(const Control& control, const Value& value);
+
+/// The value of a `do` parameter, decoded if some tool has encoded its separators too.
+std::string with_plain_separators(std::string_view commands);
 
 /// Formats the value of the `do` parameter.
 std::string write_commands(const std::vector<TimedCommand>& commands);

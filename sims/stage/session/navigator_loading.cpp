@@ -43,8 +43,8 @@ void Navigator::join_task(std::size_t index) {
   const auto initial_model = run_.sim().make_model(run_.initial().seed);
   std::string given;
   (void)run_.initial().apply_to(*initial_model, &given);
-  const auto was_given = [&](std::string_view task_settings) {
-    const InitialSettings settings = run_.settings().for_task(task_settings, task.seed);
+  const auto has_task_settings = [&] {
+    const InitialSettings settings = run_.settings().for_task(task.settings, task.seed);
     std::string wanted;
     (void)settings.apply_to(*run_.sim().make_model(settings.seed), &wanted);
     return given == wanted && settings.seed == run_.initial().seed;
@@ -54,8 +54,7 @@ void Navigator::join_task(std::size_t index) {
   // a program, because each edit and each search gives it other settings.
   const bool is_edited = run_.editor() && (has_run || !has_default_settings(*initial_model, "") ||
                                            !run_.editor()->query(run_.model()).empty());
-  if (index == 0 || is_edited || was_given(task.settings) ||
-      (has_run && task.former_settings && was_given(*task.former_settings))) {
+  if (index == 0 || is_edited || has_task_settings()) {
     tasks_.join(index, *initial_model);
     if (!run_.editor()) tasks_.find_first_verdict(*initial_model);
   } else {
@@ -75,9 +74,8 @@ void Navigator::join_task(std::size_t index) {
 }
 
 bool Navigator::has_default_settings(const Model& initial_model, std::string_view unrelated) const {
-  if (run_.initial().values.empty() && run_.initial().defaults == run_.sim().defaults) return true;
+  if (run_.initial().values.empty()) return true;
   const auto default_model = run_.sim().make_model(run_.initial().seed);
-  (void)InitialSettings{run_.initial().seed, run_.sim().defaults}.apply_to(*default_model);
   for (const Control& control : default_model->controls().all()) {
     if (control.kind == ControlKind::button || is_listed(control.id, unrelated)) continue;
     if (initial_model.controls().find(control.id)->value() != control.value()) return false;

@@ -11,7 +11,6 @@ InitialSettings PageSettings::for_simulation() const {
 InitialSettings PageSettings::for_task(std::string_view values, std::uint32_t seed) const {
   InitialSettings settings = without_model_values(loaded());
   settings.seed = seed ? seed : story_seed();
-  settings.defaults = sim_->defaults;
   settings.add(values);
   return settings;
 }
@@ -27,11 +26,6 @@ void PageSettings::use(InitialSettings settings) {
   if (!loaded_) loaded_ = current_;
   current_ = std::move(settings);
   if (current_ == *loaded_) loaded_.reset();
-}
-
-bool PageSettings::drop_defaults() {
-  if (loaded_) loaded_->defaults = {};
-  return !std::exchange(current_.defaults, {}).empty();
 }
 
 void PageSettings::set_simulation_seed(std::uint32_t seed) {

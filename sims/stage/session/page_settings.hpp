@@ -4,16 +4,15 @@
 
 #include <optional>
 
-#include "stage/model/sim.hpp"
 #include "stage/session/initial_settings.hpp"
 
 namespace microsims {
 
 class PageSettings {
  public:
-  /// `sim` and `builtin_controls` must outlive this.
-  PageSettings(const Sim& sim, std::uint32_t seed, const Controls& builtin_controls)
-      : sim_(&sim), builtin_controls_(&builtin_controls), current_{seed, sim.defaults} {}
+  /// `builtin_controls` must outlive this.
+  PageSettings(std::uint32_t seed, const Controls& builtin_controls)
+      : builtin_controls_(&builtin_controls), current_{seed} {}
 
   /// What the run on screen started from.
   const InitialSettings& current() const { return current_; }
@@ -39,15 +38,12 @@ class PageSettings {
   // While the page loads.
 
   InitialSettings& edit() { return current_; }
-  /// Drops Sim::defaults, and returns whether there were any.
-  bool drop_defaults();
   /// Changes the Simulation view's seed. Tasks keep the previous one.
   void set_simulation_seed(std::uint32_t seed);
   /// A link to a task spells out that task's settings, which the Simulation view must not inherit.
   void set_are_of_task(bool are_of_task) { are_of_task_ = are_of_task; }
 
  private:
-  const Sim* sim_;
   const Controls* builtin_controls_;
   InitialSettings current_;
   std::optional<InitialSettings> loaded_;    // only while they differ from current_

@@ -20,16 +20,14 @@ std::string main_ids_and_reset(std::span<const Control* const> controls) {
 }  // namespace
 
 PageState::PageState(const Sim& sim)
-    : only_first_(sim.only_first), questions_(sim.questions.begin(), sim.questions.end()) {
-  if (questions_.empty()) return;
-  // The page has the clock controls under Settings, but `question=time` is a released URL parameter.
-  questions_.push_back({.id = "time", .words = stage_texts::ask_time, .is_listed = false});
-}
+    : only_first_(sim.only_first),
+      questions_(sim.questions),
+      has_messages_tab_(sim.has_messages_tab) {}
 
 void PageState::set_open(Panel panel, bool open) {
   if (open) {
     panel_ = panel;
-    if (panel == Panel::messages) ask_for("diagram");
+    if (panel == Panel::messages) has_messages_tab_ = true;
   } else if (panel_ == panel) {
     panel_ = Panel::none;
   }
@@ -94,22 +92,21 @@ void PageState::ask_for(std::string_view control) {
 }
 
 bool PageState::lists(const Control& control) const {
-  if (!offers_everything() || is_listed(control.id, requested_ids_)) return true;
+  if (!offers_everything()) return true;
   if (control.id == "step") return !shows_timeline_;  // the timeline has Next event
-  return !control.is_on_request;
+  if (control.id == "diagram") return has_messages_tab_;
+  return control.place != ControlPlace::parameter || is_listed(control.id, requested_ids_);
 }
 
 bool PageState::on_first_screen(const Control& control) const {
   const ControlPlace place = control.place;
   if (place == ControlPlace::picture || place == ControlPlace::timeline) return false;
   if (control.id == "explore" || control.id == "question" || control.prompt) return false;
-  // Under `only=first`, a ControlPlace::parameter control gets no widget. That list has it only
-  // so that the user can still operate it by clicking the scene.
-  if (place == ControlPlace::parameter && offered_ids_ == only_first_) return false;
   if (!offered_ids_.empty()) return is_listed(control.id, offered_ids_);
   if (control.id == "reset") return true;
+  if (place == ControlPlace::parameter) return is_listed(control.id, requested_ids_);
   if (place != ControlPlace::panel && !control.declared_effect) return false;
-  return control.is_main && lists(control);
+  return control.is_main;
 }
 
 }  // namespace microsims

@@ -6,7 +6,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "stage/model/sim.hpp"
 
@@ -26,9 +25,8 @@ class PageState {
   void stow_panel();
   void restore_panel();
 
-  /// The entries of Experiments: the sim's questions, then a built-in one with the clock controls.
-  /// Empty if the sim has no questions.
-  const std::vector<Question>& questions() const { return questions_; }
+  /// The entries of Experiments.
+  std::span<const Question> questions() const { return questions_; }
   /// The id of the expanded question, or "all" or "none".
   std::string_view question() const { return question_; }
   /// Expands the question with this id, or "all" or "none". Selecting a single question also opens
@@ -48,7 +46,7 @@ class PageState {
   /// Whether the page lets the user operate this control. See offer_only().
   bool offers(const Control& control) const;
   bool offers_everything() const { return offered_ids_.empty(); }
-  /// Gives a control its widget, if it has one only on request.
+  /// Gives a widget to a control that is Shown::never, because a guide uses it.
   void ask_for(std::string_view control);
   /// Whether an offered control has a widget. With `only`, each one does.
   bool lists(const Control& control) const;
@@ -58,11 +56,12 @@ class PageState {
  private:
   std::string_view only_first_;
   Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
-  std::vector<Question> questions_;
+  std::span<const Question> questions_;
   std::string question_ = "all", stowed_question_;
   std::string offered_ids_;    // comma-separated ids; empty means that all controls are offered
   std::string requested_ids_;  // see ask_for()
   bool shows_timeline_ = true;
+  bool has_messages_tab_;
 };
 
 }  // namespace microsims

@@ -45,7 +45,7 @@ MessageNumber counterpart_of(const Message& wanted, const Model& replayed) {
 bool survives_reset(const Control& control) {
   if (control.declared_effect) return true;
   if (control.kind == ControlKind::button || control.prompt) return false;
-  return control.place == ControlPlace::explore && !control.is_on_request;
+  return control.place == ControlPlace::explore;
 }
 
 void carry_settings(const RunRecipe& run, const Model& model, Carry which, InitialSettings& next) {

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "stage/migrations/migrate.hpp"
 #include "stage/session/builtin_controls.hpp"
 #include "stage/text/figures.hpp"
 #include "stage/text/sentences.hpp"
@@ -11,14 +12,20 @@
 namespace microsims {
 namespace {
 
-// The decoded value of the first parameter with this name.
-std::optional<std::string> find_parameter(std::string_view query, std::string_view name) {
+// The value of the first parameter with this name, as written.
+std::optional<std::string_view> find_raw_parameter(std::string_view query, std::string_view name) {
   if (query.starts_with('?')) query.remove_prefix(1);
   while (!query.empty()) {
     std::string_view parameter = take_until(query, '&');
-    if (take_until(parameter, '=') == name) return decoded(parameter);
+    if (take_until(parameter, '=') == name) return parameter;
   }
   return std::nullopt;
+}
+
+std::optional<std::string> find_parameter(std::string_view query, std::string_view name) {
+  const auto text = find_raw_parameter(query, name);
+  if (!text) return std::nullopt;
+  return decoded(*text);
 }
 
 std::string parameter_names_of(std::string_view query) {
@@ -29,12 +36,6 @@ std::string parameter_names_of(std::string_view query) {
     append(names, {take_until(parameter, '='), ","});
   }
   return names;
-}
-
-bool is_generated_link(std::string_view parameter_names) {
-  const auto has = [parameter_names](const char* name) { return is_listed(name, parameter_names); };
-  // Up to 0.3.0, a link to settings had no link-version, but it always had both a speed and a seed.
-  return has("link-version") || has("do") || has("at") || (has("speed") && has("seed"));
 }
 
 bool asks_for_story(std::string_view parameter_names) {
@@ -51,12 +52,15 @@ std::uint32_t SessionBuilder::seed_of(std::string_view query) {
   return seed ? static_cast<std::uint32_t>(std::strtoul(seed->c_str(), nullptr, 10)) : 1;
 }
 
-void SessionBuilder::open(std::string_view query, std::vector<std::string>& warnings) {
+void SessionBuilder::open(std::string_view stored_query, std::vector<std::string>& warnings) {
+  const MigratedLink link = migrate(session_->sim().id, stored_query);
+  warnings.insert(warnings.end(), link.warnings.begin(), link.warnings.end());
+  const std::string_view query = link.query;
   choose_defaults(parameter_names_of(query));
 
   // Copy the ids, because set_initial() may replace the model and its controls.
   std::vector<std::string> ids;
-  for (const Control* control : session_->controls()) ids.push_back(control->id);
+  for (const Control* control : session_->run().controls_as_declared()) ids.push_back(control->id);
   if (session_->editor()) ids.emplace_back("program");
   for (const std::string& id : ids) {
     const auto text = find_parameter(query, id);
@@ -64,10 +68,10 @@ void SessionBuilder::open(std::string_view query, std::vector<std::string>& warn
     if (const auto error = set_initial(id, *text)) warnings.push_back(error->reason);
   }
 
-  const auto commands = find_parameter(query, "do");
+  const auto commands = find_raw_parameter(query, "do");
   const auto at = find_parameter(query, "at");
   if (commands || at) {
-    for (std::string& warning : play(commands.value_or(""), at))
+    for (std::string& warning : play(with_plain_separators(commands.value_or("")), at))
       warnings.push_back(std::move(warning));
   }
   if (const auto task = find_parameter(query, "task")) {
@@ -78,13 +82,11 @@ void SessionBuilder::open(std::string_view query, std::vector<std::string>& warn
 }
 
 void SessionBuilder::choose_defaults(std::string_view parameter_names) {
-  if (is_generated_link(parameter_names)) {
-    is_generated_link_ = true;
-    // Sim::defaults can change between releases, and a saved link must keep opening the same state.
-    if (session_->run().settings().drop_defaults()) session_->reset();
-  } else if (!is_listed("seed", parameter_names)) {
-    use_default_seed();
-  }
+  const auto has = [parameter_names](const char* name) { return is_listed(name, parameter_names); };
+  is_generated_link_ = has("link-version");
+  // A run in a task needs the task's seed.
+  const bool plays_task = has("task") && (has("do") || has("at"));
+  if (!has("seed") && !is_generated_link_ && !plays_task) use_default_seed();
   if (session_->sim().is_specified && !asks_for_story(parameter_names))
     session_->navigator().leave_story(false);
 }
@@ -120,21 +122,15 @@ std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::strin
   // If a URL opens both panels, Experiments wins.
   if (id == "diagram" && session.page().panel() == Panel::experiments)
     return session.run().control_set_for(id).validate_text(id, text);
-  // Sim::defaults has already been applied, and its side effects can't be undone. So overriding a
-  // default means building a new model.
   const Control* control = session.model().controls().find(id);
-  const bool is_setting = control && control->kind != ControlKind::button;
   const std::uint32_t seed = settings.current().seed;
-  bool needs_new_model = is_setting && !settings.current().defaults.empty();
+  bool needs_new_model = false;
   // Only a generated link may give a disabled setting its value. In an author's URL, it is a mistake.
   if (is_generated_link_ && control && !control->is_enabled() && control->declared_effect) {
     if (auto error = sim.make_model(seed)->controls().preset(id, text)) return error;
     append(settings.edit().disabled, {id, ","});
     needs_new_model = true;
   }
-  // A generated link spells out every setting, so there only a changed value asks for its control.
-  const bool is_asked_for =
-      is_setting && (!is_generated_link_ || text_of(control->value()) != text);
   settings.edit().values.emplace_back(id, text);
   if (auto error = needs_new_model ? settings.current().apply_to(*sim.make_model(seed))
                                    : session.run().control_set_for(id).set_text(id, text)) {
@@ -146,7 +142,6 @@ std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::strin
     session.navigator().drop_opening_settings();
   }
   session.timeline().discard_checkpoints();
-  if (is_asked_for) session.page().ask_for(id);
   session.navigator().leave_story_if_customized();
   session.run().count_change();
   return std::nullopt;
@@ -164,8 +159,9 @@ std::vector<std::string> SessionBuilder::play(std::string_view commands,
   for (const LinkEntry& entry : entries) {
     timeline.wait_until(entry.at);
     if (const auto error = play_entry(entry)) {
+      keep_unmade(entry);
       warnings.push_back(
-          fill_verbatim(stage_texts::entry_left_out,
+          fill_verbatim(stage_texts::entry_not_made,
                         {{"entry", entry.source_text}, {"why", as_sentence(error->reason)}}));
     }
   }
@@ -182,8 +178,27 @@ std::optional<Error> SessionBuilder::play_entry(const LinkEntry& entry) {
       (session.editor() && session.editor()->owns(entry.id))) {
     return Error{Error::Kind::range, fill(stage_texts::no_part_of_run, {{"id", entry.id}})};
   }
+  // An author's typo gets the list of controls instead.
+  if (is_generated_link_ && !session.find(entry.id))
+    return Error{Error::Kind::range, stage_texts::move_gone};
   if (!entry.value) return session.press(entry.id);
-  return is_fault ? session.set(entry.id, *entry.value) : session.set_text(entry.id, *entry.value);
+  return is_fault ? play_fault(entry) : session.set_text(entry.id, *entry.value);
+}
+
+// The value is a message's lasting_name(), or its id in this run, such as "m17".
+std::optional<Error> SessionBuilder::play_fault(const LinkEntry& entry) {
+  const std::string& name = *entry.value;
+  if (name.find('.') == name.npos) return session_->set(entry.id, name);
+  const Message* message = find_by_lasting_name(session_->model(), name);
+  if (!message) return Error{Error::Kind::range, stage_texts::message_not_in_flight};
+  return session_->set(entry.id, phrase({"m", message->number}));
+}
+
+void SessionBuilder::keep_unmade(const LinkEntry& entry) {
+  Timeline& timeline = session_->timeline();
+  Command command{entry.id, std::nullopt};
+  if (entry.value) command.value = *entry.value;
+  timeline.keep_unmade({timeline.now(), timeline.position().applied, std::move(command)});
 }
 
 void SessionBuilder::stop_at(std::string_view at, std::vector<std::string>& warnings) {

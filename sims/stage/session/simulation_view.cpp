@@ -142,7 +142,7 @@ void SimulationView::show_notice(std::string_view notice) {
 
 RunRecipe SimulationView::run_until(Timeline::Position end) const {
   const auto moves = run_.timeline().commands().first(end.applied);
-  return {run_.initial(), {moves.begin(), moves.end()}, end.at};
+  return {run_.initial(), {moves.begin(), moves.end()}, end.at, run_.timeline().unmade_until(end)};
 }
 
 std::unique_ptr<Replacement> SimulationView::begin_replacement() {

@@ -135,17 +135,15 @@ void TaskPlayer::join(std::size_t index, const Model& initial) {
   leave(false);
   index_ = index;
   auto start = run_of(wanted.start);
-  if (wanted.former_start && timeline_.end().applied > 0 && !continues(*start))
-    start = run_of(*wanted.former_start);
   const Timeline::Position position = timeline_.position();
   if (is_before(position, start->position())) return;
   if (wanted.carry && !continues(*start)) {
     // The start may have been carried over, in which case it carries over to itself.
     const auto commands = timeline_.commands().first(start->position().applied);
     Timeline prefix{initial.copy()};
-    for (const auto& [at, command, gesture] : commands) {
-      prefix.wait_until(at);
-      if (!validate_command(prefix.model(), command)) prefix.append(command);
+    for (const TimedCommand& move : commands) {
+      prefix.wait_until(move.at);
+      if (!validate_command(prefix.model(), move.command)) prefix.append(move.command);
     }
     prefix.wait_until(start->now());
     if (const std::string carried = wanted.carry(prefix.model()); !carried.empty())
@@ -165,8 +163,9 @@ void TaskPlayer::find_first_verdict(const Model& initial) {
   TaskPlayer author{story_, narrator_, run, playback_, record_};
   author.index_ = index_;
   author.state_ = {.start = state_.start, .is_answered = true, .is_own = false};
-  for (const auto& [at, command, gesture] : timeline_.past()) {
-    run.wait_until(at);
+  for (const TimedCommand& move : timeline_.past()) {
+    const Command& command = move.command;
+    run.wait_until(move.at);
     if (run.position().applied > state_.start.applied) author.check();
     author.intercept(command);
     if (author.has_played_on() || validate_command(run.model(), command)) break;

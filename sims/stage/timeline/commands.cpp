@@ -23,7 +23,37 @@ std::optional<MessageNumber> parse_message_id(std::string_view text) {
   return number;
 }
 
+std::string route_name(const Model& model, const Message& message) {
+  return phrase(
+      {model.message_kinds()[message.kind].id, ".", message.from + 1, ".", message.to + 1});
+}
+
+std::string ranked_name(std::string_view route, int rank) {
+  return rank == 1 ? std::string{route} : phrase({route, ".", rank});
+}
+
 }  // namespace
+
+std::string lasting_name(const Model& model, const Message& message) {
+  const std::string route = route_name(model, message);
+  int rank = 1;
+  for (const Message& other : model.record().messages()) {
+    if (other.number < message.number && other.is_in_flight() && route_name(model, other) == route)
+      ++rank;
+  }
+  return ranked_name(route, rank);
+}
+
+const Message* find_by_lasting_name(const Model& model, std::string_view name) {
+  int rank = 0;
+  for (const Message& message : model.record().messages()) {
+    if (!message.is_in_flight()) continue;
+    const std::string route = route_name(model, message);
+    const bool is_on_route = name == route || name.starts_with(route + '.');
+    if (is_on_route && name == ranked_name(route, ++rank)) return &message;
+  }
+  return nullptr;
+}
 
 const Message& targeted_message(const Model& model, const Command& fault_command) {
   return *model.record().find(*parse_message_id(text_of(*fault_command.value)));

@@ -13,6 +13,14 @@ struct TimedCommand {
   Milliseconds at = 0ms;
   Command command;
   bool continues_gesture = false;  // Undo takes it back together with what came before
+  std::string message{};           // for a fault, the lasting_name() of its message
+};
+
+/// A move of a link that today's model can't make. It stays with the run, so that sharing doesn't lose it.
+struct UnmadeMove {
+  Milliseconds at = 0ms;
+  std::size_t applied = 0;  // how many commands of the log come before it
+  Command command;
 };
 
 /// Formats a value as plain text: "9", "true", "leaderless".
@@ -29,6 +37,12 @@ const char* id_of(Fault fault);
 std::optional<Fault> fault_of(std::string_view id);
 /// The message that a valid fault command names.
 const Message& targeted_message(const Model& model, const Command& fault_command);
+
+/// Names a message in flight by its kind, its sender's lane and its receiver's, which outlast a change in
+/// numbering: "write.1.3". If earlier ones are alike, it adds its rank among them: "write.1.3.2".
+std::string lasting_name(const Model& model, const Message& message);
+/// The message in flight with that name, or null.
+const Message* find_by_lasting_name(const Model& model, std::string_view name);
 
 /// Explains why the fault can't be injected into that message. Empty if it can.
 std::optional<std::string> why_fault_not_allowed(const Model& model, MessageNumber number,

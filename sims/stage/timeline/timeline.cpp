@@ -52,10 +52,20 @@ Timeline::Position Timeline::before_last_move(std::size_t kept, std::size_t coun
   return {commands_[first].at, first};
 }
 
+std::vector<UnmadeMove> Timeline::unmade_until(Position position) const {
+  std::vector<UnmadeMove> moves;
+  for (const UnmadeMove& move : unmade_) {
+    if (move.at <= position.at && move.applied <= position.applied) moves.push_back(move);
+  }
+  return moves;
+}
+
 void Timeline::append(Command command, bool continues_gesture) {
   checkpoint_if_due();
   fork();
-  commands_.push_back({now(), std::move(command), continues_gesture});
+  std::string message;
+  if (fault_of(command.id)) message = lasting_name(*model_, targeted_message(*model_, command));
+  commands_.push_back({now(), std::move(command), continues_gesture, std::move(message)});
   apply_next_command();
   if (commands_.size() > max_commands) truncate();
 }
@@ -106,6 +116,7 @@ void Timeline::swap_runs() {
 void Timeline::restart(std::unique_ptr<Model> initial) {
   model_ = std::move(initial);
   commands_.clear();
+  unmade_.clear();
   applied_count_ = 0;
   beginning_ = end_ = 0ms;
   truncated_ = false;
@@ -178,8 +189,10 @@ void Timeline::move_to(Position position) {
 // Ends the run at the current position, and keeps the longer version as the other run.
 void Timeline::fork() {
   if (at_end()) return;
-  other_run_ = std::make_unique<OtherRun>(OtherRun{commands_, end_, std::move(end_model_)});
+  other_run_ =
+      std::make_unique<OtherRun>(OtherRun{commands_, unmade_, end_, std::move(end_model_)});
   commands_.resize(applied_count_);
+  unmade_ = unmade_until(position());
   end_ = now();
   while (!checkpoints_.empty() && (checkpoints_.back().applied > applied_count_ ||
                                    checkpoints_.back().model->now() > now())) {
@@ -192,6 +205,7 @@ void Timeline::exchange_runs() {
   move_to(end());
   std::swap(model_, other_run_->end_model);
   std::swap(commands_, other_run_->commands);
+  std::swap(unmade_, other_run_->unmade);
   std::swap(end_, other_run_->end);
   applied_count_ = commands_.size();
   // Only the first checkpoint is sure to belong to both runs.
@@ -229,6 +243,7 @@ void Timeline::truncate() {
   for (Checkpoint& checkpoint : checkpoints_) checkpoint.applied -= dropped_count;
   beginning_ = checkpoints_.front().model->now();
   truncated_ = true;
+  unmade_.clear();
   other_run_.reset();
 }
 

@@ -49,6 +49,8 @@ class Timeline {
   /// The whole command log. The first position().applied commands are in the past.
   std::span<const TimedCommand> commands() const { return commands_; }
   std::span<const TimedCommand> past() const { return commands().first(applied_count_); }
+  /// The run's unmade moves up to that position.
+  std::vector<UnmadeMove> unmade_until(Position position) const;
 
   Milliseconds now() const { return model_->now(); }
   Position position() const { return {now(), applied_count_}; }
@@ -77,6 +79,8 @@ class Timeline {
 
   /// Applies a valid command at the current position and logs it. Forks unless at_end().
   void append(Command command, bool continues_gesture = false);
+  /// Keeps a move with the run without making it. Moves must be kept in order.
+  void keep_unmade(UnmadeMove move) { unmade_.push_back(std::move(move)); }
   /// Moves forward, replaying logged commands and then extending the run. Time in which the model
   /// is idle is skipped and not counted. Returns false if the run ended, with the model idle,
   /// before the time was used up.
@@ -111,6 +115,7 @@ class Timeline {
   };
   struct OtherRun {
     std::vector<TimedCommand> commands;
+    std::vector<UnmadeMove> unmade;
     Milliseconds end;
     std::unique_ptr<Model> end_model;
   };
@@ -125,6 +130,7 @@ class Timeline {
 
   std::unique_ptr<Model> model_;
   std::vector<TimedCommand> commands_;
+  std::vector<UnmadeMove> unmade_;
   std::size_t applied_count_ = 0;
   Milliseconds beginning_ = 0ms, end_ = 0ms;
   bool truncated_ = false;

@@ -97,6 +97,8 @@ void draw_page_widgets(Session& session, const Stage& stage, TextureScreen& text
       return control.place == place && !fault_of(control.id);
     });
   }
+  draw_control_widgets(session,
+                       [](const Control& control) { return is_listed(control.id, "step,speed"); });
   draw_undo_widgets(session);
   draw_pane_widgets(messages_pane);
   for (Pane pane = first_question_pane; pane < stage.scene().panes(); ++pane) {

@@ -2,7 +2,7 @@
 //
 //   node tests/golden/links/programs.mjs > RELEASE/programs/write-a-node.txt
 //
-// The file has the same format as the other recorded links. tests/site/program-links.test.mjs replays it.
+// The file has the same format as the other recorded links. tests/site/program-links.test.mjs opens it.
 
 import { realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -64,8 +64,7 @@ async function record() {
   ];
   for (const [i, [challenge, program]] of programs.entries()) {
     for (const turn of [i, i + 1]) {
-      const link = linkAfterRun(`challenge=${challenge}&${SETTINGS[turn % SETTINGS.length]}`, program, turn % 5 ? 1 : 0.02);
-      console.log(`${link}\n${JSON.stringify(stateAt(link))}\n`);
+      console.log(linkAfterRun(`challenge=${challenge}&${SETTINGS[turn % SETTINGS.length]}`, program, turn % 5 ? 1 : 0.02));
     }
   }
 }

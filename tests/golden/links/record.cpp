@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "random/distributions.hpp"
 #include "random_input.hpp"
-#include "snapshot.hpp"
 #include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/session/session_builder.hpp"
@@ -22,8 +22,6 @@ struct Scenario {
 #include "runs.inc"
 
 constexpr std::size_t of_each_kind = 25;
-// Characters of a state: what is recorded is to be read, too. A few may be larger.
-constexpr std::size_t usual_state = 3000, largest_state = 9000;
 
 bool is_setting(const Session& session, const Control& control) {
   return session.model().controls().find(control.id) && control.kind != ControlKind::button;
@@ -116,55 +114,72 @@ std::string moment_link(const Sim& sim, const play::Draw& draw) {
   return moment_query(session, query) ? "" : "?" + query;
 }
 
-}  // namespace
-
-std::unique_ptr<Session> open_whole(const Sim& sim, std::string_view link,
-                                    std::vector<std::string>& warnings) {
-  auto session = open_link(sim, link, warnings);
-  const bool played = link.find("&do=") != link.npos;
-  for (std::size_t end = 0; end < link.size();) {
-    const std::size_t begin = end + 1;  // behind the "?" or "&"
-    end = std::min(link.find('&', begin), link.size());
-    const std::string_view member = link.substr(begin, end - begin);
-    const std::string_view name = member.substr(0, member.find('='));
-    if (name == "link-version" || name == "seed" || name == "do" || name == "at") continue;
-    if (name == "program" && session->editor()) continue;
-    if (member == phrase({"task=", session->navigator().current_task()})) continue;
-    const Control* control = session->find(name);
-    if (!control) {
-      warnings.push_back(phrase({"there is no control '", name, "'"}));
-    } else if (const std::string now = text_of(control->value()),
-               given = decoded(member.substr(name.size() + 1));
-               !played && now != given &&
-               session->model().controls().value_of(name, given) != control->value()) {
-      warnings.push_back(phrase({"“", member, "” has become “", now, "”"}));
-    }
-  }
-  return session;
+std::string solution_link(const Sim& sim, std::string_view puzzle) {
+  constexpr int most_seconds = 200;
+  Session session{sim, 1};
+  (void)session.navigator().open_task(puzzle);
+  session.navigator().act_in_task(&TaskPlayer::show_solution);
+  for (int i = 0; i < most_seconds && session.tasks().screen() != TaskPlayer::Screen::result; ++i)
+    (void)session.advance(1);
+  std::string query;
+  (void)moment_query(session, query);
+  return "?" + query;
 }
 
-std::vector<std::string> stored_links(const Sim& sim) {
+bool opens_whole(const Sim& sim, const std::string& link) {
+  std::vector<std::string> warnings;
+  const auto session = open_link(sim, link, warnings);
+  for (std::string& problem : settings_without_effect(*session, link.substr(1)))
+    warnings.push_back(std::move(problem));
+  for (const std::string& warning : warnings)
+    std::fprintf(stderr, "%s%s\n  %s\n", std::string{sim.id}.c_str(), link.c_str(),
+                 warning.c_str());
+  return warnings.empty();
+}
+
+}  // namespace
+
+std::vector<std::string> settings_without_effect(const Session& session, std::string_view query) {
+  std::vector<std::string> problems;
+  const bool has_moves = query.find("&do=") != query.npos;
+  while (!query.empty()) {
+    const std::string_view parameter = take_until(query, '&');
+    std::string_view value = parameter;
+    const std::string_view name = take_until(value, '=');
+    if (is_listed(name, "link-version,seed,do,at")) continue;
+    if (name == "program" && session.editor()) continue;
+    if (name == "task") continue;  // an unknown one has a warning
+    const Control* control = session.find(name);
+    if (!control) {
+      problems.push_back(phrase({"there is no control '", name, "'"}));
+      continue;
+    }
+    const std::string now = text_of(control->value());
+    const std::string given = decoded(value);
+    if (!has_moves && now != given &&
+        session.model().controls().value_of(name, given) != control->value())
+      problems.push_back(phrase({"“", parameter, "” has become “", now, "”"}));
+  }
+  return problems;
+}
+
+std::vector<std::string> lines_to_record(const Sim& sim) {
   distributed::Generator rng{25};
   const play::Draw draw = [&rng](std::uint32_t bound) {
     return distributed::uniform_below(rng, bound);
   };
-  std::vector<std::string> links;
-  while (links.size() < 2 * of_each_kind) {
+  std::vector<std::string> lines;
+  while (lines.size() < 2 * of_each_kind) {
     const std::string link =
-        links.size() < of_each_kind ? settings_link(sim, draw) : moment_link(sim, draw);
-    if (link.empty() || std::count(links.begin(), links.end(), link)) continue;
-    std::vector<std::string> warnings;
-    const auto session = open_whole(sim, link, warnings);
-    for (const std::string& warning : warnings) {
-      std::fprintf(stderr, "%s%s\n  %s\n", std::string{sim.id}.c_str(), link.c_str(),
-                   warning.c_str());
-    }
-    if (!warnings.empty()) continue;
-    const std::size_t size = play::state(session->model()).size();
-    if (size <= (links.size() % 8 == 7 ? largest_state : usual_state)) links.push_back(link);
+        lines.size() < of_each_kind ? settings_link(sim, draw) : moment_link(sim, draw);
+    if (link.empty() || std::count(lines.begin(), lines.end(), link)) continue;
+    if (opens_whole(sim, link)) lines.push_back(link);
   }
   for (const Scenario& run : runs) {
-    if (run.sim == sim.id) links.emplace_back(run.link);
+    if (run.sim == sim.id) lines.emplace_back(run.link);
   }
-  return links;
+  if (!sim.tasks) return lines;
+  for (const tasks::Task& puzzle : sim.tasks().puzzles)
+    lines.push_back(phrase({solution_prefix, solution_link(sim, puzzle.texts.id)}));
+  return lines;
 }

@@ -25,7 +25,6 @@ export class Experiments {
   private readonly charts = new Map<number, HTMLElement>();
   /** The id of the question that was open last. */
   private lastId = 'all';
-  private readonly openedIds = new Set<string>();
 
   constructor(
     private readonly engine: Engine,
@@ -43,11 +42,6 @@ export class Experiments {
     addEventListener('resize', () => (this.headline.style.minHeight = ''));
   }
 
-  /** A question that a URL or a script has asked for stays on offer. */
-  offers({ id, listed }: QuestionState): boolean {
-    return listed || this.openedIds.has(id);
-  }
-
   /** Opens the tab at the question where the user left it. */
   open(): void {
     this.actions.run(() => {
@@ -62,8 +56,7 @@ export class Experiments {
     if (!questions) return;
     const index = questions.findIndex(({ open }) => open);
     const question = questions[index];
-    if (question) this.openedIds.add(question.id);
-    this.showPicker(questions.filter((each) => this.offers(each)));
+    this.showPicker(questions);
     setHidden(this.figure, !question);
     if (!question) return;
     if (question.id !== this.lastId) {

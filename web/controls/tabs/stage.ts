@@ -71,9 +71,8 @@ export class Stage {
     const [diagram, explore] = [find('diagram'), find('explore')];
     const open: Tab = explore?.value ? 'experiments' : diagram?.value ? 'messages' : 'scene';
     const questions = page.panes.slice(Pane.firstQuestion) as QuestionState[];
-    if (listsAll) for (const question of questions) question.listed = question.id !== 'time';
     const hasMessages = diagram?.place === 'timeline' && (listsAll || !page.unlisted.includes('diagram'));
-    const hasExperiments = explore?.offered !== false && questions.some((each) => this.experiments.offers(each));
+    const hasExperiments = explore?.offered !== false && questions.length > 0;
     const labels = {
       scene: say('scene'),
       messages: (open === 'messages' || hasMessages) && diagram!.label,

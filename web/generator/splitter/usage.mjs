@@ -109,6 +109,7 @@ export const createProfiler = (shared) => async (id) => {
     for (const only of ['first', 'x']) open(id, { story, only, timeline: false, stored: true });
   for (const settings of settingsToTry(controls.filter(isOfScene))) {
     open(id, { settings });
+    engine.declaredIds();
     showPage(engine, runFrame);
   }
   for (const size of [PHONE, LAPTOP])
@@ -129,7 +130,10 @@ export const createProfiler = (shared) => async (id) => {
     engine.play(commands, at);
     for (const query of ['page', 'state', 'describe']) engine[query]();
   }
+  // Only stored links and guides need the migrations, and their pages wait for every part.
   engine.openLink(id, 'seed=1&at=0&task=x&story=0');
+  for (const release of ['2', '999.0.0']) engine.migrate(`link-version=${release}&do=x=x@0`);
+  engine.askFor('x');
   engine.visit(id, 1);
   engine.comeBack();
   const translated = profileTranslated(await newInstance(), (await newInstance()).engine, id);
@@ -231,7 +235,7 @@ function playFirstMoves(engine, runFrame, open) {
     show();
   };
   begin();
-  const { controls, targets, view, settings, unlisted } = JSON.parse(engine.page());
+  const { controls, targets, view, settings } = JSON.parse(engine.page());
   engine.handleQueuedInput();
   engine.reachFor('');
   engine.showChips(true);
@@ -249,8 +253,7 @@ function playFirstMoves(engine, runFrame, open) {
     watch();
     begin();
   }
-  // Only a script can use an unlisted control on a plain page, so it's never a reader's first move.
-  const isOnPage = ({ id, place }) => ['panel', 'picture'].includes(place) && !unlisted.includes(id);
+  const isOnPage = ({ place }) => ['panel', 'picture'].includes(place);
   const offered = controls.filter(isOfScene).filter(isOnPage);
   for (const control of offered) {
     // A step draws only the controls that it needs, and the others belong to later steps.
@@ -451,7 +454,7 @@ export function play(engine, runFrame, width) {
     engine.reset();
   }
   // Cover the error paths too, since a function that never runs here may end up in another sim's part.
-  engine.play(`reset@0,x,${link.get('do')}`, link.get('at'));
+  engine.play(`reset@0,x,drop=x.1.1@0,${link.get('do')}`, link.get('at'));
   engine.play('', 'x');
   engine.link('settings');
   engine.tell();

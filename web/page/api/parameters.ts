@@ -12,7 +12,7 @@
 import { MAX_QUERY_LENGTH, parseBoolean } from '../../common/url';
 import { withDecimalPoint } from '../../common/decimal';
 import { VIEW_CONTROLS } from '../../common/view-controls.mjs';
-import type { Engine, StoryState } from '../../module/engine';
+import type { Engine, MigratedLink, StoryState } from '../../module/engine';
 import type { Control } from '../../microsim';
 import { embedded } from '../../common/host-page';
 import { MAX_SCALE, parseScale } from '../../screen/scale';
@@ -83,10 +83,10 @@ export class Parameters {
   private readonly pendingWarnings: ((say: Say) => string)[] = [];
   /** The placeholder values for the sentence about unknown parameters. Both are comma-separated lists of names. */
   private unknownNamesValues: { unknown: string; known: string } | undefined;
-  private readonly urlParams: URLSearchParams;
+  private urlParams: URLSearchParams;
 
   /** `search` is the repaired query string from common/url.ts. */
-  constructor(private readonly search: string) {
+  constructor(private search: string) {
     this.urlParams = new URLSearchParams(search);
     this.seed = this.read('seed', DEFAULT_SEED, 'bad_seed', parseSeed, { most: MAX_SEED });
     this.theme = this.read('theme', 'auto', 'bad_theme', (text) => THEMES.find((theme) => theme === text));
@@ -121,6 +121,11 @@ export class Parameters {
     );
   }
 
+  /** The URL's parameters. After beginWith(), they are as this release would write them. */
+  get query(): string {
+    return this.search;
+  }
+
   /** One sentence for each invalid value. */
   warnings(say: Say): string[] {
     return this.pendingWarnings.map((sentence) => sentence(say));
@@ -137,9 +142,9 @@ export class Parameters {
    * or ''.
    */
   beginWith(engine: Engine, extraHandlers: Record<string, (text: string) => string> = {}): void {
+    if (this.mayBeStored) this.migrate(engine);
     engine.chooseDefaults([...this.urlParams.keys()].join());
-    // Only warn if this isn't '2', the version that sims write into their links.
-    this.read('link-version', true, 'bad_version', (text) => text === '2' || undefined);
+    this.read('link-version', true, 'bad_version', (text) => /^(2|\d+\.\d+\.\d+)$/.test(text) || undefined);
     const error = engine.offerOnly(this.only);
     if (error) {
       this.warn('only', this.only, 'ignored', JSON.parse(error) as { reason: string });
@@ -149,6 +154,8 @@ export class Parameters {
     const settings = (JSON.parse(engine.controls()) as Control[]).filter(
       ({ id, value }) => value !== undefined && !NOT_SETTINGS.includes(id),
     );
+    const order = engine.declaredIds().split(',');
+    settings.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id));
     for (const { id, value } of settings) {
       const text = this.urlParams.get(id);
       if (text === null) continue;
@@ -164,6 +171,21 @@ export class Parameters {
     const known = [...settings.map(({ id }) => id), ...Object.keys(extraHandlers), ...PAGE_PARAMETERS];
     const unknown = [...new Set(this.urlParams.keys())].filter((name) => !known.includes(name));
     if (unknown.length) this.unknownNamesValues = { unknown: truncate(unknown.join(', ')), known: known.join(', ') };
+  }
+
+  private migrate(engine: Engine): void {
+    const commands = extractCommands(this.search, this.urlParams.get('do')).replaceAll('&', '%26');
+    const stored = this.search.replace(/(?<=^\??do=|&do=)[^&]*/, () => commands);
+    const { query, warnings } = JSON.parse(engine.migrate(stored)) as MigratedLink;
+    this.search = query;
+    this.urlParams = new URLSearchParams(query);
+    this.pendingWarnings.push(...warnings.map((warning) => () => warning));
+  }
+
+  private get mayBeStored(): boolean {
+    const has = (name: string) => this.urlParams.has(name);
+    // The oldest links to settings have no link-version.
+    return has('link-version') || has('do') || has('at') || (has('speed') && has('seed'));
   }
 
   /** Replays the URL's commands up to the time in `at`. */
@@ -219,7 +241,7 @@ export class Parameters {
   get codeNeeded(): 'first' | 'moves' | 'all' {
     const has = (...names: string[]) => names.some((name) => this.urlParams.has(name));
     const opensAsUsual = this.opensStory && !this.paused && !this.guide && !this.isScored;
-    const opensElsewhere = has('do', 'at', 'play', 'program', 'task', 'progress', 'figure');
+    const opensElsewhere = this.mayBeStored || has('play', 'program', 'task', 'progress', 'figure');
     if (!opensAsUsual || opensElsewhere || has(...VIEW_CONTROLS)) return 'all';
     return has('only') || this.mayHaveSettings ? 'moves' : 'first';
   }

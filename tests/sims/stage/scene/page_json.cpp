@@ -19,7 +19,7 @@ TEST_CASE("A page is told the sentence, the first controls, and the answers that
   };
   CHECK_THAT(page(), ContainsSubstring(R"({"news":"","words":"Send a letter.","control":"send",)"));
   CHECK_THAT(page(), ContainsSubstring(R"("first":["send","reset"])"));
-  CHECK_THAT(page(), ContainsSubstring(R"("controls":"express","listed":true,"open":false})"));
+  CHECK_THAT(page(), ContainsSubstring(R"("controls":"express","open":false})"));
   play::set(session, "question", "price");
   CHECK_THAT(page(), ContainsSubstring(R"({"height":100,"id":"price")"));
   CHECK_THAT(page(),

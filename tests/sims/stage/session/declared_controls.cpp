@@ -26,7 +26,7 @@ class Oven : public ModelOf<Oven> {
     controls_.button("bake", "Bake", [this] { loaves += shelves; }).shown(Shown::main);
     controls_.slider("shelves", "Shelves", shelves, {1, 3, 1}).effect(Effect::replays_moves);
     controls_.toggle("fan", "Fan", has_fan_).shown(Shown::main).effect(Effect::resets_scene);
-    controls_.toggle("gas", "Gas", has_gas_).effect(Effect::starts_over).on_request();
+    controls_.toggle("gas", "Gas", has_gas_).effect(Effect::starts_over).shown(Shown::never);
     controls_.toggle("yeast", "Yeast", has_yeast_).in_experiment(ask_rise);
   }
   void simulate(Milliseconds) override {}
@@ -82,17 +82,27 @@ TEST_CASE("A control's declaration gives its place on the page", "[session]") {
   CHECK_FALSE(page.questions()[0].has(*session.find("yeast")));
   CHECK(page.questions()[1].has(*session.find("yeast")));
   CHECK_FALSE(page.questions()[1].has(*session.find("fan")));
+  CHECK_FALSE(page.on_first_screen(*session.find("gas")));
+  session.page().ask_for("gas");
+  CHECK(page.on_first_screen(*session.find("gas")));
 
   REQUIRE_FALSE(session.offer_only("first"));
   CHECK(page.offers(*session.find("fan")));
   CHECK(page.offers(*session.find("reset")));
   CHECK_FALSE(page.offers(*session.find("shelves")));
 
-  sim.only_first = "shelves";
+  sim.only_first = "shelves,gas";
   Session embedded{sim, 1};
   REQUIRE_FALSE(embedded.offer_only("first"));
   CHECK(embedded.page().offers(*embedded.find("shelves")));
+  CHECK(embedded.page().on_first_screen(*embedded.find("gas")));
   CHECK_FALSE(embedded.page().offers(*embedded.find("fan")));
+}
+
+TEST_CASE("A link sets controls in the order of declaration, wherever they appear", "[session]") {
+  const Sim sim = oven_figure();
+  const std::string link = play::link_to(*play::open(sim, "?yeast=true&gas=true"));
+  CHECK(link.find("shelves=1&fan=false&gas=true&yeast=true&") != link.npos);
 }
 
 TEST_CASE("A figure's setting has its declared effect", "[session]") {

@@ -8,7 +8,9 @@
 using namespace microsims;
 
 TEST_CASE("Leaving Experiments forgets the selected question", "[page-state]") {
-  const Sim sim = play::sim_of_model<Counter>("counter");
+  static constexpr Question questions[] = {{"why", "Why?"}, {"how", "How?"}};
+  Sim sim = play::sim_of_model<Counter>("counter");
+  sim.questions = questions;
   PageState page{sim};
   page.select_question("why");
   CHECK(page.panel() == Panel::experiments);

@@ -74,7 +74,7 @@ TEST_CASE("A session adds reset, the timeline and, with questions, Experiments",
         "from again reset explore pause time-back time-on time other-run question step speed ");
   Sim plain = countdown;
   plain.questions = {};
-  CHECK(ids(plain) == "from again reset pause time-back time-on time other-run ");
+  CHECK(ids(plain) == "from again reset pause time-back time-on time other-run step speed ");
 }
 
 TEST_CASE("Reset brings back the settings of the beginning, not the defaults", "[session]") {
@@ -161,28 +161,31 @@ TEST_CASE("Reset also brings back speed and pause, and leaves Experiments open",
 }
 
 TEST_CASE("Messages or Experiments is open, never both; links and Reset keep it so", "[session]") {
-  const auto session = play::open(post, "?question=time");
+  static constexpr Question questions[] = {{"price", "How much?"}, {"route", "Which way?"}};
+  Sim sim = post;
+  sim.questions = questions;
+  const auto session = play::open(sim, "?question=route");
   for (const auto& [id, value, open] : {std::array{"question", "price", "price "},
                                         {"diagram", "true", "messages "},
                                         {"explore", "false", "messages "},
-                                        {"explore", "true", "price time "},
+                                        {"explore", "true", "price route "},
                                         {"question", "none", ""},
-                                        {"question", "time", "time "},
-                                        {"diagram", "false", "time "},
+                                        {"question", "route", "route "},
+                                        {"diagram", "false", "route "},
                                         {"explore", "false", ""}}) {
     INFO(id << "=" << value);
     play::set(*session, id, value);
     CHECK(open_parts(*session) == open);
     std::string link;
     REQUIRE_FALSE(moment_query(*session, link));
-    CHECK(open_parts(*play::open(post, link)) == open);
+    CHECK(open_parts(*play::open(sim, link)) == open);
     if (session->page().panel() == Panel::experiments)
-      CHECK(open_parts(*play::open(post, settings_query(*session))) == open);
+      CHECK(open_parts(*play::open(sim, settings_query(*session))) == open);
     session->reset();
     CHECK(open_parts(*session) == open);
   }
-  CHECK(open_parts(*play::open(post, "?diagram=true&explore=true")) == "price time ");
-  CHECK(open_parts(*play::open(post, "?diagram=true&question=price")) == "price ");
+  CHECK(open_parts(*play::open(sim, "?diagram=true&explore=true")) == "price route ");
+  CHECK(open_parts(*play::open(sim, "?diagram=true&question=price")) == "price ");
   CHECK(session->set_text("question", "weight"));
 }
 
@@ -200,8 +203,8 @@ TEST_CASE("The first screen has the main controls, or an author's", "[session]")
   CHECK(first_screen(post, "first") == "send reset ");
   CHECK(first_screen(post, "send-far,express,explore,pause") == "send-far express ");
 
-  Sim released = post;
-  released.only_first = "lanes";
-  CHECK(first_screen(released, "") == "send reset ");
-  CHECK(first_screen(released, "first") == "lanes ");
+  Sim chosen = post;
+  chosen.only_first = "lanes";
+  CHECK(first_screen(chosen, "") == "send reset ");
+  CHECK(first_screen(chosen, "first") == "lanes ");
 }

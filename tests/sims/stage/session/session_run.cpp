@@ -12,6 +12,7 @@
 #include "stage/session/link.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/session/session_builder.hpp"
+#include "stage/texts.hpp"
 
 using namespace microsims;
 using Catch::Matchers::ContainsSubstring;
@@ -201,10 +202,11 @@ TEST_CASE("A link plays what it says and goes to its moment", "[session]") {
   CHECK(words(*session) == "2500 ms, sum 12");
   std::string query;
   REQUIRE_FALSE(moment_query(*session, query));
-  CHECK(query == "on=true&add=3&link-version=2&seed=7&do=double@0.4,on=false@2.5,double@9&at=9");
+  CHECK(query == phrase({"on=true&add=3&link-version=", link_version(),
+                         "&seed=7&do=double@0.4,on=false@2.5,double@9&at=9"}));
 }
 
-TEST_CASE("What is wrong in a link is named and left out, the rest is played", "[session]") {
+TEST_CASE("What is wrong in a link is named, the rest is played", "[session]") {
   std::vector<std::string> warnings;
   const auto session = play::open(
       counter,
@@ -220,6 +222,61 @@ TEST_CASE("What is wrong in a link is named and left out, the rest is played", "
   CHECK_THAT(warnings[5], ContainsSubstring("“double=3@1”"));
   CHECK_THAT(warnings[6], ContainsSubstring("“at=never”"));
   CHECK(words(*session) == "2000 ms, sum 7");
+}
+
+TEST_CASE("A move that can't be made stays with its run", "[session]") {
+  const std::string moves = "do=a%26b@0,double@1,add=7777@1,drop=m1@1,add=7@2,gone=x%2Cy@3&at=3";
+  std::vector<std::string> warnings;
+  const auto session = play::open(counter, "?link-version=2&" + moves, &warnings);
+  CHECK(warnings.size() == 4);
+  CHECK_THAT(warnings.back(), play::HasSentence(stage_texts::move_gone));
+  const auto shared_moves = [&] {
+    const std::string link = play::link_to(*session);
+    return link.substr(link.find("do="));
+  };
+  CHECK(shared_moves() == moves);
+
+  SECTION("A later move comes after it") {
+    press(*session, "double");
+    CHECK(shared_moves().ends_with("gone=x%2Cy@3,double@3&at=3"));
+    session->simulation().undo();
+    CHECK(shared_moves() == moves);
+  }
+  SECTION("A fork leaves it to the other run") {
+    REQUIRE_FALSE(session->seek(0.5));
+    press(*session, "double");
+    CHECK(shared_moves() == "do=a%26b@0,double@0.5&at=0.5");
+    press(*session, "other-run");
+    CHECK(shared_moves() == moves);
+  }
+  SECTION("Undo brings it back after Reset") {
+    session->clear_run();
+    CHECK_THAT(play::link_to(*session), !ContainsSubstring("do="));
+    session->simulation().undo();
+    CHECK(shared_moves() == moves);
+  }
+}
+
+TEST_CASE("A link names a message by its kind, sender and receiver", "[session]") {
+  const auto session = play::open(quorum, "?do=simulate-write@0,duplicate=m2@0.1,drop=m6@0.1");
+  const Message& original = *session->model().record().find(2);
+  const std::string name = phrase({"write.", original.from + 1, ".", original.to + 1});
+  const std::string link = play::link_to(*session);
+  CHECK_THAT(link, ContainsSubstring(phrase({"duplicate=", name, "@0.1,drop=", name, ".2@0.1&"})));
+  CHECK(play::history(*play::open(quorum, link)) == play::history(*session));
+
+  // After a read, the write's messages have higher numbers.
+  const std::string fault = phrase({"drop=", name, "@20.1"});
+  const auto later = play::open(quorum, "?do=simulate-read@0,simulate-write@20," + fault);
+  const Message& dropped =
+      targeted_message(later->model(), later->timeline().past().back().command);
+  CHECK(dropped.number > 5);
+  CHECK((dropped.fate == Delivery::dropped && dropped.to == original.to));
+
+  std::vector<std::string> warnings;
+  (void)play::open(quorum, "?do=" + fault, &warnings);
+  REQUIRE(warnings.size() == 1);
+  CHECK_THAT(warnings[0], play::HasSentence(stage_texts::message_not_in_flight));
 }
 
 TEST_CASE("Whatever is wrong in a link is told with one full stop", "[session]") {

@@ -16,7 +16,7 @@ int locks_of(const Session& session) {
   return play::model_of<Safe>(session).locks;
 }
 
-/// The safe, with a first step that has a setting, and a last puzzle that once had none.
+/// The safe, with a first step that has a setting.
 const Sim& revised_safe_sim() {
   static const Sim revised = [] {
     Sim sim = safe_sim;
@@ -25,7 +25,6 @@ const Sim& revised_safe_sim() {
       static const tasks::Story story = [] {
         tasks::Story changed = safe_story();
         changed.steps.front().settings = "locks=2";
-        changed.puzzles.back().former_settings = "";
         return changed;
       }();
       return story;
@@ -202,8 +201,7 @@ TEST_CASE("Only the story gets the settings of its first step", "[views]") {
   }
 }
 
-TEST_CASE("A link with a task's former settings still opens it", "[views]") {
-  const char* link = "?locks=1&task=defend&do=locks=3@0&at=0";
-  CHECK(play::open(revised_safe_sim(), link)->navigator().current_task() == "defend");
-  CHECK(play::open(safe_sim, link)->simulation().is_on_screen());
+TEST_CASE("A run with other settings than its task's opens in the Simulation view", "[views]") {
+  CHECK(
+      play::open(safe_sim, "?locks=1&task=defend&do=locks=3@0&at=0")->simulation().is_on_screen());
 }
