@@ -74,14 +74,10 @@ test('it sets the version, records links, commits and tags', () => {
 });
 
 test('the next release records only new links', () => {
-  write('tests/golden/links/99.0.0/paxos.txt', '?adopt=true&link-version=99.0.0&seed=1
-');
-  write('build/native/tests/golden/links/links', '#!/bin/sh
-for seed in 1 2; do echo "?adopt=true&link-version=100.0.0&seed=$seed"; done
-');
+  write('tests/golden/links/99.0.0/paxos.txt', '?adopt=true&link-version=99.0.0&seed=1\n');
+  write('build/native/tests/golden/links/links', '#!/bin/sh\nfor seed in 1 2; do echo "?adopt=true&link-version=100.0.0&seed=$seed"; done\n');
   commit();
   assert.equal(release('100.0.0').status, 0);
-  assert.equal(read('tests/golden/links/100.0.0/paxos.txt'), '?adopt=true&link-version=100.0.0&seed=2
-');
+  assert.equal(read('tests/golden/links/100.0.0/paxos.txt'), '?adopt=true&link-version=100.0.0&seed=2\n');
   assert.ok(!existsSync(join(tree, 'tests/golden/links/100.0.0/programs/write-a-node.txt')));
 });

@@ -40,8 +40,7 @@ MigratedLink migrate(std::string_view sim_id, std::string_view query) {
   if (link.may_differ()) migrated.warnings.push_back(stage_texts::link_may_differ);
   if (release > parse_release(link_version())) migrated.warnings.push_back(stage_texts::link_newer);
   for (const StoredLink::Move& move : link.moves()) {
-    std::string_view command = move.command;
-    if (move.is(link.retired())) migrated.retired_moves.emplace_back(take_until(command, '='));
+    if (move.is(link.retired())) migrated.retired_moves.emplace_back(move.id());
   }
   return migrated;
 }

@@ -30,6 +30,10 @@ bool StoredLink::Move::is(std::string_view pattern) const {
   return entry_matches(command, pattern);
 }
 
+std::string_view StoredLink::Move::id() const {
+  return std::string_view{command}.substr(0, command.find('='));
+}
+
 std::string_view StoredLink::Move::value() const {
   return value_in(command);
 }

@@ -20,6 +20,7 @@ class StoredLink {
     std::string time;     // "@1.5"
 
     bool is(std::string_view pattern) const;
+    std::string_view id() const;
     std::string_view value() const;
   };
 

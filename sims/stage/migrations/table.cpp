@@ -1,21 +1,316 @@
 // What has changed since links were stored. Each function takes one sim's links past one release.
 //
-// A link from Share spells out every setting that its sim had. That tells it from a handwritten one, which
-// gets today's defaults.
+// A link from Share spells out every setting that its sim had. So if it has an obscure one but lacks a later
+// one, it was played without that. A handwritten link gets today's defaults instead.
 
 #include "stage/migrations/table.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <iterator>
+#include <string>
 
 #include "stage/text/text.hpp"
 
 namespace microsims {
 namespace {
 
-void write_a_node(StoredLink& link) {
-  link.retire("rules");
+using Move = StoredLink::Move;
+
+/// A setting's value in the course of a link's moves.
+class Tracked {
+ public:
+  Tracked(const StoredLink& link, std::string_view id, std::string_view by_default)
+      : id_(id), value_(link.has(id) ? link.value_of(id) : by_default) {}
+
+  void follow(const Move& move) {
+    if (move.is(id_)) value_ = move.value();
+  }
+  void set(std::string_view value) { value_ = value; }
+  void add(std::uint32_t amount) { value_ = std::to_string(number() + amount); }
+  const std::string& text() const { return value_; }
+  std::uint32_t number() const {
+    return static_cast<std::uint32_t>(std::strtoul(value_.c_str(), nullptr, 10));
+  }
+
+ private:
+  std::string_view id_;
+  std::string value_;
+};
+
+// For controls that had no effect on the run.
+void forget(StoredLink& link, std::string_view ids) {
+  link.drop(ids);
+  link.replace_move(ids, "");
+}
+
+// For a setting that now always has this value: "lag=100". Returns whether the link ever gave it another.
+bool fix_setting(StoredLink& link, std::string_view setting) {
+  forget(link, setting);
+  const std::string_view id = take_until(setting, '=');
+  const bool had_other_value = link.uses(id);
+  link.retire(id);
+  return had_other_value;
+}
+
+// The same for a switch that is now always on, and was off in the links that were shared before it existed.
+bool fix_switch(StoredLink& link, std::string_view id, std::string_view obscure_setting) {
+  const bool predates_it = link.has(obscure_setting) && link.has("seed") && !link.has(id);
+  const bool was_off = predates_it || link.uses(phrase({id, "=false"}));
+  forget(link, id);
+  return was_off;
+}
+
+void drop_questions(StoredLink& link, std::string_view ids) {
+  if (!is_listed(link.value_of("question"), ids)) return;
+  link.drop("question");
+  link.set("explore", "true");
+}
+
+// The page recognizes a scenario by its parameters.
+void move_scenario_end(StoredLink& link, std::string_view moves, std::string_view from,
+                       std::string_view to) {
+  if (link.has("play") && link.value_of("do") == moves && link.value_of("at") == from)
+    link.set("at", to);
+}
+
+// For a puzzle whose start has changed. A run that begins otherwise is no longer an attempt at it.
+void require_start(StoredLink& link, std::string_view task, std::string_view moves) {
+  if (link.value_of("task") == task && link.has_run() && !link.value_of("do").starts_with(moves))
+    link.mark_as_differing();
+}
+
+void migrate_any_sim(StoredLink& link) {
+  link.drop("question=time");
+}
+
+void migrate_cap(StoredLink& link) {
+  if (fix_setting(link, "cp-reads=majority")) link.mark_as_differing();
+  link.retire("steady");
+  drop_questions(link, "corners,heal,news");
+}
+
+void migrate_clocks(StoredLink& link) {
+  if (fix_setting(link, "tell=true")) link.mark_as_differing();
+  Tracked from{link, "node", "1"};
+  Tracked to{link, "to", "others"};
+  link.rewrite_moves([&](const Move& move) {
+    from.follow(move);
+    to.follow(move);
+    // Today's moves have one receiver.
+    if (!move.is("send") || to.text() == "others" || to.text() == from.text()) return move.command;
+    return phrase({"send-", from.text(), "-", to.text()});
+  });
+  forget(link, "to");
+  link.retire("send,clear");
+  drop_questions(link, "messages,wait");
+}
+
+void migrate_levels(StoredLink& link) {
+  if (fix_setting(link, "lag=100")) link.mark_as_differing();
+  if (fix_setting(link, "hold=false")) link.mark_as_differing();
+  drop_questions(link, "needs");
+}
+
+void migrate_ring(StoredLink& link) {
+  forget(link, "look-up");
+  drop_questions(link, "limit,copies");
+  move_scenario_end(link, "add-node@0", "3.2", "3.6");
+}
+
+void migrate_locks(StoredLink& link) {
+  if (fix_setting(link, "timeout=4")) link.mark_as_differing();
+  link.retire("new-run,try-again,oversleep");
+  drop_questions(link, "servers,store");
+}
+
+void migrate_gossip(StoredLink& link) {
+  const auto starts = std::count_if(link.moves().begin(), link.moves().end(),
+                                    [](const Move& move) { return move.is("start"); });
+  if (fix_switch(link, "next-round-pauses", "topic") && link.has_move("next-round"))
+    link.mark_as_differing();
+  if (fix_switch(link, "start-restarts", "topic") && starts > 1) link.mark_as_differing();
+  forget(link, "topic");
+  link.replace_move("clear", "clear-run");
+  drop_questions(link, "rumors,anti-entropy");
+}
+
+void migrate_growth(StoredLink& link) {
+  drop_questions(link, "without,claims");
+  if (!link.has("task=forum") || !link.has("core-price=0.0408")) return;
+  link.set("core-price", "0.02");
+  link.mark_as_differing();
+}
+
+// The links were numbered 1-2, 1-3, 2-3, 1-4 and so on.
+std::string cut_command(std::uint32_t link_number) {
+  constexpr std::uint32_t most_links = 21;
+  std::uint32_t low = std::min(link_number, most_links);
+  std::uint32_t high = 2;
+  while (low >= high) low -= high++ - 1;
+  return phrase({"cut-", low, "-", high});
+}
+
+void migrate_election(StoredLink& link) {
+  Tracked chosen{link, "link", "1"};
+  if (link.has("cut-link=true")) link.set(cut_command(chosen.number()), "true");
+  link.rewrite_moves([&](const Move& move) {
+    chosen.follow(move);
+    if (move.is("nodes")) chosen.set("1");
+    if (!move.is("cut-link")) return move.command;
+    return phrase({cut_command(chosen.number()), "=", move.value()});
+  });
+  // That experiment drew random numbers.
+  if (link.has_move("crashes")) link.mark_as_differing();
+  forget(link, "link,cut-link");
+  link.retire("crashes,three-sides");
+  drop_questions(link, "cuts,failed-elections,price,promises");
+  move_scenario_end(link, "two-sides@0,write@0.5,write@12,heal@16", "17.4", "22");
+}
+
+void migrate_quorum(StoredLink& link) {
+  bool has_crash = false;
+  for (int node = 1; node <= 7; ++node)
+    has_crash |= link.uses(phrase({"node-", node, "-down=true"}));
+  if (fix_switch(link, "write-anyway", "node-availability") && has_crash && link.has_run())
+    link.mark_as_differing();
+  Tracked n{link, "n", "5"};
+  link.replace_move("preset-dynamo", "n=3,w=2,r=1");
+  link.replace_move("preset-one", "w=1,r=1");
+  link.rewrite_moves([&](const Move& move) {
+    n.follow(move);
+    const std::uint32_t majority = n.number() / 2 + 1;
+    if (move.is("preset-quorum")) return phrase({"w=", majority, ",r=", majority});
+    if (move.is("preset-all")) return phrase({"w=", n.number(), ",r=1"});
+    return move.command;
+  });
+}
+
+void migrate_read_replicas(StoredLink& link) {
+  forget(link, "guess");
+  Tracked rate{link, "rate", "8000"};
+  Tracked replicas{link, "replicas", "3"};
+  bool is_under_load = false;
+  link.rewrite_moves([&](const Move& move) {
+    rate.follow(move);
+    replicas.follow(move);
+    const bool was_under_load = is_under_load;
+    is_under_load |= move.is("measure,burst,add-replica,admit-*,more-traffic");
+    if (move.is("admit-*")) rate.set(move.id().substr(std::size("admit")));
+    if (move.is("add-replica,compare-guess")) replicas.add(1);
+    if (move.is("compare-guess")) return "replicas=" + replicas.text();
+    if (!move.is("more-traffic")) return move.command;
+    rate.add(1000);
+    return phrase({"rate=", rate.text(), was_under_load ? "" : ",measure"});
+  });
+  drop_questions(link, "latency");
+}
+
+// Without a selected photo, each write went on to another one, which reads and deletes then used.
+void migrate_repair(StoredLink& link) {
+  constexpr std::uint32_t photos = 16;
+  const bool predates_selection = link.has("node-6-down") && link.has("seed");
+  Tracked selected{link, "photo", predates_selection ? "0" : "9"};
+  std::uint32_t last = Tracked{link, "seed", "1"}.number() % photos;
+  link.rewrite_moves([&](const Move& move) {
+    selected.follow(move);
+    if (!move.is("write,delete,read")) return move.command;
+    if (selected.number() > 0) {
+      if (!move.is("read")) last = selected.number() - 1;
+      return move.command;
+    }
+    if (move.is("write")) last = (last + 7) % photos;
+    return phrase({"photo=", last + 1, ",", move.command});
+  });
+  forget(link, "photo=0");
+  drop_questions(link, "mechanisms");
+  move_scenario_end(link, "node-2-down=true@0,write@0.2,node-2-down=false@3", "3.4", "4");
+  move_scenario_end(
+      link,
+      "node-2-down=true@0,later@0,write@0.2,write@1.2,write@2.2,node-2-down=false@4,compare@4.2",
+      "6.6", "10");
+}
+
+void migrate_lag(StoredLink& link) {
+  if (link.has("task=unsaved") && link.has("mode=semi-synchronous")) link.mark_as_differing();
+  drop_questions(link, "waits");
+}
+
+void migrate_topology(StoredLink& link) {
+  const bool has_crash = link.uses("node-*=false");
+  const bool skipped_no_nodes = fix_switch(link, "skip-down-nodes", "write-to-all");
+  const bool had_no_retries = fix_switch(link, "clients-retry", "write-to-all");
+  if ((skipped_no_nodes || had_no_retries) && has_crash && link.has_run()) {
+    link.mark_as_differing();
+    // A failover takes longer now, and these tasks wait for one.
+    if (link.has("task=crash,task=outlive,task=ocean")) link.extend(28s);
+  }
+  if (link.has_move("drop")) link.mark_as_differing();
+  if (fix_setting(link, "link=40")) link.mark_as_differing();
+  const bool had_regions = link.uses("regions=true");
+  if (fix_setting(link, "between=120") && had_regions) link.mark_as_differing();
+  if (fix_setting(link, "client-in-b=false") && had_regions) link.mark_as_differing();
+
+  link.replace_move("concurrent-writes", "topology=multi-leader,ann-to-1,ben-to-3");
+  Tracked highlighted{link, "topology", "single-leader"};
+  link.rewrite_moves([&](const Move& move) {
+    highlighted.follow(move);
+    const std::string back = phrase({"topology=", highlighted.text()});
+    if (move.is("write-quorum-at-node-1")) return "topology=leaderless,ann-to-1," + back;
+    if (move.is("write-leaders-at-node-1"))
+      return "topology=single-leader,ann-to-1,topology=multi-leader,ann-to-1," + back;
+    return move.command;
+  });
+  drop_questions(link, "leader,conflicts,distance");
+}
+
+void migrate_retries(StoredLink& link) {
+  require_start(link, "profit", "deliver@0,deliver@2.307");
+  require_start(link, "overlap", "deliver@0,deliver@2.341");
+}
+
+void migrate_sharding(StoredLink& link) {
+  if (fix_setting(link, "zipf=1")) link.mark_as_differing();
+  link.retire("remove-shard,move-logical,restore-table");
+  drop_questions(link, "compare");
+}
+
+void migrate_two_phase_commit(StoredLink& link) {
+  link.retire("reset-accounts");
+  require_start(link, "silence", "deliver-1@0.001,");
+  move_scenario_end(link, "begin@0", link.has("refuse=true") ? "4" : "1.7", "6");
+  move_scenario_end(link, "begin@0,coordinator=false@2.5,coordinator=true@8", "8.5", "10.5");
+}
+
+// There were three versions of the judge's rules, and today's follow the third.
+void migrate_write_a_node(StoredLink& link) {
+  const bool predates_versions =
+      link.has("link-version") && link.has("operations") && !link.has("rules");
+  if (predates_versions || link.uses("rules=1,rules=2")) link.mark_as_differing();
+  link.drop("rules");
+  link.replace_move("rules", "schedule=none");
 }
 
 constexpr Migration all_migrations[] = {
-    {"write-a-node", "2", write_a_node},
+    {"*", "2", migrate_any_sim},
+    {"cap-theorem", "2", migrate_cap},
+    {"clocks-and-order", "2", migrate_clocks},
+    {"consistency-levels", "2", migrate_levels},
+    {"consistent-hash-ring", "2", migrate_ring},
+    {"coordination-service", "2", migrate_locks},
+    {"gossip-protocol-spread", "2", migrate_gossip},
+    {"grow-a-database", "2", migrate_growth},
+    {"leader-election", "2", migrate_election},
+    {"quorum-calculator", "2", migrate_quorum},
+    {"read-replica-load", "2", migrate_read_replicas},
+    {"replica-repair", "2", migrate_repair},
+    {"replication-lag", "2", migrate_lag},
+    {"replication-topology-comparison", "2", migrate_topology},
+    {"retries-and-idempotency", "2", migrate_retries},
+    {"sharding-strategies", "2", migrate_sharding},
+    {"two-phase-commit", "2", migrate_two_phase_commit},
+    {"write-a-node", "2", migrate_write_a_node},
 };
 
 }  // namespace

@@ -92,6 +92,7 @@ void PageState::ask_for(std::string_view control) {
 }
 
 bool PageState::lists(const Control& control) const {
+  if (control.place == ControlPlace::picture) return false;
   if (!offers_everything()) return true;
   if (control.id == "step") return !shows_timeline_;  // the timeline has Next event
   if (control.id == "diagram") return has_messages_tab_;

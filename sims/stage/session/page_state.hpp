@@ -48,7 +48,7 @@ class PageState {
   bool offers_everything() const { return offered_ids_.empty(); }
   /// Gives a widget to a control that is Shown::never, because a guide uses it.
   void ask_for(std::string_view control);
-  /// Whether an offered control has a widget. With `only`, each one does.
+  /// Whether an offered control has a widget. With `only`, each one does that isn't in the scene.
   bool lists(const Control& control) const;
   /// Whether the control is visible below the scene without opening anything.
   bool on_first_screen(const Control& control) const;

@@ -11,12 +11,14 @@ export type MigratePlay = (play: Play) => { play: Play; retired: string[] };
 
 export function playMigrator(engine: Pick<Engine, 'controls' | 'migrate'>): MigratePlay {
   const controls = JSON.parse(engine.controls()) as Control[];
+  // What a command meant can depend on the settings.
+  const settings = controls.flatMap(({ id, value }) => (value === undefined ? [] : `&${id}=${encode(value)}`)).join('');
   return (play) => {
     const retired = new Set<string>();
     const migrated = play.flatMap((command): Play => {
       if (command[0] === 'advance') return [command];
       const stored = `do=${command.slice(1).map(encode).join('=')}@0`;
-      const { query, retiredMoves } = JSON.parse(engine.migrate(stored)) as MigratedLink;
+      const { query, retiredMoves } = JSON.parse(engine.migrate(stored + settings)) as MigratedLink;
       for (const id of retiredMoves) retired.add(id);
       const moves = /^do=([^&]*)/.exec(query)![1]!;
       if (`do=${moves}` === stored) return [command];
