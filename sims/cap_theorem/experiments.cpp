@@ -16,31 +16,6 @@ using namespace distributed::replication;
 
 namespace t = cap_theorem_texts;
 
-struct Corner {
-  ImVec2 at;
-  const char* letter;
-  Text name;
-  std::string words;
-  bool lit, given_up;
-};
-
-void draw_corner(const Canvas& canvas, const Corner& corner, float radius, const Hue& lit,
-                 bool words_above, float room) {
-  const Theme& theme = canvas.theme();
-  const Hue& hue = corner.given_up ? theme.red : corner.lit ? lit : theme.plain;
-  canvas.disc(corner.at, radius, hue.fill, hue.edge, 1.75f);
-  canvas.text(corner.at, corner.letter, {TextSize::strong, hue.ink, Align::center});
-  const auto [x, y] = corner.at;
-  if (corner.given_up) draw_cross(canvas, {x + radius + 8, y - radius}, 4, hue.text);
-  const TextStyle name{TextSize::strong, theme.text, Align::center, room};
-  const TextStyle words{TextSize::small, corner.given_up || corner.lit ? hue.text : theme.text_soft,
-                        Align::center, room};
-  const ImVec2 name_at{x, words_above ? y - radius - 29 : y + radius + 11};
-  const ImVec2 words_at{x, name_at.y + 16};
-  canvas.text(name_at, corner.name, name);
-  canvas.text(words_at, corner.words, words);
-}
-
 constexpr float waits_shown = 2.5f;  // as a multiple of the uncertainty
 
 // The percentage of misordered pairs of writes for each commit wait.
@@ -50,71 +25,7 @@ std::vector<ImVec2> try_waits(float uncertainty) {
                [&](double wait) { return 100 * misordered(uncertainty, wait, 2000, rng); });
 }
 
-// The combined latency of a write and a read at each distance.
-std::vector<ImVec2> write_then_read_latencies(const ModelledSystem& system) {
-  std::vector<ImVec2> points;
-  for (const double round_trip : {81, 87, 145, 230, 310}) {
-    const Time way = distributed::simulation::milliseconds(round_trip / 2);
-    const Time waited = hand_over(system.rules, way).waited;
-    points.push_back({static_cast<float>(way) / 1000, static_cast<float>(waited) / 1000});
-  }
-  return points;
-}
-
 }  // namespace
-
-void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model) {
-  const Theme& theme = canvas.theme();
-  canvas.answer().lines = {t::corners_words};
-  const float radius = std::clamp(box.height * 0.1f, 12.f, 20.f);
-  const float middle = box.center().x, reach = std::min(box.width / 2 - 66, 96.f);
-  const float top = box.y + radius + 38, base = box.bottom() - radius - 35;
-  const TwoSites::Measured& measured = model.sites().measured();
-  // Consistency is untested until a read has succeeded or a request has failed.
-  const bool judged = model.measured() && (model.has_read() || !model.available());
-  const bool cut = model.is_cut();
-  // Without a partition, the third corner shows latency unless a request has failed.
-  const bool waits = !cut && model.available();
-  const Corner corners[] = {{{middle, top},
-                             cut ? "P" : "E",
-                             cut ? t::partition : t::no_partition,
-                             cut ? t::partition_now : t::whole_now,
-                             cut || judged,
-                             false},
-                            {{middle - reach, base},
-                             "C",
-                             t::consistency,
-                             !model.consistent() ? t::given_up
-                             : judged            ? t::no_contradiction
-                             : model.measured()  ? t::nobody_read
-                                                 : t::not_measured,
-                             judged,
-                             !model.consistent()},
-                            {{middle + reach, base},
-                             cut ? "A" : "L",
-                             cut ? t::availability : t::latency,
-                             !model.measured() ? t::not_measured
-                             : waits           ? ms_text(model.longest_wait())
-                                     : fill(t::some_answered, {{"answered", measured.answered},
-                                                               {"asked", measured.requests}}),
-                             model.measured(),
-                             !model.available() || (waits && model.waited())}};
-  for (int i = 0; i < 3; ++i) {
-    const Corner &from = corners[i], &to = corners[(i + 1) % 3];
-    const bool left = from.lit && to.lit && !from.given_up && !to.given_up;
-    canvas.draw_list().AddLine(from.at, to.at, left ? theme.green.text : faded(theme.line, 0.6f),
-                               left ? 3.f : 1.5f);
-  }
-  if (judged) {
-    const Text left = model.properties_kept();
-    const bool letters = left.english() != t::so_far.english();
-    canvas.text({middle, top + (base - top) * 0.66f}, left,
-                {.size = letters ? TextSize::title : TextSize::strong, .align = Align::center});
-  }
-  draw_corner(canvas, corners[0], radius, theme.accent, true, box.width);
-  for (const int i : {1, 2})
-    draw_corner(canvas, corners[i], radius, theme.green, false, 2 * reach - 8);
-}
 
 void draw_trade_off(const Canvas& canvas, const Box& box, const CapTheorem& model) {
   const Theme& theme = canvas.theme();
@@ -164,22 +75,6 @@ void draw_commit_wait(const Canvas& canvas, const Box& box, const CapTheorem& mo
                    t::wrong_order});
 }
 
-void draw_write_then_read(const Canvas& canvas, const Box& box, const CapTheorem&) {
-  const Theme& theme = canvas.theme();
-  canvas.answer().lines = {t::news_words};
-  static const auto ap = write_then_read_latencies(modelled_systems[0]);
-  static const auto cp = write_then_read_latencies(modelled_systems[1]);
-  constexpr float farthest = 160;
-  draw_line_chart(canvas, box,
-                  {{{t::least, {{0, 0}, {farthest, farthest}}, theme.purple, true},
-                    {"AP", ap, theme.orange, false, true},
-                    {"CP", cp, theme.teal, false, true}},
-                   farthest,
-                   660,
-                   t::between_sites,
-                   t::write_and_read});
-}
-
 void explain_systems(const Canvas& canvas, const Box&, const CapTheorem& model) {
   Answer& answer = canvas.answer();
   answer = {{fill(t::full_stop, {{"sentence", t::systems}}), t::systems_words},
@@ -214,10 +109,6 @@ void explain_partitions(const Canvas& canvas, const Box&, const CapTheorem& mode
     answer.table.push_back(
         {{name}, {phrase({sites.reached(1)})}, {result, is_fresh ? Tone::good : Tone::bad}});
   }
-}
-
-void explain_conflicts(const Canvas& canvas, const Box&, const CapTheorem&) {
-  canvas.answer().lines = {t::heal_words};
 }
 
 }  // namespace microsims::cap_experiments

@@ -6,19 +6,13 @@
 
 namespace microsims::cap_experiments {
 
-/// The CAP triangle, lit by the measurements.
-void draw_triangle(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// The latency and the stale reads of both modes, without a partition.
 void draw_trade_off(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// Misordered writes against commit wait.
 void draw_commit_wait(const Canvas& canvas, const Box& box, const CapTheorem& model);
-/// The latency of a write and a read against the distance between the sites.
-void draw_write_then_read(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// The PACELC classes of real systems.
 void explain_systems(const Canvas& canvas, const Box& box, const CapTheorem& model);
 /// The result of a read at site B under each type of partition.
 void explain_partitions(const Canvas& canvas, const Box& box, const CapTheorem& model);
-/// The two ways to resolve a conflict.
-void explain_conflicts(const Canvas& canvas, const Box& box, const CapTheorem& model);
 
 }  // namespace microsims::cap_experiments

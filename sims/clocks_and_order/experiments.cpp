@@ -17,7 +17,6 @@ namespace texts = clocks_and_order_texts;
 namespace {
 
 using distributed::replication::misordered, distributed::replication::misordered_by_law;
-using distributed::simulation::seconds, distributed::simulation::to_milliseconds;
 
 Cell failure_rate(double share) {
   if (share == 0) return {texts::study_never, Tone::good};
@@ -25,18 +24,6 @@ Cell failure_rate(double share) {
 }
 
 }  // namespace
-
-void list_known_writes(const Canvas& canvas, const Box&, const ClocksAndOrder& model) {
-  Table table{{{texts::node}, {texts::column_seen}, {texts::column_stored}}};
-  for (NodeId node = 0; node < ClocksAndOrder::nodes; ++node) {
-    const auto kept = model.copies().values(node, model.stamp());
-    table.push_back(
-        {{model.editor(node)},
-         {phrase({model.copies().known(node).size()})},
-         {kept.empty() ? std::string{texts::no_headline} : model.quoted_headlines(kept)}});
-  }
-  canvas.answer() = {{texts::messages_finding}, std::move(table)};
-}
 
 void compare_clocks(const Canvas& canvas, const Box&, const ClocksAndOrder&) {
   Table table{{{texts::stamp}, {texts::study_column_reversed}, {texts::study_column_lost}}};
@@ -65,18 +52,6 @@ void draw_gap_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder& 
   canvas.answer().lines = {skew == 0 ? std::string{texts::gap_no_skew}
                                      : fill(texts::gap_words, {{"time", ms_text(skew)}})};
   draw_line_chart(canvas, box, {series, longest, 50, texts::gap_x, texts::gap_y});
-}
-
-void draw_wait_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder&) {
-  const auto error = [](double at) {
-    return to_milliseconds(distributed::BoundedClock{}.uncertainty(seconds(at)));
-  };
-  const auto wait = [&](double at) { return 2 * error(at); };
-  const std::vector<Series> series{
-      {texts::wait_error, curve(0, 90, 180, error), canvas.theme().purple},
-      {texts::wait_wait, curve(0, 90, 180, wait), canvas.theme().gold}};
-  canvas.answer().lines = {texts::wait_words};
-  draw_line_chart(canvas, box, {series, 90, 15, texts::wait_x, texts::wait_y});
 }
 
 }  // namespace microsims::clocks_sim

@@ -6,9 +6,7 @@
 
 namespace microsims::clocks_sim {
 
-void list_known_writes(const Canvas& canvas, const Box& box, const ClocksAndOrder& model);
 void compare_clocks(const Canvas& canvas, const Box& box, const ClocksAndOrder& model);
 void draw_gap_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder& model);
-void draw_wait_chart(const Canvas& canvas, const Box& box, const ClocksAndOrder& model);
 
 }  // namespace microsims::clocks_sim

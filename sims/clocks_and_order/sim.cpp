@@ -19,16 +19,7 @@ constexpr Question questions[] = {{.id = "stamps",
                                   {.id = "gap",
                                    .words = texts::ask_gap,
                                    .answer = draw_with_model<clocks_sim::draw_gap_chart>,
-                                   .chart_height = 220},
-                                  {.id = "messages",
-                                   .words = texts::ask_messages,
-                                   .answer = draw_with_model<clocks_sim::list_known_writes>,
-                                   .is_listed = false},
-                                  {.id = "wait",
-                                   .words = texts::ask_wait,
-                                   .answer = draw_with_model<clocks_sim::draw_wait_chart>,
-                                   .chart_height = 220,
-                                   .is_listed = false}};
+                                   .chart_height = 220}};
 
 constexpr Named moments[] = {{"written", texts::moment_write}, {"later-lost", texts::moment_lost}};
 

@@ -21,16 +21,11 @@ constexpr Question questions[] = {{.id = "cost",
                                   {.id = "history",
                                    .words = t::ask_history,
                                    .answer = draw_with_model<figures::draw_draft>,
-                                   .chart_height = 220,
-                                   .is_listed = false},
+                                   .chart_height = 220},
                                   {.id = "baseball",
                                    .words = t::ask_baseball,
                                    .answer = draw_with_model<figures::draw_baseball>,
-                                   .chart_height = 220},
-                                  {.id = "needs",
-                                   .words = t::ask_needs,
-                                   .answer = draw_with_model<figures::explain_needs>,
-                                   .is_listed = false}};
+                                   .chart_height = 220}};
 
 constexpr Named moments[] = {{"level-broken", t::moment_violation},
                              {"began-anew", t::moment_new_level}};

@@ -61,47 +61,4 @@ void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRin
        .y_name = texts::spread_axis});
 }
 
-void draw_limit(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
-  const Theme& theme = canvas.theme();
-  const double mean = max_keys / static_cast<double>(model.nodes().size());
-  BarChart chart{
-      .bars = {}, .min_y_max = 2 * mean, .y_name = texts::limit_axis, .x_name = texts::node_axis};
-  const Sample& sample = model.sample();
-  for (const distributed::Node& node : model.nodes()) {
-    chart.bars.push_back({.label = node_label(node.id),
-                          .value = sample.keys[node.id],
-                          .hue = owner_hue(theme, node.id),
-                          .key = phrase({"limited ", node.id})});
-  }
-  const auto add_level = [&](double keys, Text label, ImU32 color) {
-    chart.levels.push_back({keys, fill(label, {{"count", number_text(keys, 0)}}), color});
-  };
-  add_level(mean, texts::average, theme.text_soft);
-  if (const auto capacity = model.capacity_for(max_keys))
-    add_level(*capacity, texts::most, theme.red.text);
-  canvas.answer().lines = {
-      fill(model.settings().has_limit() ? texts::limit_finding : texts::limit_finding_none,
-           {{"times", number_text(sample.peak_load, 2)}})};
-  if (!model.settings().has_limit() && model.settings().vnodes > 1 && sample.peak_load <= 1.25) {
-    canvas.answer().lines.push_back(texts::limit_not_needed);
-  }
-  draw_bar_chart(canvas, box, chart);
-}
-
-void list_replicas(const Canvas& canvas, const Box&, const ConsistentHashRing& model) {
-  auto& [lines, table] = canvas.answer();
-  lines = {texts::copies_rule};
-  if (model.settings().replicas() == 1) return lines.push_back(texts::copies_off);
-  table = {{{texts::head_key}, {texts::head_owner}, {texts::head_copies}}};
-  const auto rows = std::min<std::size_t>(model.outcome().keys.size(), max_named_keys);
-  for (std::size_t i = 0; i < rows; ++i) {
-    const auto nodes = model.replicas_of(model.outcome().keys[i]);
-    std::vector<std::string> others;
-    for (std::size_t replica = 1; replica < nodes.size(); ++replica) {
-      others.push_back(node_label(nodes[replica]));
-    }
-    table.push_back({{key_label(i)}, {node_label(nodes.front())}, {list_of(others)}});
-  }
-}
-
 }  // namespace microsims::ring_sim

@@ -10,9 +10,5 @@ namespace microsims::ring_sim {
 void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing& model);
 /// The spread of the load against the number of virtual nodes, measured and expected.
 void draw_evenness(const Canvas& canvas, const Box& box, const ConsistentHashRing& model);
-/// The keys per node under the load limit.
-void draw_limit(const Canvas& canvas, const Box& box, const ConsistentHashRing& model);
-/// A table of each key's replicas.
-void list_replicas(const Canvas& canvas, const Box& box, const ConsistentHashRing& model);
 
 }  // namespace microsims::ring_sim

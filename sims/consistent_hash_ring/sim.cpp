@@ -21,16 +21,7 @@ constexpr Question questions[] = {{.id = "methods",
                                   {.id = "evenness",
                                    .words = texts::ask_evenness,
                                    .answer = draw_with_model<draw_evenness>,
-                                   .chart_height = 220},
-                                  {.id = "limit",
-                                   .words = texts::ask_limit,
-                                   .answer = draw_with_model<draw_limit>,
-                                   .chart_height = 200,
-                                   .is_listed = false},
-                                  {.id = "copies",
-                                   .words = texts::ask_copies,
-                                   .answer = draw_with_model<list_replicas>,
-                                   .is_listed = false}};
+                                   .chart_height = 220}};
 
 constexpr Named moments[] = {{"moved", texts::moment_moved}};
 

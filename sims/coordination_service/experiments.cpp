@@ -44,22 +44,4 @@ void draw_herd_experiment(const Canvas& canvas, const Box& box, const Coordinati
                   {series, most, static_cast<float>(all.back()), texts::herd_x, texts::herd_y, 1});
 }
 
-void draw_servers_experiment(const Canvas& canvas, const Box&, const CoordinationService& model) {
-  const auto& servers = model.service().servers();
-  auto& [lines, table] = canvas.answer();
-  lines = server_findings(model.service());
-  table = {{{texts::column_server}, {texts::column_role}, {texts::column_holder}}};
-  for (NodeId server = 0; server < servers.size(); ++server) {
-    const Cell name{fill(texts::server_name, {{"server", server + 1}})};
-    if (!servers.up(server)) {
-      table.push_back({name, {texts::is_down, Tone::bad}, {"–"}});
-      continue;
-    }
-    const auto holder = model.service().holder_known_by(server);
-    table.push_back({name,
-                     {servers.leader() == server ? texts::role_leader : texts::role_follower},
-                     {holder ? CoordinationService::name(*holder) : std::string{texts::nobody}}});
-  }
-}
-
 }  // namespace microsims

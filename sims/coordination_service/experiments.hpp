@@ -8,7 +8,5 @@ namespace microsims {
 
 void draw_lease_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model);
 void draw_herd_experiment(const Canvas& canvas, const Box& box, const CoordinationService& model);
-void draw_servers_experiment(const Canvas& canvas, const Box& box,
-                             const CoordinationService& model);
 
 }  // namespace microsims

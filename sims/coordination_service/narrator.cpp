@@ -286,14 +286,6 @@ std::string experiment_findings(const CoordinationService& locks) {
                              {"idle", seconds_text(wait_after_crash(longer_lease))}})});
   }
   append(text, {" ", herd_finding()});
-  for (const std::string& finding : server_findings(locks.service())) append(text, {" ", finding});
-  for (NodeId server = 0; server < locks.service().options().servers; ++server) {
-    if (!locks.service().servers().up(server)) continue;
-    const auto holder = locks.service().holder_known_by(server);
-    append(text, {" ", fill(holder ? texts::server_says : texts::server_says_nobody,
-                            {{"server", server + 1},
-                             {"holder", CoordinationService::name(holder.value_or(0))}})});
-  }
   return text;
 }
 

@@ -19,12 +19,7 @@ constexpr Question questions[] = {{.id = "timeout",
                                   {.id = "herd",
                                    .words = texts::ask_herd,
                                    .answer = draw_with_model<draw_herd_experiment>,
-                                   .chart_height = 220},
-                                  {.id = "servers",
-                                   .words = texts::ask_servers,
-                                   .answer = draw_with_model<draw_servers_experiment>,
-                                   .is_listed = false},
-                                  {.id = "store", .words = texts::ask_store, .is_listed = false}};
+                                   .chart_height = 220}};
 
 constexpr Named moments[] = {{"granted", texts::moment_granted},
                              {"session-ended", texts::moment_expired},

@@ -105,7 +105,6 @@ const tasks::Story& coordination_service_story() {
                  .goal = goal<overwrite_goal>,
                  .solution = "write-b ... +900 resume-a ..."},
                 {.texts = texts::tasks::fence(),
-                 .former_settings = "check-token=true",
                  .start = "lock-a ... lock-b ... pause-a ... write-b ...",
                  .controls = "check-token,resume-a,write-a",
                  .shows = show(Layout::two_workers, Part::lease, Part::tokens),

@@ -10,8 +10,7 @@ namespace microsims::gossip_sim {
 namespace {
 
 using distributed::gossip::all_exchanges, distributed::gossip::expected_curve,
-    distributed::gossip::push_rounds_lower, distributed::gossip::push_rounds_upper,
-    distributed::gossip::RumorRepair;
+    distributed::gossip::push_rounds_lower, distributed::gossip::push_rounds_upper;
 
 // The mean-field curve, up to the round in which less than half a node is still uninformed.
 std::vector<double> expected_spread(const Settings& settings, Exchange exchange,
@@ -57,25 +56,6 @@ void draw_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& 
        .y_max = top,
        .x_name = texts::seconds,
        .y_name = texts::phi_axis});
-}
-
-// The share of nodes that are uninformed in each cycle, measured and in theory.
-struct Residue {
-  std::string_view name;
-  const RumorRepair::Course& course;
-  std::vector<ImVec2> analytic;
-  const Hue& hue;
-};
-void draw_residues(const Canvas& canvas, const Box& box, const std::vector<Residue>& residues) {
-  LineChart chart{
-      .series = {}, .x_name = texts::cycle, .y_name = texts::without_it, .min_x_step = 1};
-  for (const auto& [name, course, analytic, hue] : residues) {
-    chart.series.push_back({"", analytic, hue, true});
-    chart.series.push_back({name, points_of(course, 100), hue, false, true});
-    chart.x_max = std::max(chart.x_max, static_cast<float>(course.size() - 1));
-    chart.y_max = std::max(chart.y_max, static_cast<float>(108 * course.front()));
-  }
-  draw_line_chart(canvas, box, chart);
 }
 
 }  // namespace
@@ -198,36 +178,6 @@ void draw_normal_phi(Canvas& canvas, const Box& box, const GossipProtocolSpread&
 
 void draw_exponential_phi(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
   draw_phi(canvas, box, model, false);
-}
-
-void draw_rumors(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
-  const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue};
-  const auto left = model.leftovers();
-  const auto& rumors = model.measurements().repair().rumors;
-  std::vector<Residue> stopped;
-  for (const std::size_t i : {0, 1}) {
-    const auto level = static_cast<float>(100 * rumors[i].law);
-    const auto last = static_cast<float>(rumors[i].course.size() - 1);
-    stopped.push_back({left[i].label, rumors[i].course, {{0, level}, {last, level}}, *hues[i]});
-  }
-  canvas.answer().lines = {fill(texts::rumors_left, {{"first", value_text(left[0])},
-                                                     {"law", expected_text(left[0])},
-                                                     {"second", value_text(left[1])},
-                                                     {"other", expected_text(left[1])}}),
-                           texts::rumors_rule};
-  draw_residues(canvas, box, stopped);
-}
-
-void draw_repair(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
-  const Hue* hues[] = {&canvas.theme().orange, &canvas.theme().blue, &canvas.theme().green};
-  const auto& repairs = model.measurements().repair().repairs;
-  std::vector<Residue> repaired;
-  for (const std::size_t i : {2, 1, 0}) {
-    repaired.push_back(
-        {exchanges[i].label, repairs[i].course, points_of(repairs[i].law, 100), *hues[i]});
-  }
-  canvas.answer().lines = {texts::repair_law, texts::repair_rule};
-  draw_residues(canvas, box, repaired);
 }
 
 }  // namespace microsims::gossip_sim

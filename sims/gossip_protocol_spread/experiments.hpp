@@ -15,8 +15,5 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
 /// How suspicion rises after the last heartbeat, for each assumed distribution of intervals.
 void draw_normal_phi(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
 void draw_exponential_phi(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
-/// The nodes that rumor mongering misses, and how anti-entropy reaches them.
-void draw_rumors(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
-void draw_repair(Canvas& canvas, const Box& box, const GossipProtocolSpread& model);
 
 }  // namespace microsims::gossip_sim

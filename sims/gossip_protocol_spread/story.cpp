@@ -200,7 +200,6 @@ Status budget_goal(const Attempt&, const GossipProtocolSpread& model) {
 }  // namespace
 
 const tasks::Story& story() {
-  // Saved links to a task must match its settings, and they are older than `start-restarts`.
   static const tasks::Story gossip_story{
       .steps = {{.texts = texts::tasks::detect(),
                  .controls = "pick-*",
@@ -208,7 +207,7 @@ const tasks::Story& story() {
                  .goal = goal<detect_goal>,
                  .solution = "pick-6 ... pick-3 +600 pick-9 ..."},
                 {.texts = texts::tasks::converge(),
-                 .settings = "stop-at-convergence=true&start-restarts=false",
+                 .settings = "stop-at-convergence=true",
                  .start = "pick-6 ... pick-3 pick-9 ...",
                  .carry =
                      [](const GossipProtocolSpread& model) {
@@ -220,7 +219,7 @@ const tasks::Story& story() {
                  .goal = goal<converge_goal>,
                  .solution = "start ..."},
                 {.texts = texts::tasks::scale(),
-                 .settings = "nodes=1000&stop-at-convergence=true&start-restarts=false",
+                 .settings = "nodes=1000&stop-at-convergence=true",
                  .seed = 4,
                  .controls = "start",
                  .shows = show(Layout::growth, Part::long_axis),
@@ -228,7 +227,7 @@ const tasks::Story& story() {
                  .goal = goal<scale_goal>,
                  .solution = "start ..."},
                 {.texts = texts::tasks::fanout(),
-                 .settings = "fanout=1&nodes=1000&stop-at-convergence=true&start-restarts=false",
+                 .settings = "fanout=1&nodes=1000&stop-at-convergence=true",
                  .seed = 5,
                  .start = "start ...",
                  .controls = "fanout,start",
@@ -237,7 +236,7 @@ const tasks::Story& story() {
                  .goal = goal<fanout_goal>,
                  .solution = "fanout=2 +400 start ... +1200 fanout=4 +400 start ..."},
                 {.texts = texts::tasks::stop(),
-                 .settings = "stop-at-convergence=true&start-restarts=false",
+                 .settings = "stop-at-convergence=true",
                  .seed = 4,
                  .start = "pick-6 ... pick-3 pick-9 ... drop-budget=8 start ...",
                  .controls = "drop,deliver,deliver-*",
@@ -246,44 +245,45 @@ const tasks::Story& story() {
                  .solution = "drop=m7 +400 drop=m4 +400 drop=m6 +400 drop=m8 +400 drop=m9 +400 "
                              "deliver ... +600 drop=m10 +400 drop=m11 +400 drop=m12 ..."},
                 {.texts = texts::tasks::loss(),
-                 .settings = "nodes=1000&loss=50&stop-at-convergence=true&start-restarts=false",
+                 .settings = "nodes=1000&loss=50&stop-at-convergence=true",
                  .seed = 4,
                  .controls = "broadcast,start",
                  .shows = show(Layout::race),
                  .correct = 3,
                  .goal = goal<loss_goal>,
                  .solution = "broadcast ... +1200 start ..."}},
-      .puzzles =
-          {{.texts = texts::tasks::source(),
-            .settings = "rumor=true&start-restarts=false",
-            .start = "pick-6 ...",
-            .controls = "pick-*",
-            .shows = show(Layout::close_up, Part::source, Part::detours),
-            .goal = goal<source_goal>,
-            .solution = "pick-12 ...",
-            .attack =
-                [](const GossipProtocolSpread& model) { return cut_worst_link(model.outcome()); },
-            .depth = 1},
-           {.texts = texts::tasks::secret(),
-            .settings = "rumor=true&start-restarts=false",
-            .start = "pick-8 ... next-round ...",
-            .controls = "cut-*",
-            .shows = show(Layout::close_up, Part::secret),
-            .goal = goal<secret_goal>,
-            .solution = "cut-3-2=true +700 cut-10-9=true +700",
-            .attack = [](const GossipProtocolSpread&) { return std::string{"start ..."}; },
-            .depth = 2},
-           {.texts = texts::tasks::budget(),
-            .settings = "auto=false&nodes=1000&stop-at-convergence=true&start-restarts=false",
-            .seed = 4,
-            .start = "start ...",
-            .controls = "push-round,pull-round",
-            .shows = show(Layout::budget),
-            .goal = goal<budget_goal>,
-            .solution = "push-round ... push-round ... push-round ... push-round ... "
-                        "push-round ... push-round ... pull-round ... pull-round ... "
-                        "pull-round ...",
-            .depth = 12}},
+      .puzzles = {{.texts = texts::tasks::source(),
+                   .settings = "rumor=true",
+                   .start = "pick-6 ...",
+                   .controls = "pick-*",
+                   .shows = show(Layout::close_up, Part::source, Part::detours),
+                   .goal = goal<source_goal>,
+                   .solution = "pick-12 ...",
+                   .attack =
+                       [](const GossipProtocolSpread& model) {
+                         return cut_worst_link(model.outcome());
+                       },
+                   .depth = 1},
+                  {.texts = texts::tasks::secret(),
+                   .settings = "rumor=true",
+                   .start = "pick-8 ... next-round ...",
+                   .controls = "cut-*",
+                   .shows = show(Layout::close_up, Part::secret),
+                   .goal = goal<secret_goal>,
+                   .solution = "cut-3-2=true +700 cut-10-9=true +700",
+                   .attack = [](const GossipProtocolSpread&) { return std::string{"start ..."}; },
+                   .depth = 2},
+                  {.texts = texts::tasks::budget(),
+                   .settings = "auto=false&nodes=1000&stop-at-convergence=true",
+                   .seed = 4,
+                   .start = "start ...",
+                   .controls = "push-round,pull-round",
+                   .shows = show(Layout::budget),
+                   .goal = goal<budget_goal>,
+                   .solution = "push-round ... push-round ... push-round ... push-round ... "
+                               "push-round ... push-round ... pull-round ... pull-round ... "
+                               "pull-round ...",
+                   .depth = 12}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
       .fill =
@@ -292,7 +292,7 @@ const tasks::Story& story() {
                                    {"down", model.settings().down_number},
                                    {"budget", message_budget}});
           },
-      .unrelated_controls = "run-many,compare-styles,threshold,topic",
+      .unrelated_controls = "run-many,compare-styles,threshold",
       .drawn_controls = "fanout,start"};
   return gossip_story;
 }

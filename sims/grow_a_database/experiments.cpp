@@ -67,21 +67,6 @@ void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) 
   draw_legend(canvas, {box.x, plot.bottom() + 34, box.width, 24}, entries);
 }
 
-void draw_load_history(const Canvas& canvas, const Box& box, const GrowADatabase& model) {
-  const auto [real, other] = model.load_history();
-  const Theme& theme = canvas.theme();
-  const std::vector<Series> series{
-      {.name = texts::without_it, .points = points_of(other), .hue = theme.red, .dashed = true},
-      {.name = texts::as_it_was, .points = points_of(real), .hue = theme.blue, .markers = true}};
-  const double most = std::max(*std::max_element(real.begin(), real.end()),
-                               *std::max_element(other.begin(), other.end()));
-  canvas.answer().lines = {fill(texts::courses_words, {{"remedy", remedy_name(model.remedy())}})};
-  draw_line_chart(
-      canvas, box,
-      {series, static_cast<float>(std::max<std::size_t>(real.size(), 2) - 1),
-       static_cast<float>(std::max(most, 100.)), texts::courses_x, texts::courses_y, 1});
-}
-
 // The current, saved and cheapest designs side by side.
 void explain_solutions(const Canvas& canvas, const Box&, const GrowADatabase& model) {
   if (model.measuring()) {
@@ -132,10 +117,6 @@ void explain_failures(const Canvas& canvas, const Box&, const GrowADatabase& mod
   canvas.answer().table = {{{texts::event}, {texts::fact_answered}, {texts::column_outcome}},
                            row(texts::event_machine, Failure::machine),
                            row(texts::event_region, Failure::region)};
-}
-
-void explain_claims(const Canvas& canvas, const Box&, const GrowADatabase& model) {
-  canvas.answer().lines = claims(model);
 }
 
 void explain_assumptions(const Canvas& canvas, const Box&, const GrowADatabase&) {

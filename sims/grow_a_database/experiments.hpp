@@ -8,9 +8,7 @@ namespace microsims::growth_sim {
 
 void explain_solutions(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 void explain_failures(const Canvas& canvas, const Box& box, const GrowADatabase& model);
-void explain_claims(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 void explain_assumptions(const Canvas& canvas, const Box& box, const GrowADatabase& model);
-void draw_load_history(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model);
 
 }  // namespace microsims::growth_sim

@@ -160,7 +160,6 @@ const tasks::Story& grow_a_database_story() {
           {{.texts = texts::tasks::forum(),
             // Cheap cores keep every design within the challenge's budget, so money decides nothing.
             .settings = "core-price=0.02",
-            .former_settings = "",
             .start = "challenge=forum ...",
             .controls = "toggle-pool,toggle-column,toggle-cache,add-replica,remove-replica",
             .shows = show(Layout::store, Part::replicas),

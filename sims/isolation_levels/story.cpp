@@ -148,8 +148,7 @@ const tasks::Story& story() {
                                "+900 retry +900 step-1 ... step-1 ...",
                    .depth = 9}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .drawn_controls = "step-1,step-2,retry"};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return all;
 }
 

@@ -13,8 +13,6 @@ namespace texts = leader_election_texts;
 
 namespace {
 
-using distributed::election::ElectionAlgorithm;
-
 Electorate run_until_idle(const Electorate::Settings& settings, std::uint64_t seed,
                           StartingPoint situation) {
   Electorate nodes{settings, distributed::Generator{seed}, situation};
@@ -46,29 +44,6 @@ void draw_flapping(const Canvas& canvas, const Box& box, const LeaderElection&) 
                   .y_name = texts::flapping_y});
 }
 
-void compare_partitions(const Canvas& canvas, const Box&, const LeaderElection&) {
-  const auto leaders = [](ElectionAlgorithm algorithm, StartingPoint situation) {
-    return run_until_idle({.algorithm = algorithm}, 1, situation).leaders().size();
-  };
-  static const std::size_t counts[2][2] = {
-      {leaders(ElectionAlgorithm::raft, StartingPoint::two_sides),
-       leaders(ElectionAlgorithm::bully, StartingPoint::two_sides)},
-      {leaders(ElectionAlgorithm::raft, StartingPoint::three_sides),
-       leaders(ElectionAlgorithm::bully, StartingPoint::three_sides)}};
-  Table table{{{texts::column_partition}, {texts::column_raft}, {texts::column_bully}}};
-  for (std::size_t row = 0; row < 2; ++row) {
-    table.push_back({{row == 0 ? "2 + 3" : "2 + 2 + 1"}});
-    for (const std::size_t count : counts[row]) {
-      table.back().push_back({phrase({count}), count > 1 ? Tone::bad : Tone::plain});
-    }
-  }
-  canvas.answer() = {{texts::cuts_finding}, std::move(table)};
-}
-
-void explain_failed_elections(const Canvas& canvas, const Box&, const LeaderElection&) {
-  canvas.answer().lines = {texts::elections_finding};
-}
-
 // Only a few points were published, so they aren't joined by a line.
 void draw_failover(const Canvas& canvas, const Box& box, const LeaderElection& model) {
   const Theme& theme = canvas.theme();
@@ -87,33 +62,6 @@ void draw_failover(const Canvas& canvas, const Box& box, const LeaderElection& m
     chart.series.push_back({std::exchange(name, ""), {point}, theme.purple, false, true});
   }
   draw_line_chart(canvas, box, chart);
-}
-
-void draw_bully_cost(const Canvas& canvas, const Box& box, const LeaderElection& model) {
-  const Theme& theme = canvas.theme();
-  const NodeId nodes = model.nodes().size();
-  canvas.answer().lines = {texts::price_words};
-  if (!model.is_raft()) {
-    canvas.answer().table = table_of(
-        {texts::messages_of_election, model.message_counts(), texts::measured, texts::predicted});
-  }
-  BarChart chart;
-  chart.y_name = texts::price_y;
-  chart.x_name = texts::price_x;
-  for (NodeId node = 0; node + 1 < nodes; ++node) {
-    chart.bars.push_back({number_text(node + 1),
-                          double(distributed::election::bully_price(nodes, node)), theme.gold});
-  }
-  draw_bar_chart(canvas, box, chart);
-}
-
-void explain_promises(const Canvas& canvas, const Box&, const LeaderElection& model) {
-  if (!model.is_raft()) {
-    canvas.answer().lines = {texts::promises_of_raft_only};
-    return;
-  }
-  canvas.answer() = {{fill(texts::promises_checked, {{"steps", model.nodes().raft().events()}})},
-                     table_of({texts::five_promises, model.promises(), texts::so_far})};
 }
 
 }  // namespace microsims::election_sim

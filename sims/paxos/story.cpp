@@ -274,8 +274,7 @@ const tasks::Story& story() {
                    .depth = 12}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "max-backoff,jitter",
-      .drawn_controls = "prepare-a,prepare-b"};
+      .unrelated_controls = "max-backoff,jitter"};
   return all;
 }
 

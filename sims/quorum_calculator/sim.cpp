@@ -20,8 +20,7 @@ constexpr Question questions[] = {{.id = "stale",
                                   {.id = "fresh",
                                    .words = texts::ask_fresh,
                                    .answer = draw_with_model<draw_freshness>,
-                                   .chart_height = 220,
-                                   .is_listed = false},
+                                   .chart_height = 220},
                                   {.id = "availability",
                                    .words = texts::ask_availability,
                                    .answer = draw_with_model<draw_availability>,
@@ -34,8 +33,7 @@ constexpr Question questions[] = {{.id = "stale",
 constexpr Named moments[] = {
     {"write-acknowledged", texts::moment_written}, {"fresh-read", texts::moment_fresh},
     {"stale-read", texts::moment_stale},           {"write-failed", texts::moment_write_failed},
-    {"write-refused", texts::moment_write_failed}, {"read-failed", texts::moment_read_failed},
-    {"read-refused", texts::moment_read_failed}};
+    {"read-failed", texts::moment_read_failed},    {"read-refused", texts::moment_read_failed}};
 
 }  // namespace
 
@@ -50,7 +48,6 @@ const Sim quorum_calculator =
                                                     .questions = questions,
                                                     .tasks = story,
                                                     .moments = moments,
-                                                    .defaults = "write-anyway=true",
                                                     .has_board = true,
                                                     .shows = show(Layout::calculator, Part::prices),
                                                     .is_specified = true});

@@ -15,8 +15,6 @@ namespace texts = quorum_calculator_texts;
 using namespace tasks;
 
 constexpr std::string_view written_to_three = "deliver-1 deliver-2 deliver-4 ...";
-// Nothing crashes in the tasks that use this, and their stored links have the setting turned off.
-constexpr std::string_view as_released = "write-anyway=false";
 constexpr int crashes_to_survive = 3;
 
 // Keeps the write quorum that the learner chose in the first step.
@@ -93,8 +91,7 @@ Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
   const std::string_view last =
       attempt.marks.empty() ? "" : std::string_view{attempt.marks.back().id};
   if (last == "write-acknowledged") return miss(texts::crash_enough, {{"w", write->needed}});
-  if (last != "write-failed" && last != "write-refused")
-    return down > 0 ? note(texts::crash_try, {{"down", down}}) : Status{};
+  if (last != "write-failed") return down > 0 ? note(texts::crash_try, {{"down", down}}) : Status{};
   if (down > tolerance + 1) return miss(texts::crash_too_many, {{"down", down}});
   if (down <= tolerance) return {};  // a dropped message made it fail
   return won(texts::crash_result,
@@ -172,7 +169,6 @@ const tasks::Story& story() {
                  .goal = goal<write_goal>,
                  .solution = "deliver-1 +500 deliver-2 +500 deliver-4 ..."},
                 {.texts = texts::tasks::read(),
-                 .settings = as_released,
                  .start = written_to_three,
                  .carry = [](const QuorumCalculator& model) { return same_write_quorum(model); },
                  .controls = "ask-*",
@@ -181,7 +177,6 @@ const tasks::Story& story() {
                  .goal = goal<read_goal>,
                  .solution = "simulate-worst-read ..."},
                 {.texts = texts::tasks::shrink(),
-                 .settings = as_released,
                  .start = written_to_three,
                  .carry = [](const QuorumCalculator& model) { return same_write_quorum(model); },
                  .controls = "r,ask-*",
@@ -190,7 +185,7 @@ const tasks::Story& story() {
                  .goal = goal<shrink_goal>,
                  .solution = "r=2 +900 simulate-worst-read ..."},
                 {.texts = texts::tasks::crash(),
-                 .settings = "w=4&r=2&write-anyway=true",
+                 .settings = "w=4&r=2",
                  .controls =
                      "node-1-down,node-2-down,node-3-down,node-4-down,node-5-down,simulate-write",
                  // Without prices, the failed write doesn't give the next step away.
@@ -200,7 +195,7 @@ const tasks::Story& story() {
                  .solution = "node-2-down=true +600 simulate-write ... +1500 node-4-down=true +600 "
                              "simulate-write ..."},
                 {.texts = texts::tasks::failed(),
-                 .settings = "w=4&r=2&write-anyway=true",
+                 .settings = "w=4&r=2",
                  .start = "node-2-down=true node-4-down=true",
                  .controls = "simulate-write,ask-*",
                  .shows = show(Layout::cafe, Part::prices),
@@ -208,7 +203,7 @@ const tasks::Story& story() {
                  .goal = goal<failed_goal>,
                  .solution = "simulate-write ... +1200 ask-1 +400 ask-5 ..."}},
       .puzzles = {{.texts = texts::tasks::survive(),
-                   .settings = "n=3&w=2&r=2&write-anyway=true",
+                   .settings = "n=3&w=2&r=2",
                    .controls = "n,w,r",
                    .shows = show(Layout::cafe, Part::prices, Part::steppers),
                    .shows_once_won = parts(Part::bars),
@@ -217,7 +212,6 @@ const tasks::Story& story() {
                    .attack = [](const QuorumCalculator& model) { return attack_design(model); },
                    .depth = 3},
                   {.texts = texts::tasks::resize(),
-                   .settings = as_released,
                    .start = written_to_three,
                    .controls = "w,r,ask-*",
                    .shows = show(Layout::cafe, Part::prices, Part::bars, Part::steppers,
@@ -227,7 +221,7 @@ const tasks::Story& story() {
                    .budget = {"fresh-read,stale-read", 1},
                    .depth = 4},
                   {.texts = texts::tasks::rewind(),
-                   .settings = "n=3&w=2&r=2&write-anyway=false",
+                   .settings = "n=3&w=2&r=2",
                    .start = "send-write ...",
                    .controls = "deliver-*,ask-*",
                    .shows = show(Layout::cafe, Part::prices, Part::bars, Part::two_receipts),

@@ -19,13 +19,6 @@ namespace {
 
 constexpr double least_visible_share = 0.005;  // anything less rounds to 0%
 
-std::string measuring_progress(const ReadReplicaLoad& model) {
-  const auto measured = model.test().measured() / 1'000'000;
-  if (model.test().drains()) return texts::old_line_drains;
-  if (model.nothing_measured() && !model.test().under_load()) return texts::not_measured;
-  return measured == 0 ? texts::warming_up : fill(texts::measured, {{"seconds", measured}});
-}
-
 std::string latency_number(double ms) {
   return number_text(ms, ms < 10 ? 1 : 0);
 }
@@ -64,12 +57,6 @@ std::string routing_finding(const std::vector<ReadReplicaLoad::Trial>& trials) {
 
 }  // namespace
 
-void draw_measurements(const Canvas& canvas, const Box&, const ReadReplicaLoad& model) {
-  canvas.answer() = {
-      {measuring_progress(model)},
-      table_of({.title = "", .metrics = model.table(), .expected_label = texts::predicted})};
-}
-
 void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model) {
   const int current = model.nodes() - 1;
   auto& lines = canvas.answer().lines;
@@ -77,7 +64,6 @@ void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& m
   if (model.options().readers != distributed::queueing::Readers::leader)
     lines.push_back(replica_sim::describe_limit(model));
   if (model.has_slow_replica()) lines.emplace_back(texts::scaling_ignores_slow);
-  if (model.guess()) lines.push_back(replica_sim::describe_guess(model));
   std::vector<Bar> bars;
   for (int replicas = 0; replicas <= ReadReplicaLoad::max_replicas; ++replicas) {
     bars.push_back({.label = phrase({replicas}),

@@ -6,7 +6,6 @@
 
 namespace microsims::replica_experiments {
 
-void draw_measurements(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model);
 void draw_scaling(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model);
 void draw_routings(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model);
 void draw_retries(const Canvas& canvas, const Box& box, const ReadReplicaLoad& model);

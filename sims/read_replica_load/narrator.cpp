@@ -62,14 +62,8 @@ std::string about_gains(const ReadReplicaLoad& model) {
 
 // Whether the last move changed those gains.
 bool has_new_gain(const ReadReplicaLoad& model) {
-  return has_gains(model) && is_listed(model.record().last_command_id(),
-                                       "replicas,add-replica,compare-guess,read-share");
-}
-
-// An experiment's button changes this setting, whose slider is elsewhere.
-std::string about_added_replica(const ReadReplicaLoad& model) {
-  if (model.record().last_command_id() != "compare-guess") return {};
-  return as_sentence(labeled(texts::replicas, phrase({model.options().replicas})));
+  return has_gains(model) &&
+         is_listed(model.record().last_command_id(), "replicas,add-replica,read-share");
 }
 
 std::optional<Situation> situation_in_trouble(const ReadReplicaLoad& model) {
@@ -233,7 +227,6 @@ std::string experiment_findings(const ReadReplicaLoad& model) {
                              describe_metrics(model, {"failedShare", "refusedShare", "wastedShare",
                                                       "attemptsPerRequest"}),
                              model.nothing_measured() ? "" : " ", describe_limit(model)});
-  if (model.guess()) append(text, {" ", describe_guess(model)});
   int routing = 0;
   for (const ReadReplicaLoad::Trial& trial : model.trials()) {
     append(text, {" ", fill(texts::trial_told,
@@ -252,7 +245,7 @@ class LoadNarrator final : public NarratorOf<ReadReplicaLoad, Situation> {
 
   Narration narrate(Situation situation, const ReadReplicaLoad& model) const override {
     // With a single id, playback never slows the load down for a passing status.
-    return {{.news = joined(about_added_replica(model), words_for(situation, model)),
+    return {{.news = words_for(situation, model),
              .control = model.test().under_load() ? "rate" : "measure",
              .id = "load"}};
   }
@@ -287,13 +280,6 @@ std::string describe_limit(const ReadReplicaLoad& model) {
   if (model.options().readers == Readers::leader) return texts::only_leader_reads;
   return std::isinf(model.limit()) ? texts::no_limit
                                    : fill(texts::limit, {{"times", number_text(model.limit(), 2)}});
-}
-
-std::string describe_guess(const ReadReplicaLoad& model) {
-  return fill(texts::guess_told, {{"number", model.guess()->replicas},
-                                  {"guessed", percent_text(model.guess()->guessed)},
-                                  {"predicted", percent_text(model.guess()->expected)},
-                                  {"measured", percent_text(model.guess()->measured)}});
 }
 
 }  // namespace microsims::replica_sim

@@ -14,7 +14,5 @@ const Narrator& narrator();
 std::string describe_node(const ReadReplicaLoad& model, std::uint32_t node);
 /// The most that replicas can add at this share of reads.
 std::string describe_limit(const ReadReplicaLoad& model);
-/// The learner's prediction and its result. There must be one.
-std::string describe_guess(const ReadReplicaLoad& model);
 
 }  // namespace microsims::replica_sim

@@ -13,23 +13,18 @@ namespace texts = read_replica_load_texts;
 
 namespace {
 
-constexpr Question questions[] = {
-    {.id = "next-replica",
-     .words = texts::ask_next,
-     .answer = draw_with_model<replica_experiments::draw_scaling>,
-     .chart_height = 200},
-    {.id = "routing",
-     .words = texts::ask_routing,
-     .answer = draw_with_model<replica_experiments::draw_routings>,
-     .chart_height = 184},
-    {.id = "storm",
-     .words = texts::ask_storm,
-     .answer = draw_with_model<replica_experiments::draw_retries>,
-     .chart_height = 220},
-    {.id = "latency",
-     .words = texts::ask_latency,
-     .answer = draw_with_model<replica_experiments::draw_measurements>,
-     .is_listed = false}};
+constexpr Question questions[] = {{.id = "next-replica",
+                                   .words = texts::ask_next,
+                                   .answer = draw_with_model<replica_experiments::draw_scaling>,
+                                   .chart_height = 200},
+                                  {.id = "routing",
+                                   .words = texts::ask_routing,
+                                   .answer = draw_with_model<replica_experiments::draw_routings>,
+                                   .chart_height = 184},
+                                  {.id = "storm",
+                                   .words = texts::ask_storm,
+                                   .answer = draw_with_model<replica_experiments::draw_retries>,
+                                   .chart_height = 220}};
 
 constexpr Named moments[] = {{"refused", texts::moment_overload},
                              {"storm", texts::moment_storm},

@@ -148,8 +148,8 @@ const tasks::Story& read_replica_load_story() {
                    .pace = 6s}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "guess,compare-routings",
-      .drawn_controls = "rate,measure,replicas,reads-go-to"};
+      .unrelated_controls = "compare-routings",
+      .drawn_controls = "reads-go-to"};
   return story;
 }
 

@@ -290,7 +290,6 @@ std::string words_for(Situation situation, const ReplicaRepair& album) {
     case Situation::opening:
       break;
   }
-  if (!album.is_selected(album.current_row())) return in_context(album, texts::three_copies);
   return in_context(album, fill(texts::photo_selected, {{"row", album.current_row() + 1}}));
 }
 
@@ -320,13 +319,7 @@ std::string describe_scene(const ReplicaRepair& album) {
 }
 
 std::string experiment_findings() {
-  std::string text =
-      phrase({repair_experiments::tree_finding(), " ", repair_experiments::read_finding()});
-  for (const auto& [name, trigger, coverage] : repair_experiments::mechanisms) {
-    append(text, {" ", fill(texts::mechanism_sentence,
-                            {{"name", name}, {"trigger", trigger}, {"coverage", coverage}})});
-  }
-  return text;
+  return phrase({repair_experiments::tree_finding(), " ", repair_experiments::read_finding()});
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`

@@ -12,10 +12,6 @@ namespace texts = replica_repair_texts;
 namespace {
 
 constexpr Question questions[] = {
-    {.id = "mechanisms",
-     .words = texts::ask_mechanisms,
-     .answer = draw_with_model<repair_experiments::draw_mechanisms>,
-     .is_listed = false},
     {.id = "trees",
      .words = texts::ask_trees,
      .answer = draw_with_model<repair_experiments::draw_tree_cost>,
@@ -26,8 +22,7 @@ constexpr Question questions[] = {
      .chart_height = 220},
     {.id = "delete",
      .words = texts::ask_delete,
-     .answer = draw_with_model<repair_experiments::draw_tombstones>,
-     .is_listed = false}};
+     .answer = draw_with_model<repair_experiments::draw_tombstones>}};
 
 constexpr Named moments[] = {{"handed-back", texts::moment_handoff},
                              {"repaired", texts::moment_read_repair},
@@ -52,7 +47,6 @@ const Sim replica_repair = sim_of<ReplicaRepair, ReplicaRepairView>(
      .questions = questions,
      .tasks = replica_repair_story,
      .moments = moments,
-     .defaults = "photo=9",
      .has_board = true,
      .shows = show(repair_scene::Layout::trees, repair_scene::Part::client,
                    repair_scene::Part::stand_ins),

@@ -16,8 +16,6 @@ using tasks::Attempt, tasks::doomed, tasks::lost, tasks::miss, tasks::note, task
     tasks::won;
 
 constexpr NodeId node_2 = 1;
-// Saved replays of the tasks start without the Simulation view's selected photo.
-constexpr const char* no_selection = "photo=0";
 
 // How many stale photos the comparisons by hand have located.
 std::uint32_t located(const ReplicaRepair& album) {
@@ -84,13 +82,11 @@ const tasks::Story& replica_repair_story() {
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::handoff(),
-            .settings = no_selection,
             .controls = "node-2-down,write,photo",
             .shows = show(Layout::shelves, Part::client, Part::stand_in),
             .goal = goal<handoff_goal>,
             .solution = "node-2-down=true +900 write ... +1500 node-2-down=false ..."},
            {.texts = texts::tasks::reading(),
-            .settings = no_selection,
             .start =
                 "node-2-down=true later photo=3 write ... photo=9 write ... photo=14 write ... "
                 "node-2-down=false photo=6",
@@ -100,7 +96,6 @@ const tasks::Story& replica_repair_story() {
             .goal = goal<reading_goal>,
             .solution = "photo=9 +900 read ..."},
            {.texts = texts::tasks::descend(),
-            .settings = no_selection,
             .start =
                 "node-2-down=true later photo=3 write ... photo=14 write ... node-2-down=false",
             .controls = "check-*",
@@ -111,7 +106,6 @@ const tasks::Story& replica_repair_story() {
                 "check-1 +500 check-2 +500 check-3 +500 check-4 +500 check-5 +500 check-8 +500 "
                 "check-9 +500 check-18 +500 check-6 +500 check-7 +500 check-14 +500 check-29"},
            {.texts = texts::tasks::tombstone(),
-            .settings = no_selection,
             .start = "node-2-down=true later photo=6 delete ...",
             .controls = "node-2-down,compare",
             .shows = show(Layout::trees),
@@ -119,7 +113,6 @@ const tasks::Story& replica_repair_story() {
             .goal = goal<tombstone_goal>,
             .solution = "node-2-down=false +900 compare ..."}},
       .puzzles = {{.texts = texts::tasks::fewest(),
-                   .settings = no_selection,
                    .start = "node-2-down=true later photo=11 write ... node-2-down=false",
                    .controls = "check-*",
                    .shows = show(Layout::search),
@@ -136,8 +129,7 @@ const tasks::Story& replica_repair_story() {
                                "node-2-down=false +1500 compare ...",
                    .depth = 6}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .drawn_controls = "write,delete,read,compare,days-later"};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return story;
 }
 

@@ -118,13 +118,9 @@ void explain_remedies(const Canvas& canvas, const Box&, const ReplicationLag& mo
   }
 }
 
-void explain_waits(const Canvas& canvas, const Box&, const ReplicationLag& model) {
-  canvas.answer() = {{replication_lag_sim::losses(model)}, table_of({"", model.metrics()})};
-}
-
 }  // namespace
 
-constexpr std::array<Question, 5> replication_lag_questions{
+constexpr std::array<Question, 4> replication_lag_questions{
     {{.id = "remedies", .words = texts::ask_remedies, .answer = draw_with_model<explain_remedies>},
      {.id = "losses",
       .words = texts::ask_losses,
@@ -137,11 +133,6 @@ constexpr std::array<Question, 5> replication_lag_questions{
      {.id = "course",
       .words = texts::ask_course,
       .answer = draw_with_model<draw_lag_over_time>,
-      .chart_height = 220,
-      .is_listed = false},
-     {.id = "waits",
-      .words = texts::ask_waits,
-      .answer = draw_with_model<explain_waits>,
-      .is_listed = false}}};
+      .chart_height = 220}}};
 
 }  // namespace microsims

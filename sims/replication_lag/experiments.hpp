@@ -7,6 +7,6 @@
 
 namespace microsims {
 
-extern const std::array<Question, 5> replication_lag_questions;
+extern const std::array<Question, 4> replication_lag_questions;
 
 }  // namespace microsims

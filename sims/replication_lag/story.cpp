@@ -190,7 +190,6 @@ const tasks::Story& replication_lag_story() {
                    .depth = 6},
                   {.texts = texts::tasks::unsaved(),
                    .settings = "mode=synchronous",
-                   .former_settings = "mode=semi-synchronous",
                    .start = "post ...",
                    .controls = "deliver-*,leader-1,replica-*,read-1,read-2,read-3",
                    .goal = goal<unsaved_goal>,

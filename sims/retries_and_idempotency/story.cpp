@@ -126,7 +126,6 @@ const tasks::Story& story() {
       .puzzles = {{.texts = texts::tasks::profit(),
                    .settings = "item=sold-out",
                    .start = charge_the_card,
-                   .former_start = "",
                    .controls = "deliver,discard",
                    .goal = goal<profit_goal>,
                    .solution = "deliver ... deliver ... deliver ... +900 "
@@ -135,9 +134,7 @@ const tasks::Story& story() {
                    .depth = 8},
                   {.texts = texts::tasks::overlap(),
                    .settings = "dedupe=key-in-transaction&item=sold-out&unique-key=false",
-                   .former_settings = "dedupe=key-in-transaction&unique-key=false",
                    .start = charge_the_card,
-                   .former_start = "",
                    .controls = "deliver,discard,hold",
                    .goal = goal<overlap_goal>,
                    .solution = "deliver ... deliver ... +900 hold ... +900 "

@@ -22,15 +22,6 @@ bool is_geographic(const ShardingStrategies& model) {
 
 }  // namespace
 
-void explain_rules(const Canvas& canvas, const Box&, const ShardingStrategies& model) {
-  for (int side = 0; side < 2; ++side) {
-    const Text name = texts::By[static_cast<int>(model.table(side).scheme().strategy)];
-    canvas.answer().lines.push_back(
-        fill(texts::strategy_and_rule, {{"strategy", name}, {"rule", rule(model, side)}}) +
-        describe_comparison(model, side));
-  }
-}
-
 void draw_methods(const Canvas& canvas, const Box& box, const ShardingStrategies& model) {
   const Theme& theme = canvas.theme();
   const int shards = model.shards();

@@ -6,7 +6,6 @@
 
 namespace microsims::sharding_sim {
 
-void explain_rules(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
 void draw_methods(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
 void draw_keys(const Canvas& canvas, const Box& box, const ShardingStrategies& model);
 void draw_fan_out(const Canvas& canvas, const Box& box, const ShardingStrategies& model);

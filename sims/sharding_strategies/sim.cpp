@@ -13,26 +13,20 @@ namespace {
 namespace texts = sharding_strategies_texts;
 using namespace sharding_sim;
 
-constexpr Question questions[] = {{.id = "compare",
-                                   .words = texts::ask_compare,
-                                   .answer = draw_with_model<explain_rules>,
-                                   .is_listed = false},
-                                  {.id = "methods",
-                                   .words = texts::ask_methods,
-                                   .answer = draw_with_model<draw_methods>,
-                                   .chart_height = 200},
-                                  {.id = "keys",
-                                   .words = texts::ask_keys,
-                                   .answer = draw_with_model<draw_keys>,
-                                   .chart_height = 220},
-                                  {.id = "fan-out",
-                                   .words = texts::ask_fan_out,
-                                   .answer = draw_with_model<draw_fan_out>,
-                                   .chart_height = 220},
-                                  {.id = "directory",
-                                   .words = texts::ask_directory,
-                                   .answer = draw_with_model<explain_lookups>,
-                                   .is_listed = false}};
+constexpr Question questions[] = {
+    {.id = "methods",
+     .words = texts::ask_methods,
+     .answer = draw_with_model<draw_methods>,
+     .chart_height = 200},
+    {.id = "keys",
+     .words = texts::ask_keys,
+     .answer = draw_with_model<draw_keys>,
+     .chart_height = 220},
+    {.id = "fan-out",
+     .words = texts::ask_fan_out,
+     .answer = draw_with_model<draw_fan_out>,
+     .chart_height = 220},
+    {.id = "directory", .words = texts::ask_directory, .answer = draw_with_model<explain_lookups>}};
 
 constexpr Named moments[] = {{"moved", texts::moment_moved},
                              {"inserted", texts::moment_inserted},

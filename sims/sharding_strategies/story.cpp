@@ -113,7 +113,6 @@ const tasks::Story& sharding_strategies_story() {
                  .solution = "split-after-35 ..."},
                 {.texts = texts::tasks::scan(),
                  .settings = "strategy=range&query=range",
-                 .former_settings = "strategy=range",
                  .controls = "query,run-query",
                  .shows = show(Layout::compared),
                  .correct = 2,
@@ -154,7 +153,7 @@ const tasks::Story& sharding_strategies_story() {
             .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .drawn_controls = "add-shard,run-query,insert,directory-down,strategy,shard-key,hash-by"};
+      .drawn_controls = "add-shard,strategy,shard-key,hash-by"};
   return story;
 }
 

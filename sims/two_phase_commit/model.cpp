@@ -35,8 +35,6 @@ void TwoPhaseCommit::declare() {
   controls_.toggle("ask-peers", texts::ask_peers, settings_.asks_peers)
       .effect(Effect::replays_moves);
   declare_moves_by_hand();
-  controls_.button("reset-accounts", texts::reset_accounts, [this] { reset_nodes(); })
-      .shown(Shown::never);
 }
 
 void TwoPhaseCommit::declare_moves_by_hand() {
@@ -54,7 +52,7 @@ void TwoPhaseCommit::declare_moves_by_hand() {
         .when([this, shard] { return next_message(shard).has_value(); }, texts::nothing_waits);
   }
   controls_.button("time-out", texts::time_out, [this] { expire_timers(); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return is_by_hand(); },
             [this] {
               return node(coordinator).transaction == 0 ? texts::no_timer : texts::not_by_hand;

@@ -78,8 +78,7 @@ tasks::Status silence_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& 
   }
   if (!has_asked)
     return attempt.count("blocked") > 0 ? miss(texts::silence_early) : tasks::Status{};
-  // Replays from 0.7.0 start before the commit point, and couldn't crash the coordinator.
-  if (bank.up(0) && attempt.count("committed") == 0) return miss(texts::crash_still_up);
+  if (bank.up(0)) return miss(texts::crash_still_up);
   return bank.moving() ? tasks::Status{} : won(texts::silence_result);
 }
 
@@ -116,7 +115,6 @@ const tasks::Story& story() {
                 {.texts = texts::tasks::vanish(),
                  .settings = "abort-alone=true",
                  .start = "deliver-1 deliver-2 deliver-3 ... deliver-1 ...",
-                 .former_start = all_voted,
                  .controls = "deliver-*,time-out",
                  .shows = show(Layout::bank, Part::victim),
                  .hides_hand = true,
@@ -132,7 +130,6 @@ const tasks::Story& story() {
                    .settings = "ask-peers=true",
                    // The pause tells this start apart from the first moves of a replay.
                    .start = "+1 deliver-1 deliver-2 deliver-3 ...",
-                   .former_start = "",
                    .controls = "coordinator,deliver-*,node-*,time-out",
                    .shows = show(Layout::bank, Part::victim),
                    .goal = goal<silence_goal>,
@@ -140,8 +137,7 @@ const tasks::Story& story() {
                    .budget = {"node-*", 1},
                    .depth = 4}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
-                texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .drawn_controls = "time-out"};
+                texts::recap_real_systems, texts::recap_question, texts::recap_answer}};
   return all;
 }
 

@@ -8,7 +8,6 @@ interface LoadState {
   nodes: { utilisationByWrites: number; reads: number }[];
   throughput: number | null;
   underLoad: boolean;
-  guess: { replicas: number; guessed: number; law: number } | null;
   routings: { routing: string; meanLatencyMs: number }[];
 }
 
@@ -32,14 +31,6 @@ test('more replicas end an overload of reads', async ({ page }) => {
   await page.evaluate(() => microsim.set('replicas', 6));
   await advance(page, 5);
   expect(await described(page)).not.toContain(texts.lines_full);
-});
-
-test('adding a replica records the guess next to the expected gain', async ({ page }) => {
-  await open(page, '?question=next-replica&guess=60&paused=1');
-  await page.evaluate(() => microsim.press('compare-guess'));
-  const { guess } = await state(page);
-  expect(guess).toMatchObject({ replicas: 4, guessed: 0.6 });
-  expect(guess!.law).toBeCloseTo(4 / 1.3 / 2.5 - 1, 9);
 });
 
 test('the power of two choices beats random routing', async ({ page }) => {

@@ -28,7 +28,7 @@ test('the table starts with 60 rows on four shards', async ({ page }) => {
   expect([totalRows, moved, query]).toEqual([60, 0, null]);
 });
 
-test('adding a shard moves rows, and removing it moves them back', async ({ page }) => {
+test('adding a shard moves rows', async ({ page }) => {
   await open(page);
   const before = await state(page);
   await button(page, texts.add_shard).click();
@@ -38,8 +38,6 @@ test('adding a shard moves rows, and removing it moves them back', async ({ page
   expect(after.shards).toHaveLength(5);
   expect(after).toMatchObject({ moved, leastMoves: 12, beside: { strategy: 'range', moved: 7 } });
   expect(await described(page)).toMatch(sentence(texts.counter, { moved, rows: 60 }));
-  await pressAndAdvance(page, 'remove-shard', 10);
-  expect((await state(page)).rows).toEqual(before.rows);
 });
 
 test('a query reports how many shards it visited', async ({ page }) => {

@@ -15,7 +15,6 @@ namespace {
 namespace t = cap_theorem_texts;
 
 constexpr Named choices[] = {{"cp", t::cp}, {"ap", t::ap}};
-constexpr Named needs[] = {{"majority", t::ask_majority}, {"site", t::ask_site}};
 constexpr Named fallbacks[] = {{"error", t::error}, {"waits", t::wait}, {"site", t::site_answers}};
 constexpr Named cut_kinds[] = {
     {"both-ways", t::both_ways}, {"one-way", t::one_way}, {"partial", t::partial}};
@@ -29,7 +28,6 @@ constexpr Named regions_apart[] = {{"virginia-ireland", "81"},
                                    {"ireland-sydney", "310"}};
 constexpr double round_trips[] = {81, 87, 145, 230, 310};
 constexpr int slow_motion = 20;
-constexpr distributed::simulation::Time steady_for = milliseconds(500);
 
 }  // namespace
 
@@ -84,10 +82,10 @@ void CapTheorem::declare() {
       .on_change([this] { act([this] { change_rules(); }); });
   controls_.group(t::network);
   controls_.button("cut", t::cut, MarkKind::cut, [this] { act([this] { cut(); }); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return !is_cut(); }, t::is_cut);
   controls_.button("heal", t::heal, MarkKind::heal, [this] { act([this] { heal(); }); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return is_cut(); }, t::is_whole);
   for (NodeId node = 0; node < TwoSites::nodes; ++node) {
     node_toggle(
@@ -100,7 +98,6 @@ void CapTheorem::declare() {
       .effect(Effect::starts_over);
   controls_.slider("opening", t::opening, account_.opening, {100, 500, 100})
       .effect(Effect::starts_over)
-      .on_request()
       .when([this] { return protocol_.requests().empty(); }, t::account_is_open);
   const auto write_and_pause = [this] {
     pausing_request_ = protocol_.requests().size();
@@ -145,10 +142,6 @@ void CapTheorem::declare_experiments() {
       .on_change([this] {
         if (is_cut()) act([this] { cut(); });
       });
-  controls_.group(t::cp_reads);
-  controls_.choice("cp-reads", t::cp_reads, reads_, needs)
-      .in_experiment(t::ask_corners)
-      .on_change(changed);
   controls_.group(t::otherwise);
   controls_.choice("otherwise", t::otherwise, otherwise_, fallbacks)
       .in_experiment(t::ask_cuts)
@@ -157,19 +150,8 @@ void CapTheorem::declare_experiments() {
       .why_irrelevant = [this] { return choice_ == Choice::ap ? t::cp_only : Text{}; };
   controls_.group(t::at_heal);
   controls_.choice("at-heal", t::at_heal, healing_, healings)
-      .in_experiment(t::ask_heal)
+      .effect(Effect::replays_moves)
       .on_change(changed);
-  controls_.group(t::clients);
-  const auto send_random_requests = [this] {
-    act([this] {
-      protocol_.steady(steady_for);
-      news_ = {Tone::plain, t::asks, t::steadily};
-    });
-  };
-  controls_.button("steady", t::steady, send_random_requests)
-      .in_experiment(t::ask_else)
-      .on_request()
-      .when([this] { return !full(); }, full_run);
   controls_.group(t::clocks);
   controls_.slider("uncertainty", t::uncertainty, uncertainty_ms_, {1, 10, 1})
       .in_experiment(t::ask_commit_wait);
@@ -178,8 +160,9 @@ void CapTheorem::declare_experiments() {
 void CapTheorem::change_rules() {
   protocol_.set_link(milliseconds(round_trip() / 2));
   protocol_.keep_both(healing_ == Healing::keep_both);
-  const SiteRules rules = choice_ == Choice::ap ? SiteRules{Needs::site, Needs::site}
-                                                : SiteRules{Needs::majority, reads_, otherwise_};
+  const SiteRules rules = choice_ == Choice::ap
+                              ? SiteRules{Needs::site, Needs::site}
+                              : SiteRules{Needs::majority, Needs::majority, otherwise_};
   if (rules == protocol_.rules()) return;
   protocol_.change(rules);
   meters_ = {.first_request = protocol_.requests().size()};
@@ -283,13 +266,6 @@ double CapTheorem::longest_wait() const {
         std::max(longest, distributed::simulation::to_milliseconds(request.ended - request.called));
   }
   return longest;
-}
-
-Text CapTheorem::properties_kept() const {
-  const bool quick = available() && (is_cut() || !waited());
-  if (consistent() && quick) return t::so_far;
-  if (!is_cut()) return consistent() ? "EC" : quick ? "EL" : "E";
-  return consistent() ? "CP" : quick ? "AP" : "P";
 }
 
 bool CapTheorem::has_read() const {

@@ -53,11 +53,6 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   static std::string node_control(NodeId node);
   /// "Replica 1"
   static std::string replica_name(NodeId node);
-  /// Whether a request had to wait for the other site.
-  bool waited() const { return longest_wait() >= round_trip(); }
-  /// The properties that still hold: "CP" or "AP" during a partition, and otherwise "EC" or "EL".
-  /// "so far" if nothing has been given up yet.
-  Text properties_kept() const;
   /// Whether a read has succeeded. Until one has, consistency can't be judged.
   bool has_read() const;
   /// Whether each site has a withdrawal that the other lacks.
@@ -207,7 +202,6 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   void record_event(const distributed::replication::SiteEvent& event);
 
   Choice choice_ = Choice::cp;
-  distributed::replication::Needs reads_ = distributed::replication::Needs::majority;
   distributed::replication::Otherwise otherwise_ = distributed::replication::Otherwise::error;
   CutKind cut_kind_ = CutKind::both_ways;
   Withdrawal withdrawal_ = Withdrawal::atomic;

@@ -197,9 +197,7 @@ News CapTheorem::news_of_rules() const {
   const SiteRules& rules = protocol_.rules();
   if (rules.writes == Needs::site) return {Tone::plain, t::ap_head, t::ap_words};
   return {Tone::plain, t::cp_head,
-          rules.reads == Needs::site           ? t::cp_local_words
-          : rules.otherwise == Otherwise::site ? t::cp_site_words
-                                               : t::cp_words};
+          rules.otherwise == Otherwise::site ? t::cp_site_words : t::cp_words};
 }
 
 void CapTheorem::find_witness() {

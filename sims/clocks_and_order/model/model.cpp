@@ -16,10 +16,6 @@ namespace {
 
 constexpr Named node_choices[] = {
     {"1", texts::editor_1}, {"2", texts::editor_2}, {"3", texts::editor_3}};
-constexpr Named receiver_choices[] = {{"others", texts::both_others},
-                                      {"1", texts::editor_1},
-                                      {"2", texts::editor_2},
-                                      {"3", texts::editor_3}};
 // In the order of Stamp.
 constexpr Named stamp_names[] = {{"wall", texts::wall},
                                  {"lamport", texts::lamport},
@@ -43,8 +39,7 @@ BoundedClock bounds_of(int skew) {
 
 ClocksAndOrder::ClocksAndOrder(std::uint64_t seed)
     : ProtocolModelOf({slow_motion},
-                      {offsets_of(initial_skew), Generator{seed}, bounds_of(initial_skew)}),
-      seed_(seed) {
+                      {offsets_of(initial_skew), Generator{seed}, bounds_of(initial_skew)}) {
   declare();
 }
 
@@ -52,25 +47,15 @@ Time ClocksAndOrder::offset(NodeId node) const {
   return offsets_of(skew_)[node];
 }
 
-std::vector<NodeId> ClocksAndOrder::receivers() const {
-  const auto to = static_cast<NodeId>(to_);  // 0 or the sender itself means both other nodes
-  std::vector<NodeId> receivers;
-  for (NodeId node = 0; node < nodes; ++node) {
-    if (node == chosen()) continue;
-    if (to == 0 || to == chosen() + 1 || to == node + 1) receivers.push_back(node);
-  }
-  return receivers;
-}
-
 void ClocksAndOrder::declare() {
-  controls_.choice("node", texts::node, node_, node_choices).on_request();
+  controls_.choice("node", texts::node, node_, node_choices).shown(Shown::never);
   controls_
       .button("write", texts::write, MarkKind::write,
               [this] {
                 is_by_hand_ = false;
-                act_and_track_send([this] { protocol_.write(chosen(), broadcast_); });
+                act_and_track_send([this] { protocol_.write(chosen(), true); });
               })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return !is_full(); }, texts::run_is_full);
   controls_.choice("stamp", texts::stamp, stamp_, stamp_names)
       .shown(Shown::main)
@@ -85,15 +70,6 @@ void ClocksAndOrder::declare() {
     act([this] { protocol_.set_clocks(offsets_of(skew_), bounds_of(skew_)); });
   };
   declare_moves();
-  controls_.group(texts::section_messages);
-  controls_.toggle("tell", texts::tell, broadcast_).in_experiment(texts::ask_messages);
-  controls_.choice("to", texts::to, to_, receiver_choices).in_experiment(texts::ask_messages);
-  controls_
-      .button("send", texts::send,
-              [this] { act_and_track_send([this] { protocol_.send(chosen(), receivers()); }); })
-      .in_experiment(texts::ask_messages)
-      .when([this] { return !protocol_.known(chosen()).empty(); }, texts::knows_nothing);
-  declare_clear();
 }
 
 void ClocksAndOrder::declare_moves() {
@@ -131,18 +107,6 @@ Time ClocksAndOrder::next_event_time() const {
 
 NodeId ClocksAndOrder::participants() const {
   return is_by_hand_ && protocol_.known(2).empty() ? 2 : nodes;
-}
-
-void ClocksAndOrder::clear() {
-  act([this] {
-    replace({offsets_of(skew_), Generator{seed_}, bounds_of(skew_)});
-    protocol_.let_writers_wait(stamp_ == Stamp::bounded);
-    cleared_at_ms_ = record_.displayed_time(in_milliseconds(now()));
-    events_recorded_ = events_before_skew_change_ = 0;
-    next_turn_ = 0;
-    sends_.clear();
-    shown_.assign(nodes, {});
-  });
 }
 
 std::vector<ClocksAndOrder::Transfer> ClocksAndOrder::transfers() const {

@@ -121,18 +121,14 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
 
  private:
   enum class Node : std::uint8_t { first, second, third };
-  enum class Receiver : std::uint8_t { others, first, second, third };
 
   struct Send {
     distributed::simulation::MessageId first_message;
     std::size_t event;
   };
 
-  std::vector<NodeId> receivers() const;
   Writes kept_nowhere(Writes writes, Stamp stamp) const;
-  void clear();
   void declare_moves();
-  void declare_clear();  // released.cpp
   bool has_had_siblings() const;
   void act_and_track_send(Callback<void()> action);
   /// The timestamp as state() reports it, which is the same in every language.
@@ -140,15 +136,12 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   void record_change(Milliseconds at, NodeId of, const Writes& before);
   static std::string node(NodeId node) { return node_name(static_cast<int>(node)); }
 
-  std::uint64_t seed_;
   Node node_ = Node::first;
   Stamp stamp_ = Stamp::wall;
-  Receiver to_ = Receiver::others;
-  static constexpr int initial_skew = 40;  // fixed: see Sim::defaults
-  int skew_ = initial_skew;                // milliseconds
-  bool broadcast_ = true, is_by_hand_ = false;
-  Time next_turn_ = 0;        // a save by hand takes time, so that the next one is really later
-  double cleared_at_ms_ = 0;  // on the displayed clock
+  static constexpr int initial_skew = 40;
+  int skew_ = initial_skew;  // milliseconds
+  bool is_by_hand_ = false;
+  Time next_turn_ = 0;  // a save by hand takes time, so that the next one is really later
   std::vector<Send> sends_;
   std::size_t events_recorded_ = 0, events_before_skew_change_ = 0;
   std::vector<Writes> shown_ = std::vector<Writes>(nodes);  // by node

@@ -56,7 +56,7 @@ std::string ClocksAndOrder::stamp_text(std::size_t of) const {
 }
 
 std::string ClocksAndOrder::clock_text(Time time) const {
-  return ms_text(std::round(cleared_at_ms_ + to_milliseconds(time)));
+  return ms_text(std::round(to_milliseconds(time)));
 }
 
 std::string ClocksAndOrder::timestamp(std::size_t of) const {
@@ -80,8 +80,7 @@ std::string ClocksAndOrder::timestamp(std::size_t of) const {
   for (const std::size_t write : protocol_.events().writes()) {
     const Time other = event(write).bounded.latest;
     if (other != latest && clock_text(other) == clock_text(latest))
-      return fill(texts::exact_time,
-                  {{"time", number_text(cleared_at_ms_ + to_milliseconds(latest), 3)}});
+      return fill(texts::exact_time, {{"time", number_text(to_milliseconds(latest), 3)}});
   }
   return clock_text(latest);
 }

@@ -197,9 +197,4 @@ void draw_baseball(const Canvas& canvas, const Box& box, const ConsistencyLevels
   }
 }
 
-void explain_needs(const Canvas& canvas, const Box&, const ConsistencyLevels&) {
-  canvas.answer().lines = {t::needs_linearizable, t::needs_causal, t::needs_session,
-                           t::needs_eventual};
-}
-
 }  // namespace microsims::consistency_experiments

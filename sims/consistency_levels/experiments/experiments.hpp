@@ -14,7 +14,5 @@ void explain_guarantees(const Canvas& canvas, const Box& box, const ConsistencyL
 void draw_draft(Canvas& canvas, const Box& box, const ConsistencyLevels& model);
 /// The scores that each guarantee allows in Doug Terry's baseball example.
 void draw_baseball(const Canvas& canvas, const Box& box, const ConsistencyLevels& model);
-/// Typical uses for each level.
-void explain_needs(const Canvas& canvas, const Box& box, const ConsistencyLevels& model);
 
 }  // namespace microsims::consistency_experiments

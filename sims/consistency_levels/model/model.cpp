@@ -121,10 +121,10 @@ bool CheckedHistory::has_read() const {
 }
 
 ConsistencyLevels::ConsistencyLevels(std::uint64_t seed)
-    : HoldingModelOf({slow_motion},
-                     TunableStore{network(), nodes, milliseconds(initial_lag_ms),
-                                  distributed::Generator{seed}},
-                     {.delayed = milliseconds(120), .copied = milliseconds(20)}) {
+    : HoldingModelOf(
+          {slow_motion},
+          TunableStore{network(), nodes, milliseconds(lag_ms), distributed::Generator{seed}},
+          {.delayed = milliseconds(120), .copied = milliseconds(20)}) {
   live_.judge();
   show_example();
   declare();
@@ -136,14 +136,15 @@ const Named& ConsistencyLevels::level() const {
 
 void ConsistencyLevels::declare() {
   controls_.group(t::node);
-  controls_.choice("node", t::node, node_, node_names_).on_request();
+  controls_.choice("node", t::node, node_, node_names_).shown(Shown::never);
   const auto action = [this](const char* id, Text label, Operation::Kind kind) {
     const bool writes = kind == Operation::write;
     Control& button =
         controls_.button(id, label, writes ? MarkKind::write : MarkKind::read,
                          [this, kind] { act([&] { call(client(), node(), kind, key()); }); });
-    button.on_request().when([this] { return is_idle(client()) && !is_full(); },
-                             [this] { return is_full() ? full_run : t::wait_for_answer; });
+    button.shown(Shown::never)
+        .when([this] { return is_idle(client()) && !is_full(); },
+              [this] { return is_full() ? full_run : t::wait_for_answer; });
   };
   action("write", t::write, Operation::write);
   action("read", t::read, Operation::read);
@@ -165,21 +166,12 @@ void ConsistencyLevels::declare() {
   controls_.choice("client", t::client, client_, client_names).shown(Shown::in_scene);
 
   controls_.group(t::store);
-  controls_.slider("lag", t::lag, lag_ms_, {0, 400, 20}).on_request().on_change([this] {
-    protocol_.lag = milliseconds(lag_ms_);
-  });
-  controls_.toggle("second-register", t::second_register, uses_reply_).on_request();
-  Control& cut = controls_.toggle("cut", t::cut, cut_).on_request();
+  controls_.toggle("second-register", t::second_register, uses_reply_).shown(Shown::never);
+  Control& cut = controls_.toggle("cut", t::cut, cut_).in_scene(MarkKind::cut, MarkKind::heal);
   cut.changed = [this] {
     last_event_ = {cut_ ? LastEvent::partition : LastEvent::heal};
     act([this] { protocol_.cut_off(2, cut_); });
   };
-  cut.mark = MarkKind::cut;
-  cut.mark_off = MarkKind::heal;
-  controls_
-      .toggle(
-          "hold", t::hold, [this] { return is_holding(); }, [this](bool on) { set_holding(on); })
-      .on_request();
   declare_moves();
   declare_draft();
 }
@@ -245,8 +237,6 @@ void ConsistencyLevels::declare_draft() {
       return rungs[static_cast<std::size_t>(place) - 1].id;
     };
     slider.value_for_id = [](std::string_view text) -> std::optional<double> {
-      // Links up to 0.3.0 store the index in the core's list.
-      if (text.size() == 1 && text[0] >= '1' && text[0] <= '9') text = levels[text[0] - '1'].id;
       if (find_rung(text) == rung_count) return std::nullopt;
       return static_cast<double>(find_rung(text) + 1);
     };
@@ -302,7 +292,7 @@ void ConsistencyLevels::declare_draft() {
 std::vector<ConsistencyLevels::Cost> ConsistencyLevels::costs(NodeId on) const {
   std::vector<Cost> costs;
   for (const Service service : weakest_first) {
-    TunableStore store(network(), nodes, milliseconds(lag_ms_), distributed::Generator{0});
+    TunableStore store(network(), nodes, milliseconds(lag_ms), distributed::Generator{0});
     const auto latency_of = [&](Operation::Kind kind) {
       const std::size_t index = store.call({nodes, on, kind, 0, service});
       store.advance_to(store.now() + distributed::simulation::seconds(1));
@@ -402,7 +392,7 @@ void ConsistencyLevels::restart_protocol() {
   if (protocol_.calls().empty()) return;
   act([&] {
     record_.mark(now(), MarkKind::act, "began-anew", t::began_anew);
-    TunableStore fresh(network(), nodes, milliseconds(lag_ms_), distributed::Generator{0});
+    TunableStore fresh(network(), nodes, milliseconds(lag_ms), distributed::Generator{0});
     fresh.cut_off(2, cut_);
     fresh.advance_to(protocol_.now());
     replace(std::move(fresh));
@@ -455,8 +445,7 @@ double ConsistencyLevels::time_scale() const {
   const auto is_client_hop = [](const auto& each) { return std::max(each.from, each.to) >= nodes; };
   if (std::any_of(messages.begin(), messages.end(), is_client_hop)) return 0.3;
   if (is_holding()) return is_working() ? 5 : level_ == Service::strong ? 2 : 1;
-  if (is_idle(client())) return 1;
-  return messages.empty() ? std::max(1.5, lag_ms_ / 100.) : 1.5;
+  return is_idle(client()) ? 1 : 1.5;
 }
 
 }  // namespace microsims

@@ -175,14 +175,13 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   void show_example();
   void change_draft();
 
-  static constexpr int initial_lag_ms = 100;  // fixed: see Sim::defaults
+  static constexpr int lag_ms = 100;
 
   distributed::replication::Service level_ = distributed::replication::Service::eventual;
   Client client_ = Client::a;
   Node node_ = Node::one;
   bool uses_reply_ = false, cut_ = false;
-  bool has_replied_ = false;  // in the scene, without switching registers
-  int lag_ms_ = initial_lag_ms;
+  bool has_replied_ = false;          // in the scene, without switching registers
   std::vector<std::size_t> waiting_;  // calls still awaiting a response
   std::vector<std::size_t> reloads_;  // reads of the reply, after which the client reads the post
   bool answers_alone_ = false;        // whether the last call would survive a partition

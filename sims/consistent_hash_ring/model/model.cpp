@@ -74,7 +74,6 @@ void ConsistentHashRing::declare() {
   controls_.button("show-ring", texts::show_ring, [this] { end_comparison(); })
       .shown(Shown::in_scene)
       .when([this] { return outcome_.is_comparing(); }, texts::shows_ring);
-  restore_released_places();
 }
 
 void ConsistentHashRing::declare_figure() {
@@ -102,7 +101,7 @@ void ConsistentHashRing::declare_removals() {
   }
 }
 
-// These are in the figure's menu, or in an experiment.
+// These are in the figure's menu.
 void ConsistentHashRing::declare_options() {
   controls_.choice("replicas", texts::copies, settings_.copies, copies_kept)
       .effect(Effect::applies_from_now_on)
@@ -112,7 +111,6 @@ void ConsistentHashRing::declare_options() {
         note_piles();
       });
   controls_.choice("bound", texts::limit, settings_.limit, load_limits)
-      .in_experiment(texts::ask_limit)
       .effect(Effect::applies_from_now_on)
       .on_change([this] {
         rebuild_ring(Kind::bound);
@@ -142,7 +140,6 @@ void ConsistentHashRing::declare_starting_ring() {
       .range = [this] {
     return Range{0, static_cast<double>(outcome_.keys.size()), 1};
   };
-  declare_look_up();
   controls_
       .button("compare-hash-mod", texts::compare_hash_mod, [this] { start_demo(Demo::hash_mod); })
       .shown(Shown::never)
@@ -207,7 +204,6 @@ void ConsistentHashRing::restart() {
   outcome_.total_migrated = 0;
   outcome_.keys.resize(static_cast<std::size_t>(settings_.keys));
   place_keys(Since::last_change);
-  note_example();
   note_piles();
   settings_.followed_key = std::min(settings_.followed_key, settings_.keys);
 }
@@ -298,7 +294,7 @@ void ConsistentHashRing::start_demo(Demo demo) {
 }
 
 void ConsistentHashRing::end_comparison() {
-  outcome_.demo = Demo::lookup;
+  outcome_.demo = Demo::none;
   outcome_.demo_left = 0ms;
   outcome_.change.was_compared = true;
 }
@@ -377,9 +373,8 @@ std::vector<Key> ConsistentHashRing::placed_keys(const Ring& ring, double bound,
 int ConsistentHashRing::place_keys(Since since) {
   sample_.reset();
   preview_.reset();
-  outcome_.example.reset();
   outcome_.picked = outcome_.missed = 0;
-  outcome_.demo = Demo::lookup;
+  outcome_.demo = Demo::none;
   outcome_.clock = outcome_.ends = outcome_.demo_left = 0ms;
   outcome_.arrived = 0;
   bound_ = settings_.bound();
@@ -441,15 +436,6 @@ void ConsistentHashRing::simulate(Milliseconds time) {
 double ConsistentHashRing::time_scale() const {
   const double longest_wait = outcome_.dare.is_on() ? 0.5 : 2.8;
   return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / longest_wait) : 1;
-}
-
-void ConsistentHashRing::note_example() {
-  if (settings_.has_limit() || !outcome_.has_named_keys()) return;
-  const std::vector<Key>& keys = outcome_.keys;
-  const auto longest = std::max_element(keys.begin(), keys.end(), [](const Key& a, const Key& b) {
-    return a.distance() < b.distance();
-  });
-  outcome_.example = static_cast<std::size_t>(longest - keys.begin());
 }
 
 void ConsistentHashRing::note_handover() {

@@ -29,7 +29,6 @@
 
 namespace microsims::ring_sim {
 
-/// Saved links start from these values.
 struct Settings {
   enum class Counted { shown, background };
   enum class Copies { one, two, three };
@@ -172,8 +171,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void declare_starting_ring();
   void declare_touches();
   void declare_placement(NodeId node, unsigned token);
-  void declare_look_up();          // released.cpp
-  void restore_released_places();  // released.cpp
 
   void restart();
   void change_vnodes();
@@ -202,7 +199,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void start_migration();
   void schedule_moves();
 
-  void note_example();
   void note_handover();
   void note_piles();
   void note_landings(Milliseconds before);

@@ -102,7 +102,7 @@ struct Pile {
 };
 
 /// A timed explanation that leaves the ring unchanged.
-enum class Demo { lookup, hash_mod, pick };
+enum class Demo { none, hash_mod, pick };
 Milliseconds duration_of(Demo demo);
 
 /// A key that isn't on the ring, for the user to find the owner of.
@@ -149,11 +149,8 @@ struct Outcome {
   /// In node order. A removed node keeps its place until the next change.
   std::vector<Pile> piles;
   NodeId fullest = 0;  // the node on the ring that stores the most keys
-  /// The key that is farthest from its owner, and so shows the clockwise rule best. Only a ring
-  /// with labeled keys that hasn't been changed has one.
-  std::optional<std::size_t> example;
 
-  Demo demo = Demo::lookup;      // the last one since the ring changed
+  Demo demo = Demo::none;        // the last one since the ring changed
   Milliseconds demo_left = 0ms;  // always 0 during a migration
 
   int found = 0;      // how many picks of a Probe's owner were correct

@@ -18,7 +18,6 @@ namespace {
 enum class Situation {
   // The ring hasn't changed.
   opening,
-  rule_shown,
 
   // The last change was to a setting.
   load_limited,
@@ -109,8 +108,7 @@ Situation situation_in(const ConsistentHashRing& model) {
   const Settings& settings = model.settings();
   const Change& change = outcome.change;
   if (change.node == 0 && settings.has_limit()) return Situation::load_limited;
-  if (change.kind == Kind::none)
-    return outcome.example && model.moving() ? Situation::rule_shown : Situation::opening;
+  if (change.kind == Kind::none) return Situation::opening;
   if (change.kind == Kind::bound) return Situation::limit_removed;
   if (outcome.is_comparing()) return Situation::compared_with_hash_mod;
   // The goal stays on screen from one drag to the next.
@@ -170,12 +168,6 @@ Narration handed_over(Text status, Text spoken, const ConsistentHashRing& model)
                                   {"count", model.turnover().moved}})};
 }
 
-std::string about_example(const Outcome& outcome) {
-  const std::size_t key = outcome.example.value_or(0);
-  return fill(texts::rule_shown,
-              {{"key", key_label(key)}, {"node", node_label(outcome.keys[key].owner)}});
-}
-
 std::string about_arcs(const Settings& settings) {
   return fill(texts::arc_per_vnode, {{"count", settings.vnodes}});
 }
@@ -223,8 +215,6 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
   switch (situation) {
     case Situation::opening:
       return explained(texts::opening);
-    case Situation::rule_shown:
-      return explained(about_example(outcome));
 
     case Situation::load_limited:
       return explained(texts::limited);

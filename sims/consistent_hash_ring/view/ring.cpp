@@ -204,11 +204,9 @@ void RingPicture::draw_band() const {
     const Hash way = probe_->token - probe_->point;
     draw_glow(angle_of(probe_->point), angle_of(way), Color::read);
   }
-  const bool is_looking_up = outcome_.demo_progress(Demo::lookup) < 1;
-  if (const auto index = is_looking_up ? outcome_.example : model_.settings().followed()) {
+  if (const auto index = model_.settings().followed()) {
     const Key& key = outcome_.keys[*index];
-    const float walked = ease_in_out(outcome_.demo_progress(Demo::lookup) / 0.8f);
-    draw_glow(angle_of(key.point), angle_of(key.distance()) * walked, Color::read);
+    draw_glow(angle_of(key.point), angle_of(key.distance()), Color::read);
   }
   const Pen::Scope noun = board_.as_noun(Color::idle);
   // Colored arcs would give away the rule that the learner is about to find.

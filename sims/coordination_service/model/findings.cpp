@@ -33,11 +33,4 @@ std::string herd_finding() {
                                  {"next", notifications_for(10, Watch::previous)}});
 }
 
-std::vector<std::string> server_findings(const LockService& service) {
-  const NodeId servers = service.options().servers;
-  return {fill(texts::names_servers,
-               {{"majority", servers / 2 + 1}, {"servers", servers}, {"spare", (servers - 1) / 2}}),
-          texts::servers_restart};
-}
-
 }  // namespace microsims

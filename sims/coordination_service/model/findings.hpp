@@ -15,6 +15,5 @@ double notifications_for(std::uint32_t workers, distributed::coordination::Watch
 
 std::string lease_finding(double lease);
 std::string herd_finding();
-std::vector<std::string> server_findings(const LockService& service);
 
 }  // namespace microsims

@@ -16,11 +16,11 @@ constexpr FaultDelays delays{.delayed = seconds(2), .copied = milliseconds(300)}
 constexpr Time usual_work = seconds(2), endless_work = seconds(1e6);
 
 // Messages are slow enough to watch, and the log starts with 30 entries so that tokens have two digits.
-LockService service_of(int servers, int timeout, bool check_tokens, distributed::Generator rng) {
+LockService service_of(int servers, bool check_tokens, distributed::Generator rng) {
   LockServiceOptions options;
   options.servers = static_cast<NodeId>(servers);
   options.workers = CoordinationService::workers;
-  options.session_timeout = seconds(timeout);
+  options.session_timeout = seconds(CoordinationService::lease_seconds);
   options.work = usual_work;
   options.check_tokens = check_tokens;
   options.past = 30;
@@ -28,27 +28,17 @@ LockService service_of(int servers, int timeout, bool check_tokens, distributed:
   return {options, rng};
 }
 
-// Worker A pauses with the lock, and B acquires it and writes.
-void run_until_late_write(LockService& service) {
-  service.take_lock(0);
-  while (!service.about_to_write()) service.advance_to(service.next_event());
-  service.pause(0);
-  service.take_lock(1);
-  while (service.moves()) service.advance_to(service.next_event());
-}
-
 }  // namespace
 
 CoordinationService::CoordinationService(std::uint64_t seed)
-    : ProtocolModelOf(
-          {1}, service_of(initial_servers, initial_timeout, false, distributed::Generator{seed}),
-          delays),
+    : ProtocolModelOf({1}, service_of(initial_servers, false, distributed::Generator{seed}),
+                      delays),
       rng_(seed) {
   declare();
 }
 
-void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
-  LockService service = service_of(servers_, timeout_, is_fencing_, rng_.split());
+void CoordinationService::reset_scene() {
+  LockService service = service_of(servers_, is_fencing_, rng_.split());
   overwritten_ = refused_ = 0;
   grants_.clear();
   latest_grants_ = {};
@@ -57,10 +47,8 @@ void CoordinationService::start_run(void (*skip_ahead)(LockService&)) {
   stored_write_ = -1;
   stored_total_ = first_total;
   is_by_hand_ = false;
-  if (skip_ahead) skip_ahead(service);
-  const auto skipped = service.take_events();
+  (void)service.take_events();
   replace(std::move(service));
-  for (const auto& event : skipped) track(event);
   act([] {});
 }
 
@@ -210,7 +198,7 @@ Time CoordinationService::next_event_time() const {
 }
 
 void CoordinationService::declare() {
-  controls_.choice("worker", texts::worker, worker_, letters).on_request();
+  controls_.choice("worker", texts::worker, worker_, letters).shown(Shown::never);
   controls_
       .button("take-lock", texts::take_lock,
               [this] {
@@ -219,24 +207,23 @@ void CoordinationService::declare() {
                   take_lock(chosen());
                 });
               })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return can_take(chosen()); },
             [this] { return is_full() ? texts::run_is_full : texts::wants_it_already; });
   controls_
       .button("pause-worker", texts::pause_worker, MarkKind::cut,
               [this] { act([this] { pause(chosen()); }); })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return !protocol_.worker(chosen()).paused; }, texts::sleeps_already);
   controls_
       .button("resume-worker", texts::resume_worker, MarkKind::heal,
               [this] { act([this] { resume(chosen()); }); })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return protocol_.worker(chosen()).paused; }, texts::is_not_paused);
   controls_.toggle("check-token", texts::check_token, is_fencing_)
       .shown(Shown::main)
       .effect(Effect::replays_moves)
       .on_change([this] { act([this] { protocol_.check_tokens(is_fencing_); }); });
-  declare_released_buttons();
   declare_scene_controls();
   declare_experiments();
 }
@@ -244,18 +231,10 @@ void CoordinationService::declare() {
 void CoordinationService::declare_experiments() {
   controls_.group(texts::section_servers);
   controls_.slider("servers", texts::servers, servers_, {3, most_servers, 2})
-      .in_experiment(texts::ask_servers)
       .effect(Effect::starts_over);
-  controls_.slider("timeout", texts::timeout, timeout_, {4, 40, 2})
-      .in_experiment(texts::ask_store)
-      .on_change([this] { start_run(); })
-      .value_text = [this] { return seconds_text(timeout_, 0); };
   controls_.slider("tested-lease", texts::tested_lease, tested_lease_, {2, 12, 1})
       .in_experiment(texts::ask_timeout)
       .value_text = [this] { return seconds_text(tested_lease_, 0); };
-  controls_.button("oversleep", texts::oversleep, [this] { start_run(run_until_late_write); })
-      .in_experiment(texts::ask_store)
-      .on_request();
 }
 
 void CoordinationService::declare_moves(NodeId worker) {

@@ -53,6 +53,8 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
     std::uint64_t token = 0;
   };
 
+  static constexpr int lease_seconds = 4;
+
   explicit CoordinationService(std::uint64_t seed);
 
   const LockService& service() const { return protocol_; }
@@ -152,7 +154,7 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
  protected:
   void declare() override;
-  void reset_scene() override { start_run(); }
+  void reset_scene() override;
   void record_new_events(Milliseconds at) override;
   Time next_event_time() const override;
 
@@ -160,7 +162,6 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   enum class Worker : std::uint8_t { a, b, c };
 
   static int total_of(const Grant& grant) { return grant.read + prices[grant.worker]; }
-  void declare_released_buttons();  // released.cpp
   void declare_experiments();
   void declare_scene_controls();
   void declare_moves(NodeId worker);
@@ -168,8 +169,6 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   void pause(NodeId worker);
   void resume(NodeId worker);
   void set_by_hand(bool on);
-  /// `skip_ahead` plays the opening of the run instantly.
-  void start_run(void (*skip_ahead)(LockService&) = nullptr);
   void track(const LockService::Event& event);
   std::size_t first_write_with(std::uint64_t token) const;
   void track_messages();
@@ -178,9 +177,9 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
 
   Worker worker_ = Worker::a;
   bool is_fencing_ = protocol_.options().check_tokens;
-  static constexpr int initial_servers = 3, initial_timeout = 4;  // fixed: see Sim::defaults
-  int servers_ = initial_servers, timeout_ = initial_timeout;     // the timeout is in seconds
-  int tested_lease_ = initial_timeout;
+  static constexpr int initial_servers = 3;
+  int servers_ = initial_servers;
+  int tested_lease_ = lease_seconds;
   distributed::Generator rng_;
   std::size_t overwritten_ = 0, refused_ = 0;
   std::vector<Grant> grants_;

@@ -46,8 +46,7 @@ double CoordinationService::time_scale() const {
   if (is_acquiring()) return is_by_hand_ ? 0.7 : 0.5;
   if (is_by_hand_) return 1.6;
   const auto holder = protocol_.holder();
-  // A user who chose a longer lease wants time to resume the worker before it expires.
-  const bool waits = holder && protocol_.worker(*holder).paused && timeout_ <= initial_timeout;
+  const bool waits = holder && protocol_.worker(*holder).paused;
   return waits ? 4.0 / 3 : 1;
 }
 

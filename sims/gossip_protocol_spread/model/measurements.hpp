@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "failure/suspicion.hpp"
-#include "gossip/rumor_repair.hpp"
 #include "gossip/spread_trials.hpp"
 #include "stage/model/record.hpp"
 
@@ -13,9 +12,11 @@ namespace microsims::gossip_sim {
 
 class Measurements {
  public:
-  /// Splits three streams off `rng`.
+  /// Splits three streams off `rng`, and uses two. Their number decides which run a seed gives.
   explicit Measurements(distributed::Generator& rng)
-      : trial_rng_(rng.split()), suspicion_rng_(rng.split()), repair_rng_(rng.split()) {}
+      : trial_rng_(rng.split()), suspicion_rng_(rng.split()) {
+    (void)rng.split();
+  }
 
   void begin_trials(const distributed::gossip::DisseminationOptions& options) {
     trials_.begin(options, trial_rng_());
@@ -32,12 +33,9 @@ class Measurements {
                                       time_for_trials);
   }
 
-  // These would delay the first frame, so they run when they are first needed.
+  // This would delay the first frame, so it runs when it is first needed.
   const distributed::failure::Suspicion& suspicion() const {
     return suspicion_ ? *suspicion_ : suspicion_.emplace(suspicion_rng_);
-  }
-  const distributed::gossip::RumorRepair& repair() const {
-    return repair_ ? *repair_ : repair_.emplace(repair_rng_);
   }
 
  private:
@@ -46,11 +44,9 @@ class Measurements {
 
   distributed::Generator trial_rng_;
   distributed::Generator suspicion_rng_;
-  distributed::Generator repair_rng_;
   distributed::gossip::SpreadTrials trials_;
   Milliseconds time_left_ = 0ms;
   mutable std::optional<distributed::failure::Suspicion> suspicion_;
-  mutable std::optional<distributed::gossip::RumorRepair> repair_;
 };
 
 }  // namespace microsims::gossip_sim

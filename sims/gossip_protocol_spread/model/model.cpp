@@ -18,7 +18,7 @@ constexpr Milliseconds notice_after = 900ms;  // when the ping times out
 constexpr std::uint32_t largest_exact = 64;   // the exact distribution is slow beyond this
 constexpr std::uint32_t rounds_expected = 200;
 
-// Saved links depend on the first stream being set aside.
+// The first stream is set aside, which decides the run that a seed gives.
 distributed::Generator generator_for(std::uint64_t seed) {
   distributed::Generator rng{seed};
   (void)rng.split();
@@ -33,13 +33,11 @@ GossipProtocolSpread::GossipProtocolSpread(std::uint64_t seed)
   declare();
 }
 
-// Links apply values in the order of declaration, so released controls must keep their order.
+// Links apply their values in this order.
 void GossipProtocolSpread::declare() {
   declare_main_controls();
   declare_settings();
-  declare_released_pacing();
   declare_steering();
-  declare_topic();
   declare_experiments();
   declare_scene_controls();
   declare_sources();
@@ -96,8 +94,7 @@ void GossipProtocolSpread::declare_scene_controls() {
   Control& crashed =
       controls_.slider("down-node", texts::down_node, outcome_.settings.down_number, {});
   crashed.range = [this] { return Range{1, static_cast<double>(settings().nodes), 1}; };
-  crashed.shown(Shown::never).on_change([this] { reset_scene(); });
-  declare_clear();
+  crashed.shown(Shown::in_scene).on_change([this] { reset_scene(); });
   controls_.button("broadcast", texts::broadcast, [this] { send_broadcast(); }).shown(Shown::never);
 
   // Reset presses this, so the curves stay and the next run picks new peers.
@@ -114,7 +111,7 @@ void GossipProtocolSpread::declare_scene_controls() {
 
   Control& trace = controls_.slider("trace", texts::trace, outcome_.traced_number, {});
   trace.range = [this] { return Range{0, static_cast<double>(settings().nodes), 1}; };
-  trace.shown(Shown::never).when([this] { return outcome_.has_started; }, texts::start_first);
+  trace.shown(Shown::in_scene).when([this] { return outcome_.has_started; }, texts::start_first);
 }
 
 // Discards all results, since they no longer match the settings.
@@ -194,8 +191,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
 }
 
 void GossipProtocolSpread::start_or_resume() {
-  const bool restarts = settings().start_restarts && outcome_.spread.complete();
-  if (!outcome_.is_running() || restarts) return start();
+  if (!outcome_.is_running() || outcome_.spread.complete()) return start();
   outcome_.is_paused = false;
   outcome_.traced_number = 0;
 }
@@ -208,7 +204,7 @@ void GossipProtocolSpread::step() {
     outcome_.is_paused = true;
     return;
   }
-  outcome_.is_paused = outcome_.is_paused || settings().next_round_pauses;
+  outcome_.is_paused = true;
   run_round(now());
 }
 
@@ -236,7 +232,6 @@ void GossipProtocolSpread::send_broadcast() {
 }
 
 void GossipProtocolSpread::run_trials() {
-  topic_ = Topic::runs;
   measurements_.begin_trials(settings().options());
 }
 

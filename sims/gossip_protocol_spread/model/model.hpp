@@ -33,8 +33,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::vector<Metric> costs(Exchange exchange) const;
   /// How long each failure detector takes to suspect the crashed node.
   std::vector<Metric> silences() const;
-  /// The share of nodes that rumor mongering misses.
-  std::vector<Metric> leftovers() const;
 
   Milliseconds busy_for() const override;
   double time_scale() const override;
@@ -108,19 +106,12 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void undo_contact(std::size_t contact);
   std::size_t index_of(const Message& message) const;  // in Outcome::in_flight
 
-  // released.cpp
-  enum class Topic { runs, suspicion, repair };
-  void declare_released_pacing();
-  void declare_topic();
-  void declare_clear();
-
   Outcome outcome_;
   distributed::Generator rng_;
   Measurements measurements_;
   std::uint32_t recorded_ = 0;  // the number of informed nodes according to the history
   Exchange run_exchange_ = Exchange::push;
   std::optional<OtherStyle> style_to_keep_;  // through the reset that follows a change of style
-  Topic topic_ = Topic::runs;
 };
 
 }  // namespace microsims::gossip_sim

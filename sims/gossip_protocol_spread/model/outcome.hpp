@@ -33,7 +33,6 @@ constexpr Milliseconds held_at = 300ms;        // every message has left, and no
 constexpr Milliseconds request_latency = 450ms;
 constexpr Milliseconds reply_latency = 400ms;
 
-/// Saved links start from these values. Sim::defaults has the newer ones.
 struct Settings {
   std::uint32_t nodes = specified_nodes;
   std::uint32_t down_number = 4;  // of the crashed node, from 1
@@ -45,10 +44,6 @@ struct Settings {
   bool stops_at_convergence = false;
   int drop_budget = 0;
   double threshold = 8;  // affects only the experiments
-
-  // See released.cpp.
-  bool next_round_pauses = false;
-  bool start_restarts = false;
 
   /// The crashed node's index.
   std::uint32_t down() const { return down_number - 1; }

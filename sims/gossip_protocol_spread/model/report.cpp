@@ -54,12 +54,6 @@ std::vector<Metric> GossipProtocolSpread::silences() const {
            analytic}};
 }
 
-std::vector<Metric> GossipProtocolSpread::leftovers() const {
-  const auto& rumors = measurements_.repair().rumors;
-  return {{"k1", texts::fact_k1, rumors[0].course.back(), share_left, rumors[0].law},
-          {"k2", texts::fact_k2, rumors[1].course.back(), share_left, rumors[1].law}};
-}
-
 void GossipProtocolSpread::state(Json& json) const {
   write_metrics(json, metrics());
   json.member("fanout", settings().fanout);

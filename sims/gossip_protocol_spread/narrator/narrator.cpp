@@ -140,9 +140,7 @@ Situation situation_in(const Outcome& outcome) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
   if (!outcome.has_started) return has_other_fanout ? Situation::fanout_to_try : Situation::opening;
   if (outcome.traced()) return Situation::tracing;
-  const bool can_start_anew =
-      !outcome.is_running() ||
-      (outcome.is_paused && settings.is_automatic && settings.start_restarts);
+  const bool can_start_anew = !outcome.is_running() || (outcome.is_paused && settings.is_automatic);
   if (outcome.has_untried_settings() && can_start_anew)
     return has_other_fanout ? Situation::fanout_to_try : Situation::settings_to_try;
   return outcome.is_over() ? situation_after_run(outcome) : situation_in_run(outcome);
@@ -452,17 +450,11 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
 
   std::string experiment_results_of(const GossipProtocolSpread& model) const override {
     const auto silences = model.silences();
-    const auto& pull_repair = model.measurements().repair().repairs[1];
-    return phrase(
-        {trial_results(model),
-         fill(texts::told_silence, {{"phi", number_text(model.settings().threshold)},
-                                    {"down", model.settings().down_number},
-                                    {"normal", value_text(silences[0])},
-                                    {"exponential", value_text(silences[1])}}),
-         " ",
-         fill(texts::told_repair, {{"share", value_text(find_metric(model.leftovers(), "k1"))},
-                                   {"nodes", distributed::gossip::RumorRepair::nodes},
-                                   {"cycles", std::ssize(pull_repair.course) - 1}})});
+    return phrase({trial_results(model),
+                   fill(texts::told_silence, {{"phi", number_text(model.settings().threshold)},
+                                              {"down", model.settings().down_number},
+                                              {"normal", value_text(silences[0])},
+                                              {"exponential", value_text(silences[1])}})});
   }
 };
 

@@ -93,7 +93,7 @@ GrowADatabase::Queue GrowADatabase::queue() const {
 
 void GrowADatabase::declare() {
   controls_.button("grow", texts::grow, MarkKind::act, [this] { grow(); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return can_grow(); }, texts::largest);
   controls_
       .button("show-hint", texts::show_hint, MarkKind::read, [this] { shown_advice_ = advice(); })
@@ -105,16 +105,16 @@ void GrowADatabase::declare() {
     challenge_ = static_cast<Challenge>(now % challenges + 1);
     start_challenge();
   });
-  next.on_request().warning = [this] { return replacement_warning(); };
-  // The chips in the scene do the same as these three, which embeds and links use.
-  controls_.choice("remedy", texts::remedy, remedy_, texts::remedies).on_request();
+  next.shown(Shown::never).warning = [this] { return replacement_warning(); };
+  // The chips in the scene do the same as these three, which lessons and `only=first` use.
+  controls_.choice("remedy", texts::remedy, remedy_, texts::remedies).shown(Shown::never);
   controls_.button("apply", texts::apply, MarkKind::heal, [this] { apply(remedy_, false); })
-      .on_request()
+      .shown(Shown::never)
       .when(
           [this] { return changes(remedy_, false); },
           [this] { return is_in_use(setup_, remedy_) ? texts::exhausted : texts::needs_replica; });
   controls_.button("take-back", texts::take_back, MarkKind::heal, [this] { apply(remedy_, true); })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return changes(remedy_, true); },
             [this] {
               return is_in_use(setup_, remedy_) ? texts::needs_replica
@@ -167,12 +167,10 @@ void GrowADatabase::declare_experiments() {
       .effect(Effect::applies_from_now_on);
   controls_
       .button("happen", texts::happen, MarkKind::cut, [this] { start_event(chosen_event_, now()); })
-      .in_experiment(texts::ask_events)
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return !event_; }, texts::repair_first);
   controls_.button("repair", texts::repair, MarkKind::heal, [this] { repair(); })
-      .in_experiment(texts::ask_events)
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return event_.has_value(); }, texts::nothing_broken);
   controls_.toggle("by-itself", texts::by_itself, has_random_events_)
       .in_experiment(texts::ask_events)
@@ -197,8 +195,7 @@ void GrowADatabase::declare_experiments() {
   assume_share("joins", texts::joins, costs_.join_share, {0, 1, 0.1})
       .in_experiment(texts::ask_assumptions);
   assume("core-price", texts::core_price, costs_.core_hour, {0.0008, 0.2008, 0.0004})
-      .in_experiment(texts::ask_cheapest)
-      .on_request();
+      .shown(Shown::never);
   assume("log-time", texts::log_time, costs_.log, {100, 2000, 100})
       .in_experiment(texts::ask_assumptions);
   assume("distance", texts::distance, costs_.far_ms, {10, 200, 10})
@@ -233,7 +230,7 @@ void GrowADatabase::start_challenge() {
   record_.mark(now(), MarkKind::act, "challenge",
                texts::challenges[static_cast<int>(challenge_)].label);
   database_ = GrownDatabase(setup_, demand_, rng_);
-  steps_.clear();
+  measurements_ = 0;
   start_measuring();
   present_ = solution(
       setup_, distributed::growth::gauges(setup_, demand_, costs_));  // until it is measured
@@ -247,7 +244,7 @@ bool GrowADatabase::counts_as_challenge() const {
 void GrowADatabase::start_measuring() {
   was_repaired_ = is_just_repaired_ = false;
   shown_advice_.reset();
-  steps_.emplace_back(demand_, setup_);
+  ++measurements_;
   database_.change(setup_, demand_, costs_);
   if (event_) apply_event();
   load_ = distributed::growth::load_of(setup_, demand_, costs_);
@@ -404,19 +401,6 @@ double GrowADatabase::server_load(std::uint32_t server) const {
   if (!is_in_first_shard && are_others_unaffected) return load_.busy();
   const CpuDemand cpu = cpu_demand();
   return is_in_first_shard && !cpu.ignores_incident ? cpu.load.busy() : database_.busy(server);
-}
-
-GrowADatabase::LoadHistory GrowADatabase::load_history() const {
-  LoadHistory history;
-  const Setup& first = steps_.front().second;
-  const auto load = [this](const Demand& demand, const Setup& setup) {
-    return 100 * distributed::growth::load_of(setup, demand, costs_).busy();
-  };
-  for (const auto& [demand, setup] : steps_) {
-    history.actual.push_back(load(demand, setup));
-    history.without.push_back(load(demand, swapped(setup, first, remedy_)));
-  }
-  return history;
 }
 
 }  // namespace microsims

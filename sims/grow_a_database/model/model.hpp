@@ -64,7 +64,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   /// Whether a challenge is on, with the share of writes that it came with.
   bool counts_as_challenge() const;
   /// Whether nothing has changed since the run or the challenge began.
-  bool is_new() const { return steps_.size() == 1; }
+  bool is_new() const { return measurements_ == 1; }
   /// Whether this is still the first server, with its first traffic.
   bool is_original_store() const {
     return !has_demand_doubled_ && challenge_ == Challenge::none && setup_ == Setup{} && !event_;
@@ -138,11 +138,6 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   bool survives(distributed::growth::Failure failure) const {
     return distributed::growth::survives(setup_, demand_, goals(), failure, costs_);
   }
-  /// CPU demand after each change in this run, in percent, with and without the selected remedy.
-  struct LoadHistory {
-    std::vector<double> actual, without;
-  };
-  LoadHistory load_history() const;
 
   /// The five metrics, with the cost last. Those that miss their target have Tone::bad.
   std::vector<Metric> metrics() const override { return metrics_of(present_); }
@@ -202,11 +197,11 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   Solution present_;
   std::optional<Solution> saved_, cheapest_;
   std::optional<Advice> shown_advice_;
-  std::vector<std::pair<Demand, Setup>> steps_;  // every change since the run or challenge began
-  Milliseconds passed_ = 0ms, ends_ = 0ms;       // both count from the last change
-  distributed::simulation::Time begun_ = 0;      // the database's clock at the last change
-  double lost_seconds_ = 0;                      // of writes, in the ongoing incident
-  unsigned solved_ = 0;                          // one bit per challenge
+  std::size_t measurements_ = 0;             // since the run or challenge began
+  Milliseconds passed_ = 0ms, ends_ = 0ms;   // both count from the last change
+  distributed::simulation::Time begun_ = 0;  // the database's clock at the last change
+  double lost_seconds_ = 0;                  // of writes, in the ongoing incident
+  unsigned solved_ = 0;                      // one bit per challenge
   std::optional<Event> event_;
   bool has_demand_doubled_ = false, event_is_due_ = false, has_seen_event_ = false;
   bool needs_backup_ = false;  // at some point, the incident left no server to copy from

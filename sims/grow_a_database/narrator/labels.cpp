@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "grow_a_database/text_lists.hpp"
-#include "growth/claims.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -145,25 +144,6 @@ std::string map_finding(const GrowADatabase& model, const DesignMap& map) {
   return fill(columns > 0 ? texts::map_finding : texts::map_finding_never,
               {{"share", percent_text(map.write_shares[map.own_row], 0)},
                {"requests", number_text(map.requests[std::max(columns - 1, 0)], 0)}});
-}
-
-std::vector<std::string> claims(const GrowADatabase& model) {
-  using namespace distributed::growth;
-  Setup indexed = model.setup();
-  indexed.index = true;
-  const auto in_ms = [](double microseconds) {
-    return value_text(
-        {.id = "", .label = {}, .value = microseconds / 1000, .unit = milliseconds_unit});
-  };
-  return {
-      fill(texts::claim_replicas,
-           {{"share", percent_text(most_writes(5, 3, indexed, model.demand(), model.costs()), 0)}}),
-      fill(texts::claim_writes,
-           {{"longest", in_ms(longest_write(10000, model.setup().cores, model.costs()))},
-            {"takes", in_ms(sum(costs_of(model.setup(), model.demand(), model.costs()).write))}}),
-      fill(texts::claim_pool, {{"times", number_text(longest_wait(model.setup().cores, 1), 1)}}),
-      fill(texts::claim_size,
-           {{"cores", number_text(size_worth_doubling(1.5, model.costs().cores), 0)}})};
 }
 
 std::string remedies_of(const GrowADatabase::Setup& setup) {

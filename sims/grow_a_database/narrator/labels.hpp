@@ -32,7 +32,5 @@ std::vector<Metric> comparison(const GrowADatabase& model,
 Text crash_finding(const GrowADatabase& model);
 /// How far one server goes at the current share of writes.
 std::string map_finding(const GrowADatabase& model, const DesignMap& map);
-/// Common rules of thumb, each with the condition under which it holds here.
-std::vector<std::string> claims(const GrowADatabase& model);
 
 }  // namespace microsims::growth_sim

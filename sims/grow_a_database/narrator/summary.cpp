@@ -118,11 +118,7 @@ std::string describe(const GrowADatabase& model) {
 }
 
 std::string describe_experiments(const GrowADatabase& model) {
-  const auto history = model.load_history();
-  std::string text =
-      fill(texts::courses_said, {{"real", percent_text(history.actual.back() / 100, 0)},
-                                 {"other", percent_text(history.without.back() / 100, 0)}}) +
-      " ";
+  std::string text;
   const auto say = [&](Text name, const std::optional<GrowADatabase::Solution>& solution) {
     if (solution)
       text += phrase({as_sentence(name), " ", spoken(comparison(model, solution)), " "});
@@ -130,7 +126,6 @@ std::string describe_experiments(const GrowADatabase& model) {
   say(texts::solution_names[0], model.comparable());
   say(texts::solution_names[1], model.kept());
   say(texts::solution_names[2], model.cheapest());
-  for (const std::string& claim : claims(model)) text += claim + " ";
   return phrase({text, texts::assumed_price, " ", texts::assumed_work, " ", texts::assumed_cache,
                  " ", texts::assumed_backup});
 }

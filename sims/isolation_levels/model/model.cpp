@@ -31,7 +31,7 @@ void IsolationLevels::declare() {
     controls_
         .button(step_controls[client], fill(texts::step, {{"name", name(client)}}),
                 [this, client] { step(client); })
-        .on_request()
+        .shown(Shown::in_scene)
         .when([this, client] { return schedule_.can_step(client); },
               [this, client] {
                 return schedule_.status(client) == tx::Status::waiting ? texts::why_waiting
@@ -39,10 +39,10 @@ void IsolationLevels::declare() {
               });
   }
   controls_.button("retry", texts::retry, [this] { retry(); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return aborted_client().has_value(); }, texts::why_no_retry);
   controls_.button("start-over", texts::start_over, [this] { start_over(); })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return !database().log().empty(); }, texts::why_not_started);
   controls_.choice("level", texts::level, level_, levels)
       .shown(Shown::main)

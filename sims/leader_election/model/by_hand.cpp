@@ -45,7 +45,7 @@ void LeaderElection::declare_moves_by_hand() {
           [this](bool on) {
             take_turn(Move::term_rule, [&] { by_hand_.cluster.set_term_rule(on); });
           })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return is_by_hand_; }, texts::not_by_hand);
   const auto append = [this] { by_hand_.cluster.append(); };
   controls_

@@ -77,7 +77,7 @@ Control& LeaderElection::action(const char* id, Text label, MarkKind kind,
     if (const auto leader = protocol_.leader(); leader && what == &Electorate::write)
       episode_.write = protocol_.raft().log(*leader).back().write;
   };
-  return controls_.button(id, label, kind, press).on_request();
+  return controls_.button(id, label, kind, press).shown(Shown::never);
 }
 
 void LeaderElection::declare() {
@@ -90,10 +90,7 @@ void LeaderElection::declare() {
       .why_irrelevant = why_irrelevant;
   controls_.slider("nodes", texts::nodes, settings_.nodes, {3, most_nodes, 1})
       .effect(Effect::starts_over)
-      .on_change([this] {
-        link_ = 1;
-        begin(StartingPoint::leader_leads);
-      })
+      .on_change(start_over)
       .why_irrelevant = why_irrelevant;
   Control& crash =
       action("crash-leader", texts::crash_leader, MarkKind::cut, &Electorate::crash_leader);
@@ -101,15 +98,15 @@ void LeaderElection::declare() {
   Control& restart = action("restart", texts::restart, MarkKind::heal, &Electorate::restart_any);
   restart.when([this] { return !protocol_.all_up(); }, texts::all_are_up);
   Control& write = action("write", texts::write, MarkKind::write, &Electorate::write);
-  write.when(
-      [this] { return is_raft() && protocol_.leader() && !full(); },
-      [this] {
-        return !is_raft() ? texts::no_log : full() ? texts::log_is_full : texts::no_leader_now;
-      });
+  write.shown(Shown::in_scene)
+      .when(
+          [this] { return is_raft() && protocol_.leader() && !full(); },
+          [this] {
+            return !is_raft() ? texts::no_log : full() ? texts::log_is_full : texts::no_leader_now;
+          });
   declare_nodes();
   declare_moves_by_hand();
   declare_experiments();
-  declare_links();
   Control& staggered = controls_.button("staggered-crash", texts::staggered_crash, MarkKind::cut,
                                         [this] { crash_with_staggered_timeouts(); });
   staggered.when([this] { return protocol_.leader().has_value(); }, texts::no_leader_now);
@@ -165,27 +162,20 @@ void LeaderElection::declare_nodes() {
         .when([this, number] { return number <= links(); }, texts::no_such_node);
   }
   Control& heal = action("heal", texts::mend_all, MarkKind::heal, &Electorate::heal);
-  heal.when([this] { return !protocol_.is_whole(); }, texts::no_link_cut);
+  heal.shown(Shown::in_scene).when([this] { return !protocol_.is_whole(); }, texts::no_link_cut);
 }
 
 void LeaderElection::declare_experiments() {
   const auto raft_only = [this] { return is_raft(); };
   controls_.group(texts::section_see);
   const auto start_button = [this](const char* id, Text label, StartingPoint start) -> Control& {
-    return controls_.button(id, label, [this, start] { begin(start); });
+    return controls_.button(id, label, [this, start] { begin(start); }).shown(Shown::never);
   };
-  start_button("split-vote", texts::split_vote, StartingPoint::split_vote)
-      .in_experiment(texts::ask_elections);
+  start_button("split-vote", texts::split_vote, StartingPoint::split_vote);
   start_button("stale-candidate", texts::stale_candidate, StartingPoint::stale_candidate)
-      .in_experiment(texts::ask_elections)
       .when(raft_only, texts::no_log);
-  start_button("flapping-node", texts::flapping_node, StartingPoint::flapping_node)
-      .in_experiment(texts::ask_situations)
-      .on_request();
-  start_button("two-sides", texts::two_sides, StartingPoint::two_sides)
-      .in_experiment(texts::ask_cuts);
-  start_button("three-sides", texts::three_sides, StartingPoint::three_sides)
-      .in_experiment(texts::ask_cuts);
+  start_button("flapping-node", texts::flapping_node, StartingPoint::flapping_node);
+  start_button("two-sides", texts::two_sides, StartingPoint::two_sides);
   controls_.group(texts::section_run);
   Control& pre_votes = controls_.toggle(
       "pre-vote", texts::pre_votes, [this] { return settings_.pre_vote; },
@@ -195,40 +185,10 @@ void LeaderElection::declare_experiments() {
       .when(raft_only, texts::no_votes);
   pre_votes.why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
   Control& go_on = action("go-on", texts::let_it_run, MarkKind::act, &Electorate::wake);
-  go_on.in_experiment(texts::ask_situations)
-      .when([this] { return protocol_.rests(); }, texts::runs_already);
+  go_on.shown(Shown::in_scene).when([this] { return protocol_.rests(); }, texts::runs_already);
   controls_.group(texts::section_experiment);
-  controls_
-      .button("crashes", texts::crashes, MarkKind::cut,
-              [this] { experiment_.emplace(experiment_down(), crashes, rng_.split()); })
-      .in_experiment(texts::ask_failover)
-      .on_request();
   controls_.toggle("second-down", texts::one_more_down, second_down_)
-      .in_experiment(texts::ask_failover)
-      .on_change([this] { experiment_.reset(); });
-}
-
-void LeaderElection::declare_links() {
-  const auto links = [this] { return Range{1, double(this->links()), 1}; };
-  controls_.group(texts::section_link);
-  controls_
-      .slider(
-          "link", texts::which_link, links, [this] { return double(link_); },
-          [this](double link) { link_ = static_cast<int>(link); })
-      .in_experiment(texts::ask_cuts)
-      .on_request()
-      .value_text = [this] { return link_words(link_); };
-  const auto is_cut = [this] { return this->is_cut(link_); };
-  const auto cut = [this](bool on) {
-    begin_episode();
-    episode_.toggled_link = link_;
-    act([this, on] { protocol_.cut(link(link_).a, link(link_).b, on); });
-  };
-  Control& cut_link = controls_.toggle("cut-link", texts::cut, is_cut, cut)
-                          .in_experiment(texts::ask_cuts)
-                          .on_request();
-  cut_link.mark = MarkKind::cut;
-  cut_link.mark_off = MarkKind::heal;
+      .in_experiment(texts::ask_failover);
 }
 
 LeaderElection::Link LeaderElection::link(int number) {
@@ -370,7 +330,6 @@ void LeaderElection::inject_fault(const Message& message, Fault fault) {
 }
 
 const FailoverTimes& LeaderElection::failover_times() const {
-  if (experiment_) return *experiment_;
   static std::optional<FailoverTimes> samples[2];
   auto& sample = samples[experiment_down() - 1];
   if (!sample) sample.emplace(experiment_down(), crashes, distributed::Generator{1});

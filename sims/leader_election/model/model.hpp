@@ -72,10 +72,8 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   bool is_raft() const { return protocol_.is_raft(); }
   /// Null unless the scene shows this cluster instead.
   const LogsByHand* by_hand() const { return is_by_hand_ ? &by_hand_ : nullptr; }
-  /// The failover experiment, once it has been run, and how many of its five nodes are down.
-  const std::optional<FailoverTimes>& experiment() const { return experiment_; }
+  /// How many of the failover experiment's five nodes are down, and its results.
   std::uint32_t experiment_down() const { return second_down_ ? 2 : 1; }
-  /// That experiment, or a standard sample until it has been run.
   const FailoverTimes& failover_times() const;
 
   /// Whether an entry of a node's log can never be committed.
@@ -154,14 +152,11 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   static std::string link_control(int link);
   /// The id of the button that writes to one of several leaders.
   static std::string write_control(NodeId node) { return phrase({"write-to-", node + 1}); }
-  int chosen_link() const { return link_; }
 
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
   /// The message counts of the latest Bully election.
   std::vector<Metric> message_counts() const;
-  /// Whether each of Raft's safety properties has held so far. Empty for Bully.
-  std::vector<Metric> promises() const;
   std::string_view moment() const override;
   double time_scale() const override;
 
@@ -181,7 +176,6 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   Control& action(const char* id, Text label, MarkKind kind, void (Electorate::*what)());
   void declare_nodes();
   void declare_experiments();
-  void declare_links();
   void declare_writes();
   void declare_moves_by_hand();
   /// Makes a move by hand, and records what it commits.
@@ -195,9 +189,7 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
 
   Electorate::Settings settings_;
   distributed::Generator rng_;
-  std::optional<FailoverTimes> experiment_;
   bool second_down_ = false;
-  int link_ = 1;
   bool fault_injected_ = false;  // if so, Bully's expected message counts don't apply
   Episode episode_;
   std::vector<std::uint32_t> sender_terms_{0};  // by message number, which counts from 1

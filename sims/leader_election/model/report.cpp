@@ -181,18 +181,6 @@ std::vector<Metric> LeaderElection::message_counts() const {
   return metrics;
 }
 
-std::vector<Metric> LeaderElection::promises() const {
-  constexpr Text names[] = {texts::one_leader, texts::only_appends, texts::logs_match,
-                            texts::leader_has_all, texts::same_order};
-  if (!is_raft()) return {};
-  const auto& broken = protocol_.raft().promises().broken();
-  std::vector<Metric> metrics;
-  for (int i = 0; i < 5; ++i) {
-    metrics.push_back(kept("", names[i], !broken || static_cast<int>(broken->promise) != i));
-  }
-  return metrics;
-}
-
 void LeaderElection::state(Json& json) const {
   const auto leader = protocol_.leader();
   json.member("algorithm", is_raft() ? "raft" : "bully");
@@ -232,8 +220,6 @@ void LeaderElection::state(Json& json) const {
       if (is_cut(link)) json.value(link_words(link));
     }
   });
-  const auto mean = experiment_ ? std::optional{experiment_->mean_ms()} : std::nullopt;
-  json.member("meanMsOfExperiment", mean);
   write_metrics(json, metrics());
 }
 

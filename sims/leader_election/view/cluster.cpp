@@ -197,20 +197,13 @@ struct ClusterPicture {
 
   void draw_network_link(int number) const {
     auto [from, to] = LeaderElection::link(number);
-    const bool is_cut = model.is_cut(number), is_chosen = number == model.chosen_link();
+    const bool is_cut = model.is_cut(number);
     if (!is_cut && flow(from, to) == Color::idle && flow(to, from) != Color::idle)
       std::swap(from, to);
 
-    touch::Action toggle{
+    const touch::Action toggle{
         {LeaderElection::link_control(number), !is_cut},
         fill(is_cut ? texts::tip_heal : texts::tip_cut, {{"link", model.link_words(number)}})};
-    // A page may offer only the pair of controls that choose a link and cut it.
-    if (!board.offers(toggle.command) && board.offers({"cut-link", !is_cut})) {
-      toggle = is_chosen
-                   ? touch::Action{{"cut-link", !is_cut}, toggle.label}
-                   : touch::Action{{"link", static_cast<double>(number)},
-                                   fill(texts::tip_choose, {{"link", model.link_words(number)}})};
-    }
     // In an even ring, the longest links all meet in the middle.
     const bool is_diameter = 2 * (std::max(from, to) - std::min(from, to)) == nodes.size();
     draw_link(board, {route(from, to), is_cut, toggle, is_diameter ? 0.3f : 0.5f, flow(from, to)});

@@ -67,7 +67,7 @@ void Paxos::declare() {
         });
   }
   controls_.button("half-accept", texts::half_accept, [this] { open_half_accepted_seat(); })
-      .on_request();
+      .shown(Shown::never);
   declare_moves_by_hand();
 
   controls_.slider("max-backoff", texts::max_backoff, max_backoff_, {10, 100, 10})
@@ -88,7 +88,7 @@ void Paxos::declare_moves_by_hand() {
                   note_move({});
                   act([&] { protocol_.propose_by_hand(from); });
                 })
-        .on_request()
+        .shown(Shown::in_scene)
         .when([this, from] { return protocol_.up(from); }, texts::proposer_is_down);
     for (const NodeId to : acceptor_ids) {
       const auto deliver = [this, from, to] {

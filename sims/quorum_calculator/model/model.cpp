@@ -37,9 +37,7 @@ QuorumCalculator::QuorumCalculator(std::uint64_t seed)
 void QuorumCalculator::declare() {
   declare_quorum();
   declare_requests();
-  declare_options();
   declare_requests_by_hand();
-  declare_presets();
   declare_experiments();
   declare_crashes();
   declare_chosen_writes();
@@ -86,12 +84,6 @@ void QuorumCalculator::declare_requests() {
       .button("simulate-worst-read", texts::simulate_worst_read, MarkKind::read,
               [this] { read_worst_case(); })
       .shown(Shown::never);
-}
-
-// These are in the figure's menu.
-void QuorumCalculator::declare_options() {
-  controls_.toggle("write-anyway", texts::write_anyway, settings_.writes_anyway)
-      .effect(Effect::applies_from_now_on);
 }
 
 void QuorumCalculator::declare_requests_by_hand() {
@@ -202,13 +194,15 @@ void QuorumCalculator::begin_request() {
   forget_picks();
 }
 
-// Returns false if it rejected the request instead, because too few replicas are up.
-bool QuorumCalculator::try_to_begin(Operation operation) {
+// Returns false if it rejected the read instead, because too few replicas are up.
+bool QuorumCalculator::try_to_read() {
   begin_request();
-  if (operation == Operation::write && settings_.writes_anyway) return true;
-  const int needed = operation == Operation::write ? quorum().w : quorum().r;
-  if (std::ssize(store_.live()) >= needed) return true;
-  note_rejection({operation, needed});
+  if (std::ssize(store_.live()) >= quorum().r) return true;
+  journal_.rejection = Rejection{quorum().r};
+  record_.mark(now(), MarkKind::lost, "read-refused",
+               fill(texts::read_refused_mark,
+                    {{"up", store_.live().size()}, {"n", quorum().n}, {"needed", quorum().r}}),
+               clients_lane);
   return false;
 }
 
@@ -221,14 +215,14 @@ void QuorumCalculator::clear_previous_write() {
 }
 
 void QuorumCalculator::write() {
-  if (!try_to_begin(Operation::write)) return;
+  begin_request();
   clear_previous_write();
   store_.write(quorum().w);
   sync_clocks({.origin = -ahead_});
 }
 
 void QuorumCalculator::write_held() {
-  if (!try_to_begin(Operation::write)) return;
+  begin_request();
   clear_previous_write();
   store_.write_held(quorum().w);
   sync_clocks({.origin = -ahead_});
@@ -237,7 +231,7 @@ void QuorumCalculator::write_held() {
 // The reader delivers the rest of its messages.
 void QuorumCalculator::write_to(int node) {
   write_held();
-  if (!journal_.rejection) deliver(node);
+  deliver(node);
 }
 
 // Before the first write, this sends one.
@@ -259,7 +253,7 @@ void QuorumCalculator::ask(int node) {
   // Choosing a replica doesn't hurry a write along, but the read does.
   const bool can_wait = !is_complete && !store_.last_read() && !store_.read_follows() &&
                         std::ssize(store_.live()) >= quorum().r;
-  if (!can_wait && !try_to_begin(Operation::read)) return;
+  if (!can_wait && !try_to_read()) return;
   store_.forget_read();
   journal_.rejection.reset();
   journal_.is_daring = is_daring;
@@ -273,13 +267,13 @@ void QuorumCalculator::ask(int node) {
 }
 
 void QuorumCalculator::read() {
-  if (!try_to_begin(Operation::read)) return;
+  if (!try_to_read()) return;
   store_.read(quorum().r);
   sync_clocks({.origin = -ahead_});
 }
 
 void QuorumCalculator::read_worst_case() {
-  if (!try_to_begin(Operation::read)) return;
+  if (!try_to_read()) return;
   store_.read_oldest(quorum().r);
   sync_clocks({.origin = -ahead_});
 }
@@ -382,16 +376,6 @@ void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
   if (journal_.is_daring) journal_.has_met_overlap |= outcome().dare == Dare::impossible;
   if (sale.is_stale) return mark(MarkKind::conflict, "stale-read", texts::read_stale);
   mark(MarkKind::settled, "fresh-read", texts::read_fresh);
-}
-
-void QuorumCalculator::note_rejection(const Rejection& rejection) {
-  const bool is_write = rejection.operation == Operation::write;
-  journal_.rejection = rejection;
-  record_.mark(
-      now(), MarkKind::lost, is_write ? "write-refused" : "read-refused",
-      fill(is_write ? texts::write_refused_mark : texts::read_refused_mark,
-           {{"up", store_.live().size()}, {"n", quorum().n}, {"needed", rejection.needed}}),
-      clients_lane);
 }
 
 std::vector<Lane> QuorumCalculator::lanes() const {

@@ -22,10 +22,8 @@
 
 namespace microsims::quorum_sim {
 
-/// Saved links start from these values. Sim::defaults has the newer ones.
 struct Settings {
   distributed::Quorum quorum{5, 3, 3};
-  bool writes_anyway = false;  // whether a write is sent even if too few replicas are up
 
   // These affect only the experiments.
   distributed::LatencyProfile latency = distributed::LatencyProfile::lnkd_ssd;
@@ -70,9 +68,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
 
   void declare_quorum();
   void declare_requests();
-  void declare_options();
   void declare_requests_by_hand();
-  void declare_presets();  // released.cpp
   void declare_experiments();
   void declare_crashes();
   void declare_chosen_writes();
@@ -81,7 +77,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void forget_picks();
   void change_quorum();
   void set_down(int node, bool is_down);
-  bool try_to_begin(Operation operation);
+  bool try_to_read();
   void begin_request();
   void clear_previous_write();
   void write();
@@ -105,7 +101,6 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void note_event(Event event, int node = nobody);
   void note_store(const RunMapping& run);
   void note_result(const Request& request, Milliseconds at);
-  void note_rejection(const Rejection& rejection);
 
   Settings settings_;
   Store store_;

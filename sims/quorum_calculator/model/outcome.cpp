@@ -13,8 +13,7 @@ bool contains(const std::vector<int>& nodes, int node) {
 
 Progress progress_of(Operation operation, const Store& store, const Journal& journal) {
   const auto& rejection = journal.rejection;
-  if (rejection && rejection->operation == operation &&
-      std::ssize(store.live()) < rejection->needed)
+  if (rejection && operation == Operation::read && std::ssize(store.live()) < rejection->needed)
     return Progress::rejected;
   const auto& request = operation == Operation::write ? store.last_write() : store.last_read();
   if (!request) return Progress::none;

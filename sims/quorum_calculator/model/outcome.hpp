@@ -58,9 +58,8 @@ struct Request {
   bool unacknowledged() const { return !is_write && succeeded && version > confirmed; }
 };
 
-/// A request that wasn't sent, because too few replicas were up.
+/// A read that wasn't sent, because too few replicas were up.
 struct Rejection {
-  Operation operation;
   int needed;
 };
 
@@ -151,7 +150,7 @@ struct Outcome {
 
   bool is_dare_open() const { return dare == Dare::open || dare == Dare::missed; }
   bool would_read_answer_dare() const { return is_dare_open() || dare == Dare::picking; }
-  bool has_write_failed() const { return write == Progress::failed || write == Progress::rejected; }
+  bool has_write_failed() const { return write == Progress::failed; }
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.
   std::vector<int> replicas_where(const auto& is_wanted) const {

@@ -12,8 +12,7 @@ namespace texts = quorum_calculator_texts;
 namespace {
 
 const char* result_id(const Outcome& outcome) {
-  if (const auto& rejection = outcome.journal.rejection)
-    return rejection->operation == Operation::write ? "write-refused" : "read-refused";
+  if (outcome.journal.rejection) return "read-refused";
   const auto& last = outcome.last_read ? outcome.last_read : outcome.last_write;
   if (!last) return "none";
   if (!last->over) return "write-waiting";

@@ -28,7 +28,6 @@ enum class Situation {
   w_changed_since_write,
 
   // A write.
-  write_rejected,
   write_in_flight,
   write_held,
   write_before_stale_read,
@@ -156,10 +155,8 @@ std::optional<Situation> situation_after_move(const Outcome& outcome) {
 
 Situation situation_in(const Outcome& outcome) {
   if (const auto situation = situation_after_move(outcome)) return *situation;
-  if (outcome.journal.rejection && outcome.journal.last_event == Event::request) {
-    return outcome.journal.rejection->operation == Operation::write ? Situation::write_rejected
-                                                                    : Situation::read_rejected;
-  }
+  if (outcome.journal.rejection && outcome.journal.last_event == Event::request)
+    return Situation::read_rejected;
   if (outcome.are_delayed_writes_arriving) return Situation::delayed_writes_arriving;
   if (outcome.is_read_planned) return Situation::write_before_stale_read;
   if (!outcome.journal.picked.empty()) return Situation::picking_replicas;
@@ -299,8 +296,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
                                                        {"earlier", outcome.last_write->needed}}),
                               outcome);
 
-    case Situation::write_rejected:
-      return plain(texts::write_refused);
     case Situation::write_in_flight:
       return plain(write_status(texts::write_goes, outcome));
     case Situation::write_held:

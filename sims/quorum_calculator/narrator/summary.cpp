@@ -69,8 +69,7 @@ SceneSummary summarize(const QuorumCalculator& model) {
   const auto add = [&scene](std::string item) {
     if (!item.empty()) scene.items.push_back(std::move(item));
   };
-  if (const auto& rejection = outcome.journal.rejection)
-    add(rejection->operation == Operation::write ? texts::write_refused : texts::read_refused);
+  if (outcome.journal.rejection) add(texts::read_refused);
   add(about_replicas(texts::told_picked, outcome.journal.picked));
   if (const auto& read = outcome.last_read)
     add(describe_with(sentence_about_read(*read), *read, read->asked));

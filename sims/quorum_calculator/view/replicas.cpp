@@ -46,8 +46,7 @@ struct Replicas {
                       shelf.reader.y - 1.4f * board.em());
   }
 
-  // A rejected request takes the place of the one before it, which is then no longer drawn.
-  bool shows_write = outcome.write != Progress::rejected;
+  // A rejected read takes the place of the one before it, which is then no longer drawn.
   bool shows_read = outcome.read != Progress::rejected;
 
   const Replica& replica(int node) const { return outcome.replicas[node]; }
@@ -56,15 +55,14 @@ struct Replicas {
   bool has_write(int node) const { return replica(node).has_received_write; }
 
   Color color_of(int node) const {
-    if (shows_write && shows_read && replica(node).is_in_overlap) return Color::good;
+    if (shows_read && replica(node).is_in_overlap) return Color::good;
     if (is_asked(node)) return Color::read;
-    return shows_write && replica(node).has_acknowledged ? Color::write : Color::idle;
+    return replica(node).has_acknowledged ? Color::write : Color::idle;
   }
 
   // Whether the write reached this replica, but ended without its acknowledgment.
   bool got_write_late(int node) const {
-    return shows_write && has_write(node) && outcome.write != Progress::waiting &&
-           !replica(node).has_acknowledged;
+    return has_write(node) && outcome.write != Progress::waiting && !replica(node).has_acknowledged;
   }
 
   Hue hue_of(int node) const {

@@ -148,16 +148,14 @@ std::string with_price(Text client, int version) {
 Box draw_writer(Board& board, const Outcome& outcome, const Box& area) {
   const auto& write = outcome.last_write;
   const bool has_failed = outcome.has_write_failed();
-  const bool has_sent = write && outcome.write != Progress::rejected;
-  const Box client =
-      draw_client(board, inside(area, Side::above, 0.1f),
-                  has_sent ? with_price(texts::writer, write->version) : texts::writer);
+  const Box client = draw_client(board, inside(area, Side::above, 0.1f),
+                                 write ? with_price(texts::writer, write->version) : texts::writer);
   draw_result(board, client, result_of_write(outcome), has_failed ? Color::bad : Color::write);
   const Command deliver{"let-them-arrive", {}};
   if (board.allows(deliver) && !outcome.is_busy && !is_inviting(board)) {
     hang_chips(board, client,
                {{{texts::deliver, {deliver, texts::let_arrive}, Color::write}}, Side::left});
-  } else if (has_failed && has_sent) {
+  } else if (has_failed) {
     const NamedValues counts = {{"count", write->answered.size()}, {"needed", write->needed}};
     draw_text(board, left_of(client),
               board.fitting({fill(texts::count_acks, counts), fill(texts::count_only, counts)},

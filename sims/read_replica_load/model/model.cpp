@@ -85,7 +85,7 @@ ReadReplicaLoad::ReadReplicaLoad(std::uint64_t seed)
 void ReadReplicaLoad::declare() {
   const auto apply_it = [this] { apply(); };
   controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500})
-      .on_request()
+      .shown(Shown::in_scene)
       .effect(Effect::applies_from_now_on)
       .on_change(apply_it)
       .value_text = [this] { return number_text(options_.traffic.mean_rate, 0); };
@@ -100,7 +100,7 @@ void ReadReplicaLoad::declare() {
   controls_.group({});
   // Links apply settings in the order of declaration, so this must stay last.
   controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1})
-      .on_request()
+      .shown(Shown::in_scene)
       .effect(Effect::applies_from_now_on)
       .on_change(apply_it);
   const auto measure = [this] {
@@ -108,7 +108,7 @@ void ReadReplicaLoad::declare() {
     had_burst_ = false;
   };
   controls_.button("measure", texts::measure, measure)
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return !test_.under_load(); }, texts::load_flows);
   declare_moves();
   declare_experiments();
@@ -116,7 +116,6 @@ void ReadReplicaLoad::declare() {
 
 // Each of these also starts the load.
 void ReadReplicaLoad::declare_moves() {
-  declare_more_traffic();
   controls_
       .button("add-replica", texts::add_replica, MarkKind::heal,
               [this] {
@@ -157,8 +156,7 @@ void ReadReplicaLoad::declare_experiments() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] { restart_measurement(); });
   controls_.button("compare-routings", texts::compare_all, [this] { compare_routings(); })
-      .in_experiment(texts::ask_routing)
-      .on_request();
+      .shown(Shown::never);
   controls_.group(texts::section_trouble);
   controls_.toggle("slow-replica", texts::slow_replica, slow_)
       .in_experiment(texts::ask_routing)
@@ -178,21 +176,11 @@ void ReadReplicaLoad::declare_experiments() {
     test_.burst(spike_requests);
     had_burst_ = true;
   };
-  controls_.button("burst", texts::at_once, MarkKind::conflict, send_spike)
-      .in_experiment(texts::ask_storm)
-      .on_request();
+  controls_.button("burst", texts::at_once, MarkKind::conflict, send_spike).shown(Shown::in_scene);
   controls_.group({});
   controls_.choice("applying", texts::applying, options_.applying, applying_names)
-      .in_experiment(texts::ask_latency)
+      .shown(Shown::never)
       .on_change(apply_it);
-  controls_.group(texts::section_guess);
-  controls_.slider("guess", texts::guess, guess_percent_, {0, 100, 1})
-      .in_experiment(texts::ask_next)
-      .on_request();
-  controls_.button("compare-guess", texts::add_it, [this] { compare_guess(); })
-      .in_experiment(texts::ask_next)
-      .on_request()
-      .when([this] { return options_.replicas < max_replicas; }, texts::six_already);
 }
 
 // Applies the controls to the load test, which restarts its measurement.
@@ -462,26 +450,6 @@ void ReadReplicaLoad::compare_routings() {
   }
   record_.mark(now(), MarkKind::settled, "compared",
                fill(texts::event_compared, {{"means", list_of(means)}}));
-}
-
-// Measures both cluster sizes at their expected peak load.
-void ReadReplicaLoad::compare_guess() {
-  const auto measured = [this](std::uint32_t replicas) {
-    Options options = options_;
-    options.replicas = replicas;
-    options.traffic = {request_capacity(options, replicas)};
-    options.retries = {};
-    return try_out(options, Generator{seed_}, seconds(0.2), seconds(2)).throughput();
-  };
-  const std::uint32_t before = options_.replicas, after = before + 1;
-  guess_ = Guess{static_cast<int>(after), guess_percent_ / 100,
-                 request_capacity(options_, after) / request_capacity(options_, before) - 1,
-                 measured(after) / measured(before) - 1};
-  record_.mark(now(), MarkKind::settled, "compared",
-               fill(texts::event_guessed, {{"guessed", percent_text(guess_->guessed)},
-                                           {"measured", percent_text(guess_->measured)}}));
-  options_.replicas = after;
-  apply();
 }
 
 }  // namespace microsims

@@ -128,13 +128,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   enum class Clients : std::uint8_t { wait, retry };
   static Seconds spike_study(Clients clients);
 
-  /// The relative gain in capacity from adding one replica.
-  struct Guess {
-    int replicas;  // including the new one
-    double guessed, expected, measured;
-  };
-  const std::optional<Guess>& guess() const { return guess_; }
-
   std::vector<Metric> metrics() const override;
   /// The metrics as the user sees them. Unlike in state(), failures are a share of the requests that
   /// have finished, and there is no latency without a reply to measure.
@@ -158,7 +151,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   static constexpr auto first_measurement = distributed::simulation::seconds(5);
 
   void declare_experiments();
-  void declare_more_traffic();  // released.cpp
   void apply();
   void restart_measurement();
   void start();
@@ -167,14 +159,13 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   void record_events(Trouble before, Milliseconds at);
   void record_measurement(const char* id, Text what, Milliseconds at);
   void compare_routings();
-  void compare_guess();
   void declare_moves();
   void apply_under_load();
   bool routes_around_slow_replica() const;
 
   std::uint64_t seed_;
   Options options_;
-  double read_percent_ = 100 * options_.read_share, guess_percent_ = 50;
+  double read_percent_ = 100 * options_.read_share;
   bool slow_ = false, bursts_ = false, retries_ = false;
   bool had_burst_ = false;
   distributed::queueing::LoadTest test_;
@@ -187,7 +178,6 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   };
   std::vector<BusyTimes> busy_times_;  // oldest first
   std::vector<Trial> trials_;
-  std::optional<Guess> guess_;
 };
 
 }  // namespace microsims

@@ -131,17 +131,6 @@ void ReadReplicaLoad::state(Json& json) const {
   write_metrics(json, metrics());
   json.member("underLoad", test_.under_load());
   json.member("measuredSeconds", distributed::simulation::to_seconds(test_.measured()));
-  json.key("guess");
-  if (guess_) {
-    json.object([&] {
-      json.member("replicas", guess_->replicas);
-      json.member("guessed", guess_->guessed);
-      json.member("law", guess_->expected);
-      json.member("measured", guess_->measured);
-    });
-  } else {
-    json.null();
-  }
   int routing = 0;
   json.objects("routings", trials_, [&](const Trial& trial) {
     json.member("routing", routing_state_names[routing++].view());

@@ -8,14 +8,6 @@ namespace microsims::repair_experiments {
 
 namespace texts = replica_repair_texts;
 
-void draw_mechanisms(const Canvas& canvas, const Box&, const ReplicaRepair&) {
-  Answer& answer = canvas.answer();
-  answer.lines = {texts::mechanisms_finding, texts::mechanisms_words};
-  answer.table = {{{texts::column_mechanism}, {texts::column_trigger}, {texts::column_coverage}}};
-  for (const MechanismRow& row : mechanisms)
-    answer.table.push_back({{row.name}, {row.trigger}, {row.coverage}});
-}
-
 void draw_tree_cost(const Canvas& canvas, const Box& box, const ReplicaRepair&) {
   constexpr float max_rows = 100;
   const auto expected = [](double rows) {

@@ -6,7 +6,6 @@
 
 namespace microsims::repair_experiments {
 
-void draw_mechanisms(const Canvas& canvas, const Box& box, const ReplicaRepair& model);
 void draw_tree_cost(const Canvas& canvas, const Box& box, const ReplicaRepair& model);
 void draw_read_coverage(const Canvas& canvas, const Box& box, const ReplicaRepair& model);
 void draw_tombstones(const Canvas& canvas, const Box& box, const ReplicaRepair& model);

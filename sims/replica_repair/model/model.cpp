@@ -32,8 +32,7 @@ ReplicatedRows initial_replicas(Generator rng) {
 }  // namespace
 
 ReplicaRepair::ReplicaRepair(std::uint64_t seed)
-    : ProtocolModelOf({slow_motion}, initial_replicas(Generator{seed})),
-      row_(static_cast<RowId>(seed % rows)) {
+    : ProtocolModelOf({slow_motion}, initial_replicas(Generator{seed})) {
   declare();
 }
 
@@ -69,14 +68,14 @@ void ReplicaRepair::clear_highlights() {
 }
 
 void ReplicaRepair::write(bool is_delete) {
-  row_ = is_delete ? current_row() : next_row();
-  written_ = true;
+  const RowId row = current_row();
+  written_row_ = row;
   has_expired_hints_ = {};
   clear_highlights();
   last_move_ = {is_delete ? Move::erase : Move::edit};
   has_new_loss_ = false;
-  act([this, is_delete] { is_delete ? protocol_.erase(row_) : protocol_.write(row_); });
-  requests_.push_back({before_command_ + 1, last_message(), row_, is_delete});
+  act([this, is_delete, row] { is_delete ? protocol_.erase(row) : protocol_.write(row); });
+  requests_.push_back({before_command_ + 1, last_message(), row, is_delete});
 }
 
 void ReplicaRepair::read() {
@@ -139,28 +138,27 @@ void ReplicaRepair::declare() {
     return protocol_.in_flight().size() < replica_count * request_limit;
   };
   controls_.button("write", texts::write, MarkKind::write, [this] { write(false); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when(has_room, full_run);
   controls_.button("delete", texts::erase, MarkKind::write, [this] { write(true); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when(has_room, full_run);
   controls_.button("read", texts::read, [this] { read(); })
-      .on_request()
-      .when([this] { return (written_ || selected_ > 0) && replicas_up() > 0; },
-            [this] { return replicas_up() == 0 ? texts::all_homes_down : texts::nothing_to_read; });
+      .shown(Shown::in_scene)
+      .when([this] { return replicas_up() > 0; }, texts::all_homes_down);
   controls_.button("compare", texts::compare, [this] { compare(); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return replicas_up() > 1 && !moving(); },
             [this] { return moving() ? texts::messages_travel : texts::one_home_up; });
   controls_
       .button("later", texts::later,
               [this] { skip(Move::skip_hours, 4, "hours-skipped", texts::hours_skipped); })
-      .on_request()
+      .shown(Shown::never)
       .when(resting, texts::messages_travel);
   controls_
       .button("days-later", texts::days_later,
               [this] { skip(Move::skip_days, 11 * 24, "days-skipped", texts::days_skipped); })
-      .on_request()
+      .shown(Shown::in_scene)
       .when(resting, texts::messages_travel);
   declare_nodes();
   for (std::uint32_t index = 1; index <= tree_size; ++index) {
@@ -179,11 +177,9 @@ void ReplicaRepair::declare() {
         .when([this, index] { return can_check(index); }, texts::cannot_check)
         .shown(Shown::in_scene);
   }
-  Control& photo = controls_.slider("photo", texts::selected_photo, selected_, {0, rows, 1});
+  Control& photo = controls_.slider("photo", texts::selected_photo, selected_, {1, rows, 1});
   photo.shown(Shown::in_scene);
-  photo.value_text = [this] {
-    return selected_ > 0 ? fill(texts::photo, {{"row", selected_}}) : std::string{texts::no_photo};
-  };
+  photo.value_text = [this] { return fill(texts::photo, {{"row", selected_}}); };
   controls_.group(texts::section_mechanisms);
   const auto changed = [this] {
     read_row_.reset();
@@ -195,7 +191,6 @@ void ReplicaRepair::declare() {
   const auto mechanism_toggle = [&](const char* id, Text label, bool& is_on) {
     controls_.toggle(id, label, is_on)
         .shown(Shown::main)
-        .in_experiment(texts::ask_mechanisms)
         .effect(Effect::replays_moves)
         .on_change(changed);
   };

@@ -56,7 +56,7 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
 
   const LastMove& last_move() const { return last_move_; }
   /// The row that was edited or deleted last.
-  std::optional<RowId> written_row() const { return written_ ? std::optional{row_} : std::nullopt; }
+  std::optional<RowId> written_row() const { return written_row_; }
   /// What the latest command finds, if it is a read.
   std::optional<ReadResult> read_result() const;
   /// Whether the user has dropped one of the latest command's messages.
@@ -97,11 +97,8 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   /// The name of the message's type, except that the writes of a delete say so.
   std::string label_of(const Message& message) const;
 
-  /// The row that Read and Delete act on: the selected one, or else the one written last.
-  RowId current_row() const { return selected_ > 0 ? selected_ - 1 : row_; }
-  /// The row that Edit changes. Without a selection, a stride of 7 visits all 16 rows, so missed
-  /// writes add up.
-  RowId next_row() const { return selected_ > 0 ? selected_ - 1 : (row_ + 7) % rows; }
+  /// The selected row, which Edit, Delete and Read act on.
+  RowId current_row() const { return selected_ - 1; }
   bool is_selected(RowId row) const { return selected_ == row + 1; }
 
   /// Whether any message has been sent since the latest command.
@@ -168,10 +165,9 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;
 
-  RowId row_;
-  RowId selected_ = 0;  // the number of the photo that the user selected, or 0 for none
+  RowId selected_ = 9;  // the photo's number, from 1
   bool hints_ = true, read_repair_ = true;
-  bool written_ = false;
+  std::optional<RowId> written_row_;
   std::uint32_t checked_ = 0;      // a bit for each hash that the learner has compared
   std::optional<RowId> read_row_;  // if the latest command was a read
   LastMove last_move_;

@@ -160,7 +160,7 @@ void ReplicaRepair::state(Json& json) const {
     json.member("behind",
                 node < replica_count ? std::optional{double(behind(node))} : std::nullopt);
   });
-  json.member("lastRow", written_ ? std::optional{double(row_ + 1)} : std::nullopt);
+  json.member("lastRow", written_row_ ? std::optional{double(*written_row_ + 1)} : std::nullopt);
   json.key("lastCompare");
   if (const auto& last = protocol_.comparison(); last.hashes > 0) {
     json.object([&] {

@@ -195,31 +195,15 @@ struct AlbumScene : Shelves {
     }
   }
 
-  // A link may have no photo selected. Edit then acts on another photo than Delete and Read do, so each chip names its own.
-  std::array<Chip, 3> client_chips(float room) const {
-    const auto chip_for = [](const char* id, Text verb, RowId row, Color color) {
-      return Chip{verb, {{id, {}}, phrase({verb, " ", row + 1})}, color};
-    };
-    std::array chips{chip_for("write", texts::write, album.next_row(), Color::write),
-                     chip_for("delete", texts::erase, album.current_row(), Color::write),
-                     chip_for("read", texts::read, album.current_row(), Color::read)};
-    const bool needs_numbers =
-        board.has_layout(Layout::trees) && !album.is_selected(album.current_row());
-    for (const Chip& chip : chips) room -= chip_size(board, chip.action.label).x + 0.5f * em;
-    for (Chip& chip : chips) {
-      if (!needs_numbers) chip.action.label.clear();
-      if (needs_numbers && room >= 0) chip.text = chip.action.label;
-    }
-    return chips;
-  }
-
   // The chips form a row, in which each hangs on the one before it. The gap above keeps their touch targets on the canvas.
   void draw_client_with_chips() const {
     Box last =
         draw_client(board, inside(board.bounds(), Side::above, 0.45f, Flush::start), texts::client);
     const bool has_several = board.offers({"write", {}}) && board.offers({"read", {}});
-    const float row_end = plan.skip_days_chip.x - chip_size(board, texts::days_later).x / 2;
-    for (const Chip& chip : client_chips(row_end - last.right())) {
+    const Chip chips[] = {{texts::write, {{"write", {}}}, Color::write},
+                          {texts::erase, {{"delete", {}}}, Color::write},
+                          {texts::read, {{"read", {}}}, Color::read}};
+    for (const Chip& chip : chips) {
       if (!board.offers(chip.action.command)) continue;
       hang_chips(board, last,
                  {.all = {chip}, .side = Side::right, .is_owner_tappable = !has_several});

@@ -52,22 +52,23 @@ void ReplicationLag::declare() {
       .shown(Shown::main)
       .effect(Effect::replays_moves)
       .on_change(changed);
-  action("write", texts::write, &ReplicaSet::write).on_request();
+  action("write", texts::write, &ReplicaSet::write).shown(Shown::in_scene);
   controls_.group(texts::group_read);
-  controls_.choice("read-from", texts::read_from, from_, sources).on_request();
+  controls_.choice("read-from", texts::read_from, from_, sources).shown(Shown::never);
   const auto read = [this] { send_read(read_from()); };
   controls_.button("read", texts::read, MarkKind::read, read)
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return !full(); }, texts::run_is_full);
   controls_.group({});
   Control& crash = controls_.button("crash-leader", texts::crash_leader, MarkKind::cut, [this] {
     act([this] { crash_or_restart(protocol_.leader(), false); });
   });
-  crash.on_request().when(
-      [this] {
-        return protocol_.cluster().up(protocol_.leader()) && protocol_.cluster().live() > 1;
-      },
-      texts::last_one_up);
+  crash.shown(Shown::never)
+      .when(
+          [this] {
+            return protocol_.cluster().up(protocol_.leader()) && protocol_.cluster().live() > 1;
+          },
+          texts::last_one_up);
 
   controls_.group(texts::section_client);
   controls_.choice("remedy", texts::remedy, remedy_, remedies)

@@ -33,7 +33,7 @@ Retries::Retries(std::uint64_t seed)
 
 void Retries::declare() {
   controls_.button("pay", texts::pay, MarkKind::write, [this] { start_order(); })
-      .on_request()
+      .shown(Shown::never)
       .when([this] { return !moving(); },
             [this] { return is_server_up() ? texts::busy : texts::down; });
   controls_
@@ -52,7 +52,7 @@ void Retries::declare() {
               if (id == id_of(lose_options, lose)) protocol_.set_lose(lose);
             }
           })
-      .on_request();
+      .shown(Shown::never);
   // A script's change isn't replayed, and an order can't switch designs midway.
   const auto clear = [this] { start_over(); };
   controls_.choice("dedupe", texts::dedupe, dedupe_, dedupe_options)

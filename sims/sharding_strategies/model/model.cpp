@@ -44,7 +44,7 @@ void ShardingStrategies::declare() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] { forget_outcome(); });
   controls_.button("run-query", texts::run_query, MarkKind::read, [this] { run_query(); })
-      .on_request();
+      .shown(Shown::in_scene);
   controls_
       .slider("shards", texts::shards_at_first, shards_at_first_, {fewest_shards, most_shards, 1})
       .shown(Shown::never)
@@ -66,7 +66,6 @@ void ShardingStrategies::declare() {
       .in_experiment(texts::ask_fan_out)
       .on_change([this] { fan_out_.reset(); });
   declare_directory();
-  declare_restore_table();
   declare_moves();
 }
 
@@ -74,12 +73,8 @@ void ShardingStrategies::declare_rows() {
   controls_.group(texts::rows);
   controls_.slider("rows", texts::rows, rows_at_first_, {fewest_rows, most_rows, 10})
       .effect(Effect::starts_over);
-  controls_.slider("zipf", texts::exponent, exponent_, {0, 2, 0.1})
-      .in_experiment(texts::ask_keys)
-      .on_request()
-      .on_change([this] { start_over(); });
   // Declared here so that the two main buttons share a row on a phone.
-  controls_.button("add-shard", texts::add_shard, MarkKind::heal, [this] { change_shards(true); })
+  controls_.button("add-shard", texts::add_shard, MarkKind::heal, [this] { add_shard(); })
       .shown(Shown::main)
       .when([this] { return shards() < most_shards; }, texts::most_shards);
   const auto insert = [this] {
@@ -89,14 +84,9 @@ void ShardingStrategies::declare_rows() {
     animate_change();
   };
   controls_.button("insert", texts::insert, MarkKind::write, insert)
-      .on_request()
+      .shown(Shown::in_scene)
       .when([this] { return table().users().size() < most_rows + most_rows / 2; },
             texts::most_rows);
-  controls_
-      .button("remove-shard", texts::remove_shard, MarkKind::cut, [this] { change_shards(false); })
-      .in_experiment(texts::ask_methods)
-      .on_request()
-      .when([this] { return shards() > fewest_shards; }, texts::fewest_shards);
 }
 
 void ShardingStrategies::declare_methods() {
@@ -105,14 +95,6 @@ void ShardingStrategies::declare_methods() {
       .effect(Effect::replays_moves)
       .on_change([this] { rebuild(); })
       .when([this] { return is_compared(Strategy::hash); }, texts::only_hash);
-  const auto move_logical = [this] {
-    if (!sides_[0].table->move_logical()) return;
-    sides_[1].table->lay_out(scheme(1));
-    animate_change();
-  };
-  controls_.button("move-logical", texts::move_logical, MarkKind::act, move_logical)
-      .in_experiment(texts::ask_compare)
-      .when([this] { return !table().placement().logical().empty(); }, texts::only_logical);
   controls_.choice("range-growth", texts::range_growth, scheme_.growth, texts::growths)
       .effect(Effect::replays_moves)
       .on_change([this] { rebuild(); })
@@ -125,15 +107,14 @@ void ShardingStrategies::declare_directory() {
         .when([this] { return router_.has_directory(); }, texts::only_directory);
   };
   controls_.group(texts::directory);
-  Control& down =
-      of_directory(controls_.toggle("directory-down", texts::directory_down, directory_down_));
-  down.mark = MarkKind::cut;
-  down.mark_off = MarkKind::heal;
-  down.on_request().on_change([this] {
-    router_.directory().set_up(!directory_down_);
-    forget_outcome();
-    has_directory_restarted_ = !directory_down_;
-  });
+  controls_.toggle("directory-down", texts::directory_down, directory_down_)
+      .in_scene(MarkKind::cut, MarkKind::heal)
+      .when([this] { return router_.has_directory(); }, texts::only_directory)
+      .on_change([this] {
+        router_.directory().set_up(!directory_down_);
+        forget_outcome();
+        has_directory_restarted_ = !directory_down_;
+      });
   of_directory(controls_.toggle("redirect", texts::redirect, shards_redirect_)).on_change([this] {
     router_.directory().set_redirects(shards_redirect_);
   });
@@ -214,15 +195,15 @@ bool ShardingStrategies::try_change() {
   return false;
 }
 
-void ShardingStrategies::change_shards(bool joins) {
+void ShardingStrategies::add_shard() {
   if (!try_change()) return;
-  for (Side& side : sides_) side.table->change_shards(joins);
+  for (Side& side : sides_) side.table->change_shards(true);
   animate_change();
 }
 
 void ShardingStrategies::start_over() {
   rng_ = Generator{seed_}.split();
-  const Users users{seed_, static_cast<std::uint32_t>(rows_at_first_), exponent_};
+  const Users users{seed_, static_cast<std::uint32_t>(rows_at_first_), zipf_exponent};
   for (int side = 0; side < 2; ++side) {
     sides_[side].table.emplace(users, scheme(side), static_cast<NodeId>(shards_at_first_));
   }
@@ -313,10 +294,6 @@ void ShardingStrategies::flush_messages(bool rows_too) {
     if (ends(message) && message.number != 0) record_.end(message.number, message.fate, now());
   }
   std::erase_if(script_, ends);
-}
-
-int ShardingStrategies::shown_shards() const {
-  return shards() + (table().change().kind == Kind::left && clock_ < end_of_moves());
 }
 
 std::vector<std::size_t> ShardingStrategies::row_counts(int side, bool counts_flying) const {
@@ -456,7 +433,7 @@ void ShardingStrategies::simulate(Milliseconds time) {
 const ShardingStrategies::Comparison& ShardingStrategies::comparison() const {
   if (!comparison_) {
     comparison_ = Comparison{
-        compare_methods({seed_, 10'000, exponent_}, scheme_.key, table().placement().shards()),
+        compare_methods({seed_, 10'000, zipf_exponent}, scheme_.key, table().placement().shards()),
         compare_keys(table().users(), scheme_, table().placement().shards())};
   }
   return *comparison_;

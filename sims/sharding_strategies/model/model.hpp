@@ -47,6 +47,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   using Kind = distributed::ShardedTable::Change::Kind;
 
   static constexpr int fewest_shards = 3, most_shards = 8;
+  static constexpr double zipf_exponent = 1;  // of the users' names
   static constexpr std::uint32_t fewest_rows = 60, most_rows = 100'000;
   /// Up to this many rows are listed and drawn individually.
   static constexpr std::uint32_t rows_to_show = 1000;
@@ -87,8 +88,6 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
 
   const distributed::ShardedTable& table(int side = 0) const { return *sides_[side].table; }
   int shards() const { return table().shards(); }
-  /// Includes a removed shard until its rows have left.
-  int shown_shards() const;
   /// The time since the last change.
   Milliseconds clock() const { return clock_; }
   bool has_rows_in_flight() const { return clock_ < end_of_moves(); }
@@ -200,14 +199,13 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   void declare_rows();
   void declare_methods();
   void declare_directory();
-  void declare_restore_table();
   bool is_skewed(int shard, int side) const;
   void keep_sides_distinct();
   distributed::Scheme scheme(int side) const;
   bool is_compared(distributed::Strategy strategy) const {
     return scheme_.strategy == strategy || beside_ == strategy;
   }
-  void change_shards(bool joins);
+  void add_shard();
   bool try_change();
   void forget_outcome();
   Milliseconds end_of_moves() const;
@@ -230,7 +228,7 @@ class ShardingStrategies : public ModelOf<ShardingStrategies> {
   // The previous pair, so that keep_sides_distinct() can tell which side changed.
   distributed::Strategy compared_[2] = {distributed::Strategy::hash, distributed::Strategy::range};
   int shards_at_first_ = 4;
-  double rows_at_first_ = fewest_rows, exponent_ = 1, slow_percent_ = 1, cache_percent_ = 50;
+  double rows_at_first_ = fewest_rows, slow_percent_ = 1, cache_percent_ = 50;
   distributed::QueryKind query_kind_ = distributed::QueryKind::one_key;
   bool directory_down_ = false, shards_redirect_ = false, change_failed_ = false;
   bool has_directory_restarted_ = false;  // in the last move

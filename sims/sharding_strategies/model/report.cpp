@@ -117,7 +117,6 @@ std::string distinct_prefix(const std::string& name, const std::vector<NodeId>& 
 
 std::string ShardingStrategies::contents(int shard, int side, bool brief) const {
   const auto id = static_cast<NodeId>(shard);
-  if (shard > shards()) return texts::is_leaving;
   const Placement& placement = table(side).placement();
   const Scheme& scheme = placement.scheme();
   const std::vector<NodeId>& owners = placement.owners();
@@ -310,7 +309,7 @@ void ShardingStrategies::state(Json& json) const {
 
 std::vector<Lane> ShardingStrategies::lanes() const {
   std::vector<Lane> names{{texts::router}, {texts::directory}};
-  for (int shard = 1; shard <= shown_shards(); ++shard) {
+  for (int shard = 1; shard <= shards(); ++shard) {
     names.push_back({shard_name(shard)});
   }
   return names;

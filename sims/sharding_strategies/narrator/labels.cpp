@@ -38,9 +38,7 @@ std::string counter(const ShardingStrategies& model) {
 
 std::string describe_comparison(const ShardingStrategies& model, int side) {
   const ShardedTable::Change& change = model.table(side).change();
-  if (change.kind != ShardingStrategies::Kind::joined &&
-      change.kind != ShardingStrategies::Kind::left)
-    return {};
+  if (change.kind != ShardingStrategies::Kind::joined) return {};
   const auto& [analytic, least] = change.expected;
   return phrase(
       {analytic ? phrase({" ", fill(texts::told_predicted, {{"rows", number_text(*analytic, 1)}})})

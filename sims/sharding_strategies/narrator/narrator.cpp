@@ -41,23 +41,16 @@ enum class Situation {
   // Rows are in flight.
   inserting,
   moving_country,
-  moving_logical_shard,
-  shard_leaving,
   shard_joining,
 
   // They have arrived.
   hot_spot,
   inserted,
   country_moved,
-  logical_shard_moved,
   resharded,
   laid_out_again,
   opening,
 };
-
-bool moves_countries(const ShardingStrategies& model) {
-  return model.table().scheme().strategy == Strategy::geographic;
-}
 
 bool is_hashing_worse(const ShardingStrategies& model) {
   if (model.asked()->query.column != Column::user_id) return false;
@@ -100,9 +93,7 @@ Situation situation_of_rows_in_flight(const ShardingStrategies& model) {
     case Change::inserted:
       return Situation::inserting;
     case Change::moved_by_hand:
-      return moves_countries(model) ? Situation::moving_country : Situation::moving_logical_shard;
-    case Change::left:
-      return Situation::shard_leaving;
+      return Situation::moving_country;
     default:
       return Situation::shard_joining;
   }
@@ -116,7 +107,7 @@ Situation situation_of_table(const ShardingStrategies& model) {
     case Change::inserted:
       return Situation::inserted;
     case Change::moved_by_hand:
-      return moves_countries(model) ? Situation::country_moved : Situation::logical_shard_moved;
+      return Situation::country_moved;
     default:
       return Situation::resharded;
   }
@@ -188,10 +179,6 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
       return texts::arrive;
     case Situation::moving_country:
       return texts::country_went;
-    case Situation::moving_logical_shard:
-      return texts::logical_goes;
-    case Situation::shard_leaving:
-      return fill(texts::leaves, {{"shard", ShardingStrategies::display_number(shards + 1)}});
     case Situation::shard_joining:
       return fill(texts::joined, {{"shard", ShardingStrategies::display_number(shards)}});
 
@@ -213,8 +200,6 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
       return joined(with_contacts(texts::new_rows, model), texts::advise_increasing_key);
     case Situation::country_moved:
       return joined(texts::country_went, as_sentence(counter(model)));
-    case Situation::logical_shard_moved:
-      return texts::logical_went;
     case Situation::resharded:
       return as_sentence(model.change_summary());
     case Situation::

@@ -21,8 +21,7 @@ std::string describe(const ShardingStrategies& model) {
   append(text,
          {" ", fill(texts::told_counts, {{"counts", rows}}), " ", as_sentence(counter(model))});
   const ShardedTable::Change& change = model.table().change();
-  if (change.kind == ShardingStrategies::Kind::joined ||
-      change.kind == ShardingStrategies::Kind::left) {
+  if (change.kind == ShardingStrategies::Kind::joined) {
     text += describe_comparison(model, 0);
     append(text, {" ", fill(texts::told_beside,
                             {{"beside", by_strategy(model, 1)}, {"others", model.landed(1)}})});

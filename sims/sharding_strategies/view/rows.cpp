@@ -111,7 +111,7 @@ void Stacks::draw_row(std::uint32_t row, Point at) {
 
 void Stacks::draw_bars() const {
   const std::vector<std::size_t> held = model_.row_counts(side_);
-  for (int shard = 1; shard <= model_.shown_shards(); ++shard) {
+  for (int shard = 1; shard <= model_.shards(); ++shard) {
     const auto bar = [&](std::size_t rows, Color color) {
       const float height = cell_.y * static_cast<float>(rows);
       draw_slab(board_, {x_of(shard) - cell_.x / 2, room_.bottom() - height, cell_.x, height},

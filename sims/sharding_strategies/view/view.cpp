@@ -87,7 +87,7 @@ struct ShardingScene {
 
   const bool has_joined = table.change().kind == Kind::joined;
   const bool has_slot =
-      board.shows(Part::empty_slot) && !has_joined && model.shown_shards() < model.most_shards;
+      board.shows(Part::empty_slot) && !has_joined && model.shards() < model.most_shards;
   const bool shows_rule =
       is_single && !model.asked() && (has_joined || table.change().kind == Kind::none);
   const Text key_name = texts::key_names[static_cast<int>(scheme.column())];
@@ -145,7 +145,7 @@ struct ShardingScene {
     for (int shard = 1; has_keys && strategy == Strategy::range && shard <= model.shards(); ++shard)
       has_keys =
           board.fits(model.contents(shard, side, true), stacks.pitch() - 3, {.is_bold = false});
-    for (int shard = 1; shard <= model.shown_shards(); ++shard) {
+    for (int shard = 1; shard <= model.shards(); ++shard) {
       const std::string number = phrase({model.display_number(shard)});
       const std::string count = has_unit ? fill(texts::shard_rows, {{"rows", rows[shard]}})
                                          : number_text(static_cast<double>(rows[shard]), 0);
@@ -169,7 +169,7 @@ struct ShardingScene {
       if (has_keys) add_note(model.contents(shard, side, true));
     }
     if (has_slot) {
-      const Point at = seat(model.shown_shards() + 1);
+      const Point at = seat(model.shards() + 1);
       board.dashes(arc(at, radius, 0, full_turn), board.theme().text_soft, 2.5f, 6, 8);
       hang_chips(board, box_around(at, radius),
                  {{add_shard_chip(stacks.pitch() - em)}, Side::above});
@@ -180,7 +180,7 @@ struct ShardingScene {
     std::vector<Wire> wires;
     const Color used = model.asked() ? Color::read : Color::write;
     for (int side = 0; side <= is_compared; ++side) {
-      for (int shard = 1; shard <= model.shown_shards(); ++shard)
+      for (int shard = 1; shard <= model.shards(); ++shard)
         wires.push_back(
             {route_to(side, shard), model.was_contacted(shard, side) ? used : Color::idle});
     }
@@ -512,7 +512,7 @@ struct ShardingScene {
   void draw_queries() const {
     draw_traffic(board, [this](const Message& message) -> std::optional<Flight> {
       const int shard = std::max(message.from, message.to) - 1;  // 0 for the directory
-      if (!model.asked() || ShardingStrategies::moves_rows(message) || shard > model.shown_shards())
+      if (!model.asked() || ShardingStrategies::moves_rows(message) || shard > model.shards())
         return std::nullopt;
       const Route route = shard == 0 ? to_directory : route_to(0, shard);
       return Flight{message.from == 0 ? route : route.reversed(), "",
@@ -540,7 +540,7 @@ struct ShardingScene {
         picked_row.value_or(model.uses_modulo(0) ? modulo_example : ring_example);
     for (int side = 0; side <= is_compared; ++side) {
       sides.emplace_back(board, model, side, Mirror{board.bounds(), side == 1}(places.stacks),
-                         model.shown_shards() + has_slot,
+                         model.shards() + has_slot,
                          follows_row ? std::optional{row} : std::nullopt);
       draw_shards(side);
       if (has_countries) return draw_countries(board, model, places.stacks, tokens);

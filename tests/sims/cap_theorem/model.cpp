@@ -46,21 +46,17 @@ TEST_CASE("Both sites start with the same value, and nothing is given up", "[cap
              ContainsSubstring(R"("requests":[],"measured":{"linearizable":true,)"
                                R"("answeredShare":1},"givenUp":null,"pacelc":"PC/EC")"));
   CHECK_FALSE(cap.moving());
-  CHECK(std::string_view{cap.properties_kept()} == sentence::so_far.view());
 }
 
 TEST_CASE("Without a partition, CP costs latency and AP costs consistency", "[cap]") {
-  const auto left = [](const char* choice) {
+  for (const std::string choice : {"cp", "ap"}) {
     CapTheorem cap{1};
     play::set(cap, "choice", choice);
     press_and_wait(cap, "write-a", 0.5);
-    CHECK(std::string_view{cap.properties_kept()} == sentence::so_far.view());
     press_and_wait(cap, "read-b", long_enough);
-    CHECK(cap.waited() == (cap.longest_wait() > 80));
-    return std::string{cap.properties_kept()};
-  };
-  CHECK(left("cp") == "EC");
-  CHECK(left("ap") == "EL");
+    CHECK(cap.consistent() == (choice == "cp"));
+    CHECK((cap.longest_wait() >= cap.round_trip()) == (choice == "cp"));
+  }
 }
 
 TEST_CASE("The ATM keys are in the scene, and the mode and network controls are below it",
@@ -80,7 +76,6 @@ TEST_CASE("CP gives up availability on the minority side", "[cap]") {
                                R"("givenUp":"A")"));
   CHECK_THAT(state(cap), ContainsSubstring(R"("client":"b","kind":"read","value":null,)"
                                            R"("outcome":"error")"));
-  CHECK(std::string_view{cap.properties_kept()} == "CP");
   CHECK(cap.news().head == sentence::reply_error.view());
   CHECK(events(cap) == play::Ids{"written", "refused"});
   // The majority side keeps working.
@@ -93,7 +88,6 @@ TEST_CASE("AP gives up consistency, and the description names the contradiction"
   play::set(cap, "choice", "ap");
   prove(cap);
   CHECK_THAT(state(cap), ContainsSubstring(R"("answeredShare":1},"givenUp":"C","pacelc":"PA/EL")"));
-  CHECK(std::string_view{cap.properties_kept()} == "AP");
   CHECK(cap.news().words ==
         fill(sentence::read_old,
              {{"client", "B"}, {"value", dollars(500)}, {"newer", dollars(400)}}));
@@ -112,7 +106,6 @@ TEST_CASE("A property is given up only when a request shows it", "[cap]") {
   for (const char* choice : {"cp", "ap"}) {
     play::set(cap, "choice", choice);
     press(cap, "cut");
-    CHECK(std::string_view{cap.properties_kept()} == sentence::so_far.view());
     press(cap, "write-a");
     press_and_wait(cap, "read-a", long_enough);
     CHECK_THAT(state(cap), ContainsSubstring(R"("givenUp":null)"));
@@ -195,15 +188,14 @@ TEST_CASE("A partial partition can leave both ATMs with a majority", "[cap]") {
   CHECK(cap.news().head == sentence::reply_error.view());
 }
 
-TEST_CASE("The settings cover all four PACELC classes", "[cap]") {
+TEST_CASE("The settings decide the PACELC class", "[cap]") {
   const auto letters = [](const char* settings) {
     return std::string{play::model_of<CapTheorem>(*play::open(sim, settings)).study().pacelc()};
   };
   CHECK(letters("?choice=ap") == "PA/EL");
   CHECK(letters("?choice=cp") == "PC/EC");
   CHECK(letters("?otherwise=site") == "PA/EC");
-  CHECK(letters("?cp-reads=site") == "PC/EL");
-  CHECK(letters("?choice=ap&cp-reads=majority&otherwise=waits") == "PA/EL");
+  CHECK(letters("?choice=ap&otherwise=waits") == "PA/EL");
 }
 
 TEST_CASE("The experiments are described for screen readers", "[cap]") {
@@ -213,15 +205,6 @@ TEST_CASE("The experiments are described for screen readers", "[cap]") {
   CHECK_THAT(words, HasSentence(sentence::told_wait, {{"time", ms_text(14)}}));
   play::set(cap, "regions", "virginia-sydney");
   CHECK(play::narrated(cap).describe_experiments() != words);
-}
-
-TEST_CASE("Random requests eventually finish", "[cap]") {
-  CapTheorem cap{1};
-  press(cap, "steady");
-  CHECK(cap.moving());
-  cap.advance(long_enough);
-  CHECK_FALSE(cap.moving());
-  CHECK(cap.sites().requests().size() > 8);
 }
 
 TEST_CASE("The status line names an error and a stale read", "[cap]") {

@@ -74,11 +74,10 @@ TEST_CASE("Clocks and Ordering: playback pauses for the second writer", "[clocks
 }
 
 TEST_CASE("Clocks and Ordering: a message reaches only its recipient", "[clocks-and-order]") {
-  auto sim = model_with<ClocksAndOrder>("tell", "false");
-  write(sim, "1", 10);
+  ClocksAndOrder sim{1};
+  press_and_wait(sim, "save-1", 10);
   CHECK(sim.copies().known(1).empty());
-  set(sim, "to", "2");
-  press_and_wait(sim, "send", 10);
+  press_and_wait(sim, "send-1-2", 10);
   CHECK(sim.copies().known(1).size() == 1);
   CHECK(sim.copies().known(2).empty());
 }
@@ -126,11 +125,8 @@ TEST_CASE("Clocks and Ordering: a save is compared with the headline that it rep
   CHECK(decision->words.starts_with(ms_text(100) + " = " + ms_text(100)));
 }
 
-TEST_CASE("Clocks and Ordering: the switch for replication names the one button that obeys it",
-          "[clocks-and-order]") {
+TEST_CASE("Clocks and Ordering: a write is replicated, and a save is not", "[clocks-and-order]") {
   ClocksAndOrder editors{1};
-  CHECK(editors.controls().find("tell")->label.find(editors.controls().find("write")->label) !=
-        std::string::npos);
   press_and_wait(editors, "save-1", long_enough);
   CHECK(editors.sent() == 0);
   press_and_wait(editors, "write", long_enough);

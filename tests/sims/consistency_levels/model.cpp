@@ -30,8 +30,7 @@ std::string ben_missed_anns_write() {
 
 TEST_CASE("The levels are offered from weakest to strongest", "[consistency-levels]") {
   const ConsistencyLevels levels{1};
-  CHECK(play::controls_in(levels, ControlPlace::panel) ==
-        play::Ids{"node", "write", "read", "level", "lag", "second-register", "cut", "hold"});
+  CHECK(play::controls_in(levels, ControlPlace::panel) == play::Ids{"level"});
   CHECK(levels.controls().find("client")->place == ControlPlace::picture);
   CHECK(play::options_of(levels, "level") == play::Ids{"eventual", "session", "causal", "strong"});
   CHECK(play::options_of(levels, "client") == play::Ids{"a", "b", "c"});
@@ -172,7 +171,7 @@ TEST_CASE("A history can be changed in time and in what was read", "[consistency
   CHECK_FALSE(levels.draft().is(rung("linearizable")));
   play::set(levels, "reads", "1");
   CHECK(levels.draft().is(rung("linearizable")));
-  play::set(levels, "is", "4");
+  play::set(levels, "is", "pram");
   CHECK(levels.draft().history.size() == 2);  // the same, for PRAM
   press(levels, "take-history");
   CHECK(levels.draft().history.empty());
@@ -254,13 +253,13 @@ TEST_CASE("The draft's explanation follows its edits", "[consistency-levels]") {
   play::set(levels, "reads", "1");
   CHECK(levels.draft_words().empty());
   CHECK_FALSE(levels.draft().broken);
-  play::set(levels, "is", "2");
-  play::set(levels, "is-not", "9");
+  play::set(levels, "is", "sequential");
+  play::set(levels, "is-not", "eventual");
   CHECK(levels.draft_words() ==
         fill(sentence::witness_at_rest, {{"sentence", ben_missed_anns_write()}}));
   CHECK(ConsistencyLevels::verdict(levels.draft()) ==
         fill(sentence::broken, {{"levels", sentence::level_eventual}}));
-  play::set(levels, "is", "1");
+  play::set(levels, "is", "linearizable");
   CHECK(levels.draft_words() == fill(sentence::none, {{"level", sentence::level_linearizable},
                                                       {"other", sentence::level_eventual}}));
 }
@@ -291,8 +290,8 @@ TEST_CASE("Screen-reader text always agrees with the checkers", "[consistency-le
 
 TEST_CASE("Operations that fit no single order are listed by client", "[consistency-levels]") {
   ConsistencyLevels levels{1};
-  play::set(levels, "is", "3");
-  play::set(levels, "is-not", "2");
+  play::set(levels, "is", "causal");
+  play::set(levels, "is-not", "sequential");
   const auto row = [](Text name, int wrote, int read) {
     const std::string operations = fill(sentence::witness_row_goes_on,
                                         {{"before", fill(sentence::bar_write, {{"value", wrote}})},

@@ -81,9 +81,6 @@ TEST_CASE("With a load limit the hint does not say that all keys move to the new
 TEST_CASE("The hint doesn't give the result until the keys have landed", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
   CHECK(play::narrated(sim).prompt() == sentence::opening.view());
-  press(sim, "look-up");
-  CHECK(play::narrated(sim).prompt() ==
-        fill(sentence::rule_shown, {{"key", "k10"}, {"node", "C"}}));
   press(sim, "add-node");
   CHECK_THAT(play::narrated(sim).prompt(), !ContainsSubstring("2"));
   CHECK_THAT(play::narrated(sim).describe(), !HasSentence(sentence::move_in_list, {{"to", "F"}}));

@@ -342,17 +342,6 @@ TEST_CASE("Clicking a node removes it, as long as four remain", "[consistent-has
   }
 }
 
-TEST_CASE("The key farthest from its owner is the example until the ring changes",
-          "[consistent-hash-ring]") {
-  ConsistentHashRing sim{1};
-  CHECK_FALSE(sim.moving());
-  REQUIRE(sim.outcome().example);
-  for (const Key& key : sim.outcome().keys)
-    CHECK(key.distance() <= sim.outcome().keys[*sim.outcome().example].distance());
-  press(sim, "add-node");
-  CHECK_FALSE(sim.outcome().example);
-}
-
 TEST_CASE("Moving the virtual node slider switches the histogram to 10,000 keys",
           "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};

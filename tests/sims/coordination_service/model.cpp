@@ -108,23 +108,6 @@ TEST_CASE("Distributed Locks: adding servers doesn't change who sent an old mess
     REQUIRE(sim.description_of(message) == before.description_of(message));
 }
 
-TEST_CASE("Distributed Locks: skipping to the late write works with any settings",
-          "[coordination-service]") {
-  for (const char* servers : {"3", "7"}) {
-    for (const char* timeout : {"4", "40"}) {
-      auto sim = model_with<CoordinationService>("servers", servers);
-      set(sim, "timeout", timeout);
-      set(sim, "check-token", "true");
-      press(sim, "oversleep");
-      REQUIRE(sim.grants().size() == 2);
-      CHECK(sim.grants().front().has_expired);
-      press_and_wait(sim, "resume-worker", 1);
-      CHECK(find_metric(sim.metrics(), "refused").value == 1);
-      CHECK(sim.overwritten() == 0);
-    }
-  }
-}
-
 TEST_CASE("Distributed Locks: only the write that erased an item is blamed for it",
           "[coordination-service]") {
   CoordinationService locks{1};

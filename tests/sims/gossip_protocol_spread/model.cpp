@@ -424,11 +424,3 @@ TEST_CASE("A broadcast reaches every live node if no message is lost", "[gossip-
   press(sim, "start");
   CHECK(count_shown(sim, Status::unknown) == 11);
 }
-
-TEST_CASE("The threshold can be set, whatever topic an old link names",
-          "[gossip-protocol-spread]") {
-  Gossip sim{1};
-  set(sim, "topic", "anti-entropy");
-  set(sim, "threshold", "5");
-  CHECK(sim.settings().threshold == 5);
-}

@@ -354,15 +354,3 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
   CHECK_THAT(play::narrated(*session).status_line().news,
              HasSentence(texts::faster_but_busier, {{"higher", 4}}));
 }
-
-TEST_CASE("Links to tasks from before start-restarts still open them", "[gossip-protocol-spread]") {
-  for (const std::string_view id : Session{sim(), 1}.navigator().task_ids()) {
-    Session session{sim(), 1};
-    play::open_task(session, id);
-    play::do_it_for_me(session);
-    std::string link = play::link_to(session);
-    const std::size_t at = link.find("start-restarts=");
-    link.erase(at, link.find('&', at) + 1 - at);
-    CHECK(play::open(sim(), link)->navigator().current_task() == id);
-  }
-}

@@ -85,8 +85,6 @@ TEST_CASE("The experiments' results are available as text", "[gossip-protocol-sp
              HasSentence(texts::told_cost, {{"exchange", texts::push_pull}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_silence, {{"phi", 8}, {"down", 4}}));
-  CHECK_THAT(play::narrated(sim).describe_experiments(),
-             HasSentence(texts::told_repair, {{"nodes", 1000}}));
 }
 
 TEST_CASE("The expected number of informed nodes has one decimal", "[gossip-protocol-spread]") {

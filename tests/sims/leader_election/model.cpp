@@ -101,8 +101,7 @@ TEST_CASE("The hint announces a new cluster until something happens in it", "[le
   const HasSentence whole{texts::new_cluster}, cut{texts::new_and_cut},
       leaderless{texts::new_without_leader};
   for (const char* algorithm : {"raft", "bully"}) {
-    for (const char* id :
-         {"split-vote", "stale-candidate", "flapping-node", "two-sides", "three-sides"}) {
+    for (const char* id : {"split-vote", "stale-candidate", "flapping-node", "two-sides"}) {
       INFO(algorithm << " " << id);
       auto model = model_with<LeaderElection>("algorithm", algorithm);
       CHECK_THAT(play::narrated(model).status_line().news, !(whole || cut || leaderless));
@@ -141,10 +140,10 @@ TEST_CASE("An election that nobody can win says why", "[leader-election]") {
 
 TEST_CASE("One cut link deposes healthy leaders, unless pre-vote is on", "[leader-election]") {
   const StatusLine without =
-      play::narrated(*play::open(sim, "?nodes=3&seed=1&do=cut-link=true@0&at=16")).status_line();
+      play::narrated(*play::open(sim, "?nodes=3&seed=1&do=cut-1-2=true@0&at=16")).status_line();
   CHECK_THAT(without.news, HasSentence(texts::leaders_fell, {{"count", 2}}));
   const auto with =
-      play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-link=true@0,go-on@4.5&at=8");
+      play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-1-2=true@0,go-on@4.5&at=8");
   CHECK_THAT(play::narrated(*with).prompt(), HasSentence(texts::leader_stayed));
 }
 
@@ -200,11 +199,10 @@ TEST_CASE("Each link number cuts and heals the link between its two nodes", "[le
   for (int link = 1; link <= 21; ++link) {
     const auto [a, b] = LeaderElection::link(link);
     CHECK((a < b && b < 7));
-    set(model, "link", number_text(link));
-    set(model, "cut-link", "true");
+    set(model, LeaderElection::link_control(link), "true");
     CHECK_FALSE(model.nodes().linked(a, b));
     CHECK_THAT(state(model), ContainsSubstring("\"cut\":[\"" + model.link_words(link) + "\"]"));
-    set(model, "cut-link", "false");
+    set(model, LeaderElection::link_control(link), "false");
     CHECK(model.nodes().is_whole());
   }
 }
@@ -227,7 +225,9 @@ TEST_CASE("A partition leaves Bully two leaders, while Raft's old leader discard
   press_and_wait(raft, "heal", long_enough);
   CHECK(count_events(raft, "given-up") == 2);
   CHECK_FALSE(raft.is_doomed(old, last));
-  press_and_wait(raft, "three-sides", long_enough);
+  for (const char* link : {"1-3", "1-4", "1-5", "2-3", "2-4", "2-5", "3-5", "4-5"})
+    set(raft, phrase({"cut-", link}), "true");
+  raft.advance(long_enough);
   CHECK(election_sim::headline(raft).head == texts::nobody_electable.view());
 }
 
@@ -274,12 +274,8 @@ TEST_CASE("Pre-votes keep a flapping node from unseating the leader", "[leader-e
 TEST_CASE("The failover experiment is compared with the published results", "[leader-election]") {
   LeaderElection model{1};
   CHECK_THAT(play::narrated(model).describe_experiments(), ContainsSubstring("475\u00a0ms"));
-  press(model, "crashes");
-  REQUIRE(model.experiment());
-  CHECK(model.experiment()->ms().size() == LeaderElection::crashes);
-  CHECK_THAT(state(model), ContainsSubstring("\"meanMsOfExperiment\":4"));
+  CHECK(model.failover_times().ms().size() == LeaderElection::crashes);
   set(model, "second-down", "true");
-  CHECK_FALSE(model.experiment());
   CHECK_THAT(play::narrated(model).describe_experiments(), ContainsSubstring("650\u00a0ms"));
 }
 

@@ -239,7 +239,7 @@ TEST_CASE("With three nodes running, one cut link doesn't prevent an election",
   for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
     LeaderElection model{seed};
     for (const char* node : {"node-4", "node-5"}) REQUIRE_FALSE(model.controls().set(node, false));
-    REQUIRE_FALSE(model.controls().set("cut-link", true));
+    REQUIRE_FALSE(model.controls().set("cut-1-2", true));
     model.advance(100);
     CHECK(model.is_electable());
     CHECK((model.nodes().leader() || !model.nodes().elections().empty()));

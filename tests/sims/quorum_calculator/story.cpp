@@ -102,19 +102,12 @@ TEST_CASE("After playing on, the next customer steps up for a third read", "[quo
   CHECK_FALSE(play::scene_shows(session, fill(texts::paid, {{"name", texts::ann}})));
 }
 
-TEST_CASE("By default a write is sent even if too few replicas are up", "[quorum-calculator]") {
+TEST_CASE("A write is sent even if too few replicas are up", "[quorum-calculator]") {
   const auto session = play::open(calculator_sim(), "?story=0");
   play::moves(*session, "node-1-down=true node-2-down=true node-3-down=true simulate-write ...");
   const QuorumCalculator& shop = shop_in(session->model());
   CHECK((shop.outcome().has_write_failed() && !shop.outcome().journal.rejection));
   CHECK(shop.store().version(4) == 2);
-}
-
-TEST_CASE("A link from before that default still opens its task", "[quorum-calculator][tasks]") {
-  const auto session = play::open(
-      calculator_sim(), "?n=5&w=3&r=3&write-anyway=false&task=shrink&link-version=2&seed=1");
-  CHECK(session->navigator().current_task() == "shrink");
-  CHECK_FALSE(session->tasks().has_moves());
 }
 
 TEST_CASE("It takes exactly two crashes to fail a write", "[quorum-calculator][tasks]") {
@@ -269,18 +262,6 @@ TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fa
   CHECK_FALSE(strict[0].succeeded);
   CHECK_FALSE(strict[1].is_stale);
   CHECK(strict[2].version == strict[0].version);
-}
-
-TEST_CASE("Quorum Calculator: a write that was never sent leaves nothing to roll back",
-          "[quorum-calculator]") {
-  Session session{*find_sim("quorum-calculator"), 1};
-  session.navigator().show_simulation();
-  play::moves(session,
-              "write-anyway=false w=4 r=2 simulate-write ... node-2-down=true node-5-down=true "
-              "simulate-read ... "
-              "simulate-write");
-  CHECK(play::scene_shows(session, quorum_calculator_texts::failed));
-  CHECK_FALSE(play::scene_shows(session, quorum_calculator_texts::not_rolled_back));
 }
 
 TEST_CASE("Playing on accounts for a late delivery", "[quorum-calculator][tasks]") {

@@ -318,15 +318,6 @@ TEST_CASE("A write that fails although enough replicas are up says why", "[quoru
   CHECK_THAT(figure.said(), play::HasSentence(quorum_words::write_timed_out, {{"answers", 2}}));
 }
 
-TEST_CASE("A rejected write doesn't stamp the previous price as failed", "[quorum-calculator]") {
-  play::Figure figure{"quorum-calculator", "?w=5&write-anyway=false"};
-  figure.use("simulate-write");
-  figure.settle();
-  figure.use("node-1-down=true,simulate-write");
-  CHECK(figure.shows(quorum_words::failed));
-  CHECK_FALSE(figure.shows(phrase({quorum_words::writer, ":"})));
-}
-
 TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum-calculator]") {
   for (const int n : {5, 6, 7}) {
     play::Figure figure{"quorum-calculator", phrase({"?n=", n, "&w=", n})};

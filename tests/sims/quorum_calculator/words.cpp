@@ -73,11 +73,11 @@ TEST_CASE("A stale read is marked as a conflict", "[quorum-calculator]") {
         fill(texts::read_stale, {{"price", dollars(4)}}));
 }
 
-TEST_CASE("A write that is refused is marked with how many nodes are up", "[quorum-calculator]") {
+TEST_CASE("A read that is refused is marked with how many nodes are up", "[quorum-calculator]") {
   const auto session =
-      play::open(sim, "?n=3&w=2&do=node-1-down=true@0,node-2-down=true@0,simulate-write@0");
+      play::open(sim, "?n=3&w=2&r=2&do=node-1-down=true@0,node-2-down=true@0,simulate-read@0");
   CHECK(session->timeline().record().marks().back().words ==
-        fill(texts::write_refused_mark, {{"up", 1}, {"n", 3}, {"needed", 2}}));
+        fill(texts::read_refused_mark, {{"up", 1}, {"n", 3}, {"needed", 2}}));
   CHECK(session->timeline().record().marks().front().kind == MarkKind::cut);
   CHECK(session->timeline().record().messages().empty());
 }
@@ -144,11 +144,11 @@ TEST_CASE("A stale read that needs a new write first says so", "[quorum-calculat
 
 TEST_CASE("Nodes keep their lanes after N is lowered", "[quorum-calculator]") {
   QuorumCalculator model{1};
-  play::press(model, "preset-dynamo");
+  play::set(model, "n", "3");
   CHECK(model.lanes().size() == 4);
   play::set(model, "n", "5");
   play::press_and_wait(model, "simulate-write", 5);
-  play::press(model, "preset-dynamo");
+  play::set(model, "n", "3");
   CHECK(model.lanes().size() == 6);
 }
 
@@ -173,8 +173,8 @@ TEST_CASE("A read is fresh by luck only if it could have missed the write", "[qu
 }
 
 TEST_CASE("Changing N resets the cluster, and the hint says so", "[quorum-calculator]") {
-  const auto session = play::open(
-      sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,preset-dynamo@4&at=4");
+  const auto session =
+      play::open(sim, "?do=simulate-write@0,node-1-down=true@0.1,node-5-down=true@3,n=3@4&at=4");
   const auto& model = play::model_of<QuorumCalculator>(*session);
   CHECK(model.outcome().down == 0);
   CHECK(play::narrated(model).status_line().news ==
@@ -211,7 +211,7 @@ TEST_CASE("A raised W gets no credit for an earlier write", "[quorum-calculator]
 
 TEST_CASE("A response answers the last move, and names the nodes", "[quorum-calculator]") {
   const auto response = [](const char* moves) {
-    const auto session = play::open(sim, phrase({"?write-anyway=true&do=", moves, "&at=20"}));
+    const auto session = play::open(sim, phrase({"?do=", moves, "&at=20"}));
     return play::narrated(*session).response().value_or("");
   };
   // With this seed, the write reaches nodes 1, 2 and 4.
@@ -249,8 +249,8 @@ TEST_CASE("The summary goes from the read back to the write, and says who has wh
 
 TEST_CASE("A failed write has no quorum to overlap with, in state() as in the words",
           "[quorum-calculator]") {
-  const auto session = play::open(
-      sim, "?w=5&write-anyway=true&node-1-down=true&do=simulate-write@0,simulate-read@3&at=6");
+  const auto session =
+      play::open(sim, "?w=5&node-1-down=true&do=simulate-write@0,simulate-read@3&at=6");
   const std::string state = play::state(session->model());
   REQUIRE_THAT(state, ContainsSubstring(R"("wrote":true,"read":true)"));
   CHECK_THAT(state, !ContainsSubstring(R"("overlap":true)"));

@@ -301,28 +301,6 @@ TEST_CASE("When replication competes with reads, more load means more stale read
   CHECK(figure(sim, "staleReads") < 0.002);
 }
 
-TEST_CASE("Adding a replica reports the guessed, expected and measured gain",
-          "[read-replica-load]") {
-  // Replicas share the 90 % of reads, and each does all 10 % of writes.
-  const auto speedup = [](int replicas) { return replicas == 0 ? 1 : 1 / (0.9 / replicas + 0.1); };
-  auto sim = model_with<ReadReplicaLoad>("replicas", "0", 11);
-  for (int replica = 1; replica <= 6; ++replica) {
-    set(sim, "guess", "50");
-    press(sim, "compare-guess");
-    REQUIRE(sim.guess());
-    CHECK(sim.guess()->replicas == replica);
-    CHECK(sim.nodes() == replica + 1);
-    CHECK(sim.guess()->guessed == 0.5);
-    CHECK_THAT(sim.guess()->expected,
-               WithinAbs(speedup(replica) / speedup(replica - 1) - 1, 1e-12));
-    CHECK_THAT(sim.guess()->measured, WithinAbs(sim.guess()->expected, 0.04));
-  }
-  CHECK(sim.controls().press("compare-guess"));
-  CHECK_FALSE(sim.moving());
-  CHECK_THAT(play::narrated(sim).describe_experiments(),
-             HasSentence(texts::guess_told, {{"number", 6}, {"guessed", percent_text(0.5)}}));
-}
-
 TEST_CASE("The first replica adds nothing unless the leader also serves reads",
           "[read-replica-load]") {
   ReadReplicaLoad sim{12};

@@ -146,12 +146,6 @@ TEST_CASE("Read Replicas: every stamp gets its sentence", "[read-replica-load][a
   CHECK(stamps > 0);
 }
 
-TEST_CASE("The status line names the replica that an experiment adds", "[read-replica-load]") {
-  play::Figure figure{"read-replica-load"};
-  figure.use("compare-guess");
-  CHECK_THAT(figure.said(), play::HasSentence(read_replica_load_texts::gain, {{"number", 4}}));
-}
-
 TEST_CASE("The demand bar says how many of the writes reach a replica", "[read-replica-load]") {
   namespace key = read_replica_load_texts;
   play::Figure figure{"read-replica-load", "?rate=9500&replicas=5&read-share=49"};

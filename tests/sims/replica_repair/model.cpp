@@ -159,16 +159,6 @@ TEST_CASE("Replica Repair: a write that came too late for a hint has none to exp
   CHECK_FALSE(sim.has_new_messages());
 }
 
-TEST_CASE("Replica Repair: a photo is marked as selected only if Edit would change it",
-          "[replica-repair]") {
-  ReplicaRepair sim{1};
-  CHECK_FALSE(sim.is_selected(sim.current_row()));
-  press(sim, "write");
-  CHECK_FALSE(sim.is_selected(sim.current_row()));
-  play::set(sim, "photo", "5");
-  CHECK(sim.is_selected(sim.next_row()));
-}
-
 TEST_CASE("Replica Repair: the quoted costs of a Merkle tree match measurements",
           "[replica-repair]") {
   using namespace repair_experiments;

@@ -106,20 +106,6 @@ TEST_CASE("Replica Repair: moves in the wrong order say what to do instead", "[r
   CHECK_THAT(after("delete ..."), HasSentence(texts::deleted_everywhere));
 }
 
-TEST_CASE("Replica Repair: with no selection, a chip names the photo that it will act on",
-          "[replica-repair]") {
-  play::Figure figure{"replica-repair", "?photo=0"};
-  for (const auto& [id, verb, news] : {std::tuple{"delete", texts::erase, texts::you_deleted},
-                                       {"write", texts::write, texts::you_edited}}) {
-    int named = 0;
-    for (int photo = 1; photo <= 16; ++photo)
-      named = figure.shows(phrase({verb, " ", photo})) ? photo : named;
-    figure.tap(id);
-    figure.settle();
-    CHECK_THAT(figure.said(), HasSentence(news, {{"row", named}}));
-  }
-}
-
 TEST_CASE("Replica Repair: each thing to try takes at most ten seconds of playback",
           "[replica-repair]") {
   for (const char* moves : {"node-2-down=true write node-2-down=false",

@@ -80,13 +80,11 @@ TEST_CASE("A range is labeled with both ends, even after a split", "[sharding-st
   for (int shard = 1; shard <= 5; ++shard) CHECK(sim.contents(shard) == ranges[shard - 1]);
 }
 
-TEST_CASE("The shard count is limited to between 3 and 8", "[sharding-strategies]") {
+TEST_CASE("The shard count is limited to 8", "[sharding-strategies]") {
   ShardingStrategies sim{1};
   for (int shards = 4; shards < 8; ++shards) press(sim, "add-shard");
   CHECK(sim.shards() == 8);
   CHECK_FALSE(sim.controls().find("add-shard")->is_enabled());
-  for (int shards = 8; shards > 3; --shards) press(sim, "remove-shard");
-  CHECK_FALSE(sim.controls().find("remove-shard")->is_enabled());
 }
 
 TEST_CASE("A row counts as moved when its shard changes, for every strategy and key",
@@ -94,17 +92,15 @@ TEST_CASE("A row counts as moved when its shard changes, for every strategy and 
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     for (const char* strategy : strategies) {
       for (const char* key : {"user-id", "name", "country", "signup"}) {
-        for (const char* change : {"add-shard", "remove-shard"}) {
-          auto sim = model_with<ShardingStrategies>("shard-key", key, seed);
-          set(sim, "strategy", strategy);
-          const auto before = sim.copy();
-          const auto& was = static_cast<const ShardingStrategies&>(*before);
-          press(sim, change);
-          CHECK(figure(sim, "moved") == static_cast<double>(moved_between(was, sim)));
-          // No method can reach these row counts with fewer moves.
-          Counts had = counts_of(was), has = counts_of(sim);
-          CHECK(figure(sim, "moved") >= static_cast<double>(distributed::least_moves(had, has)));
-        }
+        auto sim = model_with<ShardingStrategies>("shard-key", key, seed);
+        set(sim, "strategy", strategy);
+        const auto before = sim.copy();
+        const auto& was = static_cast<const ShardingStrategies&>(*before);
+        press(sim, "add-shard");
+        CHECK(figure(sim, "moved") == static_cast<double>(moved_between(was, sim)));
+        // No method can reach these row counts with fewer moves.
+        Counts had = counts_of(was), has = counts_of(sim);
+        CHECK(figure(sim, "moved") >= static_cast<double>(distributed::least_moves(had, has)));
       }
     }
   }
@@ -112,36 +108,24 @@ TEST_CASE("A row counts as moved when its shard changes, for every strategy and 
 
 TEST_CASE("hash mod N keeps one row in N + 1, a ring and logical shards move one",
           "[sharding-strategies]") {
-  const auto share_moved = [](const char* by, const char* change) {
+  const auto share_moved = [](const char* by) {
     auto sim = model_with<ShardingStrategies>("rows", "20000");
     set(sim, "hash-by", by);
-    press(sim, change);
-    CHECK_THAT(figure(sim, "leastMoves") / 20000, WithinAbs(change[0] == 'a' ? 0.2 : 0.25, 0.01));
+    press(sim, "add-shard");
+    CHECK_THAT(figure(sim, "leastMoves") / 20000, WithinAbs(0.2, 0.01));
     return figure(sim, "moved") / 20000;
   };
-  CHECK_THAT(share_moved("mod-n", "add-shard"), WithinAbs(4.0 / 5, 0.01));
-  CHECK_THAT(share_moved("mod-n", "remove-shard"), WithinAbs(3.0 / 4, 0.01));
-  CHECK_THAT(share_moved("logical", "add-shard"), WithinAbs(1.0 / 5, 0.015));
-  CHECK_THAT(share_moved("logical", "remove-shard"), WithinAbs(1.0 / 4, 0.015));
-  CHECK_THAT(share_moved("ring", "add-shard"), WithinAbs(1.0 / 5, 0.04));
+  CHECK_THAT(share_moved("mod-n"), WithinAbs(4.0 / 5, 0.01));
+  CHECK_THAT(share_moved("logical"), WithinAbs(1.0 / 5, 0.015));
+  CHECK_THAT(share_moved("ring"), WithinAbs(1.0 / 5, 0.04));
 }
 
-TEST_CASE("Eight servers get 512 logical shards each, and moving one takes its rows along",
-          "[sharding-strategies]") {
+TEST_CASE("Eight servers get 512 logical shards each", "[sharding-strategies]") {
   ShardingStrategies sim{1};
-  CHECK_FALSE(sim.controls().find("move-logical")->is_enabled());
   set(sim, "hash-by", "logical");
   set(sim, "shards", "8");
   for (int shard = 1; shard <= 8; ++shard)
     CHECK(sim.contents(shard) == fill(texts::contents_logical, {{"shards", 512}}));
-  const Counts before = counts_of(sim);
-  press_and_wait(sim, "move-logical", long_enough);
-  const Counts after = counts_of(sim);
-  CHECK(figure(sim, "moved") >= 1);
-  CHECK(*std::max_element(after.begin(), after.end()) <
-        *std::max_element(before.begin(), before.end()) + 1);
-  CHECK_THAT(play::narrated(sim).prompt(), HasSentence(texts::logical_went));
-  CHECK_THAT(state(sim), HasSentence(texts::contents_logical, {{"shards", 513}}));
 }
 
 TEST_CASE("Reads cost extra requests during resharding", "[sharding-strategies]") {
@@ -164,10 +148,8 @@ TEST_CASE("A split moves half of one shard, and redrawing all ranges moves half 
   CHECK(figure(sim, "moved") == 7);
   CHECK(figure(sim, "leastMoves") == 12);
   CHECK(find_metric(sim.metrics(), "moved").expected == 7.5);
-  press(sim, "remove-shard");
-  CHECK(counts_of(sim) == Counts{15, 15, 15, 15});
-  CHECK(figure(sim, "moved") == 7);
-  CHECK(find_metric(sim.metrics(), "moved").expected == 7);
+  set(sim, "shards", "3");
+  set(sim, "shards", "4");
   set(sim, "range-growth", "recut");
   press(sim, "add-shard");
   CHECK(counts_of(sim) == Counts(5, 12));
@@ -180,8 +162,6 @@ TEST_CASE("A directory moves the minimum number of rows", "[sharding-strategies]
     auto sim = model_with<ShardingStrategies>("strategy", "directory");
     set(sim, "shards", std::to_string(shards));
     press(sim, "add-shard");
-    CHECK(figure(sim, "moved") == figure(sim, "leastMoves"));
-    press(sim, "remove-shard");
     CHECK(figure(sim, "moved") == figure(sim, "leastMoves"));
   }
 }
@@ -473,7 +453,7 @@ TEST_CASE("With the directory down, only cached keys are found", "[sharding-stra
 }
 
 TEST_CASE("With the directory down, no rows are inserted or moved", "[sharding-strategies]") {
-  for (const char* change : {"insert", "add-shard", "remove-shard"}) {
+  for (const char* change : {"insert", "add-shard"}) {
     auto sim = model_with<ShardingStrategies>("strategy", "directory");
     const Counts before = sim.row_counts();
     asked_by(sim, "one-key");
