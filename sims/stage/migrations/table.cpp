@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <iterator>
 #include <string>
+#include <utility>
 
 #include "stage/text/text.hpp"
 
@@ -56,7 +57,7 @@ bool fix_setting(StoredLink& link, std::string_view setting) {
 
 // The same for a switch that is now always on, and was off in the links that were shared before it existed.
 bool fix_switch(StoredLink& link, std::string_view id, std::string_view obscure_setting) {
-  const bool predates_it = link.has(obscure_setting) && link.has("seed") && !link.has(id);
+  const bool predates_it = link.uses(obscure_setting) && link.has("seed") && !link.has(id);
   const bool was_off = predates_it || link.uses(phrase({id, "=false"}));
   forget(link, id);
   return was_off;
@@ -132,7 +133,12 @@ void migrate_gossip(StoredLink& link) {
     link.mark_as_differing();
   if (fix_switch(link, "start-restarts", "topic") && starts > 1) link.mark_as_differing();
   forget(link, "topic");
-  link.replace_move("clear", "clear-run");
+  bool has_begun = false;
+  link.rewrite_moves([&](const Move& move) {
+    if (move.is("clear")) return std::string{std::exchange(has_begun, false) ? "clear-run" : ""};
+    has_begun |= move.is("start,next-round");
+    return move.command;
+  });
   drop_questions(link, "rumors,anti-entropy");
 }
 
@@ -253,6 +259,7 @@ void migrate_topology(StoredLink& link) {
   if (fix_setting(link, "client-in-b=false") && had_regions) link.mark_as_differing();
 
   link.replace_move("concurrent-writes", "topology=multi-leader,ann-to-1,ben-to-3");
+  if (link.has_move("write-quorum-at-node-1,write-leaders-at-node-1")) link.mark_as_differing();
   Tracked highlighted{link, "topology", "single-leader"};
   link.rewrite_moves([&](const Move& move) {
     highlighted.follow(move);
@@ -274,6 +281,41 @@ void migrate_sharding(StoredLink& link) {
   if (fix_setting(link, "zipf=1")) link.mark_as_differing();
   link.retire("remove-shard,move-logical,restore-table");
   drop_questions(link, "compare");
+}
+
+bool has_move_after(const StoredLink& link, std::string_view earlier, std::string_view later) {
+  bool has_seen_earlier = false;
+  for (const Move& move : link.moves()) {
+    if (has_seen_earlier && move.is(later)) return true;
+    has_seen_earlier |= move.is(earlier);
+  }
+  return false;
+}
+
+// Partition Network played a script of its own, and switches chose among several kinds of run.
+void migrate_split_brain(StoredLink& link) {
+  constexpr std::string_view switches =
+      "free-play,retry-writes,replay-cuts,hold-writes,eager-timer";
+  const bool is_by_hand = link.uses("by-hand=true");
+  const bool held_writes = link.uses("hold-writes=true");
+  const bool had_trials = link.uses("replay-cuts=true");
+  const bool switched_midway = has_move_after(link, "*", switches);
+  const bool had_script = fix_switch(link, "free-play", "manual-balance");
+  const bool had_no_retries = fix_switch(link, "retry-writes", "manual-balance");
+  forget(link, switches);
+  forget(link, "compare-rules");
+  if (link.has("question=promises")) link.set("question", "rules");
+
+  const bool has_cuts = link.has_move("cut-*,heal-*");
+  const bool started_over = switched_midway || (had_trials && has_cuts) ||
+                            has_move_after(link, "partition,write-*,cut-*", "partition") ||
+                            (had_script && has_move_after(link, "heal", "cut-*"));
+  const bool had_other_writes = held_writes ? link.has_move("partition") : had_script && has_cuts;
+  const bool lost_a_write = had_no_retries && link.uses("promotion=majority,promotion=fencing") &&
+                            has_move_after(link, "partition", "heal");
+  const bool had_other_timer = link.has_move("start-timeout");
+  if (started_over || (!is_by_hand && (had_other_writes || lost_a_write || had_other_timer)))
+    link.mark_as_differing();
 }
 
 void migrate_two_phase_commit(StoredLink& link) {
@@ -309,6 +351,7 @@ constexpr Migration all_migrations[] = {
     {"replication-topology-comparison", "2", migrate_topology},
     {"retries-and-idempotency", "2", migrate_retries},
     {"sharding-strategies", "2", migrate_sharding},
+    {"split-brain-scenario", "2", migrate_split_brain},
     {"two-phase-commit", "2", migrate_two_phase_commit},
     {"write-a-node", "2", migrate_write_a_node},
 };

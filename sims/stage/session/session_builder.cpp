@@ -84,9 +84,8 @@ void SessionBuilder::open(std::string_view stored_query, std::vector<std::string
 void SessionBuilder::choose_defaults(std::string_view parameter_names) {
   const auto has = [parameter_names](const char* name) { return is_listed(name, parameter_names); };
   is_generated_link_ = has("link-version");
-  // A run in a task needs the task's seed.
-  const bool plays_task = has("task") && (has("do") || has("at"));
-  if (!has("seed") && !is_generated_link_ && !plays_task) use_default_seed();
+  // A run's moves fit only one seed, so a link to one can't follow Sim::default_seed.
+  if (!has("seed") && !is_generated_link_ && !has("do") && !has("at")) use_default_seed();
   if (session_->sim().is_specified && !asks_for_story(parameter_names))
     session_->navigator().leave_story(false);
 }
