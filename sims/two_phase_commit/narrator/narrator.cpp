@@ -86,7 +86,9 @@ std::optional<Situation> harm_of(const TwoPhaseCommit& bank) {
 Situation situation_in_progress(const TwoPhaseCommit& bank) {
   const CommitNode& self = bank.node(coordinator);
   if (!bank.up(coordinator) && has_shard_in(bank, Phase::blocked)) return blocked_situation(bank);
-  if (has_peer_answered(bank)) return Situation::peer_answered;
+  // After a shard has aborted alone, the coordinator's decision matters more than who learned it how.
+  if (has_peer_answered(bank) && !has_shard_in(bank, Phase::aborted_alone))
+    return Situation::peer_answered;
   if (!bank.up(coordinator)) return Situation::coordinator_down;
   if (self.phase == Phase::asking)
     return bank.phase_of(1) == Phase::aborted && bank.node(1).voted_no ? Situation::refusing

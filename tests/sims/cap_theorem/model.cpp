@@ -59,13 +59,12 @@ TEST_CASE("Without a partition, CP costs latency and AP costs consistency", "[ca
   }
 }
 
-TEST_CASE("The ATM keys are in the scene, and the mode and network controls are below it",
-          "[cap]") {
+TEST_CASE("The ATM keys and the network are in the scene, and the settings are below it", "[cap]") {
   CHECK(play::controls_in(CapTheorem{1}, ControlPlace::panel) ==
-        play::Ids{"choice", "cut", "heal", "withdrawal", "opening"});
+        play::Ids{"choice", "withdrawal", "opening", "at-heal"});
   CHECK(play::controls_in(CapTheorem{1}, ControlPlace::picture) ==
-        play::Ids{"write-a", "read-a", "write-b", "read-b", "node-1", "node-2", "node-3", "node-4",
-                  "node-5", "write-a-and-pause"});
+        play::Ids{"write-a", "read-a", "write-b", "read-b", "cut", "heal", "node-1", "node-2",
+                  "node-3", "node-4", "node-5", "write-a-and-pause"});
 }
 
 TEST_CASE("CP gives up availability on the minority side", "[cap]") {

@@ -85,7 +85,7 @@ TEST_CASE("Clocks and Ordering: a hybrid clock keeps a correction that a wall cl
 TEST_CASE("The scene and the Messages tab agree on times", "[clocks-and-order]") {
   Session session{*find_sim("clocks-and-order"), 1};
   for (const char* script :
-       {"save-1 ... +5000 send-1-2 ... save-2 ...", "+700 clear write ... save-2 ..."}) {
+       {"save-1 ... +5000 send-1-2 ... save-2 ...", "+700 write ... save-2 ..."}) {
     play::moves(session, script);
     const Record& record = session.model().record();
     CHECK(play::scene_shows(session,

@@ -70,11 +70,10 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half can
         fill(texts::no_majority, {{"majority", 3}, {"nodes", 4}}));
 }
 
-TEST_CASE("The main panel has its released controls", "[leader-election]") {
+TEST_CASE("The main panel has the settings", "[leader-election]") {
   const LeaderElection model{1};
   CHECK(play::controls_in(model, ControlPlace::panel) ==
-        play::Ids{"algorithm", "nodes", "crash-leader", "restart", "write", "heal", "by-hand",
-                  "term-rule"});
+        play::Ids{"algorithm", "nodes", "by-hand"});
 }
 
 TEST_CASE("A crash, an election, a write and a restart are recorded as events",

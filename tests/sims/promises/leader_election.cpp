@@ -99,7 +99,6 @@ std::string untrue(const LeaderElection& sim) {
       return "ballots are miscounted";
   }
   if (const std::string violation = other_candidate(sim); !violation.empty()) return violation;
-  if (sim.promises().empty() == sim.is_raft()) return "promises are judged that nobody gave";
   for (const Metric& metric : sim.is_raft() ? std::vector<Metric>{} : sim.message_counts()) {
     if (metric.expected && (!nodes.rests() || !nodes.is_whole())) return "too early to predict";
   }

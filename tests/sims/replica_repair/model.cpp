@@ -48,7 +48,10 @@ TEST_CASE("Replica Repair: after four hours a read repairs one row, and anti-ent
     ReplicaRepair sim{seed};
     set(sim, "node-2-down", true);
     press(sim, "later");
-    for (int i = 0; i < 3; ++i) press(sim, "write");
+    for (const char* photo : {"9", "16", "7"}) {
+      play::set(sim, "photo", photo);
+      press(sim, "write");
+    }
     set(sim, "node-2-down", false);
     REQUIRE(sim.behind(1) == 3);
     press(sim, "read");

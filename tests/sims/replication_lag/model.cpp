@@ -65,8 +65,7 @@ TEST_CASE("There are a leader and three replicas with their log positions", "[re
 TEST_CASE("The main controls and Settings have the expected ids and options", "[replication-lag]") {
   const ReplicationLag lag{1};
   CHECK(play::controls_in(lag, ControlPlace::panel) ==
-        play::Ids{"mode", "write", "read-from", "read", "crash-leader", "remedy", "acks",
-                  "ack-timeout", "far-replica", "hold"});
+        play::Ids{"mode", "remedy", "acks", "ack-timeout", "far-replica", "hold"});
   CHECK(play::options_of(lag, "mode") ==
         play::Ids{"asynchronous", "semi-synchronous", "synchronous"});
   CHECK(play::options_of(lag, "read-from") ==

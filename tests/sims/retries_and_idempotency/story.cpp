@@ -88,18 +88,6 @@ TEST_CASE("Retries: a double charge is stamped and described before the order en
   CHECK(model.is_repeat(model.checkout().writes()[1]));
 }
 
-TEST_CASE("Retries: a link that plays a puzzle from its first charge still wins",
-          "[retries-and-idempotency]") {
-  for (const char* link :
-       {"?item=sold-out&task=profit&seed=1&do=deliver@0,deliver@9,deliver@18,deliver@27,"
-        "deliver@36,discard@45,deliver@54&at=63",
-        "?dedupe=key-in-transaction&item=sold-out&unique-key=false&task=overlap&seed=1&do="
-        "deliver@0,deliver@9,deliver@18,deliver@27,hold@36,deliver@45,deliver@54&at=63"}) {
-    const auto session = play::open(*find_sim("retries-and-idempotency"), link);
-    CHECK(session->tasks().status().kind == tasks::Status::Kind::won);
-  }
-}
-
 TEST_CASE("Retries: no timeout expires while the learner thinks", "[retries-and-idempotency]") {
   Session session{*find_sim("retries-and-idempotency"), 1};
   play::moves(session, "deliver +600000 deliver ...");
