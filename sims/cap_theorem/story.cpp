@@ -227,8 +227,7 @@ const tasks::Story& cap_theorem_story() {
                    .depth = 8}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "uncertainty",
-      .drawn_controls = "cut,heal"};
+      .unrelated_controls = "uncertainty"};
   return story;
 }
 

@@ -230,7 +230,7 @@ const tasks::Story& story() {
                  .settings = "fanout=1&nodes=1000&stop-at-convergence=true",
                  .seed = 5,
                  .start = "start ...",
-                 .controls = "fanout,start",
+                 .controls = "fanout,start,broadcast,push-round,pull-round",
                  .shows = show(Layout::growth, Part::fanouts),
                  .correct = 1,
                  .goal = goal<fanout_goal>,
@@ -293,7 +293,7 @@ const tasks::Story& story() {
                                    {"budget", message_budget}});
           },
       .unrelated_controls = "run-many,compare-styles,threshold",
-      .drawn_controls = "fanout,start"};
+      .drawn_controls = "fanout,start,broadcast,push-round,pull-round"};
   return gossip_story;
 }
 

@@ -177,8 +177,7 @@ const tasks::Story& grow_a_database_story() {
             .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "show-hint,keep,remedy",
-      .drawn_controls = "grow"};
+      .unrelated_controls = "show-hint,keep,remedy"};
   return story;
 }
 

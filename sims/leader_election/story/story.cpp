@@ -170,7 +170,8 @@ const tasks::Story& leader_election_story() {
                    .depth = 7}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "second-down"};
+      .unrelated_controls = "second-down",
+      .drawn_controls = "staggered-crash"};
   return story;
 }
 
