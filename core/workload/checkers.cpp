@@ -4,8 +4,9 @@
 #include <map>
 #include <set>
 
-#include "../internal/workload/findings.hpp"
+#include "../history/compare_and_set.hpp"
 #include "../order/stable_sort.hpp"
+#include "answers.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -161,26 +162,69 @@ Verdict check_counter(const Run& run) {
   return {};
 }
 
-// Linearizability is local, so each key is checked alone. Returns the earliest contradiction.
-Verdict check_order(const Run& run, bool strict) {
-  std::set<std::uint32_t> keys;
-  for (const Operation& operation : run.operations) keys.insert(operation.key);
-  Verdict first;
-  for (const std::uint32_t key : keys) {
-    Verdict verdict = check_key(run, key, strict);
-    if (verdict.passed()) continue;
-    if (first.kind != Verdict::not_linearizable || verdict.at < first.at)
-      first = std::move(verdict);
-  }
-  return first;
+// Knossos, Maelstrom's linearizability checker, drops failed operations and lets a read of null
+// match any value.
+bool knossos_ignores(const Operation& operation) {
+  return operation.outcome == Operation::failed || operation.result == "null";
 }
 
+// Whether errors 20 and 22 and reads of null must agree with the register's state too.
+enum class Strictness : std::uint8_t { strict, as_knossos };
+
+// Returns ok, not_linearizable or undecided.
+Verdict check_key(const Run& run, std::uint32_t key, Strictness strictness) {
+  using history::CasOperation;
+  std::map<std::string_view, std::size_t> numbers{{"", 0}, {"null", 0}};
+  const auto number = [&](std::string_view json) {
+    return static_cast<std::int64_t>(numbers.emplace(json, numbers.size()).first->second);
+  };
+  history::CasHistory history;
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < run.operations.size(); ++i) {
+    const Operation& operation = run.operations[i];
+    if (operation.key != key) continue;
+    if (operation.outcome == Operation::failed && !tells_of_register(operation)) continue;
+    if (strictness == Strictness::as_knossos && knossos_ignores(operation)) continue;
+    const bool reads = operation.kind == Operation::read;
+    places.push_back(i);
+    history.push_back({.kind = reads                                    ? CasOperation::read
+                               : operation.kind == Operation::write     ? CasOperation::write
+                               : operation.outcome == Operation::failed ? CasOperation::refused
+                                                                        : CasOperation::cas,
+                       .from = number(operation.from),
+                       .value = number(reads ? operation.result : operation.argument),
+                       .call = operation.called_at});
+    if (operation.outcome != Operation::unknown) history.back().answer = operation.ended_at;
+  }
+  const auto answer = history::decide_linearizable(history).answer;
+  if (answer == history::Verdict::yes) return {};
+  if (answer == history::Verdict::undecided) {
+    return {.kind = Verdict::undecided, .at = run.ended_at};
+  }
+  Verdict verdict{.kind = Verdict::not_linearizable};
+  for (const std::size_t i : history::contradicting(history)) {
+    verdict.operations.push_back(places[i]);
+    const Operation& operation = run.operations[places[i]];
+    if (operation.answer > verdict.message) verdict = shown_by(operation, verdict);
+  }
+  return verdict;
+}
+
+// Each key is checked alone, so one that is too hard to decide doesn't excuse another.
 Findings check_register(const Run& run) {
-  Findings findings{check_order(run, false)};
-  if (findings.failure.passed() &&
-      std::any_of(run.operations.begin(), run.operations.end(), knossos_ignores)) {
-    Verdict strict = check_order(run, true);
-    if (strict.kind == Verdict::not_linearizable) findings.remark = std::move(strict);
+  std::set<std::uint32_t> keys;
+  for (const Operation& operation : run.operations) keys.insert(operation.key);
+  Findings findings;
+  for (const std::uint32_t key : keys) {
+    Verdict verdict = check_key(run, key, Strictness::strict);
+    if (verdict.kind == Verdict::undecided) {
+      findings.remark = verdict;
+      verdict = check_key(run, key, Strictness::as_knossos);  // has fewer operations to order
+    }
+    if (verdict.kind != Verdict::not_linearizable) continue;
+    if (findings.failure.passed() || verdict.at < findings.failure.at) {
+      findings.failure = std::move(verdict);
+    }
   }
   return findings;
 }

@@ -12,8 +12,8 @@
 namespace distributed::workload {
 
 struct Findings {
-  Verdict failure{};  ///< what Maelstrom's checker for the workload would report
-  Verdict remark{};   ///< a problem that Maelstrom's checker lets pass
+  Verdict failure{};  ///< a wrong answer, which fails the run
+  Verdict remark{};   ///< a problem that doesn't
 };
 
 Findings check_answers(const Run& run);

@@ -3,58 +3,79 @@
 
 #include "../text/error.hpp"
 #include "run.hpp"
+#include "swarm_search.hpp"
 
 namespace distributed::workload {
 namespace {
 
-// A run of only two operations needs about thirty seeds to hit a race between them.
-constexpr std::uint32_t seeds_for_each_length = 60;
-// The budget of program calls for finding a shorter run. It equals the default Limits::calls, so
-// shortening takes about as long as one run that floods the network.
-constexpr std::uint64_t most_short_calls = 70'000;
+FaultKinds faults_of(const Settings& settings) {
+  FaultKinds faults;
+  if (settings.lose) faults.add(Fault::lose);
+  if (settings.cut) faults.add(Fault::cut);
+  if (settings.restart) faults.add(Fault::restart);
+  return faults;
+}
+
+Settings settings_of(const Scenario& scenario) {
+  Settings settings = scenario.settings;
+  settings.schedule = schedule_text(scenario.schedule);
+  settings.operations = static_cast<std::uint32_t>(scenario.schedule.requests.size());
+  return settings;
+}
+
+const Scenario* failure_of(const SwarmSearch& swarm) {
+  if (swarm.failure()) return swarm.failure();
+  const auto& cut_short = swarm.last_cut_short();
+  if (!cut_short || !swarm.done()) return nullptr;
+  return is_inconclusive(swarm.cut_short(), swarm.runs()) ? &*cut_short : nullptr;
+}
 
 }  // namespace
 
-FailureSearch::FailureSearch(Settings settings, std::uint32_t seeds)
-    : next_(std::move(settings)), seeds_(seeds) {
+FailureSearch::FailureSearch(Settings settings, std::uint32_t seeds) {
   if (seeds < 1) throw_invalid_argument("failure search: seeds is 0, must be at least 1");
-  next_.disturbances.clear();
+  settings.disturbances.clear();
+  swarm_ = std::make_unique<SwarmSearch>(
+      scenario_for(settings), SwarmSearch::Plan{.faults = faults_of(settings), .runs = seeds});
+  observes_ = settings.observe;
+}
+
+FailureSearch::FailureSearch(const FailureSearch& other)
+    : swarm_(std::make_unique<SwarmSearch>(*other.swarm_)),
+      observes_(other.observes_),
+      runs_(other.runs_),
+      progress_(other.progress_),
+      found_(other.found_),
+      remarked_(other.remarked_) {}
+FailureSearch::FailureSearch(FailureSearch&&) noexcept = default;
+FailureSearch& FailureSearch::operator=(const FailureSearch& other) {
+  if (this != &other) *this = FailureSearch(other);
+  return *this;
+}
+FailureSearch& FailureSearch::operator=(FailureSearch&&) noexcept = default;
+FailureSearch::~FailureSearch() = default;
+
+bool FailureSearch::done() const {
+  return swarm_->done();
 }
 
 void FailureSearch::step(Program& program) {
-  if (done_) return;
-  Run run = run_workload(program, next_);
+  if (done()) return;
+  swarm_->step(program);
   ++runs_;
-  ++tries_;
-  ++next_.seed;
-  if (!found_) {
-    done_ = tries_ == seeds_;
-    if (run.verdict.passed()) {
-      if (!remarked_ && !run.remarks.empty()) remarked_ = run.settings;
-      return;
-    }
-    // A run that ended early is as short as it can be.
-    done_ = run.verdict.kind <= Verdict::no_setup || next_.operations == 1;
-    found_ = std::move(run);
-    next_.operations = 1;
-    tries_ = 0;
-    return;
+  if (const auto& remarked = swarm_->remarked(); remarked && !remarked_) {
+    remarked_ = settings_of(*remarked);
   }
-  short_calls_ += run.figures.calls;
-  if (run.verdict.kind == found_->verdict.kind) {
-    found_ = std::move(run);
-  } else if (tries_ == seeds_for_each_length) {
-    next_.operations += std::max(1U, next_.operations / 3);
-    tries_ = 0;
+  if (const Scenario* failure = failure_of(*swarm_)) {
+    Settings settings = settings_of(*failure);
+    settings.observe = observes_;
+    const bool is_new = !found_ || found_->settings.schedule != settings.schedule ||
+                        found_->settings.nodes != settings.nodes;
+    if (is_new) found_ = run_workload(program, settings);
   }
-  done_ = next_.operations >= found_->settings.operations || short_calls_ > most_short_calls;
-}
-
-double FailureSearch::progress() const {
-  if (done_) return 1;
-  constexpr double seeking = 0.9;
-  if (!found_) return seeking * tries_ / seeds_;
-  return seeking + (1 - seeking) * next_.operations / found_->settings.operations;
+  constexpr double before_shrinking = 0.9;
+  const double share = found_ ? 1 : swarm_->runs() / static_cast<double>(swarm_->planned());
+  progress_ = done() ? 1 : std::max(progress_, before_shrinking * share);
 }
 
 }  // namespace distributed::workload

@@ -4,36 +4,45 @@
 //   judge(run);
 //   run.figures = measure(run);
 //
-// A run passes if Maelstrom would call its history valid. A history that Maelstrom would call
-// unknown does not pass. The rules, by workload:
+// The rules are Maelstrom's, and stricter about recovery and about a register's errors:
 //
-//   all         each kind of request succeeds at least once; a malformed answer is no success
-//   echo        each request is answered with what was sent
+//   all         each kind of request succeeds at least once, where a malformed answer is no success,
+//               and some node serves a request after the faults
+//   echo        each request is answered with what was sent, unless it overlaps a fault
 //   unique-ids  no two answers have the same id
 //   broadcast   the last read to be called returns at least one message, and every message that
 //               was acknowledged or read before
 //   g-counter   each final read is the sum of the acknowledged adds plus any subset of the adds
 //               whose outcome is unknown
-//   lin-kv      the operations are linearizable (history/compare_and_set.hpp), leaving out failed
-//               operations and reads of null
+//   lin-kv      the operations on each key are linearizable (history/compare_and_set.hpp), including
+//               errors 20 (key does not exist) and 22 (precondition failed) and reads of null
 //
-// Behavior that Maelstrom accepts but that is still wrong becomes a remark (Run::remarks): a
-// malformed answer; a message that nobody broadcast, or that is missing from a final read other
-// than the last; an error 20 (key does not exist), an error 22 (precondition failed) or a null that
-// contradicts the register's state; a node that serves no request after the faults; and, in a run
-// without faults, a request that is never answered (except in lin-kv, where the nodes may be
-// electing a leader).
+// If several things are wrong, the verdict is the first of these: an error in the program, malformed
+// answers, a wrong answer, a missed deadline, a missing answer.
+//
+// A lesser problem becomes a remark (Run::remarks): a malformed answer; a message that nobody
+// broadcast, or that is missing from a final read other than the last; a history that is too hard to
+// decide; a node that serves no request after the faults; and, in a run without faults, a request
+// that is never answered (except in lin-kv, where the nodes may be electing a leader).
 //
 // Source: jepsen-io/maelstrom, src/maelstrom/{core,client}.clj and workload/; the checkers `stats`,
 // `set-full` and `unique-ids` of jepsen-io/jepsen; the model `cas-register` of jepsen-io/knossos.
+
+#include <cstddef>
+#include <optional>
 
 #include "run.hpp"
 
 namespace distributed::workload {
 
-/// Sets `run.verdict` and completes `run.remarks`. A run that ended early keeps its verdict and has
-/// its remarks cleared.
-void judge(Run& run);
+/// Sets `run.verdict` and completes `run.remarks`. A run that ended early has its remarks cleared and
+/// keeps its verdict, unless it hit a limit after a wrong answer. `overdue`, if set, is the index of
+/// a final operation that missed the deadline of Scenario::must_replicate.
+void judge(Run& run, std::optional<std::size_t> overdue = std::nullopt);
+
+/// Whether the run hit a resource limit that a correct program could also hit in a large enough
+/// run.
+bool hit_limit(const Verdict& verdict);
 
 /// The verdict for `run.operations[place]`: only_errors if it got an error, otherwise no_answer.
 Verdict unserved(const Run& run, std::size_t place);

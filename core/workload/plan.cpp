@@ -67,6 +67,11 @@ std::vector<Fault> plan_faults(const Settings& settings, Generator rng) {
   return faults;
 }
 
+Operation::Kind final_kind(Workload workload) {
+  if (workload == Workload::echo) return Operation::echo;
+  return workload == Workload::unique_ids ? Operation::generate : Operation::read;
+}
+
 std::string grid_topology(std::uint32_t nodes) {
   std::uint32_t side = 1;
   while (side * side < nodes) ++side;

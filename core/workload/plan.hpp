@@ -14,9 +14,6 @@ namespace distributed::workload {
 
 constexpr Time millisecond = 1000;
 
-/// The probability that a message between nodes is lost during a Fault::lose.
-constexpr double loss_rate = 0.25;
-
 /// Rounds up to a whole number of milliseconds.
 constexpr Time rounded_up(Time time) {
   return (time + millisecond - 1) / millisecond * millisecond;
@@ -40,6 +37,9 @@ std::vector<PlannedOperation> plan_operations(const Settings& settings, Generato
 /// on or off doesn't change the others. A run with a single node gets no partition and no message
 /// loss.
 std::vector<Fault> plan_faults(const Settings& settings, Generator rng);
+
+/// The kind of request that every node gets at the end of a run.
+Operation::Kind final_kind(Workload workload);
 
 /// Maelstrom's default topology as JSON: each node's neighbors in a square grid, filled row by row.
 std::string grid_topology(std::uint32_t nodes);

@@ -91,7 +91,6 @@ std::string call_text(const Call& call) {
   std::string line(call_names[call.kind]);
   if (call.kind == Call::begin) {
     for (std::uint32_t node = 0; node < call.nodes; ++node) add_field(line, node_name(node));
-    if (call.rules > 1) add_field(line, "rules=" + std::to_string(call.rules) + "\tmeter");
     if (call.observe) add_field(line, "observe");
     return line;
   }

@@ -14,7 +14,7 @@
 //
 // A run calls `begin` once. Then it starts each node and, before any other message, sends it `init`
 // (followed by `topology` in the broadcast workload). It does the same after each restart. Nodes
-// are named "n1", "n2", ..., clients "c0", "c1", ..., and the service "lin-kv".
+// are named "n1", "n2", ..., clients "c0", "c1", ..., and the services "lin-kv" and "seq-kv".
 //
 // A program must depend on nothing but its calls since `begin`. It counts its own steps and memory,
 // for each call and for the whole run.
@@ -22,7 +22,7 @@
 // To plug in an interpreter, wrap a function from text to text in a TextProgram. A call is one
 // line, each effect is one line, and tabs (shown here as two spaces) separate the fields:
 //
-//   begin  n1  n2  n3  [OPTION]...         send  DEST  JSON  [NAME  JSON]...
+//   begin  n1  n2  n3  [observe]           send  DEST  JSON  [NAME  JSON]...
 //   start  NODE  MS  SEED                  set  TIMER  MS
 //   message  NODE  MS  SEED  SRC  JSON     clear  TIMER
 //   timer  NODE  MS  SEED  TIMER           log  TEXT
@@ -31,12 +31,10 @@
 //                                          unsupported  TEXT
 //                                          fail  error|steps|memory|internal  LINE  TEXT
 //
-// The options are `observe` and, if Call::rules is 2 or more, `rules=N` followed by `meter`.
-// `meter` asks the interpreter for `steps` lines. MS, SEED, TIMER and LINE are whole numbers, not
-// negative. TEXT is the rest of its line. Empty lines are ignored. The TEXT of `fail steps` is
-// `run` if the program exceeded the limit for the whole run. After the body, `send` lists members
-// with their canonical JSON (body.hpp): only `type` if DEST is a node, otherwise all. In
-// JavaScript:
+// MS, SEED, TIMER and LINE are whole numbers, not negative. TEXT is the rest of its line. Empty lines
+// are ignored. The TEXT of `fail steps` is `run` if the program exceeded the limit for the whole
+// run. After the body, `send` lists members with their canonical JSON (body.hpp): only `type` if
+// DEST is a node, otherwise all. In JavaScript:
 //
 //   'send\tc1\t{"type":"add_ok","in_reply_to":4}\ttype\t"add_ok"\tin_reply_to\t4\n'
 
@@ -73,9 +71,6 @@ struct Call {
   const Body* body = nullptr;
   std::uint64_t timer_id = 0;
   bool observe = false;  ///< for `begin`: whether to report Effects::state in this run
-  /// For `begin`: the version of the rules. It lets a stored run replay with the interpreter
-  /// behavior that it was recorded with.
-  std::uint32_t rules = 1;
 };
 
 /// Why a program cannot go on. It ends the run.

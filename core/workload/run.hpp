@@ -14,22 +14,24 @@
 // The same program and settings give the same run on every machine. All times are Time values
 // (microseconds) that are multiples of one millisecond.
 //
-// Each node has one client at a time, which waits for an answer before it sends again. A client
-// that times out is replaced by one with a new number. Clients skip a node while it is down.
+// Each client waits for an answer before it sends again, and one that times out is replaced by one
+// with a new number. A node has at most two open requests, or any number in lin-kv. Clients skip a
+// node while it is down.
 //
 // Messages from and to clients take no time and are never lost, as in Maelstrom: a delay would make
 // operations overlap, and so hide wrong answers. A visualization can still animate these messages:
 // draw a request for a fixed time before its `sent_at`, and an answer for the same time after its
 // `sent_at`.
 //
-// Nodes may use the key-value service "lin-kv", which supports read, write and cas
-// (compare-and-set, with `create_if_not_exists`). Its messages take as long as those between nodes,
+// Nodes may use the key-value services "lin-kv" and "seq-kv", which support read, write and cas
+// (compare-and-set, with `create_if_not_exists`). Their messages take as long as those between nodes,
 // and are not affected by message loss or partitions.
 //
 // Source: jepsen-io/maelstrom, doc/workloads.md and doc/services.md.
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -92,12 +94,16 @@ struct Settings {
   /// Length of the phase with operations and faults: 1 s to 10 min.
   Time duration = simulation::seconds(3);
   /// How long the nodes get to catch up before the final operations: 0 to 10 min. The wait ends
-  /// early once no message is in flight and no timer is set.
-  Time recovery = simulation::seconds(5);
+  /// early once no message is in flight and no timer is set. A cluster that serves no final operation
+  /// in that time fails.
+  Time recovery = simulation::seconds(10);
   Limits limits{};
   bool observe = false;  ///< whether to record Run::states; it doesn't change the run
+  /// If not empty, the text of a Schedule (schedule.hpp). It takes the place of `operations`, `delay`,
+  /// `jitter`, `duration` and the three faults.
+  std::string schedule{};
 
-  /// How long a client waits for an answer: 10 * (delay + jitter), but at least a second.
+  /// How long a client waits for an answer: 10 * (delay + jitter), but at least five seconds.
   Time timeout() const;
   bool operator==(const Settings&) const = default;
 };
@@ -111,14 +117,14 @@ struct Message : simulation::Flight {
   bool setup = false;
   /// For a duplicate, when it was made; its `sent_at` is the original's. Otherwise 0.
   Time copied_at = 0;
-  /// The message whose handler sent this one, or 0 if there is none. run_workload leaves it 0.
+  /// The message whose handler sent this one, or 0 if there is none.
   MessageId cause = 0;
   /// For a message to or from the service, whether it was addressed as "seq-kv", not "lin-kv".
   bool sequential = false;
 };
 
 struct Fault {
-  /// run_workload injects only `lose`, `cut` and `restart` (see Settings).
+  /// Settings has switches for the first three. The others need a schedule.
   enum Kind : std::uint8_t {
     lose,
     cut,
@@ -221,12 +227,11 @@ struct Verdict {
     // Maelstrom would call the result "unknown".
     never_read,  ///< no broadcast was lost, but the last read returned none of them
     undecided,   ///< the linearizability check reached its limit
-    // Of the remaining kinds, run_workload reports only internal_error.
-    /// The last of the final reads. No node answered a final read within Settings::recovery after
-    /// the faults ended.
+    /// The last of the final operations, which no node served within Settings::recovery after the
+    /// faults ended.
     no_recovery,
     too_much_work,  ///< the run as a whole used up its steps, although no single call did
-    /// A node sent to a service in a run without services. `value` is the service's name.
+    /// A node sent to a service that the run lacks. `value` is the service's name.
     service_is_off,
     /// The interpreter itself failed, which says nothing about the program. Sets `value`.
     internal_error,
@@ -266,7 +271,7 @@ struct Figures {
   /// leaves out final operations, and any chain of messages (see Message::cause) that starts after
   /// 1.5 * Settings::duration.
   double per_request = 0;
-  std::uint64_t steps = 0;  ///< the sum of Effects::steps; run_workload leaves it 0
+  std::uint64_t steps = 0;  ///< the sum of Effects::steps
 };
 
 struct Run {
@@ -283,7 +288,7 @@ struct Run {
   std::vector<Verdict> remarks{};
   std::vector<NodeState> states{};  ///< in order of time; empty without Settings::observe
   /// The first Effects::unsupported that the program reported. If it is set, a failure may be the
-  /// interpreter's fault rather than the program's. run_workload leaves it empty.
+  /// interpreter's fault rather than the program's.
   std::string unsupported{};
 
   const Message& message(MessageId number) const {
@@ -297,10 +302,12 @@ struct Run {
 /// Throws std::invalid_argument if a setting is outside its range.
 Run run_workload(Program& program, const Settings& settings);
 
-/// Searches for a failing run, one run per step(). It tries up to `seeds` consecutive seeds,
-/// starting at `settings.seed`. Once a run fails, it tries further seeds with fewer operations,
-/// looking for a shorter run with the same kind of verdict. It keeps the fault settings and ignores
-/// `settings.disturbances`.
+class SwarmSearch;
+
+/// A SwarmSearch (swarm_search.hpp) for the faults that `settings` switches on, one run per step().
+/// It tries up to `seeds` runs, and then any ambushes. The first is the one that `settings` describes,
+/// without its disturbances, and the others have their own seeds, requests and numbers of nodes. It
+/// shrinks the first run that fails.
 ///
 ///   FailureSearch search(settings);
 ///   while (!search.done()) search.step(program);
@@ -308,27 +315,30 @@ Run run_workload(Program& program, const Settings& settings);
 class FailureSearch {
  public:
   explicit FailureSearch(Settings settings, std::uint32_t seeds = 200);
+  FailureSearch(const FailureSearch& other);
+  FailureSearch(FailureSearch&&) noexcept;
+  FailureSearch& operator=(const FailureSearch& other);
+  FailureSearch& operator=(FailureSearch&&) noexcept;
+  ~FailureSearch();
 
-  /// Performs one run, unless the search is done.
+  /// Tries one more run, unless the search is done.
   void step(Program& program);
-  bool done() const { return done_; }
-  /// The shortest failing run so far.
+  bool done() const;
+  /// The shortest failing run so far. run_workload repeats it from its settings.
   const std::optional<Run>& found() const { return found_; }
   /// The settings of the first run that passed with a remark.
   const std::optional<Settings>& remarked() const { return remarked_; }
   std::uint32_t runs() const { return runs_; }
   /// Progress from 0 to 1. It never decreases.
-  double progress() const;
+  double progress() const { return progress_; }
 
  private:
-  Settings next_;
-  std::uint32_t seeds_;
+  std::unique_ptr<SwarmSearch> swarm_;  // a pointer, because its header depends on this one
+  bool observes_ = false;
   std::uint32_t runs_ = 0;
-  std::uint32_t tries_ = 0;        // runs with the current number of operations
-  std::uint64_t short_calls_ = 0;  // program calls spent on finding a shorter run
+  double progress_ = 0;
   std::optional<Run> found_;
   std::optional<Settings> remarked_;
-  bool done_ = false;
 };
 
 }  // namespace distributed::workload

@@ -15,8 +15,7 @@ const WriteANode& node_sim(const Model& model) {
 }
 
 std::string query_of(const Setup& setup) {
-  return phrase({"nodes=", setup.nodes, "&rules=", id_of(rule_versions, setup.rules),
-                 "&schedule=", setup.schedule});
+  return phrase({"nodes=", setup.nodes, "&schedule=", setup.schedule});
 }
 
 void start_over(Session& session, std::uint32_t seed, std::string_view overrides, bool permanent) {

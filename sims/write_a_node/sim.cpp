@@ -37,7 +37,6 @@ const Sim write_a_node = sim_of<write_a_node_sim::WriteANode, write_a_node_sim::
     .only_first = "challenge,run,find,reset",
     .tasks = write_a_node_sim::node_story,
     .moments = write_a_node_sim::moments,
-    .defaults = "rules=3",
     .make_editor = write_a_node_sim::make_node_editor,
     .things_to_try = write_a_node_sim::things_to_try,
 });

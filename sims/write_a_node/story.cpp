@@ -12,7 +12,7 @@ namespace {
 
 using Program = Source::Kind;
 
-// In the order of Example, after `none`. internal/workload/schedule.hpp explains the schedules.
+// In the order of Example, after `none`. workload/schedule.hpp explains the schedules.
 constexpr ExampleRun example_runs[] = {
     {Challenge::unique_ids, Program::start,
      "t2400.100_g200.1_g400.2_g600.3_g800.1_R1100.1900.0.2_g2200.2"},
@@ -104,7 +104,10 @@ Status merge_goal(const Attempt&, const WriteANode& model) {
 
 Status challenge_goal(const Attempt&, const WriteANode& model) {
   if (model.setup().challenge != Challenge::g_counter) return {};
-  if (model.solved()) return won(texts::challenge_result);
+  if (model.solved()) {
+    const bool is_built_in = model.source().kind == Program::solution;
+    return is_built_in ? note(texts::challenge_built_in) : won(texts::challenge_result);
+  }
   if (model.example() != Example::g_counter)
     return own_run(model, note(texts::challenge_passed), texts::challenge_failed);
   return watch(model, Example::g_counter, texts::challenge_showing, texts::challenge_result);

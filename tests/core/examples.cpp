@@ -48,7 +48,6 @@
 #include "history/precedence.hpp"
 #include "history/visited.hpp"
 #include "internal/retries/checkout.hpp"
-#include "internal/workload/schedule.hpp"
 #include "lag/apply_queue.hpp"
 #include "lag/lindley.hpp"
 #include "order/bisect.hpp"
@@ -87,6 +86,7 @@
 #include "simulation/event_heap.hpp"
 #include "text/fill.hpp"
 #include "text/phrase.hpp"
+#include "workload/schedule.hpp"
 
 using namespace distributed;
 using simulation::milliseconds;
@@ -790,7 +790,7 @@ void examples_of_internal_headers() {
   }
   {
     using workload::parse_schedule, workload::Schedule;
-    Example example("internal/workload/schedule.hpp");
+    Example example("workload/schedule.hpp");
     LINE(Schedule schedule = parse_schedule("t1000.100_g200.1_R300.400.0.1_g500.1").value());
     LINE(schedule.faults.clear());
     FIGURE(schedule_text(schedule));

@@ -33,6 +33,5 @@ int main() {
   golden::queueing();
   golden::gossip();
   golden::failure();
-  golden::workload();
   golden::judge();
 }

@@ -53,7 +53,6 @@ void lag();
 void queueing();
 void gossip();
 void failure();
-void workload();
 void judge();
 
 }  // namespace golden

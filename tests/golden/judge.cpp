@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "golden.hpp"
-#include "internal/workload/explanation.hpp"
-#include "internal/workload/swarm_search.hpp"
 #include "workload/examples.hpp"
+#include "workload/explanation.hpp"
+#include "workload/swarm_search.hpp"
 
 namespace golden {
 namespace {
@@ -74,7 +74,7 @@ void add_run(Digest& digest, const Run& run) {
   for (const MessageId message : explanation.messages) digest.add(message);
 }
 
-void print_scenarios(Workload workload, std::uint32_t rules) {
+void print_scenarios(Workload workload) {
   Digest calls, verdicts;
   for (std::uint64_t seed = 0; seed < 16; ++seed) {
     Witness program{seed < 8 ? naive_program(workload) : right_program(workload), false, calls};
@@ -84,23 +84,23 @@ void print_scenarios(Workload workload, std::uint32_t rules) {
                             .lose = (seed & 1) != 0,
                             .cut = (seed & 2) != 0,
                             .restart = (seed & 4) != 0,
-                            .seed = seed};
-    const bool must_recover = workload == Workload::lin_kv && seed % 3 == 0;
-    add_run(verdicts,
-            run_scenario(program, {settings, plain_schedule(settings), must_recover, rules}));
+                            .seed = seed,
+                            .recovery = seconds(5)};
+    const bool must_replicate = workload == Workload::lin_kv && seed % 3 == 0;
+    add_run(verdicts, run_scenario(program, {settings, plain_schedule(settings), must_replicate}));
   }
   print_hex("judge/scenarios", {calls.value(), verdicts.value()});
 }
 
-void print_search(Workload workload, std::uint32_t rules, bool is_right, bool must_recover) {
+void print_search(Workload workload, bool is_right, bool must_replicate) {
   Digest calls, outcome;
-  const bool is_guided = workload == Workload::lin_kv && rules >= 3;
+  const bool is_guided = workload == Workload::lin_kv;
   Witness program{is_right ? right_program(workload) : naive_program(workload), is_guided, calls};
   FaultKinds faults;
   for (const Fault::Kind kind : FaultKinds::all) faults.add(kind);
   if (is_guided) faults.add(Fault::crash);
   const Settings settings{.workload = workload, .operations = 2, .recovery = seconds(10)};
-  SwarmSearch search({settings, plain_schedule(settings), must_recover, rules},
+  SwarmSearch search({settings, plain_schedule(settings), must_replicate},
                      {.faults = faults, .runs = is_guided ? 120U : 40U});
   while (!search.done()) {
     search.step(program);
@@ -119,13 +119,10 @@ void print_search(Workload workload, std::uint32_t rules, bool is_right, bool mu
 void judge() {
   for (const Workload workload : {Workload::echo, Workload::unique_ids, Workload::broadcast,
                                   Workload::g_counter, Workload::lin_kv}) {
-    for (const std::uint32_t rules : {2, 3}) {
-      print_scenarios(workload, rules);
-      if (rules == 2 && workload != Workload::lin_kv) continue;  // their searches are the same
-      for (const bool is_right : {false, true}) print_search(workload, rules, is_right, false);
-    }
+    print_scenarios(workload);
+    for (const bool is_right : {false, true}) print_search(workload, is_right, false);
   }
-  for (const std::uint32_t rules : {2, 3}) print_search(Workload::lin_kv, rules, true, true);
+  print_search(Workload::lin_kv, true, true);
 }
 
 }  // namespace golden

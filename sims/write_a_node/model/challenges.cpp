@@ -1,7 +1,5 @@
 #include "write_a_node/model/challenges.hpp"
 
-#include <utility>
-
 namespace microsims::write_a_node_sim {
 namespace {
 
@@ -18,23 +16,44 @@ void spread_out(workload::Schedule& schedule) {
   }
 }
 
+void turn_off_services(workload::Scenario& scenario) {
+  scenario.has_lin_kv = false;
+  // Gossip Glomers sets the counter as an exercise in using seq-kv.
+  scenario.has_seq_kv = scenario.settings.workload == workload::Workload::g_counter;
+}
+
 }  // namespace
 
 workload::Scenario Setup::scenario(std::uint64_t seed) const {
-  using distributed::simulation::seconds;
-  workload::Settings common = settings(seed);
-  common.recovery = seconds(10);
   // Enough for 25 nodes to flood and acknowledge 50 broadcasts. Fewer nodes are stopped sooner.
   const std::uint32_t messages = std::max(30'000U, 4000 * nodes);
-  common.limits = {
-      .messages = messages, .timers = 2 * messages, .calls = 3 * messages, .bytes = 24'000'000};
+  workload::Settings settings{.workload = workload_of(challenge),
+                              .nodes = nodes,
+                              .operations = operations,
+                              .lose = lose,
+                              .cut = cut,
+                              .restart = restart,
+                              .seed = seed,
+                              .limits = {.messages = messages,
+                                         .timers = 2 * messages,
+                                         .calls = 3 * messages,
+                                         .bytes = 24'000'000}};
+  const bool is_raft = challenge == Challenge::raft;
   // Raft needs time to elect a leader, and to replace one.
-  if (challenge == Challenge::raft) common.duration = seconds(5);
-  auto given = workload::parse_schedule(schedule);
-  workload::Schedule planned = given ? std::move(*given) : workload::plain_schedule(common);
-  if (!given && challenge == Challenge::lin_kv) spread_out(planned);
-  return {std::move(common), std::move(planned), challenge == Challenge::raft,
-          rules == Rules::third ? 3U : 2U};
+  if (is_raft) settings.duration = distributed::simulation::seconds(5);
+  if (has_schedule()) settings.schedule = schedule;
+  workload::Scenario result = workload::scenario_for(settings);
+  result.must_replicate = is_raft;
+  if (!has_schedule() && challenge == Challenge::lin_kv) spread_out(result.schedule);
+  // A schedule repeats a run of a search, so it must fail in the same way.
+  if (has_schedule() || is_raft) turn_off_services(result);
+  return result;
+}
+
+workload::Scenario Setup::scenario_for_search(std::uint64_t seed) const {
+  workload::Scenario result = scenario(seed);
+  turn_off_services(result);
+  return result;
 }
 
 }  // namespace microsims::write_a_node_sim

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "internal/workload/scenario.hpp"
 #include "stage/model/control.hpp"
+#include "workload/scenario.hpp"
 #include "write_a_node/texts.hpp"
 
 namespace microsims::write_a_node_sim {
@@ -45,12 +45,6 @@ struct Exercise {
   bool operator==(const Exercise&) const = default;
 };
 
-/// The version of the judge. Links without a version mean the first. See docs/judge.md.
-enum class Rules : std::uint8_t { first, second, third };
-
-inline constexpr Named rule_versions[] = {
-    {"1", texts::rules_1}, {"2", texts::rules_2}, {"3", texts::rules_3}};
-
 /// The names of the kinds of faults in state(), in the order of workload::Fault::Kind.
 inline constexpr const char* fault_ids[] = {"loss",  "partition", "restart", "link",
                                             "delay", "skew",      "crash"};
@@ -63,7 +57,8 @@ struct Setup {
   std::uint32_t nodes = 3, operations = 12;
   bool lose = false, cut = false, restart = false;
   Hunt hunt = Hunt::none;
-  Rules rules = Rules::first;
+  /// How many seeds to search from, starting at the run's. 0 asks for the standard search (search.hpp).
+  std::uint32_t seeds = 0;
   /// The text of a workload::Schedule, which takes the place of `operations` and the three faults.
   std::string schedule = no_schedule;
 
@@ -71,28 +66,11 @@ struct Setup {
     return {challenge, challenge == Challenge::raft ? hunt : Hunt::none};
   }
   bool has_schedule() const { return schedule != no_schedule; }
-  /// Raft and schedules don't exist under the first rules.
-  bool uses_first_rules() const {
-    return rules == Rules::first && challenge != Challenge::raft && !has_schedule();
-  }
 
-  /// What Run does under the second and third rules.
+  /// What Run does.
   workload::Scenario scenario(std::uint64_t seed) const;
-
-  /// What Run does under the first rules.
-  workload::Settings settings(std::uint64_t seed) const {
-    return {.workload = workload_of(challenge),
-            .nodes = nodes,
-            .operations = operations,
-            .lose = lose,
-            .cut = cut,
-            .restart = restart,
-            .seed = seed,
-            // Maelstrom gives ten seconds. A few nodes need less, and nobody likes to wait.
-            .recovery = distributed::simulation::seconds(nodes > 5 ? 10 : 5),
-            // A small cluster gets a lower limit, which stops a flood sooner.
-            .limits = {.messages = std::max(20'000u, 2400 * nodes)}};
-  }
+  /// The same run as a search makes it. A service never fails, so a program can't leave its work to one.
+  workload::Scenario scenario_for_search(std::uint64_t seed) const;
 };
 
 constexpr std::uint32_t most_operations = 100;

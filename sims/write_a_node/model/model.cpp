@@ -41,9 +41,7 @@ void WriteANode::declare() {
   controls_.toggle("lose", texts::lose, setup_.lose).effect(Effect::starts_over);
   controls_.toggle("cut", texts::cut, setup_.cut).effect(Effect::starts_over);
   controls_.toggle("restart", texts::restart, setup_.restart).effect(Effect::starts_over);
-  controls_.choice("rules", texts::rules, setup_.rules, rule_versions)
-      .shown(Shown::never)
-      .on_change([this] { reset_scene(); });
+  controls_.slider("seeds", texts::seeds, setup_.seeds, {0, 100, 1}).shown(Shown::never);
   declare_schedule();
   declare_examples();
 }
@@ -61,9 +59,7 @@ void WriteANode::declare_examples() {
   example.changed = [this] {
     clear_run();
     if (example_ == Example::none) return;
-    setup_ = {.challenge = run_of(example_).challenge,
-              .rules = std::max(setup_.rules, Rules::second),
-              .schedule = run_of(example_).schedule};
+    setup_ = {.challenge = run_of(example_).challenge, .schedule = run_of(example_).schedule};
   };
   controls_.button("play-example", texts::play_example, [this] { begin_run(); })
       .when([this] { return example_ != Example::none; }, texts::needs_example)
@@ -107,9 +103,7 @@ void WriteANode::begin_run() {
   clear_run();
   if (record_.clock().empty()) record_.add_clock_segment({});  // the timeline counts milliseconds
   origin_ = now();
-  workload::Scenario scenario = setup_.uses_first_rules()
-                                    ? workload::Scenario{setup_.settings(seed_)}
-                                    : setup_.scenario(seed_);
+  workload::Scenario scenario = setup_.scenario(seed_);
   scenario.settings.observe = true;
   // Runs are cached by scenario, so each example's program needs a seed that nothing else has.
   if (example_ != Example::none)
@@ -130,10 +124,8 @@ void WriteANode::compute(const workload::Scenario& scenario) {
     events += recorded->events.size();
   }
   const auto program = load_program(setup_.exercise(), source());
-  recorded_ = std::make_shared<const RecordedRun>(
-      setup_.uses_first_rules() ? workload::run_workload(*program, scenario.settings)
-                                : workload::run_scenario(*program, scenario),
-      scenario);
+  recorded_ =
+      std::make_shared<const RecordedRun>(workload::run_scenario(*program, scenario), scenario);
   if (events > most_events_kept || finished.size() > 2 * most_faults) finished.clear();
   finished.push_back(recorded_);
 }

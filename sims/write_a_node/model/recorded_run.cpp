@@ -62,9 +62,8 @@ RecordedRun::RecordedRun(Run finished, workload::Scenario played)
     const workload::Message& message = run.messages[i];
     if (message.setup && run.verdict.kind != Verdict::no_setup) continue;
     if (run.is_service(message.to)) (message.sequential ? sequential : linearizable) = true;
-    // Links from the first release have no schedule, and keep their kinds of messages.
-    folds_clients |= !scenario.schedule.requests.empty() && run.is_node(message.from) &&
-                     !run.is_client(message.to) && !is_dimmed(message.id);
+    folds_clients |=
+        run.is_node(message.from) && !run.is_client(message.to) && !is_dimmed(message.id);
     add(message.copy_of ? message.copied_at : message.sent_at, Event::sent, i);
     add(message.lost() ? message.lost_at : message.arrives_at, Event::ended, i);
   }

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "internal/workload/explanation.hpp"
 #include "stage/model/record.hpp"
+#include "workload/explanation.hpp"
 #include "write_a_node/model/challenges.hpp"
 
 namespace microsims::write_a_node_sim {
@@ -42,7 +42,7 @@ struct RecordedRun {
   void add_types_to(std::vector<std::string>& types) const;
 
   Run run;
-  workload::Scenario scenario;  // its schedule is empty under the first rules
+  workload::Scenario scenario;
   workload::Explanation explanation;
   std::vector<Event> events;
   /// Whether the Messages tab shows client messages as dots. They take no time, so as arrows they

@@ -4,7 +4,8 @@
 #include <utility>
 
 #include "stage/model/words.hpp"
-#include "workload/requests.hpp"
+#include "workload/answers.hpp"
+#include "workload/judge.hpp"
 
 namespace microsims::write_a_node_sim {
 namespace {
@@ -17,11 +18,9 @@ constexpr std::uint32_t full_load = 300, light_load = 20;
 
 workload::SwarmSearch::Plan plan_for(const Setup& setup) {
   workload::SwarmSearch::Plan plan;
-  if (setup.challenge == Challenge::raft && setup.rules == Rules::third) {
+  if (setup.challenge == Challenge::raft) {
     plan = {.runs = 1500, .effort = 900'000, .longest = seconds(9)};
     plan.faults.add(KindOfFault::crash);
-  } else if (setup.challenge == Challenge::raft) {
-    plan = {.runs = 1000, .effort = 1'200'000, .longest = seconds(12)};
   } else if (setup.challenge == Challenge::lin_kv) {
     plan = {.runs = 400, .effort = 600'000, .longest = seconds(12)};
   }
@@ -37,10 +36,50 @@ workload::SwarmSearch::Plan plan_for(const Setup& setup) {
   return plan;
 }
 
-// The first rules have no search of their own.
-Setup with_rules_for_search(Setup setup) {
-  if (setup.rules == Rules::first) setup.rules = Rules::third;
-  return setup;
+std::uint32_t seeds_for(const Setup& setup) {
+  if (setup.seeds > 0) return setup.seeds;
+  // One search misses some of Raft's rarer bugs.
+  return setup.challenge == Challenge::raft ? 5 : 1;
+}
+
+std::vector<workload::SwarmSearch> swarms_for(const Setup& setup, std::uint32_t seed) {
+  std::vector<workload::SwarmSearch> swarms;
+  const auto add_seeds = [&](const Setup& searched, std::uint32_t first_seed) {
+    for (std::uint32_t i = 0; i < seeds_for(setup); ++i) {
+      swarms.emplace_back(searched.scenario_for_search(first_seed + i), plan_for(searched));
+    }
+  };
+  if (setup.seeds > 0) {
+    add_seeds(setup, seed);
+    return swarms;
+  }
+  constexpr std::uint32_t standard_seed = 1, most_standard_nodes = 5;
+  const Setup standard{.challenge = setup.challenge};
+  const workload::Scenario own = setup.scenario_for_search(seed);
+  if (own != standard.scenario_for_search(standard_seed)) {
+    workload::SwarmSearch::Plan plan = plan_for(setup);
+    if (plan.faults == plan_for(standard).faults && setup.nodes <= most_standard_nodes)
+      plan.runs = 1;
+    swarms.emplace_back(own, plan);
+  }
+  add_seeds(standard, standard_seed);
+  return swarms;
+}
+
+void check_availability(Solved& solved, const Run& measured) {
+  std::size_t asked = 0, served = 0;
+  for (const Operation& operation : measured.operations) {
+    if (operation.final) continue;
+    ++asked;
+    served += workload::was_served(operation);
+  }
+  // A slow election may take up half of this run.
+  solved.serves_requests = 5 * served >= asked;
+  if (!solved.serves_requests) {
+    solved.warnings.push_back({"few-served",
+                               fill(texts::few_served, {{"served", served}, {"count", asked}}),
+                               texts::advice_serve_sooner});
+  }
 }
 
 }  // namespace
@@ -58,30 +97,47 @@ bool Solved::meets_goals() const {
 }
 
 Search::Search(const Setup& setup, std::uint32_t seed)
-    : outcome_{with_rules_for_search(setup), seed},
-      swarm_(outcome_.setup.scenario(seed), plan_for(outcome_.setup)),
+    : outcome_{setup, seed},
+      seeds_(seeds_for(setup)),
+      swarms_(swarms_for(setup, seed)),
       measured_operations_(setup.challenge == Challenge::broadcast ? full_load : most_operations) {}
+
+std::uint32_t Search::tried() const {
+  std::uint32_t runs = is_measured_ ? 1 : 0;
+  for (const workload::SwarmSearch& each : swarms_) runs += each.runs();
+  return runs;
+}
+
+// A search learns what it can afford as it goes, so those from later seeds count like the current one.
+std::uint32_t Search::planned() const {
+  const std::size_t typical = std::max<std::size_t>(current_, swarms_.size() - seeds_);
+  std::uint32_t runs = 1;
+  for (std::size_t i = 0; i < swarms_.size(); ++i) runs += swarms_[std::min(i, typical)].planned();
+  return runs;
+}
 
 std::vector<KindOfFault> Search::faults_tried() const {
   std::vector<KindOfFault> kinds;
   for (const KindOfFault kind : workload::FaultKinds::all_and_crash) {
-    if (swarm_.tried().has(kind)) kinds.push_back(kind);
+    const auto has_tried = [kind](const auto& each) { return each.tried().has(kind); };
+    if (std::any_of(swarms_.begin(), swarms_.end(), has_tried)) kinds.push_back(kind);
   }
   return kinds;
 }
 
 std::vector<std::string> Search::missing_handlers() const {
   std::vector<std::string> types;
-  for (const Operation::Kind kind : swarm_.survey().unhandled())
+  for (const Operation::Kind kind : swarm().survey().unhandled())
     types.emplace_back(workload::name_of(kind));
   return types;
 }
 
 void Search::step(workload::Program& program) {
   if (done_) return;
-  if (swarm_.done()) return measure(program);
-  swarm_.step(program);
-  if (swarm_.done() && swarm_.failure()) show(*swarm_.failure());
+  if (swarm().done() && current_ + 1 == swarms_.size()) return measure(program);
+  if (swarm().done()) ++current_;
+  swarms_[current_].step(program);
+  if (swarm().done() && swarm().failure()) show(*swarm().failure());
 }
 
 // A schedule takes the place of every setting but the number of nodes.
@@ -96,11 +152,9 @@ void Search::show(const workload::Scenario& scenario) {
 void Search::measure(workload::Program& program) {
   const Challenge challenge = outcome_.setup.challenge;
   const Demands& asked = demands_of(challenge);
-  const Setup setup{.challenge = challenge,
-                    .nodes = asked.nodes,
-                    .operations = measured_operations_,
-                    .rules = outcome_.setup.rules};
-  const workload::Scenario scenario = setup.scenario(1);
+  const Setup setup{
+      .challenge = challenge, .nodes = asked.nodes, .operations = measured_operations_};
+  const workload::Scenario scenario = setup.scenario_for_search(1);
   const Run run = workload::run_scenario(program, scenario);
   const bool cut_short = workload::hit_limit(run.verdict);
   if (!run.verdict.passed() && !cut_short) return show(scenario);
@@ -109,15 +163,21 @@ void Search::measure(workload::Program& program) {
   if (!is_measured && std::exchange(measured_operations_, light_load) != light_load) return;
 
   done_ = true;
-  cut_short_ = swarm_.cut_short() + (cut_short ? 1 : 0);
   is_measured_ = true;
-  if (is_inconclusive()) return show(swarm_.last_cut_short().value_or(scenario));
-  if (const auto& remarked = swarm_.remarked()) {
-    show(*remarked);
-  } else if (!run.remarks.empty()) {
-    show(scenario);
+  Solved solved{.runs = tried(), .limit = run.verdict.kind};
+  const workload::Scenario* last_cut_short = &scenario;
+  const workload::Scenario* remarked = run.remarks.empty() ? nullptr : &scenario;
+  cut_short_ = cut_short ? 1 : 0;
+  for (const workload::SwarmSearch& each : swarms_) {
+    cut_short_ += each.cut_short();
+    if (const auto& found = each.remarked()) remarked = &*found;
+    if (const auto& found = each.last_cut_short()) {
+      last_cut_short = &*found;
+      solved.limit = each.limit();
+    }
   }
-  Solved solved{.runs = tried(), .limit = cut_short ? run.verdict.kind : swarm_.limit()};
+  if (is_inconclusive()) return show(*last_cut_short);
+  if (remarked) show(*remarked);
   const auto add_goals = [&](double messages, double median, double slowest) {
     const workload::Figures& figures = run.figures;
     const auto ms = [](Time time) { return static_cast<double>(whole_ms(time)); };
@@ -131,39 +191,18 @@ void Search::measure(workload::Program& program) {
   if (challenge == Challenge::broadcast) {
     add_goals(low_traffic_messages, low_traffic_median_ms, low_traffic_slowest_ms);
   }
-  if (setup.rules == Rules::third) add_warnings(solved, run);
+  check_availability(solved, run);
   solved_ = std::move(solved);
 }
 
-void Search::add_warnings(Solved& solved, const Run& measured) const {
-  workload::Survey survey = swarm_.survey();
-  survey.learn(measured);
-  // Gossip Glomers sets the counter as an exercise in using seq-kv.
-  const bool is_counter = outcome_.setup.challenge == Challenge::g_counter;
-  if (survey.uses_lin_kv() || (survey.uses_seq_kv() && !is_counter)) {
-    solved.warnings.push_back(
-        {"relies-on-service",
-         fill(survey.nodes_talk() ? texts::relies_on_service : texts::never_talk,
-              {{"name", survey.uses_lin_kv() ? "lin-kv" : "seq-kv"}}),
-         texts::advice_without_service});
-  }
-  std::size_t asked = 0, served = 0;
-  for (const Operation& operation : measured.operations) {
-    if (operation.final) continue;
-    ++asked;
-    served += operation.outcome == Operation::ok || workload::tells_of_register(operation);
-  }
-  // A slow election may take up half of this run.
-  solved.serves_requests = 5 * served >= asked;
-  if (!solved.serves_requests) {
-    solved.warnings.push_back({"few-served",
-                               fill(texts::few_served, {{"served", served}, {"count", asked}}),
-                               texts::advice_serve_sooner});
-  }
-}
-
 bool Search::is_inconclusive() const {
-  return outcome_.setup.rules == Rules::third && 10 * cut_short_ > tried();
+  // The runs of one search mustn't make up for another's.
+  const auto hit_limits = [](const workload::SwarmSearch& each) {
+    return workload::is_inconclusive(each.cut_short(), each.runs());
+  };
+  return is_measured_ && (workload::is_inconclusive(cut_short_, tried()) ||
+                          std::any_of(swarms_.end() - static_cast<std::ptrdiff_t>(seeds_),
+                                      swarms_.end(), hit_limits));
 }
 
 void Search::write(Json& json) const {
@@ -171,6 +210,7 @@ void Search::write(Json& json) const {
   json.member("runs", tried());
   json.member("tried", tried());
   json.member("of", done_ ? tried() : planned());
+  json.member("seeds", seeds_);
   json.member("found", is_shrinking());
   json.member("cutShort", cut_short_);
   json.values("faults", faults_tried(), [](KindOfFault kind) { return fault_ids[kind]; });

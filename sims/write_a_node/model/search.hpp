@@ -1,14 +1,18 @@
 #pragma once
-// The search for a failing run, one run at a time: the core's SwarmSearch, with the faults that the
-// challenge calls for and any others that are switched on. If it finds nothing, one last run measures
-// the goals.
+// The search for a failing run, one run at a time, made of the core's SwarmSearches:
+//
+//   the run on screen ──► the standard search, from each of its seeds ──► a run that measures the goals
+//
+// The standard search depends only on the challenge, so a program that passes on a page also passes
+// for whoever grades it. If the settings ask for more faults or nodes than it has, the first stage is
+// a whole search with them. With Setup::seeds, there are only searches with the given settings.
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "internal/workload/swarm_search.hpp"
 #include "stage/text/json.hpp"
+#include "workload/swarm_search.hpp"
 #include "write_a_node/model/challenges.hpp"
 
 namespace microsims::write_a_node_sim {
@@ -57,14 +61,14 @@ class Search {
   bool done() const { return done_; }
 
   /// How many runs it has made, not counting those for shrinking, and how many it expects to make.
-  std::uint32_t tried() const { return swarm_.runs() + (is_measured_ ? 1 : 0); }
-  std::uint32_t planned() const { return swarm_.planned() + 1; }
+  std::uint32_t tried() const;
+  std::uint32_t planned() const;
   /// The kinds of faults in those runs.
   std::vector<workload::Fault::Kind> faults_tried() const;
   /// The types of requests for which the program has no handler.
   std::vector<std::string> missing_handlers() const;
   /// Whether it has found a failing run, which it then shrinks.
-  bool is_shrinking() const { return swarm_.failure() != nullptr; }
+  bool is_shrinking() const { return swarm().failure() != nullptr; }
 
   /// When it is done: the run to show. It fails unless the program has solved the challenge, and
   /// has a remark if any run had one.
@@ -79,12 +83,15 @@ class Search {
   void write(Json& json) const;
 
  private:
+  const workload::SwarmSearch& swarm() const { return swarms_[current_]; }
   void show(const workload::Scenario& scenario);
   void measure(workload::Program& program);
-  void add_warnings(Solved& solved, const Run& measured) const;
 
   Outcome outcome_;
-  workload::SwarmSearch swarm_;
+  std::uint32_t seeds_;
+  std::vector<workload::SwarmSearch>
+      swarms_;  // the last `seeds_` of them differ only in their seeds
+  std::size_t current_ = 0;
   std::uint32_t measured_operations_;
   std::optional<Solved> solved_;
   std::uint32_t cut_short_ = 0;

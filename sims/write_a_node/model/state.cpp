@@ -111,8 +111,7 @@ std::vector<Metric> WriteANode::metrics() const {
   return {count_metric("operations", texts::operations,
                        known(run ? run->operations.size() : 0).value_or(0)),
           count_metric("messages", texts::fact_messages, figures.between_nodes),
-          {"messagesPerOperation", texts::fact_per_operation,
-           known(setup_.uses_first_rules() ? figures.per_operation : figures.per_request)},
+          {"messagesPerOperation", texts::fact_per_operation, known(figures.per_request)},
           {"medianMs", texts::fact_median, known(whole_ms(figures.median)), milliseconds_unit},
           {"slowestMs", texts::fact_slowest, known(whole_ms(figures.slowest)), milliseconds_unit}};
 }

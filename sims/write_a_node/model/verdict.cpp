@@ -183,11 +183,14 @@ Judgment no_recovery(const Run& run, const Verdict& verdict) {
   for (const workload::Fault& fault : run.faults) {
     if (fault.kind == workload::Fault::crash) gone.push_back(node_label(fault.nodes[0]));
   }
-  const std::string advice = gone.empty()
-                                 ? std::string{texts::advice_no_recovery}
-                                 : fill(texts::advice_majority, {{"nodes", list_of(gone)}});
+  std::string advice = texts::advice_answer;
+  if (run.settings.workload == workload::Workload::lin_kv) advice = texts::advice_no_recovery;
+  if (!gone.empty()) advice = fill(texts::advice_majority, {{"nodes", list_of(gone)}});
   if (operation.kind != Operation::write) {
-    return {"no-recovery", fill(texts::no_recovery, {{"seconds", seconds}}), advice};
+    return {"no-recovery",
+            fill(texts::no_recovery,
+                 {{"request", workload::name_of(operation.kind)}, {"seconds", seconds}}),
+            advice};
   }
   const std::string row = row_of(operation, false), time = time_of(operation.called_at);
   const NodeId node = operation.node + 1;

@@ -56,9 +56,10 @@ StatusLine solved_status(const Solved& solved, const WriteANode& model) {
   }
   const Setup& setup = model.setup();
   const bool met = solved.meets_goals();
-  StatusLine status{
-      .news = fill(met ? texts::solved : texts::solved_without_goals, {{"runs", solved.runs}}),
-      .words = advice_after(solved, setup)};
+  Text outcome = met ? texts::solved : texts::solved_without_goals;
+  if (model.source().kind == Source::Kind::solution) outcome = texts::solution_passes;
+  StatusLine status{.news = fill(outcome, {{"runs", solved.runs}}),
+                    .words = advice_after(solved, setup)};
   if (const Text lesson = lesson_of(setup.challenge); !lesson.empty())
     append(status.news, {" ", lesson});
   const bool has_state = setup.challenge != Challenge::echo;

@@ -92,11 +92,9 @@ Report report_of(const WriteANode& model) {
     report.words = std::move(status.news);
     report.notes = {search_coverage(model), std::move(status.words)};
     if (const Search* search = model.last_search(); search && search->cut_short() > 0) {
-      const Text text =
-          model.setup().rules == Rules::third ? texts::runs_partly_checked : texts::runs_cut_short;
       const Judgment limit = judgment_of(run, {.kind = solved->limit});
-      report.notes.push_back(
-          phrase({fill(text, {{"count", search->cut_short()}}), " ", limit.advice}));
+      report.notes.push_back(phrase(
+          {fill(texts::runs_partly_checked, {{"count", search->cut_short()}}), " ", limit.advice}));
     }
     return report;
   }
@@ -104,7 +102,8 @@ Report report_of(const WriteANode& model) {
     // The verdict would repeat the reason.
     if (!run.unsupported.empty() && run.verdict.kind == Verdict::program_error)
       return {std::move(report.title), std::move(why)};
-    if (why != report.words) report.notes.push_back(std::move(report.words));
+    // Notes are markup, so they can't quote the program.
+    if (why != report.words) append(why, {" ", report.words});
     report.notes.push_back(std::move(judgment.advice));
     return {texts::title_undecided, std::move(why), std::move(report.notes)};
   }

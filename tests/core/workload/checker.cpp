@@ -1,28 +1,25 @@
-// Version 3 of the rules.
-
-#include "internal/workload/checker.hpp"
+// How a scenario is judged: recovery, services, limits and keys.
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "changed.hpp"
-#include "internal/workload/scenario.hpp"
+#include "workload/judge.hpp"
+#include "workload/scenario.hpp"
 #include "workload/store.hpp"
 
 namespace workload_test {
 
 namespace {
 
-Scenario third_rules(Workload workload, std::string_view text, bool must_recover = false) {
+Scenario judged_scenario(Workload workload, std::string_view text, bool must_replicate = false) {
   const auto schedule = parse_schedule(text);
   REQUIRE(schedule);
   return {{.workload = workload, .recovery = seconds(10)},
           schedule.value_or(Schedule{}),
-          must_recover,
-          3};
+          must_replicate};
 }
 
-Verdict::Kind kind_under(std::uint32_t rules, Program& program, Scenario scenario) {
-  scenario.rules = rules;
+Verdict::Kind kind_of_run(Program& program, const Scenario& scenario) {
   return run_scenario(program, scenario).verdict.kind;
 }
 
@@ -47,15 +44,15 @@ Changed shared_register(Change change) {
 }  // namespace
 
 TEST_CASE("Recovery takes a write, and the verdict names one that went unanswered", "[workload]") {
-  const Scenario scenario = third_rules(Workload::lin_kv, "t1000.100_w100.1.5_R500.900.0.1", true);
+  const Scenario scenario =
+      judged_scenario(Workload::lin_kv, "t1000.100_w100.1.5_R500.900.0.1", true);
   const auto silent_until = [](double until) {
     return shared_register([=](const Call& call, Effects& effects) {
       if (is(call, "write") && call.now > seconds(1) && call.now < seconds(until)) effects = {};
     });
   };
   Changed slow = silent_until(9.5), stuck = silent_until(11.5);
-  CHECK(kind_under(3, slow, scenario) == Verdict::ok);
-  CHECK(kind_under(2, stuck, scenario) == Verdict::ok);
+  CHECK(kind_of_run(slow, scenario) == Verdict::ok);
   const Run run = run_scenario(stuck, scenario);
   REQUIRE(run.verdict.kind == Verdict::no_recovery);
   const Operation& blamed = run.operations[run.verdict.operations[0]];
@@ -67,36 +64,36 @@ TEST_CASE("A cas that was rightly refused isn't blamed for a write that hangs", 
     if (is(call, "write") && call.now > seconds(1)) effects = {};
   });
   const Run run =
-      run_scenario(program, third_rules(Workload::lin_kv, "t1000.100_c100.1.4_w200.1.5.1"));
+      run_scenario(program, judged_scenario(Workload::lin_kv, "t1000.100_c100.1.4_w200.1.5.1"));
   REQUIRE(run.verdict.kind == Verdict::no_answer);
   CHECK(run.operations[run.verdict.operations[0]].kind == Operation::write);
 }
 
 TEST_CASE("A register must outlive any minority of its nodes, but no more", "[workload]") {
   const auto single_copy = right_program(Workload::lin_kv);
-  const Scenario scenario = third_rules(Workload::lin_kv, "t1000.100_w100.2.5_X500.1000.0.1", true);
-  CHECK(kind_under(3, *single_copy, scenario) == Verdict::no_recovery);
-  CHECK(kind_under(2, *single_copy, scenario) == Verdict::ok);
+  const Scenario scenario =
+      judged_scenario(Workload::lin_kv, "t1000.100_w100.2.5_X500.1000.0.1", true);
+  CHECK(kind_of_run(*single_copy, scenario) == Verdict::no_recovery);
 
   SharedRegister replicated;
   const Run run = run_scenario(
       replicated,
-      third_rules(Workload::lin_kv, "t1000.100_c100.2.5_X500.1000.0.1_X600.1000.0.2", true));
+      judged_scenario(Workload::lin_kv, "t1000.100_c100.2.5_X500.1000.0.1_X600.1000.0.2", true));
   CHECK(run.verdict.passed());
   CHECK(run.faults.size() == 1);
 }
 
-TEST_CASE("A register that must replicate has no services", "[workload]") {
-  for (const char* service : {"lin-kv", "seq-kv"}) {
+TEST_CASE("A message to a service fails a scenario that lacks it", "[workload]") {
+  for (const std::string service : {"lin-kv", "seq-kv"}) {
     Changed program = shared_register([&](const Call& call, Effects& effects) {
       if (is(call, "write")) effects.sent.push_back({service, *call.body});
     });
-    const auto scenario = [](bool must_recover) {
-      return third_rules(Workload::lin_kv, "t1000.100_w100.1.5", must_recover);
-    };
-    CHECK(kind_under(3, program, scenario(true)) == Verdict::service_is_off);
-    CHECK(kind_under(3, program, scenario(false)) == Verdict::ok);
-    CHECK(kind_under(2, program, scenario(true)) == Verdict::ok);
+    Scenario scenario = judged_scenario(Workload::lin_kv, "t1000.100_w100.1.5");
+    scenario.has_lin_kv = service == "lin-kv";
+    scenario.has_seq_kv = service == "seq-kv";
+    CHECK(kind_of_run(program, scenario) == Verdict::ok);
+    std::swap(scenario.has_lin_kv, scenario.has_seq_kv);
+    CHECK(kind_of_run(program, scenario) == Verdict::service_is_off);
   }
 }
 
@@ -105,14 +102,13 @@ TEST_CASE("A run is checked up to the limit that ends it", "[workload]") {
     if (call.now >= milliseconds(900)) effects.failure = Failure{.kind = Failure::memory};
   };
   Changed stale(naive_program(Workload::lin_kv), runs_out);
-  const Scenario scenario = third_rules(Workload::lin_kv, "t1000.100_w100.1.5_r150.2_r900.1");
-  CHECK(kind_under(3, stale, scenario) == Verdict::not_linearizable);
-  CHECK(kind_under(2, stale, scenario) == Verdict::too_much_memory);
+  const Scenario scenario = judged_scenario(Workload::lin_kv, "t1000.100_w100.1.5_r150.2_r900.1");
+  CHECK(kind_of_run(stale, scenario) == Verdict::not_linearizable);
 
   // A read that comes before the broadcast has arrived proves nothing.
   Changed spreading(right_program(Workload::broadcast), runs_out);
-  CHECK(kind_under(3, spreading,
-                   third_rules(Workload::broadcast, "t1000.100_b100.1.5_r150.2_r900.1")) ==
+  CHECK(kind_of_run(spreading,
+                    judged_scenario(Workload::broadcast, "t1000.100_b100.1.5_r150.2_r900.1")) ==
         Verdict::too_much_memory);
 }
 
@@ -142,19 +138,20 @@ TEST_CASE("A key that is too hard to decide doesn't excuse another", "[workload]
   add(read(1), 200, 210);
   add(read(2), 220, 230);
   Run undecided = run;
-  check_run(undecided, std::nullopt);
+  judge(undecided);
   REQUIRE(undecided.remarks.size() == 1);
   CHECK(undecided.remarks[0].kind == Verdict::undecided);
 
   add(write(7, 1), 300, 310);
   add({.kind = Operation::read, .outcome = Operation::failed, .code = 20, .key = 1}, 320, 330);
-  check_run(run, std::nullopt);
+  judge(run);
   CHECK(run.verdict.kind == Verdict::not_linearizable);
 }
 
 TEST_CASE("A breakdown of the interpreter has a verdict of its own", "[workload]") {
   TextProgram broken([](const std::string&) { return "fail\tinternal\t0\tunreachable"; });
-  CHECK(kind_under(3, broken, third_rules(Workload::echo, "t1000.100")) == Verdict::internal_error);
+  CHECK(kind_of_run(broken, judged_scenario(Workload::echo, "t1000.100")) ==
+        Verdict::internal_error);
 }
 
 }  // namespace workload_test

@@ -46,13 +46,16 @@ TEST_CASE("A remark ends no search, but its run can be repeated", "[workload]") 
   CHECK(!searched(*right_program(Workload::echo), {}).remarked());
 }
 
-TEST_CASE("The search ends after its seeds, or at a program's error", "[workload]") {
+TEST_CASE("The search ends after its seeds, and finds a program's error at once", "[workload]") {
   const Settings settings{.workload = Workload::unique_ids, .restart = true};
   const FailureSearch in_vain = searched(*right_program(settings.workload), settings);
   CHECK(!in_vain.found());
   CHECK(in_vain.runs() == 200);
   TextProgram broken([](const std::string&) { return "fail\tsteps\t1\t"; });
-  CHECK(searched(broken, settings).runs() == 1);
+  FailureSearch search(settings);
+  const FailureSearch copy = search;
+  search.step(broken);
+  CHECK((search.found() && !copy.found() && copy.runs() == 0));
   CHECK_THROWS_AS(FailureSearch(settings, 0), std::invalid_argument);
 }
 

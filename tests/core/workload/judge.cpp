@@ -109,13 +109,13 @@ TEST_CASE("Without faults one missing answer is a remark, and a late one is none
     const Run run =
         run_changed({.workload = Workload::unique_ids}, [&](const Call& call, Effects& effects) {
           if (is(call, "generate") && ++requests == 2) {
-            held = std::exchange(effects, {.set = {{1, seconds(1.5)}}});
+            held = std::exchange(effects, {.set = {{1, seconds(5.1)}}});
           }
           if (call.kind == Call::timer && late) effects = held;
         });
     const Operation& second = run.operations[1];
     CHECK(second.outcome == Operation::unknown);
-    CHECK(second.ended_at == second.called_at + seconds(1));
+    CHECK(second.ended_at == second.called_at + seconds(5));
     CHECK(run.operations[12 + second.node].client == 4);
     CHECK(run.verdict.passed());
     REQUIRE(run.remarks.size() == (late ? 0 : 1));

@@ -152,7 +152,8 @@ TEST_CASE("Latencies and possible sums are those of the same tests", "[workload]
 }
 
 // No test of theirs has these cases: the verdicts follow from reading the sources that judge.hpp names.
-TEST_CASE("What Maelstrom lets pass is at most a remark, and what it refuses fails", "[workload]") {
+TEST_CASE("What Maelstrom refuses fails, and so does a register's wrong error or null",
+          "[workload]") {
   struct Case {
     Workload workload;
     const char* events;
@@ -181,10 +182,10 @@ TEST_CASE("What Maelstrom lets pass is at most a remark, and what it refuses fai
             Verdict::ok},
            {g_counter, "a add 1, a ok, a add 2, a error 13, a final, a ok 3", Verdict::ok},
            {g_counter, "a add 1, a ok, a add 2, a error 14, a final, a ok 3", Verdict::wrong_sum},
-           {lin_kv, "a write 1, a ok, a read, a ok null", Verdict::ok, Verdict::not_linearizable},
-           {lin_kv, "a write 1, a ok, a read, a error 20, a read, a ok 1", Verdict::ok,
+           {lin_kv, "a write 1, a ok, a read, a ok null", Verdict::not_linearizable},
+           {lin_kv, "a write 1, a ok, a read, a error 20, a read, a ok 1",
             Verdict::not_linearizable},
-           {lin_kv, "a write 1, a ok, a cas 1 2, a error 22, a cas 1 3, a ok", Verdict::ok,
+           {lin_kv, "a write 1, a ok, a cas 1 2, a error 22, a cas 1 3, a ok",
             Verdict::not_linearizable},
            {lin_kv, "a write 1, a ok, a cas 7 2, a error 22", Verdict::only_errors},
            {lin_kv, "a write 1, a ok, a cas 1 2, a ok, a cas 1 3, a ok", Verdict::not_linearizable},

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "changed.hpp"
+#include "workload/schedule.hpp"
 
 namespace workload_test {
 
@@ -68,12 +69,20 @@ TEST_CASE("The record of a run agrees with its faults", "[workload]") {
       if (of_client || message.sent_at > run.settings.duration) CHECK(!message.lost());
     }
     CHECK(run.figures.between_nodes == between_nodes);
-    REQUIRE(run.operations.size() == 35);
-    for (std::size_t i = 1; i < 35; ++i) {
-      CHECK(run.operations[i].called_at > run.operations[i - 1].ended_at);
-      CHECK(run.operations[i].final == (i >= 30));
+    const auto is_skipped = [&](const Request& request) {
+      return std::ranges::any_of(run.faults, [&](const Fault& fault) {
+        return fault.kind == Fault::restart && fault.nodes[0] == request.node &&
+               fault.from <= request.at && request.at < fault.until;
+      });
+    };
+    const auto skipped = std::ranges::count_if(plain_schedule(run.settings).requests, is_skipped);
+    const std::size_t sent = 30 - static_cast<std::size_t>(skipped);
+    REQUIRE(run.operations.size() == sent + 5);
+    for (std::size_t i = 1; i < run.operations.size(); ++i) {
+      CHECK(run.operations[i].called_at >= run.operations[i - 1].ended_at);
+      CHECK(run.operations[i].final == (i >= sent));
     }
-    CHECK(run.operations[30].called_at > run.settings.duration);
+    CHECK(run.operations[sent].called_at > run.settings.duration);
     CHECK(run.verdict.at == run.ended_at);
   }
   CHECK(losses == std::set{Loss::none, Loss::cut, Loss::chance, Loss::receiver_down});
@@ -89,14 +98,6 @@ TEST_CASE("Timers fire once, unless they are cleared, replaced or lost in a cras
   });
   CHECK(fired == decltype(fired){{1, milliseconds(1)}, {2, milliseconds(8)}});
   CHECK(run.ended_at < seconds(4));
-}
-
-TEST_CASE("Nodes that are never idle get the whole recovery", "[workload]") {
-  const Run run = run_changed({.lose = true}, [](const Call& call, Effects& effects) {
-    if (call.kind != Call::message) effects.set = {{1, seconds(1)}};
-  });
-  CHECK(run.operations[12].called_at >= seconds(8));
-  CHECK(run.ended_at < seconds(9));
 }
 
 TEST_CASE("A disturbance changes one message, and nothing before it", "[workload]") {
@@ -202,6 +203,35 @@ TEST_CASE("Floods end at their limits", "[workload]") {
   CHECK(talkative.figures.log_lines > 5);
 }
 
+TEST_CASE("A cluster that dies for good fails, and one that comes back in time passes",
+          "[workload]") {
+  for (const Workload workload : all_workloads) {
+    INFO(name_of(workload));
+    const auto verdict_if_silent_until = [&](Time until) {
+      return run_changed({.workload = workload, .operations = 30},
+                         [&](const Call& call, Effects& effects) {
+                           if (call.now > seconds(3) && call.now < until) effects.sent.clear();
+                         })
+          .verdict.kind;
+    };
+    // Every echo needs an answer.
+    const bool is_echo = workload == Workload::echo;
+    CHECK(verdict_if_silent_until(distributed::simulation::never) ==
+          (is_echo ? Verdict::no_answer : Verdict::no_recovery));
+    if (workload != Workload::unique_ids && workload != Workload::lin_kv) continue;
+    CHECK(verdict_if_silent_until(seconds(11)) == Verdict::ok);
+  }
+}
+
+TEST_CASE("Nodes that refuse their final requests get the whole recovery time", "[workload]") {
+  const Change refuse = answering("generate", Body::of("error").with("code", 11));
+  const Run run =
+      run_changed({.workload = Workload::unique_ids}, [&](const Call& call, Effects& effects) {
+        if (call.now > seconds(3) && call.now < seconds(12)) refuse(call, effects);
+      });
+  CHECK(run.verdict.passed());
+}
+
 TEST_CASE("Settings outside their range are refused", "[workload]") {
   for (const Settings& settings : std::vector<Settings>{{.nodes = 0},
                                                         {.nodes = 26},
@@ -211,7 +241,8 @@ TEST_CASE("Settings outside their range are refused", "[workload]") {
                                                         {.jitter = -1},
                                                         {.disturbances = {{.by = seconds(61)}}},
                                                         {.duration = 0},
-                                                        {.recovery = -1}}) {
+                                                        {.recovery = -1},
+                                                        {.schedule = "t0"}}) {
     CHECK_THROWS_AS(run_right(settings), std::invalid_argument);
   }
 }

@@ -1,4 +1,4 @@
-#include "internal/workload/scenario.hpp"
+#include "workload/scenario.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -6,7 +6,7 @@
 #include <set>
 
 #include "changed.hpp"
-#include "internal/workload/explanation.hpp"
+#include "workload/explanation.hpp"
 
 namespace workload_test {
 
@@ -136,18 +136,17 @@ TEST_CASE("Claiming that a written key doesn't exist fails a scenario", "[worklo
   CHECK(run.verdict.at == milliseconds(300));
 }
 
-TEST_CASE("A register must answer again within the recovery time, if required", "[workload]") {
-  const auto verdict_if_silent_until = [](double until, bool must_recover) {
-    Scenario scenario = scenario_of(Workload::lin_kv, "t1000.100_w100.1.5_r200.1_R500.1000.0.1");
-    scenario.must_recover = must_recover;
+TEST_CASE("A register must answer again within the recovery time", "[workload]") {
+  const auto verdict_if_silent_until = [](double until) {
+    const Scenario scenario =
+        scenario_of(Workload::lin_kv, "t1000.100_w100.1.5_r200.1_R500.1000.0.1");
     const Change silence = [&](const Call& call, Effects& effects) {
       if (is(call, "read") && call.now > seconds(1) && call.now < seconds(until)) effects = {};
     };
     return play_changed(scenario, silence).verdict.kind;
   };
-  CHECK(verdict_if_silent_until(9.5, true) == Verdict::ok);
-  CHECK(verdict_if_silent_until(11.5, true) == Verdict::no_recovery);
-  CHECK(verdict_if_silent_until(11.5, false) == Verdict::ok);
+  CHECK(verdict_if_silent_until(9.5) == Verdict::ok);
+  CHECK(verdict_if_silent_until(11.5) == Verdict::no_recovery);
 }
 
 TEST_CASE("Only a fault excuses an unanswered echo", "[workload]") {

@@ -1,4 +1,4 @@
-#include "internal/workload/schedule.hpp"
+#include "workload/schedule.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

@@ -1,4 +1,4 @@
-#include "internal/workload/sequential_store.hpp"
+#include "workload/sequential_store.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -1,5 +1,6 @@
 #include "workload/store.hpp"
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
 #include "changed.hpp"
@@ -43,7 +44,15 @@ TEST_CASE("Nodes that pass requests on to lin-kv are a register under all faults
           effects.sent = {{"lin-kv", request}};
         });
     CHECK(run.verdict.passed());
-    CHECK(run.figures.unknown <= 2);  // one for each restart
+    for (const Operation& operation : run.operations) {
+      const auto interrupts = [&](const Fault& fault) {
+        return fault.kind == Fault::restart && fault.nodes[0] == operation.node &&
+               operation.called_at <= fault.from &&
+               fault.from <= operation.called_at + 2 * (run.settings.delay + run.settings.jitter);
+      };
+      if (operation.outcome == Operation::unknown)
+        CHECK(std::ranges::any_of(run.faults, interrupts));
+    }  // one for each restart
     CHECK(run.figures.per_operation == 2);
     CHECK(run.figures.median >= milliseconds(200));
     CHECK(run.figures.slowest <= milliseconds(360));

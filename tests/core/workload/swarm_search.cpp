@@ -1,10 +1,10 @@
-#include "internal/workload/swarm_search.hpp"
+#include "workload/swarm_search.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "changed.hpp"
-#include "internal/workload/nemesis.hpp"
-#include "internal/workload/round_nemesis.hpp"
+#include "workload/nemesis.hpp"
+#include "workload/round_nemesis.hpp"
 
 namespace workload_test {
 
@@ -38,7 +38,8 @@ TEST_CASE("The right programs survive a search with every kind of fault", "[work
     const SwarmSearch search = swarm(*right_program(workload), workload, 50);
     CHECK_FALSE(search.failure());
     CHECK_FALSE(search.remarked());
-    CHECK(search.runs() == 50);
+    // Some short run of the register acknowledges no write, which calls for ambushes.
+    CHECK(search.runs() == (workload == Workload::lin_kv ? 50 + 48 : 50));
     for (const Fault::Kind kind : FaultKinds::all) CHECK(search.tried().has(kind));
   }
 }
@@ -83,7 +84,7 @@ TEST_CASE("Rounds can be replayed, and a mutation keeps the start of its parent"
   };
   std::size_t faults = 0;
   for (int i = 0; i < 30; ++i) {
-    Scenario parent{.settings = settings, .schedule = {.duration = 0}, .rules = 3};
+    Scenario parent{.settings = settings, .schedule = {.duration = 0}};
     const Run run = play(parent);
     faults += run.faults.size();
     Corpus corpus;
@@ -105,14 +106,11 @@ TEST_CASE("Shrinking doesn't drift from one error in the program to another", "[
       effects.failure = Failure{.line = call.body->member("echo") == "\"Please echo 7\"" ? 1U : 2U};
     }
   });
-  for (const std::uint32_t rules : {2U, 3U}) {
-    const Scenario scenario{
-        .schedule = parse_schedule("t900.100_e100.1.3_e200.1.7").value_or(Schedule{}),
-        .rules = rules};
-    Shrinker shrinker(scenario, run_scenario(program, scenario));
-    while (!shrinker.done()) shrinker.step(program);
-    CHECK(run_scenario(program, shrinker.smallest()).verdict.line == (rules == 2 ? 2 : 1));
-  }
+  const Scenario scenario{.schedule =
+                              parse_schedule("t900.100_e100.1.3_e200.1.7").value_or(Schedule{})};
+  Shrinker shrinker(scenario, run_scenario(program, scenario));
+  while (!shrinker.done()) shrinker.step(program);
+  CHECK(run_scenario(program, shrinker.smallest()).verdict.line == 1);
 }
 
 TEST_CASE("Nothing can be removed from a shrunk failure", "[workload]") {
@@ -171,7 +169,7 @@ TEST_CASE("An ambush replays a run up to an acknowledged write, and strikes righ
   };
   Changed program(right_program(Workload::broadcast), refuse_early);
   const Settings settings{.workload = Workload::broadcast, .recovery = seconds(10)};
-  const Scenario scenario{.settings = settings, .schedule = plain_schedule(settings), .rules = 3};
+  const Scenario scenario{.settings = settings, .schedule = plain_schedule(settings)};
   Ambush ambush;
   ambush.learn(scenario, run_scenario(*right_program(Workload::broadcast), scenario));
   CHECK_FALSE(ambush.is_ready());

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <catch2/generators/catch_generators.hpp>
 
 #include "../keys.hpp"
 #include "../play.hpp"
 #include "stage/narration/announcer.hpp"
 #include "stage/narration/presenter.hpp"
 #include "stage/session/link.hpp"
+#include "workload/examples.hpp"
 
 using namespace microsims;
 using namespace microsims::write_a_node_sim;
@@ -95,7 +95,8 @@ TEST_CASE("Each starting program but Echo's is broken by a search", "[write-a-no
 TEST_CASE("A search that finds nothing leads to the next challenge", "[write-a-node]") {
   for (std::size_t i = 0; i < std::size(challenges); ++i) {
     INFO(challenges[i].id);
-    const auto session = open_node(phrase({"?program=solution&challenge=", challenges[i].id}));
+    const auto session =
+        open_node(phrase({"?program=solution&seeds=1&challenge=", challenges[i].id}));
     search(*session);
     REQUIRE(play::model_of<WriteANode>(*session).solved());
     CHECK(play::model_of<WriteANode>(*session).solved()->runs > 200);
@@ -133,16 +134,53 @@ TEST_CASE("A schedule must be well formed, and any other setting clears it", "[w
   CHECK_FALSE(has_schedule());
 }
 
-TEST_CASE("Only a stored link without a version keeps the first rules", "[write-a-node]") {
-  for (const auto& [query, seconds] : {std::pair{"?link-version=2", 5},
-                                       {"?link-version=2&rules=2", 10},
-                                       {"?link-version=2&challenge=raft", 10},
-                                       {"", 10}}) {
-    INFO(query);
-    const auto session = open_node(query);
-    play::press(*session, "run");
-    CHECK(whole_ms(play::model_of<WriteANode>(*session).run_shown()->settings.recovery) ==
-          1000 * seconds);
+TEST_CASE("A pass includes the standard search, whatever the settings", "[write-a-node]") {
+  const auto runs_of = [](std::string_view settings) {
+    const auto session = open_node(phrase({"?challenge=echo&", settings}));
+    search(*session);
+    const Solved* solved = play::model_of<WriteANode>(*session).solved();
+    return solved ? solved->runs : 0;
+  };
+  const std::uint32_t standard = runs_of("seed=1");
+  CHECK(standard == 301);
+  CHECK(runs_of("seed=9&nodes=1") == 1 + standard);
+  CHECK(runs_of("seed=9&restart=true") == 300 + standard);
+  CHECK(runs_of("seed=9&seeds=2") == 300 + standard);
+}
+
+TEST_CASE("Raft is searched from five seeds", "[write-a-node]") {
+  CHECK(Search({.challenge = Challenge::raft}, 1).planned() == 5 * 1500 + 1);
+  CHECK(Search({.challenge = Challenge::raft, .seeds = 1}, 1).planned() == 1500 + 1);
+}
+
+TEST_CASE("A search fails a program that uses a service, and Run repeats that", "[write-a-node]") {
+  struct UsesService : workload::Program {
+    workload::Effects handle(const workload::Call& call) override {
+      if (call.src == service) return {};
+      workload::Effects effects = program->handle(call);
+      if (call.kind == workload::Call::start)
+        effects.sent.push_back({service, workload::Body::of("read").with("key", 0)});
+      return effects;
+    }
+
+    std::unique_ptr<workload::Program> program;
+    std::string service;
+  };
+  for (const auto& [challenge, service, kind] :
+       {std::tuple{Challenge::unique_ids, "lin-kv", Verdict::service_is_off},
+        {Challenge::broadcast, "seq-kv", Verdict::service_is_off},
+        {Challenge::g_counter, "lin-kv", Verdict::service_is_off},
+        {Challenge::g_counter, "seq-kv", Verdict::ok}}) {
+    UsesService program;
+    program.program = workload::right_program(workload_of(challenge));
+    program.service = service;
+    const Setup setup{.challenge = challenge};
+    CHECK(workload::run_scenario(program, setup.scenario(1)).verdict.passed());
+    Search found(setup, 1);
+    while (!found.done()) found.step(program);
+    CHECK(found.solved().has_value() == (kind == Verdict::ok));
+    const auto& [shown, seed] = found.outcome();
+    CHECK(workload::run_scenario(program, shown.scenario(seed)).verdict.kind == kind);
   }
 }
 
@@ -220,8 +258,7 @@ TEST_CASE("A screen reader hears the verdict once", "[write-a-node]") {
 }
 
 TEST_CASE("A dropped message changes the verdict, and not the past", "[write-a-node]") {
-  const auto session =
-      open_node(phrase({"?challenge=broadcast&do=run@0&rules=", GENERATE(1, 2, 3)}));
+  const auto session = open_node("?challenge=broadcast&do=run@0");
   const Message message = first_between_nodes(*session);
   CHECK(session->model().description_of(message).find(": {\"type\":") != std::string::npos);
   const double before = seconds_of(session->timeline().now()) - 0.001;
@@ -234,8 +271,7 @@ TEST_CASE("A dropped message changes the verdict, and not the past", "[write-a-n
 }
 
 TEST_CASE("A delayed message and a copy arrive later", "[write-a-node]") {
-  const auto session =
-      open_node(phrase({"?challenge=broadcast&do=run@0&rules=", GENERATE(1, 2, 3)}));
+  const auto session = open_node("?challenge=broadcast&do=run@0");
   const Message message = first_between_nodes(*session);
   for (const char* fault : {"duplicate", "delay"})
     play::set(*session, fault, phrase({"m", message.number}));

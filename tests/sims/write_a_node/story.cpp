@@ -53,7 +53,7 @@ TEST_CASE("Each step of Write a Node shows the failure that it describes", "[wri
   CHECK((sum.kind == Verdict::wrong_sum && sum.value == "3" && sum.least == 5));
 }
 
-TEST_CASE("The story's challenge lasts through runs and searches until one finds no bug",
+TEST_CASE("The story's challenge lasts through runs and searches, and the solution doesn't win it",
           "[write-a-node]") {
   Session session{*find_sim("write-a-node"), 1};
   play::open_task(session, "challenge");
@@ -64,8 +64,8 @@ TEST_CASE("The story's challenge lasts through runs and searches until one finds
   REQUIRE_FALSE(session.editor()->set_program(session, "solution", false));
   CHECK(play::moves(session, "run ...") == texts::challenge_passed);
   finish_search(session);
-  CHECK(session.tasks().status().key == texts::challenge_result);
-  CHECK(session.tasks().record().has("challenge", StoryRecord::Flag::scored));
+  CHECK(session.tasks().status().key == texts::challenge_built_in);
+  CHECK_FALSE(session.tasks().record().has("challenge", StoryRecord::Flag::scored));
 }
 
 TEST_CASE("A challenge that was done for the learner earns no point", "[write-a-node]") {
@@ -73,7 +73,9 @@ TEST_CASE("A challenge that was done for the learner earns no point", "[write-a-
   play::open_task(session, "challenge");
   play::do_it_for_me(session);
   finish_search(session);
-  CHECK(session.tasks().status().key == texts::challenge_result);
+  CHECK(session.tasks().status().key == texts::challenge_built_in);
+  CHECK(session.tasks().screen() != TaskPlayer::Screen::result);
+  CHECK_FALSE(session.tasks().record().has("challenge", StoryRecord::Flag::solved));
   CHECK_FALSE(session.tasks().record().has("challenge", StoryRecord::Flag::scored));
 }
 
@@ -126,15 +128,6 @@ TEST_CASE("Restart brings back the program of a step", "[write-a-node]") {
   CHECK(play::moves(session, "run ...") == texts::own_passed);
   session.navigator().act_in_task(&TaskPlayer::restart);
   CHECK(play::model_of<WriteANode>(session).source().kind == Source::Kind::start);
-}
-
-TEST_CASE("A link from the time when the steps shared one run opens at its step",
-          "[write-a-node]") {
-  const auto session =
-      play::open(*find_sim("write-a-node"),
-                 "?rules=3&task=partition&link-version=2&seed=1&do=example=restart@0,play-example@"
-                 "0,example=partition@3,play-example@3&at=30");
-  CHECK(session->tasks().status().key == texts::partition_result);
 }
 
 TEST_CASE("Client messages are folded only if there are messages between nodes to show",

@@ -59,7 +59,7 @@ TEST_CASE("A verdict names the answers that contradict each other", "[write-a-no
 
   run.settings.recovery = distributed::simulation::seconds(10);
   run.verdict = {.kind = Verdict::no_recovery, .operations = {1}};
-  CHECK(judgment_of(run).words == fill(texts::no_recovery, {{"seconds", 10}}));
+  CHECK(judgment_of(run).words == fill(texts::no_recovery, {{"request", "read"}, {"seconds", 10}}));
 }
 
 TEST_CASE("Each kind of verdict has its own words and advice, short enough to be said",
@@ -98,8 +98,8 @@ TEST_CASE("What the starting programs get to hear fits an announcement", "[write
     for (std::uint32_t seed = 0; seed < 100; ++seed) {
       const Setup setup{challenge,     2 + seed % 24, 1 + seed,
                         seed % 2 == 0, seed % 3 == 0, seed % 5 == 0};
-      const Judgment judgment = judgment_of(workload::run_workload(
-          *workload::naive_program(workload_of(challenge)), setup.settings(seed)));
+      const Judgment judgment = judgment_of(workload::run_scenario(
+          *workload::naive_program(workload_of(challenge)), setup.scenario(seed)));
       INFO(judgment.words);
       CHECK(judgment.words.size() + judgment.advice.size() < Announcer::longest);
     }
@@ -127,8 +127,8 @@ TEST_CASE("A node that lacks a number is told what it missed, and why it was rea
   run.verdict.node = 0;
   CHECK(judgment_of(run).advice == fill(texts::advice_missed, {{"node", 1}, {"count", 1}}));
   CHECK(why_read_then(run) == std::string{texts::read_early});
-  run.operations[1].called_at = 7'508'000;
-  CHECK(why_read_then(run) == fill(texts::read_late, {{"seconds", 5}}));
+  run.operations[1].called_at = 12'508'000;
+  CHECK(why_read_then(run) == fill(texts::read_late, {{"seconds", 10}}));
   run.verdict.kind = Verdict::ok;
   CHECK(why_read_then(run).empty());
 }
