@@ -8,8 +8,8 @@ import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
 const engine = await loadBuiltEngine('build/web');
 const { example } = await importEditorModule('programs');
 
-function search(challenge, program) {
-  openLink(engine, 'write-a-node', `challenge=${challenge}`);
+function search(challenge, program, query = '') {
+  openLink(engine, 'write-a-node', `challenge=${challenge}&${query}`);
   assert.equal(engine.setProgram(program) + engine.press('find'), '');
   while (engine.findMore());
   return JSON.parse(engine.state());
@@ -78,6 +78,6 @@ for (const hunt of ['stale-read', 'early-reply', 'log-check']) {
 }
 
 test('a correct Raft that starts late passes, but with a warning and without meeting the goals', () => {
-  const { status, solved } = search('raft', lateToStart(7000, example('raft', 'solution')));
+  const { status, solved } = search('raft', lateToStart(7000, example('raft', 'solution')), 'seeds=1');
   assert.deepEqual([status, solved.meetsGoals, solved.warnings.map(({ kind }) => kind)], ['passed', false, ['few-served']]);
 });

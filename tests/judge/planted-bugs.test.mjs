@@ -12,7 +12,7 @@ const engine = await loadBuiltEngine('build/web');
 
 /** Whether the search finds a failure in time. It doesn't wait for the shrinking. */
 function finds(program, seed) {
-  openLink(engine, 'write-a-node', `challenge=raft&seed=${seed}`);
+  openLink(engine, 'write-a-node', `challenge=raft&seeds=1&seed=${seed}`);
   assert.equal(engine.setProgram(program) + engine.press('find'), '');
   for (let runs = 0; runs < MAX_RUNS; ) {
     engine.findMore();

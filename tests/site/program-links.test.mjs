@@ -1,30 +1,35 @@
-// Links with programs that earlier releases handed out still lead to the same states.
+// Links with programs that earlier releases handed out still open with all of their inputs, and run.
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { stateAt } from '../golden/links/programs.mjs';
+import { loadBuiltEngine } from '../../web/generator/engine/engine.mjs';
+import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
+
+const [engine, { unpack }] = await Promise.all([loadBuiltEngine('build/web'), importEditorModule('link')]);
 
 const files = readdirSync('tests/golden/links')
   .map((release) => `tests/golden/links/${release}/programs/write-a-node.txt`)
   .filter(existsSync);
 
-/** What a state promises: all members that `recorded` has. A sentence may be reworded, but it keeps its numbers. */
-function promised(value, recorded, key) {
-  if (key === 'words') return [...`${value}`.replace(/\D/g, '')].sort().join('');
-  if (Array.isArray(value)) return value.map((item, i) => promised(item, recorded?.[i]));
-  if (!value || !recorded || typeof value !== 'object') return value;
-  return Object.fromEntries(Object.keys(recorded).map((name) => [name, promised(value[name], recorded[name], name)]));
-}
+const INPUTS = ['challenge', 'nodes', 'operations', 'lose', 'cut', 'restart', 'schedule', 'seed', 'program'];
+
+/** @param {URLSearchParams} query */
+const usedRetiredRules = (query) => query.get('link-version') === '2' && query.get('rules') !== '3';
 
 test('some release has recorded links with programs', () => assert.ok(files.length));
 
 for (const file of files) {
-  test(`the links in ${file} lead to the recorded states`, () => {
-    for (const entry of readFileSync(file, 'utf8').trim().split('\n\n')) {
-      const [link, state] = entry.split('\n');
-      const recorded = JSON.parse(state);
-      assert.deepEqual({ link, ...promised(stateAt(link), recorded) }, { link, ...promised(recorded, recorded) });
+  test(`the links in ${file} keep their inputs, and warn if their rules are gone`, () => {
+    for (const link of readFileSync(file, 'utf8').trim().split('\n')) {
+      const stored = new URLSearchParams(link);
+      stored.set('program', unpack(stored.get('program')));
+      const warnings = JSON.parse(engine.openLink('write-a-node', stored.toString()));
+      assert.equal(warnings.length, usedRetiredRules(stored) ? 1 : 0, `${link}: ${warnings}`);
+      assert.equal(engine.press('run'), '');
+      assert.notEqual(JSON.parse(engine.state()).verdict.kind, 'internal-error', link);
+      const shared = new URLSearchParams(JSON.parse(engine.link('moment')).query);
+      for (const name of INPUTS.filter((each) => stored.has(each))) assert.equal(shared.get(name), stored.get(name), `${name} in ${link}`);
     }
   });
 }

@@ -57,7 +57,7 @@ for (const [challenge, passes, fails, kind] of [
 
 test('the Raft solution survives the search, and meets its goals', () => {
   assert.deepEqual(failures('raft', example('raft', 'solution'), 'nodes=1', 3), []);
-  const { solved, verdict } = judged('raft', example('raft', 'solution'), '', 'find');
+  const { solved, verdict } = judged('raft', example('raft', 'solution'), 'seeds=1', 'find');
   assert.ok(solved?.meetsGoals, verdict.words);
 });
 
@@ -70,23 +70,34 @@ for (const hunt of ['none', ...Object.keys(HUNTS)]) {
   });
 }
 
-test('a Raft that replicates nothing fails, and passes only the older rules', () => {
+test('a Raft that replicates nothing fails', () => {
   const forward = (to) => `const forward = async (request) => node.reply(request, await node.rpc(${to}, request.body));
     ['read', 'write', 'cas'].forEach((type) => node.on(type, forward));`;
   assert.equal(judged('raft', forward("'lin-kv'")).verdict.kind, 'service-is-off');
-  assert.equal(judged('raft', forward("'lin-kv'"), 'rules=2').verdict.kind, 'ok');
   const { status, verdict, search } = judged('raft', example('register', 'solution'), '', 'find');
   assert.deepEqual([status, verdict.kind, search.needed.map(({ kind }) => kind)], ['failed', 'no-recovery', ['crash']]);
   assert.equal(verdict.operations[0].type, 'write');
 });
 
-test('a program that relies on a service passes with a warning, except a counter over seq-kv', () => {
+test('a program that relies on a service fails the search, except a counter over seq-kv', () => {
   const asking = (challenge, service) => `node.rpc('${service}', { type: 'read', key: 0 }).catch(() => {});\n${example(challenge, 'solution')}`;
-  const warningsOf = (challenge, service) => judged(challenge, asking(challenge, service), '', 'find').solved.warnings.map(({ words }) => words);
-  const texts = englishTable('write-a-node');
-  assert.match(warningsOf('echo', 'seq-kv').join(), sentence(texts.never_talk, { name: 'seq-kv' }));
-  assert.match(warningsOf('counter', 'lin-kv').join(), sentence(texts.relies_on_service, { name: 'lin-kv' }));
-  assert.deepEqual(warningsOf('counter', 'seq-kv'), []);
+  const outcomeOf = (challenge, service) => {
+    const { status, verdict } = judged(challenge, asking(challenge, service), '', 'find');
+    return [status, verdict.kind];
+  };
+  assert.deepEqual(outcomeOf('echo', 'seq-kv'), ['failed', 'service-is-off']);
+  assert.deepEqual(outcomeOf('counter', 'lin-kv'), ['failed', 'service-is-off']);
+  assert.deepEqual(outcomeOf('counter', 'seq-kv'), ['passed', 'ok']);
+});
+
+test("only the learner's own program wins the story's challenge", () => {
+  for (const [program, isWon] of [['solution', false], [applyPiece(example('counter', 'start'), 'counter', 'repeat'), true]]) {
+    openLink(engine, 'write-a-node', 'seed=7');
+    engine.loadTask('challenge');
+    assert.equal(engine.setProgram(program) + engine.press('find'), '');
+    while (engine.findMore());
+    assert.deepEqual([JSON.parse(engine.state()).status, JSON.parse(engine.story()).screen === 'result'], ['passed', isWon]);
+  }
 });
 
 test('the trace lists a heal before the partition that replaces it', () => {
@@ -234,7 +245,7 @@ for (const [challenge, ...pieces] of [
   ['register', 'leader', 'disk'],
   ['register', 'service'],
 ]) {
-  test(`the pieces ${pieces.join(' and ')} solve ${challenge}`, () => {
+  test(`the pieces ${pieces.join(' and ')} pass Run for ${challenge}`, () => {
     const program = pieces.reduce((text, piece) => applyPiece(text, challenge, piece), example(challenge, 'start'));
     assert.deepEqual(failures(challenge, program, ALL_FAULTS), []);
   });

@@ -250,7 +250,7 @@ test('a failed save is announced until saving works again, and leaving asks firs
 });
 
 test('Output formats values as Node does, and says where it was cut', async ({ page }) => {
-  await open(page, '?challenge=echo&rules=2');
+  await open(page, '?challenge=echo');
   await page.evaluate(() => (microsim.program('for (let i = 0; i < 300; i++) console.log({ i });'), microsim.press('run')));
   await tab(page, 'tab.output').click();
   await expect(page.locator('#trace samp').last()).toHaveText('{ i: 199 }');
@@ -326,22 +326,6 @@ test('the terminal judge passes a program that was written here and downloaded',
   expect(execFileSync(process.execPath, [command, 'judge', '--challenge', 'echo', file], { encoding: 'utf8' })).toMatch(/^PASS/);
 });
 
-test('the interpreter of the older rules loads only for a URL or a script that needs it', async ({ page }) => {
-  const loads: string[] = [];
-  page.on('request', (request) => request.url().includes('quickjs-released') && loads.push(request.resourceType()));
-  const runUnder = (rules: string) =>
-    page.evaluate((rules) => (microsim.set('rules', rules), microsim.press('run'), (microsim.state() as State).verdict?.ok), rules);
-  await openStory(page);
-  expect([await runUnder('3'), loads]).toEqual([true, []]);
-  expect([await runUnder('2'), await runUnder('1')]).toEqual([true, true]);
-  await expect.poll(() => loads).toEqual(['xhr']);
-  for (const query of ['?rules=2', '?seed=1&do=run@0']) {
-    loads.length = 0;
-    await openPlain(page, '', `/sims/write-a-node/main.html${query}`);
-    expect(loads, query).toEqual(['fetch']);
-  }
-});
-
 test('it runs from a disk with no other file, and in a frame that may store nothing', async ({ page }) => {
   const run = () => (microsim.program(`${microsim.program()}// changed`), microsim.press('run'), microsim.state() as State);
   const files: string[] = [];
@@ -350,10 +334,7 @@ test('it runs from a disk with no other file, and in a frame that may store noth
   await openPlain(page, '', file);
   expect(await page.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
   await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex');
-  await openPlain(page, '', `${file}&rules=3`);
-  await page.evaluate(() => microsim.set('rules', '2'));
-  expect(await page.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });
-  expect(files.filter((url) => !url.startsWith('data:'))).toEqual([file, `${file}&rules=3`]);
+  expect(files.filter((url) => !url.startsWith('data:'))).toEqual([file]);
 
   const frame = await openHost(page, FRAME.replace(QUORUM, '/sims/write-a-node/main.html?link-version=2').replace('<iframe', '<iframe sandbox="allow-scripts"'));
   expect(await frame.evaluate(run)).toMatchObject({ program: 'own', verdict: { ok: true } });

@@ -1,7 +1,7 @@
 // Measures how well Write a Node's search finds bugs in Raft, with the module and the interpreter of the pages. Times
 // are processor time. docs/judge.md has the results.
 //
-//   tools/build && node tools/benchmarks/raft.mjs [--seeds 10] [--rules 2] [--no-shrinking] [NAME or FILE]...
+//   tools/build && node tools/benchmarks/raft.mjs [--seeds 10] [--no-shrinking] [NAME or FILE]...
 //
 // Without names, it searches all the programs of raft-bugs.mjs. It fails if the search breaks a correct one.
 
@@ -12,7 +12,7 @@ import { openEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { CORRECT_RAFTS, FAULTY_RAFTS } from './raft-bugs.mjs';
 
 const { values, positionals } = parseArgs({
-  options: { seeds: { type: 'string', default: '3' }, rules: { type: 'string', default: '3' }, 'no-shrinking': { type: 'boolean' } },
+  options: { seeds: { type: 'string', default: '3' }, 'no-shrinking': { type: 'boolean' } },
   allowPositionals: true,
 });
 const folder = process.env.MODULE ?? 'build/web/web';
@@ -25,7 +25,7 @@ const programs = { ...CORRECT_RAFTS, ...FAULTY_RAFTS };
  * @param {number} seed
  */
 function measure(program, seed) {
-  openLink(engine, 'write-a-node', `challenge=raft&rules=${values.rules}&seed=${seed}`);
+  openLink(engine, 'write-a-node', `challenge=raft&seeds=1&seed=${seed}`);
   const refusal = engine.setProgram(program) || engine.press('find');
   if (refusal) throw new Error(refusal);
   const start = process.cpuUsage();

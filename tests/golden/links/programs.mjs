@@ -2,10 +2,8 @@
 //
 //   node tests/golden/links/programs.mjs > RELEASE/programs/write-a-node.txt
 //
-// The file has the same format as the other recorded links. tests/site/program-links.test.mjs replays it.
+// The file has one link on each line. tests/site/program-links.test.mjs opens them.
 
-import { realpathSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { loadBuiltEngine, openLink } from '../../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../../web/generator/engine/interpreter.mjs';
 
@@ -22,19 +20,7 @@ const RUNTIME_PROGRAMS = [
   "node.on('generate', () => {});",
 ];
 
-const [engine, { packProgramIn, unpack }] = await Promise.all([loadBuiltEngine('build/web'), importEditorModule('link')]);
-
-/**
- * The state that a page reaches with this link. Its program waits until the reader presses Run.
- * @param {string} link
- */
-export function stateAt(link) {
-  const given = new URLSearchParams(link);
-  given.set('program', unpack(given.get('program')));
-  openLink(engine, SIM, given.toString());
-  engine.press('run');
-  return JSON.parse(engine.state());
-}
+const [engine, { packProgramIn }] = await Promise.all([loadBuiltEngine('build/web'), importEditorModule('link')]);
 
 /**
  * The link that a page hands out after running a program, at a fraction of the run's length.
@@ -65,9 +51,9 @@ async function record() {
   for (const [i, [challenge, program]] of programs.entries()) {
     for (const turn of [i, i + 1]) {
       const link = linkAfterRun(`challenge=${challenge}&${SETTINGS[turn % SETTINGS.length]}`, program, turn % 5 ? 1 : 0.02);
-      console.log(`${link}\n${JSON.stringify(stateAt(link))}\n`);
+      console.log(link);
     }
   }
 }
 
-if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) await record();
+await record();

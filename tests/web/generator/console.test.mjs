@@ -12,9 +12,9 @@ const engine = {};
 await installInterpreter(engine);
 
 /** Runs the top level of a program. Returns what it printed, and all of its other effects. */
-function run(program, rules = 3) {
-  engine.interpreter(`begin\tn1\trules=${rules}`, program);
-  const effects = engine.interpreter('start\tn1\t0\t1').split('\n').filter(Boolean);
+function run(program) {
+  engine.interpreter('begin\tn1\tobserve', program);
+  const effects = engine.interpreter('start\tn1\t0\t1').split('\n').filter((effect) => effect && !effect.startsWith('state\t'));
   const isLog = (effect) => effect.startsWith('log\t');
   return { lines: effects.filter(isLog).map((line) => line.slice(4)), others: effects.filter((effect) => !isLog(effect)) };
 }
@@ -66,10 +66,8 @@ for (const program of [
   'console.dir({ a: { b: { c: { d: 1 } } } }, { depth: null }); console.dir("text"); console.clear();',
 ]) {
   test(`as in Node: ${program}`, async () => {
-    for (const rules of [2, 3]) {
-      const { lines, others } = run(program, rules);
-      assert.deepEqual([(await displayedLines(lines)).join('\n').split('\n'), others], [underNode(program), []]);
-    }
+    const { lines, others } = run(program);
+    assert.deepEqual([(await displayedLines(lines)).join('\n').split('\n'), others], [underNode(program), []]);
   });
 }
 
@@ -102,16 +100,13 @@ const TABLES = `\
 test('tables print as in Node.js 20', async () => {
   const program = `console.table([{ a: 1, b: "x" }, { a: 2n }, 7]); console.table({ n1: { up: true, term: 1 } }, ["up"]);
     console.table(1); console.table(new Map([["k", 1]])); console.table(new Set(["v"]));`;
-  for (const rules of [2, 3]) {
-    const { lines, others } = run(program, rules);
-    assert.deepEqual([(await displayedLines(lines)).join('\n'), others], [TABLES, []]);
-  }
+  const { lines, others } = run(program);
+  assert.deepEqual([(await displayedLines(lines)).join('\n'), others], [TABLES, []]);
 });
 
-test('printing an iterator does not advance it, and only rules 2 can look inside', () => {
+test('printing an iterator does not advance it', () => {
   const program = `const keys = new Map([[1, 2], [3, 4]]).keys(); keys.next();
     console.log(keys, new Set([1]).values()); console.log(keys.next().value);`;
-  assert.deepEqual(run(program, 2).lines, underNode(program));
   assert.deepEqual(run(program).lines, ['[Map Iterator] { <items unknown> } [Set Iterator] { <items unknown> }', '3']);
 });
 

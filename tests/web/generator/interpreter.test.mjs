@@ -13,15 +13,19 @@ process.env.TZ = 'Asia/Kolkata'; // The machine's time zone must not be visible 
 const engine = {};
 await installInterpreter(engine);
 
+/** The kinds of effects that `call` leaves out. Only an observed run has output, and it reports states too. */
+let ignored = [];
+
 /** Makes a call and returns its effects, each split into fields. */
-const call = (...fields) => engine.interpreter(fields.join('\t')).split('\n').filter(Boolean).map((line) => line.split('\t'));
+const call = (...fields) => engine.interpreter(fields.join('\t')).split('\n').filter(Boolean).map((line) => line.split('\t')).filter(([kind]) => !ignored.includes(kind));
 const start = (node = 'n1', ms = 0) => call('start', node, ms, 1);
 const deliver = (body, { node = 'n1', src = 'c1', ms = 40, seed = 7 } = {}) => call('message', node, ms, seed, src, JSON.stringify(body));
 const ask = (options) => deliver({ type: 'ask', msg_id: 3 }, options);
 const bodies = (effects) => effects.filter(([kind]) => kind === 'send').map(([, , json]) => JSON.parse(json));
 const printed = (effects) => effects.filter(([kind]) => kind === 'log').map(([, text]) => text);
 
-function begin(program, options = ['rules=3']) {
+function begin(program, { options = ['observe'], ignore = ['steps', 'state'] } = {}) {
+  ignored = ignore;
   engine.interpreter(['begin', 'n1', 'n2', ...options].join('\t'), program);
   return start();
 }
@@ -220,11 +224,10 @@ test('an unhandled rejection is printed, unless it has an error code or gets a h
   assert.deepEqual(handled("const late = Promise.reject(new Error('seen')); await 0; late.catch(() => {});"), []);
 });
 
-test('an unhandled TypeError ends the run, whatever else the program says, except under rules 2', () => {
+test('an unhandled TypeError ends the run, whatever else the program says', () => {
   const stray = 'Promise.resolve().then(() => null.field);';
   for (const rest of ['', '// catch up', 'try {} catch {}', 'Promise.resolve().then(String, String);']) {
     assert.match(handled(stray + rest).join(), /^fail,error,3,TypeError/, rest);
-    assert.match(begin(stray + rest, ['rules=2']).join(), rest ? /^log,/ : /^fail,/, rest);
   }
 });
 
@@ -246,8 +249,8 @@ test('the garbage collector leaves a suspended async function intact', () => {
 test('a trap that no limit explains is reported as our fault, and the next run is unaffected', async () => {
   const [{ QuickJs }, { Interpreter }] = await Promise.all(['runtime/quickjs', 'runtime/interpreter'].map(importEditorModule));
   const js = await QuickJs.open(interpreterFiles()['quickjs.wasm']);
-  const interpreter = new Interpreter(js, 3);
-  const effectsOfStart = () => (interpreter.begin(['n1'], 'console.log(1);'), interpreter.handle('start\tn1\t0\t1'));
+  const interpreter = new Interpreter(js);
+  const effectsOfStart = () => (interpreter.begin(['n1'], 'console.log(1);', 1), interpreter.handle('start\tn1\t0\t1'));
   const { onHostCall } = js;
   js.onHostCall = () => {
     throw new WebAssembly.RuntimeError('unreachable');
@@ -315,35 +318,20 @@ test('garbage with cycles is collected', () => {
   assert.deepEqual(handled('for (let i = 0; i < 300; i++) { const a = { big: new ArrayBuffer(2e5) }; a.self = a; }'), []);
 });
 
-test('under rules 1, a program runs out of steps at the same call as in release 0.4.0', () => {
-  for (const [code, releasedCalls] of [
-    ["console.log('got',r);", 25_451],
-    ['for(let i=0;i<1e4;i++);', 981],
-  ]) {
-    begin(`node.on('ask',r=>{${code}node.reply(r,{type:'ok'})})`, []);
-    let calls = 0;
-    while (ask({ ms: 5 }).at(-1)[0] !== 'fail') calls++;
-    assert.equal(calls, releasedCalls);
-  }
+test('an expensive call reports its steps, and a cheap one does not', () => {
+  const kindsOf = (code) => (begin(`node.on('ask', () => { ${code} });`, { options: [], ignore: [] }), ask().map(([kind]) => kind));
+  assert.deepEqual([kindsOf(''), kindsOf('for (let i = 0; i < 1e4; i++);')], [[], ['steps']]);
 });
 
-test('under rules 2, a message takes exactly as many steps as in release 0.5.1', () => {
-  const handler = "for (let i = 0; i < 1e3; i++) await crypto.randomUUID(); node.rpc('n2', { type: 'get' }); node.reply(request, { type: 'ok' });";
-  begin(`node.on('ask', async (request) => { ${handler} });`, ['rules=2', 'meter']);
-  assert.deepEqual([ask()[0], ask()[0]], [['steps', '3937277'], ['steps', '3943625']]);
-});
-
-test('a reply that no RPC awaits goes to its handler, except under rules 1', () => {
+test('a reply that no RPC awaits goes to its handler', () => {
   const program = "node.on('pong', ({ body }) => console.log(body.in_reply_to));";
   const pong = () => deliver({ type: 'pong', in_reply_to: 5 }, { src: 'n2' });
   begin(program);
   assert.deepEqual(pong(), [['log', '5']]);
   assert.deepEqual(deliver({ type: 'other_ok', in_reply_to: 5, msg_id: 6 }, { src: 'n2' }), []);
-  begin(program, []);
-  assert.deepEqual(pong(), []);
 });
 
-const OBSERVED = ['rules=3', 'observe'];
+const OBSERVED = { ignore: ['steps'] };
 const statesIn = (effects) => effects.filter(([kind]) => kind === 'state').map(([, json]) => JSON.parse(json));
 
 test('an observed node reports its disk and what it shows, whenever they change', () => {
@@ -353,8 +341,8 @@ test('an observed node reports its disk and what it shows, whenever they change'
   assert.deepEqual(statesIn(ask()), [{ disk: { seen: [7] }, shown: { role: 'follower', votes: { n2: true } } }]);
   assert.deepEqual(ask(), []);
   assert.deepEqual(statesIn(start('n1', 50)), [{ disk: { seen: [7] }, shown: { role: 'follower' } }]);
-  assert.deepEqual([begin(program), ask()], [[], []]);
-  assert.deepEqual(statesIn(begin('node.disk.count = 1;', ['observe'])), [{ disk: { count: 1 }, shown: null }]);
+  assert.deepEqual([begin(program, { ...OBSERVED, options: [] }), ask()], [[], []]);
+  assert.deepEqual(statesIn(begin('node.disk.count = 1;', OBSERVED)), [{ disk: { count: 1 }, shown: null }]);
 });
 
 test('a state is valid JSON of at most 2,000 bytes, and a long list keeps its newest items', () => {
@@ -398,14 +386,7 @@ test('a program that cannot run as pasted is told what to write instead', () => 
   const undefinedName = (name) => ({ error: `ReferenceError: ${name} is not defined` });
   const missingMethod = (name) => ({ error: `TypeError: ${name} is not a function` });
   for (const [program, key, values] of [
-    ["import { randomUUID as uuid } from 'node:crypto';", 'noImport', { replacement: "const { randomUUID: uuid } = require('node:crypto')" }],
-    ['#!/usr/bin/env node\nimport * as Node from "./node.js"', 'noImport', { replacement: "const Node = require('./node.js')" }],
-    ["import {\n  createInterface,\n} from 'readline';", 'noImport', { replacement: "const { createInterface, } = require('readline')" }],
-    ["import readline from 'readline';", 'noImport', { replacement: "const readline = require('readline')" }],
-    ["import { Node } from '../lib/node.js';", 'noImportOfNode'],
-    ["import { log } from './log.js';", 'noImportOfFile', { name: './log.js' }],
-    ["import _ from 'lodash';", 'noImportOfPackage', { name: 'lodash' }],
-    ['let a;\nexport class Server {}', 'noExport'],
+    ["let a;\nexport * from './log.js';", 'noExport'],
     ["import * as Node from './node';\nNode.on('a', (request: Node.Message) => {});", 'typeScript', { sample: ': Node.Message', line: 2 }],
     ['interface Body { type: string }', 'typeScript', { sample: 'interface Body', line: 1 }],
     ['const seen = new Set<number>();', 'typeScript', { sample: '<number>', line: 1 }],
@@ -415,8 +396,8 @@ test('a program that cannot run as pasted is told what to write instead', () => 
     ['import json\nprint(1)', 'otherLanguage', { language: 'Python' }],
     ['package main\n\nimport "log"', 'otherLanguage', { language: 'Go' }],
     ['import sys\ndef main():\n    pass', 'otherLanguage', { language: 'Python' }],
-    ['async function main() {\n}\nawait main();', 'needsAsync'],
-    ['for await (const line of lines) {}', 'needsAsync'],
+    ["node.on('ask', (request) => {\n  await node.rpc('n2', request.body);\n});", 'needsAsync'],
+    ['function main() {\n  for await (const line of lines) {}\n}', 'needsAsync'],
     ["node.on('echo', (request) => {\n", 'unexpectedEnd'],
     ["const Node = require('./node');\nconst node = new Node();", 'ownClass'],
     ["const { MaelstromNode } = require('./node');\nconst node = new MaelstromNode();", 'ownClass'],
@@ -430,17 +411,13 @@ test('a program that cannot run as pasted is told what to write instead', () => 
     ['node.repyl();', 'didYouMean', { ...missingMethod('node.repyl'), similar: 'node.reply' }],
     ['node.broadcast();', 'availableMethods', { ...missingMethod('node.broadcast'), methods: 'on, reply, send, rpc, show' }],
   ]) {
-    // Rules 3 run modules.
-    const rules = /^no(Import|Export)|needsAsync/.test(key) ? 2 : 3;
-    assert.equal(begin(program, [`rules=${rules}`]).at(-1)?.[3], fill(texts[key], values), program);
+    assert.equal(begin(program).at(-1)?.[3], fill(texts[key], values), program);
     assert.ok(Buffer.byteLength(fill(texts[key], values)) <= 120, `the verdict would cut off ${key}`);
   }
   for (const [name, key] of [['fs', 'noFileSystem'], ['./utils', 'ownModule'], ['lodash', 'unknownModule']]) {
     const reason = fill(texts[key], { name });
     assert.deepEqual(begin(`\nrequire('${name}').readFileSync('a');`), [['unsupported', reason], ['fail', 'error', '2', `Error: ${reason}`]]);
-    assert.equal(begin(`require('${name}');`, ['rules=2'])[0][0], 'unsupported');
   }
-  assert.equal(begin('crypto.randomUUID();', [])[0][3], fill(texts.needsNewRules, undefinedName('crypto')));
 });
 
 test('a module runs like a script, and its errors keep their lines', () => {
@@ -479,16 +456,6 @@ test('what the runtime lacks is told apart from a bug', () => {
     assert.equal(reasonFor(bug), undefined, bug);
   }
   assert.equal(printed(begin("console.log(require('fs'), require('crypto'), require('./node').id);")).length, 1);
-});
-
-test('the interpreter of the older rules loads when a run needs it, and a failed load is tried again', async () => {
-  const { install } = await importEditorModule('runtime/install');
-  const [lazy, asked] = [{}, []];
-  const load = (file) => (asked.push(file), interpreterFiles()[file]);
-  await install(lazy, load, undefined, () => (asked.length > 1 ? load('quickjs-released.wasm') : assert.fail(load('offline'))));
-  assert.deepEqual([lazy.interpreter('begin\tn1\trules=3', ';'), asked], ['', ['quickjs.wasm']]);
-  assert.match(lazy.interpreter('begin\tn1\trules=2', ';'), /^fail\tinternal/);
-  assert.equal(lazy.interpreter('begin\tn1\trules=2', 'console.log(1);') + lazy.interpreter('start\tn1\t0\t1'), 'log\t1\n');
 });
 
 test('an ordinary syntax error is not mistaken for TypeScript', () => {

@@ -114,7 +114,7 @@ function askOnPage(program, request) {
   const call = (...fields) => effects.push(...engine.interpreter(fields.join('\t'), program).split('\n').map((line) => line.split('\t')));
   const deliver = (body) => call('message', 'n1', 0, 1, 'c1', JSON.stringify(body));
   const replyTo = (id) => effects.filter(([kind, dest]) => kind === 'send' && dest === 'c1').map(([, , json]) => JSON.parse(json)).find((body) => body.in_reply_to === id);
-  call('begin', ...IDS, 'rules=3');
+  call('begin', ...IDS);
   call('start', 'n1', 0, 1);
   deliver({ type: 'init', msg_id: 1, node_id: 'n1', node_ids: IDS });
   assert.equal(replyTo(1)?.type, 'init_ok', effects.join('\n'));

@@ -14,47 +14,26 @@ const readFolder = (folder) =>
   Object.fromEntries(readdirSync(join(root, folder)).map((file) => [parse(file).name, text(`${folder}/${file}`)]));
 
 const { resolve } = createRequire(import.meta.url);
-const releasedFile = (name) => resolve(`@jitl/quickjs-ng-wasmfile-release-sync/${name}`);
 
 /** 32 MB, in pages of 64 KB. */
 const MEMORY_PAGES = 512;
 
-/** Maps the C functions that released/quickjs.ts calls to their minified export names, as the package's loader does. */
-function quickJsExports() {
-  const used = new Set(text('web/node/runtime/released/quickjs.ts').match(/(?<=\bc\.)_\w+/g));
-  const loader = readFileSync(releasedFile('emscripten-module'), 'utf8');
-  const assignments = [...loader.matchAll(/\.(_\w+)=\s*\w+\.([\w$]+)/g)];
-  return Object.fromEntries(
-    assignments.filter(([, name]) => used.has(name)).map(([, name, minified]) => [name, minified]),
-  );
-}
-
 /**
- * The two builds of QuickJS, with step counting added.
+ * QuickJS, with step counting added.
  * @type {() => Record<import('../../node/runtime/install').InterpreterFile, Buffer>}
  */
 export const interpreterFiles = once(() => ({
   'quickjs.wasm': addStepCounter(readFileSync(resolve('quickjs-wasi/quickjs.wasm')), MEMORY_PAGES),
-  'quickjs-released.wasm': addStepCounter(readFileSync(releasedFile('wasm')), MEMORY_PAGES),
 }));
 
 /** Values for the `declare const` names in web/node, which the bundler substitutes. */
 export const constants = once(async () => ({
   SCRIPTS: {
-    // Even a minified name affects the step count, so a released version keeps the exact scripts that it shipped with.
-    2: {
-      inside: text('web/node/runtime/released/inside-2.txt'),
-      nodeJs: text('web/node/runtime/released/node-js-2.txt'),
-    },
-    3: {
-      inside: await bundle('web/node/runtime/inside.ts', { minify: true }),
-      nodeJs: await bundle('web/node/runtime/node-js.ts', { minify: true }),
-    },
+    inside: await bundle('web/node/runtime/inside.ts', { minify: true }),
+    nodeJs: await bundle('web/node/runtime/node-js.ts', { minify: true }),
   },
-  RELEASED_INSIDE: text('web/node/runtime/released/inside.txt'),
   PROGRAMS: readFolder('web/node/programs'),
   PIECES: readFolder('web/node/pieces'),
-  QUICKJS_EXPORTS: quickJsExports(),
   MEMORY_PAGES,
 }));
 

@@ -18,7 +18,7 @@ const EXPORT_KIND = { table: 1, global: 3 };
  * which has to be reset after a trap; `wantsMemory`, which becomes 1 when the module tries to grow its memory; and
  * `table`, the function table, which is now allowed to grow.
  * @param {Uint8Array} wasm  a module whose only global is the stack pointer
- * @param {number} memoryPages  the maximum size of its memory, unless it imports one
+ * @param {number} memoryPages  the maximum size of its memory
  */
 export function addStepCounter(wasm, memoryPages) {
   // The indices of the globals. `length` is scratch space for the byte count of a copy or fill.

@@ -3,6 +3,10 @@
 // Those named JS_… are QuickJS's own (quickjs.h) and take a JSValue as a 64-bit integer. Those named qjs_… are the
 // package's wrappers. They take the address of a JSValue, and work in the context that was selected last.
 
+/** The address of a JSContext, which is one set of globals, in the interpreter's memory. */
+export type Context = number;
+/** The address of a JavaScript value in the interpreter's memory. */
+export type Handle = number;
 /** A JSValue itself, as opposed to its address. */
 export type JsValue = bigint;
 

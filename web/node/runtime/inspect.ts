@@ -1,7 +1,7 @@
 // Formats a program's values the way util.inspect does in Node.js, but always on one line and without running any of the
 // program's code.
 
-import { HeapObject, type IteratorState, type Property, type Value } from './values';
+import { HeapObject, type Property, type Value } from './values';
 
 const DEFAULT_DEPTH = 2;
 const MAX_ITEMS = 100;
@@ -129,11 +129,9 @@ class Inspector {
       case 'Set':
         return { prefix: `${name}(${object.size})`, items: this.entries(object) };
       case 'Map Iterator':
-      case 'Set Iterator': {
-        const { iterator } = object;
-        const title = iterator?.yields === 'entries' ? kind.replace('Iterator', 'Entries') : kind;
-        return { prefix: `[${title}]`, items: iterator ? this.remainingEntries(iterator) : ['<items unknown>'] };
-      }
+      case 'Set Iterator':
+        // The C API can look into an iterator only by advancing it.
+        return { prefix: `[${kind}]`, items: ['<items unknown>'] };
       case 'Array Iterator':
       case 'Generator':
         return { prefix: `Object [${kind}]` };
@@ -191,13 +189,6 @@ class Inspector {
     for (const [key, value] of collection.entries()) {
       if (shown++ === MAX_ITEMS) return yield `... ${pluralize(collection.size - MAX_ITEMS, 'more item')}`;
       yield collection.kind === 'Map' ? `${this.nested(key)} => ${this.nested(value)}` : this.nested(key);
-    }
-  }
-
-  private *remainingEntries({ yields, remaining }: IteratorState): Generator<string> {
-    for (const [key, value] of remaining) {
-      if (yields === 'entries') yield `[ ${this.nested(key)}, ${this.nested(value)} ]`;
-      else yield this.nested(yields === 'keys' ? key : value);
     }
   }
 

@@ -1,23 +1,23 @@
 // Runs a learner's program on the core's simulated cluster. Each call (start a node, deliver a message, fire a timer)
 // arrives as a line of text, and its effects, such as messages to send, go back as text (core/workload/program.hpp).
 // Every node has its own globals. Every run starts from the same memory snapshot, so a program runs out of steps or
-// memory at the same point on every machine. Links under rules 1 use released/interpreter.ts instead. Those under rules 2
-// use this file with released/quickjs.ts, and depend on the calls that it makes there and on their order.
+// memory at the same point on every machine.
 
 import { explainError } from './advice';
+import type { Context, Handle } from './c-api';
 import { describeThrown, NodeConsole } from './console';
 import { unwrapDownload } from './downloaded';
 import { translateError } from './errors';
 import { HeapObject, type Value } from './values';
 import { addLineMarkers } from './lines';
 import { asScript } from './modules';
-import { fitLine, MAX_LINES, Output } from './output';
-import { Thrown, type Context, type Handle, type Runtime, type Sandbox } from './sandbox';
+import { fitLine, Output } from './output';
+import { type QuickJs, Thrown } from './quickjs';
 import { explainUnsupported, explainUnsupportedSyntax } from './unsupported';
 import { sayInOneLine } from '../words';
 
-/** The bundled source of inside.ts and node-js.ts, for each version of the rules. */
-declare const SCRIPTS: Record<2 | 3, { inside: string; nodeJs: string }>;
+/** The bundled source of inside.ts and node-js.ts. */
+declare const SCRIPTS: { inside: string; nodeJs: string };
 
 /**
  * The step limits for one call and for a whole run. A step takes 5 to 15 ns. The reserve allows extra steps after an
@@ -29,9 +29,6 @@ const PREBUILT_NODES = 10;
 
 /** The globals that node-js.ts adds. Loading it takes time, so we do that only for a program that mentions one. */
 const NODE_JS_GLOBALS = /\b(require|process|crypto|structuredClone|(set|clear)Immediate|module|exports|global)\b/;
-
-/** Rules 2 excuse an unhandled rejection if the program's text has a match, even in a comment. */
-const MAY_CATCH = /catch|allSettled|\.any\b|\.then\b.*,/;
 
 /** A node's context, and the functions that inside.ts exports from it. */
 type Node = { context: Context } & Record<
@@ -63,7 +60,7 @@ function toProgramError(thrown: Value): ProgramError {
   return { line, message: describeThrown(thrown) };
 }
 
-export class Interpreter implements Runtime {
+export class Interpreter {
   private readonly prebuiltNodes: Node[];
   private readonly restoreSnapshot: () => void;
   private readonly nodes = new Map<string, Node>();
@@ -89,21 +86,17 @@ export class Interpreter implements Runtime {
   /** What the program needs and we lack. */
   private unsupported: string | undefined;
 
-  constructor(
-    readonly js: Sandbox,
-    private readonly rules: 2 | 3,
-  ) {
+  constructor(private readonly js: QuickJs) {
     js.onHostCall = (argument, count) => this.hostCall(argument, count);
     js.onRejection = (promise, isHandled) => this.trackRejection(promise, isHandled);
     js.resetCounters(STEPS.run);
-    if (rules === 3) {
-      const context = js.newContext();
-      for (const script of Object.values(SCRIPTS[rules])) js.compile(context, wrapScript(script), 'inside');
-    }
+    const context = js.newContext();
+    for (const script of Object.values(SCRIPTS)) js.compile(context, wrapScript(script), 'inside');
     this.prebuiltNodes = Array.from({ length: PREBUILT_NODES }, () => this.newNode());
     this.restoreSnapshot = js.snapshot();
   }
 
+  /** Starts a node, delivers a message or fires a timer, and returns the effects. */
   handle(call: string): string {
     const [kind, nodeId, ms] = call.split('\t', 3) as [string, string, string];
     const { js } = this;
@@ -148,7 +141,8 @@ export class Interpreter implements Runtime {
     return this.nodes.get(nodeId)!.context;
   }
 
-  begin(nodeIds: string[], text: string, isSilent: boolean): void {
+  /** Forgets the previous run. */
+  begin(nodeIds: string[], text: string, maxOutputLines: number): void {
     if (text !== this.program.given) this.prepareProgram(text);
     this.restoreSnapshot();
     this.missing.clear();
@@ -156,7 +150,7 @@ export class Interpreter implements Runtime {
     this.unusedNodes = [...this.prebuiltNodes];
     this.nodeIds = nodeIds.join();
     this.stepsLeft = STEPS.run;
-    this.output = new Output(isSilent ? 0 : MAX_LINES);
+    this.output = new Output(maxOutputLines);
   }
 
   /** An error that the program caught counts too, because it may be why the run fails later. */
@@ -173,7 +167,7 @@ export class Interpreter implements Runtime {
 
   private prepareProgram(given: string): void {
     const { program, skippedLines } = unwrapDownload(given);
-    const text = this.rules === 3 ? asScript('\n'.repeat(skippedLines) + program) : given;
+    const text = asScript('\n'.repeat(skippedLines) + program);
     const { code, sourceLines } = addLineMarkers(text);
     this.restoreSnapshot();
     this.js.resetCounters(STEPS.call + STEPS.reserve);
@@ -195,12 +189,12 @@ export class Interpreter implements Runtime {
     const { context, enter, leave, fail, getInternals } = isStart ? this.start() : this.nodes.get(this.nodeId)!;
     try {
       const line = js.string(context, isStart ? `${call}\t${this.nodeIds}\t${program.sourceLines}` : call);
-      js.free(context, js.call(context, enter, line));
-      js.free(context, line);
+      js.free(js.call(context, enter, line));
+      js.free(line);
       if (isStart && NODE_JS_GLOBALS.test(program.text))
-        js.call(context, this.loadScript(context, SCRIPTS[this.rules].nodeJs)(0), js.call(context, getInternals));
+        js.call(context, this.loadScript(context, SCRIPTS.nodeJs)(0), js.call(context, getInternals));
       if (isStart) js.evaluate(context, program.code, 'program');
-      js.runMicrotasks(context);
+      js.runMicrotasks();
     } catch (thrown) {
       if (!(thrown instanceof Thrown)) throw thrown;
       js.call(context, fail, thrown.value);
@@ -256,7 +250,7 @@ export class Interpreter implements Runtime {
     const bug = unreportedErrors.find(
       ({ promise, message }) => promise && /^(Type|Reference|Range)Error\b/.test(message),
     );
-    if (bug && !(this.rules === 2 && MAY_CATCH.test(program.text))) {
+    if (bug) {
       this.failure = bug;
       return;
     }
@@ -302,13 +296,13 @@ export class Interpreter implements Runtime {
       return js.copy(disk, previous.context, context);
     } catch (thrown) {
       if (!(thrown instanceof Thrown) || js.exhausted) throw thrown;
-      return js.call(context, this.loadScript(context, SCRIPTS[this.rules].nodeJs)(1), disk);
+      return js.call(context, this.loadScript(context, SCRIPTS.nodeJs)(1), disk);
     }
   }
 
   private newNode(): Node {
     const context = this.js.newContext();
-    const at = this.loadScript(context, SCRIPTS[this.rules].inside);
+    const at = this.loadScript(context, SCRIPTS.inside);
     return {
       context,
       enter: at(0),

@@ -28,9 +28,6 @@ const REPLACEMENTS: [names: RegExp, replacement: string][] = [
   [/^(Deno|Bun)$/, 'node.on(type, handler)'],
 ];
 
-/** The globals that node-js.ts adds. They are undefined only under rules 1. */
-const NEWER_GLOBALS = /^(require|process|crypto|structuredClone)$/;
-
 const replacementFor = (name: string) => REPLACEMENTS.find(([names]) => names.test(name))?.[1];
 
 /** Returns the error with advice added, or undefined if we have none. */
@@ -47,7 +44,6 @@ function explainVariable(name: string, program: string): string {
   // An invisible character inside a name would give the baffling "node is not defined".
   const visible = name.replace(/\p{Default_Ignorable_Code_Point}/gu, (found) => `<${formatCodePoint(found)}>`);
   const error = `ReferenceError: ${visible} is not defined`;
-  if (NEWER_GLOBALS.test(name)) return sayInOneLine('needsNewRules', { error });
   const replacement = replacementFor(name);
   if (replacement) return sayInOneLine('useInstead', { error, replacement });
   const similar = name === 'Node' ? undefined : findSimilar(name, ['node', ...(program.match(/[\w$]+/g) ?? [])]);

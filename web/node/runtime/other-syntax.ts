@@ -18,9 +18,6 @@ const LANGUAGES = {
 
 /** The syntax nodes that only TypeScript has. */
 const TYPE_SYNTAX = /^(Type(Annotation|ParamList|ArgList)|(Interface|TypeAlias|Enum|Ambient)Declaration|Privacy)$/;
-/** The modules that node-js.ts provides, apart from ./node. */
-const MODULES = /^(node:)?(crypto|events|perf_hooks|process|readline(\/promises)?|timers\/promises|uuid)$/;
-const IMPORT = /^\s*import\b\s*(?:([^'";]*?)\s*\bfrom\s*)?['"](.*?)['"]/;
 
 export function explainOtherLanguage(program: string): string | undefined {
   const code = program.replace(/\/\*[\s\S]*?\*\/|`[^`]*`/g, '');
@@ -54,26 +51,7 @@ export function explainTypeScript(program: string): string | undefined {
   return sayInOneLine('typeScript', { sample, line: program.slice(0, found.from).split('\n').length });
 }
 
+/** For an `export` that asScript() can't rewrite, such as `export * from './log.js'`. */
 export function explainModuleSyntax(program: string, line: number): string | undefined {
-  const rest = program
-    .split('\n')
-    .slice(line - 1)
-    .join('\n');
-  if (/^\s*export\b/.test(rest)) return sayInOneLine('noExport');
-  const [, names, name] = IMPORT.exec(rest) ?? [];
-  if (name === undefined) return undefined;
-  const isDemoLibrary = /^\.\.?\/(.*\/)?node(\.js)?$/.test(name);
-  // The demos' library has no class, so this is the author's own.
-  if (isDemoLibrary && /^(?!\*).*Node\b/s.test(names ?? '')) return sayInOneLine('noImportOfNode');
-  if (/^(node:)?fs\b/.test(name)) return sayInOneLine('noFileSystem');
-  if (!isDemoLibrary && !MODULES.test(name))
-    return sayInOneLine(/^[./]/.test(name) ? 'noImportOfFile' : 'noImportOfPackage', { name });
-  const call = `require('${name}')`;
-  const bindings = names
-    ?.replace(/\* as /, '')
-    .replace(/\s+as\s+/g, ': ')
-    .replace(/\s+/g, ' ')
-    .split(/(?<=^\w+), ?/);
-  const replacement = bindings ? `const ${bindings.map((each) => `${each} = ${call}`).join(', ')}` : call;
-  return sayInOneLine('noImport', { replacement });
+  return /^\s*export\b/.test(program.split('\n')[line - 1] ?? '') ? sayInOneLine('noExport') : undefined;
 }

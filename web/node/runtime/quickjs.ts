@@ -1,10 +1,12 @@
-// The sandbox of the current rules: QuickJS-ng from the npm package quickjs-wasi. We call its C functions directly,
+// The sandbox: QuickJS-ng from the npm package quickjs-wasi. We call its C functions directly,
 // because the package's loader has one context per module and no way to restore a snapshot in place.
+//
+// It is isolated from the machine: it gets its clock from us, has a fixed amount of memory, and counts its steps
+// (web/generator/engine/meter.mjs). We rarely free anything, because every run starts by restoring a snapshot.
 
-import { CApi } from './c-api';
+import { CApi, type Context, type Handle } from './c-api';
 import { Reader } from './reader';
-import { Thrown, type Context, type Handle, type Sandbox } from './sandbox';
-import type { HeapObject } from './values';
+import type { HeapObject, Value } from './values';
 
 const PAGE_BYTES = 1 << 16;
 /** The C stack comes first in the memory, and grows toward address 0. */
@@ -19,11 +21,26 @@ const GC_HEADROOM_BYTES = 4 << 20;
 const KEEP_REFERENCES = 8;
 const MAX_COMPILED_SCRIPTS = 8;
 
-export class QuickJs implements Sandbox {
+type Resource = '' | 'steps' | 'memory';
+
+/** An exception inside the interpreter. */
+export class Thrown {
+  constructor(readonly value: Handle) {}
+}
+
+export class QuickJs {
+  /** The simulated time in milliseconds, which `Date` reports. */
   now = 0;
+  /**
+   * When `steps` falls below this, the program is interrupted with an error that tells us its line. If it still runs
+   * until `steps` is negative, the WebAssembly module traps.
+   */
   reserve = 0;
-  onHostCall: Sandbox['onHostCall'] = () => undefined;
-  onRejection: Sandbox['onRejection'] = () => {};
+  /** Implements the functions that hostFunction() creates. Arguments are read on demand. */
+  onHostCall: (argument: (index: number) => Value, count: number) => string | undefined = () => undefined;
+  /** Called when a promise without a handler is rejected, and again if it gets a handler later. */
+  onRejection: (promise: HeapObject, isHandled: boolean) => void = () => {};
+  /** How many steps are left. The interpreter counts it down as it runs. */
   readonly steps: WebAssembly.Global;
   private readonly api: CApi;
   private readonly c: CApi['c'];
@@ -38,7 +55,7 @@ export class QuickJs implements Sandbox {
   /** The bytecode of scripts by their text. Loading it is many times faster than compiling. */
   private readonly compiled = new Map<string, Uint8Array>();
   private selected: Context = 0;
-  private limitReached: Sandbox['exhausted'] = '';
+  private limitReached: Resource = '';
   private isReading = false;
 
   static async open(wasm: BufferSource): Promise<QuickJs> {
@@ -85,14 +102,16 @@ export class QuickJs implements Sandbox {
     this.reader = new Reader(this.api, context, (code) => this.api.valueAt(this.evaluate(context, code, 'reader')));
   }
 
-  get exhausted(): Sandbox['exhausted'] {
+  /** The resource that has run out since the snapshot was restored, if any. */
+  get exhausted(): Resource {
     return (this.limitReached ||= this.wantsMemory.value ? 'memory' : '');
   }
 
-  set exhausted(resource: Sandbox['exhausted']) {
+  set exhausted(resource: Resource) {
     this.limitReached = resource;
   }
 
+  /** Returns a function that restores the current state, even after a trap. */
   snapshot(): () => void {
     const { bytes } = this.api;
     this.c.qjs_run_gc!();
@@ -110,6 +129,7 @@ export class QuickJs implements Sandbox {
     };
   }
 
+  /** Sets the step counter and resets the stack pointer, which a trap doesn't unwind. */
   resetCounters(steps: number): void {
     this.stackPointer.value = C_STACK_BYTES;
     this.steps.value = steps;
@@ -117,26 +137,34 @@ export class QuickJs implements Sandbox {
 
   // Some of QuickJS's functions recurse without checking their depth. Then either the C stack or the browser's runs
   // out. Firefox reports the latter as an InternalError.
+  /** Whether a trap means that the program nested something too deeply. Call this before resetCounters(). */
   isStackOverflow(trap: unknown): boolean {
     if (this.stackPointer.value < PAGE_BYTES) return true;
     return trap instanceof Error && /^(Range|Internal)Error: .*(call stack|recursion)/.test(String(trap));
   }
 
+  /** Passes a context's `globalThis` to `read`, which costs the program no steps. */
   readGlobals<Result>(context: Context, read: (globals: HeapObject) => Result): Result {
     return this.reading(() => read(this.reader.take(this.c.JS_GetGlobalObject(context)) as HeapObject));
   }
 
+  /** Creates a fresh set of globals with all the built-ins. */
   newContext(): Context {
     const context = this.c.JS_NewContext(this.runtime);
     if (!context) throw new Error('out of memory');
     return context;
   }
 
+  /** Creates a function that code in the interpreter can call to reach onHostCall. */
   hostFunction(context: Context): Handle {
     this.select(context);
     return this.api.withCString('host', (name, length) => this.c.qjs_new_host_function!(name, length, 0));
   }
 
+  /**
+   * Whether the code compiles. evaluate() may reuse the result. A failure can leave the memory inconsistent, so restore
+   * the snapshot afterward.
+   */
   compile(context: Context, code: string, file: string): boolean {
     const { api, scratch } = this;
     this.select(context);
@@ -154,6 +182,7 @@ export class QuickJs implements Sandbox {
     }
   }
 
+  /** Runs a script and returns its result. Like call(), runMicrotasks() and copy(), it throws a Thrown if the code does. */
   evaluate(context: Context, code: string, file: string): Handle {
     const { api, c } = this;
     const bytecode = this.compiled.get(code);
@@ -184,6 +213,7 @@ export class QuickJs implements Sandbox {
     }
   }
 
+  /** Copies a tree of plain data to another context. It may fail if an object occurs twice. */
   copy(value: Handle, from: Context, to: Context): Handle {
     const { api, c, scratch } = this;
     const address = c.JS_WriteObject(from, scratch, api.valueAt(value), KEEP_REFERENCES);
@@ -194,27 +224,30 @@ export class QuickJs implements Sandbox {
     return this.orThrow(copy);
   }
 
+  /** Returns `list[index]`. */
   item(context: Context, list: Handle, index: number): Handle {
     this.select(context);
     return this.c.qjs_get_prop_uint32!(list, index);
   }
 
+  /** Creates a string in the interpreter. */
   string(context: Context, text: string): Handle {
     this.select(context);
     return this.orThrow(this.api.withCString(text, this.c.qjs_new_string!));
   }
 
+  /** Converts a value to a string and frees it. */
   takeString(context: Context, value: Handle): string {
     const { api, c, scratch } = this;
     const address = c.JS_ToCStringLen2(context, scratch, api.valueAt(value), 0);
     const length = address && api.word(scratch);
     const text = length ? api.text(address, length) : '';
     c.JS_FreeCString(context, address);
-    this.free(context, value);
+    this.free(value);
     return text;
   }
 
-  free(_context: Context, value: Handle): void {
+  free(value: Handle): void {
     this.c.qjs_free_value!(value);
   }
 

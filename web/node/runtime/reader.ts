@@ -2,8 +2,7 @@
 //
 // We release each value as soon as we get it. The object that it came from keeps it alive until the program runs again.
 
-import type { CApi, JsValue } from './c-api';
-import type { Context } from './sandbox';
+import type { CApi, JsValue, Context } from './c-api';
 import { HeapObject, MAX_STRING_LENGTH, type Kind, type Property, type Value } from './values';
 
 /** Constants of quickjs.h. */
@@ -219,8 +218,6 @@ export class Reader {
 }
 
 class ReadObject extends HeapObject {
-  /** The C API can look into an iterator only by advancing it. */
-  readonly iterator = undefined;
   private knownElementCount: number | undefined;
 
   constructor(

@@ -2,15 +2,12 @@
 // a package or a file of its own may be correct, so it gets no verdict.
 
 import { sayInOneLine } from '../words';
-import { translateError } from './errors';
 import { isTypo } from './name-errors';
 import { explainModuleSyntax, explainOtherLanguage, explainTypeScript } from './other-syntax';
 
 /** What Node.js, Deno, Bun or a browser has. */
 const FOREIGN_GLOBALS =
   /^(__(dir|file)name|Abort(Controller|Signal)|Blob|BroadcastChannel|Buffer|Bun|CustomEvent|Deno|document|Event(Target)?|fetch|Intl|(local|session)Storage|Message(Channel|Port)|navigator|(Readable|Transform|Writable)Stream|self|Text(De|En)coder(Stream)?|URL(SearchParams)?|WebAssembly|WebSocket|window|Worker|XMLHttpRequest)$/;
-/** What `require` throws under rules 2. Under rules 3, it reports that itself. */
-const REFUSED_MODULE = /^Error: (There is no file system here|A program is a single file|\S+ isn't available)/;
 const OWN_LIBRARY = /\brequire\(\s*['"](\.\.?\/(?:[^'"]*\/)?node(?:\.c?js)?)['"]/;
 
 /**
@@ -25,7 +22,6 @@ export function explainUnsupported(
 ): string | undefined {
   const code = program.split('\n')[line - 1] ?? '';
   const lacks = (name: string) => sayInOneLine('notAvailable', { name, line });
-  if (REFUSED_MODULE.test(message)) return translateError(message).replace(/^Error: /, '');
   const name = /^ReferenceError: (.*) is not defined$/.exec(message)?.[1];
   if (name) return FOREIGN_GLOBALS.test(name) ? lacks(name) : undefined;
   if (!message.startsWith('TypeError')) return undefined;

@@ -27,11 +27,6 @@ export type Kind =
   | 'TypedArray'
   | 'WeakCollection';
 
-export interface IteratorState {
-  yields: 'keys' | 'values' | 'entries';
-  remaining: Iterable<[Value, Value]>;
-}
-
 /** The most characters that are read from a string. No line of output could show more. */
 export const MAX_STRING_LENGTH = 1000;
 
@@ -50,8 +45,6 @@ export abstract class HeapObject {
   abstract readonly promise: { state: 'pending' | 'fulfilled' | 'rejected'; result: Value };
   /** The size of a Map or Set. */
   abstract readonly size: number;
-  /** What a Map or Set iterator has yet to produce, if the interpreter can tell without advancing it. */
-  abstract readonly iterator: IteratorState | undefined;
   abstract readonly isClass: boolean;
 
   /** Own properties, except for those that elements() yields. */
