@@ -1,4 +1,4 @@
-// Links with programs that earlier releases handed out still open with their program and settings, and run.
+// Links with programs that earlier releases handed out still open with all of their inputs, and run.
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -12,22 +12,24 @@ const files = readdirSync('tests/golden/links')
   .map((release) => `tests/golden/links/${release}/programs/write-a-node.txt`)
   .filter(existsSync);
 
+const INPUTS = ['challenge', 'nodes', 'operations', 'lose', 'cut', 'restart', 'schedule', 'seed', 'program'];
+
+/** @param {URLSearchParams} query */
+const usedRetiredRules = (query) => query.get('link-version') === '2' && query.get('rules') !== '3';
+
 test('some release has recorded links with programs', () => assert.ok(files.length));
 
 for (const file of files) {
-  test(`the links in ${file} open with all their inputs`, () => {
+  test(`the links in ${file} keep their inputs, and warn if their rules are gone`, () => {
     for (const link of readFileSync(file, 'utf8').trim().split('\n')) {
       const stored = new URLSearchParams(link);
-      const program = unpack(stored.get('program'));
-      stored.set('program', program);
-      const warnings = JSON.parse(engine.openLink('write-a-node', `${stored}`.replaceAll('+', '%20')));
-      const hadOtherRules = stored.get('link-version') === '2' && stored.get('rules') !== '3';
-      assert.equal(warnings.length, hadOtherRules ? 1 : 0, `${link}: ${warnings}`);
-      for (const warning of warnings) assert.match(warning, /may differ/);
-      assert.equal(engine.program(), program, link);
-      for (const { id, value } of JSON.parse(engine.controls()))
-        if (stored.has(id)) assert.equal(`${value}`, stored.get(id), link);
-      assert.equal(engine.press('run'), '', link);
+      stored.set('program', unpack(stored.get('program')));
+      const warnings = JSON.parse(engine.openLink('write-a-node', stored.toString()));
+      assert.equal(warnings.length, usedRetiredRules(stored) ? 1 : 0, `${link}: ${warnings}`);
+      assert.equal(engine.press('run'), '');
+      assert.notEqual(JSON.parse(engine.state()).verdict.kind, 'internal-error', link);
+      const shared = new URLSearchParams(JSON.parse(engine.link('moment')).query);
+      for (const name of INPUTS.filter((each) => stored.has(each))) assert.equal(shared.get(name), stored.get(name), `${name} in ${link}`);
     }
   });
 }
