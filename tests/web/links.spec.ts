@@ -77,16 +77,24 @@ for (const [who, query] of [
   });
 }
 
-test('the help names bad entries; they are left out, and the rest is played', async ({ page }) => {
+test('the help names bad entries; the rest is played, and sharing keeps the moves', async ({ page }) => {
   await openSim(page, '?do=w=2@0,nonsense,w=99@0.1,launch@0.2,r=1@0.3,n=3@0.1,time=0@0.4,w=1@0.4567&at=0.5');
   expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 1 });
-  expect(runOf(await link(page))).toBe('?seed=1&do=w=2@0,r=1@0.3&at=0.5');
+  expect(runOf(await link(page))).toBe('?seed=1&do=w=2@0,w=99@0.1,launch@0.2,r=1@0.3,time=0@0.4&at=0.5');
   await expect(notice(page)).toContainText('“nonsense”');
   await expect(notice(page)).toContainText('5 more');
   await openHelp(page);
   for (const bad of ['“nonsense”', '“w=99@0.1”', '“launch@0.2”', '“n=3@0.1”', '“time=0@0.4”', '“w=1@0.4567”']) {
     await expect(page.getByRole('dialog')).toContainText(bad);
   }
+});
+
+test('a link from an earlier release is migrated, and says if its result may differ', async ({ page }) => {
+  await openSim(page, '?n=3&write-anyway=true&link-version=2&seed=1&do=preset-all@0&at=0');
+  expect(runOf(await link(page))).toBe('?seed=1&do=w=3@0,r=1@0&at=0');
+  await expect(notice(page)).toHaveCount(0);
+  await openSim(page, '?write-anyway=false&node-1-down=true&link-version=2&seed=1&do=simulate-write@0&at=1');
+  await expect(notice(page)).toContainText(stage.link_may_differ);
 });
 
 for (const bad of ['-1', 'soon', '1.2345', '1e3', '86401', '%20']) {

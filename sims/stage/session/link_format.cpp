@@ -114,7 +114,9 @@ std::string query_parameter(const Control& control, const Value& value) {
 }
 
 std::string with_plain_separators(std::string_view commands) {
-  return commands.find('@') == commands.npos ? decoded(commands) : std::string{commands};
+  const auto times = std::count(commands.begin(), commands.end(), '@');
+  const auto entries = std::count(commands.begin(), commands.end(), ',') + 1;
+  return times == 0 || times > entries ? decoded(commands) : std::string{commands};
 }
 
 std::string write_commands(const std::vector<TimedCommand>& commands) {
