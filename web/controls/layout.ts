@@ -140,7 +140,10 @@ export class ControlLayout {
       take(({ id }) => controls.split(',').includes(id) && (listsAll || !isSetting(id))),
     );
     const isOffScreen = ({ id, place }: Control) =>
-      (place === 'panel' || (isSetting(id) && place !== 'picture')) && hasWidget(id) && id !== 'explore' && !(id in page.prompts);
+      (place === 'panel' || (isSetting(id) && place !== 'picture')) &&
+      hasWidget(id) &&
+      id !== 'explore' &&
+      !(id in page.prompts);
     const buttons = [
       ...take((control) => page.isSpecified && !listsAll && control.kind === 'button' && isOffScreen(control)),
       ...undo,
