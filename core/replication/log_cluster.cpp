@@ -9,6 +9,11 @@ namespace {
 
 using Kind = LogClusterMessage::Kind;
 
+bool lists_message(const std::vector<simulation::MessageId>& messages,
+                   simulation::MessageId message) {
+  return std::find(messages.begin(), messages.end(), message) != messages.end();
+}
+
 simulation::Network network_of(const LogClusterOptions& options) {
   if (options.nodes < 2 || options.nodes > 64) {
     throw_invalid_argument("LogCluster: the number of nodes must be 2 to 64");
@@ -28,66 +33,121 @@ simulation::Network network_of(const LogClusterOptions& options) {
 
 }  // namespace
 
+std::string describe(const LogClusterMessage& message) {
+  constexpr const char* names[] = {"write #",      "done #", "refused #", "append at ", "ack of ",
+                                   "vote request", "vote",   "election ", "answer ",    "sync"};
+  std::string text = names[static_cast<std::size_t>(message.kind)];
+  if (text.back() == '#' || text.back() == ' ') text += std::to_string(message.number);
+  if (message.kind == Kind::write) return text + ", value " + std::to_string(message.value);
+  if (message.kind == Kind::append) text += ", length " + std::to_string(message.log.size());
+  return text + ", epoch " + std::to_string(message.epoch);
+}
+
 LogCluster::LogCluster(const LogClusterOptions& options, Generator rng)
     : Cluster(network_of(options), rng), options_(options), nodes_(options.nodes) {
+  links_ = current_links();
   nodes_[0].leads = true;
-  for (Node& node : nodes_) node.held.assign(size(), 0);
+  nodes_[0].progress.assign(size(), {.has_answered = true, .is_due = false});
+}
+
+void LogCluster::advance_to(Time time) {
+  notice_links();
+  simulation_.advance_to(time, *this);
+}
+
+Time LogCluster::next_event() const {
+  return links_ == current_links() ? simulation_.next_event() : now();
+}
+
+simulation::Disturbance LogCluster::duplicate(simulation::MessageId message, Time behind) {
+  const simulation::Disturbance result = simulation_.duplicate(message, behind);
+  if (result != simulation::Disturbance::done) return result;
+  for (const auto& pulse : in_flight()) {
+    if (pulse.id != message || pulse.kind != Kind::write) continue;
+    // A request that is still in flight is almost always one of the latest.
+    const auto trail = std::find_if(trails_.rbegin(), trails_.rend(), [&](const Trail& each) {
+      return lists_message(each.messages, message);
+    });
+    if (trail != trails_.rend()) trail->messages.push_back(messages_sent());
+  }
+  return result;
+}
+
+bool LogCluster::settled() const {
+  const auto is_idle = [](const Node& node) { return node.due == no_timers; };
+  return std::all_of(nodes_.begin(), nodes_.end(), is_idle) && simulation_.quiet() &&
+         links_ == current_links();
+}
+
+bool LogCluster::agrees() const {
+  const Log* first = nullptr;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (!up(node)) continue;
+    if (!first) first = &log(node);
+    if (log(node) != *first) return false;
+  }
+  return true;
+}
+
+bool LogCluster::cut(NodeId a, NodeId b) {
+  check(a);
+  check(b);
+  if (a == b) return false;
+  network().cut(a, b);
+  return notice_links();
+}
+
+bool LogCluster::restore(NodeId a, NodeId b) {
+  check(a);
+  check(b);
+  network().restore(a, b);
+  return notice_links();
 }
 
 bool LogCluster::partition(const std::vector<std::vector<NodeId>>& groups) {
-  if (split_ || !contradiction_.empty()) return false;
-  simulation_.network().partition(groups, size());
-  split_ = true;
-  elected_apart_ = settled_ = false;
-  elected_.reset();
-  elected_at_ = simulation::never;
-  network_changed();
-  return true;
+  network().partition(groups, size());
+  return notice_links();
 }
 
 bool LogCluster::heal() {
-  if (!split_) return false;
-  split_ = false;
-  fencing_.reset();
-  simulation_.network().heal();
+  network().heal();
   for (NodeId node = 0; node < size(); ++node) {
-    if (up(node)) continue;
-    simulation_.network().restart(node);
-    nodes_[node].leads = false;
-    nodes_[node].silent_since = simulation::never;
+    if (nodes_[node].fenced_by) network().restart(node);
   }
-  const std::vector<NodeId> leading = leaders();
-  for (const NodeId leader : leading) {
-    // Under the majority rule, leaders do not compare logs, because the later leader's log wins.
-    const bool talks = leading.size() > 1 && options_.promotion != Promotion::majority;
-    if (!talks) broadcast(leader);
-    set_timer(leader, Timer::repeat, options_.repeat_after);
-    for (const NodeId other : leading) {
-      if (!talks || other == leader) continue;
-      send_log(leader, other, Kind::sync, epoch(leader));
-    }
-  }
-  network_changed();
-  return true;
+  return notice_links();
 }
 
-std::uint32_t LogCluster::write(NodeId node, std::int64_t value) {
-  if (node >= size()) throw_out_of_range("LogCluster: there is no such node to write to");
-  Write write;
-  write.number = static_cast<std::uint32_t>(writes_.size() + 1);
-  write.at = node;
-  write.value = value;
-  writes_.push_back(write);
-  send(client(), node, Kind::write, 0, write.number);
-  return write.number;
+void LogCluster::crash(NodeId node) {
+  check(node);
+  network().crash(node);
+  notice_links();
+}
+
+void LogCluster::restart(NodeId node) {
+  check(node);
+  network().restart(node);
+  notice_links();
+}
+
+std::size_t LogCluster::write(NodeId node, std::int64_t value) {
+  check(node);
+  notice_links();
+  const std::size_t index = writes_.size();
+  writes_.push_back({.at = node, .value = value});
+  trails_.emplace_back();
+  if (!up(client())) return index;
+  simulation_.send(client(), node, {.kind = Kind::write, .number = index, .value = value});
+  trails_.back().messages.push_back(messages_sent());
+  return index;
 }
 
 bool LogCluster::pending(const Write& write) const {
   if (write.confirmed || write.refused) return false;
-  if (write.arrived) return role(write.at) == Role::leader && !isolated(write.at);
+  const Trail& trail = trails_[static_cast<std::size_t>(&write - writes_.data())];
+  if (write.arrived) return role(write.at) == Role::leader && epoch(write.at) == trail.epoch;
   const auto flying = in_flight();
   return std::any_of(flying.begin(), flying.end(), [&](const auto& pulse) {
-    return pulse.kind == Kind::write && pulse.to == write.at && !pulse.lost();
+    return !pulse.lost() && lists_message(trail.messages, pulse.id);
   });
 }
 
@@ -106,46 +166,135 @@ std::vector<NodeId> LogCluster::leaders() const {
 }
 
 std::int64_t LogCluster::value(NodeId node) const {
-  return log(node).empty() ? options_.initial_value : log(node).back().value;
-}
-
-Time LogCluster::silence(NodeId node) const {
-  const Time since = nodes_.at(node).silent_since;
-  return since == simulation::never ? 0 : now() - since;
+  const Log& entries = log(node);
+  const auto last = std::find_if(entries.rbegin(), entries.rend(), [this](const auto& entry) {
+    return !entry.write || writes_[*entry.write].committed;
+  });
+  return last == entries.rend() ? options_.initial_value : last->value;
 }
 
 void LogCluster::receive(NodeId from, NodeId to, const LogClusterMessage& message) {
-  if (to == client()) return;  // answers are sent only for display
   switch (message.kind) {
     case Kind::write:
-      return take_write(to, message);
+      take_write(to, message);
+      break;
     case Kind::done:
     case Kind::refused:
-      return;
+      break;  // the client's replies are sent only for display
     case Kind::append:
-      return take_append(from, to, message);
+      take_append(from, to, message);
+      break;
     case Kind::append_ack:
-      return take_append_ack(from, to, message);
+      take_append_ack(from, to, message);
+      break;
     case Kind::request_vote:
-      return take_request(from, to, message);
+      take_request(from, to, message);
+      break;
     case Kind::vote:
-      return take_vote(from, to, message);
+      take_vote(from, to, message);
+      break;
     case Kind::election:
-      return take_election(from, to, message);
+      take_election(from, to, message);
+      break;
     case Kind::answer:
-      return take_answer(to, message);
+      take_answer(to, message);
+      break;
     case Kind::sync:
-      return compare_leaders();
+      compare_leaders();
+      break;
+  }
+  react();
+}
+
+void LogCluster::timer(NodeId node, std::uint64_t token) {
+  Node& self = nodes_[node];
+  if (self.due[token] != now()) return;
+  self.due[token] = never;
+  switch (static_cast<Timer>(token)) {
+    case silence_timer:
+      suspect(node);
+      break;
+    case isolation_timer:
+      self.leads = false;
+      self.has_tried = true;
+      break;
+    case answer_timer:
+      promote(node, self.ballot.term + 1);
+      break;
+    case fence_timer:
+      finish_fencing(node);
+      break;
+    case repeat_timer:
+      repeat(node);
+      break;
+  }
+  react();
+}
+
+void LogCluster::check(NodeId node) const {
+  if (node >= size()) throw_out_of_range("LogCluster: there is no such node");
+}
+
+LogCluster::Links LogCluster::current_links() const {
+  Links links;
+  for (NodeId a = 0; a < size(); ++a) {
+    links.reach[a][a] = up(a);
+    for (NodeId b = 0; b < a; ++b) {
+      const bool works = connected(a, b) && connected(b, a);
+      links.is_split = links.is_split || !works;
+      links.reach[a][b] = links.reach[b][a] = works && up(a) && up(b);
+    }
+  }
+  return links;
+}
+
+// Returns whether anything has changed.
+bool LogCluster::notice_links() {
+  const Links before = std::exchange(links_, current_links());
+  if (links_ == before) return false;
+  const bool has_healed = before.is_split && !split();
+  for (NodeId node = 0; node < size(); ++node) {
+    Node& self = nodes_[node];
+    if (up(node)) {
+      self.fenced_by.reset();
+    } else {
+      self.leads = false;
+    }
+    // Links that are cut in the same instant count as one change, whatever their order.
+    if (self.timeout_begun_at == now()) self.due[silence_timer] = never;
+    for (NodeId other = 0; self.leads && other < size(); ++other) {
+      if (before.reach[node][other] && !has_healed) continue;
+      self.progress[other].has_answered = false;
+      self.progress[other].is_due = true;
+    }
+  }
+  react();
+  return true;
+}
+
+// Runs after every change. It sets and clears the timers, and sends the entries, that the new state
+// calls for, so that no event can leave the cluster stuck.
+void LogCluster::react() {
+  if (!contradiction_.empty() && (split() || contradiction_ != leaders())) contradiction_.clear();
+  for (NodeId node = 0; node < size(); ++node) listen(node);
+  for (NodeId node = 0; node < size(); ++node) {
+    queue_for_takeover(node);
+    replicate(node);
   }
 }
 
-bool LogCluster::reaches(NodeId from, NodeId to) const {
-  return up(from) && up(to) && connected(from, to) && connected(to, from);
+void LogCluster::set_timer(NodeId node, Timer timer, Time delay) {
+  nodes_[node].due[timer] = now() + std::min(delay, never - 1 - now());
+  simulation_.set_timer(node, delay, timer);
 }
 
-void LogCluster::send(NodeId from, NodeId to, Kind kind, std::uint32_t epoch,
-                      std::uint32_t number) {
-  simulation_.send(from, to, {kind, epoch, number, {}});
+void LogCluster::keep_timer_while(bool is_needed, NodeId node, Timer timer, Time delay) {
+  Time& due = nodes_[node].due[timer];
+  if (!is_needed) {
+    due = never;
+  } else if (due == never) {
+    set_timer(node, timer, delay);
+  }
 }
 
 }  // namespace distributed::replication

@@ -9,226 +9,229 @@ namespace distributed::replication {
 
 using election::BullyProcess;
 using election::majority_of;
-using Kind = LogClusterMessage::Kind;
 
-namespace {
-
-// The last entry's epoch and the log's length, which decide whether a candidate gets a vote.
-election::LogPosition end_of(const LogCluster::Log& log) {
-  return {log.empty() ? 0 : log.back().epoch, static_cast<std::uint32_t>(log.size())};
-}
-
-// Whatever powers nodes off also issues the epochs, as it would fencing tokens. A node that has missed
-// a takeover could otherwise lead in an epoch that the restarted nodes won't follow.
-std::uint32_t latest_epoch_in(const LogCluster& cluster) {
-  std::uint32_t latest = 0;
-  for (NodeId node = 0; node < cluster.size(); ++node)
-    latest = std::max(latest, cluster.epoch(node));
-  return latest;
-}
-
-}  // namespace
-
-void LogCluster::timer(NodeId node, std::uint64_t token) {
-  Node& self = nodes_[node];
-  if (token / timers != self.timer_set[token % timers]) return;
-  switch (static_cast<Timer>(token % timers)) {
-    case Timer::silence:
-      if (!hears_leader(node)) suspect(node);
-      break;
-    case Timer::isolation:
-      if (self.leads && isolated(node)) {
-        self.leads = false;
-        self.silent_since = now();
-      }
-      break;
-    case Timer::answer:
-      if (!hears_leader(node)) act(node, self.bully.waited(node, size()));
-      break;
-    case Timer::fence:
-      if (hears_leader(node)) break;
-      power_off_unreachable(node);
-      promote(node, latest_epoch_in(*this) + 1);
-      break;
-    case Timer::repeat:
-      repeat(node);
-      break;
-  }
-}
-
-// A node gets heartbeats from the leader that it follows, and from any leader of a later epoch,
-// even before that leader's log arrives.
-bool LogCluster::hears_leader(NodeId node) const {
-  const Node& self = nodes_[node];
-  if (self.leads) return true;
+std::optional<NodeId> LogCluster::leader_of(NodeId node) const {
+  const Node& self = nodes_.at(node);
+  if (self.leads) return node;
+  std::optional<NodeId> heard;
+  Reign newest = self.reign();
   for (NodeId other = 0; other < size(); ++other) {
-    const bool counts = other == self.follows || nodes_[other].epoch > self.epoch;
-    if (counts && nodes_[other].leads && reaches(other, node)) return true;
+    if (!nodes_[other].leads || !reaches(other, node) || nodes_[other].reign() < newest) continue;
+    heard = other;
+    newest = nodes_[other].reign();
   }
-  return false;
+  return heard;
 }
 
-bool LogCluster::isolated(NodeId node) const {
-  std::size_t reached = 0;
-  for (NodeId other = 0; other < size(); ++other) reached += reaches(node, other);
-  return reached < majority_of(size());
+Time LogCluster::silence(NodeId node) const {
+  const Time since = nodes_.at(node).silent_since;
+  return since == never ? 0 : now() - since;
 }
 
-void LogCluster::network_changed() {
+std::optional<LogCluster::Timeout> LogCluster::timeout(NodeId node) const {
+  const Node& self = nodes_.at(node);
+  if (self.due[silence_timer] == never) return {};
+  return Timeout{self.timeout_begun_at, self.due[silence_timer]};
+}
+
+bool LogCluster::electing() const {
+  bool has_candidate = false;
+  for (const Node& node : nodes_) {
+    if (node.due[answer_timer] != never || node.due[fence_timer] != never) return true;
+    has_candidate = has_candidate || node.stands;
+  }
+  if (!has_candidate) return false;
+  const auto flying = in_flight();
+  return std::any_of(flying.begin(), flying.end(), [](const auto& pulse) {
+    return !pulse.lost() && (pulse.kind == Kind::request_vote || pulse.kind == Kind::vote);
+  });
+}
+
+std::optional<LogCluster::Fencing> LogCluster::fencing() const {
+  std::optional<Fencing> first;
   for (NodeId node = 0; node < size(); ++node) {
-    if (!up(node)) continue;
-    Node& self = nodes_[node];
-    self.stands = false;
-    self.bully.settle();
-    stop_timer(node, Timer::isolation);
-    if (self.leads && options_.promotion == Promotion::majority && isolated(node)) {
-      set_timer(node, Timer::isolation, options_.heartbeat_timeout);
-    }
-    listen(node);
+    const Time done_at = nodes_[node].due[fence_timer];
+    if (done_at == never || (first && first->done_at <= done_at)) continue;
+    first = Fencing{node, done_at - options_.fencing_delay, done_at};
   }
+  return first;
 }
 
-// Restarts the node's heartbeat timeout, or cancels it if the node hears a leader.
+// Stands in for the heartbeats that the node would send and get.
 void LogCluster::listen(NodeId node) {
   Node& self = nodes_[node];
-  for (const Timer timer : {Timer::silence, Timer::answer, Timer::fence}) stop_timer(node, timer);
-  if (hears_leader(node)) {
-    self.silent_since = simulation::never;
+  const bool is_isolated = links_.reach[node].count() < majority_of(size());
+  keep_timer_while(self.leads && needs_majority() && is_isolated, node, isolation_timer,
+                   options_.heartbeat_timeout);
+  if (up(node) && !leader_of(node)) {
+    if (self.silent_since == never) self.silent_since = now();
     return;
   }
-  if (self.silent_since == simulation::never) self.silent_since = now();
-  // Stagger the timeouts by node number among the waiting nodes on the same side.
-  Time rank = 0;
-  for (NodeId lower = 0; lower < node; ++lower) {
-    rank += reaches(node, lower) && nodes_[lower].silent_since != simulation::never;
+  self.silent_since = never;
+  self.has_tried = false;
+  self.stands = false;
+  self.bully.settle();
+  for (const Timer timer : {silence_timer, answer_timer, fence_timer}) self.due[timer] = never;
+}
+
+// A node takes its turn after every waiting node that it could compete with for a follower. Raft uses
+// random timeouts for this (section 5.2).
+void LogCluster::queue_for_takeover(NodeId node) {
+  Node& self = nodes_[node];
+  if (self.silent_since == never) return;
+  for (const Timer timer : {silence_timer, answer_timer, fence_timer}) {
+    if (self.due[timer] != never) return;
   }
-  set_timer(node, Timer::silence, options_.heartbeat_timeout + rank * options_.stagger);
+  if (self.has_tried && !could_win(node)) return;
+  Time delay = options_.heartbeat_timeout;
+  for (NodeId other = 0; other < size(); ++other) {
+    const Time due = nodes_[other].due[silence_timer];
+    if (due == never || (links_.reach[node] & links_.reach[other]).none()) continue;
+    delay = std::max(delay, std::min(due - now(), never - options_.stagger) + options_.stagger);
+  }
+  self.timeout_begun_at = now();
+  set_timer(node, silence_timer, delay);
 }
 
-void LogCluster::set_timer(NodeId node, Timer timer, Time delay) {
-  const auto kind = static_cast<std::size_t>(timer);
-  simulation_.set_timer(node, delay, ++nodes_[node].timer_set[kind] * timers + kind);
-}
-
-void LogCluster::stop_timer(NodeId node, Timer timer) {
-  ++nodes_[node].timer_set[static_cast<std::size_t>(timer)];
+bool LogCluster::could_win(NodeId node) const {
+  const Node& self = nodes_[node];
+  if (options_.promotion == Promotion::bully) {
+    for (NodeId above = node + 1; above < size(); ++above) {
+      if (reaches(node, above) && may_answer(above, self.reign())) return false;
+    }
+    return true;
+  }
+  std::size_t voters = 0;
+  for (NodeId other = 0; other < size(); ++other) {
+    const Node& voter = nodes_[other];
+    voters += reaches(node, other) && voter.silent_since != never &&
+              election::at_least_as_up_to_date(self.log_end(), voter.log_end());
+  }
+  return voters >= majority_of(size());
 }
 
 void LogCluster::suspect(NodeId node) {
-  Node& self = nodes_[node];
   switch (options_.promotion) {
     case Promotion::timeout_only:
-      return promote(node, self.epoch + 1);
+      promote(node, epoch(node) + 1);
+      break;
     case Promotion::majority:
-      return stand(node);
+      stand(node);
+      break;
     case Promotion::bully:
-      return act(node, self.bully.start(node, size()));
+      start_bully_election(node);
+      break;
     case Promotion::fencing:
-      return fence(node);
+      set_timer(node, fence_timer, options_.fencing_delay);
+      break;
   }
-}
-
-// How long a node waits for the outcome of an election. The time differs per node, or they could
-// split the vote forever. Raft uses random timeouts for this (section 5.2).
-Time LogCluster::next_round(NodeId node) const {
-  return options_.heartbeat_timeout + Time{node} * options_.stagger;
 }
 
 void LogCluster::stand(NodeId node) {
   Node& self = nodes_[node];
   self.ballot.stand(node);
   self.stands = true;
+  self.has_tried = true;
   self.votes.clear();
   self.votes.add(node);
   for (NodeId other = 0; other < size(); ++other) {
-    if (other != node) send_log(node, other, Kind::request_vote, self.ballot.term);
+    if (other == node) continue;
+    simulation_.send(
+        node, other,
+        {.kind = Kind::request_vote, .epoch = self.ballot.term, .log_end = self.log_end()});
   }
-  // During a partition there is only one round, because a minority side would retry forever.
-  if (!split_) set_timer(node, Timer::silence, next_round(node));
 }
 
 void LogCluster::take_request(NodeId from, NodeId to, const LogClusterMessage& message) {
   Node& self = nodes_[to];
   // Ignore candidates while the leader is heard (Raft, section 6; Ongaro's dissertation, 4.2.3).
-  if (hears_leader(to)) return;
+  if (leader_of(to)) return;
   if (self.ballot.enter(message.epoch)) self.stands = false;
-  if (!self.ballot.grants(message.epoch, from, end_of(message.log), end_of(self.log))) return;
+  if (!self.ballot.grants(message.epoch, from, message.log_end, self.log_end())) return;
   if (!self.ballot.voted_for) {
     self.ballot.voted_for = from;
-    set_timer(to, Timer::silence, next_round(to));
+    self.has_tried = true;
+    self.due[silence_timer] = never;
   }
-  send(to, from, Kind::vote, message.epoch);
+  simulation_.send(to, from, {.kind = Kind::vote, .epoch = message.epoch});
 }
 
 void LogCluster::take_vote(NodeId from, NodeId to, const LogClusterMessage& message) {
   Node& self = nodes_[to];
-  if (!self.stands || message.epoch != self.ballot.term || hears_leader(to)) return;
+  if (!self.stands || message.epoch != self.ballot.term) return;
   self.votes.add(from);
   if (self.votes.count() >= majority_of(size())) promote(to, self.ballot.term);
 }
 
-void LogCluster::take_election(NodeId from, NodeId to, const LogClusterMessage& message) {
-  Node& self = nodes_[to];
-  send(to, from, Kind::answer, self.epoch, message.number);
-  if (self.leads) {
-    broadcast(to);
-  } else if (!hears_leader(to)) {
-    act(to, self.bully.start(to, size()));
+void LogCluster::start_bully_election(NodeId node) {
+  Node& self = nodes_[node];
+  self.has_tried = true;
+  self.due[silence_timer] = never;
+  const BullyProcess::Next next = self.bully.start(node, size());
+  if (next == BullyProcess::Next::lead) promote(node, self.ballot.term + 1);
+  if (next != BullyProcess::Next::ask_above) return;
+  for (NodeId above = node + 1; above < size(); ++above) {
+    simulation_.send(node, above,
+                     {.kind = Kind::election,
+                      .epoch = self.epoch,
+                      .number = self.bully.round(),
+                      .leader = self.follows});
   }
+  set_timer(node, answer_timer, options_.answer_timeout);
 }
 
+// An answer makes the asker wait for the node's leader, which it would never follow if that is older
+// than the one it lost.
+bool LogCluster::may_answer(NodeId node, Reign asker) const {
+  const std::optional<NodeId> leader = leader_of(node);
+  return !leader || !(nodes_[*leader].reign() < asker);
+}
+
+void LogCluster::take_election(NodeId from, NodeId to, const LogClusterMessage& message) {
+  if (!may_answer(to, {message.epoch, message.leader})) return;
+  simulation_.send(to, from, {.kind = Kind::answer, .epoch = epoch(to), .number = message.number});
+  if (leader_of(to)) return;
+  nodes_[to].ballot.enter(message.epoch);
+  start_bully_election(to);
+}
+
+// The node leaves it to the higher one, until could_win() says that no higher one is left.
 void LogCluster::take_answer(NodeId node, const LogClusterMessage& message) {
   Node& self = nodes_[node];
-  if (!self.bully.answered(message.number)) return;
-  set_timer(node, Timer::answer, self.bully.patience(options_.answer_timeout));
+  if (!self.bully.answered(static_cast<std::uint32_t>(message.number))) return;
+  self.bully.settle();
+  self.due[answer_timer] = never;
 }
 
-void LogCluster::act(NodeId node, BullyProcess::Next next) {
-  const Node& self = nodes_[node];
-  switch (next) {
-    case BullyProcess::Next::nothing:
-      break;
-    case BullyProcess::Next::ask_above:
-      for (NodeId above = node + 1; above < size(); ++above) {
-        send(node, above, Kind::election, self.epoch, self.bully.round());
-      }
-      set_timer(node, Timer::answer, self.bully.patience(options_.answer_timeout));
-      break;
-    case BullyProcess::Next::lead:
-      promote(node, self.epoch + 1);
-      break;
-  }
-}
-
-void LogCluster::fence(NodeId node) {
-  // Other nodes that could take over wait until the fencing is done.
-  if (fencing_ && reaches(node, fencing_->by)) return;
-  fencing_ = Fencing{node, now(), now() + options_.fencing_delay};
-  set_timer(node, Timer::fence, options_.fencing_delay);
-}
-
-void LogCluster::power_off_unreachable(NodeId node) {
+// Whatever powers nodes off also issues the epochs, as it would fencing tokens. A node that has missed
+// a takeover could otherwise lead in an epoch that the restarted nodes won't follow.
+void LogCluster::finish_fencing(NodeId node) {
+  std::uint32_t latest = 0;
   for (NodeId other = 0; other < size(); ++other) {
-    if (other != node && up(other) && !reaches(node, other)) simulation_.network().crash(other);
+    latest = std::max(latest, epoch(other));
+    if (!up(other) || reaches(node, other)) continue;
+    network().crash(other);
+    nodes_[other].fenced_by = node;
   }
-  fencing_.reset();
+  promote(node, latest + 1);
+  notice_links();
 }
 
 void LogCluster::promote(NodeId node, std::uint32_t epoch) {
-  Node& self = nodes_[node];
-  self.leads = true;
-  self.stands = false;
-  self.bully.settle();
-  self.epoch = epoch;
-  if (self.ballot.enter(epoch)) self.ballot.voted_for = node;
-  self.follows = node;
-  self.silent_since = simulation::never;
-  self.held.assign(size(), 0);
+  enter_reign(node, {epoch, node});
   elected_ = node;
   elected_at_ = now();
-  elected_apart_ = split_;
-  settled_ = false;
-  broadcast(node);
+}
+
+void LogCluster::enter_reign(NodeId node, Reign reign) {
+  Node& self = nodes_[node];
+  self.epoch = reign.first;
+  self.follows = reign.second;
+  if (self.ballot.enter(self.epoch)) self.ballot.voted_for = self.follows;
+  self.stands = false;
+  self.leads = self.follows == node;
+  self.progress.assign(self.leads ? size() : 0, {});
+  self.committed = 0;
 }
 
 }  // namespace distributed::replication

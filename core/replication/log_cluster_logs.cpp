@@ -9,157 +9,155 @@
 
 namespace distributed::replication {
 
-using election::majority_of;
-using Kind = LogClusterMessage::Kind;
-
-namespace {
-
-bool holds_write(const LogCluster::Log& log, std::uint32_t write) {
-  return std::any_of(log.begin(), log.end(),
-                     [write](const LogClusterEntry& entry) { return entry.write == write; });
+// Under the majority rule, leaders do not compare logs, because the later leader's log wins.
+bool LogCluster::is_syncing() const {
+  if (split() || needs_majority()) return false;
+  return std::count_if(nodes_.begin(), nodes_.end(), [](const Node& node) { return node.leads; }) >
+         1;
 }
 
-}  // namespace
+bool LogCluster::talks_to(NodeId leader, NodeId node) const {
+  if (node == leader || !reaches(leader, node) || !contradiction_.empty()) return false;
+  if (needs_majority()) return true;  // a node that rejects the entries deposes their sender
+  if (is_syncing()) return nodes_[node].leads;
+  return leader_of(node) == leader;
+}
 
-void LogCluster::broadcast(NodeId node) {
-  for (NodeId other = 0; other < size(); ++other) {
-    if (other != node && reaches(node, other)) send_log(node, other, Kind::append, epoch(node));
+bool LogCluster::awaits(NodeId leader, NodeId node) const {
+  if (!talks_to(leader, node)) return false;
+  const Progress& progress = nodes_[leader].progress[node];
+  return is_syncing() || !progress.has_answered || progress.held < log(leader).size();
+}
+
+void LogCluster::replicate(NodeId leader) {
+  Node& self = nodes_[leader];
+  bool is_waiting = false;
+  for (NodeId node = 0; self.leads && node < size(); ++node) {
+    if (!awaits(leader, node)) continue;
+    is_waiting = true;
+    Progress& progress = self.progress[node];
+    const bool was_due = std::exchange(progress.is_due, false);
+    if (is_syncing()) {
+      if (was_due) simulation_.send(leader, node, {.kind = Kind::sync, .epoch = self.epoch});
+    } else if (was_due || progress.sent < self.log.size()) {
+      const std::size_t first = was_due ? progress.held : progress.sent;
+      progress.sent = self.log.size();
+      simulation_.send(
+          leader, node,
+          {.kind = Kind::append,
+           .epoch = self.epoch,
+           .number = first,
+           .log = Log(self.log.begin() + static_cast<std::ptrdiff_t>(first), self.log.end())});
+    }
   }
-  set_timer(node, Timer::repeat, options_.repeat_after);
-}
-
-// Whether the leader can reach the node, and has no acknowledgement yet that the node holds its
-// whole log.
-bool LogCluster::lacks(NodeId leader, NodeId node) const {
-  const Node &self = nodes_[leader], &other = nodes_[node];
-  if (node == leader || !reaches(leader, node)) return false;
-  // Two leaders compare their logs only after the partition heals.
-  if (other.leads && split_ && options_.promotion != Promotion::majority) return false;
-  return other.follows != leader || self.held[node] < self.log.size();
+  keep_timer_while(is_waiting, leader, repeat_timer, options_.repeat_after);
 }
 
 void LogCluster::repeat(NodeId leader) {
-  if (!nodes_[leader].leads || !contradiction_.empty()) return;
-  bool again = false;
   for (NodeId node = 0; node < size(); ++node) {
-    if (!lacks(leader, node)) continue;
-    send_log(leader, node, Kind::append, epoch(leader));
-    again = true;
+    if (awaits(leader, node)) nodes_[leader].progress[node].is_due = true;
   }
-  if (!again) return settle();
-  set_timer(leader, Timer::repeat, options_.repeat_after);
-}
-
-bool LogCluster::caught_up() const {
-  if (!contradiction_.empty()) return true;
-  if (elected_apart_ && !split_ && !settled_) return false;
-  const std::vector<NodeId> leading = leaders();
-  for (const NodeId leader : leading) {
-    for (NodeId node = 0; node < size(); ++node) {
-      if (lacks(leader, node)) return false;
-    }
-  }
-  return split_ || !leading.empty();
-}
-
-void LogCluster::take_append(NodeId from, NodeId to, const LogClusterMessage& message) {
-  const Node& self = nodes_[to];
-  if (self.leads && options_.promotion != Promotion::majority) {
-    compare_leaders();
-  } else if (message.epoch >= std::max(self.epoch, self.ballot.term)) {
-    follow(to, from, message);
-  } else {
-    // Reject the append: this node has seen a later term, whose leader may not have the sender's
-    // entries. The ack tells the sender about that term.
-    send(to, from, Kind::append_ack, self.ballot.term);
-  }
-}
-
-void LogCluster::take_append_ack(NodeId from, NodeId to, const LogClusterMessage& message) {
-  Node& self = nodes_[to];
-  if (!self.leads) return;
-  if (message.epoch > self.epoch && options_.promotion != Promotion::majority) {
-    compare_leaders();
-  } else if (message.epoch > self.epoch) {
-    self.leads = false;
-    self.ballot.enter(message.epoch);
-    network_changed();
-  } else if (message.epoch == self.epoch) {
-    self.held[from] = std::max(self.held[from], std::size_t{message.number});
-    confirm_what_is_safe(to);
-    settle();
-  }
-}
-
-void LogCluster::confirm_what_is_safe(NodeId node) {
-  const Node& self = nodes_[node];
-  const bool counts = options_.promotion == Promotion::majority;
-  std::size_t safe = 0;  // length of the committed prefix
-  for (std::size_t index = 0; index < self.log.size(); ++index) {
-    std::size_t copies = 1;
-    for (const std::size_t held : self.held) copies += held > index;
-    // As in Raft, an entry from an earlier epoch commits only when a later entry from this leader's
-    // epoch is on a majority.
-    const bool settled = copies >= majority_of(size()) && self.log[index].epoch == self.epoch;
-    if (!counts || settled) safe = index + 1;
-  }
-  for (std::size_t index = 0; index < safe; ++index) {
-    if (self.log[index].write == 0) continue;
-    Write& write = writes_[self.log[index].write - 1];
-    if (write.confirmed) continue;
-    write.confirmed = true;
-    send(node, client(), Kind::done, self.epoch, write.number);
-  }
-}
-
-void LogCluster::follow(NodeId node, NodeId leader, const LogClusterMessage& message) {
-  Node& self = nodes_[node];
-  const std::size_t common = common_length(self.log, message.log);
-  // A late or duplicate append from the same leader must not truncate newer entries.
-  const bool outdated = message.epoch == self.epoch && common == message.log.size();
-  if (!outdated) {
-    const Log before = self.log;
-    self.log = message.log;
-    for (std::size_t index = common; index < before.size(); ++index) {
-      const std::uint32_t write = before[index].write;
-      const bool kept = std::any_of(nodes_.begin(), nodes_.end(), [write](const Node& other) {
-        return holds_write(other.log, write);
-      });
-      if (write != 0 && !kept) writes_[write - 1].lost = true;
-    }
-  }
-  self.leads = false;
-  self.stands = false;
-  self.epoch = message.epoch;
-  if (self.ballot.enter(self.epoch)) self.ballot.voted_for = leader;
-  self.follows = leader;
-  self.bully.settle();
-  listen(node);
-  send(node, leader, Kind::append_ack, self.epoch, static_cast<std::uint32_t>(self.log.size()));
-}
-
-void LogCluster::send_log(NodeId from, NodeId to, Kind kind, std::uint32_t epoch) {
-  simulation_.send(from, to, {kind, epoch, 0, log(from)});
 }
 
 void LogCluster::take_write(NodeId node, const LogClusterMessage& message) {
   Node& self = nodes_[node];
-  Write& write = writes_[message.number - 1];
-  if (write.arrived) return;
-  write.arrived = true;
+  const std::size_t index = message.number;
+  if (self.has_seen.size() <= index) self.has_seen.resize(index + 1);
+  if (self.has_seen[index]) return;
+  self.has_seen[index] = true;
+  writes_[index].arrived = true;
   if (!self.leads || !contradiction_.empty()) {
-    write.refused = true;
-    send(node, client(), Kind::refused, self.epoch, write.number);
+    writes_[index].refused = true;
+    simulation_.send(node, client(), {.kind = Kind::refused, .epoch = self.epoch, .number = index});
     return;
   }
-  self.log.push_back({write.number, write.value, node, now(), self.epoch});
-  broadcast(node);
-  confirm_what_is_safe(node);
+  trails_[index].epoch = self.epoch;
+  append(node, {index, message.value, node, now(), self.epoch});
+  replicate(node);
+  commit(node);
+}
+
+void LogCluster::take_append(NodeId from, NodeId to, const LogClusterMessage& message) {
+  const Node& self = nodes_[to];
+  if (needs_majority() && message.epoch < self.ballot.term) {
+    // This node has seen a later term, whose leader may not have the sender's entries.
+    simulation_.send(to, from, {.kind = Kind::append_ack, .epoch = self.ballot.term});
+    return;
+  }
+  const Reign reign{message.epoch, from};
+  if (reign < self.reign() || (self.leads && !needs_majority())) return;
+
+  // Entries that would leave a gap have overtaken others, and the leader will resend them all.
+  const bool is_new_reign = reign != self.reign();
+  if (message.number > (is_new_reign ? 0 : self.log.size())) return;
+  if (is_new_reign) {
+    enter_reign(to, reign);
+    replace_log(to, message.log);
+  }
+  for (std::size_t next = self.log.size() - message.number; next < message.log.size(); ++next) {
+    append(to, message.log[next]);
+  }
+  simulation_.send(to, from,
+                   {.kind = Kind::append_ack, .epoch = self.epoch, .number = self.log.size()});
+}
+
+void LogCluster::take_append_ack(NodeId from, NodeId to, const LogClusterMessage& message) {
+  Node& self = nodes_[to];
+  if (!self.leads || message.epoch < self.epoch) return;
+  if (message.epoch > self.epoch) {
+    self.leads = false;
+    self.ballot.enter(message.epoch);
+    return;
+  }
+  Progress& progress = self.progress[from];
+  progress.has_answered = true;
+  progress.held = std::max(progress.held, message.number);
+  commit(to);
+}
+
+void LogCluster::commit(NodeId leader) {
+  Node& self = nodes_[leader];
+  for (; self.committed < self.log.size(); ++self.committed) {
+    std::size_t copies = 1;
+    for (const Progress& progress : self.progress) copies += progress.held > self.committed;
+    if (needs_majority() && copies < election::majority_of(size())) return;
+    const LogClusterEntry& entry = self.log[self.committed];
+    if (!entry.write) continue;
+    writes_[*entry.write].committed = true;
+    // The client of an inherited entry was talking to an earlier leader.
+    if (Reign{entry.epoch, entry.node} != self.reign()) continue;
+    writes_[*entry.write].confirmed = true;
+    simulation_.send(leader, client(),
+                     {.kind = Kind::done, .epoch = self.epoch, .number = *entry.write});
+  }
+}
+
+void LogCluster::append(NodeId node, const LogClusterEntry& entry) {
+  nodes_[node].log.push_back(entry);
+  if (!entry.write) return;
+  ++trails_[*entry.write].copies;
+  update_lost(*entry.write);
+}
+
+void LogCluster::replace_log(NodeId node, const Log& log) {
+  Log& own = nodes_[node].log;
+  const std::size_t common = common_length(own, log);
+  for (; own.size() > common; own.pop_back()) {
+    const std::optional<std::size_t> write = own.back().write;
+    if (!write) continue;
+    --trails_[*write].copies;
+    update_lost(*write);
+  }
+  for (std::size_t next = common; next < log.size(); ++next) append(node, log[next]);
+}
+
+void LogCluster::update_lost(std::size_t write) {
+  writes_[write].lost = trails_[write].copies == 0 || trails_[write].is_overruled;
 }
 
 void LogCluster::compare_leaders() {
+  if (!is_syncing() || !contradiction_.empty()) return;
   const std::vector<NodeId> leading = leaders();
-  if (split_ || !contradiction_.empty() || leading.size() < 2) return;
   NodeId longest = leading.front();
   for (const NodeId leader : leading) {
     if (log(leader).size() > log(longest).size()) longest = leader;
@@ -167,31 +165,38 @@ void LogCluster::compare_leaders() {
   for (const NodeId leader : leading) {
     if (contradict(log(leader), log(longest))) contradiction_ = leading;
   }
-  if (!contradiction_.empty()) return;
-  // Every log is a prefix of the longest, so the leader with the latest epoch adopts that log.
-  NodeId latest = leading.front();
-  for (const NodeId leader : leading) {
-    if (nodes_[leader].epoch >= nodes_[latest].epoch) latest = leader;
+  if (contradiction_.empty()) unite_leaders(log(longest));
+}
+
+// The newest of the leaders carries on, in a new epoch because its log may change.
+LogCluster::Reign LogCluster::next_reign() const {
+  Reign newest{};
+  for (const NodeId leader : leaders()) newest = std::max(newest, nodes_[leader].reign());
+  return {newest.first + 1, newest.second};
+}
+
+void LogCluster::unite_leaders(const Log& log) {
+  const Reign reign = next_reign();
+  for (const NodeId leader : leaders()) {
+    replace_log(leader, log);
+    enter_reign(leader, reign);
   }
-  nodes_[latest].log = nodes_[longest].log;
-  for (const NodeId leader : leading) nodes_[leader].leads = leader == latest;
-  ++nodes_[latest].epoch;
-  nodes_[latest].held.assign(size(), 0);
-  broadcast(latest);
 }
 
 bool LogCluster::keep_last_write() {
+  notice_links();
   if (contradiction_.empty()) return false;
   LwwRegister<NodeId> last;
   for (const NodeId leader : contradiction_) {
-    const Time written_at = log(leader).empty() ? 0 : log(leader).back().written_at;
-    last.assign(leader, static_cast<std::uint64_t>(written_at), leader);
+    if (log(leader).empty()) continue;
+    last.assign(leader, static_cast<std::uint64_t>(log(leader).back().written_at), leader);
   }
   decide(last.value(), value(last.value()));
   return true;
 }
 
 bool LogCluster::keep(std::int64_t survivor) {
+  notice_links();
   if (contradiction_.empty()) return false;
   std::optional<NodeId> winner;
   for (const NodeId leader : contradiction_) {
@@ -202,42 +207,26 @@ bool LogCluster::keep(std::int64_t survivor) {
 }
 
 void LogCluster::decide(std::optional<NodeId> winner, std::int64_t survivor) {
-  NodeId latest = contradiction_.front();
   std::vector<const Log*> logs;
-  for (const NodeId leader : contradiction_) {
-    if (epoch(leader) >= epoch(latest)) latest = leader;
-    logs.push_back(&log(leader));
-  }
+  for (const NodeId leader : contradiction_) logs.push_back(&log(leader));
   Log all = merged(logs, [](const LogClusterEntry& a, const LogClusterEntry& b) {
-    return a.written_at < b.written_at;
+    if (a.written_at != b.written_at) return a.written_at < b.written_at;
+    return a.node < b.node;
   });
+  std::vector<bool> survives(writes_.size());
+  for (std::size_t index = 0; winner && index < log(*winner).size(); ++index) {
+    if (const auto write = log(*winner)[index].write) survives[*write] = true;
+  }
   for (std::size_t index = common_length(logs); index < all.size(); ++index) {
-    const std::uint32_t write = all[index].write;
-    if (write != 0) writes_[write - 1].lost = !winner || !holds_write(log(*winner), write);
+    const std::optional<std::size_t> write = all[index].write;
+    if (!write || survives[*write]) continue;
+    trails_[*write].is_overruled = true;
+    update_lost(*write);
   }
-  const std::uint32_t next = epoch(latest) + 1;
-  all.push_back({0, survivor, latest, now(), next});
-  for (const NodeId leader : contradiction_) {
-    Node& self = nodes_[leader];
-    self.leads = leader == latest;
-    self.follows = latest;
-    self.epoch = next;
-    self.log = all;
-    self.held.assign(size(), 0);
-  }
-  contradiction_.clear();
-  settled_ = true;
-  broadcast(latest);
-  network_changed();
-}
-
-void LogCluster::settle() {
-  if (split_ || !elected_apart_ || leaders().size() != 1) return;
-  const NodeId leader = leaders().front();
-  for (NodeId node = 0; node < size(); ++node) {
-    if (log(node) != log(leader) || nodes_[node].follows != leader) return;
-  }
-  settled_ = true;
+  const Reign reign = next_reign();
+  all.push_back({std::nullopt, survivor, reign.second, now(), reign.first});
+  unite_leaders(all);
+  react();
 }
 
 }  // namespace distributed::replication

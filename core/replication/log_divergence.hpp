@@ -47,18 +47,20 @@ std::size_t common_length(const std::vector<const std::vector<Entry>*>& logs) {
 template <typename Entry, typename Earlier>
 std::vector<Entry> merged(const std::vector<const std::vector<Entry>*>& logs, Earlier earlier) {
   const std::size_t common = common_length(logs);
-  std::vector<Entry> entries;
-  for (const auto* log : logs) {
-    for (std::size_t index = common; index < log->size(); ++index) {
-      const Entry& entry = (*log)[index];
-      if (std::find(entries.begin(), entries.end(), entry) == entries.end()) {
-        entries.push_back(entry);
-      }
-    }
+  const auto end_of_prefix = static_cast<std::ptrdiff_t>(common);
+  std::vector<Entry> rest;
+  for (const auto* log : logs) rest.insert(rest.end(), log->begin() + end_of_prefix, log->end());
+  stable_sort(rest, earlier);
+
+  std::vector<Entry> entries(logs.front()->begin(), logs.front()->begin() + end_of_prefix);
+  // Equal entries tie in the order, so a duplicate can only be among the latest ties.
+  std::size_t first_tie = common;
+  for (const Entry& entry : rest) {
+    if (first_tie < entries.size() && earlier(entries[first_tie], entry))
+      first_tie = entries.size();
+    const auto ties = entries.begin() + static_cast<std::ptrdiff_t>(first_tie);
+    if (std::find(ties, entries.end(), entry) == entries.end()) entries.push_back(entry);
   }
-  stable_sort(entries, earlier);
-  const std::vector<Entry>& any = *logs.front();
-  entries.insert(entries.begin(), any.begin(), any.begin() + static_cast<std::ptrdiff_t>(common));
   return entries;
 }
 

@@ -43,7 +43,7 @@ std::vector<std::int64_t> values(const LogCluster& story, NodeId node) {
 TEST_CASE("A cluster at rest has one leader and no message on its way", "[replication]") {
   LogCluster story = cluster(Promotion::timeout_only);
   story.advance_to(seconds(1e6));
-  CHECK_FALSE(story.elected_apart());
+  CHECK_FALSE(story.elected());
   CHECK(story.leaders() == std::vector<NodeId>{0});
   for (NodeId node = 0; node < 3; ++node) CHECK(story.silence(node) == 0);
   CHECK(story.in_flight().empty());
@@ -63,8 +63,8 @@ TEST_CASE("A write to the leader is confirmed and copied, one to a replica is re
     CHECK(story.writes()[1].refused);
     CHECK_FALSE(story.writes()[1].confirmed);
     for (NodeId node = 0; node < 3; ++node) CHECK(story.value(node) == 500);
-    CHECK(story.caught_up());
-    CHECK_FALSE(story.settled());  // there was no split to settle
+    CHECK(story.settled());
+    CHECK(story.agrees());
   }
 }
 
@@ -80,7 +80,7 @@ TEST_CASE("Ten seconds after the cut node 1 promotes itself and there are two le
   CHECK(story.silence(0) == 0);
   CHECK(story.leaders() == std::vector<NodeId>{0});
   story.advance_to(seconds(13.3));
-  CHECK((story.elected_apart() && !story.settled()));
+  CHECK((story.elected() && !story.settled()));
   CHECK(story.leaders() == std::vector<NodeId>{0, 1});
   CHECK(story.elected() == NodeId{1});
   CHECK(story.elected_at() == seconds(13.3));
@@ -123,9 +123,9 @@ TEST_CASE("A partition that heals in time changes nothing", "[replication]") {
   story.advance_to(seconds(9));
   CHECK(story.value(1) == 0);
   REQUIRE(story.heal());
-  CHECK_FALSE(story.elected_apart());
+  CHECK_FALSE(story.elected());
   story.advance_to(seconds(60));
-  CHECK_FALSE(story.elected_apart());
+  CHECK_FALSE(story.elected());
   CHECK(story.leaders() == std::vector<NodeId>{0});
   CHECK(story.value(1) == 500);
 }
@@ -141,7 +141,7 @@ TEST_CASE("Two leaders take two writes, and the conflict shows when the network 
   CHECK(values(story, 2) == std::vector<std::int64_t>{750});
   CHECK((story.writes()[0].confirmed && story.writes()[1].confirmed));
   REQUIRE(story.heal());
-  CHECK((story.elected_apart() && !story.settled()));
+  CHECK((story.elected() && !story.settled()));
   const auto syncs = story.in_flight();
   REQUIRE(syncs.size() == 2);
   CHECK((syncs[0].kind == LogClusterMessage::Kind::sync && syncs[0].from == 0 && syncs[0].to == 1));
@@ -150,11 +150,21 @@ TEST_CASE("Two leaders take two writes, and the conflict shows when the network 
   REQUIRE(!story.contradiction().empty());
   CHECK(story.contradiction() == std::vector<NodeId>{0, 1});
   CHECK((story.value(0) == 500 && story.value(1) == 750));
-  // Until the conflict is resolved, no writes are taken and no links are cut.
+  // Until the conflict is resolved, no writes are taken.
   story.write(0, 1);
   story.advance_to(seconds(20));
   CHECK(story.writes()[2].refused);
-  CHECK_FALSE(story.partition({{0}}));
+  CHECK((story.settled() && !story.agrees()));
+}
+
+TEST_CASE("A cut sets a conflict aside until the network is whole again", "[replication]") {
+  LogCluster story = conflict();
+  REQUIRE(story.cut(0, 2));
+  CHECK(story.contradiction().empty());
+  CHECK_FALSE(story.keep(600));
+  REQUIRE(story.restore(0, 2));
+  story.advance_to(seconds(20));
+  CHECK(story.contradiction() == std::vector<NodeId>{0, 1});
 }
 
 TEST_CASE("The last write survives and the other is lost, though it was confirmed",
@@ -162,7 +172,6 @@ TEST_CASE("The last write survives and the other is lost, though it was confirme
   LogCluster story = conflict();
   REQUIRE(story.keep_last_write());
   CHECK_FALSE(story.keep_last_write());
-  CHECK(story.settled());
   CHECK(story.contradiction().empty());
   // If two writes are made in the same instant, that of the higher node survives.
   story.advance_to(seconds(20));
@@ -200,7 +209,7 @@ TEST_CASE("A decision writes any value into every log", "[replication]") {
     story.advance_to(seconds(20));
     for (NodeId node = 0; node < 3; ++node) {
       CHECK(values(story, node) == std::vector<std::int64_t>{500, 750, balance});
-      CHECK(story.log(node).back().write == 0);
+      CHECK_FALSE(story.log(node).back().write);
     }
     CHECK(story.writes()[0].lost == (balance != 500));
     CHECK(story.writes()[1].lost == (balance != 750));
@@ -350,7 +359,8 @@ TEST_CASE("A cluster with a log refuses invalid options", "[replication]") {
   LogCluster story = cluster(Promotion::timeout_only);
   CHECK_THROWS_AS(story.write(3, 1), std::out_of_range);
   CHECK_THROWS_AS(story.partition({{3}}), std::out_of_range);
-  CHECK_FALSE(story.elected_apart());
+  CHECK_FALSE(story.elected());
+  CHECK(story.writes().empty());
   CHECK_THROWS_AS(story.value(3), std::out_of_range);
   CHECK_THROWS_AS(story.role(3), std::out_of_range);
 }

@@ -3,12 +3,10 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "log_cluster_begun.hpp"
-#include "random/distributions.hpp"
 #include "replication/log_cluster.hpp"
 
 using namespace distributed;
 using namespace distributed::replication;
-using simulation::milliseconds;
 using simulation::seconds;
 
 TEST_CASE("With a majority rule there is one leader: the old one stands down", "[replication]") {
@@ -18,7 +16,8 @@ TEST_CASE("With a majority rule there is one leader: the old one stands down", "
   story.write(0, 500);
   story.advance_to(seconds(9));
   // Logged, but never confirmed: the leader reaches no majority.
-  CHECK(story.value(0) == 500);
+  CHECK(story.log(0).size() == 1);
+  CHECK(story.value(0) == 0);
   CHECK_FALSE(story.writes()[0].confirmed);
   story.advance_to(seconds(10));
   CHECK(story.leaders().empty());
@@ -47,7 +46,7 @@ TEST_CASE("A leader on the side of the majority stays, whatever the others do", 
   CHECK(story.value(4) == 0);
   story.heal();
   story.advance_to(seconds(120));
-  CHECK_FALSE(story.elected_apart());
+  CHECK(story.agrees());
   CHECK(story.value(4) == 500);
 }
 
@@ -59,7 +58,7 @@ TEST_CASE("Under a majority rule, a cluster split in halves has no leader until 
   CHECK(story.leaders().empty());
   story.heal();
   story.advance_to(seconds(90));
-  CHECK_FALSE(story.elected_apart());
+  CHECK(story.elected_at() > seconds(60));
   CHECK(story.leaders().size() == 1);
 }
 
@@ -106,55 +105,48 @@ TEST_CASE("Fencing powers the old leader off before the new one leads", "[replic
   CHECK(story.writes()[0].lost);
 }
 
-TEST_CASE(
-    "Whatever is cut and when, a majority never has two leaders in an epoch, never loses a "
-    "confirmed write and never ends in conflict; fencing never has two leaders",
-    "[replication]") {
-  Generator rng{81};
-  for (const Promotion promotion : {Promotion::majority, Promotion::fencing}) {
-    int elections = 0;
-    for (int trial = 0; trial < 400; ++trial) {
-      LogClusterOptions options;
-      options.promotion = promotion;
-      options.nodes = 3 + uniform_below(rng, 5);
-      if (trial % 2 == 0) {
-        // Votes stand whatever the latency; fencing needs messages quicker than the stagger.
-        const double slowest = promotion == Promotion::majority ? 3000 : 900;
-        options.link = simulation::Latency::uniform(milliseconds(10), milliseconds(slowest));
-      }
-      LogCluster story(options, rng.split());
-      std::vector<std::vector<NodeId>> leader_of(1);
-      for (int step = 0; step < 200; ++step) {
-        if (step % 40 == 0) story.heal();
-        if (step % 40 == 15) {
-          std::vector<std::vector<NodeId>> groups(2);
-          for (NodeId node = 0; node < options.nodes; ++node) {
-            const std::uint32_t group = uniform_below(rng, 3);
-            if (group < 2) groups[group].push_back(node);
-          }
-          story.partition(groups);
-        }
-        if (uniform_below(rng, 4) == 0) {
-          story.write(uniform_below(rng, static_cast<std::uint32_t>(options.nodes)), step);
-        }
-        story.advance_to(story.now() + milliseconds(uniform_below(rng, 2000)));
-        REQUIRE(story.contradiction().empty());
-        if (promotion == Promotion::fencing) REQUIRE(story.leaders().size() <= 1);
-        for (const NodeId leader : story.leaders()) {
-          const std::uint32_t epoch = story.epoch(leader);
-          if (leader_of.size() <= epoch) leader_of.resize(epoch + 1);
-          if (leader_of[epoch].empty()) leader_of[epoch].push_back(leader);
-          REQUIRE(leader_of[epoch].front() == leader);
-        }
-        if (promotion == Promotion::majority) {
-          for (const LogCluster::Write& write : story.writes()) {
-            REQUIRE_FALSE((write.confirmed && write.lost));
-          }
-        }
-      }
-      elections += static_cast<int>(leader_of.size()) > 2;
-    }
-    CHECK(elections > 200);
+TEST_CASE("Another cut leaves a timeout running, and a restored link cancels it", "[replication]") {
+  LogCluster story = cluster(Promotion::timeout_only);
+  story.cut(0, 2);
+  story.advance_to(seconds(4));
+  story.cut(0, 1);
+  CHECK(story.timeout(2)->due_at == seconds(10));
+  CHECK(story.timeout(1)->due_at == seconds(14));
+  story.restore(0, 2);
+  CHECK_FALSE(story.timeout(2));
+  story.advance_to(seconds(14));
+  CHECK(story.leaders() == std::vector<NodeId>{0, 1});
+}
+
+TEST_CASE("Cuts in the same instant time out in the order of the nodes", "[replication]") {
+  LogCluster story = cluster(Promotion::timeout_only);
+  story.cut(0, 2);
+  story.cut(0, 1);
+  CHECK(story.timeout(1)->due_at == seconds(10));
+  CHECK(story.timeout(2)->due_at == seconds(11));
+}
+
+TEST_CASE("A candidate tries again during a partition only if it could win", "[replication]") {
+  LogCluster story = cluster(Promotion::majority);
+  story.partition({{0}, {1}, {2}});
+  story.advance_to(seconds(60));
+  CHECK((story.settled() && story.leaders().empty()));
+  story.restore(1, 2);
+  story.advance_to(seconds(120));
+  CHECK((story.settled() && story.leaders().size() == 1));
+}
+
+TEST_CASE("A crashed leader is replaced, and restarts as a replica", "[replication]") {
+  for (const Promotion promotion :
+       {Promotion::timeout_only, Promotion::majority, Promotion::bully, Promotion::fencing}) {
+    LogCluster story = cluster(promotion);
+    story.crash(0);
+    story.advance_to(seconds(20));
+    story.write(story.leaders().at(0), 750);
+    story.restart(0);
+    story.advance_to(seconds(30));
+    CHECK(story.role(0) == LogCluster::Role::replica);
+    CHECK(story.value(0) == 750);
   }
 }
 

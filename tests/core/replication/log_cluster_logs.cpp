@@ -29,14 +29,13 @@ TEST_CASE("A log that is lost on its way is sent again", "[replication]") {
   story.write(0, 500);
   story.advance_to(milliseconds(500));
   REQUIRE(drop(story, Kind::append) == 2);
-  CHECK(story.quiet() == false);
-  CHECK_FALSE(story.caught_up());
+  CHECK_FALSE(story.settled());
   story.advance_to(milliseconds(1300));
   CHECK(story.value(1) == 0);
   story.advance_to(seconds(3));
   for (NodeId node = 0; node < 3; ++node) CHECK(story.value(node) == 500);
-  CHECK(story.caught_up());
-  CHECK(story.quiet());
+  CHECK(story.settled());
+  CHECK(story.agrees());
 }
 
 TEST_CASE("With a majority rule a write waits until its log has come through", "[replication]") {
@@ -71,9 +70,9 @@ TEST_CASE("Leaders whose sync is lost compare their logs a little later", "[repl
   story.advance_to(seconds(15));
   story.heal();
   REQUIRE(drop(story, Kind::sync) == 2);
-  CHECK_FALSE(story.caught_up());
+  CHECK_FALSE(story.settled());
   story.advance_to(milliseconds(15900));
-  CHECK((story.elected_apart() && !story.settled()));
+  CHECK((story.elected() && !story.settled()));
   story.advance_to(seconds(20));
   CHECK(!story.contradiction().empty());
   // Nobody stands down before it is decided which write wins.
@@ -98,10 +97,10 @@ TEST_CASE("Whichever acknowledgements are lost, the split is resolved in the end
       dropped += drop(story, Kind::append_ack);
     }
     CHECK(dropped > 1);
-    CHECK((story.elected_apart() && !story.settled()));
+    CHECK((story.elected() && !story.settled()));
     story.advance_to(seconds(30));
     CHECK(story.settled());
-    CHECK(story.caught_up());
+    CHECK(story.agrees());
   }
 }
 
@@ -122,4 +121,42 @@ TEST_CASE("A run is settled once the first node, too, has the leader's log", "[r
   story.advance_to(seconds(25));
   CHECK(story.value(0) == 750);
   CHECK(story.settled());
+}
+
+TEST_CASE("A lost write isn't pending again when its node is reelected", "[replication]") {
+  LogCluster story = cluster(Promotion::majority);
+  const auto wait = [&] { story.advance_to(story.now() + seconds(60)); };
+  story.partition({{0}, {1, 2}});
+  const std::size_t write = story.write(0, 100);
+  wait();
+  story.heal();
+  wait();
+  story.partition({{0, 2}, {1}});
+  wait();
+  REQUIRE(story.leaders() == std::vector<NodeId>{0});
+  CHECK(story.writes()[write].lost);
+  CHECK_FALSE(story.pending(story.writes()[write]));
+}
+
+TEST_CASE("Replication resumes when a link is restored through network()", "[replication]") {
+  LogCluster story = cluster(Promotion::timeout_only);
+  story.network().cut(0, 1);
+  story.write(0, 500);
+  story.advance_to(seconds(5));
+  story.network().restore(0, 1);
+  CHECK_FALSE(story.settled());
+  CHECK(story.next_event() == story.now());
+  story.advance_to(seconds(100));
+  CHECK((story.settled() && story.agrees() && story.value(1) == 500));
+}
+
+TEST_CASE("A new leader commits the entries that it inherits", "[replication]") {
+  LogCluster story = cluster(Promotion::majority);
+  story.write(0, 500);
+  story.advance_to(milliseconds(900));  // the replicas have it, but their acks are in flight
+  story.crash(0);
+  CHECK(story.value(1) == 0);
+  story.advance_to(seconds(20));
+  CHECK(story.value(1) == 500);
+  CHECK((story.writes()[0].committed && !story.writes()[0].confirmed));
 }
