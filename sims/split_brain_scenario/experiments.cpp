@@ -44,12 +44,4 @@ void compare_policies(const Canvas& canvas, const Box&, const SplitBrainScenario
       std::move(table)};
 }
 
-void list_guarantees(const Canvas& canvas, const Box&, const SplitBrainScenario&) {
-  Table table{{{texts::column_policy}, {texts::column_guarantee}}};
-  for (std::size_t rule = 0; rule < std::size(texts::rules); ++rule) {
-    table.push_back({{texts::promotions[rule].label}, {texts::rules[rule]}});
-  }
-  canvas.answer() = {{texts::promises_finding}, std::move(table)};
-}
-
 }  // namespace microsims::split_brain

@@ -1,5 +1,5 @@
 #pragma once
-// The tables under Experiments.
+// The table under Experiments.
 
 #include "split_brain_scenario/model/model.hpp"
 #include "stage/draw/canvas.hpp"
@@ -8,6 +8,5 @@ namespace microsims::split_brain {
 
 /// How each failover policy handles the chosen partition.
 void compare_policies(const Canvas& canvas, const Box& box, const SplitBrainScenario& model);
-void list_guarantees(const Canvas& canvas, const Box& box, const SplitBrainScenario& model);
 
 }  // namespace microsims::split_brain

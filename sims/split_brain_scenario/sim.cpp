@@ -12,11 +12,7 @@ namespace {
 using namespace split_brain;
 
 constexpr Question questions[] = {
-    {.id = "rules", .words = texts::ask_rules, .answer = draw_with_model<compare_policies>},
-    {.id = "promises",
-     .words = texts::ask_promises,
-     .answer = draw_with_model<list_guarantees>,
-     .is_listed = false}};
+    {.id = "rules", .words = texts::ask_rules, .answer = draw_with_model<compare_policies>}};
 
 constexpr Named moments[] = {{"elected", texts::moment_elected},
                              {"powered-off", texts::moment_fenced},
@@ -36,7 +32,6 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, SceneView>(
      .questions = questions,
      .tasks = story,
      .moments = moments,
-     .defaults = "retry-writes=true&free-play=true",
      .has_board = true,
      .shows = show(Layout::specified, Part::client_a, Part::client_b),
      .is_specified = true});

@@ -13,33 +13,24 @@ using namespace tasks;
 
 constexpr int cuts_among_five = 3;
 
-// The latest reply that Ann or Ben got, or else the narrator's status line.
+// The narrator's news, unless that would take the place of a puzzle's rules.
 Status progress(const Attempt& attempt, const SplitBrainScenario& model, const Outcome& outcome) {
-  if (attempt.marks.empty()) return {};
-  if (outcome.is_healing) return note(texts::still_cut, {{"count", outcome.cuts.size()}});
-  // A note would take the place of a puzzle's rules.
-  if (outcome.is_cutting) return outcome.settings.by_hand ? Status{} : note(texts::keep_cutting);
-  if (outcome.is_over && !outcome.is_moving) return note(texts::cut_again);
-  // A timer that is running is more recent news, and so is a heal.
-  const bool is_about_writes = outcome.is_fresh || (outcome.is_split && outcome.is_decided);
-  if (is_about_writes && !outcome.writes.empty()) {
-    const ClientWrite& last = outcome.writes.back();
-    const Fate fate = outcome.clients[last.client].fate;
-    if (fate != Fate::confirmed && fate != Fate::refused) return {};
-    const std::string node = node_name(last.at);
-    if (fate == Fate::confirmed)
-      return note(texts::write_taken,
-                  {{"node", node}, {"write", texts::transactions[last.client]}});
-    const Text refusal =
-        outcome.nodes[last.at].lacks_majority ? texts::without_majority : texts::has_refused;
-    return note(refusal, {{"node", node}, {"client", texts::people[last.client]}});
-  }
-  if (outcome.is_fresh) return {};
+  if (attempt.marks.empty() || outcome.is_fresh) return {};
+  const bool is_planning =
+      outcome.settings.by_hand && !outcome.is_electing() && !outcome.journal.has_timed_out;
+  if (is_planning) return {};
+  if (outcome.latest_writer && outcome.clients[*outcome.latest_writer].fate == Fate::under_way)
+    return {};
   return {Status::Kind::note, {}, narrator().status_line(model).news};
 }
 
 std::string new_leader(const Outcome& outcome) {
-  return node_name(outcome.elected.value_or(0));
+  return node_name(outcome.journal.elected.value_or(0));
+}
+
+// Whether a replica has timed out, and nobody is left who could take over.
+bool is_election_over(const Outcome& outcome) {
+  return outcome.journal.has_timed_out && outcome.election == Election::none;
 }
 
 Status wrong_policy(Promotion wanted) {
@@ -52,7 +43,6 @@ Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
     return won(outcome.cuts.size() == 1 ? texts::split_result_partial : texts::split_result,
                {{"leader", new_leader(outcome)}});
   }
-  if (outcome.is_cutting && !outcome.can_start_timeout) return note(texts::all_hear_leader);
   return progress(attempt, model, outcome);
 }
 
@@ -60,7 +50,7 @@ Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 // the start's "...", and a little longer.
 std::string same_partition(const SplitBrainScenario& model, std::string_view wait) {
   const Outcome outcome = model.outcome();
-  const std::vector<NodeId> side = outcome.journal.sides.with_node_1();
+  const std::vector<NodeId>& side = outcome.nodes[0].reaches;
   if (outcome.settings.nodes() != 3 || side.size() != 2) return {};
   return phrase({"beside-", side[1] + 1, "=true partition ", wait});
 }
@@ -86,6 +76,8 @@ Status diverge_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   const Outcome outcome = model.outcome();
   if (outcome.in_conflict()) return note(texts::resolve_choose);
+  if (outcome.is_split && !attempt.marks.empty())
+    return note(texts::still_cut, {{"count", outcome.cuts.size()}});
   if (!outcome.is_resolved()) return progress(attempt, model, outcome);
   const std::int64_t balance = outcome.stored_balance;
   if (balance == balance_of_both) return won(texts::resolve_result);
@@ -96,15 +88,29 @@ Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
                {"write", texts::transactions[outcome.first_loser.value_or(0)]}});
 }
 
+// Whether the election that a client's write came too early for is over.
+bool must_write_again(int client, const Outcome& outcome) {
+  const std::optional<ClientWrite>& write = outcome.clients[client].write;
+  return write && !write->is_current && !outcome.latest_writer && outcome.is_split &&
+         is_election_over(outcome);
+}
+
 Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   const Outcome outcome = model.outcome();
   if (!outcome.has_policy(Promotion::majority)) return wrong_policy(Promotion::majority);
   for (const int served : {0, 1}) {
-    if (outcome.clients[served].fate == Fate::confirmed &&
-        outcome.clients[1 - served].fate == Fate::refused) {
+    const ClientState& winner = outcome.clients[served];
+    const ClientState& loser = outcome.clients[1 - served];
+    if (winner.fate != Fate::confirmed || loser.fate != Fate::refused) continue;
+    if (!outcome.nodes[winner.write->at].lacks_majority &&
+        outcome.nodes[loser.write->at].lacks_majority) {
       return won(texts::majority_result,
                  {{"served", texts::people[served]}, {"refused", texts::people[1 - served]}});
     }
+  }
+  for (const int client : {0, 1}) {
+    if (must_write_again(client, outcome))
+      return note(texts::write_again, {{"client", texts::people[client]}});
   }
   return progress(attempt, model, outcome);
 }
@@ -112,8 +118,10 @@ Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 Status fence_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   const Outcome outcome = model.outcome();
   if (!outcome.has_policy(Promotion::fencing)) return wrong_policy(Promotion::fencing);
-  if (outcome.nodes[0].is_up() || outcome.clients[0].fate != Fate::unanswered)
+  if (outcome.nodes[0].is_up() || outcome.clients[0].fate != Fate::unanswered) {
+    if (must_write_again(0, outcome)) return note(texts::write_again, {{"client", texts::ann}});
     return progress(attempt, model, outcome);
+  }
   return won(texts::fence_result,
              {{"leader", new_leader(outcome)}, {"nodes", names_of(outcome.nodes_in(Role::down))}});
 }
@@ -121,18 +129,18 @@ Status fence_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 // Once the cuts are spent and can't win, the learner may still run them to see why.
 Status warn_if_out_of_cuts(const Outcome& outcome, Status warning) {
   if (std::ssize(outcome.cuts) < cuts_among_five) return {};
-  return outcome.can_start_timeout ? std::move(warning) : lost(texts::no_timeout);
+  return outcome.election == Election::held ? std::move(warning) : lost(texts::no_timeout);
 }
 
 Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   const Outcome outcome = model.outcome();
-  if (outcome.elected) return won(texts::depose_result, {{"leader", new_leader(outcome)}});
+  if (outcome.journal.elected) return won(texts::depose_result, {{"leader", new_leader(outcome)}});
   const std::size_t reached = outcome.nodes[0].reaches.size();
-  if (outcome.is_decided) {
+  if (is_election_over(outcome)) {
     return lost(texts::depose_survived,
                 {{"reached", reached}, {"node", node_name(outcome.clients[1].target)}});
   }
-  if (outcome.is_cutting && !outcome.nodes[0].lacks_majority)
+  if (outcome.is_split && !outcome.is_electing() && !outcome.nodes[0].lacks_majority)
     return warn_if_out_of_cuts(outcome, miss(texts::depose_wasted, {{"reached", reached}}));
   return progress(attempt, model, outcome);
 }
@@ -143,14 +151,11 @@ Status triple_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   if (leaders.size() > 2) return won(texts::triple_result, {{"leaders", names_of(leaders)}});
   // The cuts must form a triangle between Node 1 and two replicas.
   int cut_replicas = 0;
-  int waiting = 0;
-  for (NodeId node = 1; node < max_nodes; ++node) {
+  for (NodeId node = 1; node < max_nodes; ++node)
     cut_replicas += outcome.nodes[node].reaches.size() < max_nodes;
-    waiting += outcome.nodes[node].is_timing_out;
-  }
-  if (outcome.is_decided && waiting == 0)
+  if (is_election_over(outcome))
     return lost(texts::triple_too_few, {{"leader", new_leader(outcome)}});
-  if (outcome.is_cutting && cut_replicas > 2)
+  if (!outcome.is_electing() && cut_replicas > 2)
     return warn_if_out_of_cuts(outcome, miss(texts::triple_wasted));
   return progress(attempt, model, outcome);
 }
@@ -164,7 +169,8 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
   }
   if (!outcome.nodes[1].log.empty() && !outcome.nodes[2].log.empty())
     return lost(texts::lose_replicated);
-  if (outcome.is_cutting && !outcome.can_start_timeout) return lost(texts::lose_wasted);
+  if (outcome.is_split && !outcome.journal.elected && outcome.election == Election::none)
+    return lost(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
     return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model, outcome);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
@@ -174,18 +180,16 @@ Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 
 }  // namespace
 
-// Every task turns off Sim::defaults, because a replay opens in its task only if their settings match.
 const tasks::Story& story() {
   static const tasks::Story story{
       .steps =
           {{.texts = texts::tasks::split(),
-            .settings = "hold-writes=true&eager-timer=true&retry-writes=false&free-play=false",
             .controls = "cut-*,heal,heal-*",
             .shows = show(Layout::nodes),
             .goal = goal<split_goal>,
             .solution = "cut-1-2 +500 cut-1-3 @elected +1400"},
            {.texts = texts::tasks::diverge(),
-            .settings = "by-hand=true&retry-writes=false&free-play=false",
+            .settings = "by-hand=true",
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+12000"); },
@@ -195,7 +199,6 @@ const tasks::Story& story() {
             .goal = goal<diverge_goal>,
             .solution = "write-a ... +600 write-b ..."},
            {.texts = texts::tasks::resolve(),
-            .settings = "retry-writes=false&free-play=false",
             .start = "partition ...",
             .carry =
                 [](const SplitBrainScenario& model) { return same_partition(model, "+17000"); },
@@ -205,24 +208,21 @@ const tasks::Story& story() {
             .solution = "heal ... +600 resolve-lww ... +2500 choose-again +600 manual-balance=650 "
                         "+600 resolve-manual ..."},
            {.texts = texts::tasks::majority(),
-            .settings = "promotion=majority&hold-writes=true&retry-writes=false&free-play=false",
-            .former_settings = "promotion=majority&retry-writes=false&free-play=false",
+            .settings = "promotion=majority",
             .controls = "cut-*,heal,heal-*,write-*",
             .shows = show(Layout::bank, Part::client_a, Part::client_b),
             .correct = 2,
             .goal = goal<majority_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ... write-b ..."},
            {.texts = texts::tasks::fence(),
-            .settings = "promotion=fencing&hold-writes=true&retry-writes=false&free-play=false",
-            .former_settings = "promotion=fencing&retry-writes=false&free-play=false",
+            .settings = "promotion=fencing",
             .controls = "cut-*,heal,heal-*,write-a",
             .shows = show(Layout::bank, Part::client_a),
             .correct = 2,
             .goal = goal<fence_goal>,
             .solution = "cut-1-2 +500 cut-1-3 ... write-a ..."}},
       .puzzles = {{.texts = texts::tasks::depose(),
-                   .settings =
-                       "promotion=majority&nodes=5&by-hand=true&retry-writes=false&free-play=false",
+                   .settings = "promotion=majority&nodes=5&by-hand=true",
                    .controls = "cut-*,start-timeout",
                    .shows = show(Layout::nodes),
                    .goal = goal<depose_goal>,
@@ -230,7 +230,7 @@ const tasks::Story& story() {
                    .budget = {"cut-*", cuts_among_five},
                    .depth = 4},
                   {.texts = texts::tasks::triple(),
-                   .settings = "nodes=5&by-hand=true&retry-writes=false&free-play=false",
+                   .settings = "nodes=5&by-hand=true",
                    .controls = "cut-*,start-timeout",
                    .shows = show(Layout::nodes),
                    .goal = goal<triple_goal>,
@@ -238,7 +238,7 @@ const tasks::Story& story() {
                    .budget = {"cut-*", cuts_among_five},
                    .depth = 4},
                   {.texts = texts::tasks::lose(),
-                   .settings = "promotion=fencing&by-hand=true&retry-writes=false&free-play=false",
+                   .settings = "promotion=fencing&by-hand=true",
                    .controls = "cut-*,write-a,start-timeout,heal",
                    .shows = show(Layout::bank, Part::client_a, Part::heal_chip, Part::damage),
                    .goal = goal<lose_goal>,

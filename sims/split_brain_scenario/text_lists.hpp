@@ -31,8 +31,5 @@ constexpr const char* keep_ids[] = {"resolve-a", "resolve-b"};
 constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {"down", role_down}};
 constexpr Text fates[] = {fate_unsent, fate_under_way, fate_confirmed, fate_refused,
                           fate_unanswered};
-/// What each failover policy guarantees.
-constexpr Text rules[] = {rule_timeout_promise, rule_majority_promise, rule_bully_promise,
-                          rule_fencing_promise};
 
 }  // namespace microsims::split_brain_scenario_texts

@@ -55,7 +55,6 @@ test('tapping a cut link heals that link, and the leaders sync once both are hea
 });
 
 test('Ann writes at the first tap, and a cut continues the run', async ({ page }) => {
-  await open(page, '?paused=1&free-play=true');
   await target(page, 'write-a').click();
   await expect.poll(() => commands(page)).toBe(1);
   await advance(page, 10);
@@ -63,18 +62,6 @@ test('Ann writes at the first tap, and a cut continues the run', async ({ page }
   await expect.poll(() => commands(page)).toBe(2);
   await advance(page, 30);
   expect((await state(page)).nodes).toMatchObject([{ role: 'leader', balance: 500 }, { role: 'leader', balance: 500 }, { balance: 500 }]);
-});
-
-test('with replay-cuts, one cut starts a run of its own, and another policy replays it', async ({ page }) => {
-  await open(page, '?paused=1&replay-cuts=true');
-  const roles = async () => (await state(page)).nodes.map(({ role }) => role);
-  await target(page, 'cut-1-2').click();
-  await expect.poll(() => commands(page)).toBe(1);
-  await advance(page, 30);
-  expect(await roles()).toEqual(['leader', 'leader', 'replica']);
-  await page.getByRole('combobox', { name: texts.rule }).selectOption({ label: texts.promotion_fencing });
-  await advance(page, 30);
-  expect(await roles()).toEqual(['down', 'leader', 'replica']);
 });
 
 test('a red line cuts off Node 1, and Node 2 turns gold after 10 seconds', async ({ page }) => {

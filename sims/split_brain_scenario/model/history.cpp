@@ -1,96 +1,140 @@
-// What the timeline and the Messages tab show: the events, the lanes and the messages.
+// What is noted after each of the cluster's steps: the journal, and the events, lanes and messages that the timeline
+// and the Messages tab show.
 
 #include <algorithm>
 #include <utility>
 
 #include "split_brain_scenario/model/model.hpp"
+#include "split_brain_scenario/model/timing.hpp"
 
 namespace microsims::split_brain {
 
-void SplitBrainScenario::record_new_events(Milliseconds at) {
-  const auto once = [&](bool happened, MarkKind kind, const char* id, const std::string& words,
-                        int lane = nobody, std::string_view about = "") {
-    const std::string event = phrase({"[", id, " ", lane, " ", about, "]"});
-    if (!happened || episode_.events.find(event) != event.npos) return false;
-    episode_.events += event;
-    record_.mark(at, kind, id, words, lane);
-    return true;
-  };
-  const std::string round = phrase({episode_.round});
-  const NodeId first = journal_.timed_node;
-  once(protocol_.split() && timer() >= heartbeat_timeout, MarkKind::act, "timeout",
-       fill(texts::heard_no_heartbeat, {{"node", node_name(first)}}), lane_of_node(first), round);
-  record_role_changes(at);
-  if (const auto elected = protocol_.elected()) {
-    once(true, MarkKind::elected, "elected",
-         fill(texts::was_elected, {{"node", node_name(*elected)}}), lane_of_node(*elected), round);
+void SplitBrainScenario::record_new_events(Milliseconds) {
+  std::optional<Countdown>& countdown = run_.countdown;
+  if (countdown && !countdown->has_expired && protocol_.now() >= countdown->timeout.due_at) {
+    countdown->has_expired = true;
+    run_.journal.has_timed_out = true;
+    mark_node(MarkKind::act, "timeout", texts::heard_no_heartbeat, countdown->node);
   }
+  note_roles();
+  note_election();
+  note_countdown();
+  note_writes();
+  note_recovery();
+}
+
+void SplitBrainScenario::mark_node(MarkKind kind, const char* id, Text words, NodeId node) {
+  mark(kind, id, fill(words, {{"node", node_name(node)}}), lane_of_node(node));
+}
+
+void SplitBrainScenario::note_roles() {
+  Journal& journal = run_.journal;
+  const std::vector<NodeId> leaders = protocol_.leaders();
+  for (const NodeId node : nodes_up_to(settings_.nodes())) {
+    const Role role = protocol_.role(node);
+    const Role before = std::exchange(run_.roles[node], role);
+    if (role == before) continue;
+    run_.first_current = run_.requests.size();
+    if (role == Role::down) {
+      mark_node(MarkKind::cut, "powered-off", texts::powered_off, node);
+    } else if (before == Role::down) {
+      mark_node(MarkKind::heal, "powered-on", texts::powered_on, node);
+    } else if (before == Role::leader && (protocol_.split() || leaders.empty())) {
+      mark_node(MarkKind::cut, "stood-down", texts::stood_down, node);
+      journal.was_deposed = leaders.empty() && !lacks_majority(node);
+    } else if (before == Role::leader) {
+      mark(
+          MarkKind::act, "followed",
+          fill(texts::follows, {{"node", node_name(node)}, {"leader", node_name(leaders.front())}}),
+          lane_of_node(node));
+    }
+  }
+  journal.most_leaders = std::max(journal.most_leaders, leaders.size());
+  const auto down = std::count(run_.roles.begin(), run_.roles.end(), Role::down);
+  if (2 * static_cast<std::size_t>(down) > settings_.nodes()) journal.has_fenced_majority = true;
+}
+
+void SplitBrainScenario::note_election() {
+  if (std::exchange(run_.elected_at, protocol_.elected_at()) == protocol_.elected_at()) return;
+  Journal& journal = run_.journal;
+  journal.elected_after = timer();
+  journal.elected = protocol_.elected();
+  journal.was_deposed = false;
+  run_.countdown.reset();
+  mark_node(MarkKind::elected, "elected", texts::was_elected, *journal.elected);
+  const Time soon = protocol_.now() + pause_after_election;
+  if (run_.writes_due[0] != never && soon < run_.writes_due[0]) schedule_writes(soon);
+}
+
+// The timer stays with a node until its election is over, and then goes to the one that will time out next.
+void SplitBrainScenario::note_countdown() {
+  std::optional<Countdown>& countdown = run_.countdown;
+  if (countdown && countdown->has_expired) {
+    if (protocol_.electing()) return;
+    if (!protocol_.leader_of(countdown->node))
+      mark_node(MarkKind::lost, "not-elected", texts::was_not_elected, countdown->node);
+  }
+  countdown.reset();
+  for (const NodeId node : nodes_up_to(settings_.nodes())) {
+    const auto next = protocol_.timeout(node);
+    if (next && (!countdown || next->due_at < countdown->timeout.due_at))
+      countdown = Countdown{node, *next};
+  }
+  if (countdown) run_.timed_node = countdown->node;
+}
+
+void SplitBrainScenario::note_writes() {
   for (const ClientWrite& write : writes()) {
-    const auto& [number, client, is_retry, name, node, balance, fate, lost] = write;
-    const std::string id = phrase({number});
-    const std::string taker = node_name(node);
-    const int lane = lane_of_node(node);
-    bool is_news = once(
-        fate == Fate::confirmed, MarkKind::write, "write-confirmed",
-        fill(texts::has_confirmed, {{"node", taker}, {"write", name}, {"balance", money(balance)}}),
-        lane, id);
-    is_news |= once(fate == Fate::refused, MarkKind::lost, "write-refused",
-                    fill(texts::event_refused, {{"node", taker}, {"write", name}}), lane, id);
-    is_news |= once(fate == Fate::unanswered, MarkKind::lost, "write-unanswered",
-                    fill(texts::event_unanswered, {{"write", name}}), client, id);
-    if (is_news) journal_.latest_writer = client;
-    once(lost, MarkKind::lost, "write-lost", fill(texts::event_lost, {{"write", name}}), nobody,
-         id);
+    Request& request = run_.requests[write.index];
+    for (NodeId node = 0; node < protocol_.size(); ++node) {
+      if (holds(node, write.index)) request.holders[node] = true;
+    }
+    const auto words = [&write](Text sentence) {
+      return fill(sentence, {{"node", node_name(write.at)},
+                             {"write", write.name},
+                             {"balance", money(write.balance)}});
+    };
+    if (std::exchange(request.marked_fate, write.fate) != write.fate) {
+      const int lane = lane_of_node(write.at);
+      if (write.fate == Fate::confirmed)
+        mark(MarkKind::write, "write-confirmed", words(texts::has_confirmed), lane);
+      if (write.fate == Fate::refused)
+        mark(MarkKind::lost, "write-refused", words(texts::event_refused), lane);
+      if (write.fate == Fate::unanswered)
+        mark(MarkKind::lost, "write-unanswered", words(texts::event_unanswered), write.client);
+    }
+    if (write.lost && !std::exchange(request.is_marked_lost, true))
+      mark(MarkKind::lost, "write-lost", words(texts::event_lost));
   }
-  const bool has_stood = !journal_.is_live || (journal_.waiting.any() && is_leaderless(first));
-  once(is_decided() && has_stood && !protocol_.elected(), MarkKind::lost, "not-elected",
-       fill(texts::was_not_elected, {{"node", node_name(first)}}), lane_of_node(first), round);
-  once(in_conflict(), MarkKind::conflict, "conflict",
-       fill(texts::contradict, {{"nodes", names_of(protocol_.contradiction())}}), nobody, round);
-  if (!is_over()) return;
-  // In free play, this would only repeat each write's acknowledgment.
-  const bool is_recovery = !journal_.is_live || !journal_.latest_writer;
-  once(is_recovery && protocol_.caught_up(), MarkKind::settled, "settled",
-       fill(texts::agree_on, {{"nodes", names_of(nodes_up_to(settings_.nodes()))},
-                              {"balance", money(protocol_.value(0))}}),
-       nobody, phrase({round, " ", protocol_.value(0)}));
-  // Only the standard episode can be compared across policies.
-  if (!journal_.is_custom && !journal_.is_live && !settings_.writes_by_hand())
+}
+
+void SplitBrainScenario::note_recovery() {
+  const bool was_in_conflict = std::exchange(run_.was_in_conflict, in_conflict());
+  if (in_conflict() && !was_in_conflict) {
+    mark(MarkKind::conflict, "conflict",
+         fill(texts::contradict, {{"nodes", names_of(protocol_.contradiction())}}));
+  }
+  if (protocol_.split() || protocol_.leaders().size() != 1) return;
+  Journal& journal = run_.journal;
+  if (protocol_.agrees() || journal.resolution != Resolution::none) journal.is_recovering = false;
+  if (journal.is_recovering) return;
+
+  if (protocol_.settled() && !std::exchange(run_.is_agreement_marked, true)) {
+    mark(MarkKind::settled, "settled",
+         fill(texts::agree_on, {{"nodes", names_of(nodes_up_to(settings_.nodes()))},
+                                {"balance", money(stored_balance())}}));
+  }
+  const auto is_specified = [](const Request& request) { return request.cause != Cause::reader; };
+  const auto first = run_.requests.begin() + static_cast<std::ptrdiff_t>(journal.first_write);
+  if (run_.requests.end() - first >= 2 && std::all_of(first, run_.requests.end(), is_specified))
     past_results_[static_cast<std::size_t>(settings_.promotion)] = result();
 }
 
-void SplitBrainScenario::record_role_changes(Milliseconds at) {
-  const auto leaders = protocol_.leaders();
-  const std::string leader = leaders.empty() ? "" : node_name(leaders.front());
-  for (const NodeId node : nodes_up_to(settings_.nodes())) {
-    const auto mark = [&](MarkKind kind, const char* id, Text words) {
-      record_.mark(at, kind, id, fill(words, {{"node", node_name(node)}, {"leader", leader}}),
-                   lane_of_node(node));
-    };
-    const Role role = protocol_.role(node);
-    const Role before = std::exchange(episode_.roles[node], role);
-    if (role == before) continue;
-    journal_.latest_writer.reset();
-    if (role == Role::down) {
-      episode_.fencers[node] = protocol_.elected().value_or(0);
-      mark(MarkKind::cut, "powered-off", texts::powered_off);
-    } else if (before == Role::down) {
-      mark(MarkKind::heal, "powered-on", texts::powered_on);
-    } else if (before == Role::leader) {
-      protocol_.split() || leaders.empty() ? mark(MarkKind::cut, "stood-down", texts::stood_down)
-                                           : mark(MarkKind::act, "followed", texts::follows);
-    }
-  }
-  const auto down = std::count(episode_.roles.begin(), episode_.roles.end(), Role::down);
-  if (2 * static_cast<std::size_t>(down) > settings_.nodes()) journal_.has_fenced_majority = true;
-}
-
+// A node takes one write at a time, so this is the one that its messages are about. Requires a write to it.
 std::size_t SplitBrainScenario::latest_write_to(NodeId node) const {
-  std::size_t latest = 0;
-  for (const LogCluster::Write& write : protocol_.writes()) {
-    if (write.at == node) latest = write.number;
-  }
-  return latest;
+  std::size_t write = protocol_.writes().size() - 1;
+  while (protocol_.writes()[write].at != node) --write;
+  return write;
 }
 
 std::vector<Lane> SplitBrainScenario::lanes() const {
@@ -99,7 +143,7 @@ std::vector<Lane> SplitBrainScenario::lanes() const {
 
 int SplitBrainScenario::lane_of(NodeId node, NodeId other) const {
   if (node != protocol_.client()) return lane_of_node(node);
-  return client_of(journal_.is_live ? latest_write_to(other) : protocol_.writes().size(), other);
+  return run_.requests[latest_write_to(other)].client;
 }
 
 std::vector<MessageKind> SplitBrainScenario::message_kinds() const {
@@ -107,13 +151,8 @@ std::vector<MessageKind> SplitBrainScenario::message_kinds() const {
 }
 
 bool SplitBrainScenario::refused(const Message& message) const {
-  const auto& writes = protocol_.writes();
   if (message.kind != static_cast<int>(LogClusterMessage::Kind::write)) return false;
-  if (journal_.is_live) return writes[latest_write_to(node_of_lane(message.to)) - 1].refused;
-  if (latest_retrier()) return writes.back().refused;
-  return std::any_of(writes.begin(), writes.end(), [&](const LogCluster::Write& write) {
-    return write.refused && lane_of_node(write.at) == message.to;
-  });
+  return protocol_.writes()[latest_write_to(node_of_lane(message.to))].refused;
 }
 
 std::optional<std::string> SplitBrainScenario::why_fault_not_allowed(const Message& message,

@@ -44,6 +44,10 @@ std::string about_sides(Text sentence, const Sides& sides) {
               {{"here", names_of(sides.with_node_1())}, {"there", names_of(sides.across())}});
 }
 
+std::string about_link(Text sentence, NodePair link) {
+  return fill(sentence, {{"a", link.first + 1}, {"b", link.second + 1}});
+}
+
 std::string full_entry(const LogEntry& entry) {
   const Text decision =
       entry.resolution == Resolution::manual ? texts::manual_resolution : texts::last_write_wins;

@@ -30,6 +30,8 @@ std::string listed(const std::string& before, const std::string& next);
 std::string names_of(const std::vector<NodeId>& nodes);
 /// Fills in a sentence about the nodes on each side.
 std::string about_sides(Text sentence, const Sides& sides);
+/// Fills in a sentence about the ends of a link.
+std::string about_link(Text sentence, NodePair link);
 
 /// "Write A: user balance = $500"
 std::string full_entry(const LogEntry& entry);

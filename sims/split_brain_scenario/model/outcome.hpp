@@ -1,11 +1,10 @@
 #pragma once
 // What the reader has chosen and what has happened, as plain values. The narrator, the view, the story's goals and
-// state() read this, and work none of it out again. Note a new fact in the Journal at the moment that it happens.
+// state() read this, and work none of it out again.
 //
 // Nodes count from 0. Client 0 is Ann, and client 1 is Ben.
 
 #include <array>
-#include <bitset>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -36,51 +35,51 @@ using NodePair = std::pair<NodeId, NodeId>;
 std::vector<NodeId> nodes_up_to(NodeId count);
 std::vector<NodePair> links_among(NodeId count);
 
-/// How a partition divides the nodes.
+/// How Partition Network divides the nodes.
 struct Sides {
   NodeId nodes = 3;
   std::array<bool, max_nodes> beside{true, false, false, false, true};  // on Node 1's side
 
   std::vector<NodeId> with_node_1() const;
   std::vector<NodeId> across() const;
+  /// The links between the two sides.
+  std::vector<NodePair> cuts() const;
   bool splits() const { return !across().empty(); }
   friend bool operator==(const Sides&, const Sides&) = default;
 };
 
-/// Saved links start from these values. Sim::defaults has the newer ones.
 struct Settings {
   enum class Size { three, five };
   Promotion promotion = Promotion::timeout_only;
   Size size = Size::three;
   std::array<bool, max_nodes> beside = Sides{}.beside;
   std::int64_t manual_balance = default_manual_balance;
-  /// Whether the user sends the writes, and starts the timeout after cutting links.
+  /// The puzzles' rules: after a cut, time waits until the reader starts the timer, and during a partition each
+  /// client writes only when asked, and only once.
   bool by_hand = false;
-  /// Whether the user sends the writes once the election is over. The timeout still starts by itself.
-  bool holds_writes = false;
-  bool has_eager_timer = false;
-  bool has_retries = false;
-  bool has_trials = false;
-  bool has_free_play = false;
 
-  /// Whether the timeout starts as soon as a replica loses Node 1. A second cut can then come while it
-  /// runs, and only in this simplest cluster does that cut need no timeout of its own.
-  bool times_first_cut() const {
-    return has_eager_timer && !by_hand && size == Size::three &&
-           promotion == Promotion::timeout_only;
-  }
-  bool writes_by_hand() const { return by_hand || holds_writes; }
-  bool retries_writes() const { return has_retries && !writes_by_hand(); }
-  bool runs_trials() const { return has_trials && !writes_by_hand(); }
-  bool plays_freely() const { return has_free_play && !has_trials && !writes_by_hand(); }
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
-  /// The sides that Partition Network makes.
   Sides sides() const { return {nodes(), beside}; }
 };
 
 enum class Phase : std::uint8_t { healthy, partitioned, elected, conflict, resolved };
 enum class Resolution : std::uint8_t { none, last_write_wins, manual };
 enum class Fate : std::uint8_t { unsent, under_way, confirmed, refused, unanswered };
+
+/// Why a client sent a write.
+enum class Cause : std::uint8_t {
+  reader,     ///< the reader asked for it
+  partition,  ///< it is one of the two that follow Partition Network
+  retry       ///< one of those two failed, and the cluster has recovered since
+};
+
+/// How far the replicas without a leader have come.
+enum class Election : std::uint8_t {
+  none,      ///< there are none, or none that could win
+  held,      ///< a timeout waits for the reader to start the timer
+  counting,  ///< a timeout is running
+  voting     ///< it has expired, and its node waits for votes, answers or a power cut
+};
 
 constexpr bool is_failure(Fate fate) {
   return fate == Fate::refused || fate == Fate::unanswered;
@@ -91,31 +90,29 @@ constexpr std::int64_t change_by(int client) {
   return (client == 0 ? balance_a : balance_b) - initial_balance;
 }
 
-/// What the model notes during one episode.
+/// What has happened since the last move that found the cluster whole and done with its work. Each such move
+/// opens a new journal, as a bank opens a new statement, so that a conflict counts only the writes since then.
 struct Journal {
-  Promotion policy = Promotion::timeout_only;
-  Sides sides{};           // these differ from the settings' if links were cut one at a time
-  bool is_custom = false;  // links were cut one at a time
-  bool is_trial = false;   // healing one of several links starts a new trial too
-  NodeId timed_node = 1;   // the replica whose timeout expires first
-  std::bitset<max_nodes> had_a{};  // the nodes whose log has ever held Write A
-  std::size_t most_leaders = 1;
-  bool had_leader_at_heal = false;
-  Resolution resolution = Resolution::none;
-  bool has_restarted = false;        // Partition Network took back the reader's own writes
-  bool has_fenced_majority = false;  // more than half of the nodes have been powered off
-  std::bitset<max_nodes> waiting{};  // the nodes whose heartbeat timeouts were started last
+  std::int64_t opening_balance = initial_balance;
+  std::size_t first_write = 0;  // the index in the cluster's writes() from which they count
 
-  bool is_live = false;                            // the reader has made a move of free play
-  std::int64_t opening_balance = initial_balance;  // before the first of Outcome::writes
-  std::optional<int> latest_writer{};              // the client whose write is the latest news
+  bool is_recovering =
+      false;  // from a cut until one leader's nodes agree, or a conflict is resolved
+  bool has_timed_out = false;       // some replica's timeout has expired
+  std::optional<NodeId> elected{};  // the latest winner of an election
+  double elected_after = not_yet;   // the seconds on the timer when it won
+  std::size_t most_leaders = 1;     // at any one time
+  bool was_deposed = false;  // since that election, a leader with a majority has met a higher term
+  bool has_fenced_majority = false;  // more than half of the nodes have been off at once
+  Resolution resolution = Resolution::none;
 };
 
-/// The reader's attempt to have two leaders accept writes under a majority quorum.
+/// The reader's attempt to have two leaders accept writes at once under a majority quorum.
 struct Dare {
   static constexpr int most_moves = 6;
 
-  int moves = 0;
+  bool is_set = false;                 // by Partition Network, under that policy
+  int moves = 0;                       // in this attempt
   bool has_cut = false;                // the reader has changed the links, and some are cut
   std::array<bool, 2> have_written{};  // during the partition, since the links last changed
   bool has_ended = false;              // the reader has moved on from a verdict
@@ -130,17 +127,16 @@ struct Dare {
 enum class DareStage : std::uint8_t { unset, open, verdict, ended };
 
 struct ClientWrite {
-  std::uint32_t number;
+  std::size_t index;  ///< in the cluster's writes()
   int client;
-  bool is_retry;
+  Cause cause;
   Text name;  ///< "Write A" or "Retry A"
   NodeId at;
   std::int64_t balance;
   Fate fate;
-  bool lost;  ///< acknowledged, but no longer reflected in the balance
+  bool lost;        ///< acknowledged, but no longer reflected in the balance
+  bool is_current;  ///< no link and no node's role has changed since it was sent
 };
-
-std::optional<ClientWrite> latest_write_of(int client, const std::vector<ClientWrite>& writes);
 
 struct LogEntry {
   std::optional<int> client;  ///< none for the entry that resolves a conflict
@@ -148,42 +144,44 @@ struct LogEntry {
   std::int64_t balance;
   Resolution resolution = Resolution::none;
   bool is_lost = false;
+  bool is_committed = true;
 };
 
 struct NodeState {
   Role role = Role::replica;
-  std::int64_t balance = initial_balance;
+  std::int64_t balance = initial_balance;  // as a read would return it, without uncommitted writes
   std::uint32_t term = 1;
   std::vector<LogEntry> log{};
   std::vector<NodeId> reaches{};   // over a working link; it also reaches itself
+  std::optional<NodeId> leader{};  // itself if it leads, or else the one whose heartbeats it gets
   bool lacks_majority = false;     // and the policy requires one
-  bool is_timing_out = false;      // it hears no leader
-  bool has_rolled_back = false;    // it logged Write A, and then gave it up for a new leader's log
+  bool has_rolled_back = false;    // it logged a write, and then gave it up for a new leader's log
   std::optional<NodeId> fencer{};  // the node that is powering it off, or has done so
 
   bool is_up() const { return role != Role::down; }
   bool leads() const { return role == Role::leader; }
+  bool is_leaderless() const { return is_up() && !leader; }
 };
 
 struct ClientState {
-  NodeId target = 0;                   // the node that it writes to during the partition
+  NodeId target = 0;                   // the node that it is at, which may redirect it to a leader
   std::optional<ClientWrite> write{};  // its latest
   Fate fate = Fate::unsent;            // as far as it knows, which lags by the reply's latency
-  bool has_retried = false;
-  bool is_lost = false;    // at least one of its acknowledged writes is
-  std::int64_t total = 0;  // of its acknowledged writes, which is negative for Ann
+  bool is_lost = false;                // at least one of its acknowledged writes is
+  std::int64_t total = 0;              // of its acknowledged writes, which is negative for Ann
   /// Whether its node leads during a partition without the other client's acknowledged write.
   bool has_missed = false;
   /// Whether its write has failed, or the loss of its write has left the account short.
   bool is_wronged = false;
 
   bool has_failed() const { return is_failure(fate); }
+  bool has_retried() const { return write && write->cause == Cause::retry; }
 };
 
-/// How a policy fared in one episode, not counting retries.
+/// How a policy fared in one partition, not counting retries.
 struct PolicyResult {
   std::size_t leaders = 1;         // the most at any one time
-  double elected_after = not_yet;  // seconds after the partition
+  double elected_after = not_yet;  // seconds without a heartbeat
   Fate a = Fate::unsent;
   Fate b = Fate::unsent;
   int lost = 0;
@@ -191,7 +189,7 @@ struct PolicyResult {
 
 /// One result for each failover policy, in the order of Promotion.
 using Comparison = std::array<PolicyResult, policy_count>;
-/// Each policy's latest result with the current nodes and sides, if it has been run.
+/// How each policy last fared with the two writes of Partition Network, with the current nodes and sides.
 using PastResults = std::array<std::optional<PolicyResult>, policy_count>;
 
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): a run has only one
@@ -199,40 +197,36 @@ struct Outcome {
   Settings settings;
   Journal journal;
   Phase phase = Phase::healthy;
+  bool is_fresh = true;  // no move has been made on this cluster
   bool is_moving = false;
   std::vector<NodeState> nodes;
   std::array<ClientState, 2> clients;
 
   // The network.
   std::vector<NodePair> cuts;
-  bool is_fresh = true;     // this episode's timeout has yet to start
-  bool is_cutting = false;  // links are cut, but the timeout hasn't started
-  bool can_start_timeout = false;
-  bool is_split = false;    // from the start of the timeout until the last link is healed
-  bool is_healing = false;  // some links have been healed since the election, but not all
+  bool is_split = false;  // some link is cut
 
   // The election.
-  double timer = 0;               // seconds without a heartbeat, until the election is decided
-  std::optional<NodeId> fencer;   // the node that is powering others off right now
-  bool is_decided = false;        // with or without a winner
-  bool is_election_over = false;  // and no other replica is still about to take over
-  std::optional<NodeId> elected;  // the latest winner
-  bool was_elected_apart = false;
+  Election election = Election::none;
+  NodeId timed_node = 1;            // whose timeout is the next to expire, or was the last
+  double timer = 0;                 // its seconds without a heartbeat, which stop when it wins
+  std::optional<NodeId> fencer;     // the node that is powering others off right now
   double since_election = not_yet;  // seconds
   std::vector<NodeId> leaders;
 
   // The writes.
-  std::vector<ClientWrite> writes;  // since the opening balance, in order, including retries
-  bool have_replies_arrived = false;
+  std::vector<ClientWrite> writes;   // the journal's, in order
+  std::optional<int> latest_writer;  // the sender of the last one, while that is current
+  bool awaits_writes =
+      false;                  // the two that follow Partition Network have yet to get their replies
   bool has_diverged = false;  // each client's leader lacks the other client's acknowledged write
 
   // The recovery.
   bool is_syncing = false;          // the partition has healed, and its leaders have yet to agree
   std::vector<NodeId> conflicting;  // the leaders, while their logs conflict
   int last_writer = 1;              // in a conflict, the client with the later timestamp
-  bool is_over = false;             // the partition has healed, and any conflict is resolved
+  bool is_over = false;             // the cluster is whole, has one leader, and isn't recovering
   std::optional<int> retrier;       // the client that sent the latest write, if that is a retry
-  bool is_retrying = false;         // a retry is in flight, or waits for the replicas to catch up
 
   // The ending, once `is_over`.
   std::int64_t stored_balance = initial_balance;   // the leader's
@@ -241,34 +235,34 @@ struct Outcome {
   std::optional<int> first_loser;                  // the first client whose write was lost
   std::optional<int> first_victim;                 // the first client who was wronged
   bool has_changed_history = false;                // a write was lost or a conflict resolved
-  bool has_failed_safely = false;  // the retries are over too, and a failure left the balance right
+  bool has_failed_safely =
+      false;  // every write that failed has been retried, and the balance is right
 
   Dare dare;
   DareStage dare_stage = DareStage::unset;
 
   PolicyResult result;
-  PastResults past_results;
-  /// The comparison, if rerunning it is the latest news.
-  std::optional<Comparison> rerun;
 
   bool has_policy(Promotion policy) const { return settings.promotion == policy; }
-  const std::optional<PolicyResult>& past_result(Promotion policy) const {
-    return past_results[static_cast<std::size_t>(policy)];
-  }
   bool in_conflict() const { return phase == Phase::conflict; }
   bool is_resolved() const { return journal.resolution != Resolution::none; }
-  /// Whether a replica is waiting out its heartbeat timeout, or is running for leader.
-  bool is_counting() const;
-  bool has_timed_out() const { return timer >= heartbeat_timeout; }
-  /// The node that a client writes to during the partition.
+  bool is_electing() const {
+    return election == Election::counting || election == Election::voting;
+  }
+  bool is_timer_full() const { return timer >= heartbeat_timeout; }
+  /// Whether the latest news is the writes that followed Partition Network.
+  bool has_specified_writes() const {
+    return latest_writer && writes.back().cause == Cause::partition;
+  }
   const NodeState& node_of(int client) const { return nodes[clients[client].target]; }
   std::vector<NodeId> all_nodes() const { return nodes_up_to(settings.nodes()); }
   std::vector<NodeId> nodes_in(Role role) const;
+  std::vector<NodeId> leaderless_nodes() const;
   bool are_linked(NodeId a, NodeId b) const;
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
-  bool has_heartbeat(NodeId from, NodeId to) const;
-  /// The first leader whose heartbeats a node hears.
-  std::optional<NodeId> leader_of(NodeId node) const;
+  bool has_heartbeat(NodeId from, NodeId to) const {
+    return !is_syncing && from != to && nodes[to].leader == from;
+  }
 };
 
 }  // namespace microsims::split_brain

@@ -62,7 +62,7 @@ void SplitBrainScenario::state(Json& json) const {
     json.member("role", id_of(texts::roles, node.role));
     json.member("balance", node.balance);
     json.member("term", node.term);
-    json.member("besideNode1", outcome.journal.sides.beside[id]);
+    json.member("besideNode1", outcome.is_split ? outcome.are_linked(0, id) : settings_.beside[id]);
     json.values("log", node.log, full_entry);
   });
   write_conflict(json, outcome);
@@ -77,7 +77,7 @@ void SplitBrainScenario::state(Json& json) const {
   });
   json.key("rules").array([&] {
     for (std::size_t policy = 0; policy < policy_count; ++policy) {
-      if (const auto& result = outcome.past_results[policy])
+      if (const auto& result = past_results_[policy])
         write_result(json, texts::promotions[policy].id, *result);
     }
   });

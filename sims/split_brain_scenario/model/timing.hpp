@@ -16,12 +16,10 @@ constexpr Time answer_timeout = seconds(2), fencing_delay = seconds(2), repeat_a
 static_assert(3 * longest_link < stagger && 2 * longest_link < answer_timeout);
 static_assert(2 * longest_link < repeat_after);
 
-// An election that has no winner by this time has failed.
-constexpr Time final_timeout = timeout + seconds(4);
-constexpr Time pause_before_writes = seconds(1.5), pause_between_writes = seconds(0.6);
-// Keeps the model active until just after its last message arrives.
-constexpr Time margin = seconds(0.1);
-// How long the model keeps showing leaders that compete for a replica.
-constexpr Time longest_rivalry = seconds(4);
+// After Partition Network, the clients wait for a new leader, but no longer than this.
+constexpr Time longest_election = timeout + seconds(4);
+// A new leader has the stage to itself for this long.
+constexpr Time pause_after_election = seconds(1.5);
+constexpr Time pause_between_writes = seconds(0.6);
 
 }  // namespace microsims::split_brain

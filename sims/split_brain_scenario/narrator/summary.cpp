@@ -16,8 +16,9 @@ std::string roles_in_words(const Outcome& outcome) {
     text = joined(text, fill(who_is_what[static_cast<int>(role)],
                              {{"nodes", names_of(nodes)}, {"count", nodes.size()}}));
   }
-  if (!outcome.elected || !outcome.nodes[*outcome.elected].leads()) return text;
-  return joined(text, fill(texts::elected_in_words, {{"node", node_name(*outcome.elected)}}));
+  const std::optional<NodeId> elected = outcome.journal.elected;
+  if (!elected || !outcome.nodes[*elected].leads()) return text;
+  return joined(text, fill(texts::elected_in_words, {{"node", node_name(*elected)}}));
 }
 
 std::string write_in_words(const ClientWrite& write) {
@@ -65,32 +66,18 @@ std::string resolution_in_words(const Outcome& outcome) {
   return joined(remains, loss_in_words(outcome));
 }
 
-// An episode that had no conflict and lost nothing.
-std::string fates_in_words(const PolicyResult& result) {
-  const Fate fates[] = {result.a, result.b};
-  const int served = result.a == Fate::confirmed ? 0 : 1;
-  if (fates[served] != Fate::confirmed) return texts::no_conflict_neither;
-  const Fate other = fates[1 - served];
-  if (other == Fate::confirmed) return texts::no_conflict_both;
-  if (other == Fate::unsent) return texts::no_data_lost;
-  return fill(
-      other == Fate::refused ? texts::no_conflict_refused : texts::no_conflict_unanswered,
-      {{"confirmed", texts::writes[served].label}, {"other", texts::writes[1 - served].label}});
-}
-
 }  // namespace
 
 SceneSummary summarize(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.in_conflict()) items.push_back(conflict_in_words(outcome));
   if (outcome.dare_stage == DareStage::verdict) items.emplace_back(texts::heard_overlap);
-  const bool has_ending = !outcome.journal.is_live || outcome.has_changed_history;
-  if (outcome.is_over && !outcome.is_retrying && has_ending)
+  if (outcome.has_changed_history || (outcome.retrier && !outcome.is_moving))
     items.push_back(joined(verdict(outcome), about_cost(outcome)));
   items.push_back(balances_in_words(outcome));
   for (auto write = outcome.writes.rbegin(); write != outcome.writes.rend(); ++write)
     items.push_back(write_in_words(*write));
-  if (outcome.journal.is_live ? outcome.is_counting() : outcome.is_split && !outcome.is_decided)
+  if (outcome.is_electing())
     items.push_back(fill(texts::seconds_without, {{"seconds", seconds_text(outcome.timer)}}));
   items.push_back(roles_in_words(outcome));
   items.push_back(about_network(outcome));
@@ -98,9 +85,8 @@ SceneSummary summarize(const Outcome& outcome) {
 }
 
 std::string verdict(const Outcome& outcome) {
-  if (outcome.retrier) return about_retries(outcome);
   if (outcome.is_resolved()) return resolution_in_words(outcome);
-  return outcome.first_loser ? loss_in_words(outcome) : fates_in_words(outcome.result);
+  return outcome.first_loser ? loss_in_words(outcome) : about_retries(outcome);
 }
 
 std::string summarize(const Comparison& comparison) {
@@ -128,10 +114,11 @@ std::string cell_text(const Metric& metric) {
 
 std::string about_network(const Outcome& outcome) {
   if (outcome.cuts.empty()) return texts::is_whole;
-  if (!outcome.journal.is_custom) return about_sides(texts::network_split, outcome.journal.sides);
+  const Sides sides = outcome.settings.sides();
+  if (outcome.cuts == sides.cuts()) return about_sides(texts::network_split, sides);
   std::string cuts;
-  for (const auto& [a, b] : outcome.cuts)
-    cuts = listed(cuts, fill(texts::link_in_list, {{"a", a + 1}, {"b", b + 1}}));
+  for (const NodePair& link : outcome.cuts)
+    cuts = listed(cuts, about_link(texts::link_in_list, link));
   return fill(texts::cuts_in_words, {{"links", cuts}});
 }
 
@@ -145,7 +132,8 @@ std::string about_retries(const Outcome& outcome) {
   const auto& [ann, ben] = outcome.clients;
   if (ann.has_failed() || ben.has_failed()) return texts::retry_failed;
   const std::string balance = money(outcome.stored_balance);
-  if (ann.has_retried && ben.has_retried) return fill(texts::both_retried, {{"balance", balance}});
+  if (ann.has_retried() && ben.has_retried())
+    return fill(texts::both_retried, {{"balance", balance}});
   std::string retried =
       fill(texts::retried, {{"client", texts::people[*outcome.retrier]}, {"balance", balance}});
   if (outcome.result.leaders > 1) return retried;

@@ -8,7 +8,7 @@ namespace microsims::split_brain {
 
 /// Newest first.
 SceneSummary summarize(const Outcome& outcome);
-/// How the episode ended. Requires Outcome::is_over.
+/// How the partition ended. Requires a resolved conflict, a lost write or a retry.
 std::string verdict(const Outcome& outcome);
 
 std::string summarize(const Comparison& comparison);

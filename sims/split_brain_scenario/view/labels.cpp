@@ -13,22 +13,23 @@ Reason share_of(NodeId node, const Outcome& outcome) {
 
 Reason reason_under_majority(NodeId node, const Outcome& outcome) {
   const NodeState& state = outcome.nodes[node];
-  const bool has_majority = !state.lacks_majority;
-  if (node > 0 && !state.leads()) {
-    if (!outcome.is_decided || node != outcome.clients[1].target) return {};
-    if (has_majority) return {outcome.elected ? Text{} : texts::why_not_elected, Tone::bad};
-  }
-  return share_of(node, outcome);
+  if (state.leads()) return share_of(node, outcome);
+  const bool is_home = node == 0 || node == outcome.clients[1].target;
+  if (!is_home || state.leader) return {};
+  if (state.lacks_majority) return share_of(node, outcome);
+  return {outcome.election == Election::none ? texts::why_not_elected : Text{}, Tone::bad};
 }
 
 // The partition is gone by now, so these labels recall why it never had two leaders.
 Reason reason_for_safety(NodeId node, const Outcome& outcome) {
-  if (!outcome.was_elected_apart || outcome.result.leaders > 1) return {};
+  const std::optional<NodeId> elected = outcome.journal.elected;
+  if (!elected || outcome.result.leaders > 1) return {};
   if (outcome.journal.has_fenced_majority)
-    return {outcome.elected == node ? texts::why_fenced_majority : Text{}, Tone::bad};
+    return {elected == node ? texts::why_fenced_majority : Text{}, Tone::bad};
   const bool by_votes = outcome.has_policy(Promotion::majority);
-  if (node == 0) return {by_votes ? texts::why_stepped_down : texts::why_was_fenced, Tone::good};
-  if (by_votes && node == 1 && outcome.elected == node) return {texts::why_won_vote, Tone::good};
+  if (node == 0 && elected != node)
+    return {by_votes ? texts::why_stepped_down : texts::why_was_fenced, Tone::good};
+  if (by_votes && node == 1 && elected == node) return {texts::why_won_vote, Tone::good};
   return {};
 }
 
@@ -39,46 +40,26 @@ Reason reason_for_loss(NodeId node, const Outcome& outcome) {
   return {outcome.is_resolved() ? texts::why_discarded : texts::why_rolled_back, Tone::bad};
 }
 
-Reason reason_for_leader(NodeId node, const Outcome& outcome) {
+Reason reason_for_leader(NodeId node, const Outcome& outcome, Wording wording) {
   const bool is_bully = outcome.has_policy(Promotion::bully);
-  if (node == 0) {
-    if (outcome.leaders.size() != 2) return {};
-    return {is_bully ? texts::why_missed_election : texts::why_still_leads};
-  }
+  const bool is_newest = outcome.journal.elected == node;
+  if (is_newest && (is_bully || wording == Wording::specified)) return {texts::elected_new_leader};
   if (outcome.has_policy(Promotion::fencing)) return {};  // the fenced nodes name it
-  return {is_bully ? texts::elected_new_leader : texts::why_took_over};
-}
-
-// In free play, any node may be the old leader or the new one.
-Reason reason_in_play(NodeId node, const Outcome& outcome) {
-  const NodeState& state = outcome.nodes[node];
-  if (state.leads()) {
-    if (outcome.has_policy(Promotion::majority)) return share_of(node, outcome);
-    if (outcome.elected == node) return {texts::elected_new_leader};
-    return {outcome.leaders.size() == 2 ? texts::why_still_leads : Text{}};
-  }
-  const bool is_home = node == 0 || node == outcome.clients[1].target;
-  if (!is_home || outcome.leader_of(node) || !outcome.has_policy(Promotion::majority)) return {};
-  if (state.lacks_majority) return share_of(node, outcome);
-  const bool has_stood = outcome.is_decided && outcome.journal.waiting[node];
-  return {has_stood ? texts::why_not_elected : Text{}, Tone::bad};
+  if (wording == Wording::story && outcome.nodes[node].term > 1) return {texts::why_took_over};
+  if (outcome.leaders.size() != 2) return {};
+  return {is_bully ? texts::why_missed_election : texts::why_still_leads};
 }
 
 Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) {
   const NodeState& state = outcome.nodes[node];
-  const bool is_specified = wording == Wording::specified;
   if (!state.is_up())
     return {fill(texts::why_fenced, {{"node", node_name(state.fencer.value_or(0))}}), Tone::bad};
-  if (outcome.journal.is_live && outcome.journal.is_custom) return reason_in_play(node, outcome);
-  if (state.leads() && node > 0 && is_specified) return {texts::elected_new_leader};
-  if (outcome.has_policy(Promotion::majority))
-    return outcome.is_healing ? Reason{} : reason_under_majority(node, outcome);
-  if (state.leads()) return reason_for_leader(node, outcome);
+  if (outcome.has_policy(Promotion::majority)) return reason_under_majority(node, outcome);
+  if (state.leads()) return reason_for_leader(node, outcome, wording);
   // Among five nodes, it isn't obvious why a replica that lost Node 1 doesn't take over.
-  if (is_specified || outcome.nodes.size() == 3 || outcome.journal.sides.beside[node]) return {};
-  const auto leader = outcome.leader_of(node);
-  if (!leader) return {};
-  return {fill(texts::why_follows, {{"node", node_name(*leader)}}), Tone::good};
+  if (wording == Wording::specified || outcome.nodes.size() == 3) return {};
+  if (!state.leader || outcome.are_linked(0, node)) return {};
+  return {fill(texts::why_follows, {{"node", node_name(*state.leader)}}), Tone::good};
 }
 
 }  // namespace
@@ -86,10 +67,7 @@ Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) 
 Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
   // The story has moved on to the writes.
   if (wording == Wording::story && outcome.has_diverged) return {};
-  if (outcome.dare_stage == DareStage::verdict) return {};  // the two majorities have the labels
   if (outcome.nodes[node].has_rolled_back) return {texts::why_rolled_back, Tone::bad};
-  if (outcome.is_cutting && outcome.has_policy(Promotion::majority) && node == 0)
-    return reason_under_majority(node, outcome);
   if (wording == Wording::specified && outcome.has_failed_safely)
     return reason_for_safety(node, outcome);
   return outcome.is_split ? reason_while_split(node, outcome, wording)

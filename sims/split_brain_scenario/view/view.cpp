@@ -28,7 +28,6 @@ constexpr Text tap_names[] = {texts::ann_tap, texts::ben_tap};
 constexpr Text amounts[] = {texts::amount_out, texts::amount_in};
 constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
 constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
-constexpr Text majorities[] = {texts::one_majority, texts::other_majority};
 constexpr Color majority_colors[] = {Color::peer, Color::conflict};
 constexpr Text missed[] = {texts::missed_ann, texts::missed_ben};
 
@@ -54,9 +53,9 @@ struct Picture {
   const bool is_bare = board.has_layout(Layout::nodes), five = outcome.nodes.size() > 3;
   const bool is_figure = board.has_layout(Layout::specified);
   const Wording wording = is_figure ? Wording::specified : Wording::story;
-  const bool is_planning = outcome.is_fresh && !outcome.is_cutting && !outcome.settings.by_hand &&
-                           board.allows({"beside-2", true});
-  const bool shows_overlap = outcome.dare_stage == DareStage::verdict;
+  const bool is_planning =
+      outcome.is_fresh && !outcome.settings.by_hand && board.allows({"beside-2", true});
+  const bool shows_overlap = is_figure && outcome.dare_stage == DareStage::verdict;
   const bool shows_damage = board.shows(Part::damage);
   const bool ends_well = is_figure && outcome.has_failed_safely;
   const bool has_receipt = plan.receipt && (ends_well || outcome.has_changed_history ||
@@ -64,7 +63,7 @@ struct Picture {
   /// The final statement takes the place of the requests and their replies.
   const bool has_statement = has_receipt && outcome.is_over;
   const bool has_verdict =
-      plan.verdict && outcome.is_split && outcome.elected && outcome.nodes[0].is_up();
+      plan.verdict && outcome.is_split && outcome.journal.elected && outcome.nodes[0].is_up();
 
   void draw() const {
     draw_partition();
@@ -153,21 +152,40 @@ struct Picture {
 
   // Two of the smallest majorities, as far apart as they can be.
   NodeId shared_node() const { return five ? 3 : 2; }
+  std::vector<NodeId> majority_with(NodeId top) const {
+    if (!five) return {top, shared_node()};
+    return {top, top == 0 ? 4U : 2U, shared_node()};
+  }
+  bool is_connected(const std::vector<NodeId>& members) const {
+    return std::all_of(members.begin(), members.end(), [&](NodeId node) {
+      return outcome.are_linked(members.front(), node) && outcome.are_linked(members[1], node);
+    });
+  }
+  // A band joins the members, but never across a cut link.
   void draw_majorities() const {
     for (NodeId top = 0; top < 2; ++top) {
-      Route band{at(top)};
-      if (five) band.add(at(top == 0 ? 4U : 2U));
-      band.add(at(shared_node()));
-      const ImU32 color = board.hue(majority_colors[top]).fill;
+      const std::vector<NodeId> members = majority_with(top);
+      const ImU32 edge = board.hue(majority_colors[top]).fill;
       const float width = radius * (top == 0 ? 2.9f : 2.5f);
-      board.line(band, color, width);
-      board.line(band, mixed(board.theme().board, color, 0.25f), width - 0.3f * em);
+      draw_band(members, edge, width);
+      draw_band(members, mixed(board.theme().board, edge, 0.25f), width - 0.3f * em);
+    }
+  }
+  void draw_band(const std::vector<NodeId>& members, ImU32 color, float width) const {
+    for (std::size_t i = 0; i < members.size(); ++i) {
+      board.disc(at(members[i]), width / 2, {color});
+      if (i > 0 && outcome.are_linked(members[i - 1], members[i]))
+        board.line(Route{at(members[i - 1]), at(members[i])}, color, width);
     }
   }
   void label_majorities() const {
-    for (NodeId top = 0; top < 2; ++top)
-      draw_tag(board, above_top_node(top, 1.6f * radius), majorities[top], majority_colors[top],
+    const bool is_first_whole = is_connected(majority_with(0));
+    for (NodeId top = 0; top < 2; ++top) {
+      const Text whole = top == 1 && is_first_whole ? texts::other_majority : texts::one_majority;
+      draw_tag(board, above_top_node(top, 1.6f * radius),
+               is_connected(majority_with(top)) ? whole : texts::cut_majority, majority_colors[top],
                plan.label_width);
+    }
     const Box ring = Box::around(at(shared_node()), 2.9f * radius, 2.9f * radius);
     draw_label(board, beside(ring, Side::left, 0.2f), texts::in_both, Color::lead,
                plan.low_label_width);
@@ -223,15 +241,15 @@ struct Picture {
   void draw_link_between(NodeId a, NodeId b) const {
     const bool is_cut = !outcome.are_linked(a, b);
     const auto is_offered = [this](const std::string& id) { return board.offers({id, {}}); };
-    touch::Action toggle{
-        {is_cut ? heal_id(a, b) : cut_id(a, b), {}},
-        fill(is_cut ? texts::heal_link : texts::cut_link, {{"a", a + 1}, {"b", b + 1}})};
+    touch::Action toggle{{is_cut ? heal_id(a, b) : cut_id(a, b), {}},
+                         about_link(is_cut ? texts::heal_link : texts::cut_link, {a, b})};
     if (is_cut && outcome.cuts.size() == 1 && !is_offered(toggle.command.id))
       toggle.command.id = "heal";
     const Route route = outcome.has_heartbeat(b, a) ? link_route(b, a) : link_route(a, b);
     const Route shown = has_heartbeat(a, b) ? above_rim(route) : route;
     // A puzzle counts its cuts, so it offers no way to heal one.
-    const Text why_inert = is_cut && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
+    const Text why_inert =
+        is_cut && !is_figure && is_offered("start-timeout") ? texts::undo_to_heal : Text{};
     draw_link(board, {shown, is_cut, toggle, 0.5f * route.length() / shown.length(),
                       has_heartbeat(a, b) ? Color::good : Color::idle, why_inert});
     const NodePair rivals{outcome.clients[0].target, outcome.clients[1].target};
@@ -271,21 +289,23 @@ struct Picture {
     const double flash = outcome.since_election / flash_seconds;
     const bool is_between_flashes =
         static_cast<int>(3 * std::min(flash, 1.0)) == 1 && !board.canvas().reduced_motion();
-    const Server server{.at = at(node),
-                        .radius = radius,
-                        .number = number_text(node + 1),
-                        .name = name,
-                        .value = !is_bare ? money(outcome.nodes[node].balance)
-                                 : five   ? ""
-                                          : job,
-                        .detail = is_bare ? "" : job,
-                        .color = role == Role::leader ? Color::lead : Color::idle,
-                        .health = role == Role::down ? Health::down : Health::up,
-                        .has_crown = role == Role::leader,
-                        .glows = outcome.elected == node && flash < 1 && !is_between_flashes,
-                        .chips = side_chips(node)};
+    const Server server{
+        .at = at(node),
+        .radius = radius,
+        .number = number_text(node + 1),
+        .name = name,
+        .value = !is_bare ? money(outcome.nodes[node].balance)
+                 : five   ? ""
+                          : job,
+        .detail = is_bare ? "" : job,
+        .color = role == Role::leader ? Color::lead : Color::idle,
+        .health = role == Role::down ? Health::down : Health::up,
+        .has_crown = role == Role::leader,
+        .glows = outcome.journal.elected == node && flash < 1 && !is_between_flashes,
+        .chips = side_chips(node)};
     const Box token = draw_server(board, server);
     if (const auto by = outcome.nodes[node].fencer) draw_power_cut(*by, node);
+    if (shows_overlap) return;  // the two majorities have the labels
     const int client = node == 0 ? 0 : 1;
     const Reason why =
         shows_damage && node == outcome.clients[client].target && outcome.clients[client].has_missed
@@ -328,15 +348,15 @@ struct Picture {
 
   std::string timer_label() const {
     // The reader has seen only Node 2's timer so far, so any other node's timer needs a name.
-    const NodeId node = outcome.journal.timed_node;
+    const NodeId node = outcome.timed_node;
     if (is_figure && node != 1) return fill(texts::timer_of, {{"node", node_name(node)}});
-    return outcome.has_timed_out() ? texts::timed_out : texts::no_heartbeat;
+    return outcome.is_timer_full() ? texts::timed_out : texts::no_heartbeat;
   }
 
   // In the figure, Node 1's timer is on Node 1's side. The digits stay to the right of the dial.
   Point timer_place() const {
     const Point place = at(plan.timer);
-    if (!is_figure || outcome.journal.timed_node != 0) return place;
+    if (!is_figure || outcome.timed_node != 0) return place;
     return {std::max(board.bounds().width - place.x - 4.4f * em, 1.4f * em), place.y};
   }
 
@@ -344,10 +364,10 @@ struct Picture {
     // Once it has run out, it gives way to the story's people, and to a lower node's label and wire.
     const bool has_room =
         is_bare || (is_figure && !five && !plan.has_low_logs && outcome.clients[1].target == 1 &&
-                    reason_for(2, outcome, wording).words.empty());
-    const bool is_scripted_timer =
-        outcome.is_split && !outcome.is_healing && (has_room || !outcome.is_decided);
-    if (outcome.journal.is_live ? outcome.is_counting() : is_scripted_timer) {
+                    outcome.timed_node == 1 && reason_for(2, outcome, wording).words.empty());
+    const bool has_run_out = outcome.is_split && outcome.journal.has_timed_out &&
+                             outcome.election == Election::none && outcome.is_timer_full();
+    if (outcome.is_electing() || (has_run_out && has_room)) {
       const double seconds = std::min(outcome.timer, heartbeat_timeout);
       const Box dial = draw_timer(board, timer_place(), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
@@ -355,18 +375,27 @@ struct Picture {
       draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0}, timer_label(), Align::center,
                 plan.timer_width);
     } else if (board.offers({"start-timeout", {}}) &&
-               (outcome.can_start_timeout || (outcome.settings.by_hand && outcome.is_fresh))) {
-      offer(draw_timer(board, at(plan.idle_timer), em, 0, Color::bad),
+               (outcome.election == Election::held ||
+                (outcome.settings.by_hand && outcome.is_fresh))) {
+      const auto elapsed = static_cast<float>(outcome.timer / heartbeat_timeout);
+      offer(draw_timer(board, at(plan.idle_timer), em, elapsed, Color::bad),
             {texts::start_timeout, {{"start-timeout", {}}}}, Side::below);
     }
   }
 
   std::string logged_write(const LogEntry& entry) const {
+    if (!entry.is_committed)
+      return fill(texts::uncommitted_entry, {{"balance", money(entry.balance)}});
     std::string named = brief_entry(entry);
     // Above the banner, an entry has no room for a second line.
     const bool fits = !plan.logs_replace_writes || board.fits(named, plan.log_width - 0.9f * em);
     if (!entry.client || (is_figure && fits)) return named;
     return brief_entry(texts::people[*entry.client], entry.balance);
+  }
+
+  Color color_of(const LogEntry& entry) const {
+    if (entry.is_lost || outcome.in_conflict()) return Color::bad;
+    return entry.is_committed ? Color::write : Color::idle;
   }
 
   void draw_log_of(int client) const {
@@ -380,21 +409,15 @@ struct Picture {
     // The nodes' labels need the third entry's room.
     const std::size_t most = plan.logs_replace_writes && ends_well ? 2 : plan.log_entries;
     for (const LogEntry& entry : outcome.nodes[node].log) {
-      log.entries.push_back({logged_write(entry),
-                             entry.is_lost || outcome.in_conflict() ? Color::bad : Color::write,
-                             entry.is_lost ? Icon::cross : Icon::none});
+      log.entries.push_back(
+          {logged_write(entry), color_of(entry), entry.is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > most) log.entries.erase(log.entries.begin());
     }
     draw_log(board, log);
   }
 
-  bool is_turned_away(int client) const {
-    return ends_well && outcome.clients[client].has_failed();
-  }
-
   Mood mood_of(int client) const {
     const Fate fate = outcome.clients[client].fate;
-    if (is_turned_away(client)) return Mood::calm;
     if (outcome.clients[client].is_wronged) return Mood::wronged;
     if (outcome.in_conflict() || (shows_damage && outcome.has_diverged)) return Mood::waiting;
     if (fate == Fate::confirmed) return Mood::pleased;
@@ -402,10 +425,11 @@ struct Picture {
   }
 
   bool is_write_past(int client) const {
-    if (!outcome.journal.is_live) return !is_figure && outcome.is_over;
-    const bool is_current =
-        outcome.journal.latest_writer == client || outcome.clients[client].fate == Fate::under_way;
-    return !is_current && !outcome.has_diverged;
+    const ClientState& state = outcome.clients[client];
+    if (state.fate == Fate::under_way || outcome.has_diverged || outcome.in_conflict())
+      return false;
+    if (outcome.has_specified_writes()) return !state.write->is_current;
+    return outcome.latest_writer != client;
   }
 
   void draw_writer(int client) const {
@@ -425,20 +449,28 @@ struct Picture {
                                                    .mood = mood_of(client),
                                                    .faces_left = client == 1,
                                                    .is_bust = plan.client.is_bust});
-    if (outcome.settings.plays_freely()) offer_write(client, person.bounds);
+    if (is_figure) offer_write(client, person.bounds);
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
     if (client == 0 && fate == Fate::confirmed) draw_cash(person);
     if (plan.logs_replace_writes) return;
-    if (is_sent && shows_write) return draw_write(client, person);
-    if (is_sent) {
+    if (offers_chip(client)) {
+      offer(person.bounds, {sends[client], {{texts::send_ids[client], {}}}, Color::write},
+            side(plan.client.bubble_side));
+    } else if (is_sent && shows_write) {
+      draw_write(client, person);
+    } else if (is_sent) {
       if (has_statement) draw_speech(client, person, remark_of(client));
       if (shows_overlap)
         draw_reply(client, beside(person.bounds, side(plan.client.bubble_side), 0.5f));
-      return;
     }
-    if (!outcome.settings.writes_by_hand()) return;
-    offer(person.bounds, {sends[client], {{texts::send_ids[client], {}}}, Color::write},
-          side(plan.client.bubble_side));
+  }
+
+  // In the story, a reply gives way to the chip once the cluster has changed.
+  bool offers_chip(int client) const {
+    const Command write{texts::send_ids[client], {}};
+    if (is_figure || !board.offers(write)) return false;
+    const std::optional<ClientWrite>& last = outcome.clients[client].write;
+    return !last || (!last->is_current && !has_statement && board.allows(write));
   }
 
   // A client has only one action, so a tap takes it at once, without a chip.
@@ -465,10 +497,9 @@ struct Picture {
       if (client == 1 || !outcome.clients[0].is_lost || outcome.clients[1].is_lost) return {};
       return fill(texts::ann_gains, {{"amount", money(outcome.surplus)}});
     }
-    if (outcome.clients[client].has_retried && fate == Fate::confirmed)
-      return client == 0 || !outcome.clients[0].has_retried ? texts::retry_worked : Text{};
+    if (outcome.clients[client].has_retried() && fate == Fate::confirmed)
+      return client == 0 || !outcome.clients[0].has_retried() ? texts::retry_worked : Text{};
     if (outcome.first_victim != client) return {};
-    if (is_turned_away(client)) return texts::will_retry;
     if (fate == Fate::unanswered) return texts::wonders;
     if (fate == Fate::refused) return complaints[client];
     if (client == 0) return fill(texts::ann_claims, {{"amount", money(-outcome.clients[0].total)}});
@@ -539,7 +570,6 @@ struct Picture {
     }
     for (const ClientWrite& write : outcome.writes) {
       const Text name = texts::people[write.client];
-      if (is_turned_away(write.client) && !write.is_retry) paper.items.push_back({name, money(0)});
       if (write.fate != Fate::confirmed) continue;
       if (const std::int64_t sum = std::exchange(sums[write.client][write.lost], 0); sum > 0)
         paper.items.push_back(
@@ -611,7 +641,7 @@ struct Picture {
     // Two syncs cross, so each keeps to its own side of the link.
     const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);
     // The leaders compare their logs only once every link is healed.
-    if (kind == Kind::sync && outcome.journal.is_live && outcome.is_split) return {};
+    if (kind == Kind::sync && outcome.is_split) return {};
     if (kind == Kind::sync)
       return Flight{{route.at(0) + aside, route.at(1) + aside}, label, Color::read};
     if (kind == Kind::request_vote && !five)
@@ -620,7 +650,8 @@ struct Picture {
       return Flight{route, five ? Text{} : label, Color::lead};
     // An empty log is only a heartbeat, and only a majority quorum waits for acknowledgments.
     if (outcome.nodes[from].log.empty()) return {};
-    if (kind == Kind::append) return Flight{route, five ? "" : money(outcome.nodes[from].balance)};
+    if (kind == Kind::append)
+      return Flight{route, five ? "" : money(outcome.nodes[from].log.back().balance)};
     if (outcome.settings.promotion != Promotion::majority) return {};
     return Flight{route, five ? Text{} : texts::message_done, Color::good};
   }

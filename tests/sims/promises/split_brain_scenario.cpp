@@ -19,12 +19,15 @@ std::string untrue(const SplitBrainScenario& sim) {
   const auto leaders = cluster.leaders();
   const std::string news = narrated(sim).status_line().news;
   int confirmed = 0, gone = 0;
+  // Ann withdraws $100, and Ben deposits $150.
+  std::int64_t sum = outcome.journal.opening_balance;
   for (const auto& write : outcome.writes) {
+    if (write.fate == split_brain::Fate::confirmed) sum += write.client == 0 ? -100 : 150;
     confirmed += write.fate == split_brain::Fate::confirmed;
     gone += write.lost;
   }
   if (says(news, key::both_confirmed) &&
-      (confirmed != 2 || leaders.size() < 2 || !cluster.split())) {
+      (confirmed < 2 || leaders.size() < 2 || !cluster.split())) {
     return "not both clients were told so by two leaders";
   }
   for (const Message& message : sim.record().messages()) {
@@ -33,30 +36,17 @@ std::string untrue(const SplitBrainScenario& sim) {
       return "a client still waits for its answer";
     }
   }
-  if (says(news, key::old_one_stood_down) && (leaders.size() != 1 || leaders.front() == 0)) {
-    return "Node 1 has not stood down";
-  }
-  if (says(news, key::will_ask) &&
-      news != fill(key::will_ask, {{"first", node_name(outcome.journal.sides.across().front())},
-                                   {"reached", outcome.journal.sides.with_node_1().size()},
-                                   {"nodes", cluster.size()}})) {
-    return "Node 1 reaches others";
-  }
-  if (says(news, key::one_is_gone) && gone != 1) return "lost writes are miscounted";
+  if (says(news, key::one_is_gone) && gone == 0) return "lost writes are miscounted";
   const bool counts_both =
       says(news, key::added_by_hand) || says(news, key::retried) || says(news, key::both_retried);
-  if (counts_both && cluster.value(leaders.front()) != 650) {
+  if (counts_both && cluster.value(leaders.front()) != sum) {
     return "not both writes are in the balance";
   }
-  if ((says(news, key::turned_away) || says(news, key::only_one_told)) &&
-      (confirmed != 1 || gone)) {
-    return "not just one write was confirmed and kept";
-  }
   if (outcome.journal.resolution == split_brain::Resolution::none) return {};
-  // Starting from $600, one write withdraws $100 and the other deposits $150.
+  if (outcome.writes.size() != 2) return {};
   const auto balance = cluster.value(leaders.empty() ? 0 : leaders.front());
   for (const auto& write : outcome.writes) {
-    const bool counts = balance == 600 - 100 + 150 || balance == write.balance;
+    const bool counts = balance == sum || balance == write.balance;
     if (write.fate != split_brain::Fate::confirmed) continue;
     if (write.lost == counts) return phrase({write.name, " is in the balance, or lost: not both"});
     const std::string lost = fill(key::was_lost, {{"write", write.name}});

@@ -28,8 +28,8 @@ std::vector<double> all_of(const SplitBrainScenario& sim) {
                           static_cast<double>(cluster.elected_at()),
                           sim.outcome().timer,
                           static_cast<double>(sim.moving()),
-                          static_cast<double>(sim.outcome().is_decided),
-                          static_cast<double>(sim.answered()),
+                          static_cast<double>(sim.outcome().election),
+                          static_cast<double>(sim.outcome().awaits_writes),
                           static_cast<double>(sim.outcome().phase),
                           static_cast<double>(outcome.leaders),
                           static_cast<double>(outcome.a),
@@ -73,7 +73,7 @@ TEST_CASE("An episode doesn't depend on the size of the time steps", "[split-bra
           if (leg > 11) (void)sim->controls().press("resolve-lww");
         }
       }
-      healed += coarse.outcome().is_decided && !coarse.cluster().split();
+      healed += coarse.outcome().journal.has_timed_out && !coarse.cluster().split();
       resolved += coarse.outcome().journal.resolution != Resolution::none;
     }
   }
@@ -133,9 +133,9 @@ TEST_CASE("Timeouts are staggered, starting at 10 s", "[split-brain-scenario]") 
   set(sim, "nodes", "5");
   for (const char* id : {"beside-2", "beside-4"}) set(sim, id, "true");
   set(sim, "beside-5", "false");
-  CHECK(sim.timeout_of(2) == 10);
-  CHECK(sim.timeout_of(4) == 13);
   cut(sim, "majority");
+  CHECK(sim.cluster().timeout(2)->due_at == simulation::seconds(10));
+  CHECK(sim.cluster().timeout(4)->due_at == simulation::seconds(13));
   const auto asked_by = [&](NodeId node) {
     const auto flying = sim.cluster().in_flight();
     return std::any_of(flying.begin(), flying.end(), [&](const auto& packet) {
@@ -146,11 +146,11 @@ TEST_CASE("Timeouts are staggered, starting at 10 s", "[split-brain-scenario]") 
   CHECK_FALSE(asked_by(2));
   sim.run(1ms);
   CHECK(asked_by(2));
-  // The election counts as failed 4 s after the timeout.
-  sim.run(3999ms);
-  CHECK_FALSE(sim.outcome().is_decided);
+  // Without a winner, the clients write 5.5 s after the timeout.
+  sim.run(5499ms);
+  CHECK(sim.outcome().writes.empty());
   sim.run(1ms);
-  CHECK(sim.outcome().is_decided);
+  CHECK(sim.outcome().writes.size() == 1);
 }
 
 TEST_CASE("The cluster clock matches run time at every event", "[split-brain-scenario]") {
@@ -197,17 +197,16 @@ TEST_CASE("An episode goes through its phases in order", "[split-brain-scenario]
   CHECK(voted.outcome().journal.resolution == Resolution::none);
 }
 
-TEST_CASE("The timeout waits until the cuts split the network", "[split-brain-scenario]") {
+TEST_CASE("By hand, time waits between a cut and the start of the timer",
+          "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
+  set(sim, "by-hand", "true");
   press_and_wait(sim, "cut-1-3", 30);
-  CHECK((sim.outcome().is_cutting && !sim.moving() && sim.outcome().timer == 0));
-  press_and_wait(sim, "cut-2-3", 10);
+  CHECK((sim.outcome().election == Election::held && !sim.moving() && sim.outcome().timer == 0));
+  press_and_wait(sim, "start-timeout", 10);
   CHECK(sim.cluster().leaders() == std::vector<NodeId>{0, 2});
   CHECK(sim.outcome().result.elected_after == 10);
-  // Partition Network still makes the specified cut afterward.
-  sim.run(1min);
-  for (const char* id : {"heal", "resolve-lww", "partition"}) press_and_wait(sim, id, 30);
-  CHECK(sim.outcome().nodes[0].reaches == std::vector<NodeId>{0});
+  CHECK(sim.outcome().writes.empty());
 }
 
 TEST_CASE("A write before the partition doesn't shorten the timeout, and the next builds on it",
@@ -237,7 +236,6 @@ TEST_CASE("Any cuts come to rest under every policy, and healing them leaves one
         if (distributed::uniform_below(rng, 5) < 2) (void)sim.controls().press(cut_id(a, b));
       }
     }
-    if (sim.outcome().is_cutting) press(sim, "start-timeout");
     sim.run(1min);
     REQUIRE_FALSE(sim.moving());
     press_and_wait(sim, "heal", 120);
@@ -251,19 +249,5 @@ TEST_CASE("Any cuts come to rest under every policy, and healing them leaves one
 TEST_CASE("The specified timeout takes ten real seconds", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   press(sim, "partition");
-  for (; !sim.outcome().is_decided; sim.run(500ms)) CHECK(sim.time_scale() == 1);
-}
-
-TEST_CASE("Held writes wait for the election, and then for the user", "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  set(sim, "hold-writes", "true");
-  press(sim, "cut-1-2");
-  press_and_wait(sim, "cut-1-3", 9);
-  CHECK(sim.controls().find("write-a")->reason() ==
-        split_brain_scenario_texts::wait_for_election.view());
-  sim.run(1min);
-  CHECK((sim.cluster().leaders().size() == 2 && sim.outcome().writes.empty()));
-  press_and_wait(sim, "write-b", 30);
-  CHECK(sim.cluster().value(1) == balance_b);
-  CHECK(sim.outcome().correct_balance == balance_b);
+  for (; !sim.outcome().journal.elected; sim.run(500ms)) CHECK(sim.time_scale() == 1);
 }

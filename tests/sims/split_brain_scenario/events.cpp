@@ -41,7 +41,10 @@ TEST_CASE("Leader changes and write outcomes are recorded", "[split-brain-scenar
   CHECK(new_marks(sim, noted).empty());
   press_and_wait(sim, "heal", 30);
   const Lines end = new_marks(sim, noted);
-  REQUIRE(end.size() == 1);
+  REQUIRE(end.size() == 2);
+  CHECK(end[1].ends_with(
+      fill(texts::has_confirmed,
+           {{"node", "Node 2"}, {"write", texts::retry_a}, {"balance", money(650)}})));
   CHECK(end[0].ends_with("settled: " + fill(texts::agree_on, {{"nodes", "Nodes 1, 2 and 3"},
                                                               {"balance", money(750)}})));
 }
@@ -55,8 +58,8 @@ TEST_CASE("Fencing and unanswered writes are recorded", "[split-brain-scenario]"
         Lines{of_node("10 timeout: ", texts::heard_no_heartbeat, 2),
               of_node("12 powered-off: ", texts::powered_off, 1),
               of_node("12 elected: ", texts::was_elected, 2),
-              of_node("15 write-confirmed: ", texts::has_confirmed, 2, texts::write_b),
-              of_node("15 write-unanswered: ", texts::event_unanswered, 1, texts::write_a)});
+              of_node("14 write-unanswered: ", texts::event_unanswered, 1, texts::write_a),
+              of_node("15 write-confirmed: ", texts::has_confirmed, 2, texts::write_b)});
   press(sim, "heal");
   CHECK(new_marks(sim, noted)[0].ends_with(of_node("powered-on: ", texts::powered_on, 1)));
 }

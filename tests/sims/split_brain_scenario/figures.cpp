@@ -79,7 +79,6 @@ TEST_CASE("The timer always has one decimal", "[split-brain-scenario]") {
 
 TEST_CASE("Every policy and message type has a label", "[split-brain-scenario]") {
   using Kind = LogClusterMessage::Kind;
-  CHECK(std::size(texts::promotions) == std::size(texts::rules));
   CHECK(id_of(texts::promotions, Promotion::fencing) == std::string_view{"fencing"});
   CHECK(std::size(texts::messages) == static_cast<std::size_t>(Kind::sync) + 1);
   CHECK(texts::messages[static_cast<std::size_t>(Kind::append_ack)].id ==

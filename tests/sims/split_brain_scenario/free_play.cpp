@@ -19,11 +19,6 @@ void make_moves(SplitBrainScenario& sim, std::initializer_list<const char*> move
   for (const char* move : moves) play::press_and_wait(sim, move, 60);
 }
 
-void start_free_play(const SplitBrainScenario& sim, const char* policy) {
-  play::set(sim, "promotion", policy);
-  play::set(sim, "free-play", "true");
-}
-
 Balances balances_of(const SplitBrainScenario& sim) {
   Balances balances;
   for (const NodeState& node : sim.outcome().nodes) balances.push_back(node.balance);
@@ -45,7 +40,8 @@ void check_what_policy_promises(const SplitBrainScenario& sim) {
 }
 
 void make_random_move(const SplitBrainScenario& sim, distributed::Generator& rng) {
-  std::vector<std::string> moves{"write-a", "write-b", "write-a", "write-b", "heal", "resolve-lww"};
+  std::vector<std::string> moves{"write-a",   "write-b", "write-a",    "write-b",
+                                 "partition", "heal",    "resolve-lww"};
   for (const auto& [a, b] : links_among(sim.settings().nodes()))
     moves.push_back(sim.cluster().connected(a, b) ? cut_id(a, b) : heal_id(a, b));
   std::erase_if(moves,
@@ -78,14 +74,13 @@ void tap_link(play::Figure& figure, NodePair link) {
 
 TEST_CASE("Ann and Ben write as often as they are asked", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  start_free_play(sim, "timeout");
   make_moves(sim, {"write-a", "write-b", "write-b"});
   CHECK(balances_of(sim) == Balances{800, 800, 800});
 }
 
 TEST_CASE("Another cut keeps a write that a majority has", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  start_free_play(sim, "majority");
+  play::set(sim, "promotion", "majority");
   make_moves(sim, {"cut-1-2", "write-a", "cut-1-3"});
   CHECK(sim.cluster().leaders() == std::vector<NodeId>{2});
   make_moves(sim, {"write-b", "heal"});
@@ -94,7 +89,6 @@ TEST_CASE("Another cut keeps a write that a majority has", "[split-brain-scenari
 
 TEST_CASE("A conflict counts every write since the nodes last agreed", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  start_free_play(sim, "timeout");
   make_moves(sim, {"write-b", "cut-1-2", "cut-1-3", "write-a", "write-a", "write-b", "heal"});
   REQUIRE(sim.outcome().in_conflict());
   CHECK(sim.outcome().correct_balance == 600 + 150 - 100 - 100 + 150);
@@ -116,8 +110,8 @@ TEST_CASE("A lone node that fences the majority gets a warning", "[split-brain-s
 
 TEST_CASE("The dare ends for a reader who only cuts and heals", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  start_free_play(sim, "majority");
-  make_moves(sim, {"cut-1-2", "cut-1-3", "cut-2-3", "heal-1-2", "heal-1-3"});
+  play::set(sim, "promotion", "majority");
+  make_moves(sim, {"partition", "heal-1-2", "cut-1-2", "cut-2-3", "heal-1-2", "heal-1-3"});
   CHECK(news_of(sim) != texts::dare_verdict.view());
   make_moves(sim, {"cut-1-2"});
   CHECK(news_of(sim) == texts::dare_verdict.view());
@@ -126,7 +120,7 @@ TEST_CASE("The dare ends for a reader who only cuts and heals", "[split-brain-sc
 TEST_CASE("A verdict that comes between Ann's write and Ben's is given again after his",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  start_free_play(sim, "majority");
+  play::set(sim, "promotion", "majority");
   make_moves(sim, {"partition", "heal-1-2", "heal-1-3", "cut-1-2", "cut-2-3", "cut-1-3"});
   REQUIRE(sim.outcome().leaders.empty());
   CHECK(play::narrated(sim).status_line().words == texts::dare.view());
@@ -187,7 +181,7 @@ TEST_CASE("No moves beat a majority quorum, and every healed cluster comes to ag
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 16 : 400); ++seed) {
     INFO("seed " << seed);
     SplitBrainScenario sim{seed};
-    start_free_play(sim, texts::promotions[seed % 4].id);
+    play::set(sim, "promotion", texts::promotions[seed % 4].id);
     play::set(sim, "nodes", seed % 8 < 4 ? "3" : "5");
     distributed::Generator rng{seed};
     for (int move = 0; move < 20; ++move) {
@@ -198,6 +192,7 @@ TEST_CASE("No moves beat a majority quorum, and every healed cluster comes to ag
     }
     sim.advance(120);
     REQUIRE_FALSE(sim.moving());
+    for (const auto& write : sim.cluster().writes()) CHECK_FALSE(sim.cluster().pending(write));
     if (sim.outcome().is_split) make_moves(sim, {"heal"});
     if (sim.outcome().in_conflict()) make_moves(sim, {"resolve-lww"});
     CHECK_FALSE(sim.moving());
@@ -239,10 +234,41 @@ TEST_CASE("The figure draws the reader's cuts, and never takes one back",
 TEST_CASE("Healing the specified partition link by link leads to the same conflict",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  start_free_play(sim, "timeout");
   play::press_and_wait(sim, "partition", 20);
   play::press(sim, "heal-1-2");
   play::press_and_wait(sim, "heal-1-3", 5);
   CHECK(sim.outcome().in_conflict());
   CHECK(balances_of(sim) == Balances{500, 750, 750});
+}
+
+TEST_CASE("Partition Network continues the run, from the balance that it finds",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  make_moves(sim, {"write-b", "partition"});
+  CHECK(balances_of(sim) == Balances{650, 900, 900});
+  make_moves(sim, {"heal", "resolve-lww", "partition"});
+  CHECK(balances_of(sim) == Balances{800, 1050, 1050});
+}
+
+TEST_CASE("An uncommitted write is in the log, but not in the balance", "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", "?promotion=majority"};
+  figure.use("partition");
+  figure.tap("write-a");
+  figure.wait(3);
+  const auto& sim = play::model_of<SplitBrainScenario>(figure.session());
+  CHECK(balances_of(sim) == Balances{600, 600, 600});
+  CHECK(figure.shows(fill(texts::uncommitted_entry, {{"balance", money(500)}})));
+  CHECK_THAT(figure.said(), HasSentence(texts::not_committed));
+}
+
+TEST_CASE("The dare's verdict calls no nodes a majority across a cut link",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", "?promotion=majority"};
+  for (const char* move : {"partition", "write-a", "write-b"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  REQUIRE(gives_verdict(figure));
+  CHECK((figure.shows(texts::one_majority) && figure.shows(texts::cut_majority)));
+  CHECK_FALSE(figure.shows(texts::other_majority));
 }

@@ -107,7 +107,7 @@ TEST_CASE("The figure opens with Ann and Ben, and shows a write only once it is 
   CHECK(SceneAfter{"", "partition +11000"}.boards_with(texts::write_a) == 0);
   SceneAfter{"", "partition +11600"}.shows({log_line(texts::write_a, 500, texts::write_request)});
   CHECK(SceneAfter{"", "partition +11600"}.boards_with(texts::write_b) == 0);
-  SceneAfter{"", "by-hand=true cut-1-2"}.shows({texts::ann_sends, texts::start_timeout});
+  SceneAfter{"", "by-hand=true cut-1-2"}.shows({texts::start_timeout});
 }
 
 TEST_CASE("Manual Resolution asks for the balance before it stores one", "[split-brain-scenario]") {

@@ -50,7 +50,7 @@ TEST_CASE("Cutting off any node makes two leaders, and the result names the new 
 
 TEST_CASE("In the first step, a replica times out 10 seconds after it loses Node 1",
           "[split-brain-scenario][tasks]") {
-  CHECK(outcome_of("split", "cut-2-3 ...") == texts::all_hear_leader);
+  CHECK(outcome_of("split", "cut-2-3 ...").empty());
   CHECK(outcome_of("split", "cut-1-2 +9900").empty());
   CHECK(outcome_of("split", "cut-1-2 +10000") == texts::split_result_partial);
   CHECK(outcome_of("split", "cut-1-2 +6000 cut-1-3 +4000") == texts::split_result);
@@ -72,17 +72,26 @@ TEST_CASE("A link that was healed can be cut again at once", "[split-brain-scena
 
 TEST_CASE("Healing one link stops the timer, and cutting it again restarts it",
           "[split-brain-scenario][tasks]") {
-  CHECK(outcome_of("majority", "cut-1-2 cut-1-3 +9000 heal-1-2 ...") == texts::keep_cutting);
-  CHECK(outcome_of("split", "cut-1-2 cut-1-3 +9000 heal-1-2 cut-1-2 +9000").empty());
-  CHECK(outcome_of("split", "cut-1-2 cut-1-3 +9000 heal-1-2 cut-2-3 ...") == texts::split_result);
+  CHECK(outcome_of("split", "cut-1-2 +9000 heal-1-2 ...").empty());
+  CHECK(outcome_of("split", "cut-1-2 +9000 heal-1-2 cut-1-2 +9900").empty());
+  CHECK(outcome_of("split", "cut-1-2 +9000 heal-1-2 cut-1-2 +10000") ==
+        texts::split_result_partial);
 }
 
 TEST_CASE("After an election, the nodes sync once the last link is healed",
           "[split-brain-scenario][tasks]") {
-  CHECK(outcome_of("majority", "cut-1-2 cut-1-3 ... heal-1-2 heal-1-3 ...") == texts::cut_again);
   CHECK(outcome_of("resolve", "heal-1-2 ...") == texts::still_cut);
   CHECK(outcome_of("resolve", "heal-1-3 ... heal-1-2 ...") == texts::resolve_choose);
   CHECK(outcome_of("majority", "cut-1-2 cut-1-3 ... heal-1-2 ... cut-1-2 write-a write-b ...") ==
+        texts::majority_result);
+}
+
+TEST_CASE("A client who writes before the takeover is asked to write again",
+          "[split-brain-scenario][tasks]") {
+  CHECK(outcome_of("fence", "cut-1-2 cut-1-3 write-a ...") == texts::write_again);
+  CHECK(outcome_of("fence", "cut-1-2 cut-1-3 write-a ... write-a ...") == texts::fence_result);
+  CHECK(outcome_of("majority", "cut-1-2 cut-1-3 write-a write-b ...") == texts::write_again);
+  CHECK(outcome_of("majority", "cut-1-2 cut-1-3 write-a write-b ... write-a write-b ...") ==
         texts::majority_result);
 }
 
@@ -149,6 +158,9 @@ TEST_CASE("No step or puzzle makes the learner wait more than three seconds",
       const auto is_ready = [&] {
         if (next == moves.size()) return session.tasks().status().is_final();
         const std::string move = moves[next];
+        // A write is allowed at any time, but the steps are about those after the timeout.
+        const auto outcome = bank_in(session.model()).outcome();
+        if (move.starts_with("write-") && outcome.is_electing()) return false;
         return session.find(move.substr(0, move.find('=')))->is_enabled();
       };
       for (int frame = 0; frame < 150 && !is_ready(); ++frame) session.tick(0.02);
@@ -220,7 +232,7 @@ TEST_CASE("Three leaders need a triangle of cuts", "[split-brain-scenario][puzzl
         if (ending.status.key == texts::triple_too_few) CHECK(leaders.size() == 2);
         if (!ending.is_won()) return;
         REQUIRE(leaders.size() == 3);
-        CHECK_FALSE(bank.is_disconnected());
+        CHECK(bank.outcome().cuts.size() == 3);  // too few to divide five nodes
         for (std::size_t i = 0; i < 3; ++i)
           CHECK_FALSE(bank.cluster().connected(leaders[i], leaders[(i + 1) % 3]));
       });
@@ -257,7 +269,8 @@ TEST_CASE("Cuts that can't solve a puzzle get a warning once all are spent, and 
       for (std::size_t link = 0; link < links.size(); ++link) {
         if (cuts >> link & 1) play::press(bank, links[link]);
       }
-      if (bank.outcome().can_start_timeout) play::press_and_wait(bank, "start-timeout", 60);
+      if (bank.outcome().election == Election::held)
+        play::press_and_wait(bank, "start-timeout", 60);
       deposed += bank.settings().promotion == Promotion::majority && bank.cluster().elected();
       tripled += bank.outcome().result.leaders > 2;
     }
@@ -302,10 +315,4 @@ TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
   CHECK(outcome_of("lose", "cut-1-2 start-timeout ...") == texts::lose_too_late);
   CHECK(outcome_of("lose", "cut-1-2 write-a ... heal") == texts::lose_healed);
   CHECK(outcome_of("lose", "cut-2-3") == texts::lose_wasted);
-}
-
-TEST_CASE("A setting in a link wins over the first step's own", "[split-brain-scenario]") {
-  const Sim& sim = *find_sim("split-brain-scenario");
-  CHECK(play::open(sim, "?task=split")->find("hold-writes")->flag());
-  CHECK_FALSE(play::open(sim, "?hold-writes=false&task=split")->find("hold-writes")->flag());
 }

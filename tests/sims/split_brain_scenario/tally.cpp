@@ -28,7 +28,8 @@ struct BankTally {
   std::string policy = "timeout";
   std::set<char> beside_node_1{'1'};
   std::set<std::string> cuts;  // "1-2"
-  bool is_by_hand = false;     // a new policy keeps the cuts that the reader chose
+  int partitions = 0;          // of this cluster
+  bool is_specified = true;    // it has had no writes but the two of its first partition
   int stepper = 625;
   int chosen = 0;  // the balance that resolved the conflict, if any
 
@@ -37,7 +38,8 @@ struct BankTally {
     if (command.value) return count_setting(id, text_of(*command.value));
     if (id == "reset") *this = {};
     if (id == "partition") partition();
-    if (id.starts_with("cut-") || id.starts_with("heal-")) is_by_hand = true;
+    if (id.starts_with("cut-") || id.starts_with("write-")) is_specified = false;
+    if (id.starts_with("heal-")) is_specified = false;
     if (id == "heal") cuts.clear();
     if (id.starts_with("heal-")) cuts.erase(id.substr(5));
     if (id.starts_with("cut-")) cuts.insert(id.substr(4));
@@ -53,22 +55,22 @@ struct BankTally {
       stepper = std::stoi(value);
       return;
     }
-    bool may_keep_cuts = false;
     if (id == "promotion") {
       if (value == policy) return;
       policy = value;
-      may_keep_cuts = is_by_hand;
     } else if (value == "true") {
       beside_node_1.insert(id.back());
     } else {
       beside_node_1.erase(id.back());
     }
-    if (!may_keep_cuts) cuts.clear();
+    cuts.clear();
+    partitions = 0;
+    is_specified = true;
     chosen = 0;
   }
 
   void partition() {
-    is_by_hand = false;
+    if (++partitions > 1) is_specified = false;
     cuts.clear();
     for (const std::string link : {"1-2", "1-3", "2-3"}) {
       if (beside_node_1.contains(link.front()) != beside_node_1.contains(link.back()))
@@ -146,6 +148,7 @@ void check_resolved(const play::Figure& figure, int chosen, const std::string& p
 void check_bank(const play::Figure& figure, const BankTally& tally) {
   CHECK(drawn_cuts(figure) == tally.cuts);
   CHECK(figure.shows(texts::choose_again) == (tally.chosen != 0));
+  if (!tally.is_specified) return;  // free_play.cpp tests any number of writes
   if (tally.chosen != 0) return check_resolved(figure, tally.chosen, tally.policy);
 
   std::vector<int> leaders = drawn_balances(figure, texts::role_leader);
@@ -178,8 +181,7 @@ TEST_CASE("Split-Brain's links, balances and losses match the reader's tally",
           "[split-brain-scenario][at-random]") {
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 4 : 40); ++seed) {
     const ImVec2 size = seed % 2 == 0 ? play::laptop_figure : play::phone_figure;
-    // Here each run has two writes. free_play.cpp tests any number of them.
-    play::Figure figure{"split-brain-scenario", phrase({"?replay-cuts=true&seed=", seed}), size};
+    play::Figure figure{"split-brain-scenario", phrase({"?seed=", seed}), size};
     BankTally tally;
     figure.after_command = [&](const Command& command) { tally.count(command); };
     figure.check = [&] { check_bank(figure, tally); };

@@ -54,7 +54,7 @@ TEST_CASE("Looking at the comparison doesn't change the run", "[split-brain-scen
   SplitBrainScenario viewed{1}, unviewed{1};
   (void)viewed.comparison();
   CHECK(play::state(viewed) == play::state(unviewed));
-  for (SplitBrainScenario* sim : {&viewed, &unviewed}) press(*sim, "compare-rules");
+  for (SplitBrainScenario* sim : {&viewed, &unviewed}) play_to_conflict(*sim);
   CHECK(play::state(viewed) == play::state(unviewed));
 }
 
@@ -134,7 +134,7 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
     };
     press(session, "partition");
     int frames = 0;
-    for (; !sim().outcome().have_replies_arrived && frames < 3000; ++frames) session.tick(0.02);
+    for (; sim().outcome().awaits_writes && frames < 3000; ++frames) session.tick(0.02);
     CHECK(sim().controls().find("heal")->is_enabled());
     return 0.02 * frames;
   };
@@ -155,17 +155,6 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
     REQUIRE_FALSE(session.advance(30));
   }
   CHECK(seconds_for_writes(session) < 5);
-}
-
-TEST_CASE("Catching up after a heal isn't mistaken for Ann's withdrawal",
-          "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  play::set(sim, "by-hand", "true");
-  press(sim, "partition");
-  press_and_wait(sim, "write-b", 3);
-  press(sim, "heal-1-2");
-  REQUIRE(sim.moving());
-  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::cut_waiting));
 }
 
 TEST_CASE("A listener hears both balances, the chosen amount and which write was lost",

@@ -1,0 +1,113 @@
+// What Ann and Ben do: which node each writes to, when they write by themselves, and when they retry.
+
+#include <algorithm>
+
+#include "split_brain_scenario/model/model.hpp"
+#include "split_brain_scenario/model/timing.hpp"
+
+namespace microsims::split_brain {
+
+// Ann is at Node 1. Ben is on another side of the partition, if there is one.
+NodeId SplitBrainScenario::home_of(int client) const {
+  std::vector<NodeId> leaders = protocol_.leaders();
+  const NodeId anns = is_syncing() ? leaders.front() : protocol_.leader_of(0).value_or(0);
+  if (client == 0) return is_syncing() ? anns : 0;
+  std::erase(leaders, anns);
+  for (std::size_t index = run_.journal.first_write; index < run_.requests.size(); ++index) {
+    const LogCluster::Write& write = protocol_.writes()[index];
+    if (write.confirmed && std::count(leaders.begin(), leaders.end(), write.at) > 0)
+      return write.at;
+  }
+  if (!leaders.empty()) return leaders.front();
+  for (NodeId node = 1; node < protocol_.size(); ++node) {
+    if (protocol_.up(node) && !protocol_.leader_of(node)) return node;
+  }
+  return std::max<NodeId>(anns, 1);
+}
+
+// A replica that hears a leader redirects its client there.
+NodeId SplitBrainScenario::recipient_of(int client) const {
+  const NodeId home = home_of(client);
+  return protocol_.leader_of(home).value_or(home);
+}
+
+// A write takes effect after every entry that its node has logged, committed or not.
+std::int64_t SplitBrainScenario::next_balance(int client) const {
+  const LogCluster::Log& log = protocol_.log(recipient_of(client));
+  return (log.empty() ? initial_balance : log.back().value) + change_by(client);
+}
+
+std::optional<std::size_t> SplitBrainScenario::latest_write_of(int client) const {
+  for (std::size_t index = run_.requests.size(); index > run_.journal.first_write; --index) {
+    if (run_.requests[index - 1].client == client) return index - 1;
+  }
+  return {};
+}
+
+// A client stops waiting for a leader without a majority, although a heal could still commit its write.
+Fate SplitBrainScenario::fate_of(std::size_t write) const {
+  const LogCluster::Write& record = protocol_.writes()[write];
+  if (record.confirmed) return Fate::confirmed;
+  if (record.refused) return Fate::refused;
+  const bool is_stuck = record.arrived && lacks_majority(record.at);
+  return protocol_.pending(record) && !is_stuck ? Fate::under_way : Fate::unanswered;
+}
+
+Text SplitBrainScenario::why_not_write(int client) const {
+  if (in_conflict()) return texts::decide_first;
+  if (is_syncing()) return texts::still_syncing;
+  if (settings_.by_hand && protocol_.split() && latest_write_of(client)) return texts::already_sent;
+  // Each write sets a balance that is computed from the last, so a node takes them one at a time.
+  const NodeId node = recipient_of(client);
+  for (std::size_t index = run_.journal.first_write; index < run_.requests.size(); ++index) {
+    const bool is_in_the_way =
+        protocol_.writes()[index].at == node || run_.requests[index].client == client;
+    if (is_in_the_way && fate_of(index) == Fate::under_way) return texts::wait_for_answers;
+  }
+  return next_balance(client) < 0 ? texts::account_is_empty : Text{};
+}
+
+void SplitBrainScenario::write(int client, Cause cause) {
+  protocol_.write(recipient_of(client), next_balance(client));
+  run_.requests.push_back({client, cause});
+}
+
+void SplitBrainScenario::schedule_writes(Time first) {
+  run_.writes_due = {first, first + pause_between_writes};
+}
+
+// A client skips its turn if the reader has already had a write of its accepted.
+void SplitBrainScenario::send_due_writes() {
+  for (const int client : {0, 1}) {
+    if (protocol_.now() < run_.writes_due[client]) continue;
+    run_.writes_due[client] = never;
+    const auto last = latest_write_of(client);
+    const bool is_served = last && fate_of(*last) == Fate::confirmed;
+    if (!is_served && why_not_write(client).empty()) write(client, Cause::partition);
+  }
+}
+
+// Whether one of the two writes of Partition Network has yet to be sent, or to be handled by its node.
+bool SplitBrainScenario::has_specified_write_to_come() const {
+  if (run_.writes_due[1] != never) return true;
+  for (std::size_t index = run_.first_current; index < run_.requests.size(); ++index) {
+    if (run_.requests[index].cause == Cause::partition && fate_of(index) == Fate::under_way)
+      return true;
+  }
+  return false;
+}
+
+// The clients take turns, since each computes its new balance from the leader's. A write that got no reply may have
+// been applied anyway, and a retry would then count it twice. So they retry only if the balance shows that it wasn't.
+void SplitBrainScenario::retry_if_settled() {
+  if (!is_over() || !protocol_.settled() || stored_balance() != correct_balance()) return;
+  for (const int client : {0, 1}) {
+    const auto last = latest_write_of(client);
+    if (!last || run_.requests[*last].cause != Cause::partition) continue;
+    if (!is_failure(fate_of(*last)) || !why_not_write(client).empty()) continue;
+    write(client, Cause::retry);
+    return;
+  }
+}
+
+}  // namespace microsims::split_brain
