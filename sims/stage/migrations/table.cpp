@@ -10,7 +10,6 @@
 #include <cstdlib>
 #include <iterator>
 #include <string>
-#include <utility>
 
 #include "stage/text/text.hpp"
 
@@ -133,12 +132,9 @@ void migrate_gossip(StoredLink& link) {
     link.mark_as_differing();
   if (fix_switch(link, "start-restarts", "topic") && starts > 1) link.mark_as_differing();
   forget(link, "topic");
-  bool has_begun = false;
-  link.rewrite_moves([&](const Move& move) {
-    if (move.is("clear")) return std::string{std::exchange(has_begun, false) ? "clear-run" : ""};
-    has_begun |= move.is("start,next-round");
-    return move.command;
-  });
+  // Unlike its replacement, it left the cuts alone.
+  if (link.has_move("clear")) link.mark_as_differing();
+  link.replace_move("clear", "clear-run");
   drop_questions(link, "rumors,anti-entropy");
 }
 
@@ -307,13 +303,15 @@ void migrate_split_brain(StoredLink& link) {
   if (link.has("question=promises")) link.set("question", "rules");
 
   const bool has_cuts = link.has_move("cut-*,heal-*");
-  const bool started_over = switched_midway || (had_trials && has_cuts) ||
-                            has_move_after(link, "partition,write-*,cut-*", "partition") ||
-                            (had_script && has_move_after(link, "heal", "cut-*"));
+  const bool started_over =
+      switched_midway || (had_trials && has_cuts) ||
+      has_move_after(link, "partition,write-*,cut-*", "partition,beside-*,by-hand") ||
+      (had_script && has_move_after(link, "heal", "cut-*"));
   const bool had_other_writes = held_writes ? link.has_move("partition") : had_script && has_cuts;
   const bool lost_a_write = had_no_retries && link.uses("promotion=majority,promotion=fencing") &&
                             has_move_after(link, "partition", "heal");
-  const bool had_other_timer = link.has_move("start-timeout");
+  const bool had_other_timer =
+      link.has_move("start-timeout") || (held_writes && link.has_move("heal-*"));
   if (started_over || (!is_by_hand && (had_other_writes || lost_a_write || had_other_timer)))
     link.mark_as_differing();
 }

@@ -48,7 +48,10 @@ void check_moves(const Session& session, const MigratedLink& link, Problems& pro
   const Command& first = unmade.front().command;
   const bool is_retired =
       std::count(link.retired_moves.begin(), link.retired_moves.end(), first.id) > 0;
-  if (!is_retired && !names_message_by_number(first))
+  // Some of the oldest links look handwritten, so they get today's defaults without a warning.
+  const bool has_other_defaults =
+      !StoredLink{link.query}.has("link-version") && session.find(first.id);
+  if (!is_retired && !has_other_defaults && !names_message_by_number(first))
     problems.push_back(phrase({"no migration explains the move '", first.id, "'"}));
 }
 
