@@ -50,7 +50,8 @@ Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 // the start's "...", and a little longer.
 std::string same_partition(const SplitBrainScenario& model, std::string_view wait) {
   const Outcome outcome = model.outcome();
-  const std::vector<NodeId>& side = outcome.nodes[0].reaches;
+  const std::vector<NodeId> side =
+      outcome.is_split ? outcome.nodes[0].reaches : outcome.settings.sides().with_node_1();
   if (outcome.settings.nodes() != 3 || side.size() != 2) return {};
   return phrase({"beside-", side[1] + 1, "=true partition ", wait});
 }

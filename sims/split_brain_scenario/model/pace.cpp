@@ -23,9 +23,9 @@ double SplitBrainScenario::time_scale() const {
   if (!outcome.is_split && !outcome.leaders.empty()) return 1.5;
   if (outcome.clients[0].fate == Fate::under_way || outcome.clients[1].fate == Fate::under_way)
     return 1.5;
-  if (!protocol_.in_flight().empty() || outcome.fencer) return 2;
+  if (!protocol_.in_flight().empty() || outcome.fencer) return 2.5;
   // A countdown leaves time for another move, unless the reader has started it because there is none.
-  return settings_.by_hand ? 7 : 4;
+  return settings_.by_hand ? 7 : 5;
 }
 
 }  // namespace microsims::split_brain

@@ -360,14 +360,19 @@ struct Picture {
     return {std::max(board.bounds().width - place.x - 4.4f * em, 1.4f * em), place.y};
   }
 
+  // Once it has run out, it gives way to the story's people, a longer log, and a lower node's label and wire.
+  bool shows_countdown() const {
+    if (outcome.is_electing()) return true;
+    if (!outcome.is_split || outcome.election == Election::held || !outcome.is_timer_full())
+      return false;
+    if (is_bare) return true;
+    const bool is_ben_at_timer = outcome.clients[1].target == 1 && outcome.timed_node == 1;
+    return is_figure && !five && !plan.has_low_logs && is_ben_at_timer &&
+           outcome.nodes[1].log.size() < 2 && reason_for(2, outcome, wording).words.empty();
+  }
+
   void draw_countdown() const {
-    // Once it has run out, it gives way to the story's people, and to a lower node's label and wire.
-    const bool has_room =
-        is_bare || (is_figure && !five && !plan.has_low_logs && outcome.clients[1].target == 1 &&
-                    outcome.timed_node == 1 && reason_for(2, outcome, wording).words.empty());
-    const bool has_run_out = outcome.is_split && outcome.journal.has_timed_out &&
-                             outcome.election == Election::none && outcome.is_timer_full();
-    if (outcome.is_electing() || (has_run_out && has_room)) {
+    if (shows_countdown()) {
       const double seconds = std::min(outcome.timer, heartbeat_timeout);
       const Box dial = draw_timer(board, timer_place(), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
@@ -406,8 +411,9 @@ struct Picture {
             .width = plan.log_width,
             .title = fill(texts::log_of, {{"node", node_name(node)}}),
             .entries = {{brief_entry(texts::start, initial_balance)}}};
-    // The nodes' labels need the third entry's room.
-    const std::size_t most = plan.logs_replace_writes && ends_well ? 2 : plan.log_entries;
+    // The nodes' labels, or the timer, need the third entry's room.
+    const bool is_crowded = (plan.logs_replace_writes && ends_well) || shows_countdown();
+    const std::size_t most = is_crowded ? 2 : plan.log_entries;
     for (const LogEntry& entry : outcome.nodes[node].log) {
       log.entries.push_back(
           {logged_write(entry), color_of(entry), entry.is_lost ? Icon::cross : Icon::none});

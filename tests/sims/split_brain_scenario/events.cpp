@@ -42,11 +42,11 @@ TEST_CASE("Leader changes and write outcomes are recorded", "[split-brain-scenar
   press_and_wait(sim, "heal", 30);
   const Lines end = new_marks(sim, noted);
   REQUIRE(end.size() == 2);
-  CHECK(end[1].ends_with(
+  CHECK(end[0].ends_with(
       fill(texts::has_confirmed,
            {{"node", "Node 2"}, {"write", texts::retry_a}, {"balance", money(650)}})));
-  CHECK(end[0].ends_with("settled: " + fill(texts::agree_on, {{"nodes", "Nodes 1, 2 and 3"},
-                                                              {"balance", money(750)}})));
+  CHECK(end[1].ends_with("settled: " + fill(texts::agree_on, {{"nodes", "Nodes 1, 2 and 3"},
+                                                              {"balance", money(650)}})));
 }
 
 TEST_CASE("Fencing and unanswered writes are recorded", "[split-brain-scenario]") {

@@ -272,3 +272,11 @@ TEST_CASE("The dare's verdict calls no nodes a majority across a cut link",
   CHECK((figure.shows(texts::one_majority) && figure.shows(texts::cut_majority)));
   CHECK_FALSE(figure.shows(texts::other_majority));
 }
+
+TEST_CASE("With three leaders, state() reports the conflict between the two clients' balances",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  make_moves(sim, {"cut-1-2", "cut-1-3", "cut-2-3", "write-a", "write-b", "heal"});
+  REQUIRE(sim.outcome().conflicting.size() == 3);
+  CHECK(play::state(sim).find(R"("conflict":{"a":500,"b":750})") != std::string::npos);
+}
