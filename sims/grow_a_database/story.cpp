@@ -160,7 +160,6 @@ const tasks::Story& grow_a_database_story() {
           {{.texts = texts::tasks::forum(),
             // Cheap cores keep every design within the challenge's budget, so money decides nothing.
             .settings = "core-price=0.02",
-            .former_settings = "",
             .start = "challenge=forum ...",
             .controls = "toggle-pool,toggle-column,toggle-cache,add-replica,remove-replica",
             .shows = show(Layout::store, Part::replicas),
@@ -178,8 +177,7 @@ const tasks::Story& grow_a_database_story() {
             .depth = 3}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
-      .unrelated_controls = "show-hint,keep,remedy",
-      .drawn_controls = "grow"};
+      .unrelated_controls = "show-hint,keep,remedy"};
   return story;
 }
 

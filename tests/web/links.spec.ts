@@ -14,7 +14,7 @@ const link = (page: Page) => page.evaluate(() => microsim.link('moment'));
 const text = (page: Page) => page.evaluate(() => JSON.stringify(microsim.state()));
 const queryOf = (address: string) => new URL(address).search;
 /** Without the settings before the seed. */
-const runOf = (address: string) => queryOf(address).replace(/^.*&link-version=2&/, '?');
+const runOf = (address: string) => queryOf(address).replace(/^.*&link-version=[\d.]+&/, '?');
 
 for (const id of SIMS) {
   test(`link, run, link is the identity: ${id}`, slowFor(id), async ({ page }) => {
@@ -53,7 +53,7 @@ test('the settings of the beginning belong to the moment', async ({ page }) => {
     microsim.advance(60);
   });
   const [address, shown] = [await link(page), await text(page)];
-  expect(queryOf(address)).toMatch(/^\?n=7&w=2&r=2&.*&latency=.*&link-version=2&seed=1&do=r=3@0,simulate-write@0&at=[\d.]+&theme=dark$/);
+  expect(queryOf(address)).toMatch(/^\?n=7&w=2&r=2&.*&latency=.*&link-version=[\d.]+&seed=1&do=r=3@0,simulate-write@0&at=[\d.]+&theme=dark$/);
   await openSim(page, queryOf(address));
   expect(await text(page)).toBe(shown);
   await page.evaluate(() => microsim.reset());
@@ -77,16 +77,24 @@ for (const [who, query] of [
   });
 }
 
-test('the help names bad entries; they are left out, and the rest is played', async ({ page }) => {
+test('the help names bad entries; the rest is played, and sharing keeps the moves', async ({ page }) => {
   await openSim(page, '?do=w=2@0,nonsense,w=99@0.1,launch@0.2,r=1@0.3,n=3@0.1,time=0@0.4,w=1@0.4567&at=0.5');
   expect(await state(page)).toMatchObject({ n: 5, w: 2, r: 1 });
-  expect(runOf(await link(page))).toBe('?seed=1&do=w=2@0,r=1@0.3&at=0.5');
+  expect(runOf(await link(page))).toBe('?seed=1&do=w=2@0,w=99@0.1,launch@0.2,r=1@0.3,time=0@0.4&at=0.5');
   await expect(notice(page)).toContainText('“nonsense”');
   await expect(notice(page)).toContainText('5 more');
   await openHelp(page);
   for (const bad of ['“nonsense”', '“w=99@0.1”', '“launch@0.2”', '“n=3@0.1”', '“time=0@0.4”', '“w=1@0.4567”']) {
     await expect(page.getByRole('dialog')).toContainText(bad);
   }
+});
+
+test('a link from an earlier release is migrated, and says if its result may differ', async ({ page }) => {
+  await openSim(page, '?n=3&write-anyway=true&link-version=2&seed=1&do=preset-all@0&at=0');
+  expect(runOf(await link(page))).toBe('?seed=1&do=w=3@0,r=1@0&at=0');
+  await expect(notice(page)).toHaveCount(0);
+  await openSim(page, '?write-anyway=false&node-1-down=true&link-version=2&seed=1&do=simulate-write@0&at=1');
+  await expect(notice(page)).toContainText(stage.link_may_differ);
 });
 
 for (const bad of ['-1', 'soon', '1.2345', '1e3', '86401', '%20']) {
@@ -136,7 +144,7 @@ for (const [what, text] of [
 
 test('links from the sims are not changed', () => {
   const folder = join(__dirname, '../golden/links/0.1.0');
-  const links = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/^\??[\w-]+=\S*&at=\S+$/gm) ?? []);
+  const links = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/^\?\S*&at=\S+$/gm) ?? []);
   expect(links.length).toBeGreaterThan(100);
   for (const link of links) expect(repairedQuery({ search: `?${link.replace(/^\?/, '')}`, hash: '' })).toBe(link.replace(/^\?/, ''));
 });

@@ -274,10 +274,10 @@ TEST_CASE("From a plain URL, a larger fanout converges sooner", "[gossip-protoco
 TEST_CASE("Only the Simulation view of a plain URL has the typical seed",
           "[gossip-protocol-spread]") {
   const std::uint32_t typical = sim().default_seed;
-  for (const char* query :
-       {"?seed=1", "?do=start@0", "?link-version=2", "?story=1", "?task=converge"})
+  for (const char* query : {"?seed=1", "?link-version=2", "?story=1", "?task=converge"})
     CHECK(play::open(sim(), query)->run().initial().seed == 1);
-  for (const char* query : {"", "?fanout=3", "?story=1", "?task=converge", "?task=scale"}) {
+  for (const char* query :
+       {"", "?fanout=3", "?do=start@0", "?story=1", "?task=converge", "?task=scale"}) {
     INFO(query);
     const auto session = play::open(sim(), query);
     session->navigator().show_simulation();
@@ -353,16 +353,4 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
   play::moves(*session, "...");
   CHECK_THAT(play::narrated(*session).status_line().news,
              HasSentence(texts::faster_but_busier, {{"higher", 4}}));
-}
-
-TEST_CASE("Links to tasks from before start-restarts still open them", "[gossip-protocol-spread]") {
-  for (const std::string_view id : Session{sim(), 1}.navigator().task_ids()) {
-    Session session{sim(), 1};
-    play::open_task(session, id);
-    play::do_it_for_me(session);
-    std::string link = play::link_to(session);
-    const std::size_t at = link.find("start-restarts=");
-    link.erase(at, link.find('&', at) + 1 - at);
-    CHECK(play::open(sim(), link)->navigator().current_task() == id);
-  }
 }

@@ -48,7 +48,10 @@ TEST_CASE("Replica Repair: after four hours a read repairs one row, and anti-ent
     ReplicaRepair sim{seed};
     set(sim, "node-2-down", true);
     press(sim, "later");
-    for (int i = 0; i < 3; ++i) press(sim, "write");
+    for (const char* photo : {"9", "16", "7"}) {
+      play::set(sim, "photo", photo);
+      press(sim, "write");
+    }
     set(sim, "node-2-down", false);
     REQUIRE(sim.behind(1) == 3);
     press(sim, "read");
@@ -157,16 +160,6 @@ TEST_CASE("Replica Repair: a write that came too late for a hint has none to exp
   CHECK(play::narrated(sim).status_line().news ==
         joined(as_sentence(replica_repair_texts::days_skipped), late));
   CHECK_FALSE(sim.has_new_messages());
-}
-
-TEST_CASE("Replica Repair: a photo is marked as selected only if Edit would change it",
-          "[replica-repair]") {
-  ReplicaRepair sim{1};
-  CHECK_FALSE(sim.is_selected(sim.current_row()));
-  press(sim, "write");
-  CHECK_FALSE(sim.is_selected(sim.current_row()));
-  play::set(sim, "photo", "5");
-  CHECK(sim.is_selected(sim.next_row()));
 }
 
 TEST_CASE("Replica Repair: the quoted costs of a Merkle tree match measurements",
