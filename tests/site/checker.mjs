@@ -1,7 +1,13 @@
 // The results page's checker under Node.
 
 import { readFileSync } from 'node:fs';
+import { DOMParser } from './dom-parser.mjs';
 import { load, newEngine } from './play.mjs';
+
+// postal-mime itself asks for Node 20, so this takes the script that the page loads.
+Object.assign(globalThis, { DOMParser, self: globalThis });
+await load('web/site/check/mail-parser.ts');
+export const loadParser = async () => globalThis.PostalMime;
 
 const { readHandIns } = await load('web/site/check/read.ts');
 const { judge } = await load('web/site/check/judge.ts');
@@ -14,7 +20,7 @@ export const [lessons, phrases] = ['outlines', 'phrases'].map((id) =>
 );
 
 /** @param {string} text */
-export const read = (text) => readHandIns(text, phrases, lessons);
+export const read = (text) => readHandIns(text, phrases, lessons, loadParser);
 
 const outcomes = new Map();
 

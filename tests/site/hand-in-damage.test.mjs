@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { lessons, outcomesOf, read } from './checker.mjs';
+import { engine, lessons, outcomesOf, read } from './checker.mjs';
 import { picker, withCode } from './hand-in-writer.mjs';
 import { EXPORTS, MANGLERS, recorded, wrap } from './mail.mjs';
 import { load } from './play.mjs';
@@ -95,6 +95,92 @@ test('an edit after copying is pointed out, and changes no result', async () => 
   }
 });
 
+/** Ada's hand-in, with another answer to the question before her last. @param {string} answer */
+const answering = (answer) => {
+  const [work, ...others] = ada.truth.works;
+  const answers = work.answers.map((each, i) => (i === 1 ? { ...each, answer } : each));
+  return withCode({ ...ada.truth, works: [{ ...work, answers }, ...others] });
+};
+
+const CHANGED_SIGNS = [
+  ['x = 4', 'x = -4'],
+  ['20 ms', '2.0 ms'],
+  ['4', '-4'],
+  ['5', '.5'],
+  ['50', '50%'],
+  ['W + R N', 'W + R > N'],
+  ['a = b', 'a != b'],
+  ['34', '3/4'],
+  ['23', '2*3'],
+  ['1,000', '1.000'],
+  ['(a + b) c', 'a + (b c)'],
+  ['✓', '✗'],
+];
+
+test("an answer's changed sign is pointed out, whatever mail does, and an unchanged one isn't", async () => {
+  for (const [one, other] of CHANGED_SIGNS.flatMap((pair) => [pair, [...pair].reverse()])) {
+    const honest = answering(one);
+    const edited = honest.replace(`> ${one}\n`, `> ${other}\n`);
+    assert.deepEqual([one, ...(await problemsIn(edited))], [one, 'edited']);
+    assert.deepEqual([one, ...(await problemsIn(MANGLERS['wrapped, then quoted twice'](edited)))], [one, 'edited']);
+  }
+  const honest = answering(CHANGED_SIGNS.flat().join(' or '));
+  for (const [how, handle] of HANDLING)
+    assert.deepEqual([how, ...(await problemsIn(handle(honest)))], [how, undefined]);
+});
+
+test("a second hand-in that differs only in a sign isn't a repeat, with or without a code", async () => {
+  for (const [one, other] of CHANGED_SIGNS) {
+    for (const form of [(text) => text, (text) => text.split('MSHANDIN')[0]]) {
+      const handIns = await read([one, other].map(answering).map(form).join('\n'));
+      assert.deepEqual(
+        handIns.map((each) => answersOf(each)[1]),
+        [one, other],
+      );
+    }
+  }
+});
+
+test('a renamed copy is headed with its new name, and shows the old one', async () => {
+  const handIns = await read(`${ada.text}\n${ada.text.replace('Ada Lovelace', 'Bob')}`);
+  assert.deepEqual(
+    handIns.map(({ name, formerName, problem }) => [name, formerName, problem]),
+    [
+      ['Ada Lovelace', '', undefined],
+      ['Bob', 'Ada Lovelace', 'edited'],
+    ],
+  );
+});
+
+test('a hand-in that is cut off before its totals gets a row, whatever is next to it', async () => {
+  const neighbors = [ada.text, adasText, adasCode, adasText.slice(0, 700), ''];
+  for (const { coded } of students.slice(1)) {
+    const [heading, , totals] = coded.text.split('\n');
+    for (const stub of [heading, heading.slice(0, -5), `${heading}\n\n${totals.slice(0, 9)}`]) {
+      for (const neighbor of neighbors) {
+        for (const text of [`${neighbor}\n${stub}`, `${stub}\n${neighbor}`]) {
+          const rows = (await read(text)).filter(({ name }) => name !== ada.truth.name);
+          assert.deepEqual(
+            rows.map(({ name, problem }) => [name, problem]),
+            [[coded.truth.name, 'incomplete']],
+            text,
+          );
+        }
+      }
+    }
+  }
+});
+
+test('a paste over a limit is refused by that limit', async () => {
+  const headings = (count) => Array.from({ length: count }, (_, i) => `My results · Student ${i}`).join('\n');
+  assert.equal((await read(headings(2000))).length, 2000);
+  await assert.rejects(read(headings(2001)), { limit: 'handIns' });
+  await assert.rejects(read(' '.repeat(2_000_001)), { limit: 'characters' });
+  const answers = Array(10_000).fill({ question: '', answer: '' });
+  const sims = [{ id: 'paxos', title: '', summary: '', puzzles: [], answers }];
+  await assert.rejects(read(writeCode({ name: '', date: '', sims, passages: [] })), { limit: 'entries' });
+});
+
 test('a code with a wrong or missing character, or without an end, is damaged, and its text is graded', async () => {
   const next = withCode(grace);
   const code = adasCode.replaceAll('\n', '');
@@ -125,7 +211,9 @@ test('a code that is too new, too large or of the wrong shape is not read', asyn
 });
 
 test('a claim in an intact code still has to pass its replay', async () => {
-  const [forged] = await read(recorded('en').replace('n=7@', 'n=5@').replace('task=resize', 'task=future'));
+  const link = `task=survive&link-version=${engine.version()}&seed=1&at=0&play=1`;
+  const text = recorded('en').replace(/(?<=#)\S*task=survive\S*/, link);
+  const [forged] = await read(text.replace('task=resize', 'task=future'));
   const [{ works, source }] = await read(withCode(forged));
   assert.deepEqual(
     outcomesOf(works[0])

@@ -173,6 +173,19 @@ test("an email that can't be read gets a row, and takes nobody else's", async ()
   assert.deepEqual(others, [{ place: 'attachment', text: 'work.pdf' }]);
 });
 
+test('an email over a limit gets a row that says so, and one just below it is read', async () => {
+  const text = `Content-Type: text/plain\nContent-Transfer-Encoding: base64\n\n${wrap(btoa(codeOf(ada.text)), 40)}\n`;
+  const inParts = (depth) =>
+    depth
+      ? `Content-Type: multipart/mixed; boundary=b${depth}x\n\n--b${depth}x\n${inParts(depth - 1)}--b${depth}x--\n`
+      : text;
+  const problemsIn = async (content) =>
+    (await read(`${email(content)}\n${juergen.text}`)).map(({ problem }) => problem);
+  assert.deepEqual(await problemsIn(inParts(20)), [undefined, undefined]);
+  assert.deepEqual(await problemsIn(inParts(21)), ['large_mail', undefined]);
+  assert.deepEqual(await problemsIn(`Content-Type: text/html\n\n${'<br>'.repeat(20_001)}`), ['large_mail', undefined]);
+});
+
 test('an email that is cut short keeps its row, and so does the next hand-in', () =>
   forEachSeed(async ({ pick, apply, send }) => {
     const source = apply(EMAILS, ada.text);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openLink } from '../../web/generator/engine/engine.mjs';
-import { engine, lessons, outcomesOf, phrases, read } from './checker.mjs';
+import { engine, lessons, loadParser, outcomesOf, phrases, read } from './checker.mjs';
 import { MANGLERS, quote, recorded, wrap } from './mail.mjs';
 import { load } from './play.mjs';
 
@@ -13,19 +13,20 @@ const { cutText } = await load('web/site/check/cut.ts');
 const { patternsFor } = await load('web/site/check/phrases.ts');
 const { parseText } = await load('web/site/check/parse.ts');
 const { compareWithLesson } = await load('web/site/check/compare.ts');
+const { statusOf } = await load('web/site/check/outcome.ts');
 const { isCutShort } = await load('web/page/api/cut-short.ts');
 const { pack } = await load('web/node/link.ts');
 
 const patterns = patternsFor(phrases);
-const parse = (text) =>
-  readMessages(text, () => false)
+const parse = async (text) =>
+  (await readMessages(text, { loadParser, hasWork: () => false }))
     .flatMap((message) => cutText(message.text, patterns))
     .filter(({ isHandIn }) => isHandIn)
     .map((piece) => parseText(piece.text, patterns))
     .map(({ name, date, hasFooter, sections }) => ({ name, date, isCutShort: !hasFooter, sections }));
 const flagsIn = async (text) => (await read(text)).map(({ name, problem }) => [name, problem]);
-const worksIn = (text) =>
-  parse(text).flatMap(({ sections }) => sections.map((each) => compareWithLesson(each, lessons)));
+const worksIn = async (text) =>
+  (await parse(text)).flatMap(({ sections }) => sections.map((each) => compareWithLesson(each, lessons)));
 const withoutSpaces = (data) =>
   JSON.parse(JSON.stringify(data, (_, value) => (typeof value === 'string' ? value.replace(/\s/g, '') : value)));
 
@@ -35,12 +36,12 @@ const [survive, resize] = english.match(/http\S+/g);
 for (const [tag, name] of Object.entries({ en: 'Ada Lovelace', de: 'Jürgen Weiß', es: 'María Núñez', zh: '李明' })) {
   const text = recorded(tag);
 
-  test(`${tag}: a hand-in has its name, its verdicts, its answers and its unanswered question`, () => {
+  test(`${tag}: a hand-in has its name, its verdicts, its answers and its unanswered question`, async () => {
     assert.deepEqual(
-      parse(text).map((each) => [each.name, each.isCutShort]),
+      (await parse(text)).map((each) => [each.name, each.isCutShort]),
       [[name, false]],
     );
-    const [quorum, paxos] = worksIn(text);
+    const [quorum, paxos] = await worksIn(text);
     assert.deepEqual([quorum.claimedCount, ...outcomesOf(quorum)], [2, 'solved', 'solved', 'not_listed']);
     assert.equal(outcomesOf(paxos)[0], 'solved');
     assert.deepEqual(
@@ -60,71 +61,108 @@ for (const [tag, name] of Object.entries({ en: 'Ada Lovelace', de: 'Jürgen Wei�
     assert.deepEqual(await flagsIn(text.replace(/^[^·]*/, 'Lab report ')), [[name, undefined]]);
   });
 
-  test(`${tag}: mail changes nothing but white space`, () => {
-    const expected = withoutSpaces(parse(text));
+  test(`${tag}: mail changes nothing but white space`, async () => {
+    const expected = withoutSpaces(await parse(text));
     for (const [how, mangle] of Object.entries(MANGLERS))
-      assert.deepEqual({ [how]: withoutSpaces(parse(mangle(text))) }, { [how]: expected });
+      assert.deepEqual({ [how]: withoutSpaces(await parse(mangle(text))) }, { [how]: expected });
     for (let width = 40; width <= 100; width++)
-      assert.deepEqual({ [width]: withoutSpaces(parse(wrap(text, width))) }, { [width]: expected });
+      assert.deepEqual({ [width]: withoutSpaces(await parse(wrap(text, width))) }, { [width]: expected });
   });
 }
 
-test('hand-ins from different mail programs stay apart, even with nothing between them', () => {
+test('hand-ins from different mail programs stay apart, even with nothing between them', async () => {
   const mails = Object.values(MANGLERS).map((mangle) => mangle(english));
   for (const between of ['', '\n', '\n\n----\n'])
-    assert.deepEqual(withoutSpaces(parse(mails.join(between))), withoutSpaces(mails.flatMap(parse)));
+    assert.deepEqual(
+      withoutSpaces(await parse(mails.join(between))),
+      withoutSpaces((await Promise.all(mails.map(parse))).flat()),
+    );
 });
 
-test('the solution of every puzzle in 0.8.0 is solved, and none is without its moves', () => {
+test('the solution of every puzzle in 0.8.0 is solved, and none is without its moves', async () => {
   const text = recorded('every-puzzle');
-  const listed = (handIn) =>
-    worksIn(handIn)
-      .flatMap(outcomesOf)
-      .filter((outcome) => outcome !== 'not_listed');
+  const listed = async (handIn) =>
+    (await worksIn(handIn)).flatMap(outcomesOf).filter((outcome) => outcome !== 'not_listed');
   assert.deepEqual(
-    listed(quote(wrap(text, 72))),
+    await listed(quote(wrap(text, 72))),
     text.match(/http/g).map(() => 'solved'),
   );
-  assert.ok(!listed(text.replace(/&do=[^&]*/g, '')).includes('solved'));
+  assert.ok(!(await listed(text.replace(/&do=[^&]*/g, ''))).includes('solved'));
 });
 
-test('a false claim is not solved, and a broken link is damaged', () => {
+/** A recorded link, as this release writes the same run. */
+function writtenToday(url) {
+  openLink(engine, 'quorum-calculator', url.split('#')[1]);
+  const query = JSON.parse(engine.link('moment')).query.replace(/(?<=link-version=)[^&]*/, engine.version());
+  return `${url.split('#')[0]}#play=1&${query}&play=1`;
+}
+
+const outcomeOfLink = async (link) => outcomesOf((await worksIn(english.replace(survive, link)))[0])[0];
+
+test('a false claim is not solved, and a broken link is damaged', async () => {
+  const today = writtenToday(survive);
   const cases = [
+    [today, 'solved'],
     [resize, 'other_puzzle'],
     [survive.replace('quorum-calculator', 'paxos'), 'other_puzzle'],
     [survive.replace('task=survive', 'task=write'), 'other_puzzle'],
-    [survive.replace('n=7@', 'n=5@'), 'not_an_attempt'],
-    [survive.replace(/(do=[^,]*)[^&]*/, '$1'), 'falls_short'],
-    [survive.replace(/#.*/, '?task=survive&progress=1_survive.o_survive.dsc'), 'falls_short'],
+    [today.replace(/\bn=3&/, 'n=4&'), 'not_an_attempt'],
+    [today.replace(/(do=[^,]*)[^&]*/, '$1'), 'falls_short'],
+    [
+      survive.replace(/#.*/, `?task=survive&link-version=${engine.version()}&progress=1_survive.o_survive.dsc`),
+      'falls_short',
+    ],
     ['', 'no_replay'],
     [survive.replace(/&do=.{9}/, ''), 'garbled'],
-    [survive.replace('anyway=true&node', ''), 'garbled'],
     [survive.replace('w=4@', 'w=4'), 'garbled'],
   ];
-  for (const [link, outcome] of cases)
-    assert.equal(outcomesOf(worksIn(english.replace(survive, link))[0])[0], outcome, link);
+  for (const [link, outcome] of cases) assert.equal(await outcomeOfLink(link), outcome, link);
   for (let length = 8; length < survive.lastIndexOf(','); length += 23)
     assert.deepEqual(
-      outcomesOf(worksIn(english.replace(survive, survive.slice(0, length)))[0]),
+      outcomesOf((await worksIn(english.replace(survive, survive.slice(0, length))))[0]),
       ['cut_short', 'solved', 'not_listed'],
       `${length}`,
     );
 });
 
-test("a program with a bug isn't solved, and neither is the built-in one", () => {
-  const outcomeWith = (program) =>
-    outcomesOf(worksIn(recorded('program').replace(/(?<=program=)[^&]*/, program))[0])[0];
-  assert.deepEqual([pack('for (;;);'), 'solution', 'abcd.99'].map(outcomeWith), ['has_bug', 'built_in', 'garbled']);
+test("a replay that can't be made whole, or that misses its goal in another release, is checked by hand", async () => {
+  const today = writtenToday(survive);
+  const cases = [
+    [today.replace('w=4@', 'w=40@'), 'not_whole'],
+    [today.replace('w=4@', 'removed-control=4@'), 'not_whole'],
+    [today.replace(/(do=[^,]*)[^&]*/, '$1').replace(/(?<=link-version=)[^&]*/, '2'), /other_release|not_whole/],
+    [survive.replace('anyway=true&node', '').replace(/(do=[^,]*)[^&]*/, '$1'), /other_release|not_whole/],
+  ];
+  for (const [link, expected] of cases) {
+    const outcome = await outcomeOfLink(link);
+    assert.match(outcome, new RegExp(expected), link);
+    assert.equal(statusOf(outcome, 'code'), 'by_hand');
+  }
 });
 
-test('an answer that looks like a hand-in stays an answer', () => {
-  const works = worksIn(english.replace('> - a list', quote(recorded('de'))));
+test('a program gets the verdict of Find a Bug, and the built-in one is never solved', async () => {
+  const outcomeWith = async (program, release = engine.version()) => {
+    const text = recorded('program')
+      .replace(/(?<=program=)[^&]*/, program)
+      .replace(/(?<=link-version=)[^&]*/, release);
+    return outcomesOf((await worksIn(text))[0])[0];
+  };
+  assert.equal(await outcomeWith(pack('for (;;);')), 'has_bug');
+  assert.equal(await outcomeWith(pack('for (;;);'), '2'), 'other_release');
+  assert.equal(await outcomeWith(pack("require('lodash');")), 'no_verdict');
+  assert.equal(await outcomeWith('solution'), 'built_in');
+  assert.equal(await outcomeWith(pack(engine.example('counter', 'solution'))), 'built_in');
+  assert.equal(await outcomeWith('abcd.99'), 'garbled');
+});
+
+test('an answer that looks like a hand-in stays an answer', async () => {
+  const works = await worksIn(english.replace('> - a list', quote(recorded('de'))));
   assert.equal(works.length, 2);
   assert.ok(works[0].answers[2].answer.endsWith(recorded('de')));
 });
 
-test('a wrapped answer gets its own lines back', () => {
-  assert.deepEqual(worksIn(quote(wrap(english, 72)))[0].answers, worksIn(english)[0].answers);
+test('a wrapped answer gets its own lines back', async () => {
+  assert.deepEqual((await worksIn(quote(wrap(english, 72))))[0].answers, (await worksIn(english))[0].answers);
 });
 
 test("a hand-in that doesn't add up is flagged, with its text and its replays", async () => {

@@ -154,6 +154,12 @@ export const EMAILS = {
   'text and HTML': (text) => email(multipart('alternative', plainPart(text), htmlPart(text))),
   'HTML with a stub': (text) => email(multipart('alternative', plainPart('Please turn on HTML.'), htmlPart(text))),
   'with a PDF': (text) => email(multipart('mixed', multipart('alternative', plainPart(text), htmlPart(text)), PDF)),
+  '8bit, labeled with the character set that it had before the clipboard': (text) =>
+    email(part('text/plain; charset=iso-8859-1', '8bit', text)),
+  'as a file from Notepad': (text) => {
+    const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
+    return email(multipart('mixed', part('text/plain\nContent-Disposition: attachment', 'base64', base64(bytes))));
+  },
   'forwarded as an attachment': (text) =>
     email(
       multipart(

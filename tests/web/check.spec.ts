@@ -5,6 +5,8 @@ import { expect, type Page, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import site from '../../shell-html/texts.json';
+import { writeCode } from '../../web/page/results/code';
+import { EMAILS } from '../site/mail.mjs';
 import { button } from './sim';
 import { ROOT } from './site';
 
@@ -97,6 +99,38 @@ test('a repeat counts once, and nothing that came with a hand-in is hidden', asy
   await expect(handIns.nth(2)).toContainText(site['check.script.unreadable_mail']);
   await expect(handIns.nth(2).getByText('sam@school.example')).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+test('emails are decoded by a script that loads only for them', async ({ page }) => {
+  const coded = readFileSync(join(ROOT, 'tests/site/hand-in-code-01.txt'), 'utf8');
+  const parser = page.locator('script[src*=check-mail]');
+  await check(page, coded);
+  await expect(parser).toHaveCount(0);
+  const emails = Object.values(EMAILS).map((send) => send(coded));
+  await check(page, emails.join('\n'));
+  await expect(parser).toHaveCount(1);
+  await expect(page.locator('#checked article')).toHaveCount(1);
+  await expect(page.locator('#checked .remark').last()).toContainText(`${emails.length} times`);
+  await expect(page.locator('#checked .unsaved')).toHaveCount(0);
+  await expect(page.locator('#checked dd').nth(2)).toHaveText(/^<img src=x> &amp;/);
+});
+
+test('a renamed copy shows both names, and a code over the limit names it', async ({ page }) => {
+  const coded = readFileSync(join(ROOT, 'tests/site/hand-in-code-01.txt'), 'utf8');
+  const large = writeCode({ name: 'a'.repeat(1_000_000), date: '', sims: [], passages: [] });
+  await check(page, `${coded.replace('Ada Lovelace', 'Bob')}\n${large}`);
+  const handIns = page.locator('#checked article');
+  await expect(handIns.first().locator('h2 bdi')).toHaveText('Bob');
+  await expect(handIns.first().locator('.unsaved').first()).toContainText('Ada Lovelace');
+  await expect(handIns.last().locator('.unsaved')).toContainText('1,000,000');
+});
+
+test('“Copied” goes away when the name changes', async ({ page }) => {
+  await page.goto('/sims/shared/results.html');
+  await page.locator('#copy').click();
+  await expect(page.locator('#copied')).not.toBeEmpty();
+  await page.locator('#name').fill('Bob');
+  await expect(page.locator('#copied')).toBeEmpty();
 });
 
 test('the worker can judge every sim', async ({ page }) => {

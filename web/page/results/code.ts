@@ -5,13 +5,13 @@
 // It has only capitals and digits, which mean nothing to Markdown, CSV, HTML or a mail filter. The checksum is gzip's
 // CRC-32. Base32 has no 0, so the data can't be mistaken for either end.
 
+import { base32nopad } from '@scure/base';
 import { gzipSync } from 'fflate';
 
 export const START = 'MSHANDIN';
 /** Readers ignore fields that they don't know. Any other change needs a new version, and the old ones must still open. */
 export const VERSION = '01';
 export const END = '0MSEND';
-export const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
 export interface Contents {
   name: string;
@@ -28,13 +28,8 @@ export interface Contents {
   passages: string[];
 }
 
-function toBase32(bytes: Uint8Array): string {
-  const bits = Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join('');
-  return bits.replace(/.{1,5}/g, (group) => BASE32[Number.parseInt(group.padEnd(5, '0'), 2)]!);
-}
-
 export function writeCode(contents: Contents): string {
   // CompressionStream is asynchronous, and Safari only lets a page copy while it handles the press.
   const packed = gzipSync(new TextEncoder().encode(JSON.stringify(contents)), { level: 9, mtime: 0 });
-  return `${START}${VERSION}${toBase32(packed)}`.replace(/.{64}(?=.)/g, '$&\n') + END;
+  return `${START}${VERSION}${base32nopad.encode(packed)}`.replace(/.{64}(?=.)/g, '$&\n') + END;
 }

@@ -42,4 +42,10 @@ export async function copyAsText(results: Result[], text: HTMLElement, status: H
   text.textContent = writeHandIn(results, readName().trim(), today());
   setHidden(text, await copyFrom(text));
   status.textContent = say(text.hidden ? 'results_copied' : 'results_selected');
+  const withdraw = () => {
+    status.textContent = '';
+    setHidden(text, true);
+  };
+  // The copy is out of date after any change to the name or the work, here or in another tab.
+  for (const change of ['input', 'storage']) addEventListener(change, withdraw, { once: true });
 }

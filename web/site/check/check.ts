@@ -5,19 +5,19 @@
 //
 // read.ts runs the steps up to repeats.ts, and judge.ts runs in a worker.
 
-import { requireElement } from '../../common/element';
-import { locale } from '../../common/language';
+import type PostalMime from 'postal-mime';
+import { element, requireElement } from '../../common/element';
+import { meta } from '../../module/meta';
 import { say } from '../say';
-import type { Lesson } from './compare';
+import type { Lesson, Puzzle, Replay } from './compare';
+import { LIMITS, LimitError } from './limits';
 import { statusOf } from './outcome';
 import type { Phrases } from './phrases';
 import { readHandIns } from './read';
 import { hasProgram, Replayer } from './replayer';
 import type { HandIn } from './row';
-import { handInView, WorkView } from './view';
+import { formatted, handInView, WorkView } from './view';
 
-const MAX_CHARACTERS = 2_000_000;
-const MAX_ENTRIES = 10_000;
 const MAX_WORKERS = 4;
 
 const lessons: Lesson[] = JSON.parse(requireElement('#outlines').textContent!);
@@ -33,13 +33,23 @@ const replayers = Array.from(
 /** Unlike a replay, reading can't be stopped, so a second press has to wait for it. */
 let isReading = false;
 
-const formatted = (count: number): string => count.toLocaleString(locale());
+let parser: Promise<typeof PostalMime> | undefined;
+
+/** Loads mail-parser.ts. Unlike a module, a plain script also loads in a page that was opened from a disk. */
+function loadParser(): Promise<typeof PostalMime> {
+  parser ??= new Promise((resolve, onerror) => {
+    const onload = () => resolve(Reflect.get(window, 'PostalMime'));
+    document.head.append(element('script', { src: meta('microsim-mail'), onload, onerror }));
+  });
+  return parser;
+}
 
 export function startChecker(): void {
   const box = requireElement<HTMLTextAreaElement>('#hand-ins');
-  requireElement('#check-limit').textContent = say('check.script.limit', { most: formatted(MAX_CHARACTERS) });
+  requireElement('#check-limit').textContent = say('check.script.limit', { most: formatted(LIMITS.characters) });
   requireElement('#check button').addEventListener('click', async () => {
     if (isReading) return;
+    if (!('PostalMime' in window)) parser = undefined; // a download that failed is tried again
     for (const replayer of replayers) replayer.stop();
     list.replaceChildren();
     status.textContent = say('check.script.waiting');
@@ -49,30 +59,39 @@ export function startChecker(): void {
   });
 }
 
-const countEntries = (handIns: HandIn[]): number =>
-  handIns
-    .flatMap(({ works }) => works)
-    .reduce((sum, { puzzles, answers }) => sum + 1 + puzzles.length + answers.length, handIns.length);
-
 /** Lists the hand-ins in the text, and returns a sentence that sums them up or says why there are none. */
 async function check(text: string): Promise<string> {
-  if (text.length > MAX_CHARACTERS)
-    return say('check.script.too_long', { count: formatted(text.length), most: formatted(MAX_CHARACTERS) });
+  let handIns: HandIn[];
   isReading = true;
-  const handIns = await readHandIns(text, phrases, lessons).finally(() => {
+  try {
+    handIns = await readHandIns(text, phrases, lessons, loadParser);
+  } catch (error) {
+    if (error instanceof LimitError) return refusal(error, text);
+    throw error;
+  } finally {
     isReading = false;
-  });
-  if (!handIns.length) return say('check.script.none');
-  if (countEntries(handIns) > MAX_ENTRIES) return say('check.script.too_many', { most: formatted(MAX_ENTRIES) });
-
-  const views: WorkView[] = [];
-  for (const handIn of handIns) {
-    const works = handIn.works.map((work) => new WorkView(work, handIn));
-    list.append(handInView(handIn, works));
-    views.push(...works);
   }
-  await replayAll(views);
+  if (!handIns.length) return say('check.script.none');
+
+  const jobs: Job[] = [];
+  const articles = handIns.map((handIn) => {
+    const views = handIn.works.map((work) => new WorkView(work, handIn));
+    jobs.push(...views.flatMap(jobsOf));
+    return handInView(handIn, views);
+  });
+  progress.max = jobs.length;
+  progress.value = 0;
+  // Each change to the page costs time in proportion to the list's length, so the list waits for the quick replays.
+  await replayAll(jobs.filter(({ replay }) => !hasProgram(replay)));
+  list.append(...articles);
+  await replayAll(jobs.filter(({ replay }) => hasProgram(replay)));
   return sumUp(handIns);
+}
+
+function refusal({ limit }: LimitError, text: string): string {
+  const most = formatted(LIMITS[limit]);
+  if (limit === 'characters') return say('check.script.too_long', { count: formatted(text.length), most });
+  return say(limit === 'handIns' ? 'check.script.too_many_hand_ins' : 'check.script.too_many', { most });
 }
 
 const statusesOf = ({ works, source }: HandIn) =>
@@ -90,14 +109,16 @@ function sumUp(handIns: HandIn[]): string {
   return sentences.join(' ');
 }
 
-async function replayAll(views: WorkView[]): Promise<void> {
-  const queue = views.flatMap((view) =>
-    view.work.puzzles.flatMap((puzzle) => (puzzle.replay ? { view, puzzle, replay: puzzle.replay } : [])),
-  );
-  // A program takes far longer than a list of moves, so the programs go last.
-  queue.sort((a, b) => Number(hasProgram(a.replay)) - Number(hasProgram(b.replay)));
-  progress.max = queue.length;
-  progress.value = 0;
+interface Job {
+  view: WorkView;
+  puzzle: Puzzle;
+  replay: Replay;
+}
+
+const jobsOf = (view: WorkView): Job[] =>
+  view.work.puzzles.flatMap((puzzle) => (puzzle.replay ? { view, puzzle, replay: puzzle.replay } : []));
+
+async function replayAll(queue: Job[]): Promise<void> {
   const workThroughQueue = async (replayer: Replayer) => {
     for (let next = queue.shift(); next; next = queue.shift()) {
       next.puzzle.outcome = await replayer.check(next.replay);

@@ -1,10 +1,9 @@
 // Finds and unpacks the codes that web/page/results/code.ts writes.
 
-import { BASE32, type Contents, END, START, VERSION } from '../../page/results/code';
+import { base32nopad } from '@scure/base';
+import { type Contents, END, START, VERSION } from '../../page/results/code';
+import { LIMITS } from './limits';
 import { Sifted } from './sift';
-
-const MAX_BYTES_PER_CODE = 1_000_000;
-export const MAX_BYTES_IN_ALL = 10_000_000;
 
 export type CodeProblem = 'damaged_code' | 'newer_code' | 'large_code';
 
@@ -19,7 +18,7 @@ export interface Code {
   foreignText?: string;
 }
 
-const WHOLE_CODE = new RegExp(`${START}(\\d\\d)([${BASE32}]*)${END}`, 'g');
+const WHOLE_CODE = new RegExp(`${START}(\\d\\d)([A-Z2-7]*)${END}`, 'g');
 /** Capitals and digits up to a code's end or the next one's start, or else as far as they go. */
 const CAPITALS = new RegExp(`(?:${START}|(?=[A-Z\\d]))(?:[A-Z\\d]*?(?:${END}|(?=${START})|(?![A-Z\\d])))`, 'g');
 const QUOTED_PRINTABLE_SPACE = /=(?:0[9AD]|20|C2=A0)/g;
@@ -73,15 +72,15 @@ function withoutShortWords(sifted: Sifted, first: number, last: number, hasStart
 
 async function unpack(version: string, data: string, budget: { bytes: number }): Promise<Contents | CodeProblem> {
   if (version > VERSION) return 'newer_code';
-  const reader = inChunks(fromBase32(data)).pipeThrough(new DecompressionStream('gzip')).getReader();
   const decoder = new TextDecoder();
   let json = '';
   let size = 0;
   try {
+    const reader = inChunks(base32nopad.decode(data)).pipeThrough(new DecompressionStream('gzip')).getReader();
     for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
       size += chunk.value.length;
       budget.bytes -= chunk.value.length;
-      if (size > MAX_BYTES_PER_CODE || budget.bytes < 0) return 'large_code';
+      if (size > LIMITS.bytesPerCode || budget.bytes < 0) return 'large_code';
       json += decoder.decode(chunk.value, { stream: true });
     }
     const contents = JSON.parse(json);
@@ -89,11 +88,6 @@ async function unpack(version: string, data: string, budget: { bytes: number }):
   } catch {
     return 'damaged_code'; // the stream fails if the checksum is wrong
   }
-}
-
-function fromBase32(data: string): Uint8Array {
-  const bits = data.replace(/./g, (digit) => BASE32.indexOf(digit).toString(2).padStart(5, '0'));
-  return Uint8Array.from(bits.match(/.{8}/g) ?? [], (byte) => Number.parseInt(byte, 2));
 }
 
 /** A browser unpacks a whole chunk at once, and a chunk can grow a thousandfold. */

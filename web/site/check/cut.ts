@@ -30,7 +30,9 @@ export function cutText(text: string, patterns: Patterns): Piece[] {
   let position = 0;
   const cutAt = (end: number, hasHeading: boolean) => {
     const piece = text.slice(position, end);
-    pieces.push({ text: piece, isHandIn: hasHeading || hasResults(piece, patterns) });
+    const isHandIn = hasHeading || hasResults(piece, patterns);
+    const length = isHandIn ? lengthOfWork(piece, patterns) : piece.length;
+    pieces.push({ text: piece.slice(0, length), isHandIn }, { text: piece.slice(length), isHandIn: false });
     position = end;
   };
   for (const [i, mark] of marks.entries()) {
@@ -40,6 +42,29 @@ export function cutText(text: string, patterns: Patterns): Piece[] {
   }
   cutAt(text.length, false);
   return pieces;
+}
+
+/** A hand-in without its end may run into the headings of others, which were cut off before their totals. */
+function lengthOfWork(text: string, patterns: Patterns): number {
+  let length = text.length;
+  for (const { index } of [...text.matchAll(patterns.bareHeading)].reverse()) {
+    const rest = text.slice(index, length);
+    if (hasResults(rest, patterns) || lettersOf(rest).search(patterns.letters.marks) >= 0) break;
+    length = index;
+  }
+  return length;
+}
+
+/** Cuts the headings that `isNew` accepts out of text that belongs to no hand-in. */
+export function cutAtHeadings(text: string, patterns: Patterns, isNew: (heading: string) => boolean): Piece[] {
+  const pieces: Piece[] = [];
+  let position = 0;
+  for (const { 0: heading, index } of text.matchAll(patterns.bareHeading)) {
+    if (!isNew(heading)) continue;
+    pieces.push({ text: text.slice(position, index), isHandIn: false }, { text: heading, isHandIn: true });
+    position = index + heading.length;
+  }
+  return [...pieces, { text: text.slice(position), isHandIn: false }];
 }
 
 function findMarks(text: string, patterns: Patterns): Mark[] {

@@ -1,65 +1,55 @@
-// Turns the HTML of an email into the text that a mail program shows. The result only ever goes into text nodes.
+// Turns the HTML of an email into the text that a mail program shows. A parsed document runs and loads nothing, and the
+// result only ever goes into text nodes.
+
+import { LIMITS, LimitError } from './limits';
+
+const parse = (html: string): Document => new DOMParser().parseFromString(html, 'text/html');
 
 export const ENTITY = /&#?\w{2,8};/g;
 
-const CHARACTERS = new Map(
-  Object.entries({
-    amp: '&',
-    lt: '<',
-    gt: '>',
-    quot: '"',
-    apos: "'",
-    nbsp: ' ',
-    middot: '·',
-    szlig: 'ß',
-    le: '≤',
-    ge: '≥',
-    ne: '≠',
-    lsquo: '‘',
-    rsquo: '’',
-    ldquo: '“',
-    rdquo: '”',
-    bdquo: '„',
-    laquo: '«',
-    raquo: '»',
-    iquest: '¿',
-    ndash: '–',
-    mdash: '—',
-  }),
-);
-const ACCENTS = new Map(
-  Object.entries({ grave: '\u0300', acute: '\u0301', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
-);
+const entities = new Map<string, string>();
 
-/** An unknown entity becomes the replacement character. */
 export function decodeEntity(entity: string): string {
-  const name = entity.slice(1, -1);
-  const number = name.startsWith('#') ? Number(`0${name.slice(1)}`) : 0;
-  if (number > 0 && number <= 0x10ffff && Number.isInteger(number)) return String.fromCodePoint(number);
-  const accent = ACCENTS.get(name.slice(1));
-  return accent ? `${name[0]}${accent}`.normalize() : (CHARACTERS.get(name) ?? '\ufffd');
-}
-
-const TAG = /<[a-z/!?][^<>]*>/gi;
-const UNSEEN = /<!--[\s\S]*?(?:-->|$)|<(head|style|script)\b[\s\S]*?(?:<\/\1>|$)|<[a-z/][^<>]*$/gi;
-const LINK = /<a\s[^<>]*?href=["']([^"'<>]*)[^<>]*>((?:(?!<a\s)[\s\S])*?)<\/a>/gi;
-const INNERMOST_QUOTE = /<blockquote\b[^<>]*>((?:(?!<blockquote)[\s\S])*?)<\/blockquote>/gi;
-const MAX_QUOTE_DEPTH = 10;
-
-function withTarget(_: string, target: string, label: string): string {
-  return target.includes(label.replace(TAG, '')) ? label : `${label} &lt;${target}&gt;`;
+  if (!entities.has(entity))
+    entities.set(entity, childText(parse(`<body>${entity}`).body, { keepsSpaces: true, quoteDepth: 0 }));
+  return entities.get(entity)!;
 }
 
 export function htmlToText(html: string): string {
-  const keepsLineBreaks = /<pre\b|white-space: ?pre/i.test(html);
-  let text = html
-    .replace(UNSEEN, '')
-    .replace(/\s+/g, (space) => (keepsLineBreaks ? space : ' '))
-    .replace(LINK, withTarget)
-    .replace(/(?:<br\b[^<>]*> ?)?(?:<\/?(?:div|tr)\b[^<>]*> ?)+|<br\b[^<>]*> ?/gi, '\n')
-    .replace(/<\/(?:p|ul|ol|h\d)> ?/gi, '\n\n')
-    .replace(/<li\b[^<>]*>/gi, '\n- ');
-  for (let depth = 0; depth < MAX_QUOTE_DEPTH; depth++)
-    text = text.replace(INNERMOST_QUOTE, (_, quoted: string) => `\n${quoted.trim().replace(/^/gm, '&gt; ')}\n\n`);
-  return text.replace(TAG, '').replace(ENTITY, decodeEntity);
+  if (html.split(/<[a-z]/i).length - 1 > LIMITS.tagsPerEmail) throw new LimitError('tagsPerEmail');
+  return withLineBreaks(childText(parse(html).body, { keepsSpaces: false, quoteDepth: 0 }));
 }
+
+/** Marks the edge of a block, which starts a line unless one has just started. A parser never outputs this character. */
+const EDGE = '\0';
+const MAX_QUOTE_MARKS = 10;
+
+const withLineBreaks = (text: string): string => text.replace(/\n? ?\0[\0 ]*/g, '\n').replaceAll('\n ', '\n');
+
+interface Style {
+  keepsSpaces: boolean;
+  quoteDepth: number;
+}
+
+const childText = (parent: Node, style: Style): string =>
+  Array.from(parent.childNodes, (child) => textOf(child, style)).join('');
+
+function textOf(node: Node, outer: Style): string {
+  if (node.nodeName === '#text') return outer.keepsSpaces ? node.nodeValue! : node.nodeValue!.replace(/\s+/g, ' ');
+  if (['#comment', 'STYLE', 'SCRIPT', 'TITLE'].includes(node.nodeName)) return '';
+  const element = node as Element;
+  const name = element.nodeName;
+  const isPreformatted = name === 'PRE' || /white-space: ?pre/i.test(element.getAttribute('style') ?? '');
+  const quoteDepth = outer.quoteDepth + Number(name === 'BLOCKQUOTE');
+  const text = childText(element, { keepsSpaces: outer.keepsSpaces || isPreformatted, quoteDepth });
+  if (name === 'BR') return '\n';
+  if (name === 'A') return withTarget(text, element.getAttribute('href') ?? '');
+  if (name === 'LI') return `${EDGE}- ${text}`;
+  if (name === 'BLOCKQUOTE' && quoteDepth <= MAX_QUOTE_MARKS)
+    return `${EDGE}${withLineBreaks(text).trim().replace(/^/gm, '> ')}\n\n`;
+  if (/^(DIV|TR|PRE)$/.test(name)) return `${EDGE}${text}${EDGE}`;
+  return /^(P|UL|OL|H\d)$/.test(name) ? `${text}\n\n` : text;
+}
+
+const withTarget = (label: string, target: string): string =>
+  !target || target.includes(label) ? label : `${label} <${target}>`;

@@ -1,71 +1,72 @@
 // Replays a link without drawing it, and decides whether it solves its puzzle. Only the link's settings and moves are
 // used, so a parameter such as `progress` can't claim anything.
 
-import type { Control } from '../../microsim';
 import type { Engine, StoryState } from '../../module/engine';
 import { unpack } from '../../node/link';
 import type { Replay } from './compare';
 import type { Outcome } from './outcome';
 
 const storyOf = (engine: Engine) => JSON.parse(engine.story()) as StoryState;
-const controlsOf = (engine: Engine) => JSON.parse(engine.controls()) as Control[];
+
+/** What a rule that has changed since can do to a real solution. */
+const MISSES: Outcome[] = ['falls_short', 'not_an_attempt', 'has_bug'];
 
 export function judge(engine: Engine, { sim, link }: Replay): Outcome {
-  const outcome = judgeQuery(engine, sim, new URLSearchParams(link.query));
+  const outcome = judgeQuery(engine, sim, link.query);
+  if (outcome === 'solved') return outcome;
   // What is left of a link may still solve the puzzle. If it doesn't, the missing part might have.
-  return link.isCutShort && outcome !== 'solved' ? 'cut_short' : outcome;
+  if (link.isCutShort) return 'cut_short';
+  const isFromThisRelease = new URLSearchParams(link.query).get('link-version') === engine.version();
+  return MISSES.includes(outcome) && !isFromThisRelease ? 'other_release' : outcome;
 }
 
-function judgeQuery(engine: Engine, sim: string, parameters: URLSearchParams): Outcome {
+function judgeQuery(engine: Engine, sim: string, query: string): Outcome {
+  const parameters = new URLSearchParams(query);
   const task = parameters.get('task') ?? '';
-  const seed = parameters.get('seed') ?? '1';
-  if (!/^\d{1,10}$/.test(seed)) return 'garbled';
-  engine.start(sim, Number(seed));
+  if (!/^\d{1,10}$/.test(parameters.get('seed') ?? '1')) return 'garbled';
+  engine.start(sim, 1);
   const { steps, puzzles } = storyOf(engine);
   if (![...steps, ...puzzles].some(({ id }) => id === task)) return 'garbled';
   // In a story without puzzles, the challenge in the last step counts as one.
   if (!(puzzles.length ? puzzles : steps.slice(-1)).some(({ id }) => id === task)) return 'other_puzzle';
-  if (engine.program()) return judgeProgram(engine, sim, task, parameters.get('program'));
-  return judgeMoves(engine, task, parameters);
+  if (engine.program()) return judgeProgram(engine, task, parameters.get('program'));
+  return judgeMoves(engine, sim, query);
 }
 
-/** Opens the link step by step, because a bad setting makes it garbled, while a rejected move doesn't. */
-function judgeMoves(engine: Engine, task: string, parameters: URLSearchParams): Outcome {
-  engine.chooseDefaults([...parameters.keys()].join());
-  const controls = controlsOf(engine);
-  let hasBadSetting = false;
-  for (const { id, place } of controls) {
-    const value = parameters.get(id);
-    if (value !== null && place !== 'timeline' && engine.beginWith(id, value)) hasBadSetting = true;
-  }
-  engine.play(parameters.get('do') ?? '', parameters.get('at') ?? '');
-  engine.loadTask(task);
+function judgeMoves(engine: Engine, sim: string, query: string): Outcome {
+  const warnings: string[] = JSON.parse(engine.openLink(sim, query));
   const { screen } = storyOf(engine);
   if (screen === 'result') return 'solved';
-  if (hasBadSetting || !isWellFormed(parameters, controls)) return 'garbled';
+  if (!isWellFormed(new URLSearchParams(query))) return 'garbled';
+  if (warnings.length) return 'not_whole';
   return screen === 'away' ? 'not_an_attempt' : 'falls_short';
 }
 
-/** Whether a sim could have written this link. A move that it merely doesn't allow at that point is still well formed. */
-function isWellFormed(parameters: URLSearchParams, controls: Control[]): boolean {
-  const ids = new Set([...controls.map(({ id }) => id), 'drop', 'delay', 'duplicate']);
-  const isMove = (move: string) => ids.has(/^([\w-]+)(=[^=@]*)?@\d+(\.\d+)?$/.exec(move)?.[1] ?? '');
-  const moves = parameters.get('do');
+/** Whether some release could have written this link. Its controls may be ones that this release doesn't have. */
+function isWellFormed(parameters: URLSearchParams): boolean {
   const hasStrayMoves = [...parameters].some(([name, value]) => name !== 'do' && `${name}${value}`.includes('@'));
-  const names = [...parameters.keys()];
-  const hasUnknownSetting = names.slice(0, names.indexOf('task')).some((name) => !ids.has(name));
-  if (hasStrayMoves || hasUnknownSetting) return false;
-  return !moves || (moves.split(',').every(isMove) && /^\d+(\.\d+)?$/.test(parameters.get('at') ?? ''));
+  if (hasStrayMoves) return false;
+  const moves = parameters.get('do');
+  if (!moves) return true;
+  const isMove = (move: string) => /^[\w-]+(=[^=@]*)?@\d+(\.\d+)?$/.test(move);
+  return moves.split(',').every(isMove) && /^\d+(\.\d+)?$/.test(parameters.get('at') ?? '');
 }
 
 /** A program has to survive Find a Bug with the challenge's own settings, whatever run its link shows. */
-function judgeProgram(engine: Engine, sim: string, task: string, packed: string | null): Outcome {
+function judgeProgram(engine: Engine, task: string, packed: string | null): Outcome {
   const program = packed === null ? '' : unpack(packed);
-  if (program === 'solution') return 'built_in';
-  engine.start(sim, 1);
+  const stateOf = () => JSON.parse(engine.state()) as { program: string; status?: string };
   engine.loadTask(task);
   if (program === undefined || engine.setProgram(program)) return 'garbled';
+  if (stateOf().program === 'solution') return 'built_in';
   engine.press('find');
   while (engine.findMore());
-  return storyOf(engine).screen === 'result' ? 'solved' : 'has_bug';
+  switch (stateOf().status) {
+    case 'passed':
+      return 'solved';
+    case 'failed':
+      return 'has_bug';
+    default:
+      return 'no_verdict';
+  }
 }

@@ -87,8 +87,9 @@ function parseUrl(url: string): Link {
     .replace(/&(?:amp;|#38;|#x26;)+|#/gi, '&')
     .replaceAll('®', '&reg'); // HTML turns "&regions" into "®ions"
   const [query = '', ending] = parameters.replace(/^play=1&/, '').split('&play=1');
-  // A link from Share has a query instead of a fragment, and ends with the time of its moment.
-  const isFromShare = url[start] === '?' && (query.includes('&at=') || !query.includes('&do='));
+  // A link from Share has a query instead of a fragment, unless it has a program. It ends with the time of its moment.
+  const isFromShare =
+    (url[start] === '?' || query.includes('&program=')) && (query.includes('&at=') || !query.includes('&do='));
   return {
     folder: url.slice(0, start).replace(/\/$/, '').split('/').at(-2) ?? '',
     task: new URLSearchParams(query).get('task') ?? '',

@@ -1,22 +1,15 @@
-// Splits a paste into its emails and the text between them, and decodes each. Unlike the input of a MIME parser, a paste
-// has any number of emails, nothing says where one ends, and any of them may be cut short or lack its headers.
+// Splits a paste into its emails and the text between them. Unlike the input of a MIME parser, a paste has any number
+// of emails, nothing says where one ends, and any of them may be cut short or lack its headers.
 
-import { decodeBase64, decodeCharset, decodeQuotedPrintable, decodeWords } from './encodings';
-import { htmlToText } from './html';
-import { unflow } from './quoting';
+import { type Email, type MailContext, readBody, readEmail } from './email';
+import { LimitError } from './limits';
 
-export interface Message {
-  isEmail: boolean;
-  /** An email's sender and subject. */
-  envelope: string;
-  text: string;
-  /** The file names or types of the parts that aren't text. */
-  unread: string[];
+export type MailProblem = 'unreadable_mail' | 'large_mail';
+
+export interface Message extends Email {
+  /** Only for an email: what to say if no hand-in is found in it. */
+  ifEmpty?: MailProblem;
 }
-
-/** `rest` is what was pasted after the end of the email. */
-type Content = Pick<Message, 'text' | 'unread'> & { rest: string };
-type HasWork = (text: string) => boolean;
 
 /** The first header has to be a common one, or a student's "Answer: yes" just above it would pass for one. */
 const FIRST_HEADER =
@@ -28,29 +21,30 @@ const HEADERS = new RegExp(
 /** Without one of these, the lines are what a mail program shows above a message, or writes into a reply. */
 const SIGN_OF_SOURCE = /^(?:Content-Type|Content-Transfer-Encoding|MIME-Version|Received):/im;
 
-const DECLARED_BASE64 = /^\s*(?=[A-Za-z\d+/]{16})(?:(?!MSHANDIN)[A-Za-z\d+/]+ *(?:\n|$))*(?:[A-Za-z\d+/]*==?$)?/m;
+const DECLARED_BASE64 = /^\s*(?=[A-Za-z\d+/]{16})(?:(?!MSHANDIN)[A-Za-z\d+/]+ *(?:\n|$))*(?:[A-Za-z\d+/]*==?$)?/my;
 /** A line without a small letter is part of a hand-in's code. */
 const BARE_BASE64 =
   /^(?:(?=.*[a-z])[> ]*[A-Za-z\d+/]{60,}(?:\n|$))+(?:[> ]*[A-Za-z\d+/]+={0,2}$)?|^[A-Za-z\d+/]{60,}==?$/gm;
-const MAX_NESTING = 10;
 
-export function readMessages(pasted: string, hasWork: HasWork): Message[] {
+const ASCII = /[\t\n -~]+/g;
+/** The "·" of a hand-in's heading, or the seed of a link, in quoted-printable. */
+const SIGN_OF_QUOTED_PRINTABLE = /=C2=B7| =B7 |&seed=3D/;
+/** A line that isn't ASCII, or two in Base64. */
+const NOT_QUOTED_PRINTABLE = /^(?:.*[^\t\n -~]|(?:(?=.*[a-z])[A-Za-z\d+/]{60,}\n){2})/m;
+
+export async function readMessages(pasted: string, context: MailContext): Promise<Message[]> {
   const text = pasted.replace(/\r\n?|[\u2028\u2029]/g, '\n');
   const starts = findEmails(text);
-  const between = (plain: string): Message => ({
-    isEmail: false,
-    envelope: '',
-    text: tidy(decodeUndeclared(plain, hasWork)),
-    unread: [],
-  });
-  const emails = starts.flatMap((start, i) => {
-    const source = text.slice(start, starts[i + 1]);
-    const { header } = splitOffHeaders(source);
-    const envelope = [header('From'), header('Subject')].filter(Boolean).map(decodeWords).join(' · ');
-    const { text: body, unread, rest } = decodePart(source, hasWork, 0);
-    return [{ isEmail: true, envelope, text: tidy(body), unread }, between(rest)];
-  });
-  return [between(text.slice(0, starts[0])), ...emails];
+  const messages = [await readPlain(text.slice(0, starts[0]), context)];
+  for (const [i, start] of starts.entries()) {
+    const { source, doubtful, after } = cutEmail(text.slice(start, starts[i + 1]));
+    const email = await readSource(source, context);
+    // A hand-in that follows mustn't take the row of an email that was refused.
+    const [own, next] = email.ifEmpty === 'large_mail' ? ['', doubtful + after] : [doubtful, after];
+    email.text = (await readPlain(email.text + own, context)).text;
+    messages.push(email, await readPlain(next, context));
+  }
+  return messages;
 }
 
 /** Where each email starts. The headers of its parts, and those of an attached email, don't start one. */
@@ -58,78 +52,100 @@ function findEmails(text: string): number[] {
   const starts = [];
   let attachedAt = -1;
   for (const { 0: headers, index } of text.matchAll(HEADERS)) {
-    const followsBoundary = /\n--.*\w.*\n$/.test(text.slice(Math.max(0, index - 80), index));
-    const isPart = starts.length > 0 && followsBoundary && !/^(?:From|Subject|Received):/im.test(headers);
+    const isPart = starts.length > 0 && followsBoundary(text, index) && !/^(?:From|Subject|Received):/im.test(headers);
     if (SIGN_OF_SOURCE.test(headers) && !isPart && index !== attachedAt) starts.push(index);
     if (/message\/rfc822/i.test(headers)) attachedAt = index + headers.length;
   }
   return starts;
 }
 
-function splitOffHeaders(source: string) {
-  const block = new RegExp(HEADERS, 'imy').exec(source)?.[0] ?? '';
-  const unfolded = block.replace(/\n[ \t]+/g, ' ');
-  const find = (pattern: string) => new RegExp(pattern, 'im').exec(unfolded)?.[1]?.trim() ?? '';
-  return {
-    body: source.slice(block.length),
-    header: (name: string) => find(`^${name}:(.*)`),
-    parameter: (name: string) => find(`^Content-.*?[;\\s]${name}="?((?<=")[^"\\n]*|[^;\\s]*)`),
-  };
+const followsBoundary = (text: string, index: number): boolean =>
+  /\n--.*\w.*\n$/.test(text.slice(Math.max(0, index - 80), index));
+
+/** `doubtful` may be the email's own end or a later paste, so it stays with the email, undecoded. */
+function cutEmail(text: string): { source: string; doubtful: string; after: string } {
+  const blocks = [...text.matchAll(HEADERS)].filter(([headers]) => SIGN_OF_SOURCE.test(headers));
+  const boundary = /[;\s]boundary="?((?<=")[^"\n]*|[^;\s]*)/i.exec(blocks[0]![0])?.[1];
+  const closing = `\n--${boundary}--`;
+  if (boundary && text.includes(closing)) {
+    const end = text.indexOf(closing) + closing.length;
+    return { source: text.slice(0, end), doubtful: '', after: text.slice(end) };
+  }
+  // Otherwise, the email ends where the text stops looking like its last part.
+  const { 0: headers, index } = blocks.at(-1)!;
+  const before = `${text.slice(0, index)}${headers.trimEnd()}\n\n`;
+  const body = text.slice(index + headers.length);
+  const base64 = isBase64(headers) && new RegExp(DECLARED_BASE64).exec(body)?.[0];
+  if (base64) return { source: before + base64, doubtful: '', after: body.slice(base64.length) };
+  if (isBase64(headers)) return { source: before, doubtful: body, after: '' };
+  let own = body;
+  if (isQuotedPrintable(headers)) own = own.slice(0, NOT_QUOTED_PRINTABLE.exec(own)?.index);
+  if (/text\/html/i.test(headers)) own = /^[\s\S]*(?:<\/\w+>|<br>).*(?:(?<==)\n.*)*/i.exec(own)?.[0] ?? '';
+  const encoded = isQuotedPrintable(headers) ? escapePlainLines(own) : own;
+  return { source: before + encoded, doubtful: body.slice(own.length), after: '' };
 }
 
-function decodePart(source: string, hasWork: HasWork, nesting: number): Content {
-  const { body, header, parameter } = splitOffHeaders(source);
-  const type = header('Content-Type').split(';')[0]!.toLowerCase() || 'text/plain';
-  const boundary = parameter('boundary');
-  const decodeInner = (inner: string) => decodePart(inner, hasWork, nesting + 1);
-  if (nesting > MAX_NESTING) return { text: '', unread: [type], rest: '' };
-  if (boundary && body.includes(`--${boundary}`)) {
-    const [inside = '', ...after] = body.split(`--${boundary}--`);
-    const parts = inside.split(`--${boundary}\n`).slice(1).map(decodeInner);
-    // If the email is cut short, its last part may have run into the next hand-in, so none can be left out.
-    const isChoice = type === 'multipart/alternative' && after.length > 0;
-    const choice = isChoice && parts.find(({ text }) => hasWork(text));
-    const rest = after.length ? after.join('') : (parts.at(-1)?.rest ?? '');
-    const kept = choice ? [choice] : parts;
-    // What follows the email is returned separately, so it mustn't also end a part's text.
-    const texts = kept.map((part) => (part.rest === rest ? part.text : part.text + part.rest));
-    return { text: texts.join('\n\n'), unread: parts.flatMap(({ unread }) => unread), rest };
-  }
+const isBase64 = (headers: string): boolean => /^Content-Transfer-Encoding:\s*base64/im.test(headers);
+const isQuotedPrintable = (headers: string): boolean => /^Content-Transfer-Encoding:\s*quoted/im.test(headers);
 
-  const { text, rest } = decodeBody(body, header('Content-Transfer-Encoding'), parameter('charset'), hasWork);
-  if (type === 'message/rfc822') {
-    const attached = decodeInner(text);
-    return { ...attached, rest: attached.rest + rest };
+/** An email that can't be parsed keeps its source as its text, where a hand-in may still be found. */
+async function readSource(source: string, context: MailContext): Promise<Message> {
+  try {
+    return { ...(await readEmail(source.replace(HEADERS, withClipboardCharset), context)), ifEmpty: 'unreadable_mail' };
+  } catch (error) {
+    const ifEmpty = error instanceof LimitError ? 'large_mail' : 'unreadable_mail';
+    return { envelope: '', text: source, unread: [], ifEmpty };
   }
-  const isText = /^(?:text|multipart)\/|octet-stream/.test(type) && !/[^\P{Cc}\s\x80-\x9f]/u.test(text);
-  if (!isText && !hasWork(text)) return { text: '', unread: [decodeWords(parameter('(?:file)?name')) || type], rest };
-  if (type === 'text/html') {
-    // What follows the last tag's line was pasted after the email.
-    const end = /^[\s\S]*(?:<\/\w+>|<br>).*/i.exec(text)?.[0].length ?? 0;
-    return { text: htmlToText(text.slice(0, end)) + text.slice(end), unread: [], rest };
-  }
-  const isFlowed = /flowed/i.test(parameter('format'));
-  return { text: isFlowed ? unflow(text, /yes/i.test(parameter('delsp'))) : text, unread: [], rest };
 }
 
-function decodeBody(body: string, encoding: string, charset: string, hasWork: HasWork): Omit<Content, 'unread'> {
-  const base64 = /base64/i.test(encoding) && new RegExp(DECLARED_BASE64, 'my').exec(body)?.[0];
-  if (base64) return { text: decodeBase64(base64, charset).replace(/\r\n?/g, '\n'), rest: body.slice(base64.length) };
-  if (/quoted-printable/i.test(encoding))
-    return { text: decodeQuotedPrintable(decodeBareBase64(body, hasWork), true, charset), rest: '' };
-  // The clipboard has already decoded any other character set, but this one looks like ASCII.
-  const text = /2022/.test(charset) ? body.replace(/[\0-~]+/, (ascii) => decodeCharset(ascii, charset)) : body;
-  return { text: decodeUndeclared(text, hasWork), rest: '' };
-}
-
-const decodeUndeclared = (text: string, hasWork: HasWork): string =>
-  decodeQuotedPrintable(decodeBareBase64(text, hasWork));
-
-function decodeBareBase64(text: string, hasWork: HasWork): string {
-  return text.replace(BARE_BASE64, (block) => {
-    const decoded = decodeBase64(block).replace(/\r\n?/g, '\n');
-    return hasWork(decoded) ? `${decoded}\n` : block;
+/**
+ * The clipboard has already decoded any text that isn't ASCII. Mail programs also say "us-ascii" when they don't know
+ * the character set.
+ */
+function withClipboardCharset(headers: string): string {
+  const isEncoded = isBase64(headers) || isQuotedPrintable(headers);
+  return headers.replace(/;\s*charset="?([\w-]+)"?/i, (parameter, charset: string) => {
+    const stillApplies = isEncoded ? !/ascii/i.test(charset) : /2022/.test(charset);
+    return stillApplies ? parameter : '';
   });
+}
+
+/** Whether a line has an "=" that can't be an escape, or only ones like "N=50" that no mail program would need. */
+const isPlain = (line: string): boolean =>
+  /=(?!\n|[0-9A-F]{2}|[0-9A-F]?$)/.test(line) || !/=(?:\n|[A-F]|\d[A-F]|[89]\d|09|20$)/.test(line);
+
+/** An "=" at the end continues a line. */
+const linesOf = (quotedPrintable: string): string[] => quotedPrintable.split(/(?<!=)\n/);
+
+/** Protects what was typed or pasted after quoted-printable text from being decoded with it. */
+const escapePlainLines = (text: string): string =>
+  linesOf(text)
+    .map((line) => (isPlain(line) ? line.replaceAll('=', '=3D') : line))
+    .join('\n');
+
+/** Text outside any email may still be the body of one. */
+async function readPlain(pasted: string, context: MailContext): Promise<Message> {
+  const withoutBase64 = await replaceEach(pasted, BARE_BASE64, async (block) => {
+    const decoded = await readBody(block, 'base64', context);
+    return context.hasWork(decoded) ? `${decoded.replace(/\r\n?/g, '\n')}\n` : block;
+  });
+  const text = await replaceEach(withoutBase64, ASCII, async (ascii) => {
+    if (!SIGN_OF_QUOTED_PRINTABLE.test(ascii)) return ascii;
+    const lines = linesOf(ascii);
+    const first = lines.findIndex((line) => SIGN_OF_QUOTED_PRINTABLE.test(line));
+    // The final "=" keeps the parser from adding a line break.
+    const decoded = await readBody(`${escapePlainLines(lines.slice(first).join('\n'))}=`, 'quoted-printable', context);
+    return decoded ? [...lines.slice(0, first), decoded].join('\n') : ascii;
+  });
+  return { envelope: '', text: tidy(text), unread: [] };
+}
+
+/** A match that can't be decoded, as when the parser didn't load, stays as it is. */
+async function replaceEach(text: string, pattern: RegExp, decode: (match: string) => Promise<string>) {
+  const replacements: string[] = [];
+  for (const [match] of text.matchAll(pattern)) replacements.push(await decode(match).catch(() => match));
+  let next = 0;
+  return text.replace(pattern, () => replacements[next++]!);
 }
 
 const tidy = (text: string): string =>

@@ -3,6 +3,7 @@
 import type { Contents } from '../../page/results/code';
 import { MAX_LINK_NOTE, splitAtUrls, withoutRedirects } from './links';
 import { lettersOf, Sifted } from './sift';
+import { hasSameSigns } from './signs';
 
 export interface OwnText {
   start: number;
@@ -14,6 +15,8 @@ export interface OwnText {
 /** Letters that have to arrive unchanged, and what comes before them. */
 interface Passage {
   letters: string;
+  /** What the student's answers have before each letter. Outside an answer, there is no entry. */
+  gaps: Map<number, string>;
   followsReplay: boolean;
   /** The letters of the links that the student wrote just before it. */
   url: string;
@@ -22,19 +25,40 @@ interface Passage {
 function passagesOf(written: string[]): Passage[] {
   const passages: Passage[] = [];
   let before = { followsReplay: false, url: '' };
+  let gap = '';
+  let isInAnswer = false;
   for (const text of written) {
     for (const [i, part] of text.split(/(https?:\/\/[!-~]+)/).entries()) {
-      const letters = lettersOf(part);
-      if (i % 2) before.url += letters;
-      else if (letters) {
-        passages.push({ letters, ...before });
-        before = { followsReplay: false, url: '' };
+      const sifted = new Sifted(part.normalize());
+      const letters = sifted.kept;
+      if (i % 2) {
+        before.url += letters;
+        continue;
       }
+      const gaps = new Map<number, string>();
+      for (let index = 0; index < letters.length; index++) {
+        gap += sifted.gapBefore(index);
+        if (isInAnswer || gap.includes('\n>')) gaps.set(index, gap);
+        if (gap.includes('\n')) isInAnswer = gap[gap.lastIndexOf('\n') + 1] === '>';
+        gap = '';
+      }
+      gap += sifted.gapBefore(letters.length);
+      if (!letters) continue;
+      passages.push({ letters, gaps, ...before });
+      before = { followsReplay: false, url: '' };
     }
     // The writer splits its text at a replay, which follows a space, and at the number that starts a line.
     before.followsReplay ||= text.endsWith(' ');
   }
   return passages;
+}
+
+/** Whether the answers in a passage, whose letters start at `found`, have kept their signs. `gap` came before it. */
+function keepsSigns({ letters, gaps, followsReplay, url }: Passage, sifted: Sifted, found: number, gap: string) {
+  return [...gaps].every(([index, written]) => {
+    if (!index) return followsReplay || !!url || hasSameSigns(written, gap, '');
+    return hasSameSigns(written, sifted.gapBefore(found + index), letters.slice(index - 1, index + 1));
+  });
 }
 
 /** Finds the code's text, unless it is missing or was changed. `hasNewHeading` accepts any first line. */
@@ -43,13 +67,15 @@ export function findOwnText(text: string, contents: Contents, hasNewHeading = fa
   const [first, ...passages] = passagesOf([hasNewHeading ? opening.replace(/.*/, '') : opening, ...others]);
   const sifted = new Sifted(text);
   const start = first ? sifted.kept.lastIndexOf(first.letters) : -1;
-  if (start < 0) return undefined;
+  if (start < 0 || !keepsSigns(first!, sifted, start, '')) return undefined;
   const notes = { atReplays: [] as string[], inAnswers: [] as string[] };
   let position = start + first!.letters.length;
-  for (const { letters, followsReplay, url } of passages) {
+  for (const passage of passages) {
+    const { letters, followsReplay, url } = passage;
     const found = sifted.kept.indexOf(letters, position + url.length);
     if (found < 0) return undefined;
     const gap = withoutLayout(sifted.slice(sifted.endOf(position), sifted.startOf(found)));
+    if (!keepsSigns(passage, sifted, found, gap)) return undefined;
     if (url) notes.inAnswers.push(besideUrl(gap, url));
     else if (followsReplay) notes.atReplays.push(...besideReplay(gap));
     else if (lettersOf(gap)) return undefined;

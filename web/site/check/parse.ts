@@ -59,7 +59,11 @@ const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
 export function readFrame(text: string, patterns: Patterns): Frame {
   const heading = patterns.heading.exec(text);
-  if (!heading) return { preface: '', name: '', date: '', total: '', body: '', hasFooter: false };
+  if (!heading) {
+    const [bare] = text.matchAll(patterns.bareHeading);
+    const [name = ''] = (bare?.[1] ?? '').split(patterns.dot);
+    return { preface: '', name: name.trim(), date: '', total: '', body: '', hasFooter: false };
+  }
   const { 0: match, 1: afterTitle, 2: afterRewordedTitle, 3: total = '', index } = heading;
   const end = index + match.length;
   const depth = quoteDepth(text.slice(text.lastIndexOf('\n', end - total.length) + 1));

@@ -79,6 +79,8 @@ export function patternsFor(languages: Phrases[]) {
     letters: letterPatternsFor(languages),
     /** Captures the name and the date, if they are there, in one of two groups. The third has the totals. */
     heading: new RegExp(`(?:${afterTitle}|${afterRewordedTitle})?(${anyLanguage('results_total')})`),
+    /** A heading whose totals may be missing. Captures the name and the date. */
+    bareHeading: new RegExp(`${title}${GAP}Â?·((?:(?!${title}).){0,300})`, 'g'),
     dot: new RegExp(dot),
     /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language. */
     summary: new RegExp(`^${either(summaries)}`, 'gm'),

@@ -15,18 +15,3 @@ export function singleSpaced(text: string): string {
   // Only a longer run of line breaks was a blank line in the original.
   return tidy.replace(/\n+/g, (breaks) => (breaks.length > 2 ? '\n\n' : '\n'));
 }
-
-/** Joins the lines of format=flowed (RFC 3676), where a space at the end continues a line. */
-export function unflow(text: string, deletesSpace: boolean): string {
-  const lines: string[] = [];
-  let open: string | undefined; // the quoting of a line that goes on
-  for (const line of text.split('\n')) {
-    const [prefix, marks] = /^(>*) ?/.exec(line)!;
-    const continues = line.length > prefix.length && line.endsWith(' ') && line !== '-- ';
-    const content = line.slice(prefix.length, continues && deletesSpace ? -1 : undefined);
-    if (marks === open) lines.push(lines.pop() + content);
-    else lines.push(marks ? prefix + content : content);
-    open = continues ? marks : undefined;
-  }
-  return lines.join('\n');
-}

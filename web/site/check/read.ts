@@ -3,9 +3,10 @@
 
 import { type Contents, START } from '../../page/results/code';
 import { audit } from './audit';
-import { MAX_BYTES_IN_ALL } from './codes';
 import { compareWithLesson, type Lesson, looseReplays, type Work } from './compare';
-import { cutText } from './cut';
+import { cutAtHeadings, cutText } from './cut';
+import type { MailContext } from './email';
+import { LIMITS, LimitError } from './limits';
 import { type Message, readMessages } from './mail';
 import { type Item, type Pair, pairUp } from './pair';
 import { parseText, readFrame } from './parse';
@@ -14,27 +15,63 @@ import { mergeRepeats, repeatsLinks } from './repeats';
 import { addOther, type HandIn, newHandIn } from './row';
 import { lettersOf } from './sift';
 
-export async function readHandIns(pasted: string, languages: Phrases[], lessons: Lesson[]): Promise<HandIn[]> {
+/** Throws a LimitError if the paste as a whole is too much. */
+export async function readHandIns(
+  pasted: string,
+  languages: Phrases[],
+  lessons: Lesson[],
+  loadParser: MailContext['loadParser'],
+): Promise<HandIn[]> {
+  if (pasted.length > LIMITS.characters) throw new LimitError('characters');
   const patterns = patternsFor(languages);
   const hasWork = (text: string) => text.includes(START) || cutText(text, patterns).some(({ isHandIn }) => isHandIn);
-  const budget = { bytes: MAX_BYTES_IN_ALL };
+  const budget = { bytes: LIMITS.bytesInAllCodes };
+  const messages = await readMessages(pasted, { loadParser, hasWork });
+  const paired: Item[][] = [];
+  for (const { text } of messages) paired.push(await pairUp(text, patterns, budget));
+  const itemsByMessage = withBareHeadings(paired, patterns);
+  if (itemsByMessage.flat().filter(isPair).length > LIMITS.handIns) throw new LimitError('handIns');
+
   const handIns: HandIn[] = [];
   let preface = '';
-  for (const message of readMessages(pasted, hasWork)) {
-    const found = readItems(await pairUp(message.text, patterns, budget), patterns, lessons);
-    if (message.isEmail) addEnvelope(found, message);
-    for (const handIn of found) handIns.push(handIn);
+  for (const [i, message] of messages.entries()) {
+    const found = readItems(itemsByMessage[i]!, patterns, lessons);
+    if (message.ifEmpty) addEnvelope(found, message);
+    handIns.push(...found);
     if (found.length) continue;
     if (handIns.length) addOther(handIns.at(-1), 'below', message.text);
     else preface = message.text;
   }
   addOther(handIns[0], 'above', preface);
-  return mergeRepeats(handIns);
+  const rows = mergeRepeats(handIns);
+  if (countEntries(rows) > LIMITS.entries) throw new LimitError('entries');
+  return rows;
+}
+
+const isPair = (item: Item): item is Pair => typeof item !== 'string';
+
+const countEntries = (handIns: HandIn[]): number =>
+  handIns
+    .flatMap(({ works }) => works)
+    .reduce((sum, { puzzles, answers }) => sum + 1 + puzzles.length + answers.length, handIns.length);
+
+/** A heading by itself is a hand-in that was cut off, unless it repeats another's, as the subject of a mail may. */
+function withBareHeadings(itemsByMessage: Item[][], patterns: Patterns): Item[][] {
+  // In a heading without a name, the date comes first.
+  const signaturesOf = ({ text, code }: Pair) =>
+    [readFrame(text, patterns), ...(typeof code?.contents === 'object' ? [code.contents] : [])].map(({ name, date }) =>
+      lettersOf(name || date),
+    );
+  const known = new Set(itemsByMessage.flat().filter(isPair).flatMap(signaturesOf));
+  const isNew = (heading: string) => !known.has(lettersOf(readFrame(heading, patterns).name));
+  const split = (text: string): Item[] =>
+    cutAtHeadings(text, patterns, isNew).map((piece) => (piece.isHandIn ? { text: piece.text } : piece.text));
+  return itemsByMessage.map((items) => items.flatMap((item) => (isPair(item) ? item : split(item))));
 }
 
 /** An email in which nothing was found gets a row too, because it may be all that a student sent. */
-function addEnvelope(found: HandIn[], { envelope, text, unread }: Message): void {
-  if (!found.length) found.push(newHandIn({ text: text.trim(), problem: 'unreadable_mail' }));
+function addEnvelope(found: HandIn[], { envelope, text, unread, ifEmpty }: Message): void {
+  if (!found.length) found.push(newHandIn({ text: text.trim(), problem: ifEmpty }));
   if (envelope) found[0]!.envelopes.push(envelope);
   addOther(found[0], 'attachment', unread.join('\n'));
 }
@@ -72,7 +109,8 @@ function readPair({ text: untrimmed, code, doubt }: Pair, patterns: Patterns, le
   if (typeof contents === 'object') {
     const typedName = doubt ? readFrame(text, patterns).name : '';
     const { name, date } = contents;
-    const names = { name: name || typedName, signature: typedName || name };
+    const isRenamed = typedName !== '' && lettersOf(typedName) !== lettersOf(name);
+    const names = isRenamed ? { name: typedName, formerName: name } : { name };
     return newHandIn({ ...names, date, text, source: 'code', problem: doubt, works: worksIn(contents, lessons) });
   }
   if (!text) return newHandIn({ text: code!.text, problem: contents });

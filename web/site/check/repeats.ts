@@ -2,25 +2,30 @@
 
 import type { HandIn } from './row';
 import { lettersOf } from './sift';
+import { isSameAnswer } from './signs';
 
 const replaysOf = ({ works }: HandIn): string[] =>
   works.flatMap(({ puzzles }) => puzzles.flatMap(({ replay }) => replay?.link.query ?? []));
 
 /** A hand-in with what identifies it, whatever mail has done to it. */
 function describe(handIn: HandIn) {
-  const { date, text, works, source, signature } = handIn;
+  const { date, text, works, source, name } = handIn;
   const letters = lettersOf(text);
   const written = works.flatMap(({ summary, answers }) => [summary, ...answers.map(({ answer }) => answer)]);
   const work = source === 'fragments' ? letters : lettersOf([date, ...written, ...replaysOf(handIn)].join(' '));
+  const answers = works.flatMap((each) => each.answers.map(({ answer }) => answer)).filter(Boolean);
   const isQuoted = /\n[ \t]*>.*\n[ \t]*>.*$/.test(text.slice(-400));
-  return { handIn, name: lettersOf(signature), letters, work, isQuoted };
+  return { handIn, name: lettersOf(name), letters, work, answers, isQuoted };
 }
 type Row = ReturnType<typeof describe>;
+
+const hasSameWork = (a: Row, b: Row): boolean =>
+  a.work === b.work && a.answers.every((answer, i) => isSameAnswer(answer, b.answers[i] ?? ''));
 
 function isCopy(a: Row, b: Row): boolean {
   // Students who leave out their names may hand in the same work.
   if (!a.name && !a.isQuoted && !b.isQuoted) return false;
-  return a.work === b.work || isPartOf(a, b) || isPartOf(b, a);
+  return hasSameWork(a, b) || isPartOf(a, b) || isPartOf(b, a);
 }
 
 /** A cut may leave a few letters of a tag or an escape at the end. */
@@ -38,7 +43,8 @@ function rankOf({ handIn: { problem, source, text } }: Row): number {
 
 function merge(row: Row, copy: Row): void {
   const [kept, dropped] = rankOf(copy) > rankOf(row) ? [copy, row] : [row, copy];
-  const differs = !!dropped.handIn.problem && !kept.letters.includes(dropped.letters);
+  const isOtherEdit = dropped.handIn.problem === 'edited' && dropped.handIn.text !== kept.handIn.text;
+  const differs = isOtherEdit || (!!dropped.handIn.problem && !kept.letters.includes(dropped.letters));
   const handIn: HandIn = {
     ...kept.handIn,
     copies: row.handIn.copies + 1,
@@ -54,7 +60,7 @@ export function mergeRepeats(handIns: HandIn[]): HandIn[] {
   const rows: Row[] = [];
   const byName = new Map<string, Row[]>();
   for (const next of handIns.map(describe)) {
-    if (next.handIn.problem === 'unreadable_mail') {
+    if (next.handIn.problem === 'unreadable_mail' || next.handIn.problem === 'large_mail') {
       rows.push(next);
       continue;
     }
@@ -66,7 +72,7 @@ export function mergeRepeats(handIns: HandIn[]): HandIn[] {
       merge(original, next);
       continue;
     }
-    next.handIn.hasTwin = namesakes.some(({ work }) => next.name || work === next.work);
+    next.handIn.hasTwin = namesakes.some((row) => next.name || hasSameWork(row, next));
     namesakes.push(next);
     byName.set(next.name, namesakes);
     rows.push(next);

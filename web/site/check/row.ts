@@ -3,6 +3,7 @@
 import type { TextProblem } from './audit';
 import type { CodeProblem } from './codes';
 import type { Work } from './compare';
+import type { MailProblem } from './mail';
 import type { Source } from './outcome';
 import type { Pair } from './pair';
 import { lettersOf } from './sift';
@@ -15,12 +16,12 @@ export interface OtherText {
 
 export interface HandIn {
   name: string;
-  /** The name in the text's heading, which differs from `name` if the student has changed it. */
-  signature: string;
+  /** The name in its code, if the text's heading has been given another. */
+  formerName: string;
   date: string;
   text: string;
   source: Source;
-  problem: CodeProblem | TextProblem | NonNullable<Pair['doubt']> | 'unreadable_mail' | undefined;
+  problem: CodeProblem | TextProblem | NonNullable<Pair['doubt']> | MailProblem | undefined;
   hasDamagedCode: boolean;
   works: Work[];
   others: OtherText[];
@@ -34,7 +35,7 @@ export interface HandIn {
 
 export const newHandIn = (fields: Partial<HandIn>): HandIn => ({
   name: '',
-  signature: fields.name ?? '',
+  formerName: '',
   date: '',
   text: '',
   source: 'fragments',

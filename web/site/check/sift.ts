@@ -24,7 +24,7 @@ export class Sifted {
   constructor(text: string, wanted = LETTERS) {
     this.plain = text
       .replace(TAG_OR_ESCAPED_SPACE, (markup) => ' '.padEnd(markup.length, FILLER))
-      .replace(/\\{1,8}u([\da-f]{4})/gi, (json, hex) => decodeEntity(`&#x${hex};`).padEnd(json.length, FILLER))
+      .replace(/\\{1,8}u([\da-f]{4})/gi, (json, hex) => characterOf(hex).padEnd(json.length, FILLER))
       .replace(/&amp;(?:amp;)*(?:#?\w{2,8};)?/g, (html) => unescapeAgain(html).padEnd(html.length, FILLER))
       .replace(ENTITY, (html) => decodeEntity(html).padEnd(html.length, FILLER));
     let kept = '';
@@ -47,11 +47,18 @@ export class Sifted {
     return end;
   }
 
+  /** What isn't kept between the character at `index` in `kept` and the one before it. */
+  gapBefore(index: number): string {
+    return this.slice(this.endOf(index), this.startOf(index));
+  }
+
   /** The text between two of its positions, without markup. */
   slice(start: number, end: number): string {
     return this.plain.slice(start, end).replaceAll(FILLER, '');
   }
 }
+
+const characterOf = (hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
 
 /** Each export escapes the "&" of the one before it. */
 const unescapeAgain = (html: string): string => html.replace(/(?:amp;)+/, '').replace(ENTITY, decodeEntity);

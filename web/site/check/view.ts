@@ -1,18 +1,24 @@
 // Shows a checked hand-in. Everything that a student wrote goes into text nodes.
 
 import { element } from '../../common/element';
+import { locale } from '../../common/language';
 import { replayUrl, say as sayResult } from '../../page/results/report';
 import { say } from '../say';
 import type { Puzzle, Work } from './compare';
+import { LIMITS } from './limits';
 import { type Source, statusOf } from './outcome';
 import type { Answer } from './parse';
 import type { HandIn, OtherText } from './row';
 
 const warning = (...content: (string | HTMLElement)[]) => element('p', { className: 'unsaved' }, ...content);
 
+export const formatted = (count: number): string => count.toLocaleString(locale());
+
+const formattedLimits = () => Object.fromEntries(Object.entries(LIMITS).map(([name, most]) => [name, formatted(most)]));
+
 function problemView(problem: NonNullable<HandIn['problem']>): HTMLElement {
   const verdict = say(problem === 'damaged_code' ? 'check.script.damaged' : 'check.script.by_hand');
-  return warning(element('strong', {}, verdict), element('br', {}), say(`check.script.${problem}`));
+  return warning(element('strong', {}, verdict), element('br', {}), say(`check.script.${problem}`, formattedLimits()));
 }
 
 const foldedText = (label: string, text: string, open: boolean): HTMLElement =>
@@ -42,7 +48,7 @@ function otherViews(others: OtherText[]): HTMLElement[] {
 const remark = (text: string): HTMLElement => element('p', { className: 'remark' }, element('bdi', {}, text));
 
 export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
-  const { name, date, text, problem, others, envelopes, copies, hasTwin } = handIn;
+  const { name, formerName, date, text, problem, others, envelopes, copies, hasTwin } = handIn;
   const twinKey = name ? 'check.script.same_name' : 'check.script.same_work';
   return element(
     'article',
@@ -55,6 +61,7 @@ export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
       element('small', {}, date),
     ),
     ...[...new Set(envelopes)].map(remark),
+    formerName && warning(say('check.script.renamed', { name: formerName })),
     copies > 1 ? remark(say('check.script.copies', { count: copies })) : '',
     hasTwin ? remark(say(twinKey)) : '',
     problem ? problemView(problem) : '',
