@@ -6,14 +6,11 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
-import { englishTable } from '../../web/generator/i18n/tables.mjs';
-import { FORMATS } from '../../web/package/npm/judge/report.mjs';
+import { CSV } from '../../web/package/npm/judge/csv.mjs';
 import { findSubmissions } from '../../web/package/npm/judge/submissions.mjs';
 import { emptyFolder } from '../packages/folders.mjs';
-import { sentence } from '../sentence.mjs';
 
 const { example, wrapForMaelstrom } = await importEditorModule('programs');
-const texts = englishTable('write-a-node');
 const COMMAND = resolve('web/package/npm/command.mjs');
 
 const echoing = (echo = 'request.body.echo') => `node.on('echo', (request) => node.reply(request, { type: 'echo_ok', echo: ${echo} }));\n`;
@@ -201,13 +198,25 @@ test('of the copies that a browser has numbered, the last one is judged, and a w
   assert.deepEqual(found.map(({ warnings }) => /judged: (.*)\.$/.exec(warnings.join())?.[1]), ['echo.js', 'server(2).js', 'cy.js', undefined, undefined]);
 });
 
-test('--seeds fails a program whose bug only a later seed finds, and says which', () => {
+test('--seeds fails a program whose bug only a later seed finds', () => {
   const [, draw] = /draw (0\.\d+)/.exec(judge('echo', { 'a.js': "throw 'draw ' + Math.random();" }, '--seed=2')[0].message);
   const files = { 'good.js': ECHO, 'rare.js': `if (Math.random() === ${draw}) throw 'rare';\n${ECHO}` };
   assert.deepEqual(judge('echo', files).map(({ status }) => status), ['passed', 'passed']);
   const results = judge('echo', files, '--seeds=3');
   assert.deepEqual(results.map(({ status, seed, seeds }) => [status, seed, seeds]), [['passed', 1, 3], ['failed', 1, 3]]);
-  assert.match(results[1].message, /^From seed 2: .*rare/);
+  assert.match(results[1].message, /rare/);
+});
+
+test('Raft is searched from five seeds by default, and any other challenge from one', () => {
+  const results = ['raft', 'echo'].flatMap((challenge) => judge(challenge, { 'ann.js': '(' }));
+  assert.deepEqual(results.map(({ seeds, search }) => [seeds, search.seeds]), [[5, 5], [1, 1]]);
+});
+
+test('a submission over a limit is an error that names it, and the others are judged', () => {
+  const many = Object.fromEntries(Array.from({ length: 5000 }, (_, i) => [`cy/${i}.txt`, '']));
+  const results = judge('echo', { 'ann.js': ' '.repeat(2_000_001), [`bo/${'a/'.repeat(30)}echo.js`]: ECHO, ...many, [`di/${'a/'.repeat(29)}echo.js`]: '(' });
+  assert.deepEqual(results.map(({ status }) => status), ['error', 'error', 'error', 'failed']);
+  for (const [i, limit] of [/2,000,000 bytes/, /30 levels/, /5,000 files/].entries()) assert.match(results[i].message, limit);
 });
 
 test('a submission without a program makes the exit status 1', () => {
@@ -215,18 +224,18 @@ test('a submission without a program makes the exit status 1', () => {
   assert.deepEqual([status, stdout.match(/^\w[^,]*,\w+/gm)], [1, ['ann.js,passed', 'bo,error']]);
 });
 
-test('the CSV starts with a byte order mark, and has the warnings', () => {
+test('the CSV starts with a byte order mark, and a program that leaves its work to a service fails', () => {
   const program = `const all = () => node.rpc('lin-kv', { type: 'read', key: 0 }).catch(() => {});
     node.on('generate', async (request) => { await all(); node.reply(request, { type: 'generate_ok', id: crypto.randomUUID() }); });`;
   const [head, row] = run(folderWith({ 'ann.js': program }), '--csv', '--challenge', 'unique-ids').stdout.split('\n');
   assert.match(head, /^\ufefffile,status,.*,warnings,/);
-  assert.match(row, /^ann\.js,passed,/);
-  assert.match(row, sentence(texts.never_talk, { name: 'lin-kv' }));
+  assert.match(row, /^ann\.js,failed,/);
+  assert.match(row, /lin-kv/);
 });
 
 test('no cell is a formula, whether a spreadsheet splits at commas or at semicolons', () => {
   for (const text of ['=1+1', 'x;=1+1', 'x; +1', 'x;"=1+1"', 'x;@SUM(1)', 'x\n-1+1', 'x\t=1', 'x\r=1', 'x;＝1', 'x;', 'x;"']) {
-    const row = FORMATS.csv.row({ file: text, submission: text, status: 'failed', message: text, warnings: [text], trace: text });
+    const row = CSV.row({ file: text, submission: text, status: 'failed', message: text, warnings: [text], trace: text });
     assert.doesNotMatch(row, /(^|[,;\n\r\t])[ "]*[=+@＝-]/, text);
     assert.doesNotMatch(row, /[;\n]"/, text);
   }

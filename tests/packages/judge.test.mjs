@@ -77,30 +77,29 @@ test('the link of a failure opens a page of the package, and replays the same ve
   assert.equal(verdict.kind, 'not-linearizable');
   assert.ok(search.done);
   assert.ok(existsSync(fileURLToPath(link)));
-  assert.deepEqual(stateAt(new URL(link).search).verdict, verdict);
+  assert.deepEqual(stateAt(`?${new URL(link).hash.slice(1)}`).verdict, verdict);
 });
 
 test('--site changes where links point, and a program cannot print control characters', () => {
   const { status, stdout } = judge('--challenge unique-ids --jobs 1 --site https://example.org/sims escape.js');
   assert.equal(status, 1);
-  assert.match(stdout, /^ +https:\/\/example\.org\/sims\/write-a-node\/main\.html\?challenge=unique-ids&/m);
+  assert.match(stdout, /^ +https:\/\/example\.org\/sims\/write-a-node\/main\.html#challenge=unique-ids&/m);
   assert.ok(stdout.includes('[2J') && !stdout.includes('\x1b'));
 });
 
 test('a link to a site has the program after #, compressed, and replays the same verdict', () => {
   const [{ link, verdict }] = JSON.parse(judge('--json --challenge raft --site https://example.org/sims hunt.js').stdout);
   const { search, hash } = new URL(link);
-  assert.ok(search.length < 2000 && hash.length < FILES['hunt.js'].length / 1.5, link);
-  assert.deepEqual(stateAt(`${search}&${hash.slice(1)}`).verdict, verdict);
+  assert.ok(!search && /program=[^&]*/.exec(hash)[0].length < FILES['hunt.js'].length / 1.5, link);
+  assert.deepEqual(stateAt(`?${hash.slice(1)}`).verdict, verdict);
 });
 
 test('a folder stands for its programs, and each result records what it depends on', () => {
-  const { stdout, stderr } = judge('--json --challenge unique-ids --seed 7 --rules 2 class');
+  const { stdout, stderr } = judge('--json --challenge unique-ids --seed 7 class');
   assert.match(stderr, /^Skipped.*\n +class\/notes\.txt\n$/m);
   const results = JSON.parse(stdout);
   assert.deepEqual(results.map(({ file, status }) => [file, status]), [['class/b/9.js', 'passed'], ['class/b/10.js', 'failed']]);
-  for (const result of results) assert.deepEqual([result.challenge, result.rules, result.seed, result.version], ['unique-ids', 2, 7, version]);
-  assert.match(results[1].link, /&rules=2&/);
+  for (const result of results) assert.deepEqual([result.challenge, result.seed, result.version], ['unique-ids', 7, version]);
 });
 
 test('--csv has a row for each file, which a spreadsheet cannot mistake for a formula', () => {
@@ -108,7 +107,7 @@ test('--csv has a row for each file, which a spreadsheet cannot mistake for a fo
   assert.match(head, /^\ufefffile,status,inconclusive,message,/);
   assert.equal(rows.length, 2);
   assert.ok(rows[0].startsWith(`"'=1,""2"".js",passed,false,`), rows[0]);
-  assert.ok(rows[1].endsWith(`,unique-ids,3,1,${version},,,,missing.js,1`), rows[1]);
+  assert.ok(rows[1].endsWith(`,unique-ids,1,${version},,,,missing.js,1`), rows[1]);
 });
 
 test('--trace prints the failing run, and marks the replies that contradict each other', () => {
@@ -155,7 +154,6 @@ test('wrong arguments are explained, with exit status 2', () => {
     '--challenge echo --jobs 0 uuid.js': '--jobs takes an integer',
     '--challenge echo --seed 1.5 uuid.js': '--seed takes an integer',
     '--challenge echo --seeds 0 uuid.js': '--seeds takes an integer from 1 to 100',
-    '--challenge echo --rules 1 uuid.js': '--rules takes an integer from 2 to 3',
     '--challenge echo --json --csv uuid.js': 'either --json or --csv',
     '--challenge echo --site sims uuid.js': '--site takes a URL',
   })) {

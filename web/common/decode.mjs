@@ -1,4 +1,4 @@
-// Turns the bytes of a hand-edited file into text. The pages, the generator and tools/translate all use it.
+// Turns the bytes of a hand-edited file into text. Every page and command that reads one uses it.
 
 /**
  * The encoding to guess for a file that isn't Unicode, by language. What Windows calls "ANSI" depends on the system's
@@ -26,8 +26,9 @@ export function decodeText(bytes, language = '') {
   const [a, b, c, d] = bytes;
   if ((a === 0 && b === 0) || (c === 0 && d === 0)) throw new Error('it is in UTF-32 or is not text; save it as UTF-8');
   // Our files start with an ASCII character, which has a zero byte in UTF-16.
-  if (b === 0 || (a === 0xff && b === 0xfe)) return { text: new TextDecoder('utf-16le').decode(bytes) };
-  if (a === 0 || (a === 0xfe && b === 0xff)) return { text: new TextDecoder('utf-16be').decode(bytes) };
+  const mayBeWide = bytes.length % 2 === 0;
+  if ((mayBeWide && b === 0) || (a === 0xff && b === 0xfe)) return { text: new TextDecoder('utf-16le').decode(bytes) };
+  if ((mayBeWide && a === 0) || (a === 0xfe && b === 0xff)) return { text: new TextDecoder('utf-16be').decode(bytes) };
   const text = new TextDecoder().decode(bytes);
   try {
     new TextDecoder('utf-8', { fatal: true }).decode(bytes);

@@ -19,3 +19,8 @@ writeFileSync(
   join(target, 'runtime.mjs'),
   await bundle('web/node/terminal.ts', { minify: true, format: 'esm', define: await constants() }),
 );
+writeFileSync(
+  join(target, 'csv-stringify.mjs'),
+  await bundle('node_modules/csv-stringify/lib/sync.js', { minify: true, format: 'esm' }),
+);
+copyFileSync(join(root, 'node_modules/csv-stringify/LICENSE'), join(target, 'csv-stringify.LICENSE'));

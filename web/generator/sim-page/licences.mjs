@@ -25,13 +25,21 @@ const COMPONENTS = [
     files: [join(emscripten, 'system/lib/libc/musl/COPYRIGHT')],
   },
   { name: 'fflate', licence: 'MIT License', files: ['node_modules/fflate/LICENSE'] },
+  { name: 'scure-base', licence: 'MIT License', files: ['node_modules/@scure/base/LICENSE'] },
+  { name: 'jsonc-parser', licence: 'MIT License', files: ['node_modules/jsonc-parser/LICENSE.md'] },
   { name: 'Emscripten', licence: 'MIT License', files: [] },
   { name: 'libc++', licence: 'Apache License 2.0 with LLVM exceptions', files: [] },
 ];
 
-/** Only Write a Node ships these. */
+/** quickjs-wasi contains it, but not its license. */
+const QUICKJS = {
+  name: 'QuickJS-ng',
+  licence: 'MIT License',
+  files: ['web/generator/sim-page/quickjs-ng-license.txt'],
+};
+
+/** Only Write a Node ships these, and QUICKJS. */
 const EDITOR_COMPONENTS = [
-  ['QuickJS-ng and quickjs-emscripten', '@jitl/quickjs-ng-wasmfile-release-sync'],
   ['quickjs-wasi', 'quickjs-wasi'],
   ['CodeMirror', '@codemirror/view'],
   ['Lezer, the parser of CodeMirror', '@lezer/lr'],
@@ -41,15 +49,19 @@ const EDITOR_COMPONENTS = [
   ]),
 ].map(([name, folder]) => ({ name, licence: 'MIT License', files: [`node_modules/${folder}/LICENSE`] }));
 
-/** Only the front page ships this. */
-const SEARCH_COMPONENT = { name: 'MiniSearch', licence: 'MIT License', files: ['node_modules/minisearch/LICENSE.txt'] };
+/** No sim's page ships these. They are in the front page, the results page and the `judge` command. */
+const SITE_COMPONENTS = [
+  { name: 'MiniSearch', licence: 'MIT License', files: ['node_modules/minisearch/LICENSE.txt'] },
+  { name: 'postal-mime', licence: 'MIT No Attribution License', files: ['node_modules/postal-mime/LICENSE.txt'] },
+  { name: 'csv-stringify', licence: 'MIT License', files: ['node_modules/csv-stringify/LICENSE'] },
+];
 
 /** All components, each with its full license text if available. */
-export function licences(buildFolder, { withEditor = false, withSearch = false } = {}) {
+export function licences(buildFolder, { withEditor = false, withSite = false } = {}) {
   const components = [
     ...COMPONENTS,
-    ...(withEditor ? EDITOR_COMPONENTS : []),
-    ...(withSearch ? [SEARCH_COMPONENT] : []),
+    ...(withEditor ? [QUICKJS, ...EDITOR_COMPONENTS] : []),
+    ...(withSite ? SITE_COMPONENTS : []),
   ];
   const sections = components.map(({ name, licence, source, files }) => {
     const folders = source ? [`.deps/${source}`, `${buildFolder}/_deps/${source.toLowerCase()}-src`] : ['.'];

@@ -16,9 +16,8 @@ moment of the failure. In a folder, each file or subfolder is one student's subm
   --json             print the results as a JSON array
   --csv              print the results as a table for a spreadsheet
   --trace            also print each failing run, step by step
-  --rules N          the version of the rules, 2 or 3 (default: 3)
   --seed N           the seed that the search starts from (default: 1)
-  --seeds N          search from N consecutive seeds, and report the worst verdict (default: 1; use 5 to grade Raft)
+  --seeds N          search from N consecutive seeds, and report the worst verdict (default: 5 for Raft, otherwise 1)
   --jobs N           how many programs to judge at once (default: one per core)
   --site URL         link to the sims at this URL, such as https://example.org/sims/ (default: this package's copy)
 
@@ -31,12 +30,25 @@ const OFFLINE_PAGE = new URL('../../../../dist/sims/write-a-node/offline.html', 
 
 /**
  * @typedef {import('./worker.mjs').Outcome} Outcome
- * @typedef {{ challenge: string, rules: number, seed: number, seeds: number, version: string }} Settings  what a verdict
+ * @typedef {{ challenge: string, seed: number, seeds: number, version: string }} Settings  what a verdict
  *   depends on
- * @typedef {{ page: string, isOnSite: boolean, wantsTrace: boolean }} Extras  `page` is the URL that links point to
+ * @typedef {{ page: string, choosesSeeds: boolean, wantsTrace: boolean }} Extras  `page` is the URL that links point
+ *   to. Unless it `choosesSeeds`, the judge makes the same search as the page.
  * @typedef {import('./submissions.mjs').Submission} Submission
  * @typedef {{ file: string, submission: string, warnings: string[] } & Outcome & Settings} Result
  */
+
+const OPTIONS = {
+  challenge: { type: 'string' },
+  seed: { type: 'string' },
+  seeds: { type: 'string' },
+  jobs: { type: 'string' },
+  site: { type: 'string' },
+  json: { type: 'boolean' },
+  csv: { type: 'boolean' },
+  trace: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+};
 
 class UsageError extends Error {}
 
@@ -45,12 +57,11 @@ class UsageError extends Error {}
  * @returns {Promise<number>} the exit status
  */
 export async function judge(args) {
-  if (args.includes('--help') || args.includes('-h')) {
+  try {
+    const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
+    if (!values.help) return await judgeAll(await requestOf(values, positionals));
     console.log(HELP);
     return 0;
-  }
-  try {
-    return await judgeAll(await parse(args));
   } catch (error) {
     if (!(error instanceof UsageError || error.code?.startsWith('ERR_PARSE_ARGS'))) throw error;
     console.error(
@@ -60,21 +71,8 @@ export async function judge(args) {
   }
 }
 
-/** @param {string[]} args */
-async function parse(args) {
-  const [text, flag] = [{ type: 'string' }, { type: 'boolean' }];
-  const options = {
-    challenge: text,
-    rules: text,
-    seed: text,
-    seeds: text,
-    jobs: text,
-    site: text,
-    json: flag,
-    csv: flag,
-    trace: flag,
-  };
-  const { values, positionals: paths } = parseArgs({ args, options, allowPositionals: true });
+/** @type {(values: Record<string, string | boolean>, paths: string[]) => Promise<object>} */
+async function requestOf(values, paths) {
   if (!existsSync(RUNTIME)) throw new UsageError('the judge has not been built yet; run tools/build');
   const challenges = Object.keys((await import(RUNTIME)).CHALLENGES);
   const { challenge, site, json, csv, trace = false } = values;
@@ -88,9 +86,13 @@ async function parse(args) {
     throw new UsageError(`--site takes a URL such as https://example.org/sims/, not "${site}"`);
   const page = site ? new URL('write-a-node/main.html', site.replace(/\/?$/, '/')) : OFFLINE_PAGE;
   const seed = integerOption('seed', values.seed ?? '1', 0, 2 ** 32 - 1);
-  const seeds = integerOption('seeds', values.seeds ?? '1', 1, Math.min(100, 2 ** 32 - seed));
+  const seeds = integerOption(
+    'seeds',
+    values.seeds ?? (challenge === 'raft' ? '5' : '1'),
+    1,
+    Math.min(100, 2 ** 32 - seed),
+  );
   const jobs = values.jobs === undefined ? availableParallelism() : integerOption('jobs', values.jobs, 1, 256);
-  const rules = integerOption('rules', values.rules ?? '3', 2, 3);
   const { version } = JSON.parse(readFileSync(PACKAGE, 'utf8'));
   /** @type {string[]} */
   const skipped = [];
@@ -98,10 +100,16 @@ async function parse(args) {
     submissions: paths.flatMap((path) => findSubmissions(path, challenge, (file) => skipped.push(file))),
     skipped,
     jobs,
-    format: FORMATS[json ? 'json' : csv ? 'csv' : 'text'],
-    settings: { challenge, rules, seed, seeds, version },
-    extras: { page: page.href, isOnSite: !!site, wantsTrace: trace },
+    format: await formatOf(values),
+    settings: { challenge, seed, seeds, version },
+    extras: { page: page.href, choosesSeeds: 'seed' in values || 'seeds' in values, wantsTrace: trace },
   };
+}
+
+async function formatOf({ json, csv }) {
+  // It needs a library from the build, which the package's other commands can do without.
+  if (csv) return (await import('./csv.mjs')).CSV;
+  return json ? FORMATS.json : FORMATS.text;
 }
 
 /** @type {(name: string, text: string, min: number, max: number) => number} */
@@ -127,7 +135,7 @@ async function judgeAll({ submissions, skipped, jobs, format, settings, extras }
       const onProgress = (runs) => progress.update(index, file, runs);
       const outcome = problem
         ? { status: 'error', message: problem }
-        : await judgeFromSeeds({ file, ...settings, ...extras }, onProgress, interruption);
+        : await judgeInWorker({ file, ...settings, ...extras }, onProgress, interruption);
       results[index] = {
         file,
         submission,
@@ -170,31 +178,7 @@ function watchForInterruption() {
 }
 
 /**
- * Searches from one seed after another, and returns the worst outcome: a failure, or else an error, or else a pass.
- * @type {(request: Settings & Extras & { file: string }, onProgress: (runs: number) => void, interruption: Interruption) => Promise<Outcome>}
- */
-async function judgeFromSeeds(request, onProgress, interruption) {
-  const [first, last] = [request.seed, request.seed + request.seeds - 1];
-  const outcomes = [];
-  for (let seed = first; seed <= last; seed++) {
-    const outcome = await judgeInWorker({ ...request, seed }, onProgress, interruption);
-    if (outcome.status !== 'passed' && !outcome.inconclusive)
-      return outcome.status === 'failed' && last > first
-        ? { ...outcome, message: `From seed ${seed}: ${outcome.message}` }
-        : outcome;
-    outcomes.push(outcome);
-  }
-  const inconclusive = outcomes.find((outcome) => outcome.inconclusive);
-  if (inconclusive || last === first) return inconclusive ?? outcomes[0];
-  return {
-    ...outcomes[0],
-    message: `From seed ${first}: ${outcomes[0].message} The seeds up to ${last} found no failure either.`,
-    warnings: [...new Set(outcomes.flatMap(({ warnings }) => warnings))],
-  };
-}
-
-/**
- * Each search gets a thread of its own, so that nothing it does can affect the others.
+ * Each program gets a thread of its own, so that nothing it does can affect the others.
  * @type {(workerData: object, onProgress: (runs: number) => void, interruption: Interruption) => Promise<Outcome>}
  */
 const judgeInWorker = (workerData, onProgress, interruption) =>

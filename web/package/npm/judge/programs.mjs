@@ -2,6 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
+import { decodeText } from '../../../common/decode.mjs';
 
 const READ_ERRORS = {
   ENOENT: 'There is no such file. Check its name.',
@@ -9,6 +10,7 @@ const READ_ERRORS = {
 };
 const MAX_FILE_BYTES = 2_000_000;
 const ASK_FOR_TEXT = 'Ask for the program as a plain .js file.';
+const NOT_TEXT = `This is not a text file, or it is in UTF-32. ${ASK_FOR_TEXT}`;
 
 const ARCHIVE = 'This is an archive. Unpack it into a folder of its own, delete it, and judge again.';
 export const TYPESCRIPT =
@@ -46,19 +48,10 @@ export function problemWithName(file) {
 
 /** Notepad and PowerShell may write UTF-16 or the old Windows encoding. @param {Buffer} bytes */
 function decode(bytes) {
-  // Code is mostly ASCII, so in UTF-16 every other byte is zero, with or without a byte order mark.
-  const zerosAt = (parity) => bytes.filter((byte, i) => byte === 0 && i % 2 === parity).length;
-  const mark = bytes.toString('hex', 0, 2);
-  const isWide = (ownMark, parity) => mark === ownMark || zerosAt(parity) > bytes.length / 3;
-  if (isWide('fffe', 1)) return bytes.toString('utf16le');
-  if (isWide('feff', 0))
-    return Buffer.from(bytes.subarray(0, bytes.length & ~1))
-      .swap16()
-      .toString('utf16le');
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return decodeText(bytes).text;
   } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
+    throw new Error(NOT_TEXT);
   }
 }
 
@@ -67,7 +60,10 @@ export function readText(file) {
   let bytes;
   try {
     const stats = statSync(file);
-    if (stats.size > MAX_FILE_BYTES) throw new Error(`This file is far too large for a program. ${ASK_FOR_TEXT}`);
+    if (stats.size > MAX_FILE_BYTES)
+      throw new Error(
+        `This file is over the limit of ${MAX_FILE_BYTES.toLocaleString('en-US')} bytes. ${ASK_FOR_TEXT}`,
+      );
     bytes = readFileSync(file);
   } catch (error) {
     throw new Error(READ_ERRORS[error.code] ?? error.message);
@@ -79,6 +75,6 @@ export function readText(file) {
   const text = decode(bytes).replace(/^\ufeff+|\x1a\s*$/g, '');
   const problem = OTHER_FORMATS.find(([start]) => start.test(text))?.[1];
   if (problem) throw new Error(problem);
-  if (text.includes('\0')) throw new Error(`This is not a text file. ${ASK_FOR_TEXT}`);
+  if (text.includes('\0')) throw new Error(NOT_TEXT);
   return text.replace(/\r\r\n|\r\n?/g, '\n');
 }

@@ -14,65 +14,19 @@ const FAULTS = {
 };
 const GOALS = { messagesPerOperation: 'messages per operation', medianMs: 'ms median', slowestMs: 'ms maximum' };
 
-/** Excel spills a cell of over 32,767 characters into the next row. */
-const MAX_CELL_LENGTH = 32_000;
-
 /** A verdict can quote a program's own text, which must not be able to move the cursor or fake a line. */
-const printable = (text) => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ');
+export const printable = (text) => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ');
 
 /**
  * How results are printed: `start` first, then `row` for each result in order, then `end`. Each may be left out.
  * @typedef {{ start?: string, row?: (result: Result) => string, end?: (results: Result[]) => string }} Format
  */
 
-/** @type {Record<string, (result: Result) => unknown>} */
-const CSV_COLUMNS = {
-  file: ({ file }) => file,
-  status: ({ status }) => status,
-  inconclusive: ({ inconclusive }) => inconclusive,
-  message: ({ message }) => message,
-  runs: ({ search }) => search?.runs,
-  cutShort: ({ search }) => search?.cutShort,
-  meetsGoals: ({ solved }) => solved?.meetsGoals,
-  challenge: ({ challenge }) => challenge,
-  rules: ({ rules }) => rules,
-  seed: ({ seed }) => seed,
-  version: ({ version }) => version,
-  link: ({ link }) => link,
-  trace: ({ trace }) => trace,
-  warnings: ({ warnings }) => warnings.join(' '),
-  submission: ({ submission }) => submission,
-  seeds: ({ seeds }) => seeds,
-};
-
-/** @type {Record<'text' | 'json' | 'csv', Format>} */
+/** @type {Record<'text' | 'json', Format>} */
 export const FORMATS = {
   text: { row: formatResult, end: formatSummary },
   json: { end: (results) => JSON.stringify(results, null, 2) },
-  csv: {
-    // Without a byte order mark, Excel reads UTF-8 in the system's old encoding.
-    start: `\ufeff${Object.keys(CSV_COLUMNS).join()}`,
-    row: (result) =>
-      Object.entries(CSV_COLUMNS)
-        .map(([name, cellOf]) => {
-          const text = String(cellOf(result) ?? '');
-          return csvCell(name === 'trace' ? text.split('\n').map(printable).join('\n') : printable(text));
-        })
-        .join(),
-  },
 };
-
-/** @param {string} text */
-function csvCell(text) {
-  // Students choose their file names and error messages, and a spreadsheet would run a cell that looks like a formula.
-  // Where its separator is a semicolon, it ignores our quotes and starts a cell at every semicolon and line break. A
-  // quote in that place would swallow the rows that follow.
-  const safe = (text.length > MAX_CELL_LENGTH ? `…${text.slice(-MAX_CELL_LENGTH)}` : text).replace(
-    /(?<=^|[;\n])(?=[\s"]*[=+@＝＋＠－-])|(?<=[;\n])(?= *("|$))/g,
-    "'",
-  );
-  return /[",;\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-}
 
 /** @param {Result} result */
 function formatResult({ file, status, message, link, trace, warnings, search, solved }) {
@@ -98,9 +52,9 @@ function formatSummary(results) {
   const count = (status) => results.filter((result) => result.status === status).length;
   const errors = count('error') ? `, ${count('error')} could not be judged` : '';
   const caveat = count('passed') ? ' Passing is evidence of correctness, not proof.' : '';
-  const [{ challenge, rules, seed, seeds, version }] = results;
+  const [{ challenge, seed, seeds, version }] = results;
   const from = seeds > 1 ? `seeds ${seed} to ${seed + seeds - 1}` : `seed ${seed}`;
-  const settings = `Challenge ${challenge}, rules ${rules}, ${from}, version ${version}.`;
+  const settings = `Challenge ${challenge}, ${from}, version ${version}.`;
   return `\n${count('passed')} passed, ${count('failed')} failed${errors}.${caveat}\n${settings}`;
 }
 

@@ -15,6 +15,12 @@ import { problemWithName, readText } from './programs.mjs';
  * @property {boolean} [isAmbiguous]  the problem is that it has several programs
  */
 
+/** The limits on one student's submission. */
+const MAX_ENTRIES = 5_000;
+const MAX_DEPTH = 30;
+
+const byName = new Intl.Collator('en', { numeric: true }).compare;
+
 const HIDDEN = /^(\.|~\$|node_modules$|__MACOSX$|thumbs\.db$|desktop\.ini$)/i;
 /** Files that lie next to submissions or programs without being either. */
 const PAPERWORK =
@@ -37,20 +43,32 @@ function entriesOf(folder) {
   try {
     return readdirSync(folder)
       .filter((name) => !HIDDEN.test(name))
-      .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+      .sort(byName)
       .map((name) => join(folder, name));
   } catch {
     return [];
   }
 }
 
-/** @type {(path: string, visited?: Set<string>) => string[]} */
-function filesIn(path, visited = new Set()) {
-  if (!isFolder(path)) return [path];
-  // A symbolic link may lead back up.
-  if (visited.has(realpathSync(path))) return [];
-  visited.add(realpathSync(path));
-  return entriesOf(path).flatMap((entry) => filesIn(entry, visited));
+/** Throws a RangeError that names the limit if the paths hold too much. @param {string[]} paths */
+function filesIn(paths) {
+  const files = [];
+  const visited = new Set();
+  const visit = (path, depth) => {
+    if (files.length + visited.size >= MAX_ENTRIES)
+      throw new RangeError(`more than ${MAX_ENTRIES.toLocaleString('en-US')} files and folders`);
+    if (!isFolder(path)) {
+      files.push(path);
+      return;
+    }
+    if (depth > MAX_DEPTH) throw new RangeError(`more than ${MAX_DEPTH} levels of folders`);
+    // A symbolic link may lead back up.
+    if (visited.has(realpathSync(path))) return;
+    visited.add(realpathSync(path));
+    for (const entry of entriesOf(path)) visit(entry, depth + 1);
+  };
+  for (const path of paths) visit(path, 1);
+  return files;
 }
 
 /** Empty if it can't be read, which judging it will report. @param {string} file */
@@ -81,9 +99,18 @@ function librariesAmong(files) {
         .map(([, path]) => withoutExtension(resolve(dirname(file), path)))
         .filter((path) => path !== withoutExtension(resolve(file))),
     );
-  return files.filter(
-    (file) => SCRIPT.test(file) && imported.includes(withoutExtension(resolve(dirname(file), ownName(file)))),
+  const names = new Set(imported);
+  return new Set(
+    files.filter((file) => SCRIPT.test(file) && names.has(withoutExtension(resolve(dirname(file), ownName(file))))),
   );
+}
+
+/** Drops each file that has a later copy in its folder, as "echo.js" has in "echo (1).js". @param {string[]} files */
+function newestCopies(files) {
+  const original = (file) => join(dirname(file), ownName(file));
+  const newest = new Map();
+  for (const file of files) newest.set(original(file), Math.max(parseName(file).copy, newest.get(original(file)) ?? 0));
+  return files.filter((file) => parseName(file).copy === newest.get(original(file)));
 }
 
 /**
@@ -97,13 +124,13 @@ function choose(paths, submission, files, challenge) {
   const libraries = librariesAmong(files);
   let programs = files.filter((file) => SCRIPT.test(file) || isRenamedScript(file));
   programs = narrowed(programs, (file) => !TOOLING.test(nameOf(file)));
-  programs = narrowed(programs, (file) => !libraries.includes(file));
+  programs = narrowed(programs, (file) => !libraries.has(file));
   // A library alone is no program, if what uses it is in another language.
-  const foreign = files.filter((file) => !programs.includes(file) && problemWithName(file));
+  const foreign = files.filter((file) => problemWithName(file));
   if (foreign.length && programs.every((file) => /^node\.c?js$/.test(ownName(file)))) programs = [];
 
   if (!programs.length) {
-    const [file = path] = narrowed(files, (each) => foreign.includes(each));
+    const [file = path] = foreign.length ? foreign : files;
     const names = files.slice(0, 5).map(nameOf).join(', ') + (files.length > 5 ? ', …' : '');
     const found = files.length
       ? `There is no JavaScript file here, only ${names}.`
@@ -115,9 +142,7 @@ function choose(paths, submission, files, challenge) {
   let best = narrowed(programs, (file) => nameOf(file).toLowerCase().split(/[\\/]/).slice(0, -1).includes(challenge));
   best = narrowed(best, (file) => isNamed(file, new RegExp(`^${challenge.replace('-', '[-_]?')}$`, 'i')));
   best = narrowed(best, (file) => isNamed(file, /^(main|index)$/i));
-  const isNewerCopy = (a, b) =>
-    dirname(a) === dirname(b) && ownName(a) === ownName(b) && parseName(a).copy > parseName(b).copy;
-  best = best.filter((file) => !best.some((other) => isNewerCopy(other, file)));
+  best = newestCopies(best);
   if (best.length > 1) {
     const names = best.map(nameOf).join(', ');
     const problem = `There are several programs here: ${names}. Name the right one on the command line, or this folder if it holds several students' work.`;
@@ -137,8 +162,16 @@ function chooseLatest(paths, challenge) {
   const last = Math.max(...paths.map((path) => parseName(path).attempt));
   const latest = paths.filter((path) => parseName(path).attempt === last);
   const isWork = (path) => !parseName(path).isReceipt;
-  const files = latest.filter(isWork).flatMap((path) => filesIn(path));
-  const found = choose(latest, parseName(latest[0]).submission, files, challenge);
+  const { submission } = parseName(latest[0]);
+  let files;
+  try {
+    files = filesIn(latest.filter(isWork));
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    const problem = `This submission is too large: it has ${error.message}. Name its program on the command line.`;
+    return { submission, file: latest[0], problem, warnings: [] };
+  }
+  const found = choose(latest, submission, files, challenge);
   if (!latest.some(isWork)) found.problem = 'The latest attempt has a receipt but no file. Ask for the program again.';
   const earlier = paths.filter((path) => !latest.includes(path) && isWork(path)).map((path) => basename(path));
   if (earlier.length) found.warnings.push(`Earlier attempts, not judged: ${earlier.join(', ')}.`);
@@ -156,14 +189,13 @@ export function findSubmissions(path, challenge, onSkipped, depth = 0) {
   if (!isFolder(path)) return [{ submission: basename(path), file: path, warnings: [] }];
   const entries = entriesOf(path);
   const libraries = librariesAmong(entries);
-  const accompanies = (file) =>
-    DOCUMENT.test(file) &&
-    entries.some((other) => !DOCUMENT.test(other) && withoutExtension(other) === withoutExtension(file));
+  const stems = new Set(entries.filter((entry) => !DOCUMENT.test(entry)).map(withoutExtension));
+  const accompanies = (file) => DOCUMENT.test(file) && stems.has(withoutExtension(file));
   /** @type {Map<string, string[]>} */
   const students = new Map();
   for (const entry of entries) {
     const { student, isExported } = parseName(entry);
-    const isExtra = PAPERWORK.test(ownName(entry)) || libraries.includes(entry) || accompanies(entry);
+    const isExtra = PAPERWORK.test(ownName(entry)) || libraries.has(entry) || accompanies(entry);
     if (!isExported && !isFolder(entry) && isExtra) onSkipped(entry);
     else students.set(student, [...(students.get(student) ?? []), entry]);
   }

@@ -8,7 +8,6 @@ import {
   asScript,
   install,
   packCompressed,
-  packProgramIn,
   traceText,
   unwrapDownload,
   withoutComments,
@@ -29,11 +28,6 @@ import { problemWithName, readText, TYPESCRIPT } from './programs.mjs';
  */
 
 const PROGRESS_INTERVAL_MS = 200;
-/** Web servers refuse a URL whose query is much longer than this. */
-const MAX_QUERY_LENGTH = 2000;
-
-/** A spreadsheet's cell holds little more than this. */
-const MAX_LINK_LENGTH = 30_000;
 /** As in sims/write_a_node/model/workspace.hpp. */
 const MAX_PROGRAM_BYTES = 20_000;
 
@@ -53,7 +47,7 @@ async function loadEngine() {
       return {};
     },
   });
-  await install(engine, builtFile, undefined, () => builtFile('quickjs-released.wasm'));
+  await install(engine, builtFile);
   return engine;
 }
 
@@ -90,32 +84,21 @@ function readProgram() {
   return text === 'solution' ? `${text}\n` : text;
 }
 
-/** @param {string} query */
-function offlineLink(query) {
-  const link = `${page}?${packProgramIn(query)}`;
-  return link.length > MAX_LINK_LENGTH ? siteLink(query) : link;
-}
-
-/** A browser never sends the part after # to the server, so that is where the program goes. @param {string} query */
-function siteLink(query) {
-  const settings = query.replace(/&program=[^&]*/, '');
-  const packed = settings === query ? '' : `program=${packCompressed(program)}`;
-  if (settings.length > MAX_QUERY_LENGTH) return `${page}#${settings}${packed && `&${packed}`}`;
-  return `${page}?${settings}${packed && `#${packed}`}`;
-}
+/** A browser never sends the part after # to the server, so that is where the run goes. @param {string} query */
+const linkTo = (query) => `${page}#${query.replace(/(?<=&program=)[^&]*/, () => packCompressed(program))}`;
 
 /** @param {{ runs: number, cutShort: number }} search */
 function passedMessage({ runs, cutShort }) {
   const message = `No failure in ${(runs - cutShort).toLocaleString('en-US')} runs.`;
   if (!cutShort) return message;
-  const howFar = rules === 2 ? "and couldn't be checked" : 'with no failure up to that point';
-  return `${message} Another ${cutShort} hit a resource limit ${howFar}.`;
+  return `${message} Another ${cutShort} hit a resource limit with no failure up to that point.`;
 }
 
-const { file, challenge, rules, seed, page, isOnSite, wantsTrace } = workerData;
+const { file, challenge, seed, seeds, choosesSeeds, page, wantsTrace } = workerData;
 const program = readProgram();
 const engine = await loadEngine();
-const [warning] = JSON.parse(engine.openLink('write-a-node', `challenge=${challenge}&rules=${rules}&seed=${seed}`));
+const chosenSeeds = choosesSeeds ? `&seed=${seed}&seeds=${seeds}` : '';
+const [warning] = JSON.parse(engine.openLink('write-a-node', `challenge=${challenge}${chosenSeeds}`));
 check(warning);
 check(engine.setProgram(program));
 check(engine.press('find'));
@@ -140,7 +123,7 @@ if (solved) {
   parentPort.postMessage({
     ...outcome,
     message: needsNotes ? [trace.report.words, ...trace.report.notes].join(' ') : verdict.words,
-    link: isOnSite ? siteLink(query) : offlineLink(query),
+    link: linkTo(query),
     ...(wantsTrace && { trace: traceText(trace) }),
   });
 }
