@@ -151,11 +151,15 @@ export const EMAILS = {
   'an older character set': (text) => email(legacyPart(text)),
   'format=flowed': (text) => email(part('text/plain; format=flowed; delsp=yes', '8bit', flowed(text))),
   HTML: (text) => email(htmlPart(text)),
+  'HTML whose only closing tag is broken': (text) =>
+    email(part('text/html', 'quoted-printable', `${quotedPrintable(`<pre>${escaped(text)}`)}</p=\nre>`)),
   'text and HTML': (text) => email(multipart('alternative', plainPart(text), htmlPart(text))),
   'HTML with a stub': (text) => email(multipart('alternative', plainPart('Please turn on HTML.'), htmlPart(text))),
   'with a PDF': (text) => email(multipart('mixed', multipart('alternative', plainPart(text), htmlPart(text)), PDF)),
   '8bit, labeled with the character set that it had before the clipboard': (text) =>
     email(part('text/plain; charset=iso-8859-1', '8bit', text)),
+  'as a file in an older character set': (text) =>
+    email(multipart('mixed', `Content-Disposition: attachment\n${legacyPart(text)}`)),
   'as a file from Notepad': (text) => {
     const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
     return email(multipart('mixed', part('text/plain\nContent-Disposition: attachment', 'base64', base64(bytes))));

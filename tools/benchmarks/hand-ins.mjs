@@ -6,29 +6,40 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { gunzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
-import { read } from '../../tests/site/checker.mjs';
-import { withCode } from '../../tests/site/hand-in-writer.mjs';
-import { recorded } from '../../tests/site/mail.mjs';
+import { base32nopad } from '@scure/base';
+import { bundle } from '../../web/generator/common/bundle.mjs';
+import { text } from '../../web/generator/common/files.mjs';
 
 const SIZES = [30, 300];
 const rounds = Number(process.argv[2] ?? 5);
 const port = process.env.PORT ?? '8322';
 
-const [work] = await read(recorded('en'));
+const writer = await bundle('web/page/results/code.ts', { minify: false, format: 'esm' });
+const { writeCode, START, VERSION, END } = await import(`data:text/javascript,${encodeURIComponent(writer)}`);
+
+// This hand-in has three solved puzzles and two answers.
+const [readable, code] = text('tests/site/hand-in-code-01.txt').split(START + VERSION);
+const contents = gunzipSync(base32nopad.decode(code.replace(/\s/g, '').replace(END, ''))).toString();
+
+/** @param {string} name */
+const handInOf = (name) =>
+  readable.replace('Ada Lovelace', name) + writeCode(JSON.parse(contents.replaceAll('Ada Lovelace', name)));
 
 /** @param {number} size */
-const classOf = (size) =>
-  Array.from({ length: size }, (_, i) => withCode({ ...work, name: `Student ${i}` })).join('\n');
+const classOf = (size) => Array.from({ length: size }, (_, i) => handInOf(`Student ${i}`)).join('\n');
 
 /** @type {(browser: import('@playwright/test').Browser, size: number) => Promise<number>} in milliseconds */
 async function timeToCheck(browser, size) {
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${port}/sims/shared/results.html#check`);
-  const ms = await page.evaluate(async (text) => {
-    const [box, button, list] = ['#hand-ins', '#check button', '#checked'].map((each) => document.querySelector(each));
+  const ms = await page.evaluate(async (pasted) => {
+    const [box, button, list] = ['#hand-ins', '#check button', '#checked'].map(
+      (each) => document.querySelectorAll(each)[0],
+    );
     const drawn = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    Object.assign(box, { value: text });
+    Object.assign(box, { value: pasted });
     await drawn();
     const start = performance.now();
     button.dispatchEvent(new Event('click'));

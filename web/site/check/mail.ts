@@ -31,6 +31,8 @@ const ASCII = /[\t\n -~]+/g;
 const SIGN_OF_QUOTED_PRINTABLE = /=C2=B7| =B7 |&seed=3D/;
 /** A line that isn't ASCII, or two in Base64. */
 const NOT_QUOTED_PRINTABLE = /^(?:.*[^\t\n -~]|(?:(?=.*[a-z])[A-Za-z\d+/]{60,}\n){2})/m;
+/** HTML up to the end of its last tag's line. Quoted-printable may have broken the tag, or the line. */
+const UP_TO_LAST_TAG = /^[\s\S]*(?:<(?:=\n|=00)*\/[\w=\n]+>|<br>).*(?:(?<==)\n.*)*/i;
 
 export async function readMessages(pasted: string, context: MailContext): Promise<Message[]> {
   const text = pasted.replace(/\r\n?|[\u2028\u2029]/g, '\n');
@@ -80,7 +82,7 @@ function cutEmail(text: string): { source: string; doubtful: string; after: stri
   if (isBase64(headers)) return { source: before, doubtful: body, after: '' };
   let own = body;
   if (isQuotedPrintable(headers)) own = own.slice(0, NOT_QUOTED_PRINTABLE.exec(own)?.index);
-  if (/text\/html/i.test(headers)) own = /^[\s\S]*(?:<\/\w+>|<br>).*(?:(?<==)\n.*)*/i.exec(own)?.[0] ?? '';
+  if (/text\/html/i.test(headers)) own = UP_TO_LAST_TAG.exec(own)?.[0] ?? '';
   const encoded = isQuotedPrintable(headers) ? escapePlainLines(own) : own;
   return { source: before + encoded, doubtful: body.slice(own.length), after: '' };
 }
@@ -91,11 +93,20 @@ const isQuotedPrintable = (headers: string): boolean => /^Content-Transfer-Encod
 /** An email that can't be parsed keeps its source as its text, where a hand-in may still be found. */
 async function readSource(source: string, context: MailContext): Promise<Message> {
   try {
-    return { ...(await readEmail(source.replace(HEADERS, withClipboardCharset), context)), ifEmpty: 'unreadable_mail' };
+    return { ...(await readEmail(forParser(source), context)), ifEmpty: 'unreadable_mail' };
   } catch (error) {
     const ifEmpty = error instanceof LimitError ? 'large_mail' : 'unreadable_mail';
     return { envelope: '', text: source, unread: [], ifEmpty };
   }
+}
+
+const forParser = (source: string): string =>
+  source.replace(HEADERS, (headers) => withLegacyTextInline(withClipboardCharset(headers)));
+
+/** The parser applies a character set only to inline text, and an attachment in an older one can't be read without it. */
+function withLegacyTextInline(headers: string): string {
+  const isLegacyText = /^Content-Type:\s*text\/(?:plain|html)/im.test(headers) && /charset="?(?!"|utf)/i.test(headers);
+  return isLegacyText ? headers.replace(/^(Content-Disposition:\s*)attachment/im, '$1inline') : headers;
 }
 
 /**
