@@ -23,8 +23,8 @@ import { problemWithName, readText, TYPESCRIPT } from './programs.mjs';
  * @property {string} [link]  opens the page at the moment of the failure
  * @property {string} [trace]  the failing run as text
  * @property {object} [verdict]  as in the page's `microsim.state()`, like `search` and `solved`
- * @property {object | null} [search]
- * @property {object | null} [solved]
+ * @property {{ runs: number, cutShort: number } | null} [search]
+ * @property {{ meetsGoals: boolean } | null} [solved]
  */
 
 const PROGRESS_INTERVAL_MS = 200;
