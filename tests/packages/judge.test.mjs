@@ -7,12 +7,23 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { loadBuiltEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
-import { stateAt } from '../golden/links/programs.mjs';
 import { emptyFolder, made, run, version } from './folders.mjs';
 
 const NAME = 'distributed-data-microsims';
 const { example } = await importEditorModule('programs');
+const { unpack } = await importEditorModule('link');
+const engine = await loadBuiltEngine('build/web');
+
+/** The state that a page reaches with this link. Its program waits until the reader presses Run. @param {string} link */
+function stateAt(link) {
+  const given = new URLSearchParams(new URL(link).hash.slice(1));
+  given.set('program', unpack(given.get('program')));
+  openLink(engine, 'write-a-node', given.toString());
+  engine.press('run');
+  return JSON.parse(engine.state());
+}
 
 const app = emptyFolder();
 const answering = (id) => `node.on('generate', (r) => node.reply(r, { type: 'generate_ok', id: ${id} }));\n`;
@@ -77,7 +88,7 @@ test('the link of a failure opens a page of the package, and replays the same ve
   assert.equal(verdict.kind, 'not-linearizable');
   assert.ok(search.done);
   assert.ok(existsSync(fileURLToPath(link)));
-  assert.deepEqual(stateAt(`?${new URL(link).hash.slice(1)}`).verdict, verdict);
+  assert.deepEqual(stateAt(link).verdict, verdict);
 });
 
 test('--site changes where links point, and a program cannot print control characters', () => {
@@ -91,7 +102,7 @@ test('a link to a site has the program after #, compressed, and replays the same
   const [{ link, verdict }] = JSON.parse(judge('--json --challenge raft --site https://example.org/sims hunt.js').stdout);
   const { search, hash } = new URL(link);
   assert.ok(!search && /program=[^&]*/.exec(hash)[0].length < FILES['hunt.js'].length / 1.5, link);
-  assert.deepEqual(stateAt(`?${hash.slice(1)}`).verdict, verdict);
+  assert.deepEqual(stateAt(link).verdict, verdict);
 });
 
 test('a folder stands for its programs, and each result records what it depends on', () => {
