@@ -1,7 +1,11 @@
 // The `judge` command's results as a table for a spreadsheet.
 
-import { stringify } from '../../../../build/judge/csv-stringify.mjs';
 import { printable } from './report.mjs';
+
+// Type checks run without a build too, so they mustn't resolve this path.
+const LIBRARY = new URL('../../../../build/judge/csv-stringify.mjs', import.meta.url);
+/** @type {typeof import('csv-stringify/sync')} */
+const { stringify } = await import(LIBRARY.href);
 
 /** @typedef {import('./command.mjs').Result} Result */
 
