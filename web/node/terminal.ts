@@ -3,7 +3,7 @@
 export { CHALLENGES } from './challenges';
 export { withoutComments } from './comments';
 export { traceText } from './editor/trace-text';
-export { packCompressed, packProgramIn } from './link';
+export { packCompressed } from './link';
 export { unwrapDownload } from './runtime/downloaded';
 export { install } from './runtime/install';
 export { asScript } from './runtime/modules';

@@ -108,6 +108,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
     'students.js': bundle('web/site/students.ts', { minify }),
     'results.js': bundle('web/site/results.ts', { minify }),
     'check-worker.js': bundle('web/site/check/worker.ts', { minify }),
+    'check-mail.js': bundle('web/site/check/mail-parser.ts', { minify }),
     'quickjs-check.js': bundle('web/site/check/interpreter.ts', { minify, define: workbench.define }),
     'sheet.js': bundle('web/site/sheet.ts', { minify }),
     'reading.css': bundle('shell-html/styles/reading.css', { minify }).then((css) => css + fontRules),
@@ -129,7 +130,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
     'microsim.d.ts': text('web/microsim.d.ts'),
     'conformance.html': withHashedNames(conformance(), names),
     'licences.html': withHashedNames(
-      fill('licences.html', { licences: licences(buildFolder, { withEditor: true, withSearch: true }) }),
+      fill('licences.html', { licences: licences(buildFolder, { withEditor: true, withSite: true }) }),
       names,
     ),
   };
