@@ -56,7 +56,7 @@ TEST_CASE("A hint brings a node what it missed, for as long as hints are kept", 
   CHECK(rows.differing() == 1);
 }
 
-TEST_CASE("A hint whose delivery was lost is delivered when its owner starts again", "[repair]") {
+TEST_CASE("A hint whose delivery was lost is sent again", "[repair]") {
   ReplicatedRows rows = rows_of();
   rows.crash(0);
   rows.write(2);
@@ -64,11 +64,7 @@ TEST_CASE("A hint whose delivery was lost is delivered when its owner starts aga
   rows.restart(0);
   rows.drop(rows.messages_sent());
   settle(rows);
-  CHECK(rows.differing() == 1);
-  CHECK(rows.hints().size() == 1);
-  rows.crash(0);
-  rows.restart(0);
-  settle(rows);
+  CHECK(rows.hints().empty());
   CHECK(rows.differing() == 0);
 }
 
