@@ -11,26 +11,23 @@
 // forever, and revalidate all others. A change under languages/ shows after a reload.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { open, stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import sirv from 'sirv';
 import { root } from '../web/generator/common/files.mjs';
 import { isHashedName } from '../web/generator/common/hashed-names.mjs';
 import { resolveFreshFile } from '../web/generator/i18n/translating.mjs';
 import { finishBuild } from './finish-build.mjs';
 import { answerReloader, buildAndWatch, WATCHED_DIST, withReloader } from './watch.mjs';
 
+/** The text files for which sirv names no encoding, or the wrong type. */
 const TYPES = {
   '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json',
   '.md': 'text/markdown; charset=utf-8',
-  '.png': 'image/png',
   '.ts': 'text/plain; charset=utf-8',
-  '.wasm': 'application/wasm',
-  '.woff2': 'font/woff2',
 };
 
 const POLICY =
@@ -45,6 +42,7 @@ if (watch) await buildAndWatch();
  * the language tables are missing while they are rewritten.
  */
 const earlierFiles = new Map();
+const sendFile = sirv(folder, { dev: true, etag: true, extensions: [], setHeaders });
 const server = createServer((request, response) => {
   answer(request, response).catch((error) => {
     console.error(`${request.method} ${request.url}: ${error.message}`);
@@ -93,21 +91,34 @@ async function answer(request, response) {
     response.writeHead(302, { Location: `/sims/${watch}/main.html` }).end();
     return;
   }
-  const asked = filePath(request.url);
-  const path = asked && (watch ? asked : await resolveFreshFile(asked));
-  const file = path && (await readIfFile(path));
-  if (path && !file && (await stat(path).catch(() => undefined))?.isDirectory()) {
-    await answerFolder(path, request, response);
-  } else if (watch && file && path.endsWith(`${sep}main.html`)) {
-    response.writeHead(200, { 'Content-Type': TYPES['.html'], 'Cache-Control': 'no-store', 'Content-Security-Policy': POLICY });
-    response.end(withReloader(file.content.toString()));
-  } else if (file) {
-    sendFile(path, file, request, response);
-  } else if (earlierFiles.has(path)) {
-    response.writeHead(200, { 'Content-Type': TYPES[extname(path)] }).end(earlierFiles.get(path));
-  } else {
-    response.writeHead(404, { 'Content-Type': 'text/plain' }).end('There is no such page.\n');
+  const path = filePath(request.url);
+  if (!path) return answerMissing(path, response);
+  const stats = await stat(path).catch(() => undefined);
+  if (stats?.isDirectory()) return answerFolder(request, response);
+  if (watch && stats && path.endsWith(`${sep}main.html`)) {
+    response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store', 'Content-Security-Policy': POLICY });
+    return response.end(withReloader(await readFile(path, 'utf8')));
   }
+  const fresh = watch ? path : await resolveFreshFile(path);
+  if (fresh !== path) {
+    const editedTable = await readFile(fresh);
+    return response.writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }).end(editedTable);
+  }
+  sendFile(request, response, () => answerMissing(path, response));
+}
+
+function setHeaders(response, path) {
+  if (TYPES[extname(path)]) response.setHeader('Content-Type', TYPES[extname(path)]);
+  if (isHashedName(path)) response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
+  if (path.endsWith('/main.html')) response.setHeader('Content-Security-Policy', POLICY);
+  // A build may delete the file just before it is read.
+  response.on('pipe', (file) => file.on('error', () => response.destroy()));
+}
+
+function answerMissing(path, response) {
+  if (!earlierFiles.has(path)) return response.writeHead(404, { 'Content-Type': 'text/plain' }).end('There is no such page.\n');
+  const type = TYPES[extname(path)] ?? (path.endsWith('.wasm') ? 'application/wasm' : 'application/octet-stream');
+  response.writeHead(200, { 'Content-Type': type }).end(earlierFiles.get(path));
 }
 
 /** The file that a URL names; undefined if the URL is malformed or leads out of dist/. */
@@ -122,45 +133,11 @@ function filePath(url) {
 }
 
 /** A folder's own page, or that of the nearest folder above it: the gallery. */
-async function answerFolder(path, request, response) {
+function answerFolder(request, response) {
   const url = new URL(request.url, 'http://here');
-  const page = join(path, 'index.html');
-  const file = await readIfFile(page);
-  if (!url.pathname.endsWith('/')) {
-    response.writeHead(302, { Location: `${url.pathname}/${url.search}` }).end();
-  } else if (file) {
-    sendFile(page, file, request, response);
-  } else {
-    response.writeHead(302, { Location: new URL('..', url).pathname }).end();
-  }
-}
-
-/** Opens the file only once, so that its time and content belong together even if a build replaces it meanwhile. */
-async function readIfFile(path) {
-  const handle = await open(path).catch(() => undefined);
-  try {
-    const stats = await handle?.stat();
-    return stats?.isFile() ? { mtime: stats.mtime, content: await handle.readFile() } : undefined;
-  } finally {
-    await handle?.close();
-  }
-}
-
-function sendFile(path, { mtime, content }, request, response) {
-  const tag = `"${content.length.toString(36)}-${mtime.getTime().toString(36)}"`;
-  response.setHeader('ETag', tag);
-  response.setHeader('Last-Modified', mtime.toUTCString());
-  response.setHeader('Cache-Control', isHashedName(path) ? 'public, max-age=31536000, immutable' : 'no-cache');
-  if (path.endsWith(`${sep}main.html`)) response.setHeader('Content-Security-Policy', POLICY);
-  if (request.headers['if-none-match'] === tag) {
-    response.writeHead(304).end();
-    return;
-  }
-  response.writeHead(200, {
-    'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream',
-    'Content-Length': content.length,
-  });
-  response.end(request.method === 'HEAD' ? undefined : content);
+  if (!url.pathname.endsWith('/')) return response.writeHead(302, { Location: `${url.pathname}/${url.search}` }).end();
+  request.url = `${url.pathname}index.html`;
+  sendFile(request, response, () => response.writeHead(302, { Location: new URL('..', url).pathname }).end());
 }
 
 function options() {

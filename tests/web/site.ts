@@ -2,15 +2,18 @@
 // only makes up the answers.
 
 import { test as plain, expect, type Frame, type Page } from '@playwright/test';
-import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
+import sirv from 'sirv';
 
 export const ROOT = join(__dirname, '../..');
 export const SCRIPT = '<script src="/sims/shared/embed.js" defer></script>';
 export type SimElement = HTMLElementTagNameMap['micro-sim'];
 
+const sendFromDist = sirv(join(ROOT, 'dist'), { dev: true, extensions: ['html'] });
+
+/** For the files that a test makes up. */
 const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
 
 interface Site {
@@ -27,13 +30,13 @@ interface Site {
 
 export const test = plain.extend<{ site: Site }>({
   site: async ({ page }, use) => {
-    const server = createServer(async ({ url }, response) => {
-      const path = new URL(url!, site.address).pathname;
+    const server = createServer((request, response) => {
+      const path = new URL(request.url!, site.address).pathname;
       if (site.redirects && path.endsWith('/main.html')) return response.writeHead(301, { Location: path.slice(0, -5) }).end();
-      const file = join(ROOT, 'dist', path.replace(/\/main$/, '$&.html'));
-      const body = site.files[path] ?? (await readFile(file).catch(() => undefined));
-      const headers = { 'Content-Type': TYPES[extname(path)] ?? 'text/html; charset=utf-8', ...(file.endsWith('main.html') && site.headers) };
-      return response.writeHead(body === undefined ? 404 : 200, headers).end(body ?? 'Not found');
+      if (/\/main(\.html)?$/.test(path)) for (const [name, value] of Object.entries(site.headers)) response.setHeader(name, value);
+      const body = site.files[path];
+      if (body !== undefined) return response.writeHead(200, { 'Content-Type': TYPES[extname(path)] ?? 'text/html; charset=utf-8' }).end(body);
+      return sendFromDist(request, response, () => void response.writeHead(404, { 'Content-Type': 'text/html' }).end('Not found'));
     });
     await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
     const site: Site = {

@@ -1,10 +1,12 @@
 // Serves a build or the p5.js ports, each with a chapter page that embeds the five specified sims.
 
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { basename, dirname, extname, join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
+import sirv from 'sirv';
 import { text } from '../../../web/generator/common/files.mjs';
 import { SPECIFIED } from '../../../web/package/npm/copy/select.mjs';
 
@@ -13,9 +15,6 @@ import { SPECIFIED } from '../../../web/package/npm/copy/select.mjs';
 /** Stands for the ports, in place of a build's folder. */
 export const P5 = 'p5.js';
 const PORTS = 'tools/benchmarks/pages/p5';
-
-/** @type {Record<string, string>} */
-const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
 
 const iframes = SPECIFIED.map(
   (id) => `<iframe src="sims/${id}/main.html" width="100%" height="642" frameborder="0"></iframe>`,
@@ -40,17 +39,21 @@ function contentOf(folder, path) {
  * @type {(folder: string) => Promise<Site>}
  */
 export async function serve(folder) {
-  const compressed = new Map();
-  const server = createServer(({ url = '/' }, response) => {
-    const { pathname } = new URL(url, 'http://host');
+  const cache = mkdtempSync(join(tmpdir(), 'microsims-bench-'));
+  process.on('exit', () => rmSync(cache, { recursive: true }));
+  const send = sirv(cache, {
+    dev: true,
+    brotli: true,
+    setHeaders: (response, path) =>
+      response.setHeader('Cache-Control', path.endsWith('.html') ? 'no-cache' : 'max-age=31536000, immutable'),
+  });
+  const server = createServer((request, response) => {
+    const { pathname } = new URL(request.url ?? '/', 'http://host');
+    const file = join(cache, `${pathname}.br`);
     try {
-      if (!compressed.has(pathname)) compressed.set(pathname, brotliCompressSync(contentOf(folder, pathname)));
-      response.writeHead(200, {
-        'Content-Type': TYPES[extname(pathname)] ?? 'application/octet-stream',
-        'Content-Encoding': 'br',
-        'Cache-Control': pathname.endsWith('.html') ? 'no-cache' : 'max-age=31536000, immutable',
-      });
-      response.end(compressed.get(pathname));
+      mkdirSync(dirname(file), { recursive: true });
+      if (!existsSync(file)) writeFileSync(file, brotliCompressSync(contentOf(folder, pathname)));
+      send(request, response);
     } catch {
       response.writeHead(404).end();
     }

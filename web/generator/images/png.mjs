@@ -1,4 +1,4 @@
-// A PNG encoder (ISO/IEC 15948).
+// An encoder for PNG files with a palette (ISO/IEC 15948), which pngjs can't write.
 
 import { deflateSync } from 'node:zlib';
 
