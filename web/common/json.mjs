@@ -1,85 +1,85 @@
-// Parses hand-edited JSON. JSON.parse alone silently drops a repeated key, and doesn't always give an error's line.
+// Parses the JSON that authors write by hand: guides and wording.json. It may have comments and trailing commas.
 
-import { lineAt } from './decode.mjs';
+import { parse, printParseErrorCode, visit } from 'jsonc-parser';
 
-/** Matches a brace or a string. If the string is a key, the match includes its colon and any string value. */
-const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:\s*("(?:[^"\\]|\\.)*")?)?|[{}]/g;
+const MAX_DEPTH = 32;
+const OPTIONS = { allowTrailingComma: true, allowEmptyContent: true };
 
-/** @type {[RegExp, string][]} Patterns for common mistakes outside of JSON strings, each with a description. */
+/** @type {[RegExp, string][]} What a word processor or a chat leaves where the parser stops, each with a description. */
 const COMMON_MISTAKES = [
-  [/```/, 'a Markdown code fence'],
-  [/\/[/*]/, 'a comment'],
-  [/[“”„']/, 'the wrong kind of quotation mark'],
-  [/,\s*[}\]]/, 'a comma after the last entry'],
-  [/[^\0-~]/, 'a special character outside quotation marks'],
+  [/^```/, 'a Markdown code fence'],
+  [/^[“”„']/, 'the wrong kind of quotation mark'],
+  [/^[^\0-~]/, 'a special character outside quotation marks'],
 ];
 
+/** @type {Record<string, string>} The parser's errors whose names wouldn't tell an author what to do. */
+const ERRORS = {
+  InvalidSymbol: 'text outside quotation marks',
+  UnexpectedEndOfString: 'an unclosed quotation mark',
+  UnexpectedEndOfComment: 'an unclosed comment',
+  InvalidCharacter: 'a tab or a control character inside quotation marks',
+  InvalidEscapeCharacter: 'a backslash that should be doubled',
+  CommaExpected: 'an entry without a comma before it',
+  ColonExpected: 'a key without a colon after it',
+  CloseBraceExpected: 'a missing }',
+  CloseBracketExpected: 'a missing ]',
+};
+
 /**
- * JSON.parse, with a SyntaxError that names the line and, for common mistakes, the cause.
+ * Throws a SyntaxError that names the line and the cause, or a RangeError that names the limit on nesting.
  * @param {string} text
  * @returns {unknown}
  */
 export function parseJson(text) {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    let { message } = /** @type {Error} */ (error);
-    const position = /position (\d+)$/.exec(message)?.[1];
-    if (position) message += `, in line ${lineAt(text, Number(position))}`;
-    const outsideStrings = text.replace(/"(?:[^"\\\n]|\\.)*"/g, '""');
-    const [pattern, cause] = COMMON_MISTAKES.find(([pattern]) => pattern.test(outsideStrings)) ?? [];
-    // Name the mistake only if all quotation marks are paired. Otherwise, text inside a string could be taken for one.
-    if (pattern && !outsideStrings.replaceAll('""', '').includes('"'))
-      message = `line ${lineAt(outsideStrings, outsideStrings.search(pattern))} has ${cause}`;
-    throw new SyntaxError(text.trim() ? message : 'it is empty');
-  }
+  let depth = 0;
+  /** @type {(offset: number, length: number, line: number) => void} */
+  const enter = (_offset, _length, line) => {
+    if (++depth > MAX_DEPTH) throw new RangeError(`it is nested more than ${MAX_DEPTH} levels deep (line ${line + 1})`);
+  };
+  const leave = () => void depth--;
+  /** @type {import('jsonc-parser').JSONVisitor['onError']} */
+  const onError = (error, offset, length, line) => {
+    const token = text.slice(offset, offset + length);
+    if (/^[\s\u200b]+$/.test(token)) return; // indentation that was copied from a web page
+    const mistake = COMMON_MISTAKES.find(([pattern]) => pattern.test(token))?.[1];
+    const cause = mistake ?? ERRORS[printParseErrorCode(error)] ?? 'a missing or misplaced key or value';
+    throw new SyntaxError(`line ${line + 1} has ${cause}`);
+  };
+  visit(text, { onObjectBegin: enter, onArrayBegin: enter, onObjectEnd: leave, onArrayEnd: leave, onError }, OPTIONS);
+  const value = parse(text, [], OPTIONS);
+  if (value === undefined) throw new SyntaxError('it is empty');
+  return value;
 }
 
 /**
- * Every key that occurs again in the same object, with its line. `values` lists the strings that the key has
- * been given so far, including this one.
- * @param {string} text valid JSON
+ * Every key that occurs again in the same object, with the line where it first does, and all the strings that it has.
+ * @param {string} text JSON that parseJson() accepts
  * @returns {{ key: string, line: number, values: string[] }[]}
  */
 export function repeatedKeys(text) {
-  /** @type {Map<string, string[]>[]} */
+  /** @typedef {{ key: string, line: number, values: string[] }} Member  `line` is 0 until the key is repeated. */
+  /** @type {Map<string, Member>[]} */
   const openObjects = [];
+  /** @type {Member[]} */
   const repeated = [];
-  for (const { 0: token, 1: name, 2: colon, 3: value, index } of text.matchAll(TOKEN)) {
-    if (token === '{') openObjects.unshift(new Map());
-    if (token === '}') openObjects.shift();
-    if (!colon) continue;
-    const key = JSON.parse(name);
-    const earlier = openObjects[0].get(key);
-    const values = [...(earlier ?? []), ...(value ? [JSON.parse(value)] : [])];
-    openObjects[0].set(key, values);
-    if (earlier) repeated.push({ key, line: lineAt(text, index), values });
-  }
+  /** @type {Member | undefined} The member whose value comes next. */
+  let current;
+  /** @type {import('jsonc-parser').JSONVisitor} */
+  const visitor = {
+    onObjectBegin: () => void openObjects.unshift(new Map()),
+    onObjectEnd: () => void openObjects.shift(),
+    onObjectProperty(key, _offset, _length, line) {
+      const earlier = openObjects[0].get(key);
+      if (earlier && !earlier.line) repeated.push(Object.assign(earlier, { line: line + 1 }));
+      current = earlier ?? { key, line: 0, values: [] };
+      openObjects[0].set(key, current);
+    },
+    onArrayBegin: () => void (current = undefined),
+    onLiteralValue(value) {
+      if (typeof value === 'string') current?.values.push(value);
+      current = undefined;
+    },
+  };
+  visit(text, visitor, OPTIONS);
   return repeated;
-}
-
-/** @param {string} sentence */
-const isBlank = (sentence) => /^[\s\u200b-\u200d\u2060]*$/.test(sentence);
-
-/**
- * Parses a translation file. A sentence of only spaces counts as empty, and an empty sentence never replaces another
- * with the same key. If a key has two different sentences, the last one wins and `conflicts` says so.
- * @param {string} text
- * @returns {{ table: Record<string, string>, conflicts: string[] }}
- */
-export function parseTranslation(text) {
-  const table = /** @type {Record<string, string>} */ (parseJson(text));
-  if (!/^\s*\{/.test(text)) throw new SyntaxError('expected an object, as in {"key": "sentence"}');
-  const conflicts = [];
-  for (const { key, line, values } of repeatedKeys(text)) {
-    const sentences = values.filter((value) => !isBlank(value));
-    if (sentences.length) table[key] = sentences[sentences.length - 1];
-    if (new Set(sentences).size > 1) conflicts.push(`"${key}" appears again in line ${line} with different text`);
-  }
-  for (const [key, sentence] of Object.entries(table)) {
-    // Skip keys that start with "@": they are locale settings, and the "@thousands" separator may be a space.
-    // normalize() combines a letter and its accent, which some editors save as two characters.
-    if (typeof sentence === 'string' && key[0] !== '@') table[key] = isBlank(sentence) ? '' : sentence.normalize();
-  }
-  return { table, conflicts };
 }

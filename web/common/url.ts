@@ -3,22 +3,36 @@
 //
 // The engine interprets the parameters (sims/stage/session/link_format.cpp).
 
+import { MAX_LINK_LENGTH } from './limits';
+
+/** Common servers reject URLs much longer than this. */
+const MAX_QUERY_LENGTH = 2000;
+
+export const hasProgram = (query: string): boolean => /(^|[?&])program=/i.test(query);
+
+/** Whether a link must have its query after the "#", which a browser doesn't send to the server. */
+export const belongsInFragment = (query: string): boolean => query.length > MAX_QUERY_LENGTH || hasProgram(query);
+
+export const isTooLong = ({ search, hash }: { search: string; hash: string }): boolean =>
+  search.length + hash.length > MAX_LINK_LENGTH;
+
 /**
- * Common servers reject URLs much longer than this. A longer query goes into the fragment, which isn't sent to the
- * server.
+ * Captures trailing punctuation, percent-encoded or not. No valid parameter ends with it. The pattern reads backward
+ * from the end, because reading forward from every position takes quadratic time.
  */
-export const MAX_QUERY_LENGTH = 2000;
+const TRAILING_PUNCTUATION = /$(?<=((?:%(?:[012].|3[A-F]|[46]0|[57][B-F]|[89A-F].)|[\W_])*))/i;
 
-/** Trailing punctuation, percent-encoded or not. No valid parameter ends with it. */
-const TRAILING_PUNCTUATION = /(?:[\W_]|%(?:[012].|3[A-F]|[46]0|[57][B-F]|[89A-F].))+$/i;
+const withoutTrailingPunctuation = (text: string): string =>
+  text.slice(0, text.length - (TRAILING_PUNCTUATION.exec(text)?.[1]?.length ?? 0));
 
-/** The parameters from a URL's query and fragment, repaired and joined into one query string. */
+/** The parameters from a URL's query and fragment, repaired and joined into one query string. A URL that isTooLong() has none. */
 export function repairedQuery({ search, hash }: { search: string; hash: string }): string {
+  if (isTooLong({ search, hash })) return '';
   // Append the fragment if it holds parameters, or if it is really the rest of the query: the "#" in an "&" that was
   // escaped as "&#38;" starts a fragment by accident.
   let text = search.slice(1) + (/^#(38|x26);/i.test(hash) ? hash : hash.includes('=') ? `&${hash.slice(1)}` : '');
   const replace = (pattern: RegExp, by: string) => (text = text.replace(pattern, by));
-  while (/%25[0-9A-F]{2}/i.test(text)) replace(/%25(?=[0-9A-F]{2})/gi, '%');
+  replace(/%(25)+(?=[0-9A-F]{2})/gi, '%');
   if (!text.includes('=')) text = text.replace(/%3D/gi, '=').replace(/%26/g, '&');
   replace(/(&|%26)((amp|#38|#x26)(;|%3B))+/gi, '&');
   replace(/%C2%AE/gi, '&reg'); // HTML turns "&regions" into "®ions"
@@ -26,7 +40,7 @@ export function repairedQuery({ search, hash }: { search: string; hash: string }
   replace(/%(0[9AD]|20|C2%A0|C2%AD|E2%80%8B)|\+/gi, ''); // whitespace and invisible characters
   const parameters = text
     .split('&')
-    .map((parameter) => parameter.replace(TRAILING_PUNCTUATION, '').replace(/^[\w-]+/, (name) => name.toLowerCase()));
+    .map((parameter) => withoutTrailingPunctuation(parameter).replace(/^[\w-]+/, (name) => name.toLowerCase()));
   // Drop empty parameters and bare numbers, such as the counter that web/host/frames.ts adds to force a reload.
   return parameters.filter((parameter) => /\D/.test(parameter)).join('&');
 }

@@ -5,9 +5,7 @@
 //   const say = createTranslator('controls', english);
 //   say('of', { up: 1, all: 5 });
 
-import { decodeText } from './decode.mjs';
 import { fill } from './fill.mjs';
-import { parseTranslation } from './json.mjs';
 import { fallbacks, locale, ownWording } from './language';
 import { missingFile } from './missing-file';
 
@@ -72,17 +70,11 @@ export function loadTable(name: string): Promise<Table> {
  */
 export const fetchTable = (name: string): Promise<Table | undefined> =>
   fetchLanguageFile(name, async (response, report) => {
-    const { text, problem } = decodeText(new Uint8Array(await response.arrayBuffer()), name);
-    if (problem) report(`it ${problem}; save it as UTF-8`);
-    const { table, conflicts } = parseTranslation(text);
-    conflicts.forEach(report);
-    return table;
+    const { readTranslationFile } = await import('./translation-file');
+    return readTranslationFile(new Uint8Array(await response.arrayBuffer()), name, report);
   });
 
-/**
- * Fetches a generated file from shared/languages. It is always valid UTF-8, so the page's first script doesn't have to
- * bundle decode.mjs.
- */
+/** Fetches a generated file from shared/languages, which needs no checking. */
 export const fetchGeneratedTable = (name: string): Promise<Table | undefined> =>
   fetchLanguageFile(name, (response) => response.json());
 

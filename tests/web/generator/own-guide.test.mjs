@@ -67,3 +67,9 @@ test('only paired asterisks make text bold', () => {
   for (const text of ['2**3', '2**3 or 2**4', 'x**2 + y**2', '2 ** 3 ** 4', 'an **unclosed pair', '****']) assert.deepEqual(splitAtBold(text), [text]);
   assert.deepEqual(splitAtBold('2**3 is **8**, and **2**4** is more'), ['2**3 is ', '8', ', and ', '2**4', ' is more']);
 });
+
+test('a guide that is too large or too deep is refused with the limit', () => {
+  assert.equal(warningsWith({ text: 'a'.repeat(999_000) }), '');
+  assert.throws(() => warningsWith({ text: 'ü'.repeat(500_000) }), /a\.json.*the limit is 1000000/);
+  assert.throws(() => warningsOf('{"where":'.repeat(50_000)), /a\.json.*more than 32 levels/);
+});

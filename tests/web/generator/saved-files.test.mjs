@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { decodeText } from '../../../web/common/decode.mjs';
-import { parseJson, parseTranslation, repeatedKeys } from '../../../web/common/json.mjs';
+import { parseJson, repeatedKeys } from '../../../web/common/json.mjs';
+import { parseTranslation } from '../../../web/common/strict-json.mjs';
 import { root } from '../../../web/generator/common/files.mjs';
 import { compare } from '../../../web/generator/i18n/translations.mjs';
 
@@ -38,18 +39,33 @@ test('UTF-32 is named', () => {
   for (const hex of ['fffe00007b000000', '0000feff0000007b']) assert.throws(() => decodeText(Buffer.from(hex, 'hex')), /UTF-32/);
 });
 
-test('a common mistake in JSON is named with its line', () => {
+test('a common mistake in a translation is named with its line', () => {
   for (const [line, cause] of [['"b": 1,', 'comma'], ['// b', 'comment'], ['“b”: 1', 'quotation mark'], ['\u00a0"b": 1', 'special character'], ['```', 'fence']]) {
-    assert.throws(() => parseJson(`{"a": "it's // ü,]",\n${line}\n}`), new RegExp(`line 2 has .*${cause}`));
+    assert.throws(() => parseTranslation(`{"a": "it's // ü,]",\n${line}\n}`), new RegExp(`line 2 has .*${cause}`));
   }
-  assert.throws(() => parseJson('{\n"a": "für\n}'), (error) => !/line \d has/.test(error.message));
-  assert.throws(() => parseJson(' \n'), /empty/);
+  assert.throws(() => parseTranslation('{\n"a": "für\n}'), (error) => !/line \d has/.test(error.message));
+  assert.throws(() => parseTranslation(' \n'), /empty/);
+});
+
+test("an author's JSON may have comments, trailing commas and copied indentation, and its mistakes are named", () => {
+  assert.deepEqual(parseJson('// a\r{\u00a0\u00a0"a": "// b", /* c */\n\u200b"d": [1,],}'), { a: '// b', d: [1] });
+  for (const [line, cause] of [['“b”: 1', 'quotation mark'], ['```', 'fence'], ['"b"： 1', 'special character'], ['"b": "c', 'unclosed'], ['"b": 1 "c": 2', 'comma']]) {
+    assert.throws(() => parseJson(`{"a": 1,\n${line}\n}`), new RegExp(`SyntaxError: line 2 has .*${cause}`));
+  }
+  assert.throws(() => parseJson('// nothing\n'), /empty/);
+});
+
+test("an author's JSON may be nested 32 levels deep", () => {
+  const nested = (depth) => '['.repeat(depth) + ']'.repeat(depth);
+  assert.equal(JSON.stringify(parseJson(nested(32))), nested(32));
+  for (const depth of [33, 100_000]) assert.throws(() => parseJson(nested(depth)), /RangeError: .*more than 32 levels/);
 });
 
 test('a key counts as repeated only within one object, however it is escaped', () => {
   const keysIn = (text) => repeatedKeys(text).map(({ key, line }) => `${key}:${line}`);
   assert.deepEqual(keysIn('[{"a": "a", "b": {"a": "}\\"a\\":"}}, {"a": ["a", "a"]}]'), []);
   assert.deepEqual(keysIn('{"a": {"b": 1},\n"\\u0061" : 2}'), ['a:2']);
+  assert.deepEqual(repeatedKeys('{"a": "x", "a": ["y"], "a": "z"}'), [{ key: 'a', line: 1, values: ['x', 'z'] }]);
 });
 
 test('a translation loses no sentence to a blank one, and has no blank sentences', () => {

@@ -81,7 +81,7 @@ class Abridger {
 }
 
 function detailOf({ kind, text, line = 0, changes = [], blamed }: TraceEvent, abridger: Abridger): string {
-  if (kind === 'output') return `printed: ${abridger.text(displayText(line, text).replace(/\s*\n\s*/g, ' '))}`;
+  if (kind === 'output') return `printed: ${abridger.text(displayText(line, text).replace(/(?<!\s)\s*\n\s*/g, ' '))}`;
   if (kind === 'state')
     return changes
       .map(({ name, old, value }) => `${name}: ${old ? `${abridger.text(old)} → ` : ''}${abridger.text(value)}`)

@@ -3,7 +3,7 @@
 // The sim receives the program only when it needs it, not on every keystroke. Sending it restarts the run, which would
 // clear the verdict (whether the run passed, and why not) while the learner is still fixing the bug.
 
-import { pageQuery } from '../../common/url';
+import { hasProgram, pageQuery } from '../../common/url';
 import { element, requireElement, setHidden, setText } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { loadTable, createTranslator } from '../../common/words';
@@ -112,6 +112,8 @@ export class Workbench implements ProgramEditor {
    */
   open(sim: Sim, query: string, onSimChanged: () => void): void {
     Object.assign(this, { query, onSimChanged });
+    // An old link has its program after the "?", where a reload or a copy of the URL would send it to the server again.
+    if (hasProgram(location.search)) history.replaceState(history.state, '', `${location.pathname}#${query}`);
     const run = () => this.tryCommand(() => sim.press('run'));
     this.editor = new Editor(requireElement('.editor'), run, (change) => this.onEdit(change));
     this.search = new Search(this.engine, onSimChanged);

@@ -2,6 +2,7 @@
 
 import { decodeText } from '../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../common/json.mjs';
+import { checkFileSize } from '../../common/limits';
 import { lintNulls, lintStep } from './lint';
 import type { Control, MicroSim, OwnGuide } from '../../microsim';
 import type { Step } from './step';
@@ -44,6 +45,7 @@ export function readGuide(
   warn: (warning: string) => void = console.warn,
 ): GuideFile {
   try {
+    checkFileSize((bytes ?? new TextEncoder().encode(text)).length);
     // Decode the raw bytes, using the guide's language to guess the encoding. The `lang` member is ASCII, so it can be
     // read from `text` even if that was decoded wrongly.
     const source = bytes ? decodeText(bytes, /"lang"\s*:\s*"(\w+)/.exec(text ?? '')?.[1]) : { text, problem: '' };
@@ -52,13 +54,14 @@ export function readGuide(
     const guide = (Array.isArray(parsed) ? { steps: parsed } : parsed) as GuideFile;
     const words = object({}, Object.fromEntries(WORDS.map((key) => [key, nonEmptyString])));
     object({ steps: list(stepValidator(sim), 1, 'step') }, { lang: nonEmptyString, words })(guide, 'the file');
+    const [state, controls] = [sim.state(), sim.controls()];
     const problems = [
       ...(source.problem ? [`the file ${source.problem}; save it as UTF-8`] : []),
       ...repeatedKeys(source.text).map(
         ({ key, line }) => `"${key}" appears again on line ${line}; only the last one counts`,
       ),
-      ...guide.steps.flatMap((step, i) => lintStep(step, sim.state(), `step ${i + 1}`)),
-      ...guide.steps.flatMap((step, i) => lintNulls(step, sim.state(), sim.controls(), `step ${i + 1}`)),
+      ...guide.steps.flatMap((step, i) => lintStep(step, state, `step ${i + 1}`)),
+      ...guide.steps.flatMap((step, i) => lintNulls(step, state, controls, `step ${i + 1}`)),
     ];
     for (const problem of problems) warn(`In the guide ${file}, ${problem}.`);
     return guide;
