@@ -12,7 +12,7 @@ const PLURAL_CATEGORIES = ['zero', 'one', 'two', 'few', 'many', 'other'];
  */
 export function fill(sentence, values = {}, locale = 'en') {
   return sentence.replace(/\{(\w+)(?:\|([^{}]*))?\}/g, (placeholder, name, forms) => {
-    const value = values[name];
+    const value = Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) return placeholder;
     if (forms === undefined) return typeof value === 'number' ? formatNumber(value, locale) : value;
     const formList = forms.split('|');

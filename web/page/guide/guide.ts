@@ -16,7 +16,7 @@ import { showNotice } from '../notice';
 import english from './guide.texts.json';
 import { reportScore, restoreProgress, saveProgress } from './progress';
 import type { Column } from '../story/column';
-import { richText } from '../story/markup';
+import { onlyBold, richText } from '../story/markup';
 import { createElement } from '../../controls/kit/dom';
 import type { Narration, Narrator } from '../story/narration';
 import { twinSuffix } from '../../common/twins';
@@ -141,7 +141,7 @@ class Guide implements Narrator {
       kind: 'guide',
       eyebrow: sayWord('title'),
       title: step ? sayWord('step', { step: at + 1, steps: steps.length }) : sayWord('end'),
-      sentence: step ? (done ? step.then : step.text) : sayWord('farewell'),
+      sentence: onlyBold(step?.[done ? 'then' : 'text'] ?? sayWord('farewell')),
       actions: [{ ...(step ? (done ? next : doIt) : close), kind: 'primary' }],
       ...(step && { dismiss: close }),
       lang: this.lang,
@@ -220,22 +220,24 @@ class Guide implements Narrator {
 
   /** The commands in `play` that the user still has to issue. */
   private pendingCommands(play: Step['play']): Step['play'] {
-    const stepCommands = this.commandsInStep();
     const controls = this.sim.controls();
+    const stepCommands = this.commandsInStep();
+    const valuesSet = new Set(stepCommands.map(({ id, value }) => `${id}=${value}`));
+    const lastChanges = new Map(play.map(([, id], i) => [id, i]));
+    const unmatchedPresses = new Map<unknown, number>();
+    for (const { id } of stepCommands) unmatchedPresses.set(id, (unmatchedPresses.get(id) ?? 0) + 1);
     return play.filter((command, i) => {
       if (!appearsInHistory(command)) return false;
-      if (command[0] === 'set') {
-        const [, control, value] = command;
+      const [verb, control, value] = command;
+      if (verb === 'set') {
         // If the step sets a control more than once, an earlier value counts as done once it has been set, even though
         // the control has changed since.
-        const wasSet = stepCommands.some((entry) => entry.id === control && entry.value === value);
-        const isLastChange = !play.slice(i + 1).some(([, id]) => id === control);
-        return controls.find(({ id }) => id === control)?.value !== value && (isLastChange || !wasSet);
+        const isDone = lastChanges.get(control) !== i && valuesSet.has(`${control}=${value}`);
+        return !isDone && controls.find(({ id }) => id === control)?.value !== value;
       }
-      const pressesNeeded = play
-        .slice(0, i + 1)
-        .filter((other) => other[0] === 'press' && other[1] === command[1]).length;
-      return stepCommands.filter(({ id }) => id === command[1]).length < pressesNeeded;
+      const unmatched = unmatchedPresses.get(control) ?? 0;
+      unmatchedPresses.set(control, unmatched - 1);
+      return unmatched <= 0;
     });
   }
 
@@ -294,7 +296,7 @@ const renderTask = (step: Step, name = 'guess'): HTMLElement =>
     'div',
     {},
     step.predict ? predictionField(step.predict, name) : '',
-    element('p', {}, ...richText(createElement, step.do, false)),
+    element('p', {}, ...richText(createElement, onlyBold(step.do))),
   );
 
 function predictionField({ question, answers }: Prediction, name: string): HTMLElement {

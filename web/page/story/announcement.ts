@@ -1,6 +1,6 @@
 // What a screen reader says when the story column changes: only the news, and then the button that it brings.
 
-import { withoutMarkup } from './markup';
+import { literal, withoutMarkup } from './markup';
 import { isResult, isSameStep, type Narration } from './narration';
 
 type Part = string | false | null | undefined;
@@ -8,9 +8,9 @@ type Part = string | false | null | undefined;
 /** Everything that the column has to say, in the order in which it is spoken. */
 function partsOf(narration: Narration): Part[] {
   const { state, verdict, sentence, question, note, latest, hints, detail, actions } = narration;
-  const offer = actions.find(({ kind, run }) => kind === 'primary' && run)?.label;
+  const offer = literal(actions.find(({ kind, run }) => kind === 'primary' && run)?.label ?? '');
   if (isResult(narration)) return [verdict && `${verdict.text}.`, verdict?.explanation, sentence, offer];
-  const guideQuestion = detail?.querySelector('legend, label')?.textContent;
+  const guideQuestion = literal(detail?.querySelector('legend, label')?.textContent ?? '');
   const remark = [state === 'lost' && note?.lead && `${note.lead}.`, note?.text, latest];
   return [sentence, question, guideQuestion, ...remark, hints?.shown.at(-1), offer];
 }

@@ -4,33 +4,43 @@ import { splitAtBold } from '../../common/emphasis.mjs';
 import type { ElementFactory } from '../../controls/kit/markup';
 import type { Action, Narration, Stop } from './narration';
 
-const TERM = /\[\[(.+?)\]\]/g;
+const TERM = /\[\[([^[\]]+)\]\]/g;
 
-const NOUN = /<<(\w+):(.+?)>>/g;
+const NOUN = /<<(\w+):((?:(?!<<).)+?)>>/g;
+
+/** Follows a character that mustn't start any markup. It is neither shown nor spoken. */
+const ESCAPE = '\0';
+
+/** Makes text that may quote a program or an author appear as written. Markup can still be added around its words. */
+export const literal = (text: string): string => text.replace(/[[*]|<(?=<)/g, `$&${ESCAPE}`);
+
+const unescaped = (text: string): string => text.replaceAll(ESCAPE, '');
 
 export const withoutMarkup = (text: string): string =>
-  splitAtBold(text).join('').replace(NOUN, '$2').replace(TERM, '$1');
+  unescaped(splitAtBold(text).join('').replace(NOUN, '$2').replace(TERM, '$1'));
+
+/** An author's guide has `**bold**` text, but no other markup. */
+export const onlyBold = (text: string): string =>
+  splitAtBold(text)
+    .map((part, i) => (i % 2 ? `**${literal(part)}**` : literal(part)))
+    .join('');
 
 /** Keeps a short formula such as "W + R > N" on one line. */
 const withUnbrokenFormulas = (text: string): string =>
-  text.replace(/(?<=(?:^|[\s(])(?:[A-Z]|\d+)) ([+=<>≤≥]) (?=(?:[A-Z]|\d+)\b)/g, '\u00a0$1\u00a0');
+  text.replace(/ (?<=(?:^|[\s(])(?:[A-Z]|\d+) )([+=<>≤≥]) (?=(?:[A-Z]|\d+)\b)/g, '\u00a0$1\u00a0');
 
-/** Renders `**bold**` text and, unless `hasTerms` is false, `[[terms]]` and `<<write:colored nouns>>`. */
-export function richText<Result>(h: ElementFactory<Result>, text: string, hasTerms = true): (Result | string)[] {
+/** Renders `**bold**` text, `[[terms]]` and `<<write:colored nouns>>`. */
+export function richText<Result>(h: ElementFactory<Result>, text: string): (Result | string)[] {
   const withTerms = (part: string) =>
-    hasTerms
-      ? withUnbrokenFormulas(part)
-          .split(TERM)
-          .map((piece, i) => (i % 2 ? h('dfn', { class: 'term', role: 'button', tabindex: 0 }, piece) : piece))
-      : [part];
+    withUnbrokenFormulas(part)
+      .split(TERM)
+      .map(unescaped)
+      .map((piece, i) => (i % 2 ? h('dfn', { class: 'term', role: 'button', tabindex: 0 }, piece) : piece));
   const withNouns = (part: string) =>
-    (hasTerms ? part.split(NOUN) : [part]).flatMap((piece, i, all) =>
-      i % 3 === 0
-        ? withTerms(piece)
-        : i % 3 === 1
-          ? [h('span', { 'data-noun': piece }, ...withTerms(all[i + 1]!))]
-          : [],
-    );
+    part.split(NOUN).flatMap((piece, i, all) => {
+      if (i % 3 === 0) return withTerms(piece);
+      return i % 3 === 1 ? [h('span', { 'data-noun': piece }, ...withTerms(all[i + 1]!))] : [];
+    });
   return splitAtBold(text).flatMap((part, i) => (i % 2 ? [h('strong', {}, ...withNouns(part))] : withNouns(part)));
 }
 
@@ -39,21 +49,9 @@ const MAX_PIPS = 6;
 
 export function sentenceMarkup<Result>(
   h: ElementFactory<Result>,
-  {
-    kind,
-    state,
-    verdict,
-    stars,
-    sentence,
-    question,
-    note,
-    latest,
-    budget,
-  }: Pick<Narration, 'sentence'> & Partial<Narration>,
+  { state, verdict, stars, sentence, question, note, latest, budget }: Pick<Narration, 'sentence'> & Partial<Narration>,
 ): (Result | string)[] {
-  // An author's text is shown as written.
-  const span = (name: string | false, text: string) =>
-    h('span', { class: name }, ...richText(h, text, kind !== 'guide'));
+  const span = (name: string | false, text: string) => h('span', { class: name }, ...richText(h, text));
   const judged = (text: string, isGood: boolean) => h('b', { class: `verdict ${isGood ? 'good' : 'bad'}` }, text);
   const isResult = state === 'won' || state === 'solved';
   const parts: Result[] = [];

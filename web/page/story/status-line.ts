@@ -8,6 +8,7 @@ import type { Control, Value } from '../../microsim';
 import type { Page } from '../../module/engine';
 import { meta } from '../../module/meta';
 import { embedded } from '../../common/host-page';
+import { literal } from './markup';
 import type { Action, Narration } from './narration';
 import { say } from './say';
 
@@ -17,8 +18,9 @@ import { say } from './say';
  */
 const WORD_BOUNDARY = '(?!(?<=\\p{LC})\\p{LC})';
 
-/** Marks the page's glossary terms in a part of its status line as `[[terms]]`. */
-export function markTerms(text: string, { terms }: Page): string {
+/** Marks the page's glossary terms in a part of its status line, which is plain text and may quote a program. */
+export function markTerms(status: string, { terms }: Page): string {
+  const text = literal(status);
   const names = Object.keys(terms).sort((a, b) => b.length - a.length);
   if (!names.length) return text;
   const anyTerm = names.map((name) => name.replace(/[$(-+.?[-^{-}]/g, '\\$&')).join('|');

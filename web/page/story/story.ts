@@ -10,6 +10,7 @@ import type { Engine, Page, StoryState, View } from '../../module/engine';
 import { embedded, isTeaser } from '../../common/host-page';
 import type { Parameters as UrlParameters } from '../api/parameters';
 import { glossaryTerms } from '../help/terms';
+import { literal } from './markup';
 import { markTerms, nextProblem, nextSimActions } from './status-line';
 import type { Action, Hints, Narration, Recap, Stop } from './narration';
 import { say } from './say';
@@ -110,7 +111,7 @@ export class StoryNarrator {
       title: document.title,
       sentence: statusOf(page),
       // A sim that has paused itself says what it is waiting for, and a dare invites a move.
-      question: page.waits || page.invitesMove ? page.news && page.words : '',
+      question: page.waits || page.invitesMove ? page.news && literal(page.words) : '',
       suggestions:
         this.isFigure || page.isSpecified
           ? undefined
