@@ -168,8 +168,10 @@ test("work in another site's frame is handed in from there, and the replay of a 
   await expect(button(teacher, replay.replay_pause)).toBeVisible();
   await teacher.close();
 
-  await frame.getByText(report.results_clear).click();
-  await frame.getByRole('button', { name: report.results_clear_confirm }).click();
+  await frame.getByText(report.results_erase).click();
+  await Promise.all([page.waitForEvent('framenavigated'), frame.getByRole('button', { name: report.results_erase_confirm }).click()]);
+  await frame.waitForLoadState();
+  await untilReady(frame);
   await openDialog(frame, 'results');
   expect(await copy(frame)).not.toMatch(/Ada|http|2f/);
 });
@@ -370,7 +372,7 @@ test('the front page and the results page count the same puzzles', async ({ page
   await expect(page.locator('#tally')).toHaveText(new RegExp(`^0 of ${total} `));
 });
 
-test("the results page keeps the student's name until the progress is cleared", async ({ page }) => {
+test("the results page keeps the student's name, even when the progress is cleared", async ({ page }) => {
   const name = page.getByLabel(site['sheet.name']);
   await page.goto(RESULTS);
   await name.fill('Sam');
@@ -380,5 +382,5 @@ test("the results page keeps the student's name until the progress is cleared", 
   await page.goto('/');
   await page.locator('#played button').click();
   await page.goto(RESULTS);
-  await expect(name).toBeEmpty();
+  await expect(name).toHaveValue('Sam');
 });

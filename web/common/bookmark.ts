@@ -1,5 +1,7 @@
 // Saves the progress in a story or a guide in this tab, so that it survives a reload. Without storage, the guide starts over.
 
+import { readFromTab, removeFromTab, tabKeys, writeToTab } from './browser-storage';
+import type { TabKey } from './stored';
 import { isReopened } from './url';
 
 interface Bookmark {
@@ -12,42 +14,28 @@ interface Bookmark {
 /** How long a host page may take to bring its frame back during a reload. */
 const MAX_RELOAD_MS = 30_000;
 
-const storageKey = (sim: string): string => `microsims-guide-${sim}`;
+const storageKey = (sim: string): TabKey => `microsims-guide-${sim}`;
 
 export function saveBookmark(sim: string, progress: unknown): void {
-  const bookmark = { when: performance.timeOrigin + performance.now(), what: progress };
-  try {
-    sessionStorage.setItem(storageKey(sim), JSON.stringify(bookmark));
-  } catch {
-    // Without storage, the guide starts over.
-  }
+  writeToTab(storageKey(sim), { when: performance.timeOrigin + performance.now(), what: progress });
 }
 
 /** Whether this tab has saved any progress in the sim, under any of its URLs. */
-export function hasBookmark(sim: string): boolean {
-  try {
-    return Object.keys(sessionStorage).some((key) => key.startsWith(storageKey(sim)));
-  } catch {
-    return false; // storage is blocked
-  }
-}
+export const hasBookmark = (sim: string): boolean => tabKeys(storageKey(sim)).length > 0;
 
 /** The saved progress, unless this is a new visit, which may be another learner's. */
 export function loadBookmark(sim: string, isScored = true): unknown {
-  try {
-    const bookmark = JSON.parse(sessionStorage.getItem(storageKey(sim))!) as Bookmark | null;
-    return bookmark && continuesVisit(bookmark, isScored) ? bookmark.what : undefined;
-  } catch {
-    return undefined; // storage is blocked
-  }
+  const bookmark = readFromTab(storageKey(sim)) as Bookmark | undefined;
+  return bookmark && continuesVisit(bookmark, isScored) ? bookmark.what : undefined;
 }
 
 const navigationOf = ({ performance }: Window) =>
-  performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming;
+  performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined;
 
 /** Whether this page or its host was reloaded or reached with Back, or this page has reopened itself. */
 function continuesVisit({ when }: Bookmark, isScored: boolean): boolean {
-  if (navigationOf(window).type !== 'navigate') return true;
+  const visit = navigationOf(window);
+  if (visit?.type !== 'navigate') return !!visit;
   const wasJustLeft = performance.timeOrigin - when < MAX_RELOAD_MS;
   if (isReopened()) return wasJustLeft;
   let outermost: Window = window;
@@ -55,24 +43,11 @@ function continuesVisit({ when }: Bookmark, isScored: boolean): boolean {
   // A frame can't tell whether a host on another origin was reloaded or opened again. A wrong guess would give one
   // learner another's score.
   if (outermost === window && parent !== window) return wasJustLeft && !isScored;
-  const { type, domInteractive } = navigationOf(outermost);
+  const { type, domInteractive } = navigationOf(outermost) ?? visit;
   return type !== 'navigate' && when < outermost.performance.timeOrigin + domInteractive;
 }
 
-export function clearBookmark(sim: string): void {
-  try {
-    sessionStorage.removeItem(storageKey(sim));
-  } catch {
-    // Without storage, nothing was saved.
-  }
-}
+export const clearBookmark = (sim: string): void => removeFromTab(storageKey(sim));
 
 /** Forgets the progress in every guide that an author has written for this sim. */
-export function clearGuideBookmarks(sim: string): void {
-  try {
-    for (const key of Object.keys(sessionStorage))
-      if (key.startsWith(storageKey(`${sim} `))) sessionStorage.removeItem(key);
-  } catch {
-    // Without storage, nothing was saved.
-  }
-}
+export const clearGuideBookmarks = (sim: string): void => tabKeys(storageKey(`${sim} `)).forEach(removeFromTab);

@@ -1,6 +1,7 @@
 // Detects, remembers and changes the page's language.
 
 import LANGUAGES from '../../languages/languages.json';
+import { readLocal, writeLocal } from './browser-storage';
 import { isOmitted } from './omitted';
 
 interface Language {
@@ -60,24 +61,12 @@ export function matchLanguage(wanted: string): string | undefined {
 /**
  * The first supported language among `tags`, which default to the reader's saved choice and then the browser's list.
  */
-export const preferredLanguage = (tags: readonly string[] = [savedLanguage(), ...navigator.languages]): string =>
-  tags.map(matchLanguage).find(Boolean) ?? 'en';
+export const preferredLanguage = (
+  tags: readonly string[] = [readLocal(STORAGE_KEY) ?? '', ...navigator.languages],
+): string => tags.map(matchLanguage).find(Boolean) ?? 'en';
 
-function savedLanguage(): string {
-  try {
-    return localStorage.getItem(STORAGE_KEY) ?? '';
-  } catch {
-    return ''; // storage is blocked
-  }
-}
-
-export function rememberLanguage(tag: string): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, tag);
-  } catch {
-    // Without storage, the URL still carries the choice.
-  }
-}
+/** Without storage, the URL still carries the choice. */
+export const rememberLanguage = (tag: string): boolean => writeLocal(STORAGE_KEY, tag);
 
 /** Sets the language and text direction of a sim's page. */
 export function setPageLanguage(tag: string): void {

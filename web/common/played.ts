@@ -1,6 +1,7 @@
 // Records which steps were finished and which puzzles were solved in this browser. The lists never leave the device.
 
 import { keysStartingWith, read, remove, save } from './storage';
+import { type LocalKey, PROGRESS } from './stored';
 
 /** The sims that were touched at all. Only releases up to 0.6.1 wrote it. */
 const PLAYED_KEY = 'microsims-played';
@@ -11,20 +12,20 @@ const FINISHED_KEY = 'microsims-finished';
 /** When the progress was last cleared. */
 const CLEARED_KEY = 'microsims-cleared';
 
-const readList = (key: string): string[] => read(key).split(' ').filter(Boolean);
+const readList = (key: LocalKey): string[] => read(key).split(' ').filter(Boolean);
 
 export const playedSims = (): string[] => readList(PLAYED_KEY);
 
 /** What was done, as "sim/step", "sim/puzzle" or "sim". Finished steps come first, beginning with the latest. */
-export const recentWork = (): string[] => [PLAYED_KEY, SOLVED_KEY, FINISHED_KEY].flatMap(readList).reverse();
+export const recentWork = (): string[] => ([PLAYED_KEY, SOLVED_KEY, FINISHED_KEY] as const).flatMap(readList).reverse();
 
 /** Changes whenever the progress is cleared, and is empty until then. */
 export const clearedStamp = (): string => read(CLEARED_KEY);
 
-const readTasks = (key: string, sim: string): string[] =>
+const readTasks = (key: LocalKey, sim: string): string[] =>
   readList(key).flatMap((entry) => (entry.startsWith(`${sim}/`) ? [entry.slice(sim.length + 1)] : []));
 
-function addTasks(key: string, sim: string, ids: string[]): void {
+function addTasks(key: LocalKey, sim: string, ids: string[]): void {
   const known = readTasks(key, sim);
   const entries = ids.filter((id) => !known.includes(id)).map((id) => `${sim}/${id}`);
   if (entries.length) save(key, [...readList(key), ...entries].join(' '));
@@ -46,7 +47,8 @@ export function watchProgress(listener: () => void): void {
   addEventListener('pageshow', ({ persisted }) => persisted && listener());
 }
 
+/** Keeps whatever the learner wrote. */
 export function clearPlayed(): void {
-  for (const key of [PLAYED_KEY, SOLVED_KEY, FINISHED_KEY, ...keysStartingWith('microsims-result')]) remove(key);
+  for (const key of PROGRESS.flatMap(keysStartingWith)) remove(key);
   save(CLEARED_KEY, `${Date.now()}`);
 }

@@ -2,7 +2,6 @@
 
 import { keysStartingWith, read, save } from './storage';
 
-/** Clearing the progress (played.ts) removes every key that starts like this. */
 const PREFIX = 'microsims-result-';
 
 /**

@@ -1,6 +1,9 @@
 // The learner's work in localStorage. A browser may refuse to store it, as some do in a frame on another site. It then
 // lasts as long as the page, so that it can still be handed in.
 
+import { localKeys, predatesErasure, readLocal, removeLocal, writeLocal } from './browser-storage';
+import type { LocalKey } from './stored';
+
 declare global {
   interface Window {
     /** What the browser refused. It is global because separately bundled scripts share it. */
@@ -15,20 +18,12 @@ while (holder.frameElement) holder = holder.parent;
 /** Tells the page around a frame about a change that wasn't stored, since there is no "storage" event for it. */
 export const UNSAVED_EVENT = 'microsims-unsaved';
 
-function attempt<Result>(use: (storage: Storage) => Result): Result | undefined {
-  try {
-    return use(localStorage);
-  } catch {
-    return undefined; // storage is blocked or full
-  }
-}
+export const read = (key: LocalKey): string => holder.microsimUnsaved?.[key] ?? readLocal(key) ?? '';
 
-export const read = (key: string): string =>
-  holder.microsimUnsaved?.[key] ?? attempt((storage) => storage.getItem(key)) ?? '';
-
-export function save(key: string, value: string): void {
+export function save(key: LocalKey, value: string): void {
+  if (predatesErasure()) return;
   delete holder.microsimUnsaved?.[key];
-  attempt((storage) => storage.setItem(key, value));
+  writeLocal(key, value);
   if (read(key) === value) return;
   (holder.microsimUnsaved ??= {})[key] = value;
   frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true }));
@@ -36,13 +31,12 @@ export function save(key: string, value: string): void {
 
 export function remove(key: string): void {
   delete holder.microsimUnsaved?.[key];
-  attempt((storage) => storage.removeItem(key));
+  removeLocal(key);
+  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true }));
 }
 
 export const keysStartingWith = (prefix: string): string[] =>
-  [...new Set([...(attempt(Object.keys) ?? []), ...Object.keys(holder.microsimUnsaved ?? {})])].filter((key) =>
-    key.startsWith(prefix),
-  );
+  [...new Set([...localKeys(), ...Object.keys(holder.microsimUnsaved ?? {})])].filter((key) => key.startsWith(prefix));
 
 /** Whether some work will be gone once the page is closed. */
 export const hasUnsavedWork = (): boolean => Object.keys(holder.microsimUnsaved ?? {}).length > 0;

@@ -4,6 +4,7 @@
 // and either no point is left to earn or the learner chooses to finish.
 
 import { requireElement, setHidden } from '../common/element';
+import { ERASED_KEY } from '../common/stored';
 import type { FrameMessage, MicroSim } from '../microsim';
 import { AttemptRecord, type ScormApi } from './scorm-record';
 
@@ -127,9 +128,17 @@ function recordAttempt(record: AttemptRecord, isGraded: boolean): void {
     if (text !== notice.textContent) notice.textContent = text; // a screen reader announces every change
   };
 
+  // Erasing restarts the sim from where this visit began, which would then overwrite the platform's later place.
+  let isSimOutdated = false;
+  addEventListener('storage', ({ key }) => (isSimOutdated ||= key === ERASED_KEY));
+
   addEventListener('message', ({ data, source }: MessageEvent<FrameMessage>) => {
     if (source !== frame.contentWindow) return;
-    if (data?.type === 'microsim-guide') {
+    if (isSimOutdated) {
+      if (data?.type !== 'microsim-loading') return;
+      isSimOutdated = false;
+      openSim(record.read(PLACE));
+    } else if (data?.type === 'microsim-guide') {
       report = data as Report;
       update({ [PLACE]: report.progress });
     } else if (data?.type === 'microsim-ready') {

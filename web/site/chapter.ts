@@ -2,6 +2,7 @@
 
 import { requireElement, setHidden } from '../common/element';
 import { solvedPuzzles, watchProgress } from '../common/played';
+import { restartOnErasure } from '../common/restart';
 import { saveProgress, loadProgress } from './progress';
 
 const RESUME_NOTICE_MS = 5000;
@@ -70,6 +71,7 @@ const behavior = matchMedia('(prefers-reduced-motion)').matches ? 'instant' : 's
 for (const puzzle of document.querySelectorAll<HTMLDetailsElement>('.puzzle'))
   puzzle.addEventListener('toggle', () => puzzle.open && puzzle.scrollIntoView({ behavior }));
 
+restartOnErasure();
 showSolvedPuzzles();
 // A figure is a frame, so what it saves arrives here as it would from another tab.
 watchProgress(showSolvedPuzzles);

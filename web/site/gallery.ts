@@ -2,9 +2,12 @@
 
 import { element, requireElement, setHidden } from '../common/element';
 import { clearPlayed, playedSims, recentWork, watchProgress } from '../common/played';
+import { restartOnErasure } from '../common/restart';
 import { type Outline, progressOf, readOutlines } from './progress-of';
 import { say } from './say';
 import { startSearch } from './search';
+
+restartOnErasure();
 
 const frame = requireElement<HTMLIFrameElement>('.hero iframe');
 const continueLink = requireElement<HTMLAnchorElement>('#continue');

@@ -1,5 +1,7 @@
 // The reader's position in the chapter. It is kept in localStorage and never leaves the device.
 
+import { readLocal, writeLocal } from '../common/browser-storage';
+
 export interface Progress {
   /** A heading's id, and how many pixels past it the reader has scrolled. */
   place?: [heading: string, pixelsPast: number];
@@ -9,16 +11,10 @@ const STORAGE_KEY = 'microsims-chapter';
 
 export function loadProgress(): Progress {
   try {
-    return JSON.parse(localStorage.getItem(STORAGE_KEY)!) ?? {};
+    return JSON.parse(readLocal(STORAGE_KEY)!) ?? {};
   } catch {
     return {};
   }
 }
 
-export function saveProgress(progress: Progress): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(progress));
-  } catch {
-    // Storage is unavailable, so the chapter will open at the top next time.
-  }
-}
+export const saveProgress = (progress: Progress): boolean => writeLocal(STORAGE_KEY, JSON.stringify(progress));

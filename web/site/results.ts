@@ -2,18 +2,11 @@
 
 import { element, requireElement, setHidden } from '../common/element';
 import { watchProgress } from '../common/played';
+import { restartOnErasure } from '../common/restart';
+import { createEraser } from '../page/results/eraser';
+import { keepName } from '../page/results/fields';
 import { copyAsText } from '../page/results/hand-in';
-import {
-  answerList,
-  footnote,
-  keepName,
-  type Result,
-  resultOf,
-  say,
-  solutionLink,
-  today,
-  total,
-} from '../page/results/report';
+import { answerList, footnote, type Result, resultOf, say, solutionLink, today, total } from '../page/results/report';
 import { carryUnsavedWork } from './carry-work';
 import { startChecker } from './check/check';
 import { readOutlines } from './progress-of';
@@ -21,6 +14,7 @@ import { readOutlines } from './progress-of';
 // The page shares its sentences with the sims' own results, which look them up here (web/common/words.ts).
 window.microsimWords = { all: JSON.parse(requireElement('#words').textContent!), tables: {}, problems: [] };
 
+restartOnErasure();
 carryUnsavedWork();
 startChecker();
 
@@ -57,7 +51,8 @@ function show(): void {
 }
 show();
 watchProgress(show);
-keepName(requireElement('#name'));
+keepName(requireElement('#name'), (most) => say('results_too_long', { most }));
+requireElement('#answers').after(createEraser());
 
 requireElement('#print').addEventListener('click', () => print());
 requireElement('#copy').addEventListener('click', () =>

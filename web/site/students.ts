@@ -2,14 +2,19 @@
 // a class pools results.
 
 import { progressOf, readOutlines } from './progress-of';
+import { loadBookmark, saveBookmark } from '../common/bookmark';
 import { watchProgress } from '../common/played';
 import { requireElement, setText } from '../common/element';
 import { requestResults } from '../common/results-request';
 import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
-import { isInForeignFrame, keepAnswer } from '../page/results/report';
+import { restartOnErasure } from '../common/restart';
+import { repairedQuery } from '../common/url';
+import { keepAnswer } from '../page/results/fields';
+import { isInForeignFrame } from '../page/results/report';
 import { carryUnsavedWork } from './carry-work';
 import { say } from './say';
 
+restartOnErasure();
 carryUnsavedWork();
 requireElement('#embedded').hidden = !isInForeignFrame();
 
@@ -23,8 +28,21 @@ for (const link of document.querySelectorAll('a[target=sim]')) {
 }
 
 const outline = readOutlines()[0]!;
+
+// A reload puts the frame back at its `src`. The sim knows its place only under the URL that a link last gave it.
+const frame = requireElement<HTMLIFrameElement>('iframe');
+const bookmarkKey = `students/${outline.id}`;
+const lastQuery = loadBookmark(bookmarkKey);
+if (typeof lastQuery === 'string' && lastQuery && lastQuery !== repairedQuery(new URL(frame.src)))
+  frame.contentWindow!.location.replace(`${frame.src.split(/[?#]/)[0]}#${lastQuery}`);
+addEventListener('pagehide', () => {
+  const simLocation = frame.contentDocument?.location;
+  if (simLocation) saveBookmark(bookmarkKey, repairedQuery(simLocation));
+});
+
+const refusal = (most: string) => requireElement('.tasks').dataset.tooLong!.replace('{most}', most);
 for (const box of document.querySelectorAll('textarea')) {
-  const load = keepAnswer(box, outline.id, box.dataset.answer!, box.dataset.question!);
+  const load = keepAnswer(box, { sim: outline.id, id: box.dataset.answer!, question: box.dataset.question! }, refusal);
   watchProgress(load);
   // The sim's dialog may have erased the answer.
   addEventListener(UNSAVED_EVENT, load);
@@ -37,7 +55,7 @@ for (const box of document.querySelectorAll('textarea')) {
 
 // Work that isn't saved wouldn't reach the results page, so the sim's own dialog shows it.
 requireElement('.actions .primary').addEventListener('click', (event) => {
-  const sim = document.querySelector('iframe')!.contentDocument;
+  const sim = frame.contentDocument;
   if (!sim || !hasUnsavedWork() || !requestResults(sim)) return;
   event.preventDefault();
   requireElement('.sim').scrollIntoView({ block: 'nearest' });

@@ -33,7 +33,7 @@ export function studentsHtml(sim, about, locale) {
       : `<p class="actions"><a href="main.html${escapeHtml(begin)}" target="sim" aria-describedby="task-${i + 1}"${ownRun ? ' data-own-run' : ''}>${locale.html(isStory ? 'students.open_story' : 'students.begin')}</a>${isStory ? '<span class="status"></span>' : ''}</p>`;
   // A box's number is its key in storage, so the review questions continue from the tasks.
   const answerBox = (i, question, describedBy) =>
-    `<textarea data-answer="${i + 1}" data-question="${plainText(question)}" aria-label="${yourAnswer}" aria-describedby="${describedBy}" placeholder="${yourAnswer}" dir="auto"></textarea>`;
+    `<textarea data-answer="${i + 1}" data-question="${plainText(question)}" aria-label="${yourAnswer}" aria-describedby="${describedBy}" placeholder="${yourAnswer}" dir="auto" autocomplete="off"></textarea>`;
   const yourAnswer = escapeHtml(locale.shared['page.results_answer']);
   const taskHtml = (each, i) =>
     task(
@@ -52,6 +52,7 @@ export function studentsHtml(sim, about, locale) {
     explained: about.explanation?.puzzle ?? '',
     tasks: tasks.map(taskHtml).join('\n'),
     unsaved: locale.shared['page.results_unsaved'],
+    tooLong: locale.shared['page.results_too_long'],
     embedded: locale.shared['page.results_embedded'],
     handIn: locale.html('students.hand_in_text', {}, { sheet: 'sheet.html' }),
     results: RESULTS_URL,

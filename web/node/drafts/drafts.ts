@@ -4,6 +4,7 @@
 // deletion, an edit in another tab), that draft is left as it is and a new one begins. Each draft has its own storage
 // key, so two tabs never overwrite each other's work. One more key holds the latest text, which a new visit opens.
 
+import type { LocalKey } from '../../common/stored';
 import { example, findExampleName, EXAMPLES, storedProgramText } from '../programs';
 import { keysStartingWith, load, remove, store } from './storage';
 
@@ -12,7 +13,7 @@ export type Change = 'typed' | 'replaced' | 'undone';
 
 export interface Draft {
   /** The draft's key in localStorage. */
-  key: string;
+  key: LocalKey;
   text: string;
   /** Milliseconds since 1970, or 0 if unknown. */
   savedAt: number;
@@ -43,7 +44,7 @@ function removedLength(before: string, after: string): number {
   return before.length - prefix - suffix;
 }
 
-function loadDraft(key: string): Draft | undefined {
+function loadDraft(key: LocalKey): Draft | undefined {
   const { text, savedAt, isCheckpoint } = load(key) ?? {};
   if (typeof text !== 'string') return undefined;
   return { key, text, savedAt: Number(savedAt) || 0, isCheckpoint: isCheckpoint === true };
@@ -56,8 +57,8 @@ function storeDraft(draft: Draft): Draft {
 }
 
 export class Drafts {
-  private readonly latestKey: string;
-  private readonly keyPrefix: string;
+  private readonly latestKey: LocalKey;
+  private readonly keyPrefix: LocalKey;
   /** The text in the editor. */
   private text = '';
   /** The draft that holds that text, as this tab last saw it. Examples and a link's unedited program have none. */
@@ -190,7 +191,7 @@ export class Drafts {
 
   private add(text: string, isCheckpoint: boolean, savedAt = Date.now()): Draft | undefined {
     if (!this.isWorthKeeping(text)) return undefined;
-    const key = this.keyPrefix + Math.random().toString(36).slice(2);
+    const key: LocalKey = `${this.keyPrefix}${Math.random().toString(36).slice(2)}`;
     const draft = storeDraft({ key, text, savedAt, isCheckpoint });
     if (isCheckpoint) this.dropOldCheckpoints();
     return draft;

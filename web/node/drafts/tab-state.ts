@@ -1,6 +1,8 @@
 // What this tab's editor shows, so that it survives a reload or a change of language whatever the URL says and whatever
 // other tabs have saved. It lives in sessionStorage, which is private to the tab.
 
+import { readFromTab, writeToTab } from '../../common/browser-storage';
+import type { TabKey } from '../../common/stored';
 import { isReopened } from '../../common/url';
 import { language } from '../../common/words';
 import { findExampleName, storedProgramText } from '../programs';
@@ -18,7 +20,7 @@ type SavedState = TabState & { language: string; savedAt: number };
  * The storage key for a URL's query. The frames of a page share its sessionStorage, so each set of URL parameters gets
  * its own key.
  */
-const keyFor = (query: string) => `microsims-editor?${query}`;
+const keyFor = (query: string): TabKey => `microsims-editor?${query}`;
 /**
  * The storage key for the most recent state, whatever its URL. It is needed because changing the language changes the
  * URL.
@@ -29,17 +31,14 @@ const LAST_USED_KEY = 'microsims-editor';
 export const specifiesProgram = (query: string): boolean => /(^|&)(program|do|at|guide|fuzz)(=|&|$)/.test(query);
 
 export function saveTabState(query: string, state: TabState): void {
-  const json = JSON.stringify({
+  const saved = {
     ...state,
     which: findExampleName(state.challenge, state.text),
     language: language(),
     savedAt: Date.now(),
-  });
-  try {
-    for (const key of [keyFor(query), LAST_USED_KEY]) sessionStorage.setItem(key, json);
-  } catch {
-    // Storage is full or blocked, so a reload will open the latest draft instead.
-  }
+  };
+  writeToTab(keyFor(query), saved);
+  writeToTab(LAST_USED_KEY, saved);
 }
 
 /**
@@ -78,12 +77,12 @@ function wasHostReloaded({ savedAt }: SavedState, query: string): boolean {
   }
 }
 
-function read(key: string): SavedState | undefined {
+function read(key: TabKey): SavedState | undefined {
   try {
-    const stored = JSON.parse(sessionStorage.getItem(key)!);
-    const text = storedProgramText(stored.challenge, stored);
+    const stored = readFromTab(key) as SavedState;
+    const text = storedProgramText(stored.challenge, { ...stored });
     return text === undefined ? undefined : { ...stored, text };
   } catch {
-    return undefined;
+    return undefined; // nothing is stored, or it names a challenge that no longer exists
   }
 }

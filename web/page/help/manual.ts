@@ -53,7 +53,7 @@ export const languageDialog = (content: HelpContent, onClose: () => void): HTMLE
   dialogBody(say('language'), onClose, languageMenu(content), ...translationNote());
 
 export async function resultsDialog(content: HelpContent, onClose: () => void): Promise<HTMLElement> {
-  const [title, body] = await resultsContent(content, onClose);
+  const [title, body] = await resultsContent(content);
   return dialogBody(title, onClose, body);
 }
 

@@ -3,23 +3,13 @@
 
 import { element } from '../../common/element';
 import { LIVE } from '../../common/live';
-import { clearPlayed } from '../../common/played';
 import { hasUnsavedWork } from '../../common/storage';
 import type { StoryState, TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
-import { reportsScore } from '../help/reopen';
-import {
-  answerList,
-  footnote,
-  isInForeignFrame,
-  keepAnswer,
-  keepName,
-  resultOf,
-  say,
-  solutionLink,
-  summary,
-} from './report';
+import { createEraser } from './eraser';
+import { keepAnswer, keepName } from './fields';
+import { answerList, footnote, isInForeignFrame, resultOf, say, solutionLink, summary } from './report';
 
 /** The id of the dialog's own answer box. The student page's boxes have numbers. */
 const WRITTEN = 'written';
@@ -38,8 +28,8 @@ function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
   return story && parameters.isScored ? [...story.steps, ...story.puzzles] : [];
 }
 
-/** The dialog's title and content. `onClose` closes it. */
-export async function resultsContent(content: HelpContent, onClose: () => void): Promise<[string, HTMLElement]> {
+/** The dialog's title and content. */
+export async function resultsContent(content: HelpContent): Promise<[string, HTMLElement]> {
   const { copyAsText } = await import('./hand-in');
   await content.sim.ready.catch(() => {}); // it also rejects in a browser that can only run the text view
   const outline = outlineOf(content);
@@ -56,8 +46,9 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
 
   const name = element('input', { autocomplete: 'name' });
   const written = element('textarea', { rows: 3, placeholder: say('results_written_hint') });
-  keepName(name);
-  keepAnswer(written, outline.id, WRITTEN, say('results_written'));
+  const refusal = (most: string) => say('results_too_long', { most });
+  keepName(name, refusal);
+  keepAnswer(written, { sim: outline.id, id: WRITTEN, question: say('results_written') }, refusal);
   // The student page has a box for each of its questions.
   const needsBox = !!written.value || !frameElement?.hasAttribute('data-explained');
   const pageAnswers = result.answers.filter(({ id }) => id !== WRITTEN);
@@ -70,14 +61,7 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
     warning.textContent = hasUnsavedWork() ? say('results_unsaved') : '';
   };
   oninput();
-  const button = (className: string, label: string, onclick: () => void) =>
-    element('button', { type: 'button', className, onclick }, label);
-  const clear = () => {
-    clearPlayed();
-    // The engine can't forget an achievement. A score belongs to this visit, so it stays.
-    if (reportsScore(content.parameters)) onClose();
-    else location.reload();
-  };
+  const onclick = () => copyAsText([read()], text, status);
   const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
   const body = element(
     'div',
@@ -93,17 +77,11 @@ export async function resultsContent(content: HelpContent, onClose: () => void):
     element(
       'p',
       { className: 'copy' },
-      button('primary', say('results_copy'), () => copyAsText([read()], text, status)),
+      element('button', { type: 'button', className: 'primary', onclick }, say('results_copy')),
       status,
     ),
     text,
-    element(
-      'details',
-      {},
-      element('summary', {}, say('results_clear')),
-      element('p', {}, say('results_clear_warning')),
-      button('plain', say('results_clear_confirm'), clear),
-    ),
+    createEraser(),
   );
   return [say('results'), body];
 }

@@ -1,0 +1,53 @@
+// The fields for a student's name and written answers, which save every change.
+
+import { MAX_ANSWER_LENGTH, MAX_NAME_LENGTH } from '../../common/limits';
+import { locale } from '../../common/language';
+import { readName, readResult, saveName, saveResult } from '../../common/replays';
+
+type Field = HTMLInputElement | HTMLTextAreaElement;
+
+/** Words the refusal of text past the limit, given that limit as a formatted number. */
+export type Refusal = (most: string) => string;
+
+/** The `maxlength` attribute would silently cut off the end of pasted text. */
+function refuseBeyond(field: Field, most: number, refusal: Refusal): void {
+  (field as HTMLElement).addEventListener('beforeinput', (event) => {
+    const inserted = event.data ?? event.dataTransfer?.getData('text/plain') ?? '';
+    const growth = inserted.length - (field.selectionEnd! - field.selectionStart!);
+    const isTooLong = growth > 0 && field.value.length + growth > most;
+    field.setCustomValidity(isTooLong ? refusal(most.toLocaleString(locale())) : '');
+    if (!field.reportValidity()) event.preventDefault();
+  });
+}
+
+/** Shows the saved text, and returns a function that does so again. */
+function showSaved(field: Field, read: () => string): () => void {
+  const load = () => {
+    const saved = read();
+    if (field.value !== saved) field.value = saved; // assigning moves the cursor
+  };
+  load();
+  // After Back, the browser fills in what the field had before, which may have been erased since.
+  addEventListener('pageshow', () => setTimeout(load));
+  return load;
+}
+
+export function keepName(field: HTMLInputElement, refusal: Refusal): void {
+  refuseBeyond(field, MAX_NAME_LENGTH, refusal);
+  field.addEventListener('input', () => saveName(field.value));
+  showSaved(field, readName);
+}
+
+/** Returns a function that fills the box with the saved answer again. */
+export function keepAnswer(
+  box: HTMLTextAreaElement,
+  { sim, id, question }: Record<'sim' | 'id' | 'question', string>,
+  refusal: Refusal,
+): () => void {
+  refuseBeyond(box, MAX_ANSWER_LENGTH, refusal);
+  box.addEventListener('input', () => {
+    saveResult('question', sim, id, question);
+    saveResult('answer', sim, id, box.value);
+  });
+  return showSaved(box, () => readResult('answer', sim, id));
+}
