@@ -308,3 +308,17 @@ test('without a platform the sim works, and says that it reports no result', asy
   await simIn(page, 'quorum-calculator');
   await page.getByText('your result is not reported').waitFor();
 });
+
+test("erasing the browser's copy of the work leaves the platform's place alone", async () => {
+  const { page, sim, leave } = await launch();
+  await doSteps(sim, 2);
+  await untilSaved(page, sim);
+  await sim.locator('.dots').click();
+  await sim.locator('.opens-results').click();
+  await sim.locator('.eraser summary').click();
+  await sim.locator('.eraser button').first().click();
+  await expect.poll(() => sim.url()).toContain('progress=');
+  const reopened = await simIn(page, 'quorum-calculator');
+  assert.equal((await story(reopened)).steps.filter(({ done }) => done).length, 2);
+  assert.equal((await leave()).suspend_data.match(/\.[a-z]*d/g).length, 2);
+});

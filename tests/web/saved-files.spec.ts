@@ -44,3 +44,9 @@ test('a copy of the site changes language within itself, although its alternate 
   await page.goto(`${site.address}/concepts/quorum.html?lang=de`);
   await expect(page).toHaveURL(`${site.address}/concepts/quorum.de.html?lang=de`);
 });
+
+test('a translation that is too large is refused with the limit', async ({ page, site }) => {
+  site.files['/sims/shared/languages/de/quorum-calculator.json'] = `{"simulate_write": "${'a'.repeat(1_000_000)}"}`;
+  await openSim(page, '?lang=de', `${site.address}/sims/quorum-calculator/main.html`);
+  await expect(page.locator('.notice')).toContainText(/quorum-calculator\.json.*the limit is 1000000/);
+});

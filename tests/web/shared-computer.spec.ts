@@ -86,6 +86,16 @@ test('a link has its program after the "#", an old one still opens, and erasing 
   expect(page.url()).not.toContain('program=');
 });
 
+test('a double click erases nothing, and neither does Cancel', async ({ page }) => {
+  await page.goto(RESULTS);
+  await page.locator('#name').fill('Ada');
+  await page.getByText(report.results_erase).click();
+  await page.getByRole('button', { name: report.results_erase_confirm }).dispatchEvent('click', { detail: 2 });
+  await page.getByRole('button', { name: report.results_erase_cancel }).click();
+  await expect(page.getByText(report.results_erase_question)).toBeHidden();
+  expect(await stored(page)).toEqual([['microsims-result-name', 'Ada']]);
+});
+
 test("a program's text is not markup", async ({ page }) => {
   await openPlain(page, '?story=0&challenge=echo', NODE);
   await page.evaluate(() => {
