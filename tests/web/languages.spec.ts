@@ -72,7 +72,7 @@ test('English fetches no table, and Chinese fetches no font of its own', async (
   asked = [];
   await openSim(page, '?lang=zh');
   const more = asked.filter((name) => !english.includes(name) && !name.includes('main.html'));
-  expect(more.filter((name) => !/-language(-more)?\.\w+\.wasm$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
+  expect(more.filter((name) => !/-language(-more)?\.\w+\.wasm$|^translation-file\.\w+\.js$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
 });
 
 test('the first picture needs neither the tables nor the rest of the module', async ({ page }) => {

@@ -181,3 +181,10 @@ test('only messages from the parent window count', async ({ page }) => {
   await frame.evaluate((message) => window.postMessage(message, '*'), message);
   await expectNoEffect(page, before);
 });
+
+test('a message that is too large is refused with the limit', async ({ page }) => {
+  await openReady(page);
+  const texts = Object.fromEntries(Array.from({ length: 1001 }, (_, i) => [`x${i}`, '1']));
+  for (const content of [{ texts }, { control: 'w', text: '1'.repeat(100_000) }])
+    expect(await ask(page, { ...message, op: 'set', ...content })).toMatchObject({ ok: false, error: expect.stringMatching(/100000 characters and 1000 settings/) });
+});

@@ -11,6 +11,7 @@ import { initFirstScreen } from './boot/early';
 import { hasBookmark } from '../common/bookmark';
 import { requireElement } from '../common/element';
 import { locale } from '../common/language';
+import { restartOnErasure } from '../common/restart';
 import type { Engine } from '../module/engine';
 import { reportHeight } from './api/height';
 import { keepLinksOutOfHistory, waitForHostOffer, postToHost } from '../common/host-page';
@@ -47,6 +48,7 @@ declare const BUILD: string;
 // When a script or a drag sends many commands, the page updates at most this often.
 const UPDATE_INTERVAL_MS = 100;
 
+restartOnErasure();
 const root = document.documentElement;
 const query = pageQuery();
 const parameters = new Parameters(query);

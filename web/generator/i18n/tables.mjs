@@ -3,7 +3,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseJson, parseTranslation } from '../../common/json.mjs';
+import { parseStrictJson, parseTranslation } from '../../common/strict-json.mjs';
 import { json, root, text } from '../common/files.mjs';
 import { defaultGrammar, grammarSyntaxError } from './grammar.mjs';
 import { chapterTable, siteTable } from './site-words.mjs';
@@ -12,7 +12,7 @@ import { translationError, withoutOutdated } from './translations.mjs';
 /** @typedef {Record<string, string>} Table */
 
 /** @type {Record<string, { name: string, fallback?: string, direction?: string }>} */
-export const LANGUAGES = parseFile('languages/languages.json', parseJson);
+export const LANGUAGES = parseFile('languages/languages.json', parseStrictJson);
 
 const exists = (path) => existsSync(join(root, path));
 const simFolder = (id) => `sims/${id.replaceAll('-', '_')}`;

@@ -22,6 +22,7 @@ import { workbenchFiles } from './workbench.mjs';
 
 /** Scripts that a page loads on demand. Each one comes after those that it imports, to learn their hashed names. */
 const LAZY_SCRIPTS = {
+  'translation-file': 'web/common/translation-file.ts',
   guide: 'web/page/guide/guide.ts',
   'hand-in': 'web/page/results/hand-in.ts',
   manual: 'web/page/help/manual.ts',

@@ -7,6 +7,9 @@ import { embedded, postToHost } from '../../common/host-page';
 import type { FrameMessage, HostMessage, MicroSim, Situation, Value } from '../../microsim';
 import { applyTheme, THEMES } from '../../screen/environment';
 
+const MAX_CHARACTERS = 100_000;
+const MAX_SETTINGS = 1000;
+
 let isSubscribed = false;
 
 /** Starts answering the host page. Messages that arrive before the sim is ready are answered once it is. */
@@ -34,6 +37,7 @@ function handleMessage(sim: MicroSim, message: HostMessage): FrameMessage {
     // The reply echoes the message's `request` member. Clone it first, so that one that can't be sent back (a port or a
     // stream) fails before the sim changes.
     if ('request' in message) echoedRequest = structuredClone({ request: message.request });
+    checkSize(message);
     if (op === 'set') {
       if ('texts' in message) setAll(sim, message.texts);
       else {
@@ -57,6 +61,13 @@ function handleMessage(sim: MicroSim, message: HostMessage): FrameMessage {
   } catch (error) {
     return { ...replyBase, ...echoedRequest, ok: false, error: String(error) };
   }
+}
+
+function checkSize(message: object): void {
+  const { control, text, value, what, texts } = message as Record<string, unknown>;
+  const settings = Object.entries(texts ?? {});
+  if (settings.length > MAX_SETTINGS || [control, text, value, what, settings].join('').length > MAX_CHARACTERS)
+    throw new RangeError(`A message can have at most ${MAX_CHARACTERS} characters and ${MAX_SETTINGS} settings.`);
 }
 
 function snapshot(sim: MicroSim): Situation {

@@ -9,7 +9,7 @@
 // An invalid value is ignored, and a notice says why. Unknown names get no notice, only a line in the help dialog,
 // because learning platforms often add parameters of their own.
 
-import { MAX_QUERY_LENGTH, parseBoolean } from '../../common/url';
+import { belongsInFragment, parseBoolean } from '../../common/url';
 import { withDecimalPoint } from '../../common/decimal';
 import { VIEW_CONTROLS } from '../../common/view-controls.mjs';
 import type { Engine, StoryState } from '../../module/engine';
@@ -111,7 +111,7 @@ export class Parameters {
     const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
     // Learning platforms add their own language to an iframe's URL, so don't warn about an unsupported one there.
     const englishIfEmbedded = (text: string) =>
-      embedded && /^([a-z]{2,3}([-_]\w+)*)?$/i.test(text) ? 'en' : undefined;
+      embedded && /^([a-z]{2,3}([-_][a-z\d]+)*)?$/i.test(text) ? 'en' : undefined;
     this.lang = this.read(
       'lang',
       '',
@@ -236,10 +236,10 @@ export class Parameters {
   /** A URL of this page with that query, plus the current display parameters. */
   urlWith(query: string): string {
     const fullQuery = query + this.displayQuery;
-    const isLong = fullQuery.length > MAX_QUERY_LENGTH;
+    const inFragment = belongsInFragment(fullQuery);
     const url = new URL(location.href);
-    url.search = isLong ? '' : fullQuery;
-    url.hash = isLong ? fullQuery : '';
+    url.search = inFragment ? '' : fullQuery;
+    url.hash = inFragment ? fullQuery : '';
     return url.href;
   }
 

@@ -1,6 +1,7 @@
 // Shows warnings about invalid URL parameters. It loads after the first frame, which doesn't need this text.
 
-import { repairedQuery } from '../../common/url';
+import { MAX_LINK_LENGTH } from '../../common/limits';
+import { isTooLong, repairedQuery } from '../../common/url';
 import { isCutShort } from './cut-short';
 import type { Parameters } from './parameters';
 import { showNotice } from '../notice';
@@ -12,8 +13,9 @@ export const sayWarning = createTranslator('page', english);
 export function showWarnings(parameters: Parameters): void {
   const [warnings, unknownNames] = [parameters.warnings(sayWarning), parameters.describeUnknownNames(sayWarning)];
   const [warning, ...more] = warnings;
+  if (isTooLong(location)) showNotice([sayWarning('long_link', { most: MAX_LINK_LENGTH })]);
   // The other warnings would only be about the place where it was cut.
-  if (!location.search && isCutShort(repairedQuery(location))) showNotice([sayWarning('cut_short')]);
+  else if (!location.search && isCutShort(repairedQuery(location))) showNotice([sayWarning('cut_short')]);
   else if (warning) showNotice([more.length ? sayWarning('more_warnings', { warning, count: more.length }) : warning]);
   for (const each of warnings) console.warn(each);
   if (unknownNames) console.info(unknownNames);

@@ -1,7 +1,6 @@
 // What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
 
 import { element } from '../../common/element';
-import { readName, readResult, saveName, saveResult } from '../../common/replays';
 import { createTranslator, language, locale } from '../../common/words';
 import { type Outline, progressOf } from '../../site/progress-of';
 import english from './results.texts.json';
@@ -76,23 +75,4 @@ export function isInForeignFrame(): boolean {
   } catch {
     return true;
   }
-}
-
-export function keepName(field: HTMLInputElement): void {
-  field.value = readName();
-  field.addEventListener('input', () => saveName(field.value));
-}
-
-/** Fills the box with the saved answer, and saves every change. Returns a function that fills it again. */
-export function keepAnswer(box: HTMLTextAreaElement, sim: string, id: string, question: string): () => void {
-  box.addEventListener('input', () => {
-    saveResult('question', sim, id, question);
-    saveResult('answer', sim, id, box.value);
-  });
-  const load = () => {
-    const saved = readResult('answer', sim, id);
-    if (box.value !== saved) box.value = saved; // assigning moves the cursor
-  };
-  load();
-  return load;
 }
