@@ -1,14 +1,19 @@
-// The `copy` command in a clone. It checks its arguments before it spends minutes on a build. Called by tools/copy.
+// The `copy` command in a clone. It checks its arguments and its destination before it spends minutes on a build.
+// Called by tools/copy.
 
 import { englishTable, LANGUAGES, SIM_IDS } from '../web/generator/i18n/tables.mjs';
 import { buildForCopy } from './build-for-copy.mjs';
-import { copy, readRequest } from '../web/package/npm/copy/command.mjs';
+import { checkBeforeBuilding, copy, readRequest } from '../web/package/npm/copy/command.mjs';
 
 try {
   const titles = Object.fromEntries(SIM_IDS.map((id) => [id, englishTable(id).title]));
-  const request = readRequest(process.argv.slice(2), { sims: SIM_IDS, languages: Object.keys(LANGUAGES), titles });
+  const known = { sims: SIM_IDS, languages: Object.keys(LANGUAGES), titles };
+  const request = readRequest(process.argv.slice(2), known);
+  checkBeforeBuilding(request, known);
   for (const warning of request.warnings ?? []) console.error(warning);
-  console.log(`\n${copy(buildForCopy(request.choices), request)}`);
+  // The copy with the answer keys needs everything that the published one does.
+  const source = buildForCopy((request.keys ?? request).choices);
+  console.log(`\n${copy(source, request)}`);
 } catch (error) {
   console.error(`copy: ${error.message}`);
   process.exitCode = 1;

@@ -130,7 +130,8 @@ const wanted = named.filter((name) => !leftOut.includes(name));
 // tests/web/policy.spec.ts tests the pages from a disk and in a sandbox.
 const untried = [...TABLE.keys()].filter((name) => !HOSTS[name] && !/\(not tried\)$|^a disk/.test(name));
 if (untried.length) throw new Error(`docs/hosts.md has hosts without a test, and does not say so: ${untried.join('; ')}`);
-const [forOthers, forMkDocs] = ['', '-mkdocs'].map((kind) => unpacked(`distributed-data-microsims-${version}${kind}`));
+const [forOthers, forMkDocs] = ['-with-answers', '-mkdocs'].map((kind) => unpacked(`distributed-data-microsims-${version}${kind}`));
+run('node', ['web/package/npm/command.mjs', 'copy', forMkDocs, '--answers']); // for checkIndexes()
 // Some hosts need a newer Node than Debian 12 has.
 if (parseInt(process.versions.node, 10) < 24) install(join(home, 'node'), ['node@24']);
 const browser = await chromium.launch({

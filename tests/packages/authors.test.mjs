@@ -35,15 +35,20 @@ test('the first code of its page for authors works under a path, and comes withi
 });
 
 test('it has the tables that sims fetch, and the lessons in other languages', () => {
-  for (const file of ['shared/languages/de/shared.json', 'shared/languages/zh/cap-theorem.json', 'cap-theorem/index.es.html']) {
+  for (const file of ['shared/languages/de/shared.json', 'shared/languages/zh/cap-theorem.json', 'cap-theorem/students.es.html']) {
     assert.ok(existsSync(join(folder, 'sims', file)), file);
   }
 });
 
 test("its lessons don't link to the gallery, which a book doesn't have", () => {
-  for (const file of ['index.html', 'index.de.html', '../shared/results.html']) {
+  for (const file of ['students.html', 'students.de.html', '../shared/results.html']) {
     assert.doesNotMatch(readFileSync(join(folder, 'sims/cap-theorem', file), 'utf8'), /href="\.\.\/\.\.\//);
   }
+});
+
+test('only the zip that says so has the answer keys', () => {
+  const hasKeys = (suffix) => /\/(index|answers)(\.\w+)?\.html$|\/runs\//m.test(run('unzip', ['-Z1', zip.replace('.zip', `${suffix}.zip`)]));
+  assert.deepEqual(['', '-mkdocs', '-specified', '-with-answers'].map(hasKeys), [false, false, false, true]);
 });
 
 test('the zip of the five has only those, and each opens from the disk', async () => {
@@ -105,6 +110,7 @@ test('with the other zip a book of MkDocs has the lessons among its pages, and n
   run('cp', ['-r', sims, join(book, 'docs/sims')]);
   copyFileSync('LICENSE', join(book, 'docs/index.md'));
   writeFileSync(join(book, 'mkdocs.yml'), 'site_name: A book\nsite_url: https://book.example/\nextra_javascript: [sims/shared/embed.js]\ntheme: {name: material, font: false}\nmarkdown_extensions: [attr_list]\n');
+  run('node', ['web/package/npm/command.mjs', 'copy', join(book, 'docs'), '--answers']);
   run('mkdocs', ['build', '--quiet', '--strict'], { cwd: book });
   assert.deepEqual(checkIndexes(join(book, 'site')), ['search/search_index.json', 'sitemap.xml']);
   const page = await pageOf(join(book, 'site'));

@@ -135,7 +135,7 @@ test('npm builds the package of a git repository, or the package says what is mi
   change('package.json', onlyMarked);
   change('package-lock.json', ({ packages }) => {
     onlyMarked(packages['']);
-    for (const path in packages) if (path && path !== 'node_modules/marked') delete packages[path];
+    for (const path in packages) if (packages[path].dev && path !== 'node_modules/marked') delete packages[path];
   });
   const git = (...words) => run('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...words], { cwd: sources });
   git('init', '--quiet');
@@ -143,10 +143,11 @@ test('npm builds the package of a git repository, or the package says what is mi
   git('commit', '--quiet', '--message', 'A release');
   const repository = join(emptyFolder(), 'microsims.git');
   git('clone', '--quiet', '--bare', '.', repository);
-  // The command of the manual, with the default of npm 12, in a terminal that `script` provides.
+  // The setting and the command of the manual, in a terminal that `script` provides.
   const fromGit = emptyApp();
-  writeFileSync(join(fromGit, '.npmrc'), 'allow-git=none\n');
-  const [install] = /npm install [^`\n]*?(?=git\+https)/.exec(readFileSync('docs/commands.md', 'utf8'));
+  const manual = readFileSync('docs/commands.md', 'utf8');
+  writeFileSync(join(fromGit, '.npmrc'), `${/allow-git=\w+/.exec(manual)[0]}\n`);
+  const [install] = /npm install [^`\n]*?(?=git\+https)/.exec(manual);
   const shown = run('script', ['-qec', `${install} ${QUIET.join(' ')} git+file://${repository}`, '/dev/null'], { cwd: fromGit });
   assert.match(shown, /compiling the sims from their sources.*Building the module/s);
   assert.ok(existsSync(join(fromGit, 'node_modules', NAME, 'react/package.json')));

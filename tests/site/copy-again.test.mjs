@@ -37,11 +37,11 @@ test('an edited file is saved outside the site and named, whether it is replaced
   site.copy('--add=write-a-node');
   assert.ok(!hasBackup(site));
   site.write(LESSON, 'first');
-  const first = site.copy('--remove=write-a-node');
-  assert.match(first, /replacing these files:\n {2}docs\/sims\/paxos\/index\.md -> \.microsims-backup.*\n\n/);
+  const first = site.copy('--remove=write-a-node', '--no-keep-edits');
+  assert.match(first, /replacing these files:\n {2}docs\/sims\/paxos\/index\.md -> \.microsims-backup.*\n$/);
   assert.equal(site.read(LESSON), original);
   site.write(LESSON, 'second');
-  const second = site.copy('--remove=paxos', '--keep-edits');
+  const second = site.copy('--remove=paxos');
   assert.match(second, /removing these files:\n.*paxos\/index\.md/);
   assert.deepEqual(
     [first, second].map((report) => saved(site, report, LESSON)),
@@ -56,11 +56,11 @@ test("nothing changes in a dry run, or if an edit can't be saved", () => {
   assert.match(site.copy('--remove=paxos', '--dry-run'), /Would remove: paxos.*Would save.*paxos\/index\.md/s);
   assert.ok(!hasBackup(site));
   site.write('../../.microsims-backup');
-  assert.match(site.attempt('docs').stderr, /couldn't be saved/);
+  assert.match(site.attempt('docs', '--no-keep-edits').stderr, /couldn't be saved/);
   assert.deepEqual(snapshot(site), before);
 });
 
-test('--keep-edits is remembered, and keeps the old styles that a kept page loads', () => {
+test('an edited lesson stays, with the old styles that it loads', () => {
   const site = newBook();
   const style = 'shared/reading.00000000.css';
   site.write(style, 'old');
@@ -71,7 +71,8 @@ test('--keep-edits is remembered, and keeps the old styles that a kept page load
   site.write('paxos/students.html', `<link href="../${style}">`);
   const edited = `${site.read(LESSON)}Mine`;
   site.write(LESSON, edited);
-  site.copy('--keep-edits');
+  changeRecord(site, ({ choices }) => (choices.keepEdits = false)); // as 0.11.0 wrote it
+  site.copy();
   assert.match(
     site.copy('--sims=paxos', '--lessons'),
     /index\.md \(remove its dead links: \.\.\/quorum-calculator\/index\.html/,
@@ -79,6 +80,9 @@ test('--keep-edits is remembered, and keeps the old styles that a kept page load
   assert.deepEqual([site.read(LESSON), site.read(style), hasBackup(site)], [edited, 'old', false]);
   assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), edited);
   assert.ok(!existsSync(site.at(style)));
+  site.write(LESSON, edited);
+  site.copy();
+  assert.equal(site.read(LESSON), edited);
 });
 
 test('a page that is restored after an upgrade gets the current scripts and styles, and stays edited', () => {
@@ -98,13 +102,13 @@ test('a record without hashes, as 0.8.0 wrote it, loses no edit', () => {
   changeRecord(site, (record) => delete record.hashes);
   for (const path of [LESSON, 'shared/embed.js']) site.write(path);
   site.write('paxos/sheet.html', text('tests/site/paxos-sheet-0.8.0.html'));
-  const report = site.copy('--keep-edits');
+  const report = site.copy();
   assert.match(report, /Kept your version of these lessons:\n.*index\.md\n$/);
   assert.equal(saved(site, report, 'shared/embed.js'), 'mine');
   assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), 'mine');
 });
 
-test('without checksums, --keep-edits keeps a released lesson with a changed link, and names one that it replaces', () => {
+test('without checksums, it keeps a released lesson with a changed link, and names one that it replaces', () => {
   const sheet = 'paxos/sheet.html';
   const released = text('tests/site/paxos-sheet-0.8.0.html');
   const site = newBook();
@@ -112,7 +116,7 @@ test('without checksums, --keep-edits keeps a released lesson with a changed lin
   function upgrade(lesson) {
     changeRecord(site, (record) => delete record.hashes);
     site.write(sheet, lesson);
-    return site.copy('--keep-edits');
+    return site.copy();
   }
   for (const edited of [
     released.replace('task=forget', 'task=convert'),
@@ -126,13 +130,13 @@ test('without checksums, --keep-edits keeps a released lesson with a changed lin
   assert.deepEqual([site.read(sheet), saved(site, report, sheet)], [current, released]);
 });
 
-test('without a record, --keep-edits keeps only the edited lessons', () => {
+test('without a record, it keeps only the edited lessons', () => {
   const site = newBook();
   rmSync(site.at(RECORD));
   site.write('paxos/sheet.html', text('tests/site/paxos-sheet-0.8.0.html'));
   site.write(LESSON, `${site.read(LESSON)}Mine`);
   // Another language changes every page's menu.
-  assert.match(site.copy('--keep-edits', '--add=de'), /Kept these lessons.*\n.*paxos\/index\.md\n\n/);
+  assert.match(site.copy('--add=de'), /Kept these lessons.*\n.*paxos\/index\.md\n\n/);
   assert.match(site.read('paxos/students.html'), /students\.de\.html/);
 });
 
@@ -188,7 +192,7 @@ test('it lists what --sims removes, with an option that brings it back', () => {
   const site = newBook('--languages=es', '--answers');
   const before = site.files();
   const report = site.copy('--sims=paxos');
-  assert.match(report, /Removed: quorum-calculator, es, lessons, answers\n/);
+  assert.match(report, /Removed: quorum-calculator\n/);
   site.copy(/--add=.*/.exec(report)[0]);
   assert.deepEqual(site.files(), before);
   assert.match(site.copy('--remove=answers', '--dry-run'), /Would remove: answers\n/);
@@ -217,7 +221,7 @@ test("after a run that stopped halfway, none of our files passes for the author'
   assert.ok(!hasBackup(site));
 });
 
-test('wording changes only the page that it concerns, however the file was saved', () => {
+test('wording changes only the sim that it concerns, however the file was saved', () => {
   const site = newBook();
   const before = new Map(snapshot(site));
   const { simulate_write: label } = json('sims/quorum_calculator/texts.json');
@@ -234,7 +238,67 @@ test('wording changes only the page that it concerns, however the file was saved
     assert.deepEqual(readFileSync(site.at('wording.json')), bytes);
   }
   const changed = snapshot(site).flatMap(([path, hash]) => (hash === before.get(path) ? [] : path));
-  assert.deepEqual(changed, ['quorum-calculator/main.html', RECORD, 'wording.json']);
+  assert.ok(changed.includes('quorum-calculator/main.html'));
+  assert.deepEqual(
+    changed.filter((path) => !/^quorum-calculator\/.*\.(html|md)$/.test(path)),
+    [RECORD, 'wording.json'],
+  );
+});
+
+function asFormat1(site) {
+  changeRecord(site, (record) => {
+    delete record.format;
+    delete record.wording;
+  });
+}
+
+test('answer keys that came by default are removed once, and keys that the author asked for stay', () => {
+  const hasKeys = (site) => existsSync(site.at('paxos/answers.html'));
+  const site = newBook('--answers');
+  asFormat1(site);
+  site.copy();
+  assert.ok(hasKeys(site));
+  asFormat1(site);
+  changeRecord(site, ({ choices }) =>
+    Object.assign(choices, { languages: ['all'], extras: ['lessons', 'answers', 'offline'] }),
+  );
+  assert.match(site.copy(), /Removed: answers.*run the command with --answers.*--answer-keys=/s);
+  assert.ok(!hasKeys(site) && existsSync(site.at(LESSON)));
+  site.copy('--answers');
+  site.copy();
+  assert.ok(hasKeys(site));
+});
+
+test('an entry of the wording outlasts a release that rewords its text or renames its key', () => {
+  const { simulate_write: label } = json('sims/quorum_calculator/texts.json');
+  const page = 'quorum-calculator/main.html';
+  const rewords = (site, text) => site.read(page).includes(`"simulate_write":"${text}"`);
+  for (const former of ['Former Label', 'former_key']) {
+    const site = newBook();
+    site.write('wording.json', JSON.stringify({ all: { [label]: 'Save' } }));
+    site.copy();
+    // Make it the copy of a release that had the former name.
+    asFormat1(site);
+    const [ours, theirs] =
+      former === 'former_key' ? ['"simulate_write":', '"former_key":'] : [`"${label}":"Save"`, `"${former}":"Save"`];
+    site.write(page, site.read(page).replace(ours, theirs));
+    for (const text of ['Save', 'Store']) {
+      site.write('wording.json', JSON.stringify({ 'quorum-calculator': { [former]: text } }));
+      assert.doesNotMatch(site.copy(), /Skipped/);
+      assert.ok(rewords(site, text), `${former}: ${text}`);
+    }
+  }
+});
+
+test('a record that exceeds a limit is refused, with the limit', () => {
+  const site = newBook();
+  for (const [record, limit] of [
+    [' '.repeat(1e7 + 1), /limit of 10 MB/],
+    ['['.repeat(1e5), /limit of 50 levels/],
+  ]) {
+    site.write(RECORD, record);
+    assert.match(site.attempt('docs').stderr, limit);
+  }
 });
 
 test('a mistake in the wording is named', () => {
@@ -243,6 +307,8 @@ test('a mistake in the wording is named', () => {
     ['{"all": {"simulate_writ": "a"}}', 0, /"simulate_writ" .* no such text or key.*\n +"simulate_write"/],
     ['{"paxos": {"title": "{n}"}}', 0, /"title" .* has no value \{n\}/],
     ['{"de/paxos": {"title": "a"}}', 0, /"de\/paxos", which isn't in this copy/],
+    [' '.repeat(1e6 + 1), 1, /wording\.json .* limit of 1 MB/],
+    ['{"a":'.repeat(1e5), 1, /limit of 50 levels/],
     ['{"raft": {}}', 1, /no sim "raft"; choose from/],
     ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
     ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { describeSite } from '../../web/package/npm/copy/site.mjs';
 import { newSite } from './new-site.mjs';
 
-const [NESTED, FLAT, BOTH] = [['../'], [''], ['../', '']];
+const [ANY_DEPTH, NESTED, FLAT, BOTH] = [['/'], ['../'], [''], ['../', '']];
 const group = (options) => `plugins:\n  - group:\n${options}      plugins:\n        - offline\n`;
 const CLUTTER = `---
 site_description: >-
@@ -27,20 +27,20 @@ extra:
 
 /** Each book has its prefixes, its mkdocs.yml, and any other files. */
 const BOOKS = [
-  [NESTED, CLUTTER],
+  [ANY_DEPTH, CLUTTER],
   [FLAT, `${CLUTTER}plugins:\n- offline`],
   [FLAT, 'plugins:\r\n  - search\r\n  - offline # for the zip\r\n'],
   [FLAT, 'plugins: [search,\n  # for the zip\n  "material/offline",\n]'],
   [FLAT, 'plugins:\n  search: {}\n  offline:\n'],
   [FLAT, 'plugins: {offline: {enabled: yes}}'],
   [FLAT, 'plugins:\n  - offline:\n  - search:\n      enabled: false'],
-  [NESTED, 'plugins:\n  - search\n  # - offline'],
-  [NESTED, 'plugins:\n  - offline:\n      enabled: false'],
-  [NESTED, 'plugins: [offline: {enabled: Off}]'],
-  [NESTED, 'plugins:\n  - search:\n      enabled: !ENV [CI, false]'],
+  [ANY_DEPTH, 'plugins:\n  - search\n  # - offline'],
+  [ANY_DEPTH, 'plugins:\n  - offline:\n      enabled: false'],
+  [ANY_DEPTH, 'plugins: [offline: {enabled: Off}]'],
+  [ANY_DEPTH, 'plugins:\n  - search:\n      enabled: !ENV [CI, false]'],
   [BOTH, 'plugins:\n  - offline:\n      enabled: !ENV [OFFLINE, false]'],
   [FLAT, 'use_directory_urls: false\nplugins:\n  - offline:\n      enabled: !ENV OFFLINE'],
-  [NESTED, group('')],
+  [ANY_DEPTH, group('')],
   [FLAT, group('      enabled: true\n')],
   [BOTH, group('      enabled: !ENV OFFLINE\n')],
   [FLAT, '"use_directory_urls" : NO'],
@@ -48,22 +48,33 @@ const BOOKS = [
   [FLAT, 'use_directory_urls: !!bool "false"'],
   [FLAT, '{"theme": "material", "site_name": "A", "use_directory_urls":false}'],
   [FLAT, 'extra:\n  flat: &flat off\nuse_directory_urls: *flat'],
-  [NESTED, 'extra: &off\n  enabled: false\nplugins:\n  - offline:\n      <<: *off'],
-  [NESTED, 'use_directory_urls:\nplugins: []'],
+  [ANY_DEPTH, 'extra: &off\n  enabled: false\nplugins:\n  - offline:\n      <<: *off'],
+  [ANY_DEPTH, 'use_directory_urls:\nplugins: []'],
   [BOTH, 'use_directory_urls: !ENV\n  - NESTED\n  - true'],
   [FLAT, 'use_directory_urls: !ENV [NESTED, true]\nplugins: [offline]'],
   [FLAT, 'INHERIT: a/b.yml', { 'a/b.yml': 'INHERIT: c.yml', 'a/c.yml': 'plugins: [offline]' }],
-  [NESTED, 'INHERIT: b.yml\nplugins: [search]', { 'b.yml': 'plugins: [offline]' }],
+  [ANY_DEPTH, 'INHERIT: b.yml\nplugins: [search]', { 'b.yml': 'plugins: [offline]' }],
   [FLAT, 'INHERIT: b.yml\nplugins:\n  search: {}', { 'b.yml': 'plugins:\n  offline: {}' }],
-  [NESTED, 'INHERIT: b.yml\nuse_directory_urls: true', { 'b.yml': 'use_directory_urls: false' }],
+  [ANY_DEPTH, 'INHERIT: b.yml\nuse_directory_urls: true', { 'b.yml': 'use_directory_urls: false' }],
   [BOTH, 'INHERIT: !ENV [BASE, b.yml]', { 'b.yml': 'plugins: []' }],
   [BOTH, 'INHERIT: missing.yml'],
   [BOTH, 'INHERIT: mkdocs.yml'],
   [BOTH, 'plugins: [offline'],
   [BOTH, '', { 'offline.yml': 'INHERIT: mkdocs.yml\nplugins: [offline]' }],
-  [BOTH, '', { 'zensical.toml': '[project]' }],
+  [ANY_DEPTH, '', { 'zensical.toml': '[project]' }],
+  [['/a/'], undefined, { 'zensical.toml': '[project]\nsite_url = "https://example.org/a" # ours' }],
+  [FLAT, undefined, { 'zensical.toml': '[project.plugins.offline]' }],
+  [BOTH, undefined, { 'zensical.toml': '[project' }],
+  [['/a/b/'], 'site_url: https://example.org/a/b\nuse_directory_urls: false'],
+  [FLAT, 'site_url: https://example.org/a\nplugins: [offline]'],
+  [NESTED, 'site_url: !ENV [SITE, "https://example.org/a"]'],
+  [NESTED, 'site_url: https://example.org/a\nextra: {version: {provider: mike}}'],
+  [
+    ANY_DEPTH,
+    'site_name: One\nsite_name: Two\nwatch: [!relative $docs_dir]\nslugify: !!python/object/apply:a.b {kwds: {c: d}}',
+  ],
   [BOTH, 'hooks: [a.py]', { 'a.py': 'def on_config(config):\n  config["use_directory_urls"] = False' }],
-  [NESTED, 'hooks: [a.py]', { 'a.py': 'def on_config(config):\n  print(config.use_directory_urls == True)' }],
+  [ANY_DEPTH, 'hooks: [a.py]', { 'a.py': 'def on_config(config):\n  print(config.use_directory_urls == True)' }],
   [FLAT, undefined, { 'mkdocs.yaml': 'plugins: [offline]\ndocs_dir: !ENV [NO_SUCH_VARIABLE, docs]' }],
 ];
 
@@ -89,6 +100,17 @@ test("a book's folder, URL and Markdown extensions may be inherited", () => {
   const site = describeSite(newBook('INHERIT: shared/base.yml', { 'shared/base.yml': base }, 'text').at('..'));
   assert.deepEqual([site.warning, site.url], [undefined, 'https://example.org/book/']);
   assert.match(site.markdownWarning, /add attr_list/);
+});
+
+test('settings that exceed a limit are refused, with the limit', () => {
+  for (const [name, settings, limit] of [
+    ['mkdocs.yml', '#'.repeat(1e6 + 1), /mkdocs\.yml .* limit of 1 MB/],
+    ['mkdocs.yml', `nav: ${'['.repeat(50)}${']'.repeat(50)}`, /limit of 50 levels/],
+    ['mkdocs.yml', `nav:\n${'- '.repeat(5000)}a`, /limit of 50 levels/],
+    ['zensical.toml', `nav = ${'['.repeat(5000)}`, /zensical\.toml .* limit of 50 levels/],
+  ])
+    assert.throws(() => describeSite(newBook(undefined, { [name]: settings }).at('..')), limit);
+  assert.equal(describeSite(newBook(`nav: ${'['.repeat(49)}${']'.repeat(49)}`).at('..')).doubt, undefined);
 });
 
 test("if it can't tell, it says why and prints both forms", () => {

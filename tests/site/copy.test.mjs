@@ -37,7 +37,7 @@ test('an offline page is under 1 MB plus its typeface, except with the editor', 
 test('it prints an iframe for each sim, with its height and the path for that kind of site', () => {
   for (const [site, prefix] of [
     [newSite(), ''],
-    [newSite('docs', 'site_name: A book'), '../'],
+    [newSite('docs', 'site_name: A book'), '/'],
     [newSite('docs', 'use_directory_urls: false'), ''],
     [newSite('public'), '/'],
   ]) {
@@ -53,7 +53,7 @@ test("the iframes and the lessons follow the textbook's order, and embed code ha
   const site = newSite('docs', 'site_url: "https://example.org/book" # published here\r\n');
   const report = site.copy('--sims=paxos,specified', '--answers', '--languages=de');
   const order = [...SPECIFIED, 'paxos'];
-  assert.deepEqual([...report.matchAll(/src="\.\.\/sims\/(.*?)\//g)].map(([, id]) => id), order);
+  assert.deepEqual([...report.matchAll(/src="\/book\/sims\/(.*?)\//g)].map(([, id]) => id), order);
   assert.doesNotMatch(report, / style=/);
   for (const [name, linked] of [['index.md', 'index.html'], ['index.de.html', 'index.de.html'], ['students.html', 'students.html']]) {
     order.forEach((id, i) => {
@@ -77,10 +77,10 @@ test("it follows a book's settings, and warns about a folder that the book doesn
   const { stdout } = newSite('text', 'docs_dir: text').attempt('.', '--sims=paxos');
   assert.match(stdout, /Warning: .* "text" instead of "\."/);
   assert.doesNotMatch(stdout, /<iframe/);
-  assert.match(newSite('docs/assets', '').copy('--sims=paxos'), /src="\.\.\/assets\/sims\//);
+  assert.match(newSite('docs/assets', '').copy('--sims=paxos'), /src="\/assets\/sims\//);
   const zensical = newSite();
   zensical.write('../../zensical.toml', '[project]');
-  assert.match(zensical.copy('--sims=paxos'), /src="sims\//);
+  assert.match(zensical.copy('--sims=paxos'), /src="\/sims\//);
 });
 
 test('it warns if a book lacks the Markdown extension that its lessons need', () => {
@@ -114,13 +114,12 @@ test("if the author's file is in the way, it suggests only options that work", (
   for (const option of ['--sims=paxos,cap-theorem', '--add=paxos']) site.copy(option, ...advice(option));
   assert.equal(site.read('paxos/main.html'), 'mine');
   site.write('shared/results.html');
-  assert.match(site.attempt('docs', '--add=lessons,quorum-calculator').stderr, /Rename what is yours\n$/);
+  assert.match(site.attempt('docs', '--add=lessons,quorum-calculator').stderr, /add --replace.*\n$/);
 });
 
-test('the README and the manual show the iframe that it prints', () => {
-  for (const [page, site] of [['README.md', newSite('docs', '')], ['docs/embed.md', newSite()]]) {
-    assert.equal(/<iframe .*/.exec(text(page))[0], /<iframe .*/.exec(site.copy('--sims=quorum-calculator'))[0], page);
-  }
+test('the manual shows the iframe that it prints, and outside MkDocs it also prints the script', () => {
+  const report = newSite().copy('--sims=quorum-calculator');
+  for (const element of [/<iframe .*/, /<script .*/]) assert.equal(element.exec(text('docs/embed.md'))[0], element.exec(report)[0]);
 });
 
 for (const options of ['', '--lessons', '--answers --languages=de', '--lessons --offline --languages=all']) {
@@ -149,11 +148,11 @@ for (const options of ['', '--lessons', '--answers --languages=de', '--lessons -
   });
 }
 
-test('without options or an earlier copy, it copies everything', () => {
+test('without options or an earlier copy, it copies everything but the answers', () => {
   const site = newSite();
   site.copy();
   const built = readdirSync('dist/sims', { recursive: true }).filter((path) => statSync(`dist/sims/${path}`).isFile());
-  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.md|answers\.html|contents\.json)$/.test(path)), RECORD].sort());
+  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.(\w+\.)?(md|html)|answers\.html|frame\.js|contents\.json|runs\/.*)$/.test(path)), RECORD].sort());
   assert.doesNotMatch(site.read('paxos/main.html'), /<meta name="microsim-omits"/);
 });
 
@@ -174,13 +173,14 @@ test("an upgrade keeps the choices and the author's files, and removes only what
   assert.deepEqual(site.files(), [...files, 'cap-theorem/offline.html', 'paxos/offline.html'].sort());
   assert.match(site.copy('--sims', 'quorum-calculator'), /Removed.*: cap-theorem, paxos/);
   assert.deepEqual(site.folders(), ['my-sim', 'paxos', 'quorum-calculator', 'shared']);
-  assert.deepEqual(site.files().filter((path) => /paxos|cap-|\/de\/|offline|mine|my-sim/.test(path)), own);
+  assert.deepEqual(site.files().filter((path) => /paxos|cap-|mine|my-sim/.test(path)), own);
+  for (const path of ['quorum-calculator/offline.html', 'shared/languages/de/shared.json']) assert.ok(existsSync(site.at(path)), path);
 });
 
 /** Like a copy by 0.7.0 or earlier: it has no record, and a file of an older build. */
 function unrecordedCopy() {
   const site = newSite();
-  cpSync('dist/sims', site.at(), { recursive: true, filter: (path) => !/\/(index\.md|answers\.html|contents\.json)$/.test(path) });
+  cpSync('dist/sims', site.at(), { recursive: true, filter: (path) => !/\/(index\.md|answers\.html|frame\.js|contents\.json)$/.test(path) });
   for (const path of ['shared/page.00000000.js', 'shared/notes.txt', 'paxos/index.md', 'my-sim/main.html']) site.write(path);
   return site;
 }
@@ -188,10 +188,10 @@ function unrecordedCopy() {
 test('a copy without a record is upgraded whole, and can then be narrowed', () => {
   const site = unrecordedCopy();
   const files = site.files();
-  site.copy();
+  site.copy('--answers');
   assert.deepEqual(site.files(), [...files.filter((path) => path !== 'shared/page.00000000.js'), RECORD].sort());
   const fresh = newSite();
-  for (const each of [site, fresh]) each.copy('--sims=specified');
+  for (const each of [site, fresh]) each.copy('--sims=specified', '--languages=all', '--answers', '--offline');
   assert.deepEqual(site.files(), [...fresh.files(), 'shared/notes.txt', 'paxos/index.md', 'my-sim/main.html'].sort());
 });
 
@@ -227,9 +227,12 @@ test('a mistake gets a message that says what is allowed, and nothing is written
   refuses('docs --remove=paxos', /has no sims yet/);
   refuses('docs --sims=paxos --remove=paxos', /would leave no sims/);
   site.write('paxos/main.html');
-  refuses('docs --sims=paxos,cap-theorem', /overwrite .*docs\/sims\/paxos\/main\.html\. Rename/);
+  refuses('docs --sims=paxos,cap-theorem', /in the way:\n {2}docs\/sims\/paxos\/main\.html\nTo go on/);
   site.write('cap-theorem');
-  refuses('docs --sims=cap-theorem', /overwrite .*docs\/sims\/cap-theorem\. Rename/);
+  refuses('docs --sims=cap-theorem,paxos', /in the way:\n {2}docs\/sims\/cap-theorem\n {2}docs\/sims\/paxos\/main\.html\n/);
+  refuses('docs --sims=cap-theorem --replace', /in the way/);
+  refuses('docs --answers=no', /no option "--answers=no"/);
+  refuses('docs --answer-keys', /takes a folder/);
   for (const record of ['<<<<<<< HEAD', '', '{}', '{"choices":{"sims":[],"languages":[],"extras":[]},"files":[]}', '{"choices":{"sims":["all"],"languages":[],"extras":[]},"files":["../index.md"]}']) {
     site.write(RECORD, record);
     refuses('docs', /copied\.json is damaged/);

@@ -44,10 +44,12 @@ for (const id of SIMS) {
     assert.ok(min <= typical && typical <= max);
   });
 
-  test(`${id}: its lesson names every control with its id, but not in the main text`, () => {
+  test(`${id}: its lesson links to a page that names every control with its id`, () => {
     const lesson = `${read('index.html')}`;
     assert.doesNotMatch(lesson.replace(/<details.*?<\/details>/gs, ''), /<td><code>|<pre/);
-    for (const control of open(id, 'explore=true').controls()) assert.ok(lesson.includes(`<td><code>${control.id}</code></td>`), control.id);
+    assert.match(lesson, /href="parameters\.html"/);
+    const reference = `${read('parameters.html')}`;
+    for (const control of open(id, 'explore=true').controls()) assert.ok(reference.includes(`<td><code>${control.id}</code></td>`), control.id);
   });
 
   test(`${id}: students get every task, no answer and no code`, () => {

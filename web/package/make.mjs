@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { json, root, text } from '../generator/common/files.mjs';
 import { authorsFiles } from './authors.mjs';
 import { writeEntries } from './entries.mjs';
-import { EVERYTHING, readContents, selectFiles } from './npm/copy/select.mjs';
+import { ALL_BUT_ANSWERS, EXTRAS, readContents, selectFiles } from './npm/copy/select.mjs';
 import { scormFiles } from './scorm.mjs';
 import { writeZip } from './zip.mjs';
 
@@ -22,8 +22,9 @@ const source = join(root, 'dist/sims');
 
 /** The zips for authors, by the end of their names. */
 const ZIPS = {
-  '': { ...EVERYTHING, markdown: false },
-  '-mkdocs': { ...EVERYTHING, markdown: true },
+  '': { ...ALL_BUT_ANSWERS, markdown: false },
+  '-mkdocs': { ...ALL_BUT_ANSWERS, markdown: true },
+  '-with-answers': { ...ALL_BUT_ANSWERS, extras: EXTRAS, markdown: false },
   '-specified': { sims: ['specified'], languages: [], extras: ['offline'], markdown: false },
 };
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { json } from '../../../web/generator/common/files.mjs';
 import { lessonHtml, lessonMarkdown } from '../../../web/generator/site/lesson.mjs';
+import { parametersHtml } from '../../../web/generator/site/parameters.mjs';
 import { labHtml } from '../../../web/generator/site/students.mjs';
 import { ENGLISH } from '../../../web/generator/i18n/locale.mjs';
 import { publicUrl } from '../../../web/generator/common/public-url.mjs';
@@ -124,12 +125,13 @@ test('the Markdown, which MkDocs indexes, links to the answer key instead of giv
   assert.deepEqual(sections, ['activities', 'misconceptions', 'assessment', 'the-story']);
 });
 
-test('the tables name every control with its id', () => {
-  assert.ok(markdown.includes('<td><code>n</code></td>\n<td>N</td>\n<td>3 to 7</td>\n<td><code>5</code></td>'));
+test('the reference page names every control with its id', () => {
+  const page = parametersHtml(SIM, ENGLISH);
+  assert.ok(page.includes('<td><code>n</code></td>\n<td>N</td>\n<td>3 to 7</td>\n<td><code>5</code></td>'));
   assert.ok(page.includes('<td><code>rate</code></td>'));
   assert.ok(page.includes('10 to 120 in steps of 10'));
   assert.ok(page.includes('<code>a</code>, <code>b</code>'));
-  assert.ok(markdown.includes('<td><code>write</code></td>\n<td>Write</td>\n<td>button</td>\n<td>–</td>'));
+  assert.ok(page.includes('<td><code>write</code></td>\n<td>Write</td>\n<td>button</td>\n<td>–</td>'));
   assert.ok(page.includes('<td><code>drop</code></td>'));
 });
 

@@ -3,13 +3,14 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { conditionsOfOwn, languageOf } from '../../package/npm/copy/select.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName } from '../common/hashed-names.mjs';
 import { Locale } from '../i18n/locale.mjs';
 import { LANGUAGES, SIM_IDS } from '../i18n/tables.mjs';
 import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
 import { ownPartsOf } from '../splitter/split.mjs';
-import { ANSWER_KEY, iframeHtml, neighborLink } from './lesson.mjs';
+import { iframeHtml, neighborLink } from './lesson.mjs';
 import { simsInOrder } from './path.mjs';
 
 const CONTENTS = 'shared/contents.json';
@@ -58,6 +59,7 @@ export function writeContents({ sims, dist }) {
     sims: simsInOrder(sims).map((sim) => ({
       id: sim.id,
       title: sim.title,
+      height: sim.suggestedHeight,
       iframe: iframeHtml(sim, `sims/${sim.id}/main.html`),
       links: links[sim.id],
     })),
@@ -82,17 +84,3 @@ function lessonLinks(sims) {
   }
   return links;
 }
-
-/** The conditions for the file or subfolder `name` in a sim's folder. `rest` is the path within that subfolder. */
-function conditionsOfOwn(id, name, rest) {
-  if (name === 'runs') return ['answers', ...rest.slice(0, -1)]; // the storyboard's pictures, by language
-  if (['main.html', `${id}.png`, `${id}-dark.png`].includes(name)) return [];
-  if (name === 'offline.html') return ['offline'];
-  if (name === 'index.md') return ['lessons', 'markdown'];
-  if (name === ANSWER_KEY) return ['answers', 'markdown'];
-  if (name === 'index.html') return ['answers', 'html'];
-  return [name.startsWith('index.') ? 'answers' : 'lessons', ...languageOf(name)];
-}
-
-/** ['de'] for "sheet.de.html", and [] for an English page. */
-const languageOf = (name) => /\.([\w-]+)\.html$/.exec(name)?.slice(1) ?? [];

@@ -2,10 +2,10 @@
 // HTML is translated, and only the HTML has the answers. MkDocs puts every Markdown page in a book's sitemap and its
 // text in the book's search, but it copies HTML files without reading them.
 
-import { PLACEHOLDER_URL } from '../../package/npm/copy/select.mjs';
+import { ANSWER_KEY, PLACEHOLDER_URL } from '../../package/npm/copy/select.mjs';
 import { ENGLISH, joinSentences } from '../i18n/locale.mjs';
 import { bullets, collapsible, html, numbered } from '../common/markdown.mjs';
-import { parameterTables } from './parameters.mjs';
+import { PARAMETERS_PAGE } from './parameters.mjs';
 import { publicUrl } from '../common/public-url.mjs';
 import { escapeHtml, headingId } from '../common/template.mjs';
 import { homework, lessonMinutes, puzzlesOf, RESULTS_URL } from './homework.mjs';
@@ -17,9 +17,6 @@ import { annotator } from './words.mjs';
 
 /** The anchors that differ from their English headings. Other sites link to them, so they must not change. */
 const ANCHORS = { runs: 'famous-runs', parameters: 'parameters-of-the-address', licence: 'licence' };
-
-/** A copy of index.html for MkDocs, which builds an index.html of its own from index.md. */
-export const ANSWER_KEY = 'answers.html';
 
 /** Renders index.md for MkDocs Material. */
 export function lessonMarkdown(sim, about) {
@@ -35,8 +32,6 @@ og:image: ${picture}
 twitter:image: ${picture}
 social:
   cards: false
-search:
-  exclude: true
 ---
 
 # ${title}
@@ -49,9 +44,11 @@ ${iframeHtml(sim, 'main.html')}
 
 ${summaryLine(sim, about, ENGLISH)}
 
+${lessonBodyMarkdown(sim, about, ENGLISH, { withAnswers: false })}
+## ${ENGLISH.markdown('lesson.embed')} { #embed }
+
 ${embedInstructions(sim, ENGLISH)}
 
-${lessonBodyMarkdown(sim, about, ENGLISH, { withAnswers: false })}
 ${neighborLinks(sim, 'index.html', ENGLISH)}
 `;
 }
@@ -144,10 +141,12 @@ function lessonBodyMarkdown(sim, plainAbout, locale, { withAnswers }) {
     ownRun
       ? say('activity_own_run', {}, { students: 'students.html' })
       : begin !== undefined && !isStory && say('activity_begin', {}, { sim: simWindowLink(begin) });
+  /** An experiment shows its result at once, so a request for a prediction has to come before the link. */
+  const instructions = (task) => (task.opensExperiment ? [task.text, setUpLink(task)] : [setUpLink(task), task.text]);
   const taskMarkdown = (task, i) =>
     [
       say('activity', { number: i + 1, title: task.title, minutes: task.minutes }),
-      joinSentences([setUpLink(task), task.text]),
+      joinSentences(instructions(task)),
       ...(task.answer ? answerBlock('lesson.activity_answer', task.answer) : []),
     ].join('\n\n');
 
@@ -218,7 +217,10 @@ ${plainAbout.runs.map((run) => renderScenario(run, locale)).join('\n\n')}
 
 ${say('parameters_intro')}
 
-${parameterTables(sim.controls, locale)}
+${bullets([
+  `[${locale.markdown('controls.of_sim')}](${PARAMETERS_PAGE})`,
+  `[${locale.markdown('parameters.of_every_sim')}](${PARAMETERS_PAGE}#parameters-of-every-sim)`,
+])}
 
 ## ${heading('licence')}
 

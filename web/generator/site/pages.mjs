@@ -2,6 +2,7 @@
 
 import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { ANSWER_KEY, FRAME_SCRIPT } from '../../package/npm/copy/select.mjs';
 import { bundle } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
@@ -21,8 +22,9 @@ import { chapter } from './chapter.mjs';
 import { conceptPages } from './concepts.mjs';
 import { writeContents } from './contents.mjs';
 import { gallery } from './gallery.mjs';
-import { ANSWER_KEY, lessonHtml, lessonMarkdown } from './lesson.mjs';
+import { lessonHtml, lessonMarkdown } from './lesson.mjs';
 import { metadata } from './metadata.mjs';
+import { PARAMETERS_PAGE, parametersHtml } from './parameters.mjs';
 import { findNeighbors, simsInOrder } from './path.mjs';
 import { addPreviews } from './previews.mjs';
 import { labHtml, resultsHtml, sheetHtml, studentsHtml } from './students.mjs';
@@ -54,7 +56,7 @@ export async function prepareSite(sims, settings) {
       suggestedHeight,
       version,
       controls,
-      about,
+      about: { ...about, activities: about.activities.map(withExperimentLink) },
       transcript: about.lab ? text(`labs/transcripts/${id}.txt`) : undefined,
     })),
     sourceHashes: sourceHashes(sims.map(({ id }) => id)),
@@ -71,6 +73,13 @@ export async function prepareSite(sims, settings) {
   put(LAST_BUILD, JSON.stringify(site));
   utimesSync(join(root, LAST_BUILD), new Date(), new Date()); // put() leaves an unchanged file alone
   return site;
+}
+
+/** If an activity takes place in an experiment from its first move on, the link that sets it up opens that. */
+function withExperimentLink(activity) {
+  const { begin = '', play: [first = [], second = []] = [] } = activity;
+  if (first.join() !== 'set,explore,true' || second[1] !== 'question') return activity;
+  return { ...activity, begin: `${begin ? `${begin}&` : '?'}question=${second[2]}`, opensExperiment: true };
 }
 
 /**
@@ -116,6 +125,7 @@ export async function renderPages(engine, site, tag) {
     ['sims/shared/results.html', resultsHtml(homework, locale)],
     ...sims.filter(({ transcript }) => transcript).map((sim) => [`sims/${sim.id}/lab.html`, labHtml(sim, locale)]),
     ...lessons.map((sim) => [`sims/${sim.id}/index.html`, lessonHtml(sim, sim.about, locale)]),
+    ...sims.map((sim) => [`sims/${sim.id}/${PARAMETERS_PAGE}`, parametersHtml(sim, locale)]),
     ...homework.flatMap((sim) => [
       [`sims/${sim.id}/students.html`, studentsHtml(sim, sim.about, locale)],
       [`sims/${sim.id}/sheet.html`, sheetHtml(sim, sim.about, locale)],
@@ -167,6 +177,10 @@ const translatedStory = (english, { steps, recap }) => ({
 
 const courseToolFiles = (sim, pages) => [
   [`sims/${sim.id}/metadata.json`, `${JSON.stringify(metadata(sim, sim.about), null, 2)}\n`],
+  [
+    `sims/${sim.id}/${FRAME_SCRIPT}`,
+    text('web/host/frame.js').replace('canvasHeight = 0', `canvasHeight = ${sim.suggestedHeight}`),
+  ],
   [`sims/${sim.id}/index.md`, lessonMarkdown(sim, sim.about)],
   [`sims/${sim.id}/${ANSWER_KEY}`, pages.get(`sims/${sim.id}/index.html`)],
 ];

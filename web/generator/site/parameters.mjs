@@ -1,7 +1,9 @@
-// Renders the lesson's tables of a sim's controls and its other URL parameters.
+// Renders a sim's reference page, with tables of its controls and its other URL parameters.
 
-import { collapsible, table } from '../common/markdown.mjs';
+import { html, table } from '../common/markdown.mjs';
 import { LANGUAGES } from '../i18n/tables.mjs';
+
+export const PARAMETERS_PAGE = 'parameters.html';
 
 const FLAG_VALUES = ['1', '0'];
 
@@ -29,17 +31,24 @@ export const COMMON_PARAMETERS = [
   { names: ['play'], values: FLAG_VALUES, without: ['0'] },
 ];
 
-/** Controls with one of these `place` values get their own table. Each maps to the text key of its summary. */
+/** Controls with one of these `place` values get their own table. Each maps to the text key of its heading. */
 const OTHER_PLACES = { explore: 'controls.of_experiments', timeline: 'controls.of_timeline' };
 
 const codeList = (values) => values.map((value) => `\`${value}\``).join(', ');
 
+/** @type {(sim: { title: string, controls: import('../../microsim').Control[] }, locale: import('../i18n/locale.mjs').Locale) => string} */
+export const parametersHtml = ({ title, controls }, locale) =>
+  locale.fill('lesson-parameters.html', {
+    title,
+    tables: html(`${locale.markdown('lesson.parameters_intro')}\n\n${parameterTables(controls, locale)}`),
+  });
+
 /**
- * Returns Markdown: collapsed tables of the main controls, the other controls and the parameters common to all sims.
+ * Returns Markdown: tables of the main controls, the other controls and the parameters common to all sims.
  * @param {import('../../microsim').Control[]} controls
  * @param {import('../i18n/locale.mjs').Locale} locale
  */
-export function parameterTables(controls, locale) {
+function parameterTables(controls, locale) {
   const say = (key) => locale.markdown(key);
   const row = (control) => [
     codeList([control.id]),
@@ -57,14 +66,15 @@ export function parameterTables(controls, locale) {
       ...['values', 'without'].map((cell) => (parameter[cell] ? codeList(parameter[cell]) : say(`${key}.${cell}`))),
     ];
   });
+  const section = (key, content) => `## ${say(key)} { #${key.replace(/[._]/g, '-')} }\n\n${content}`;
   return [
-    collapsible(locale.say('controls.of_sim'), controlTable(controls.filter(({ place }) => !(place in OTHER_PLACES)))),
-    ...Object.entries(OTHER_PLACES).flatMap(([place, summary]) => {
+    section('controls.of_sim', controlTable(controls.filter(({ place }) => !(place in OTHER_PLACES)))),
+    ...Object.entries(OTHER_PLACES).flatMap(([place, heading]) => {
       const inPlace = controls.filter((control) => control.place === place);
-      return inPlace.length ? [collapsible(locale.say(summary), controlTable(inPlace))] : [];
+      return inPlace.length ? [section(heading, controlTable(inPlace))] : [];
     }),
-    collapsible(
-      locale.say('parameters.of_every_sim'),
+    section(
+      'parameters.of_every_sim',
       table(['parameters.parameter', 'parameters.sets', 'controls.values', 'parameters.without'].map(say), parameters),
     ),
   ].join('\n\n');

@@ -1,5 +1,7 @@
 // Parses the arguments of the `copy` command. It accepts names as people type them.
 
+import { homedir } from 'node:os';
+import { parseArgs } from 'node:util';
 import { EXTRAS } from './select.mjs';
 
 /**
@@ -15,42 +17,68 @@ import { EXTRAS } from './select.mjs';
  * @property {string[]} extras
  * @property {string[]} add  sims, languages and extras
  * @property {string[]} remove  likewise
- * @property {boolean} [keepEdits]
- * @property {boolean} [mayDowngrade]
+ * @property {string} [keysFolder]
+ * @property {boolean} discardsEdits
+ * @property {boolean} mayReplace
+ * @property {boolean} mayDowngrade
  * @property {boolean} isDryRun
- *
- * @typedef {'sims' | 'languages' | 'add' | 'remove'} ListOption
  */
 
-const OPTIONS = [
-  '--sims=ID,ID',
-  '--languages=TAG,TAG',
-  ...EXTRAS.map((extra) => `--${extra}`),
-  '--add=NAME,NAME',
-  '--remove=NAME,NAME',
-  '--keep-edits',
-  '--no-keep-edits',
-  '--downgrade',
-  '--dry-run',
-];
+const LISTS = ['sims', 'languages', 'add', 'remove'];
+const SWITCHES = [...EXTRAS, 'replace', 'keep-edits', 'no-keep-edits', 'downgrade', 'dry-run'];
+
+/** @type {import('node:util').ParseArgsConfig['options']} */
+const OPTIONS = Object.fromEntries([
+  ...[...LISTS, 'answer-keys'].map((name) => [name, { type: 'string' }]),
+  ...SWITCHES.map((name) => [name, { type: 'boolean' }]),
+]);
+
+const USAGE = [...LISTS.map((name) => `${name}=NAME,NAME`), 'answer-keys=FOLDER', ...SWITCHES].map(
+  (option) => `--${option}`,
+);
+
+/**
+ * Sorts the arguments into options and folders. The shell breaks the list "a, b" in two, so this joins it again.
+ * @param {string[]} args
+ */
+function readArguments(args) {
+  // Strict mode wouldn't say which options there are.
+  const { tokens } = parseArgs({ args, options: OPTIONS, strict: false, tokens: true });
+  /** @type {{ name: string, value: string }[]} */
+  const given = [];
+  const folders = [];
+  let openList;
+  for (const token of tokens) {
+    if (token.kind === 'option') {
+      const { name, value } = token;
+      if (!Object.hasOwn(OPTIONS ?? {}, name) || (SWITCHES.includes(name) && value !== undefined))
+        throw unknownName('option', args[token.index], USAGE);
+      given.push({ name, value: value ?? '' });
+      openList = LISTS.includes(name) ? given.at(-1) : undefined;
+    } else if (token.kind === 'positional') {
+      if (openList && (/(^|,)$/.test(openList.value) || token.value.startsWith(','))) {
+        openList.value += token.value;
+      } else {
+        folders.push(token.value);
+        openList = undefined;
+      }
+    }
+  }
+  return { given, folders };
+}
 
 /** @type {(args: string[], known: Known) => Options} */
 export function parseArguments(args, known) {
-  const folders = [];
-  /** @type {Omit<Options, 'folder'>} */
-  const options = { sims: [], languages: [], extras: [], add: [], remove: [], isDryRun: false };
-  for (const rest = [...args]; rest.length; ) {
-    const argument = /** @type {string} */ (rest.shift());
-    const [, list, value = ''] = /^--(sims|languages|add|remove)(?:=(.*))?$/s.exec(argument) ?? [];
-    if (list) options[/** @type {ListOption} */ (list)].push(...takeList(value, rest));
-    else if (EXTRAS.some((extra) => argument === `--${extra}`)) options.extras.push(argument.slice(2));
-    else if (argument === '--keep-edits') options.keepEdits = true;
-    else if (argument === '--no-keep-edits') options.keepEdits = false;
-    else if (argument === '--downgrade') options.mayDowngrade = true;
-    else if (argument === '--dry-run') options.isDryRun = true;
-    else if (argument.startsWith('-')) throw unknownName('option', argument, OPTIONS);
-    else folders.push(argument);
-  }
+  const { given, folders } = readArguments(args);
+  /** @param {string} option */
+  const valuesOf = (option) => given.filter(({ name }) => name === option).map(({ value }) => value);
+  /** @param {string} option */
+  const has = (option) => valuesOf(option).length > 0;
+  /** @param {string} option */
+  const list = (option) => valuesOf(option).flatMap(splitList);
+  const keysFolder = valuesOf('answer-keys').at(-1);
+  if (keysFolder !== undefined && /^(-|$)/.test(keysFolder))
+    throw new Error('--answer-keys takes a folder, as in: --answer-keys=../keys');
   if (!folders.length) throw new Error('copy takes one folder, as in: copy docs --sims=specified');
   if (folders.length > 1) {
     throw new Error(
@@ -66,24 +94,22 @@ export function parseArguments(args, known) {
     return names;
   };
   return {
-    ...options,
     folder: folders[0],
-    sims: options.sims.flatMap(resolve('sim', sims)),
-    languages: options.languages.flatMap(resolve('language', ['all', ...known.languages])),
-    add: options.add.flatMap(resolve('sim, language or extra', anything)),
-    remove: options.remove.flatMap(resolve('sim, language or extra', anything)),
+    sims: list('sims').flatMap(resolve('sim', sims)),
+    languages: list('languages').flatMap(resolve('language', ['all', ...known.languages])),
+    extras: EXTRAS.filter(has),
+    add: list('add').flatMap(resolve('sim, language or extra', anything)),
+    remove: list('remove').flatMap(resolve('sim, language or extra', anything)),
+    keysFolder: keysFolder?.replace(/^~(?=[/\\]|$)/, homedir), // the shell leaves a ~ after "=" alone
+    discardsEdits: has('no-keep-edits') && !has('keep-edits'),
+    mayReplace: has('replace'),
+    mayDowngrade: has('downgrade'),
+    isDryRun: has('dry-run'),
   };
 }
 
-/**
- * Splits a list at its commas. The shell breaks "a, b" into two arguments, so this takes the remainder from `rest`.
- * @type {(start: string, rest: string[]) => string[]}
- */
-function takeList(start, rest) {
-  let list = start;
-  /** @param {string} next */
-  const continuesWith = (next) => !next.startsWith('-') && (!list || list.endsWith(',') || next.startsWith(','));
-  while (rest.length && continuesWith(rest[0])) list += rest.shift();
+/** @param {string} list */
+function splitList(list) {
   const names = list.split(',').flatMap((name) => name.trim() || []);
   return names.length ? names : [''];
 }

@@ -2,18 +2,20 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { FromEnvironment, isMapping, parseYaml } from './yaml.mjs';
+import { isWithinSizeLimit } from './limits.mjs';
+import { FromEnvironment, isMapping, parseSettings } from './settings.mjs';
 
 /**
  * @typedef {object} Book
  * @property {string} file
  * @property {string} docs
  * @property {string} [url]
+ * @property {string} [root]  the path under which the book is served, such as "/book/", if that is always the same
  * @property {Answer} hasDirectoryUrls  whether an iframe's URL in page.md is relative to page/
  * @property {boolean} lacksAttrList
  *
  * @typedef {boolean | { doubt: string }} Answer  yes, no, or the reason why we can't tell
- * @typedef {Record<string, any>} Settings
+ * @typedef {import('./settings.mjs').Settings} Settings
  */
 
 export const SETTINGS_FILES = ['zensical.toml', 'properdocs.yml', 'properdocs.yaml', 'mkdocs.yml', 'mkdocs.yaml'];
@@ -24,30 +26,49 @@ export function readBook(folder) {
   if (!file) return undefined;
   const book = readBookFrom(file);
   // The author may also build the same pages with other settings, such as for an offline edition.
-  const alternatives = [...(file.endsWith('.toml') ? others.slice(0, 1) : []), ...filesThatInherit(file)];
-  const differing = alternatives
+  const editions = [...(file.endsWith('.toml') ? others.slice(0, 1) : []), ...filesThatInherit(file)]
     .map(readBookFrom)
-    .find((other) => other.docs === book.docs && other.hasDirectoryUrls !== book.hasDirectoryUrls);
+    .filter((other) => other.docs === book.docs);
+  if (editions.some((other) => other.root !== book.root)) delete book.root;
+  const differing = editions.find((other) => other.hasDirectoryUrls !== book.hasDirectoryUrls);
   if (!differing || typeof book.hasDirectoryUrls !== 'boolean') return book;
   return { ...book, hasDirectoryUrls: { doubt: `it depends on whether you build with ${file} or ${differing.file}` } };
 }
 
 /** @type {(file: string) => Book} */
 function readBookFrom(file) {
-  // Zensical rewrites the URLs in raw HTML, so they are relative to the Markdown file. Its defaults include attr_list.
-  if (file.endsWith('.toml')) return { ...locations(file, skim(file)), hasDirectoryUrls: false, lacksAttrList: false };
+  const { settings, problem } = readSettings(file);
+  const found = locations(file, settings);
+  /** @param {string} why */
+  const unsure = (why) => {
+    const doubt = `it couldn't read all of ${file} (${why})`;
+    return { ...found, hasDirectoryUrls: { doubt }, lacksAttrList: false };
+  };
+  if (problem) return unsure(problem);
   try {
-    const settings = readSettings(file);
+    const answer = hasDirectoryUrls(file, settings);
+    const book = { ...found, root: rootPath(settings, found.url, answer) };
+    // Zensical rewrites the URLs in raw HTML, so they are relative to the Markdown file. Its defaults include attr_list.
+    if (file.endsWith('.toml')) return { ...book, hasDirectoryUrls: false, lacksAttrList: false };
     const extensions = namedEntries(settings.markdown_extensions);
     return {
-      ...locations(file, settings),
-      hasDirectoryUrls: hasDirectoryUrls(file, settings),
+      ...book,
+      hasDirectoryUrls: answer,
       lacksAttrList: !extensions.some(([name]) => /\b(attr_list|extra)\b/.test(name)), // "extra" is a bundle that includes it
     };
   } catch (error) {
-    const doubt = `it couldn't read all of ${file} (${error.message})`;
-    return { ...locations(file, skim(file)), hasDirectoryUrls: { doubt }, lacksAttrList: false };
+    return unsure(error.message); // such as a missing hook
   }
+}
+
+/** @type {(settings: Settings, url: string | undefined, hasDirectoryUrls: Answer) => string | undefined} */
+function rootPath(settings, url, hasDirectoryUrls) {
+  // With extra.version, each version of the book is published in a folder of its own.
+  const mayMove = settings.INHERIT || settings.site_url instanceof FromEnvironment || settings.extra?.version?.provider;
+  if (mayMove || isOffline(settings.plugins) !== false) return undefined;
+  if (url) return new URL(url).pathname;
+  // A book with neither a URL nor directory URLs is meant to be read from a disk.
+  return hasDirectoryUrls === true ? '/' : undefined;
 }
 
 /** @type {(file: string, settings: Settings) => Pick<Book, 'file' | 'docs' | 'url'>} */
@@ -55,7 +76,7 @@ function locations(file, settings) {
   const folder = dirname(file);
   return {
     file,
-    docs: join(folder, relative(folder, resolve(folder, currentValue(settings.docs_dir) || 'docs'))),
+    docs: join(folder, relative(folder, resolve(folder, `${currentValue(settings.docs_dir) || 'docs'}`))),
     url: /https?:\/\/[^\s\]<>]+/.exec(currentValue(settings.site_url))?.[0].replace(/\/*$/, '/'),
   };
 }
@@ -63,28 +84,28 @@ function locations(file, settings) {
 /** @param {any} setting */
 const currentValue = (setting) => (setting instanceof FromEnvironment ? setting.value : setting);
 
-/** The top-level settings that fit on a line, in TOML or YAML. @type {(file: string) => Settings} */
-function skim(file) {
-  const text = readFileSync(file, 'utf8').replace(/(^\ufeff?|[ \t])#.*|^\ufeff|["']/gm, '');
-  return Object.fromEntries([...text.matchAll(/^(\w+) *[:=](.*)/gm)].map(([, name, value]) => [name, value.trim()]));
-}
-
 /** The files beside `file` that name it as their parent. @param {string} file */
 function filesThatInherit(file) {
   const folder = dirname(file);
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isFile() && /\.ya?ml$/.test(entry.name))
     .map(({ name }) => join(folder, name))
-    .filter((other) => resolve(folder, skim(other).INHERIT ?? '') === resolve(file));
+    .filter((other) => isWithinSizeLimit(other) && readFileSync(other).includes('INHERIT'))
+    .filter((other) => resolve(folder, `${parseSettings(other).settings.INHERIT}`) === resolve(file));
 }
 
-/** The settings in a YAML file, with those that it inherits. @type {(file: string, children?: string[]) => Settings} */
+/**
+ * The settings in a file, with those that it inherits.
+ * @type {(file: string, children?: string[]) => import('./settings.mjs').Parsed}
+ */
 function readSettings(file, children = []) {
-  if (children.includes(resolve(file))) throw new Error(`${file} inherits from itself`);
-  const { INHERIT: parent, ...settings } = parseYaml(readFileSync(file, 'utf8')) ?? {};
-  if (!parent) return settings;
-  const inherited = readSettings(resolve(dirname(file), currentValue(parent)), [...children, resolve(file)]);
-  return { ...merge(inherited, settings), INHERIT: parent instanceof FromEnvironment ? parent : inherited.INHERIT };
+  if (children.includes(resolve(file))) return { settings: {}, problem: `${file} inherits from itself` };
+  const own = parseSettings(file);
+  const { INHERIT: parent, ...settings } = own.settings;
+  if (!parent) return own;
+  const inherited = readSettings(resolve(dirname(file), `${currentValue(parent)}`), [...children, resolve(file)]);
+  const INHERIT = parent instanceof FromEnvironment ? parent : inherited.settings.INHERIT;
+  return { settings: { ...merge(inherited.settings, settings), INHERIT }, problem: own.problem ?? inherited.problem };
 }
 
 /** As in MkDocs, mappings are merged, and anything else is replaced. @type {(parent: any, child: any) => any} */

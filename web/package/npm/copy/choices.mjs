@@ -1,6 +1,6 @@
 // Combines the command's options with the choices of an earlier copy.
 
-import { EVERYTHING, EXTRAS, hasSim, SPECIFIED } from './select.mjs';
+import { ALL_BUT_ANSWERS, EXTRAS, hasSim, SPECIFIED } from './select.mjs';
 
 /**
  * @typedef {import('./arguments.mjs').Known} Known
@@ -34,10 +34,24 @@ export function choose(options, earlier, known) {
 
 /** @type {(options: Options, earlier?: Selection) => Selection} */
 function startingPoint({ sims, languages, extras, add, remove }, earlier) {
-  if (sims.length) return NOTHING;
+  if (sims.length) return { ...(earlier ?? NOTHING), sims: [] };
   if (earlier) return earlier;
   if (add.length || remove.length) return NOTHING;
-  return languages.length || extras.length ? { ...NOTHING, sims: ['all'] } : EVERYTHING;
+  return languages.length || extras.length ? { ...NOTHING, sims: ['all'] } : ALL_BUT_ANSWERS;
+}
+
+/**
+ * An earlier copy's choices, without the answer keys unless its author asked for them. A record of format 1 doesn't
+ * say who did. But a copy that got them by default, or from a zip, began with every sim, language and extra.
+ * @type {(earlier: import('./record.mjs').Copy) => Selection}
+ */
+export function intendedChoices({ choices, format, isInferred }) {
+  const { sims, languages, extras } = choices;
+  const hadDefaultExtras = extras.slice(0, 2).join() === 'lessons,answers';
+  const hasMostOfTheRest = sims.includes('all') || languages.includes('all') || sims.length > SPECIFIED.length;
+  const gotDefaults = format === 1 && hadDefaultExtras && hasMostOfTheRest;
+  if (!gotDefaults && !isInferred) return choices;
+  return { sims, languages, extras: extras.filter((extra) => extra !== 'answers') };
 }
 
 /** @type {(names: string[], known: Known) => Selection} */

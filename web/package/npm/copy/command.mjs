@@ -3,15 +3,18 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArguments } from './arguments.mjs';
-import { choose, difference, optionsToRestore } from './choices.mjs';
+import { choose, difference, intendedChoices, optionsToRestore } from './choices.mjs';
+import { checkDestination, expectedPaths } from './destination.mjs';
 import { findEarlierCopy } from './earlier.mjs';
+import { isPlaceholder } from './placeholders.mjs';
 import { planCopy } from './plan.mjs';
 import { RECORD } from './record.mjs';
-import { report } from './report.mjs';
-import { chosenSims, readContents, selectFiles } from './select.mjs';
-import { describeSite } from './site.mjs';
+import { report, reportKeys } from './report.mjs';
+import { chosenSims, hasSim, readContents, selectFiles } from './select.mjs';
+import { describeSite, isPublished } from './site.mjs';
 import { isNewer, VERSION } from './version.mjs';
 import { readWording } from './wording-file.mjs';
+import { earlierTargets } from './wording-targets.mjs';
 import { applyWording } from './wording.mjs';
 import { backupFolderFor, saveFiles, writeCopy } from './write.mjs';
 
@@ -20,20 +23,22 @@ export const HELP = `distributed-data-microsims copy FOLDER [OPTIONS]
 Copies sims to FOLDER/sims, and prints an iframe for each. FOLDER has your site's static files: "docs" with MkDocs,
 "public" with Vite, Next.js and Nuxt, "static" with SvelteKit and Docusaurus.
 
-  --sims=ID,ID        only these sims, in English. "specified" means the textbook's five, and "all" means all.
-  --languages=de,es   adds these languages, or "all"
-  --lessons           adds the student pages and worksheets, and in MkDocs the lesson plans without their answers
-  --answers           also adds the lesson plans with their answers
-  --offline           adds each sim as a single file, which opens from a disk
-  --add=NAME,NAME     adds sims, languages, "lessons", "answers" or "offline", and keeps the rest
-  --remove=NAME,NAME  removes any of those, and keeps the rest
-  --keep-edits        leaves the lessons that you edited in place, from now until --no-keep-edits
-  --downgrade         replaces a copy from a newer release, which is otherwise an error
-  --dry-run           says what would change, and changes nothing in FOLDER
+  --sims=ID,ID           these sims and no others. "specified" means the textbook's five, and "all" means all.
+  --languages=de,es      adds these languages, or "all"
+  --lessons              adds the student pages and worksheets, and in MkDocs the lesson plans without their answers
+  --offline              adds each sim as a single file, which opens from a disk
+  --answer-keys=PRIVATE  also writes the lesson plans with their answers to a folder that you don't publish
+  --answers              publishes those in FOLDER
+  --add=NAME,NAME        adds sims, languages, "lessons", "answers" or "offline"
+  --remove=NAME,NAME     removes any of those
+  --no-keep-edits        replaces the lessons that you edited with ours, this once
+  --replace              replaces files of yours that are in the way
+  --downgrade            replaces a copy from a newer release
+  --dry-run              says what would change, and changes nothing
 
-Without options, it upgrades an earlier copy, or copies everything if there is none. --sims starts over, so it removes
-the sims, languages and lessons that you don't name again. Before it replaces or removes a file that you edited, it
-saves the file in .microsims-backup, outside FOLDER. It also applies your FOLDER/sims/wording.json (docs/embed.md).`;
+Without options, it upgrades an earlier copy, or copies everything except the answers. It keeps your other choices,
+your edited lessons and your FOLDER/sims/wording.json (docs/embed.md). Before it replaces or removes a file of yours,
+such as a placeholder, it saves the file in .microsims-backup, outside FOLDER.`;
 
 /**
  * @typedef {object} Request
@@ -45,29 +50,31 @@ saves the file in .microsims-backup, outside FOLDER. It also applies your FOLDER
  * @property {string[]} removed  the ones that only the earlier copy has
  * @property {string[]} undo  the options that bring those back
  * @property {import('./wording-file.mjs').Section[]} sections  the author's wording
+ * @property {boolean} losesUnaskedAnswers
+ * @property {boolean} discardsEdits
+ * @property {boolean} mayReplace
  * @property {boolean} isDryRun
  * @property {string[]} warnings
+ * @property {Request} [keys]  the private copy with the answer keys
+ *
+ * @typedef {import('./arguments.mjs').Known} Known
+ * @typedef {import('./arguments.mjs').Options} Options
  */
 
 /**
  * Works out what to copy, without needing a build or writing anything. Throws if the arguments are wrong.
- * @type {(args: string[], known: import('./arguments.mjs').Known) => Request}
+ * @type {(args: string[], known: Known) => Request}
  */
 export function readRequest(args, known) {
   const options = parseArguments(args, known);
-  const { folder, isDryRun } = options;
+  const { folder, discardsEdits, mayReplace, isDryRun } = options;
   const site = describeSite(folder);
-  const earlier = findEarlierCopy(join(folder, 'sims'), known, site);
-  if (earlier?.version && isNewer(earlier.version, VERSION) && !options.mayDowngrade)
-    throw new Error(
-      `${join(folder, 'sims')} is from version ${earlier.version}, which is newer than this one (${VERSION}). Update your package or clone, or add --downgrade`,
-    );
-  const startsOver = !earlier || options.sims.length > 0;
+  const earlier = findReplaceableCopy(folder, site, options, known);
   const choices = {
-    ...choose(options, earlier?.choices, known),
-    markdown: !!earlier?.choices.markdown || (startsOver && site.usesMarkdown),
-    keepEdits: options.keepEdits ?? !!earlier?.choices.keepEdits,
+    ...choose(options, earlier && intendedChoices(earlier), known),
+    markdown: usesMarkdown(site, earlier),
   };
+  if (needsLessons(options, choices, earlier, known)) choices.extras = [...choices.extras, 'lessons'];
   const { sections, warnings } = readWording(folder, known);
   if (earlier?.isInferred)
     warnings.push(
@@ -78,13 +85,83 @@ export function readRequest(args, known) {
       `Warning: ${folder} is itself a copy of the sims. To change it, run the command with "${join(folder, '..')}".`,
     );
   if (site.warning) warnings.push(site.warning);
-  const hasLessons = choices.extras.includes('lessons') || choices.extras.includes('answers');
-  if (hasLessons && choices.markdown && site.markdownWarning) warnings.push(site.markdownWarning);
+  if (hasLessons(choices) && choices.markdown && site.markdownWarning) warnings.push(site.markdownWarning);
   const before = earlier?.choices ?? choices;
-  const added = difference(choices, before, known);
   const removed = difference(before, choices, known);
-  const undo = optionsToRestore(before, choices, known);
-  return { folder, site, choices, earlier, added, removed, undo, sections, isDryRun, warnings };
+  /** @type {Request} */
+  const request = {
+    folder,
+    site,
+    choices,
+    earlier,
+    added: difference(choices, before, known),
+    removed,
+    undo: optionsToRestore(before, choices, known),
+    sections,
+    losesUnaskedAnswers:
+      removed.includes('answers') && !options.remove.some((name) => /^(answers|lessons)$/.test(name)),
+    discardsEdits,
+    mayReplace,
+    isDryRun,
+    warnings,
+  };
+  if (options.keysFolder) request.keys = requestForKeys(options.keysFolder, request, options, known);
+  return request;
+}
+
+/** @param {Request['choices']} choices */
+const hasLessons = ({ extras }) => extras.includes('lessons') || extras.includes('answers');
+
+/** @type {(folder: string, site: Request['site'], options: Options, known: Known) => Request['earlier']} */
+function findReplaceableCopy(folder, site, { mayDowngrade }, known) {
+  const earlier = findEarlierCopy(join(folder, 'sims'), known, site);
+  if (earlier?.version && isNewer(earlier.version, VERSION) && !mayDowngrade)
+    throw new Error(
+      `${join(folder, 'sims')} is from version ${earlier.version}, which is newer than this one (${VERSION}). Update your package or clone, or add --downgrade`,
+    );
+  return earlier;
+}
+
+/** Lesson plans in HTML stay so, because the author may have edited them. @type {(site: Request['site'], earlier: Request['earlier']) => boolean} */
+function usesMarkdown(site, earlier) {
+  if (earlier?.choices.markdown) return true;
+  return site.usesMarkdown && !earlier?.choices.extras.includes('answers');
+}
+
+/**
+ * Whether a placeholder would otherwise go on saying that a sim hasn't been built. If an earlier copy passed it over,
+ * that was the author's choice, except in format 1.
+ * @type {(options: Options, choices: Request['choices'], earlier: Request['earlier'], known: Known) => boolean}
+ */
+function needsLessons({ folder, remove }, choices, earlier, known) {
+  if (!choices.markdown || hasLessons(choices) || remove.includes('lessons')) return false;
+  const passedOver = earlier?.format === 1 ? [] : (earlier?.choices.sims ?? []);
+  return known.sims
+    .filter((id) => hasSim(choices.sims, id) && !hasSim(passedOver, id))
+    .some((id) => isPlaceholder(join(folder, 'sims', id, 'index.md')));
+}
+
+/** @type {(folder: string, published: Request, options: Options, known: Known) => Request} */
+function requestForKeys(folder, published, options, known) {
+  if (isPublished(join(folder, 'sims'), published.folder) || isPublished(folder, published.folder))
+    throw new Error(`the answer keys would be published in ${folder}; choose a folder outside your site`);
+  const site = { usesMarkdown: false, forms: [] };
+  return {
+    ...published,
+    folder,
+    site,
+    choices: { ...published.choices, extras: ['answers', 'offline'], markdown: false },
+    earlier: findReplaceableCopy(folder, site, options, known),
+  };
+}
+
+/**
+ * Throws if something of the author's is in the way. Unlike copy(), it needs no build.
+ * @type {(request: Request, known: Known) => void}
+ */
+export function checkBeforeBuilding(request, known) {
+  checkDestination(expectedPaths(request.choices, known), request);
+  if (request.keys) checkBeforeBuilding(request.keys, known);
 }
 
 /**
@@ -93,24 +170,40 @@ export function readRequest(args, known) {
  * @param {Request} request
  */
 export function copy(source, request) {
-  const { folder, site, choices, sections } = request;
+  const { keys } = request;
+  const outcome = prepare(source, request);
+  // Git ignores the keys, because a book's repository is often public.
+  const keysOutcome = keys && prepare(source, keys, [['.gitignore', '*\n']]);
+  const paragraphs = [report(request, carryOut(request, outcome))];
+  if (keys && keysOutcome) paragraphs.push(reportKeys(keys, carryOut(keys, keysOutcome)));
+  return paragraphs.join('\n\n');
+}
+
+/** @type {(source: string, request: Request, moreFiles?: [string, string][]) => Omit<import('./report.mjs').Outcome, 'backup'>} */
+function prepare(source, request, moreFiles = []) {
+  const { folder, site, choices, sections, earlier } = request;
   const target = join(folder, 'sims');
   if (existsSync(target) && realpathSync(target) === realpathSync(source))
     throw new Error(`${target} is the folder that the sims are copied from; choose another`);
   const sims = chosenSims(readContents(source), choices);
-  const files = selectFiles(source, choices, site.url);
-  const wording = applyWording(files, sections, { source, ids: sims.map(({ id }) => id) });
-  const plan = planCopy(target, files, request);
-  const backup = backupFolderFor(folder);
-  if (!request.isDryRun) {
-    const toSave = [...plan.edited, ...plan.unverified];
-    saveFiles(target, toSave, backup);
-    try {
-      writeCopy(target, plan, request);
-    } catch (error) {
-      const saved = toSave.length ? `. Your edits are saved in ${backup}` : '';
-      throw new Error(`the copy is incomplete (${error.message}). Fix that, and run the command again${saved}`);
-    }
+  const files = new Map([...selectFiles(source, choices, site.url), ...moreFiles]);
+  const ids = sims.map(({ id }) => id);
+  const wording = applyWording(files, sections, { source, ids, earlier: earlierTargets(target, earlier, sections) });
+  return { target, sims, files, wording, plan: planCopy(target, files, request) };
+}
+
+/** @type {(request: Request, outcome: ReturnType<typeof prepare>) => import('./report.mjs').Outcome} */
+function carryOut(request, outcome) {
+  const { target, plan, wording } = outcome;
+  const backup = backupFolderFor(request.folder);
+  if (request.isDryRun) return { ...outcome, backup };
+  const toSave = [...Object.keys(plan.displaced), ...plan.edited, ...plan.unverified];
+  saveFiles(target, toSave, backup);
+  try {
+    writeCopy(target, plan, request, wording.targets);
+  } catch (error) {
+    const saved = toSave.length ? `. Your files are saved in ${backup}` : '';
+    throw new Error(`the copy is incomplete (${error.message}). Fix that, and run the command again${saved}`);
   }
-  return report(request, { target, backup, sims, files, plan, wording });
+  return { ...outcome, backup };
 }

@@ -17,7 +17,7 @@ const SHARED_FILE =
   /^(.+\.[0-9a-f]{8}\.\w+|(embed|anywidget)\.js|microsim\.d\.ts|(conformance|licences|results(\.\w+)?)\.html|languages\/(\w+|(en|de|es|zh|long)\/.+)\.json)$/;
 const ownFile = (id) =>
   new RegExp(
-    `^((main|offline|answers|(index|students|sheet|lab)(\\.(de|es|zh))?)\\.html|metadata\\.json|(${id}(-dark)?|preview|runs/.+)\\.png)$`,
+    `^((main|offline|answers|(index|students|sheet|lab|parameters)(\\.(de|es|zh))?)\\.html|metadata\\.json|frame\\.js|(${id}(-dark)?|preview|runs/.+)\\.png)$`,
   );
 
 const fileHas = (file, text) => existsSync(file) && statSync(file).isFile() && readFileSync(file).includes(text);

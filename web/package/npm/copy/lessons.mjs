@@ -9,11 +9,11 @@ const released = new Set(readFileSync(RELEASED_LESSONS, 'utf8').split(/\s+/));
 
 /** A link to another of our pages. Whether a copy has such a link depends on its choices. */
 const OPTIONAL_LINK =
-  /^(\.\.\/[\w.-]+\/)?(index|answers|students|sheet|lab|results|conformance)(\.[\w-]+)?\.html(\?lang=en|#[\w-]+)?$/;
+  /^(\.\.\/[\w.-]+\/)?(index|answers|students|sheet|lab|parameters|results|conformance)(\.[\w-]+)?\.html(\?lang=en|#[\w-]+)?$/;
 
 /** @param {string} path  relative to the sims folder */
 export const isLesson = (path) =>
-  /^[^/]+\/(index\.md|metadata\.json|(index|answers|students|sheet|lab)(\.[\w-]+)?\.html)$/.test(path);
+  /^[^/]+\/(index\.md|metadata\.json|(index|answers|students|sheet|lab|parameters)(\.[\w-]+)?\.html)$/.test(path);
 
 /** @param {string} lesson */
 const textOf = (lesson) =>

@@ -2,57 +2,53 @@
 
 import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { optionsFor } from './choices.mjs';
+import { checkDestination } from './destination.mjs';
 import { isLesson, looksUnedited } from './lessons.mjs';
+import { isPlaceholder } from './placeholders.mjs';
 import { hashesOf, hashOf } from './record.mjs';
 
 /**
  * @typedef {import('./record.mjs').Copy} Copy
- * @typedef {{ earlier?: Copy, choices: Copy['choices'] }} Request
+ * @typedef {import('./command.mjs').Request} Request
  * @typedef {Map<string, Buffer | string>} Files
  *
  * @typedef {object} Plan  Paths are relative to the sims folder.
  * @property {Files} writes  the new and changed files
  * @property {string[]} removals
+ * @property {Record<string, string>} displaced  the hashes of the files to be replaced that no earlier copy wrote
  * @property {string[]} edited  the files to be replaced or removed that the author has edited
  * @property {string[]} unverified  the ones for which there is no way to tell
  * @property {string[]} kept  the edited lessons that stay
  * @property {Record<string, string | undefined>} hashes  for the new record
  */
 
-/** The folders that lead to a path: ['a', 'a/b'] for "a/b/c". @param {string} path */
-export const parentFolders = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
-
 /**
- * Throws if the copy would overwrite a file that no earlier copy wrote.
+ * Throws if something of the author's is in the way.
  * @type {(target: string, files: Files, request: Request) => Plan}
  */
 export function planCopy(target, files, request) {
-  const { earlier, choices } = request;
+  const { earlier, choices, discardsEdits } = request;
   const hashes = hashesOf(files);
-  const ours = new Set(earlier?.files);
   /** @param {string} path */
   const exists = (path) => lstatSync(join(target, path), { throwIfNoEntry: false });
   /** @param {string} path */
-  const stat = (path) => statSync(join(target, path), { throwIfNoEntry: false });
-  // In this order, a file is reported before the paths below it are looked up.
-  for (const folder of new Set(['', ...[...files.keys()].flatMap(parentFolders)]))
-    if (exists(folder) && !stat(folder)?.isDirectory()) throw clashError(target, [folder], files, request);
+  const read = (path) => readFileSync(join(target, path));
+  const foreign = checkDestination([...files.keys()], request, (path) => hashOf(read(path)) === hashes[path]);
+  const ours = new Set(earlier?.files);
   const present = new Map(
     [...new Set([...ours, ...files.keys()])]
-      .filter((path) => stat(path)?.isFile())
-      .map((path) => [path, readFileSync(join(target, path))]),
+      .filter((path) => statSync(join(target, path), { throwIfNoEntry: false })?.isFile())
+      .map((path) => [path, read(path)]),
   );
   const presentHashes = hashesOf(present);
   /** @param {string} path */
   const differs = (path) => presentHashes[path] !== hashes[path];
   const outdated = [...ours].filter((path) => present.has(path) && differs(path));
-  const clashes = [...files.keys()].filter((path) => exists(path) && differs(path) && !outdated.includes(path));
-  if (clashes.length) throw clashError(target, clashes, files, request);
+  const displaced = Object.fromEntries(foreign.map((path) => [path, presentHashes[path]]));
 
   if (!earlier) {
     const writes = new Map([...files].filter(([path]) => differs(path)));
-    return { writes, removals: [], edited: [], unverified: [], kept: [], hashes };
+    return { writes, removals: [], displaced, edited: [], unverified: [], kept: [], hashes };
   }
 
   /** @param {string} path  an outdated file */
@@ -61,8 +57,13 @@ export function planCopy(target, files, request) {
     outdated.map((path) => [path, stateOf(path, contentOf(path), files.get(path), earlier)]),
   );
   /** @param {string} path */
-  const mayBeEdited = (path) => ['edited', 'unknown'].includes(states[path]);
-  const kept = outdated.filter((path) => choices.keepEdits && isLesson(path) && files.has(path) && mayBeEdited(path));
+  const staysAsItIs = (path) => {
+    if (discardsEdits || !isLesson(path) || !files.has(path) || isPlaceholder(join(target, path))) return false;
+    // The oldest copies have the answers in index.md.
+    if (!choices.extras.includes('answers') && contentOf(path).includes('<details class="answer">')) return false;
+    return ['edited', 'unknown'].includes(states[path]);
+  };
+  const kept = outdated.filter(staysAsItIs);
   const obsolete = outdated.filter((path) => !files.has(path));
   const staying = withTheirAssets(kept, obsolete, present);
   for (const path of staying) hashes[path] = earlier.hashes[path];
@@ -75,24 +76,12 @@ export function planCopy(target, files, request) {
   return {
     writes,
     removals: leaving.filter((path) => !files.has(path)),
+    displaced,
     edited: leaving.filter((path) => states[path] === 'edited'),
     unverified: leaving.filter((path) => ['unknown', 'looks unedited'].includes(states[path])),
     kept,
     hashes,
   };
-}
-
-/** @type {(target: string, paths: string[], files: Files, request: Request) => Error} */
-function clashError(target, paths, files, { earlier, choices }) {
-  const others = paths.length > 1 ? ` and ${paths.length - 1} more` : '';
-  const message = `the copy would overwrite what it didn't write: ${join(target, paths[0])}${others}. Rename what is yours`;
-  const sims = [...files.keys()].filter((path) => path.endsWith('/main.html')).map(posix.dirname);
-  const folders = [...new Set(paths.map((path) => path.split('/')[0]))];
-  const canLeaveOut = folders.length < sims.length && folders.every((folder) => sims.includes(folder));
-  if (!canLeaveOut) return new Error(message);
-  // A first copy has nothing to remove a sim from, unless the command also says what to copy.
-  const options = [...(earlier ? [] : optionsFor(choices)), `--remove=${folders}`];
-  return new Error(`${message}, or leave out ${folders.join(' and ')} by adding ${options.join(' ')}`);
 }
 
 /**

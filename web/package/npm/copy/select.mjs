@@ -6,7 +6,7 @@ import { join, posix } from 'node:path';
 /**
  * @typedef {object} Contents  sims/shared/contents.json, from web/generator/site/contents.mjs
  * @property {Record<string, { fallback?: string }>} languages
- * @property {{ id: string, title: string, iframe: string, links: Record<string, { prev: string, next: string }> }[]} sims
+ * @property {{ id: string, title: string, height: number, iframe: string, links: Record<string, { prev: string, next: string }> }[]} sims
  *   `links` has the HTML with which a neighboring lesson links to the sim's index.html, by language.
  * @property {Record<string, string[]>} files  A copy has a file if it meets all of the file's conditions. A condition is
  *   a sim, a language, one of EXTRAS, "all" (every sim), "translations" (any), or the lessons' format, "markdown" or "html".
@@ -17,7 +17,6 @@ import { join, posix } from 'node:path';
  * @property {string[]} extras
  * @property {boolean} markdown  Whether lesson plans are index.md rather than index.html. A copy never has both, because
  *   MkDocs fails if it finds both, and other site generators fail on the Markdown.
- * @property {boolean} [keepEdits]  whether edited lessons stay in place
  */
 
 /** The sims that chapter 11 of "Selecting the Right Database" specifies, in its order. */
@@ -29,7 +28,13 @@ export const SPECIFIED = [
   'gossip-protocol-spread',
 ];
 export const EXTRAS = ['lessons', 'answers', 'offline'];
-export const EVERYTHING = { sims: ['all'], languages: ['all'], extras: EXTRAS };
+export const ALL_BUT_ANSWERS = { sims: ['all'], languages: ['all'], extras: ['lessons', 'offline'] };
+
+/** A copy of index.html for MkDocs, which builds an index.html of its own from index.md. */
+export const ANSWER_KEY = 'answers.html';
+
+/** The name of web/host/frame.js in a sim's folder. */
+export const FRAME_SCRIPT = 'frame.js';
 
 /** Stands for the site's URL in a lesson's embed code, if the build doesn't know it. */
 export const PLACEHOLDER_URL = 'https://YOUR-SITE/';
@@ -52,6 +57,33 @@ export function chosenSims(contents, { sims }) {
   return chosen.sort((a, b) => rank(a) - rank(b));
 }
 
+/** ['de'] for "sheet.de.html", and [] for an English page. @param {string} name */
+export const languageOf = (name) => /\.([\w-]+)\.html$/.exec(name)?.slice(1) ?? [];
+
+/**
+ * The conditions for the file or subfolder `name` in a sim's folder. `rest` is the path within that subfolder.
+ * @type {(id: string, name: string, rest: string[]) => string[]}
+ */
+export function conditionsOfOwn(id, name, rest) {
+  if (name === 'runs') return ['answers', ...rest.slice(0, -1)]; // the storyboard's pictures, by language
+  if (['main.html', `${id}.png`, `${id}-dark.png`].includes(name)) return [];
+  if (name === 'offline.html') return ['offline'];
+  if (name === FRAME_SCRIPT) return ['markdown'];
+  if (name === 'index.md') return ['lessons', 'markdown'];
+  if (name === ANSWER_KEY) return ['answers', 'markdown'];
+  if (name === 'index.html') return ['answers', 'html'];
+  return [name.startsWith('index.') ? 'answers' : 'lessons', ...languageOf(name)];
+}
+
+/** @type {(choices: Choices, ids: string[], languages: string[]) => Set<string>} */
+export function conditionsMet(choices, ids, languages) {
+  const met = new Set([...choices.sims, ...ids, ...languages, ...choices.extras]);
+  met.add(choices.markdown ? 'markdown' : 'html');
+  if (met.has('answers')) met.add('lessons');
+  if (languages.some((tag) => tag !== 'en')) met.add('translations');
+  return met;
+}
+
 /**
  * Returns the files of a copy, without its record, as a Map from path to content.
  * @param {string} source  the build's sims folder
@@ -65,15 +97,8 @@ export function selectFiles(source, choices, siteUrl = PLACEHOLDER_URL) {
   const allLanguages = [...Object.keys(contents.languages), 'long']; // a pseudo-locale, see web/common/language.ts
   const languages = new Set(['en', ...(choices.languages.includes('all') ? allLanguages : choices.languages)]);
   for (const tag of languages) languages.add(contents.languages[tag]?.fallback ?? 'en');
-  const met = new Set([
-    ...choices.sims,
-    ...sims.map(({ id }) => id),
-    ...languages,
-    ...choices.extras,
-    choices.extras.includes('answers') && 'lessons',
-    languages.size > 1 && 'translations',
-    choices.markdown ? 'markdown' : 'html',
-  ]);
+  const ids = sims.map(({ id }) => id);
+  const met = conditionsMet(choices, ids, [...languages]);
   const paths = new Set(Object.keys(contents.files).filter((path) => contents.files[path].every((c) => met.has(c))));
   const omitted = [...allLanguages, 'offline'].filter((each) => !met.has(each));
   return new Map(
@@ -81,11 +106,25 @@ export function selectFiles(source, choices, siteUrl = PLACEHOLDER_URL) {
       const content = readFileSync(join(source, path));
       const isLinked = /\.(html|md)$/.test(path) && !path.endsWith('/offline.html');
       if (!isLinked) return [path, content];
-      const page = withNeighbors(`${content}`, path, sims).replaceAll(PLACEHOLDER_URL, () => siteUrl);
+      let page = withNeighbors(`${content}`, path, sims).replaceAll(PLACEHOLDER_URL, () => siteUrl);
+      const sim = sims.find(({ id }) => path === `${id}/main.html`);
+      if (sim && choices.markdown) page = forBook(page, sim.height);
       return [path, adaptPage(page, posix.dirname(path), paths, omitted)];
     }),
   );
 }
+
+/**
+ * Adds what a sim's page needs in a book: its height for the MicroSim book tools, and the script that sizes its frame.
+ * @type {(page: string, height: number) => string}
+ */
+const forBook = (page, height) =>
+  page.replace(
+    '</body>',
+    `  <!-- CANVAS_HEIGHT: ${height} -->
+    <script data-cfasync="false" src="${FRAME_SCRIPT}" async fetchpriority="low"></script>
+  </body>`,
+  );
 
 /**
  * Points a lesson's Previous and Next at its neighbors in this copy.
@@ -129,7 +168,7 @@ function adaptPage(page, folder, paths, omitted) {
       .replace(/<a class="home".*?<\/a>/, '')
       .replace(/<a class="next" href="(.*?)">.*?<\/a>/g, unlessDead(''))
       .replace(/ <a href="(offline\.html)">.*?<\/a>/, unlessDead(''))
-      .replace(/(<a class="lesson" href=)"\."(.*?<\/a>)/, has(lessonUrl) ? `$1"${lessonUrl}"$2` : '')
+      .replace(/(<a class="lesson" href=)"\."(.*?<\/a>)/, has('index.html') || has('students.html') ? `$1"${lessonUrl}"$2` : '')
       .replace(/(?<=<template id="next-sim") data-id="(.*?)"/, (attribute, id) =>
         has(id ? `../${id}/main.html` : '../shared/results.html') ? attribute : '',
       )

@@ -1,7 +1,7 @@
 // Finds out what kind of site a folder belongs to, and how its pages reach the sims.
 
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { readBook, SETTINGS_FILES } from './book.mjs';
 
 /**
@@ -25,6 +25,9 @@ const DEEPER = 'add one ../ for each folder below that';
 /** @param {string} path */
 const isFolder = (path) => existsSync(path) && statSync(path).isDirectory();
 
+/** @param {string} folder */
+const isStaticFolder = (folder) => /^(public|static)$/.test(basename(resolve(folder)));
+
 /** The folder and every folder above it, nearest first. @param {string} folder */
 const withAncestors = (folder) =>
   resolve(folder)
@@ -43,7 +46,7 @@ export function describeSite(folder) {
   requireFolder(folder);
   const book = findBook(folder);
   if (book) return { ...describeBook(folder, book), markdownWarning: markdownWarning(book) };
-  if (/^(public|static)$/.test(basename(resolve(folder)))) {
+  if (isStaticFolder(folder)) {
     const advice = "Paste an iframe into any page. If your site's URL has a path, put it before /sims/.";
     return { usesMarkdown: false, forms: [{ prefix: '/', advice }] };
   }
@@ -76,8 +79,31 @@ function requireFolder(folder) {
   throw new Error(`there is no folder "${folder}"; ${choice}create it first if the name is right`);
 }
 
+/** Follows symbolic links, as far as the path exists. @type {(path: string) => string} */
+const realPath = (path) =>
+  existsSync(path) ? realpathSync(path) : join(realPath(dirname(resolve(path))), basename(resolve(path)));
+
+/** @type {(folder: string, path: string) => boolean} */
+function contains(folder, path) {
+  const route = relative(folder, path);
+  return route.split(sep)[0] !== '..' && !isAbsolute(route);
+}
+
 /** @type {(book: Book, folder: string) => boolean} */
-const publishes = ({ docs }, folder) => relative(docs, folder).split(sep)[0] !== '..';
+const publishes = ({ docs }, folder) => contains(docs, folder);
+
+/**
+ * Whether `path` would be published, by the site whose static files are in `folder` or by another one.
+ * @type {(path: string, folder: string) => boolean}
+ */
+export function isPublished(path, folder) {
+  const real = realPath(path);
+  if (contains(realPath(folder), real)) return true;
+  return withAncestors(real).some((each) => {
+    const book = readBook(each);
+    return isStaticFolder(each) || (book && publishes(book, real));
+  });
+}
 
 /**
  * The book that publishes the folder, or else one whose settings are in it or beside it.
@@ -104,6 +130,12 @@ function describeBook(folder, book) {
   }
   const subfolder = encodeURI(relative(docs, folder).replaceAll(sep, '/')).replace(/.$/, '$&/');
   const url = book.url && book.url + subfolder;
+  if (book.root) {
+    const advice = book.url
+      ? 'Paste an iframe into any page of your book.'
+      : `Paste an iframe into any page of your book. If its URL has a path, first set site_url in ${file} and run the command again.`;
+    return { usesMarkdown, url, forms: [{ prefix: book.root + subfolder, advice }] };
+  }
   const [nested, flat] = [relativeToDirectoryUrl(docs, subfolder), relativeToFile(docs, subfolder)];
   if (typeof hasDirectoryUrls === 'boolean') return { usesMarkdown, url, forms: [hasDirectoryUrls ? nested : flat] };
   const forms = [

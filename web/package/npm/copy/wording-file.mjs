@@ -1,10 +1,12 @@
 // Reads sims/wording.json, in which an author rewords the sims (docs/embed.md).
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { createScanner } from 'jsonc-parser';
 import { decodeText } from '../../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../../common/json.mjs';
 import { findName, unknownName } from './arguments.mjs';
+import { checkJsonDepth, readLimited } from './limits.mjs';
 
 /**
  * @typedef {import('./arguments.mjs').Known} Known
@@ -28,7 +30,7 @@ export function readWording(folder, known) {
     return { sections: [], warnings };
   }
   try {
-    const { text, problem } = decodeText(readFileSync(file));
+    const { text, problem } = decodeText(readLimited(file));
     return {
       sections: parseSections(text, known),
       warnings: problem ? [`Warning: ${file} ${problem}. Save it as UTF-8.`] : [],
@@ -53,12 +55,21 @@ const misplacedFiles = (folder) =>
  * @param {string} text
  */
 function toStrictJson(text) {
-  /** @type {(match: string, string?: string) => string} */
-  const blank = (match, string) => string ?? match.replace(/[^\n]/g, ' ');
-  return text
-    .replace(/\r\n?/g, '\n')
-    .replace(/("(?:[^"\\\n]|\\.)*")|\/\/.*|\/\*[\s\S]*?\*\/|[\s\u200b]/g, blank)
-    .replace(/("(?:[^"\\\n]|\\.)*")|,(?=\s*\})/g, blank);
+  const source = text.replace(/\r\n?/g, '\n');
+  const scanner = createScanner(source);
+  const tokens = [];
+  let previous = 0; // the last token that isn't blank
+  while (scanner.getPosition() < source.length) {
+    scanner.scan();
+    const token = source.slice(scanner.getTokenOffset(), scanner.getPosition());
+    if (/^\/[/*]|^[\s\u200b]+$/.test(token)) {
+      tokens.push(token.replace(/[^\n]/g, ' '));
+      continue;
+    }
+    if (token === '}' && tokens[previous] === ',') tokens[previous] = ' ';
+    previous = tokens.push(token) - 1;
+  }
+  return tokens.join('');
 }
 
 /**
@@ -71,6 +82,7 @@ const isObject = (value) => typeof value === 'object' && value !== null && !Arra
 function parseSections(text, known) {
   const json = toStrictJson(text);
   if (!json.trim()) return [];
+  checkJsonDepth(json);
   const sections = parseJson(json);
   if (!isObject(sections)) throw new Error(`it must be an object, as in ${EXAMPLE}`);
   const repeated = repeatedKeys(json).find(({ values }) => new Set(values).size !== 1);

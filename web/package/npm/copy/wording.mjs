@@ -1,43 +1,67 @@
 // Turns an author's wording into translation tables, and puts them into the pages of the sims that it changes. Other
-// pages stay as they are. web/common/words.ts lays these tables over the language's own.
+// sims stay as they are. web/common/words.ts lays these tables over the language's own.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { translationError } from '../../../generator/i18n/translations.mjs';
 import { simplified } from './arguments.mjs';
+import { isLesson } from './lessons.mjs';
+import { languageOf } from './select.mjs';
+import { sectionId } from './wording-targets.mjs';
 
 /**
  * @typedef {import('./wording-file.mjs').Section} Section
+ * @typedef {import('./wording-targets.mjs').Target} Target
  * @typedef {{ table: string, key: string, english: string, current: string, reworded?: string }} Text
  *   `current` is our text in the section's language.
  */
 
 const MAX_SUGGESTIONS = 3;
+/** Each search reads every text. */
+const MAX_SEARCHES = 20;
 
 /**
- * Changes the pages in `files`. Returns a line for the author about each change and each problem.
+ * Changes the pages in `files`. Returns a line for the author about each change and each problem, and what each entry
+ * applies to.
  * @param {Map<string, Buffer | string>} files
  * @param {Section[]} sections
- * @param {{ source: string, ids: string[] }} copy  the build's sims folder, and the copy's sims
- * @returns {string[]}
+ * @param {{ source: string, ids: string[], earlier: Target[] }} copy  the build's sims folder, and the copy's sims
+ * @returns {{ notes: string[], targets: Target[], labels: Map<string, string[]> }}
+ *   `labels` has our words that were replaced, by the path of each lesson.
  */
-export function applyWording(files, sections, { source, ids }) {
+export function applyWording(files, sections, { source, ids, earlier }) {
   const changes = new Set();
   const notes = [];
+  const labels = new Map();
+  const targets = new Map(earlier.map((target) => [`${target.section} ${target.name}`, target]));
+  let searches = 0;
   for (const language of new Set(sections.map((section) => section.language))) {
     const hasLanguage = language === 'en' || files.has(`shared/languages/${language}/shared.json`);
     const textsBySim = new Map(hasLanguage ? ids.map((id) => [id, readTexts(source, id, language)]) : []);
     const inLanguage = sections.filter((section) => section.language === language);
     inLanguage.sort((a, b) => Number(b.sim === 'all') - Number(a.sim === 'all')); // so that a sim's own section wins
-    for (const { name, sim, entries } of inLanguage) {
-      const texts = [...textsBySim].flatMap(([id, own]) => (sim === 'all' || sim === id ? own : []));
+    for (const section of inLanguage) {
+      const texts = [...textsBySim].flatMap(([id, own]) => (section.sim === 'all' || section.sim === id ? own : []));
       if (!texts.length) {
-        notes.push(`Skipped "${name}", which isn't in this copy.`);
+        notes.push(`Skipped "${section.name}", which isn't in this copy.`);
         continue;
       }
-      for (const [key, sentence] of entries) {
-        const problem = reword(texts, key, sentence);
-        if (problem) notes.push(`Skipped "${key}" in "${name}": ${problem}`);
+      const find = finderOf(texts);
+      for (const [name, sentence] of section.entries) {
+        const entry = `${sectionId(section)} ${name}`;
+        const matches = find(name, targets.get(entry));
+        const skipped = `Skipped "${name}" in "${section.name}"`;
+        if (!matches.length) {
+          const wasOurs = targets.get(entry)?.keys.length;
+          const why = wasOurs ? 'this release no longer has that text' : 'there is no such text or key';
+          notes.push(`${skipped}: ${why}.${++searches <= MAX_SEARCHES ? suggestions(texts, name) : ''}`);
+          continue;
+        }
+        const keys = [...new Set(matches.map(fullKey))];
+        const english = [...new Set(matches.map((text) => text.english))];
+        targets.set(entry, { section: sectionId(section), name, keys, texts: english });
+        const problem = reword(matches, sentence);
+        if (problem) notes.push(`${skipped}: ${problem}`);
       }
     }
     for (const [id, texts] of textsBySim) {
@@ -45,9 +69,48 @@ export function applyWording(files, sections, { source, ids }) {
       const changed = texts.filter(({ reworded }) => reworded);
       for (const { current, reworded } of changed) changes.add(`"${current}" -> "${reworded}"`);
       addToPages(files, id, language, changed);
+      const replacements = new Map(changed.map(({ current, reworded = '' }) => [current, reworded]));
+      for (const path of lessonsOf(files, id, language)) {
+        files.set(path, rewordLesson(`${files.get(path)}`, replacements));
+        labels.set(path, [...replacements.keys()]);
+      }
     }
   }
-  return [...changes, ...new Set(notes)];
+  const entries = sections.flatMap((section) => section.entries.map(([name]) => `${sectionId(section)} ${name}`));
+  return {
+    notes: [...changes, ...new Set(notes)],
+    targets: entries.flatMap((entry) => targets.get(entry) ?? []).filter(({ keys }) => keys.length),
+    labels,
+  };
+}
+
+/** @type {(files: Map<string, unknown>, id: string, language: string) => string[]} */
+const lessonsOf = (files, id, language) =>
+  [...files.keys()]
+    .filter((path) => path.startsWith(`${id}/`) && isLesson(path) && !path.endsWith('.json'))
+    .filter((path) => (languageOf(path)[0] ?? 'en') === language);
+
+/** Where a lesson names something on the screen: a whole element, or words in bold or in quotation marks. */
+const MENTION =
+  /(?<=<(?:strong|span|td|h1)\b[^<>]*>)[^<>]+(?=<)|(?<=\*\*)[^*\n]+(?=\*\*)|(?<=[“„«])[^“”»<\n]+(?=[“”»])/g;
+
+/** @type {(lesson: string, replacements: Map<string, string>) => string} */
+function rewordLesson(lesson, replacements) {
+  /** @param {string} html */
+  const decoded = (html) => html.replaceAll('&#39;', "'").replaceAll('&amp;', '&').replaceAll('\u00a0', ' ');
+  // Character references are plain text in both HTML and Markdown.
+  /** @param {string} text */
+  const escaped = (text) => text.replace(/[&<>"*_`[\]\\|{}\n]/g, (character) => `&#${character.charCodeAt(0)};`);
+  /** @param {string} mention */
+  const reworded = (mention) => {
+    const replacement = replacements.get(decoded(mention));
+    return replacement ? escaped(replacement) : mention;
+  };
+  // The odd parts are scripts and front matter, where a character reference would show.
+  return lesson
+    .split(/(<script.*?<\/script>|^---\n.*?\n---\n)/s)
+    .map((part, i) => (i % 2 ? part : part.replace(MENTION, reworded)))
+    .join('');
 }
 
 /**
@@ -79,17 +142,42 @@ const asTyped = (text) =>
     .replace(/\s+/g, ' ')
     .trim();
 
+/** @param {Text} text */
+const fullKey = ({ table, key }) => `${table}:${key}`;
+
+/** @type {(texts: Text[], namesOf: (text: Text) => string[]) => (name: string) => Text[]} */
+function indexBy(texts, namesOf) {
+  /** @type {Map<string, Text[]>} */
+  const index = new Map();
+  for (const text of texts) for (const name of namesOf(text)) index.set(name, [...(index.get(name) ?? []), text]);
+  return (name) => index.get(name) ?? [];
+}
+
 /**
- * Rewords the texts whose key is `name`, or else those that read like it. Returns why it can't, or ''.
- * @type {(texts: Text[], name: string, sentence: string) => string}
+ * Returns a function that finds an entry's texts: those whose key is `name`, or else those that read like it or that it
+ * changed before. If their keys have been renamed, it goes by their English.
+ * @type {(texts: Text[]) => (name: string, earlier?: Target) => Text[]}
  */
-function reword(texts, name, sentence) {
-  const wanted = asTyped(name);
-  const byKey = texts.filter(({ key }) => key === wanted);
-  /** @param {Text} text */
-  const readsLikeName = ({ english, current }) => [english, current].map(asTyped).includes(wanted);
-  const matches = byKey.length ? byKey : texts.filter(readsLikeName);
-  if (!matches.length) return `there is no such text or key.${suggestions(texts, name)}`;
+function finderOf(texts) {
+  const byKey = indexBy(texts, ({ key }) => [key]);
+  const byFullKey = indexBy(texts, (text) => [fullKey(text)]);
+  const byWords = indexBy(texts, ({ english, current }) => [english, current].map(asTyped));
+  return (name, earlier) => {
+    const { keys = [], texts: english = [] } = earlier ?? {};
+    const candidates = [
+      byKey(asTyped(name)),
+      [...byWords(asTyped(name)), ...keys.flatMap(byFullKey)],
+      english.map(asTyped).flatMap(byWords),
+    ];
+    return candidates.find((matches) => matches.length) ?? [];
+  };
+}
+
+/**
+ * Returns why it can't reword the texts, or ''.
+ * @type {(matches: Text[], sentence: string) => string}
+ */
+function reword(matches, sentence) {
   if (!sentence.trim()) return 'the new text is empty.';
   if (/(?!\n)\p{Cc}/u.test(sentence)) return 'the new text has a control character. For a backslash, write \\\\.';
   const error = matches.map(({ english }) => translationError(sentence, english)).find(Boolean);
@@ -99,7 +187,8 @@ function reword(texts, name, sentence) {
 }
 
 /** The runs of three letters in a text. @param {string} text */
-const trigramsOf = (text) => new Set([...simplified(text).matchAll(/(?=(...))/gu)].map(([, trigram]) => trigram));
+const trigramsOf = (text) =>
+  new Set([...simplified(text.slice(0, 500)).matchAll(/(?=(...))/gu)].map(([, trigram]) => trigram));
 
 /**
  * Lists the shortest of the texts that contain most of `name`.

@@ -17,7 +17,7 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { parentFolders } from './plan.mjs';
+import { parentFolders } from './destination.mjs';
 import { RECORD, recordOf } from './record.mjs';
 import { projectAbove } from './site.mjs';
 
@@ -55,8 +55,8 @@ export function saveFiles(target, paths, backup) {
   }
 }
 
-/** @type {(target: string, plan: import('./plan.mjs').Plan, request: import('./command.mjs').Request) => void} */
-export function writeCopy(target, { writes, removals, hashes }, { choices, earlier }) {
+/** @type {(target: string, plan: import('./plan.mjs').Plan, request: import('./command.mjs').Request, wording: import('./wording-targets.mjs').Target[]) => void} */
+export function writeCopy(target, { writes, removals, displaced, hashes }, { choices, earlier }, wording) {
   const at = (path) => join(target, path);
   const paths = [...Object.keys(hashes), ...removals];
   // An early release copied the permissions of the installed package, which may be read-only.
@@ -66,16 +66,17 @@ export function writeCopy(target, { writes, removals, hashes }, { choices, earli
   }
   // Until the end, each file may be the old one or the new one.
   const eitherHash = (path) => {
+    if (displaced[path]) return `${displaced[path]} ${hashes[path]}`;
     if (!earlier?.files.includes(path)) return hashes[path];
     return earlier.hashes[path] && `${earlier.hashes[path]} ${hashes[path] ?? ''}`;
   };
-  writeWhole(at(RECORD), recordOf(choices, Object.fromEntries(paths.map((path) => [path, eitherHash(path)]))));
+  writeWhole(at(RECORD), recordOf(choices, Object.fromEntries(paths.map((path) => [path, eitherHash(path)])), wording));
   for (const [path, content] of writes) writeWhole(at(path), content);
   for (const path of removals) rmSync(at(path));
   for (const folder of [...new Set(removals.flatMap(parentFolders))].sort().reverse()) {
     if (lstatSync(at(folder)).isDirectory() && !readdirSync(at(folder)).length) rmdirSync(at(folder));
   }
-  writeWhole(at(RECORD), recordOf(choices, hashes));
+  writeWhole(at(RECORD), recordOf(choices, hashes, wording));
 }
 
 /**

@@ -1,0 +1,82 @@
+// Parses a book's settings file, in YAML or TOML.
+
+import { parse as parseToml, TomlError } from 'smol-toml';
+import { isCollection, parseDocument, visit } from 'yaml';
+import { decodeText, lineAt } from '../../../common/decode.mjs';
+import { LimitError, MAX_DEPTH, nestedTooDeeply, readLimited } from './limits.mjs';
+
+/**
+ * @typedef {Record<string, any>} Settings
+ * @typedef {{ settings: Settings, problem?: string }} Parsed  After a syntax error, it has whatever could be read.
+ */
+
+/** A value with the tag !ENV, which MkDocs takes from the first of some environment variables that is set. */
+export class FromEnvironment {
+  /** @param {any} written  a variable's name, or a list of names that ends with a default */
+  constructor(written) {
+    /** @type {string[]} */
+    this.names = [written].flat();
+    const fallback = this.names.length > 1 ? this.names.pop() : null;
+    /** The value in this process, which needn't be the value when the book is built. */
+    this.value = this.names.map((name) => process.env[name]).find((each) => each !== undefined) ?? fallback;
+  }
+}
+
+/** @type {(value: any) => boolean} */
+export const isMapping = (value) =>
+  typeof value === 'object' && value !== null && [Object, undefined].includes(value.constructor);
+
+/**
+ * As in MkDocs, "yes" and "off" are Booleans, and a key may repeat. Other tags, such as !!python/name, are ignored.
+ * @type {import('yaml').ParseOptions & import('yaml').DocumentOptions & import('yaml').SchemaOptions}
+ */
+const YAML_OPTIONS = {
+  version: '1.1',
+  uniqueKeys: false,
+  logLevel: 'error',
+  prettyErrors: false,
+  customTags: [
+    { tag: '!ENV', resolve: (name) => new FromEnvironment(name) },
+    { tag: '!ENV', collection: 'seq', resolve: (names) => new FromEnvironment(names.toJSON()) },
+  ],
+};
+
+/** @type {(text: string) => Parsed} */
+function readYaml(text) {
+  const document = parseDocument(text, YAML_OPTIONS);
+  visit(document, {
+    Collection(_key, _node, ancestors) {
+      if (ancestors.filter(isCollection).length >= MAX_DEPTH) throw nestedTooDeeply();
+    },
+  });
+  const [error] = document.errors;
+  return {
+    settings: document.toJS({ maxAliasCount: 10_000 }) ?? {},
+    problem: error && `line ${lineAt(text, error.pos[0])}: ${error.message}`,
+  };
+}
+
+/** @type {(text: string) => Parsed} */
+function readToml(text) {
+  try {
+    const settings = parseToml(text, { maxDepth: MAX_DEPTH });
+    return { settings: /** @type {Settings} */ (settings.project ?? settings) };
+  } catch (error) {
+    if (error instanceof TomlError && error.message.includes('excessively nested')) throw nestedTooDeeply();
+    throw error;
+  }
+}
+
+/**
+ * Throws only if the file exceeds a limit.
+ * @type {(file: string) => Parsed}
+ */
+export function parseSettings(file) {
+  try {
+    const { text } = decodeText(readLimited(file));
+    return file.endsWith('.toml') ? readToml(text) : readYaml(text);
+  } catch (error) {
+    if (error instanceof LimitError) throw new LimitError(`${file} can't be used: ${error.message}`);
+    return { settings: {}, problem: error.message.split('\n')[0] };
+  }
+}
