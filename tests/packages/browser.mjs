@@ -14,8 +14,8 @@ after(() => browser.close());
 export const SITE = 'http://site.test';
 
 /** A page of a site with the files in `folder`; `html` is another page of that site. */
-export async function pageOf(folder, html = '') {
-  const page = await browser.newPage({ viewport: { width: 1000, height: 900 } });
+export async function pageOf(folder, html = '', device = {}) {
+  const page = await browser.newPage({ viewport: { width: 1000, height: 900 }, ...device });
   await page.route(`${SITE}/**`, (route) => {
     const { pathname } = new URL(route.request().url());
     const path = join(folder, decodeURIComponent(pathname).replace(/\/$/, '/index.html'));

@@ -12,35 +12,52 @@ const book = newTextbook();
 const iframes = book.copy('--sims=specified').match(/<iframe .*/g);
 book.write(CHAPTER, [book.read(CHAPTER), ...iframes].join('\n\n'));
 book.write('../part/one/two/deep.md', iframes[0]);
-book.write('../index.md', iframes[0].replace('<iframe', '<iframe data-height="642"'));
+const withHeight = (i, attributes) => iframes[i].replace('height="642px"', attributes);
+book.write(
+  '../index.md',
+  [
+    withHeight(0, 'height="450px"'),
+    withHeight(1, 'height="700"'),
+    withHeight(2, 'height="642px" data-height="642"'),
+  ].join('\n\n'),
+);
 run('mkdocs', ['build', '--quiet', '--strict', '--site-dir', 'server/databases'], { cwd: book.cwd });
 
-const page = await pageOf(join(book.cwd, 'server'));
-const open = (path) => page.goto(`${SITE}/databases/${path}index.html`);
+const PHONE = {
+  viewport: { width: 390, height: 664 },
+  screen: { width: 390, height: 844 },
+  isMobile: true,
+  hasTouch: true,
+};
+const [page, phone] = await Promise.all([{}, PHONE].map((device) => pageOf(join(book.cwd, 'server'), '', device)));
 
-async function scrollTo(id) {
-  await page.locator(`iframe[src*="${id}"]`).scrollIntoViewIfNeeded();
-  return simIn(page, id);
+async function scrollTo(reader, id) {
+  await reader.locator(`iframe[src*="${id}"]`).scrollIntoViewIfNeeded();
+  return simIn(reader, id);
 }
 
-const hidesNothing = (sim) =>
-  sim.waitForFunction(() => document.querySelector('.layout').getBoundingClientRect().bottom <= innerHeight + 1);
+/** Waits until the whole sim fits on the screen, below the book's header. */
+const fitsWindow = (sim) =>
+  sim.waitForFunction(() => {
+    const room = parent.innerHeight - parent.document.querySelector('.md-header').offsetHeight;
+    return innerHeight <= room && document.querySelector('.layout').getBoundingClientRect().bottom <= innerHeight + 1;
+  });
 
-test('on a phone, each frame in the chapter grows until it hides nothing, and shrinks back in a wider window', async () => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  await open('chapters/11-scaling/');
-  for (const id of SPECIFIED) await hidesNothing(await scrollTo(id));
-  await page.setViewportSize({ width: 1200, height: 800 });
-  for (const id of SPECIFIED) await (await scrollTo(id)).waitForFunction(() => innerHeight === 642);
+test("at any depth, a pasted iframe fits a phone's screen with all of its controls", async () => {
+  await phone.goto(`${SITE}/databases/chapters/11-scaling/`);
+  for (const id of SPECIFIED) await fitsWindow(await scrollTo(phone, id));
+  await phone.goto(`${SITE}/databases/part/one/two/deep/`);
+  await fitsWindow(await scrollTo(phone, SPECIFIED[0]));
 });
 
-test('the same iframe works at other depths, and keeps its height if it has a data-height', async () => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  await open('part/one/two/deep/');
-  await hidesNothing(await scrollTo(SPECIFIED[0]));
-  await open('');
-  const sim = await scrollTo(SPECIFIED[0]);
-  assert.equal(await sim.evaluate(() => microsim.ready.then(() => innerHeight)), 642);
+test("a frame from the book's tools gets the sim's height and follows the window, but an author's height stays", async () => {
+  await page.goto(`${SITE}/databases/`);
+  const sims = [];
+  for (const id of SPECIFIED.slice(0, 3)) sims.push(await scrollTo(page, id));
+  await sims[0].waitForFunction(() => innerHeight === 640);
+  await page.setViewportSize({ width: 1000, height: 600 });
+  await fitsWindow(sims[0]);
+  assert.deepEqual(await Promise.all(sims.slice(1).map((sim) => sim.evaluate(() => innerHeight))), [700, 642]);
 });
 
 test("a lesson is in the book's search, and its link opens an activity's experiment", async () => {

@@ -1,8 +1,8 @@
-// Keeps a sim's controls in view in a book that doesn't load sims/shared/embed.js.
+// Sizes a sim's iframe in a book that doesn't load sims/shared/embed.js.
 //
-// An iframe's height is fixed, but on a phone the controls wrap onto more lines, and the last ones would end up below
-// its edge. This script runs inside the frame and makes it as tall as they need. It never makes a frame shorter than
-// its author did. It leaves a frame alone if that has a data-height, or is on another origin.
+// No fixed height suits every reader: the one for a desktop puts the buttons below the edge of a phone's screen. The sim
+// works out the height that it needs and sends it to its host page. This script runs inside the frame, and acts on that
+// message in the host's place. It leaves a frame alone if the author chose its height, or if it is on another origin.
 //
 // The copy command puts it into each sim's folder in an MkDocs book, and replaces it on every upgrade.
 
@@ -10,45 +10,52 @@
   // The MicroSim book tools read the sim's height from this line.
   const canvasHeight = 0;
 
-  // The height that those tools give a new iframe, whichever sim it shows.
-  const STOCK_HEIGHT = '450px';
+  // The heights that no author chose: ours, and the one that those tools give a new iframe, whichever sim it shows.
+  const STOCK_HEIGHTS = [canvasHeight + 2, 450];
 
   const frame = /** @type {HTMLIFrameElement | null} */ (window.frameElement);
-  const layout = document.querySelector('.layout');
-  if (!frame || !layout || frame.hasAttribute('data-height')) return;
+  if (!frame || frame.hasAttribute('data-height') || frame.style.height) return;
+  if (!STOCK_HEIGHTS.includes(parseInt(frame.height, 10))) return;
+
+  const host = parent;
 
   /** embed.js sizes the frames itself, and may load after this script. */
-  const hostSizesFrames = () => Boolean(parent.customElements.get('micro-sim'));
+  const hasEmbedScript = () => Boolean(host.customElements.get('micro-sim'));
 
-  /** Settings and full screen make do with whatever room there is. */
-  const isCovered = () => Boolean(document.fullscreenElement) || layout.matches('.settings-open');
+  /** The sim accepts messages only from its host page. @param {object} data */
+  const tellSim = (data) => dispatchEvent(new MessageEvent('message', { source: host, data }));
 
-  /** @param {number} height  the room that the sim should get, inside the frame's border */
-  const growTo = (height) => {
-    if (height <= innerHeight) return;
-    const hasBorderBox = parent.getComputedStyle(frame).boxSizing === 'border-box';
-    const border = hasBorderBox ? frame.offsetHeight - innerHeight : 0;
-    frame.style.minHeight = `${height + border}px`;
+  /** Lets a figure ask for a height that fits the window. A host that is itself in a frame may grow with its content. */
+  const sendWindowHeight = () => {
+    if (host === top) tellSim({ type: 'microsim-window', height: host.innerHeight });
   };
 
-  const fit = () => {
-    if (isCovered()) return;
-    // Start from the author's height, so that the frame shrinks back when the phone is turned sideways.
-    frame.style.removeProperty('min-height');
-    if (hostSizesFrames()) return;
-    if (frame.getAttribute('height') === STOCK_HEIGHT) growTo(canvasHeight);
-    // The layout is taller than the frame only once the scene can't shrink any further.
-    growTo(Math.ceil(layout.getBoundingClientRect().height - 0.5));
+  /** @param {number} height  the room that the sim gets, inside the frame's border */
+  const resize = (height) => {
+    const hasBorderBox = host.getComputedStyle(frame).boxSizing === 'border-box';
+    const border = hasBorderBox ? frame.offsetHeight - frame.clientHeight : 0;
+    frame.style.height = `${height + border}px`;
   };
 
-  // Resizing the frame from within the observer would be reported as a loop.
-  const observer = new ResizeObserver(() => requestAnimationFrame(fit));
-  observer.observe(layout);
+  /** @param {MessageEvent} event */
+  const onMessage = ({ source, data }) => {
+    const hasHeight = /^microsim-(resize|reply)$/.test(data?.type) && data.height > 0;
+    if (source !== window || !hasHeight || hasEmbedScript()) return;
+    resize(data.height);
+    sendWindowHeight();
+  };
 
-  // While the frame is held at a greater height, the layout can't reveal that it needs less. The scene grows instead.
-  const stage = document.querySelector('.stage');
-  if (stage) observer.observe(stage);
+  host.addEventListener('message', onMessage);
+  host.addEventListener('resize', sendWindowHeight);
 
-  // A link may open another page in the frame.
-  addEventListener('pagehide', () => frame.style.removeProperty('min-height'));
+  // The host page outlives this one, for example if a link opens another run in the frame.
+  addEventListener('pagehide', ({ persisted }) => {
+    if (persisted) return;
+    host.removeEventListener('message', onMessage);
+    host.removeEventListener('resize', sendWindowHeight);
+    if (!hasEmbedScript()) frame.style.removeProperty('height');
+  });
+
+  // The sim may have sent its height before this script loaded.
+  if (!hasEmbedScript()) tellSim({ type: 'microsim', op: 'size' });
 })();

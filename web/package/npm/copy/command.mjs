@@ -6,6 +6,7 @@ import { parseArguments } from './arguments.mjs';
 import { choose, difference, intendedChoices, optionsToRestore } from './choices.mjs';
 import { checkDestination, expectedPaths } from './destination.mjs';
 import { findEarlierCopy } from './earlier.mjs';
+import { isLesson } from './lessons.mjs';
 import { isPlaceholder } from './placeholders.mjs';
 import { planCopy } from './plan.mjs';
 import { RECORD } from './record.mjs';
@@ -122,7 +123,10 @@ function findReplaceableCopy(folder, site, { mayDowngrade }, known) {
   return earlier;
 }
 
-/** Lesson plans in HTML stay so, because the author may have edited them. @type {(site: Request['site'], earlier: Request['earlier']) => boolean} */
+/**
+ * Lesson plans in HTML stay so, because the author may have edited them.
+ * @type {(site: Request['site'], earlier: Request['earlier']) => boolean}
+ */
 function usesMarkdown(site, earlier) {
   if (earlier?.choices.markdown) return true;
   return site.usesMarkdown && !earlier?.choices.extras.includes('answers');
@@ -172,21 +176,31 @@ export function checkBeforeBuilding(request, known) {
 export function copy(source, request) {
   const { keys } = request;
   const outcome = prepare(source, request);
-  // Git ignores the keys, because a book's repository is often public.
-  const keysOutcome = keys && prepare(source, keys, [['.gitignore', '*\n']]);
+  const keysOutcome = keys && prepare(source, keys, makePrivate);
   const paragraphs = [report(request, carryOut(request, outcome))];
   if (keys && keysOutcome) paragraphs.push(reportKeys(keys, carryOut(keys, keysOutcome)));
   return paragraphs.join('\n\n');
 }
 
-/** @type {(source: string, request: Request, moreFiles?: [string, string][]) => Omit<import('./report.mjs').Outcome, 'backup'>} */
-function prepare(source, request, moreFiles = []) {
+/** Adapts a copy to a teacher's own disk. @param {import('./plan.mjs').Files} files */
+function makePrivate(files) {
+  for (const [path, content] of files) {
+    if (!isLesson(path)) continue;
+    // Only the offline page can run without a server.
+    files.set(path, `${content}`.replace(/(?<= (?:href|src)=")main\.html/g, 'offline.html'));
+  }
+  files.set('.gitignore', '*\n'); // a book's repository is often public
+}
+
+/** @type {(source: string, request: Request, adapt?: typeof makePrivate) => Omit<import('./report.mjs').Outcome, 'backup'>} */
+function prepare(source, request, adapt) {
   const { folder, site, choices, sections, earlier } = request;
   const target = join(folder, 'sims');
   if (existsSync(target) && realpathSync(target) === realpathSync(source))
     throw new Error(`${target} is the folder that the sims are copied from; choose another`);
   const sims = chosenSims(readContents(source), choices);
-  const files = new Map([...selectFiles(source, choices, site.url), ...moreFiles]);
+  const files = selectFiles(source, choices, site.url);
+  adapt?.(files);
   const ids = sims.map(({ id }) => id);
   const wording = applyWording(files, sections, { source, ids, earlier: earlierTargets(target, earlier, sections) });
   return { target, sims, files, wording, plan: planCopy(target, files, request) };

@@ -54,7 +54,7 @@ export function reportKeys(request, outcome) {
 
 /** In an MkDocs book, each sim has a script that does this. @param {string} prefix */
 const sizingScript = (prefix) => [
-  'Also paste this once into that page or your layout. It makes the frames taller on a phone.',
+  "Also paste this once into that page or your layout. It fits the frames to a phone's screen.",
   `<script src="${prefix}sims/shared/embed.js" defer></script>`,
 ];
 

@@ -168,7 +168,10 @@ function adaptPage(page, folder, paths, omitted) {
       .replace(/<a class="home".*?<\/a>/, '')
       .replace(/<a class="next" href="(.*?)">.*?<\/a>/g, unlessDead(''))
       .replace(/ <a href="(offline\.html)">.*?<\/a>/, unlessDead(''))
-      .replace(/(<a class="lesson" href=)"\."(.*?<\/a>)/, has('index.html') || has('students.html') ? `$1"${lessonUrl}"$2` : '')
+      .replace(
+        /(<a class="lesson" href=)"\."(.*?<\/a>)/,
+        has('index.html') || has('students.html') ? `$1"${lessonUrl}"$2` : '',
+      )
       .replace(/(?<=<template id="next-sim") data-id="(.*?)"/, (attribute, id) =>
         has(id ? `../${id}/main.html` : '../shared/results.html') ? attribute : '',
       )

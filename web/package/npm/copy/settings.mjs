@@ -1,7 +1,7 @@
 // Parses a book's settings file, in YAML or TOML.
 
 import { parse as parseToml, TomlError } from 'smol-toml';
-import { isCollection, parseDocument, visit } from 'yaml';
+import { CST, Lexer, parseDocument, Parser } from 'yaml';
 import { decodeText, lineAt } from '../../../common/decode.mjs';
 import { LimitError, MAX_DEPTH, nestedTooDeeply, readLimited } from './limits.mjs';
 
@@ -36,19 +36,24 @@ const YAML_OPTIONS = {
   logLevel: 'error',
   prettyErrors: false,
   customTags: [
-    { tag: '!ENV', resolve: (name) => new FromEnvironment(name) },
+    { tag: '!ENV', resolve: (/** @type {string} */ name) => new FromEnvironment(name) },
     { tag: '!ENV', collection: 'seq', resolve: (names) => new FromEnvironment(names.toJSON()) },
   ],
 };
 
+/** Stops at the limit, whereas parseDocument() would read on for seconds. @param {string} text */
+function checkYamlDepth(text) {
+  const parser = new Parser();
+  for (const lexeme of new Lexer().lex(text)) {
+    Array.from(parser.next(lexeme));
+    if (parser.stack.filter(CST.isCollection).length > MAX_DEPTH) throw nestedTooDeeply();
+  }
+}
+
 /** @type {(text: string) => Parsed} */
 function readYaml(text) {
+  checkYamlDepth(text);
   const document = parseDocument(text, YAML_OPTIONS);
-  visit(document, {
-    Collection(_key, _node, ancestors) {
-      if (ancestors.filter(isCollection).length >= MAX_DEPTH) throw nestedTooDeeply();
-    },
-  });
   const [error] = document.errors;
   return {
     settings: document.toJS({ maxAliasCount: 10_000 }) ?? {},
