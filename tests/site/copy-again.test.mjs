@@ -294,7 +294,7 @@ test('a record that exceeds a limit is refused, with the limit', () => {
   const site = newBook();
   for (const [record, limit] of [
     [' '.repeat(1e7 + 1), /limit of 10 MB/],
-    ['['.repeat(1e5), /limit of 50 levels/],
+    ['['.repeat(1e5), /more than 32 levels/],
   ]) {
     site.write(RECORD, record);
     assert.match(site.attempt('docs').stderr, limit);
@@ -308,7 +308,7 @@ test('a mistake in the wording is named', () => {
     ['{"paxos": {"title": "{n}"}}', 0, /"title" .* has no value \{n\}/],
     ['{"de/paxos": {"title": "a"}}', 0, /"de\/paxos", which isn't in this copy/],
     [' '.repeat(1e6 + 1), 1, /wording\.json .* limit of 1 MB/],
-    ['{"a":'.repeat(1e5), 1, /limit of 50 levels/],
+    ['{"a":'.repeat(1e5), 1, /more than 32 levels/],
     ['{"raft": {}}', 1, /no sim "raft"; choose from/],
     ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
     ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],

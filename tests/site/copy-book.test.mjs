@@ -105,12 +105,12 @@ test("a book's folder, URL and Markdown extensions may be inherited", () => {
 test('settings that exceed a limit are refused, with the limit', () => {
   for (const [name, settings, limit] of [
     ['mkdocs.yml', '#'.repeat(1e6 + 1), /mkdocs\.yml .* limit of 1 MB/],
-    ['mkdocs.yml', `nav: ${'['.repeat(50)}${']'.repeat(50)}`, /limit of 50 levels/],
-    ['mkdocs.yml', `nav:\n${'- '.repeat(5000)}a`, /limit of 50 levels/],
-    ['zensical.toml', `nav = ${'['.repeat(5000)}`, /zensical\.toml .* limit of 50 levels/],
+    ['mkdocs.yml', `nav: ${'['.repeat(32)}${']'.repeat(32)}`, /more than 32 levels/],
+    ['mkdocs.yml', `nav:\n${'- '.repeat(5000)}a`, /more than 32 levels/],
+    ['zensical.toml', `nav = ${'['.repeat(5000)}`, /zensical\.toml .* more than 32 levels/],
   ])
     assert.throws(() => describeSite(newBook(undefined, { [name]: settings }).at('..')), limit);
-  assert.equal(describeSite(newBook(`nav: ${'['.repeat(49)}${']'.repeat(49)}`).at('..')).doubt, undefined);
+  assert.equal(describeSite(newBook(`nav: ${'['.repeat(31)}${']'.repeat(31)}`).at('..')).doubt, undefined);
 });
 
 test("if it can't tell, it says why and prints both forms", () => {

@@ -1,10 +1,10 @@
 // Limits on the files of an author that the command parses (docs/embed.md).
 
 import { readFileSync, statSync } from 'node:fs';
-import { visit } from 'jsonc-parser';
 
 const MAX_MEGABYTES = 1;
-export const MAX_DEPTH = 50;
+/** The same as for JSON (web/common/json.mjs). */
+export const MAX_DEPTH = 32;
 
 export class LimitError extends Error {}
 
@@ -17,16 +17,4 @@ export function readLimited(file, megabytes = MAX_MEGABYTES) {
   return readFileSync(file);
 }
 
-export const nestedTooDeeply = () => new LimitError(`it is nested more deeply than the limit of ${MAX_DEPTH} levels`);
-
-/** @param {string} text */
-export function checkJsonDepth(text) {
-  let depth = 0;
-  const begin = () => {
-    if (++depth > MAX_DEPTH) throw nestedTooDeeply();
-  };
-  const end = () => {
-    --depth;
-  };
-  visit(text, { onObjectBegin: begin, onArrayBegin: begin, onObjectEnd: end, onArrayEnd: end });
-}
+export const nestedTooDeeply = () => new LimitError(`it is nested more than ${MAX_DEPTH} levels deep`);

@@ -2,7 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { decodeText } from '../../../common/decode.mjs';
-import { checkJsonDepth, readLimited } from './limits.mjs';
+import { parseJson } from '../../../common/json.mjs';
+import { readLimited } from './limits.mjs';
 import { EXTRAS } from './select.mjs';
 import { isNewer, VERSION } from './version.mjs';
 
@@ -44,8 +45,7 @@ export function recordOf(choices, hashes, wording = []) {
 export function readRecord(file, known) {
   try {
     const { text } = decodeText(readLimited(file, MAX_MEGABYTES));
-    checkJsonDepth(text);
-    const { format = 1, version, choices, files, hashes = {}, wording } = JSON.parse(text) ?? {};
+    const { format = 1, version, choices, files, hashes = {}, wording } = Object(parseJson(text));
     if (version !== undefined && !/^\d+\.\d+\.\d+/.test(version))
       throw new Error(`${JSON.stringify(version)} can't be its version`);
     const isFromNewerRelease = version && isNewer(version, VERSION);

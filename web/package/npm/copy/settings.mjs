@@ -79,7 +79,7 @@ function readToml(text) {
 export function parseSettings(file) {
   try {
     const { text } = decodeText(readLimited(file));
-    return file.endsWith('.toml') ? readToml(text) : readYaml(text);
+    return file.endsWith('.toml') ? readToml(text) : readYaml(text.replace(/\r\n?/g, '\n'));
   } catch (error) {
     if (error instanceof LimitError) throw new LimitError(`${file} can't be used: ${error.message}`);
     return { settings: {}, problem: error.message.split('\n')[0] };

@@ -2,11 +2,11 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { createScanner } from 'jsonc-parser';
+import { stripComments } from 'jsonc-parser';
 import { decodeText } from '../../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../../common/json.mjs';
 import { findName, unknownName } from './arguments.mjs';
-import { checkJsonDepth, readLimited } from './limits.mjs';
+import { readLimited } from './limits.mjs';
 
 /**
  * @typedef {import('./arguments.mjs').Known} Known
@@ -51,28 +51,6 @@ const misplacedFiles = (folder) =>
     );
 
 /**
- * Blanks out comments, trailing commas and unusual spaces outside of strings. Line numbers stay the same.
- * @param {string} text
- */
-function toStrictJson(text) {
-  const source = text.replace(/\r\n?/g, '\n');
-  const scanner = createScanner(source);
-  const tokens = [];
-  let previous = 0; // the last token that isn't blank
-  while (scanner.getPosition() < source.length) {
-    scanner.scan();
-    const token = source.slice(scanner.getTokenOffset(), scanner.getPosition());
-    if (/^\/[/*]|^[\s\u200b]+$/.test(token)) {
-      tokens.push(token.replace(/[^\n]/g, ' '));
-      continue;
-    }
-    if (token === '}' && tokens[previous] === ',') tokens[previous] = ' ';
-    previous = tokens.push(token) - 1;
-  }
-  return tokens.join('');
-}
-
-/**
  * @param {unknown} value
  * @returns {value is Record<string, unknown>}
  */
@@ -80,12 +58,10 @@ const isObject = (value) => typeof value === 'object' && value !== null && !Arra
 
 /** @type {(text: string, known: Known) => Section[]} */
 function parseSections(text, known) {
-  const json = toStrictJson(text);
-  if (!json.trim()) return [];
-  checkJsonDepth(json);
-  const sections = parseJson(json);
+  if (!stripComments(text).trim()) return [];
+  const sections = parseJson(text);
   if (!isObject(sections)) throw new Error(`it must be an object, as in ${EXAMPLE}`);
-  const repeated = repeatedKeys(json).find(({ values }) => new Set(values).size !== 1);
+  const repeated = repeatedKeys(text).find(({ values }) => new Set(values).size !== 1);
   if (repeated) throw new Error(`"${repeated.key}" appears again in line ${repeated.line}; merge the two`);
   return Object.entries(sections).map(([name, table]) => {
     if (!isObject(table)) throw new Error(`"${name}" must be a sim with its texts, as in ${EXAMPLE}`);
