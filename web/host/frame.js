@@ -57,5 +57,6 @@
   });
 
   // The sim may have sent its height before this script loaded.
-  if (!hasEmbedScript()) tellSim({ type: 'microsim', op: 'size' });
+  const id = document.querySelector('meta[name=microsim]')?.getAttribute('content');
+  if (!hasEmbedScript()) tellSim({ type: 'microsim', id, op: 'size' });
 })();
