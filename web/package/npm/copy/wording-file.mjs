@@ -1,10 +1,12 @@
 // Reads sims/wording.json, in which an author rewords the sims (docs/embed.md).
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripComments } from 'jsonc-parser';
 import { decodeText } from '../../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../../common/json.mjs';
 import { findName, unknownName } from './arguments.mjs';
+import { readLimited } from './limits.mjs';
 
 /**
  * @typedef {import('./arguments.mjs').Known} Known
@@ -28,7 +30,7 @@ export function readWording(folder, known) {
     return { sections: [], warnings };
   }
   try {
-    const { text, problem } = decodeText(readFileSync(file));
+    const { text, problem } = decodeText(readLimited(file));
     return {
       sections: parseSections(text, known),
       warnings: problem ? [`Warning: ${file} ${problem}. Save it as UTF-8.`] : [],
@@ -49,19 +51,6 @@ const misplacedFiles = (folder) =>
     );
 
 /**
- * Blanks out comments, trailing commas and unusual spaces outside of strings. Line numbers stay the same.
- * @param {string} text
- */
-function toStrictJson(text) {
-  /** @type {(match: string, string?: string) => string} */
-  const blank = (match, string) => string ?? match.replace(/[^\n]/g, ' ');
-  return text
-    .replace(/\r\n?/g, '\n')
-    .replace(/("(?:[^"\\\n]|\\.)*")|\/\/.*|\/\*[\s\S]*?\*\/|[\s\u200b]/g, blank)
-    .replace(/("(?:[^"\\\n]|\\.)*")|,(?=\s*\})/g, blank);
-}
-
-/**
  * @param {unknown} value
  * @returns {value is Record<string, unknown>}
  */
@@ -69,11 +58,10 @@ const isObject = (value) => typeof value === 'object' && value !== null && !Arra
 
 /** @type {(text: string, known: Known) => Section[]} */
 function parseSections(text, known) {
-  const json = toStrictJson(text);
-  if (!json.trim()) return [];
-  const sections = parseJson(json);
+  if (!stripComments(text).trim()) return [];
+  const sections = parseJson(text);
   if (!isObject(sections)) throw new Error(`it must be an object, as in ${EXAMPLE}`);
-  const repeated = repeatedKeys(json).find(({ values }) => new Set(values).size !== 1);
+  const repeated = repeatedKeys(text).find(({ values }) => new Set(values).size !== 1);
   if (repeated) throw new Error(`"${repeated.key}" appears again in line ${repeated.line}; merge the two`);
   return Object.entries(sections).map(([name, table]) => {
     if (!isObject(table)) throw new Error(`"${name}" must be a sim with its texts, as in ${EXAMPLE}`);

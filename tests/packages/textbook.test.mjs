@@ -1,0 +1,73 @@
+// A book like the textbook, with the printed iframes pasted in, built by MkDocs and read on a phone.
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
+import { CHAPTER, newTextbook } from '../site/textbook.mjs';
+import { pageOf, simIn, SITE } from './browser.mjs';
+import { run } from './folders.mjs';
+
+const book = newTextbook();
+const iframes = book.copy('--sims=specified').match(/<iframe .*/g);
+book.write(CHAPTER, [book.read(CHAPTER), ...iframes].join('\n\n'));
+book.write('../part/one/two/deep.md', iframes[0]);
+const withHeight = (i, attributes) => iframes[i].replace('height="642px"', attributes);
+book.write(
+  '../index.md',
+  [
+    withHeight(0, 'height="450px"'),
+    withHeight(1, 'height="700"'),
+    withHeight(2, 'height="642px" data-height="642"'),
+  ].join('\n\n'),
+);
+run('mkdocs', ['build', '--quiet', '--strict', '--site-dir', 'server/databases'], { cwd: book.cwd });
+
+const PHONE = {
+  viewport: { width: 390, height: 664 },
+  screen: { width: 390, height: 844 },
+  isMobile: true,
+  hasTouch: true,
+};
+const [page, phone] = await Promise.all([{}, PHONE].map((device) => pageOf(join(book.cwd, 'server'), '', device)));
+
+async function scrollTo(reader, id) {
+  await reader.locator(`iframe[src*="${id}"]`).scrollIntoViewIfNeeded();
+  return simIn(reader, id);
+}
+
+/** Waits until the whole sim fits on the screen, below the book's header. */
+const fitsWindow = (sim) =>
+  sim.waitForFunction(() => {
+    const room = parent.innerHeight - parent.document.querySelector('.md-header').offsetHeight;
+    return innerHeight <= room && document.querySelector('.layout').getBoundingClientRect().bottom <= innerHeight + 1;
+  });
+
+test("at any depth, a pasted iframe fits a phone's screen with all of its controls", async () => {
+  await phone.goto(`${SITE}/databases/chapters/11-scaling/`);
+  for (const id of SPECIFIED) await fitsWindow(await scrollTo(phone, id));
+  await phone.goto(`${SITE}/databases/part/one/two/deep/`);
+  await fitsWindow(await scrollTo(phone, SPECIFIED[0]));
+});
+
+test("a frame from the book's tools gets the sim's height and follows the window, but an author's height stays", async () => {
+  await page.goto(`${SITE}/databases/`);
+  const sims = [];
+  for (const id of SPECIFIED.slice(0, 3)) sims.push(await scrollTo(page, id));
+  await sims[0].waitForFunction(() => innerHeight === 640);
+  await page.setViewportSize({ width: 1000, height: 600 });
+  await fitsWindow(sims[0]);
+  assert.deepEqual(await Promise.all(sims.slice(1).map((sim) => sim.evaluate(() => innerHeight))), [700, 642]);
+});
+
+test("a lesson is in the book's search, and its link opens an activity's experiment", async () => {
+  assert.match(
+    book.read('../../server/databases/search/search_index.json'),
+    /"sims\/gossip-protocol-spread\/#activities"/,
+  );
+  const [, query] = /href="main\.html(\?[^"]*question=[^"]*)"[^>]*>Set up/.exec(
+    book.read('gossip-protocol-spread/index.md'),
+  );
+  await page.goto(`${SITE}/databases/sims/gossip-protocol-spread/main.html${query.replaceAll('&amp;', '&')}`);
+  await page.locator('.stage[data-tab=experiments]').waitFor();
+});
