@@ -92,7 +92,7 @@ std::uint32_t SingleLeader::read(NodeId node, std::uint32_t needs, Time patience
   if (needs > write_requests_.size() || patience < 0) {
     throw_invalid_argument("SingleLeader: a read cannot wait ", patience, " for write ", needs);
   }
-  read_requests_.push_back({needs, patience});
+  read_requests_.push_back({needs, patience, node == leader_});
   has_read_arrived_.push_back(false);
   NodeRead& record = reads_.emplace_back();
   record.number = static_cast<std::uint32_t>(reads_.size());
@@ -455,9 +455,9 @@ void SingleLeader::receive_read(NodeId node, std::uint32_t read) {
 
 // When the node can answer, as far as it knows now.
 Time SingleLeader::ready_at(NodeId node, const WaitingRead& read) const {
-  const std::uint32_t needs = read_requests_[read.read - 1].needs;
+  const auto& [needs, patience, is_for_leader] = read_requests_[read.read - 1];
   const Time ready = needs == 0 ? 0 : std::min(visible_at(node, needs), read.gives_up_at);
-  return node == leader_ ? std::max(ready, all_applied_at(node)) : ready;
+  return is_for_leader || node == leader_ ? std::max(ready, all_applied_at(node)) : ready;
 }
 
 void SingleLeader::serve_or_wait(NodeId node, std::uint32_t read) {

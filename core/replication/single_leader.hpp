@@ -28,7 +28,8 @@
 //   cluster.read(2, 7, milliseconds(500));         // node 2 waits up to 500 ms for write 7
 //   cluster.reads().back().version;                // the write that was read
 //
-// A replica that is promoted answers no read until it has applied its log.
+// A replica that is promoted answers no read until it has applied its log, even if it has been
+// replaced by the time that the read arrives.
 //
 // If acknowledgements of a write time out, a semi-synchronous leader answers all waiting clients
 // and goes on asynchronously. It turns semi-synchronous again when `acks` replicas have its whole
@@ -240,6 +241,7 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   struct ReadRequest {
     std::uint32_t needs;
     Time patience;
+    bool is_for_leader;  // the node led when the read was sent
   };
 
   struct WaitingRead {

@@ -144,6 +144,15 @@ TEST_CASE("Electorate holds under random faults", "[harness]") {
   check_seeds(harness, 100);
 }
 
+TEST_CASE("An electorate stays settled after a rejected call, and settles with every node down") {
+  Electorate nodes{{.nodes = 3}, Generator{1}};
+  CHECK_THROWS_AS(nodes.crash(3), std::out_of_range);
+  CHECK(nodes.settled());
+  for (NodeId node = 0; node < 3; ++node) nodes.crash(node);
+  for (int i = 0; i < 100 && !nodes.settled(); ++i) nodes.advance_to(nodes.next_event());
+  CHECK(nodes.undecided());
+}
+
 TEST_CASE("A partition in two has a majority, and one in three has none, for any size") {
   for (std::uint32_t size = 3; size <= 12; ++size) {
     const auto side_sizes = [size](Situation situation) {

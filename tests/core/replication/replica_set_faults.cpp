@@ -90,4 +90,36 @@ TEST_CASE("A read from the leader is stale only after a failover has lost a writ
   check_seeds(harness, 200);
 }
 
+TEST_CASE("A read from the leader sees the client's write, even across failovers") {
+  for (const int failovers : {1, 2}) {
+    ReplicaSet set{1};
+    set.change({.link_ms = 0});
+    set.set_remedy(Remedy::leader);
+    set.write_long();
+    set.advance_to(set.now() + simulation::milliseconds(30));  // acknowledged, but not yet applied
+    set.crash_leader();
+    const std::uint32_t read = set.read(std::nullopt);
+    if (failovers == 2) {
+      set.crash_leader();
+      set.restart(1);
+    }
+    set.advance_to(set.now() + simulation::seconds(5));
+    CHECK(set.cluster().reads()[read - 1].version == set.last_own()->number);
+  }
+}
+
+TEST_CASE("A replica set settles after a crash has discarded a waiting read") {
+  ReplicaSet set{1};
+  set.set_remedy(Remedy::wait_for_position);
+  set.write_long();
+  set.advance_to(set.now() + simulation::milliseconds(20));
+  set.read(3);
+  set.advance_to(set.now() + simulation::milliseconds(20));
+  set.crash(3);
+  set.restart(3);
+  set.advance_to(set.now() + simulation::seconds(60));
+  CHECK(set.cluster().reads().back().discarded_at != never);
+  CHECK(set.settled());
+}
+
 }  // namespace replica_set_faults

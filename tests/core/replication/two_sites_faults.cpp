@@ -108,4 +108,17 @@ TEST_CASE("Two sites that keep both writes lose none, under random faults", "[ha
   check_seeds(harness, 200);
 }
 
+TEST_CASE("Two sites don't merge each other's merges") {
+  TwoSites sites{1};
+  sites.change({.writes = Needs::site});
+  sites.keep_both(true);
+  sites.write(0);
+  sites.write(1);
+  sites.advance_to(milliseconds(40));
+  sites.write(0);
+  sites.advance_to(simulation::seconds(20));
+  CHECK(sites.settled());
+  for (const std::uint32_t value : {1u, 2u, 3u}) CHECK(includes(sites, sites.value(1), value));
+}
+
 }  // namespace two_sites_faults
