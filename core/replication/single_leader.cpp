@@ -204,7 +204,7 @@ std::optional<Failover> SingleLeader::promote_best() {
   const std::optional<NodeId> best = best_replica();
   if (!best) return std::nullopt;
 
-  Failover failover{leader_, *best, {}, {}};
+  Failover failover{leader_, *best, {}, {}, now()};
   nodes_[*best].epoch = count_up(epoch_, "SingleLeader: the epoch");
   leader_ = *best;
   nodes_[leader_].early.clear();

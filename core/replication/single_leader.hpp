@@ -114,6 +114,7 @@ struct Failover {
   NodeId new_leader = 0;
   std::vector<std::uint32_t> lost_confirmed;    ///< already acknowledged to their clients
   std::vector<std::uint32_t> lost_unconfirmed;  ///< not yet acknowledged; clients may resend them
+  Time at = 0;
 };
 
 /// The writes that a node dropped from its log because its new leader never had them.
