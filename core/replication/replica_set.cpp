@@ -28,7 +28,6 @@ namespace {
 SingleLeader begun(const ReplicaSetSettings& settings, Generator& rng) {
   SingleLeaderOptions options;
   options.nodes = ReplicaSetSettings::nodes;
-  options.answers_inherited_writes = false;
   SingleLeader cluster(options, rng.split());
   settings.set_ways(cluster);
   for (std::size_t i = 0; i < ReplicaSet::writes_before; ++i) cluster.write(0);

@@ -54,14 +54,14 @@ Status own_goal(const Attempt& attempt, const ConsistencyLevels& feed) {
   if (const StoreCall* read = read_with(feed, Anomaly::own_write))
     return won(t::own_result, {{"node", read->node + 1}});
   if (attempt.count("written") == 0) return {};
-  if (feed.store().settled()) return lost(t::own_everywhere);
+  if (feed.has_finished()) return lost(t::own_everywhere);
   return saw(feed, ann, post) ? miss(t::own_fresh) : note(t::own_written);
 }
 
 Status back_goal(const Attempt&, const ConsistencyLevels& feed) {
   if (const StoreCall* read = read_with(feed, Anomaly::went_back))
     return won(t::back_result, {{"node", read->node + 1}});
-  if (feed.store().settled()) return lost(t::own_everywhere);
+  if (feed.has_finished()) return lost(t::own_everywhere);
   if (saw(feed, ben, post)) return note(t::back_seen);
   return last_read(feed, ben, post) ? miss(t::back_unseen) : Status{};
 }

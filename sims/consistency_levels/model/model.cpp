@@ -418,7 +418,7 @@ void ConsistencyLevels::restart_protocol() {
 }
 
 Time ConsistencyLevels::next_event_time() const {
-  return protocol_.settled() || waits_for_delivery() ? never : protocol_.next_event();
+  return has_finished() || waits_for_delivery() ? never : protocol_.next_event();
 }
 
 // The clients come before the nodes.
@@ -434,7 +434,7 @@ void ConsistencyLevels::record_new_events(Milliseconds at) {
     return answered;
   });
   const bool was_quiet = converged_at_ != Operation::none;
-  if (protocol_.agrees() != was_quiet)
+  if (protocol_.converged() != was_quiet)
     converged_at_ = was_quiet ? Operation::none : protocol_.now();
   if (waiting_.size() == waiting && live_.history.size() == protocol_.calls().size()) return;
   const unsigned held = live_.holds;

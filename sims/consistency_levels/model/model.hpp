@@ -60,6 +60,8 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   explicit ConsistencyLevels(std::uint64_t seed);
 
   const TunableStore& store() const { return protocol_; }
+  /// Whether every call is answered and every write is everywhere. Acks may still be in flight.
+  bool has_finished() const { return protocol_.converged() && waiting_.empty(); }
   NodeId client() const { return static_cast<NodeId>(client_); }
   NodeId node() const { return static_cast<NodeId>(node_); }
   std::uint32_t key() const { return uses_reply_ ? 1 : 0; }

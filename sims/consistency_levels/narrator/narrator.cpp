@@ -109,7 +109,7 @@ Situation situation_while_waiting(const ConsistencyLevels& model, const StoreCal
 Situation situation_at_rest(const ConsistencyLevels& model) {
   if (model.store().calls().empty()) return Situation::opening;
   if (!has_writes(model)) return Situation::nothing_written;
-  if (model.store().agrees())
+  if (model.store().converged())
     return is_looking_for_stale_read(model) ? Situation::too_late_to_miss : Situation::converged;
   if (node_hiding_reply(model)) return Situation::reply_hidden;
   if (model.cut() && !model.moving() && !model.waits_for_delivery()) return Situation::unreachable;

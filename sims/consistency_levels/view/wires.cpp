@@ -181,7 +181,7 @@ struct Wiring {
     const auto kind = static_cast<Kind>(message.kind);
     // The clock stops on convergence, which would strand the last acknowledgments. Only the Strong
     // level waits for a replica's.
-    if (model.store().settled() || model.is_held(message) ||
+    if (model.has_finished() || model.is_held(message) ||
         (kind == Kind::ack && !model.promises(rung("linearizable"))))
       return {};
     const auto from = static_cast<NodeId>(message.from), to = static_cast<NodeId>(message.to);

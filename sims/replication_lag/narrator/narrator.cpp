@@ -262,8 +262,8 @@ std::string about_unacknowledged_loss(const ReplicationLag& site) {
 std::string about_lost_copy(const ReplicationLag& site) {
   const WriteRecord& own = *site.set().last_own();
   const NodeId node = *replica_with_lost_copy(site);
-  // A write's record lists only the nodes that got it before it was lost.
-  return fill(own.had(node) ? texts::lost_with_copy : texts::lost_with_late_copy,
+  const bool is_late = own.had_at[node] > site.set().cluster().last_failover()->at;
+  return fill(is_late ? texts::lost_with_late_copy : texts::lost_with_copy,
               {{"comment", site.comment_name(own.number)}, {"node", site.name(node)}});
 }
 
