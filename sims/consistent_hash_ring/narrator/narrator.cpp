@@ -243,7 +243,9 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return pending(texts::makes_move);
 
     case Situation::took_keys_from_neighbor:
-      return handed_over(texts::few_joined, texts::heard_joined, model);
+      // The sample's numbers are longer, and an invitation may follow.
+      return handed_over(model.counts_sample() ? texts::took_of_sample : texts::few_joined,
+                         texts::heard_joined, model);
     case Situation::took_no_keys:
       return explained(about_change(texts::none_joined, model), ownership_rule(settings));
     case Situation::took_arcs_from_several:

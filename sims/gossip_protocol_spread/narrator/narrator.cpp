@@ -258,7 +258,10 @@ Narration words_for(Situation situation, const Outcome& outcome) {
   const Settings& settings = outcome.settings;
   switch (situation) {
     case Situation::opening:
-      return plain(fill(texts::nobody_knows, {{"down", settings.down_number}}));
+      // A long number leaves no room for the link on a phone.
+      return plain(
+          fill(settings.down_number < 100 ? texts::nobody_knows : texts::nobody_knows_brief,
+               {{"down", settings.down_number}}));
     case Situation::broadcast_sent:
       return plain(about_broadcast(outcome));
     case Situation::fanout_to_try:

@@ -222,11 +222,11 @@ std::string news_of(Situation situation, const LeaderElection& model) {
     case Situation::appended_by_hand:
       return append_words(model.by_hand()->cluster);
     case Situation::election_by_hand:
-      return election_words(*model.by_hand());
+      return as_sentence(election_words(*model.by_hand()));
     case Situation::copied_by_hand:
-      return copy_words(*model.by_hand());
+      return as_sentence(copy_words(*model.by_hand()));
     case Situation::committed_write_erased:
-      return joined(copy_words(*model.by_hand()), texts::hand_erased_committed);
+      return joined(as_sentence(copy_words(*model.by_hand())), texts::hand_erased_committed);
 
     case Situation::log_full:
       return texts::run_is_full;

@@ -151,8 +151,8 @@ class RingTally {
     const Text meaning = is_resplit ? ring_words::to_new_arcs : ring_words::of_all_migrated;
     CHECK(figure_.shows(is_sampled() ? sample_counter(moved, meaning) : counter));
     for (const Text result :
-         {ring_words::few_joined, ring_words::many_joined, ring_words::shared_out,
-          ring_words::placed, ring_words::placed_one_of_many}) {
+         {ring_words::few_joined, ring_words::took_of_sample, ring_words::many_joined,
+          ring_words::shared_out, ring_words::placed, ring_words::placed_one_of_many}) {
       if (play::HasSentence(result).match(figure_.said()))
         CHECK_THAT(figure_.said(), play::HasSentence(result, {{"count", moved}}));
     }

@@ -274,10 +274,10 @@ TEST_CASE("From a plain URL, a larger fanout converges sooner", "[gossip-protoco
 TEST_CASE("Only the Simulation view of a plain URL has the typical seed",
           "[gossip-protocol-spread]") {
   const std::uint32_t typical = sim().default_seed;
-  for (const char* query : {"?seed=1", "?link-version=2", "?story=1", "?task=converge"})
-    CHECK(play::open(sim(), query)->run().initial().seed == 1);
   for (const char* query :
-       {"", "?fanout=3", "?do=start@0", "?story=1", "?task=converge", "?task=scale"}) {
+       {"?seed=1", "?do=start@0", "?link-version=2", "?story=1", "?task=converge"})
+    CHECK(play::open(sim(), query)->run().initial().seed == 1);
+  for (const char* query : {"", "?fanout=3", "?story=1", "?task=converge", "?task=scale"}) {
     INFO(query);
     const auto session = play::open(sim(), query);
     session->navigator().show_simulation();
