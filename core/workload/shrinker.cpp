@@ -7,6 +7,7 @@
 
 #include "../internal/invariant.hpp"
 #include "../order/stable_sort.hpp"
+#include "../simulation/shrink.hpp"
 #include "judge.hpp"
 #include "plan.hpp"
 
@@ -117,22 +118,14 @@ bool drop_the_start(Scenario& scenario, const Attempt& attempt) {
   return true;
 }
 
-template <typename Item>
-bool drop_block(std::vector<Item>& items, const Attempt& attempt) {
-  const std::size_t begin = attempt.index * attempt.block;
-  if (begin >= items.size()) return false;
-  const std::size_t end = std::min(items.size(), begin + attempt.block);
-  items.erase(items.begin() + static_cast<std::ptrdiff_t>(begin),
-              items.begin() + static_cast<std::ptrdiff_t>(end));
-  return true;
-}
-
 bool drop_faults(Scenario& scenario, const Attempt& attempt) {
-  return drop_block(scenario.schedule.faults, attempt);
+  return simulation::erase_block(scenario.schedule.faults, attempt.index * attempt.block,
+                                 attempt.block);
 }
 
 bool drop_requests(Scenario& scenario, const Attempt& attempt) {
-  return drop_block(scenario.schedule.requests, attempt);
+  return simulation::erase_block(scenario.schedule.requests, attempt.index * attempt.block,
+                                 attempt.block);
 }
 
 // A fault may matter only because it decides which node takes which role afterward.
@@ -145,7 +138,7 @@ bool drop_fault_and_swap(Scenario& scenario, const Attempt& attempt) {
   const auto b = static_cast<NodeId>(attempt.index % nodes);
   if (a >= b || schedule.faults.size() > 8) return true;
   const Time since = schedule.faults[fault].from;
-  drop_block(schedule.faults, {fault, 1, 0});
+  simulation::erase_block(schedule.faults, fault, 1);
   swap_nodes(schedule, a, b, since);
   return true;
 }
