@@ -130,6 +130,15 @@ TEST_CASE("Restart brings back the program of a step", "[write-a-node]") {
   CHECK(play::model_of<WriteANode>(session).source().kind == Source::Kind::start);
 }
 
+TEST_CASE("A link from the time when the steps shared one run opens at its step",
+          "[write-a-node]") {
+  const auto session =
+      play::open(*find_sim("write-a-node"),
+                 "?rules=3&task=partition&link-version=2&seed=1&do=example=restart@0,play-example@"
+                 "0,example=partition@3,play-example@3&at=30");
+  CHECK(session->tasks().status().key == texts::partition_result);
+}
+
 TEST_CASE("Client messages are folded only if there are messages between nodes to show",
           "[write-a-node]") {
   Session session{*find_sim("write-a-node"), 1};
