@@ -14,7 +14,7 @@ import { Drafts, type Change } from '../drafts/drafts';
 import { showDraftsDialog } from '../drafts/drafts-dialog';
 import { Editor } from './editor';
 import { install } from '../runtime/install';
-import { loadInterpreterFile, loadReleasedInterpreterNow, needsOlderRules } from './interpreter-files';
+import { loadInterpreterFile } from './interpreter-files';
 import { packProgramIn, unpack } from '../link';
 import { button, iconButton } from './markup';
 import { challengeOf, Notes } from './notes';
@@ -54,9 +54,8 @@ const exerciseOf = ({ challenge, hunt }: State) =>
   challenge === 'raft' && hunt !== 'none' ? `${challenge}/${hunt}` : challenge;
 
 export async function loadWorkbench(engine: Engine): Promise<Workbench> {
-  const loadLater = needsOlderRules(pageQuery()) ? undefined : loadReleasedInterpreterNow;
   const translate = createTranslator('', english);
-  await Promise.all([install(engine, loadInterpreterFile, translate, loadLater), loadTable('editor')]);
+  await Promise.all([install(engine, loadInterpreterFile, translate), loadTable('editor')]);
   return new Workbench(engine);
 }
 

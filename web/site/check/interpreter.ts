@@ -8,6 +8,6 @@ declare const INTERPRETER_FILES: Record<InterpreterFile, string>;
 
 const load = (file: InterpreterFile) => fetchSync(INTERPRETER_FILES[file]);
 
-const installInterpreter = (engine: Engine) => install(engine, load, undefined, () => load('quickjs-released.wasm'));
+const installInterpreter = (engine: Engine) => install(engine, load);
 
 Object.assign(self, { installInterpreter });
