@@ -127,7 +127,9 @@ NodeId oldest_leader(const Outcome& outcome) {
 
 Situation situation_of_two_leaders(const Outcome& outcome) {
   if (outcome.are_linked(outcome.leaders[0], outcome.leaders[1])) return Situation::partly_healed;
-  return outcome.has_policy(Promotion::bully) ? Situation::bully_elected : Situation::two_leaders;
+  const bool has_bullied_node_1 =
+      outcome.has_policy(Promotion::bully) && oldest_leader(outcome) == 0;
+  return has_bullied_node_1 ? Situation::bully_elected : Situation::two_leaders;
 }
 
 Situation situation_of_leaders(const Outcome& outcome) {

@@ -47,7 +47,8 @@ struct Plan {
   std::size_t log_entries = 3;
   ClientPlan client{};
   bool prompt_covers_clients = false;
-  bool has_low_logs = false;  // they are between the nodes, where a power cut goes
+  bool timer_covers_label = false;  // Node 2's
+  bool has_low_logs = false;        // they are between the nodes, where a power cut goes
   bool logs_replace_writes = false;
 };
 
@@ -110,7 +111,7 @@ constexpr Plans narrow_plans{
              .client = {.feet = {33, 392}, .height = {64, 64}, .is_bust = true,
                         .bubble_side = Side::right, .bubble_width = 80,
                         .wire_start = {22, 320}, .wire_bend = {22, 106}, .reply = {22, 210}},
-             .prompt_covers_clients = true},
+             .prompt_covers_clients = true, .timer_covers_label = true},
     .figure = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,
                .timer = {314, {150, 186}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,

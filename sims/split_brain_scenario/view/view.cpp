@@ -317,6 +317,7 @@ struct Picture {
   void draw_reason(NodeId node, const Box& token, const Reason& why) const {
     // A merged log needs this room, and it marks the discarded write itself.
     if (plan.logs_replace_writes && outcome.is_resolved()) return;
+    if (node == 1 && plan.timer_covers_label && shows_countdown()) return;
     const Color color = tone_color(why.tone, Color::lead);
     if (node < 2) {
       const float crown =
