@@ -14,6 +14,7 @@ void SplitBrainScenario::record_new_events(Milliseconds) {
   if (countdown && !countdown->has_expired && protocol_.now() >= countdown->timeout.due_at) {
     countdown->has_expired = true;
     run_.journal.has_timed_out = true;
+    age_writes();
     mark_node(MarkKind::act, "timeout", texts::heard_no_heartbeat, countdown->node);
   }
   note_roles();
@@ -34,7 +35,8 @@ void SplitBrainScenario::note_roles() {
     const Role role = protocol_.role(node);
     const Role before = std::exchange(run_.roles[node], role);
     if (role == before) continue;
-    run_.first_current = run_.requests.size();
+    age_writes();
+    if (before == Role::leader && protocol_.split()) journal.ousted = node;
     if (role == Role::down) {
       mark_node(MarkKind::cut, "powered-off", texts::powered_off, node);
     } else if (before == Role::down) {

@@ -81,7 +81,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     bool is_fresh = true;
     Journal journal{};
     std::vector<Request> requests{};  // one for each of the cluster's writes()
-    std::size_t first_current = 0;    // how many were sent before a link or a role last changed
+    std::size_t first_current = 0;    // the first write for which ClientWrite::is_current holds
     std::array<Time, 2> writes_due{never, never};  // when each client writes for Partition Network
     std::optional<Countdown> countdown{};          // until its election is won or given up
     NodeId timed_node = 1;                         // of the latest countdown
@@ -124,9 +124,12 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Range balance_range() const;
   void begin_move();
   void partition();
+  void cut_link(NodePair link);
+  void heal_link(NodePair link);
   /// Makes these the links that are cut.
   void rewire(const std::vector<NodePair>& cuts);
   void set_cuts(const std::vector<NodePair>& cuts);
+  void start_timer();
   void send_write(int client);
   /// Resolves the conflict with the given balance, or else with last-write-wins.
   void resolve(std::optional<std::int64_t> balance = {});
@@ -146,6 +149,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void retry_if_settled();
 
   // history.cpp
+  /// There is newer news than the writes so far.
+  void age_writes() { run_.first_current = run_.requests.size(); }
   void note_roles();
   void note_election();
   void note_countdown();

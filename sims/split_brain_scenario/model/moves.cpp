@@ -57,34 +57,32 @@ void SplitBrainScenario::declare_decision() {
       .when([this] { return run_.journal.resolution != Resolution::none; }, texts::nothing_chosen);
 }
 
+// A callback must be trivially copyable, which a pair isn't, so each captures the two ends.
 void SplitBrainScenario::declare_links() {
   for (const NodePair& link : links_among(max_nodes)) {
-    const auto cut = [this, link] {
-      std::vector<NodePair> more = cuts();
-      more.push_back(link);
-      rewire(more);
-    };
+    const NodeId a = link.first;
+    const NodeId b = link.second;
+    const auto why_not = [this, a, b] { return why_not_cut({a, b}); };
     controls_
-        .button(cut_id(link.first, link.second), about_link(texts::cut_link, link), MarkKind::cut,
-                cut)
+        .button(cut_id(a, b), about_link(texts::cut_link, link), MarkKind::cut,
+                [this, a, b] {
+                  cut_link({a, b});
+                })
         .shown(Shown::in_scene)
-        .when([this, link] { return why_not_cut(link).empty(); },
-              [this, link] { return why_not_cut(link); });
-  }
-  for (const NodePair& link : links_among(max_nodes)) {
-    const auto heal = [this, link] {
-      std::vector<NodePair> rest = cuts();
-      std::erase(rest, link);
-      rewire(rest);
-    };
+        .when([why_not] { return why_not().empty(); }, why_not);
     controls_
-        .button(heal_id(link.first, link.second), about_link(texts::heal_link, link),
-                MarkKind::heal, heal)
+        .button(heal_id(a, b), about_link(texts::heal_link, link), MarkKind::heal,
+                [this, a, b] {
+                  heal_link({a, b});
+                })
         .shown(Shown::in_scene)
-        .when([this, link] { return is_cut(link); }, texts::link_is_whole);
+        .when(
+            [this, a, b] {
+              return is_cut({a, b});
+            },
+            texts::link_is_whole);
   }
-  const auto start = [this] { act([this] { run_.is_timer_started = true; }); };
-  controls_.button("start-timeout", texts::start_timeout, start)
+  controls_.button("start-timeout", texts::start_timeout, [this] { start_timer(); })
       .shown(Shown::in_scene)
       .when([this] { return is_timer_held(); },
             [this] { return run_.countdown ? texts::timer_is_running : texts::nobody_waits; });
@@ -154,6 +152,18 @@ void SplitBrainScenario::partition() {
   });
 }
 
+void SplitBrainScenario::cut_link(NodePair link) {
+  std::vector<NodePair> more = cuts();
+  more.push_back(link);
+  rewire(more);
+}
+
+void SplitBrainScenario::heal_link(NodePair link) {
+  std::vector<NodePair> rest = cuts();
+  std::erase(rest, link);
+  rewire(rest);
+}
+
 void SplitBrainScenario::rewire(const std::vector<NodePair>& cuts) {
   begin_move();
   if (!dare_.is_attempted()) {
@@ -164,7 +174,7 @@ void SplitBrainScenario::rewire(const std::vector<NodePair>& cuts) {
 }
 
 void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
-  run_.first_current = run_.requests.size();
+  age_writes();
   run_.writes_due = {never, never};
   if (cuts.empty()) {
     run_.is_timer_started = false;
@@ -180,6 +190,11 @@ void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
   }
   run_.journal.is_recovering = true;
   run_.is_agreement_marked = false;
+}
+
+void SplitBrainScenario::start_timer() {
+  age_writes();
+  act([this] { run_.is_timer_started = true; });
 }
 
 void SplitBrainScenario::send_write(int client) {

@@ -98,7 +98,9 @@ struct Journal {
 
   bool is_recovering =
       false;  // from a cut until one leader's nodes agree, or a conflict is resolved
-  bool has_timed_out = false;       // some replica's timeout has expired
+  bool has_timed_out = false;  // some replica's timeout has expired
+  std::optional<NodeId>
+      ousted{};  // the latest leader to step down or be fenced while a link was cut
   std::optional<NodeId> elected{};  // the latest winner of an election
   double elected_after = not_yet;   // the seconds on the timer when it won
   std::size_t most_leaders = 1;     // at any one time
@@ -134,8 +136,9 @@ struct ClientWrite {
   NodeId at;
   std::int64_t balance;
   Fate fate;
-  bool lost;        ///< acknowledged, but no longer reflected in the balance
-  bool is_current;  ///< no link and no node's role has changed since it was sent
+  bool lost;  ///< acknowledged, but no longer reflected in the balance
+  bool
+      is_current;  ///< since it was sent, no link or role has changed, and the timer hasn't been started or run out
 };
 
 struct LogEntry {

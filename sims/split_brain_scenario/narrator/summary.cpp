@@ -138,8 +138,9 @@ std::string about_retries(const Outcome& outcome) {
       fill(texts::retried, {{"client", texts::people[*outcome.retrier]}, {"balance", balance}});
   if (outcome.result.leaders > 1) return retried;
   if (outcome.journal.has_fenced_majority) return joined(retried, texts::fencing_needs_quorum);
-  return joined(outcome.has_policy(Promotion::fencing) ? texts::was_fenced : texts::no_split_brain,
-                retried);
+  const bool was_node_1_fenced =
+      outcome.has_policy(Promotion::fencing) && outcome.journal.ousted == 0U;
+  return joined(was_node_1_fenced ? texts::was_fenced : texts::no_split_brain, retried);
 }
 
 }  // namespace microsims::split_brain

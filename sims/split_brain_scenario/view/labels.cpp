@@ -26,6 +26,7 @@ Reason reason_for_safety(NodeId node, const Outcome& outcome) {
   if (!elected || outcome.result.leaders > 1) return {};
   if (outcome.journal.has_fenced_majority)
     return {elected == node ? texts::why_fenced_majority : Text{}, Tone::bad};
+  if (outcome.journal.ousted != 0U) return {};
   const bool by_votes = outcome.has_policy(Promotion::majority);
   if (node == 0 && elected != node)
     return {by_votes ? texts::why_stepped_down : texts::why_was_fenced, Tone::good};

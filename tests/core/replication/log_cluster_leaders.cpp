@@ -168,3 +168,26 @@ TEST_CASE("A node that missed one fenced takeover leads the next in a later epoc
   story.advance_to(seconds(60));
   CHECK(story.log(1) == story.log(0));
 }
+
+TEST_CASE("A candidate that lacks a committed write gets no vote", "[replication]") {
+  LogCluster story = cluster(Promotion::majority);
+  story.cut(0, 1);
+  story.write(0, 500);
+  story.advance_to(seconds(5));
+  story.crash(0);
+  story.advance_to(seconds(60));
+  CHECK(story.leaders() == std::vector<NodeId>{2});
+  CHECK(story.value(1) == 500);
+}
+
+TEST_CASE("A Bully candidate doesn't defer to the follower of an older leader", "[replication]") {
+  LogCluster story = cluster(Promotion::bully);
+  story.partition({{1}});
+  story.write(0, 500);
+  story.advance_to(seconds(20));
+  story.crash(1);
+  story.restart(1);
+  story.heal();
+  story.advance_to(seconds(60));
+  CHECK((story.settled() && story.agrees() && story.value(1) == 500));
+}

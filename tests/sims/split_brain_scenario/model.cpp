@@ -403,7 +403,7 @@ TEST_CASE("The events are in order, and the metrics give the outcome", "[split-b
 TEST_CASE("A dropped vote leaves the cluster without a leader until the next election",
           "[split-brain-scenario]") {
   const auto session =
-      play::open(played_split_brain, "?promotion=majority&seed=1&do=partition@0,drop=m3@11&at=20");
+      play::open(played_split_brain, "?promotion=majority&seed=1&do=partition@0,drop=m3@11&at=19");
   const auto& model = play::model_of<SplitBrainScenario>(*session);
   CHECK(leaders(model).empty());
   CHECK(model.outcome().writes[0].fate == Fate::refused);
