@@ -85,9 +85,8 @@ TEST_CASE("A setting that is changed during a run has its declared effect", "[al
   }
 }
 
-TEST_CASE(
-    "A control on request appears if the URL names it, unless a generated link only spells it out",
-    "[all-sims]") {
+TEST_CASE("A hidden control or tab appears only if `only` lists it or the URL opens it",
+          "[all-sims]") {
   const auto has_widget = [](const Session& session, std::string_view id) {
     return session.page().lists(*session.find(id));
   };
@@ -96,8 +95,7 @@ TEST_CASE(
     const auto plain = play::open(*sim, "");
     CHECK_FALSE(has_widget(*plain, "node"));
     CHECK_FALSE(has_widget(*plain, "diagram"));
-    CHECK_FALSE(has_widget(*play::open(*sim, play::link_to(*plain)), "node"));
-    CHECK(has_widget(*play::open(*sim, "?node=" + text_of(plain->find("node")->value())), "node"));
+    CHECK_FALSE(has_widget(*play::open(*sim, "?node=2"), "node"));
     CHECK(has_widget(*play::open(*sim, "?diagram=true"), "diagram"));
     REQUIRE_FALSE(plain->offer_only("node,write"));
     CHECK(has_widget(*plain, "node"));

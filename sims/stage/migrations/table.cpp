@@ -248,7 +248,8 @@ void migrate_topology(StoredLink& link) {
     // A failover takes longer now, and these tasks wait for one.
     if (link.has("task=crash,task=outlive,task=ocean")) link.extend(28s);
   }
-  if (link.has_move("drop")) link.mark_as_differing();
+  // Clients now resend what was dropped.
+  if (link.has("link-version") && link.has_move("drop")) link.mark_as_differing();
   if (fix_setting(link, "link=40")) link.mark_as_differing();
   const bool had_regions = link.uses("regions=true");
   if (fix_setting(link, "between=120") && had_regions) link.mark_as_differing();
