@@ -94,7 +94,7 @@ const CLAIMS = {
     assert.deepEqual([conflict.a, conflict.b], [500, 750]);
   },
   'at most one side can have one'() {
-    const { writes } = play('split-brain-scenario', 'promotion=majority&do=partition@0,heal@17&at=19');
+    const { writes } = play('split-brain-scenario', 'promotion=majority&do=partition@0,heal@17&at=18');
     assert.deepEqual(writes.map(({ fate }) => fate), ['refused', 'confirmed']);
   },
   'a CP system keeps consistency'() {
