@@ -35,12 +35,12 @@ const char* ReplicationLag::id(NodeId node) {
   return node == 0 ? "leader-1" : sources[node].id;
 }
 
-Control& ReplicationLag::action(const char* id, Text label, void (ReplicaSet::*what)()) {
+Control& ReplicationLag::action(const char* id, Text label, void (*what)(ReplicaSet&)) {
   return controls_
       .button(id, label, MarkKind::write,
               [this, what] {
                 last_move_ = {};
-                act([&] { (protocol_.*what)(); });
+                act([&] { what(protocol_); });
               })
       .when([this] { return !full(); }, texts::run_is_full);
 }
@@ -52,7 +52,7 @@ void ReplicationLag::declare() {
       .shown(Shown::main)
       .effect(Effect::replays_moves)
       .on_change(changed);
-  action("write", texts::write, &ReplicaSet::write).shown(Shown::in_scene);
+  action("write", texts::write, [](ReplicaSet& set) { set.write(); }).shown(Shown::in_scene);
   controls_.group(texts::group_read);
   controls_.choice("read-from", texts::read_from, from_, sources).shown(Shown::never);
   const auto read = [this] { send_read(read_from()); };
@@ -105,11 +105,15 @@ void ReplicationLag::declare() {
       .in_experiment(texts::ask_load)
       .effect(Effect::starts_over)
       .on_change(changed);
-  action("others-write", texts::others_write, &ReplicaSet::others_write)
-      .in_experiment(texts::ask_course);
-  action("burst", texts::burst, &ReplicaSet::burst).in_experiment(texts::ask_course);
-  action("long-transaction", texts::long_transaction, &ReplicaSet::write_long)
-      .in_experiment(texts::ask_course);
+  action("others-write", texts::others_write, [](ReplicaSet& set) {
+    set.others_write();
+  }).in_experiment(texts::ask_course);
+  action("burst", texts::burst, [](ReplicaSet& set) {
+    set.burst();
+  }).in_experiment(texts::ask_course);
+  action("long-transaction", texts::long_transaction, [](ReplicaSet& set) {
+    set.write_long();
+  }).in_experiment(texts::ask_course);
   controls_.group(texts::section_network);
   controls_.slider("link", texts::link, settings_.link_ms, {10, 80, 10})
       .in_experiment(texts::ask_losses)

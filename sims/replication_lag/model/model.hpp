@@ -159,7 +159,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
 
  private:
   enum class From : std::uint8_t { leader, replica_1, replica_2, replica_3, any };
-  Control& action(const char* id, Text label, void (ReplicaSet::*what)());
+  Control& action(const char* id, Text label, void (*what)(ReplicaSet&));
   void declare_faults();
   void declare_moves();
   void send_read(std::optional<NodeId> node);

@@ -52,7 +52,7 @@ TEST_CASE("Replication Lag: a new leader doesn't answer a request that it never 
     figure.settle();
     const auto& site = play::model_of<ReplicationLag>(figure.session());
     for (const Message& message : site.record().messages()) CHECK(message.to != 0);
-    CHECK_FALSE(site.set().moves());
+    CHECK(site.set().settled());
     CHECK(replication_lag_sim::ack_count(site).words.empty());
     CHECK_THAT(figure.said(), HasSentence(texts::outlived_untold));
     CHECK(figure.shows(texts::no_answer));
