@@ -40,7 +40,7 @@ TEST_CASE("Distributed Locks: a duplicated write doesn't erase its own item",
   const Message write = locks.record().messages().back();
   locks.inject_fault(write, Fault::duplicate);
   locks.advance(play::long_enough);
-  REQUIRE(locks.service().writes().size() == 2);
+  REQUIRE(locks.service().writes().size() == 1);
   CHECK(locks.lost_updates() == 0);
   CHECK(locks.write_outcome().head.empty());
 }
