@@ -147,6 +147,8 @@ void SplitBrainScenario::partition() {
   act([this] {
     set_cuts(settings_.sides().cuts());
     run_.is_timer_started = true;
+    run_.journal.has_timed_out =
+        false;  // the journal goes on if the last partition was still healing
     if (!settings_.by_hand)
       schedule_writes(protocol_.now() + longest_election + pause_after_election);
   });

@@ -54,8 +54,8 @@ struct Settings {
   Size size = Size::three;
   std::array<bool, max_nodes> beside = Sides{}.beside;
   std::int64_t manual_balance = default_manual_balance;
-  /// The puzzles' rules: after a cut, time waits until the reader starts the timer, and during a partition each
-  /// client writes only when asked, and only once.
+  /// After the reader cuts a link, its timeout waits until they start the timer. During a partition, each client
+  /// writes only when asked, and only once. The puzzles and one step of the story are played this way.
   bool by_hand = false;
 
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
@@ -229,14 +229,14 @@ struct Outcome {
   std::vector<NodeId> conflicting;  // the leaders, while their logs conflict
   int last_writer = 1;              // in a conflict, the client with the later timestamp
   bool is_over = false;             // the cluster is whole, has one leader, and isn't recovering
-  std::optional<int> retrier;       // the client that sent the latest write, if that is a retry
+  std::optional<int> retrier;  // the client that sent the latest write, if that is a current retry
 
-  // The ending, once `is_over`.
+  // The result so far, which is final once `is_over`.
   std::int64_t stored_balance = initial_balance;   // the leader's
   std::int64_t correct_balance = initial_balance;  // what the acknowledged writes add up to
   std::int64_t surplus = 0;                        // the difference, which is the bank's loss
-  std::optional<int> first_loser;                  // the first client whose write was lost
-  std::optional<int> first_victim;                 // the first client who was wronged
+  std::optional<int> first_loser;                  // a client whose write was lost; Ann if both
+  std::optional<int> first_victim;                 // a client who was wronged; Ann if both
   bool has_changed_history = false;                // a write was lost or a conflict resolved
   bool has_failed_safely =
       false;  // every write that failed has been retried, and the balance is right

@@ -528,3 +528,12 @@ TEST_CASE("busy_for() is the time until the next event", "[split-brain-scenario]
   CHECK(steps < 40);
   CHECK(sim.now() > 14s);
 }
+
+TEST_CASE("A partition that comes while the last one is healing can be healed at once",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  press_and_wait(sim, "partition", long_enough);
+  press(sim, "heal");
+  press(sim, "partition");
+  CHECK(sim.controls().find("heal")->is_enabled());
+}
