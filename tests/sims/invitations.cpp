@@ -25,7 +25,7 @@ bool invites_move_in_scene(const Session& session) {
   const auto move = Presenter{session}.invitation();
   if (!move) return false;
   const Control& control = *session.find(move->id);
-  return control.kind != ControlKind::slider || control.place > ControlPlace::panel;
+  return control.kind != ControlKind::slider || control.place != ControlPlace::panel;
 }
 
 // Follows each link. Where there is none, it uses the control that the status line suggests.
