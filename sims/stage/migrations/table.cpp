@@ -54,9 +54,15 @@ bool fix_setting(StoredLink& link, std::string_view setting) {
   return had_other_value;
 }
 
-// The same for a switch that is now always on, and was off in the links that were shared before it existed.
+// Whether Share wrote this link, with all of its settings.
+bool is_spelled_out(const StoredLink& link, std::string_view obscure_setting) {
+  // The oldest links to settings have a speed, but no link-version.
+  return link.has("link-version,speed") && link.has("seed") && link.has(obscure_setting);
+}
+
+// Like fix_setting(), for a switch that is now always on, and was off in the links that were shared before it existed.
 bool fix_switch(StoredLink& link, std::string_view id, std::string_view obscure_setting) {
-  const bool predates_it = link.uses(obscure_setting) && link.has("seed") && !link.has(id);
+  const bool predates_it = is_spelled_out(link, obscure_setting) && !link.has(id);
   const bool was_off = predates_it || link.uses(phrase({id, "=false"}));
   forget(link, id);
   return was_off;
@@ -212,7 +218,7 @@ void migrate_read_replicas(StoredLink& link) {
 // Without a selected photo, each write went on to another one, which reads and deletes then used.
 void migrate_repair(StoredLink& link) {
   constexpr std::uint32_t photos = 16;
-  const bool predates_selection = link.has("node-6-down") && link.has("seed");
+  const bool predates_selection = is_spelled_out(link, "node-6-down");
   Tracked selected{link, "photo", predates_selection ? "0" : "9"};
   std::uint32_t last = Tracked{link, "seed", "1"}.number() % photos;
   link.rewrite_moves([&](const Move& move) {
@@ -326,8 +332,7 @@ void migrate_two_phase_commit(StoredLink& link) {
 
 // There were three versions of the judge's rules, and today's follow the third.
 void migrate_write_a_node(StoredLink& link) {
-  const bool predates_versions =
-      link.has("link-version") && link.has("operations") && !link.has("rules");
+  const bool predates_versions = is_spelled_out(link, "operations") && !link.has("rules");
   if (predates_versions || link.uses("rules=1,rules=2")) link.mark_as_differing();
   link.drop("rules");
   link.replace_move("rules", "schedule=none");

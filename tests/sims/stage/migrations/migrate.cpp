@@ -55,10 +55,11 @@ TEST_CASE("Only a run that relied on a rule that is gone may differ", "[migratio
   const std::string run = "&seed=1&do=node-1-down=true@0,simulate-write@0&at=2";
   const char* quorum = "quorum-calculator";
   CHECK(is_marked_as_differing(quorum, "write-anyway=false" + run));
-  CHECK(is_marked_as_differing(quorum, "node-availability=99" + run));  // from before the switch
+  CHECK(
+      is_marked_as_differing(quorum, "node-availability=99&link-version=2" + run));  // predates it
   CHECK_FALSE(is_marked_as_differing(quorum, "node-availability=99&write-anyway=true" + run));
   CHECK_FALSE(is_marked_as_differing(quorum, "write-anyway=false&do=simulate-write@0"));
-  CHECK_FALSE(is_marked_as_differing(quorum, "w=5" + run));  // handwritten
+  CHECK_FALSE(is_marked_as_differing(quorum, "node-availability=99" + run));  // handwritten
 }
 
 TEST_CASE("A move whose control is gone stays in the link", "[migrations]") {
