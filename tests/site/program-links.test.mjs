@@ -24,7 +24,7 @@ for (const file of files) {
     for (const link of readFileSync(file, 'utf8').trim().split('\n')) {
       const stored = new URLSearchParams(link);
       stored.set('program', unpack(stored.get('program')));
-      const warnings = JSON.parse(engine.openLink('write-a-node', `${stored}`.replaceAll('+', '%20')));
+      const warnings = JSON.parse(engine.openLink('write-a-node', stored.toString().replaceAll('+', '%20')));
       assert.equal(warnings.length, usedRetiredRules(stored) ? 1 : 0, `${link}: ${warnings}`);
       assert.equal(engine.press('run'), '');
       assert.notEqual(JSON.parse(engine.state()).verdict.kind, 'internal-error', link);
