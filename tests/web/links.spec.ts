@@ -53,7 +53,7 @@ test('the settings of the beginning belong to the moment', async ({ page }) => {
     microsim.advance(60);
   });
   const [address, shown] = [await link(page), await text(page)];
-  expect(queryOf(address)).toMatch(/^\?n=7&w=2&r=2&.*&latency=.*&link-version=[\d.]+&seed=1&do=r=3@0,simulate-write@0&at=[\d.]+&theme=dark$/);
+  expect(queryOf(address)).toMatch(/^\?n=7&w=2&r=2&latency=.*&link-version=[\d.]+&seed=1&do=r=3@0,simulate-write@0&at=[\d.]+&theme=dark$/);
   await openSim(page, queryOf(address));
   expect(await text(page)).toBe(shown);
   await page.evaluate(() => microsim.reset());
