@@ -17,7 +17,7 @@ function(precompile target group)
   if(NOT MICROSIMS_PRECOMPILE)
     return()
   endif()
-  if(group MATCHES "^(core-tests|released)")
+  if(group MATCHES "^core-tests")
     list(REMOVE_ITEM standard_headers <memory>)  # it declares POSIX read() and write(), names that these tests use
   endif()
   get_property(owner GLOBAL PROPERTY precompiled_${group})

@@ -1,5 +1,5 @@
 # core/ and sims/ mirror the source file by file (Catch2). golden/ has results that must be the same on every machine,
-# library/ is another project that uses the core, and released/ has what was written for earlier releases.
+# library/ is another project that uses the core, and released/ has hand-ins from earlier releases.
 
 if(NOT EMSCRIPTEN)
   add_compile_options(-O1)  # GCC compiles this as fast as -O0, which would bring slow copies of the functions in headers
@@ -109,10 +109,14 @@ if(NOT EMSCRIPTEN)
                COMMAND ${CMAKE_COMMAND} -E env --unset=DISPLAY SDL_VIDEODRIVER=x11,offscreen $<TARGET_FILE:microsims>)
       set_tests_properties("Without a display the desktop program says so, and ends" PROPERTIES
         LABELS sims TIMEOUT 60 PASS_REGULAR_EXPRESSION "No window: there is no display")
+      add_test(NAME "The desktop program takes its options"
+               COMMAND microsims quorum-calculator "?n=5&do=simulate-write@0&at=2" w=2 seed=7 press=simulate-read
+                       set=r:2 advance=1 seek=1 width=400 theme=dark paused=1 ratio=1 paper=1
+                       "picture=${CMAKE_CURRENT_BINARY_DIR}/desktop.png")
+      set_tests_properties("The desktop program takes its options" PROPERTIES LABELS sims)
     endif()
   endif()
   if(NOT MICROSIMS_SANITIZE AND MICROSIMS_ALL_LAYERS)
-    add_subdirectory(released)
     # What the transaction engine does, for labs/isolation to compare with PostgreSQL.
     add_executable(isolation-schedules labs/isolation/schedules.cpp)
     target_link_libraries(isolation-schedules PRIVATE own-code core)

@@ -39,7 +39,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           ref: ${{ inputs.commit }}
-          fetch-depth: 0 # tools/tidy and the tests of earlier releases read old commits
+          fetch-depth: 0 # tools/tidy reads old commits
       - name: Restore the compiler cache
         id: cache
         uses: actions/cache/restore@v5

@@ -211,7 +211,8 @@ class NodeEditorState : public EditorState {
     if (node_sim(session.model()).needs_review()) workspace_->needs_review = false;
     workspace_->finished.clear();
     if (held) {
-      (void)SessionBuilder{session}.play(held->commands, held->at);
+      const auto warnings = SessionBuilder{session}.play(held->commands, held->at);
+      if (!warnings.empty()) session.simulation().show_notice(warnings.front());
       if (node_sim(session.model()).run_shown()) return true;
     }
     // Each run begins at 0 ms, so that the times in its verdict are those of the timeline.

@@ -145,7 +145,7 @@ for (const id of ids) {
     const stored = existsSync(file) ? readFileSync(file, 'utf8').match(/^\?.*do=.*/gm) : [];
     assert.throws(() => openLink(engine, id, '?do=reset@0&at=1.2'), /can't be part of a run/);
     for (const link of [...stored, ...loadAbout(id).runs.map((run) => run.link)]) {
-      openLink(engine, id, link);
+      engine.openLink(id, link); // a stored link may have warnings
       for (const call of ['state', 'describe', 'hint', 'controls', 'history', 'tell']) engine[call]();
     }
     assert.deepEqual(asked.filter((part) => !laterParts(id).includes(part)), []);

@@ -1,8 +1,6 @@
 // The height of a frame: the sim knows what it needs, and the host page may or may not provide it.
 
 import { expect, test, type Page } from '@playwright/test';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { FRAME, LAG, openHost, QUORUM, settle, SITE } from './sim';
 
 /** A host that gives each frame the height that it asks for, and records the requests. */
@@ -68,9 +66,11 @@ test('the first height is right, and a hidden frame asks for none', async ({ pag
   }
 });
 
-/** The heights of the lessons' frames. Those of 0.3.0 are those of 0.1.0, and these. */
+/** The heights of the lessons' frames. */
 const HANDED_OUT: Record<string, number> = {
-  ...JSON.parse(readFileSync(join(__dirname, '../released/0.1.0/names.json'), 'utf8')).heights,
+  'cap-theorem': 784, 'consistency-levels': 844, 'consistent-hash-ring': 724, 'gossip-protocol-spread': 704, 'leader-election': 804,
+  'quorum-calculator': 664, 'read-replica-load': 824, 'replication-lag': 784, 'replication-topology-comparison': 784,
+  'sharding-strategies': 796, 'split-brain-scenario': 704,
   'clocks-and-order': 664, 'coordination-service': 684, 'grow-a-database': 784, 'replica-repair': 644, 'two-phase-commit': 684,
 };
 /** Frames from before the first release. */

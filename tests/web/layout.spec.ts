@@ -1,7 +1,7 @@
 // The page fits narrow windows and large text, and the scene stays sharp. story.spec.ts checks that nothing moves.
 
 import { expect, test, type Page } from './shared-tab';
-import { FRAME, frames, openHost, openSim, picture, settle, showTimeline, SIMS, widget } from './sim';
+import { FRAME, frames, openHost, openSettings, openSim, picture, settle, showTimeline, SIMS, widget } from './sim';
 import { complaints } from './site';
 import texts from '../../sims/quorum_calculator/texts.json';
 
@@ -122,7 +122,8 @@ test('a browser’s translation reaches every word outside the scene, and stays 
 
 test('with forced colors, the chosen option and the timeline’s icons can be seen', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await openSim(page, '?question=time&paused=1');
+  await openSim(page, '?paused=1');
+  await openSettings(page);
   const colors = async (selector: string, pseudo?: string) =>
     page.locator(selector).first().evaluate((each, pseudo) => getComputedStyle(each, pseudo).backgroundColor.match(/\d+/g)!.slice(0, 3), pseudo);
   const paper = await colors('body');

@@ -43,7 +43,7 @@ for (const id of SIMS) {
     // With Experiments open, its figures follow the words.
     expect(end.words.slice(0, words!.length), name).toBe(words);
     await expect(page.locator('.notice'), name).toHaveCount(0);
-    expect(warnings.filter((text) => /skipped|ignored/i.test(text))).toEqual([]);
+    expect(warnings.filter((text) => /skipped|ignored|can't be made|may differ/i.test(text))).toEqual([]);
 
     expect(runs.length).toBeGreaterThanOrEqual(3);
     await openHelp(page);
@@ -51,7 +51,7 @@ for (const id of SIMS) {
       const item = page.getByRole('dialog').getByRole('listitem').filter({ has: page.getByRole('link', { name, exact: true }) });
       await expect(item).toContainText(sentence);
       const href = await item.getByRole('link', { name }).getAttribute('href');
-      expect(href!.split(/[?&]/)).toEqual(expect.arrayContaining([...link.split(/[?&]/), 'link-version=2', 'play=1']));
+      expect(href!.split(/[?&]/)).toEqual(expect.arrayContaining([...link.split(/[?&]/), expect.stringMatching(/^link-version=/), 'play=1']));
     }
   });
 }
@@ -64,7 +64,7 @@ test('a scenario shows each caption before its events, and ends where its link l
   await openSim(page, '?theme=dark');
   await openHelp(page);
   await page.getByRole('dialog').getByRole('link', { name: STALE.name }).click();
-  await page.waitForURL(/&link-version=2&.*&play=1&theme=dark$/);
+  await page.waitForURL(/&link-version=[\d.]+&.*&play=1&theme=dark$/);
   await untilReady(page);
   const now = () => page.evaluate(() => microsim.now);
   for (const [i, { text }] of STALE.captions!.entries()) {

@@ -69,7 +69,7 @@ export function openSim(page: Page, query = '', path = QUORUM): Promise<void> {
 
 /** For the spec of one sim: opens its page, and reads its state with its own type. */
 export function simPage<State>(id: string) {
-  // A link ignores the sim's `.defaults`, so a changed default breaks no spec.
+  // A link has seed 1 unless it names another, so a changed default seed breaks no spec.
   const asLink = (query: string) => (/[?&](link-version|do|at)=/.test(query) ? query : `${query}${query ? '&' : '?'}link-version=2`);
   return {
     open: (page: Page, query = ''): Promise<void> => openSim(page, asLink(query), `/sims/${id}/main.html`),

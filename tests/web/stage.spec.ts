@@ -42,13 +42,12 @@ test('Experiments shows one figure, headed by its finding, and reopens where it 
   await expect(picker(page)).toHaveValue(second);
 });
 
-test('a URL can open a tab, or an experiment that is not listed', async ({ page }) => {
+test('a URL can open a tab or an experiment', async ({ page }) => {
   for (const [query, name, question] of [
     ['', texts.scene],
     ['diagram=true', stage.diagram],
     ['diagram=true&explore=true', stage.explore, 'stale'],
     ['question=fresh', stage.explore, 'fresh'],
-    ['question=time', stage.explore, 'time'],
   ]) {
     await openSim(page, `?${query}`);
     await expect(page.locator('[role=tab][aria-selected=true]'), query).toHaveText(name!);

@@ -219,7 +219,7 @@ async function startSim(): Promise<void> {
     engine.holdAt(0); // until the first caption is on screen
     void import('./guide/scenario')
       .then(async ({ narrateScenario }) => {
-        ui.narrator = await narrateScenario(query, api, engine, ui.column, parameters.displayQuery);
+        ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.displayQuery);
       })
       .finally(() => {
         engine.holdAt(-1);

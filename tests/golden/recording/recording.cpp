@@ -32,7 +32,7 @@ constexpr std::uint32_t default_seeds = 48;
 constexpr int moves_per_run = 40;
 constexpr int moves_per_task = 10;
 
-// The seeds take turns with these. The last two open without Sim::defaults, and in the story.
+// The seeds take turns with these. The last two open as a shared link does, and in the story.
 constexpr const char* queries[] = {"", "", "", "", "", "link-version=2&", "story=1&"};
 // They also take turns with the values of `only`.
 constexpr const char* offers[] = {"", "", "", "", "", "", "", "", "", "first", "explore,reset"};

@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-#include "../links/json_reader.hpp"
 #include "hash/xxh64.hpp"
+#include "json_reader.hpp"
 #include "snapshot.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/session/session.hpp"

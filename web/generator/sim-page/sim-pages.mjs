@@ -37,12 +37,9 @@ export function describeSims(engine, { quick = false } = {}) {
       const file = `sims/${id.replaceAll('-', '_')}/about.json`;
       console.warn(`    ${file} lacks "drawHeight": the height at which the controls begin, at a width of 700 px`);
     }
-    // Expand each scenario's link, but keep the original as `short`. People may have saved it, so the page must still
-    // recognize it. `formerAt` is the at= that the link had in an earlier release.
-    for (const run of about.runs ?? []) {
-      const short = run.formerAt ? `${run.link}&at=${run.formerAt}` : run.link;
-      Object.assign(run, { short, link: expandLink(engine, id, run.link, { play: !quick }) });
-    }
+    // Expand each scenario's link, but keep the original as `short`, by which the page recognizes the scenario.
+    for (const run of about.runs ?? [])
+      Object.assign(run, { short: run.link, link: expandLink(engine, id, run.link, { play: !quick }) });
     openLink(engine, id, '');
     const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => control);
     const sim = { id, title: englishTable(id).title, version, controls, about };

@@ -154,7 +154,7 @@ function translatedLabels(engine, sim, tag) {
     return { ...control, label, optionLabels };
   });
   const experiments = JSON.parse(engine.page())
-    .panes.filter((pane) => pane?.words && pane.listed !== false)
+    .panes.filter((pane) => pane?.words)
     .map(({ id, words }) => ({ id, title: words }));
   return { controls, experiments };
 }

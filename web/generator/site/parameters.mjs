@@ -25,7 +25,7 @@ export const COMMON_PARAMETERS = [
   { names: ['only'], values: ['first', 'add-node,reset'] },
   { names: ['renderer'], values: ['auto', 'webgl', 'software', 'none'], without: ['auto'] },
   { names: ['do', 'at'] },
-  { names: ['link-version'], values: ['2'] },
+  { names: ['link-version'] },
   { names: ['play'], values: FLAG_VALUES, without: ['0'] },
 ];
 

@@ -4,6 +4,7 @@ import { decodeText } from '../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../common/json.mjs';
 import { lintNulls, lintStep } from './lint';
 import type { Control, MicroSim, OwnGuide } from '../../microsim';
+import type { MigratePlay } from './migrate';
 import type { Step } from './step';
 
 /** The keys of the guide's labels and messages (guide.texts.json). An author's file can override each one. */
@@ -36,12 +37,13 @@ type Validator = (value: unknown, location: string) => void;
 
 /**
  * Reads an author's guide. Throws an Error that names the file, the step and what is allowed there. `warn` gets the
- * problems that don't keep the guide from opening.
+ * problems that don't keep the guide from opening. `migrate` updates the commands of a guide for an earlier release.
  */
 export function readGuide(
   { file, bytes, text, error }: Pick<OwnGuide, 'file' | 'bytes' | 'text' | 'error'>,
   sim: Sim,
   warn: (warning: string) => void = console.warn,
+  migrate: MigratePlay = (play) => ({ play, retired: [] }),
 ): GuideFile {
   try {
     // Decode the raw bytes, using the guide's language to guess the encoding. The `lang` member is ASCII, so it can be
@@ -51,8 +53,9 @@ export function readGuide(
     const parsed = parseJson(source.text);
     const guide = (Array.isArray(parsed) ? { steps: parsed } : parsed) as GuideFile;
     const words = object({}, Object.fromEntries(WORDS.map((key) => [key, nonEmptyString])));
-    object({ steps: list(stepValidator(sim), 1, 'step') }, { lang: nonEmptyString, words })(guide, 'the file');
+    object({ steps: list(stepValidator, 1, 'step') }, { lang: nonEmptyString, words })(guide, 'the file');
     const problems = [
+      ...guide.steps.flatMap((step, i) => updateCommands(step, sim.controls(), migrate, `step ${i + 1}, play`)),
       ...(source.problem ? [`the file ${source.problem}; save it as UTF-8`] : []),
       ...repeatedKeys(source.text).map(
         ({ key, line }) => `"${key}" appears again on line ${line}; only the last one counts`,
@@ -70,40 +73,54 @@ export function readGuide(
   }
 }
 
-function stepValidator(sim: Sim): Validator {
+const stepValidator: Validator = (step, location) => {
   const outcome = object({ path: nonEmptyString }, { where: condition });
   const predict = object(
     { question: nonEmptyString, outcome },
     { answers: list(object({ label: nonEmptyString, is: primitive }), 2) },
   );
-  return object(
+  object(
     {
       text: nonEmptyString,
       do: nonEmptyString,
-      play: list(commandValidator(sim.controls())),
+      play: list(commandValidator),
       until: list(condition),
       // biome-ignore lint/suspicious/noThenProperty: the file format defines this name, and the object is never awaited
       then: nonEmptyString,
     },
     { predict },
-  );
-}
+  )(step, location);
+};
 
-const commandValidator =
-  (controls: Control[]): Validator =>
-  (command, location) => {
-    const [verb, id, value] = Array.isArray(command) ? command : [];
-    const isWellFormed =
-      ['press', 'set', 'advance'].includes(verb) && (command as unknown[]).length === (verb === 'set' ? 3 : 2);
-    ensure(isWellFormed, command, location, '["press", control], ["set", control, value] or ["advance", seconds]');
-    if (verb === 'advance')
-      return ensure(typeof id === 'number' && id >= 0, id, `${location}, the time`, 'a number of seconds, 0 or more');
+const commandValidator: Validator = (command, location) => {
+  const [verb, seconds] = Array.isArray(command) ? command : [];
+  const isWellFormed =
+    ['press', 'set', 'advance'].includes(verb) && (command as unknown[]).length === (verb === 'set' ? 3 : 2);
+  ensure(isWellFormed, command, location, '["press", control], ["set", control, value] or ["advance", seconds]');
+  if (verb !== 'advance') return;
+  ensure(
+    typeof seconds === 'number' && seconds >= 0,
+    seconds,
+    `${location}, the time`,
+    'a number of seconds, 0 or more',
+  );
+};
+
+/** Migrates a step's commands, and checks them against the controls. Returns a problem for each control that is gone. */
+function updateCommands(step: Step, controls: Control[], migrate: MigratePlay, location: string): string[] {
+  const { play, retired } = migrate(step.play);
+  step.play = play;
+  for (const [i, [verb, id, value]] of play.entries()) {
+    if (verb === 'advance' || retired.includes(id)) continue;
     const candidates = controls.filter(({ kind }) => (kind === 'button') === (verb === 'press'));
     const control = candidates.find((each) => each.id === id);
-    ensure(control, id, `${location}, the control`, `one of ${candidates.map((each) => each.id).join(', ')}`);
+    ensure(control, id, `${location} ${i + 1}, the control`, `one of ${candidates.map((each) => each.id).join(', ')}`);
     // Ranges and options change during a run, so the sim checks those when the step is played.
-    ensure(typeof value === typeof control!.value, value, `${location}, the value`, `a ${typeof control!.value}`);
-  };
+    const type = typeof control!.value;
+    ensure(typeof value === type, value, `${location} ${i + 1}, the value`, `a ${type}`);
+  }
+  return retired.map((id) => `${location}: this release no longer has the control "${id}"`);
+}
 
 const condition: Validator = (value, location) => {
   const comparisons = { is: primitive, isNot: primitive, atLeast: number, atMost: number };

@@ -8,6 +8,7 @@ import type { Engine } from '../../module/engine';
 import { fill, formatNumber } from '../../common/fill.mjs';
 import { isCloseEnough, parseNumber } from './guess';
 import { readGuide, type GuideFile, type Word } from './guide-file';
+import { playMigrator } from './migrate';
 import type { Prediction, Step } from './step';
 import { addStyles } from '../styles';
 import { createTable } from '../../reader/history';
@@ -68,13 +69,14 @@ export async function openGuide(
   const warnings: string[] = [];
   let content: GuideFile;
   try {
-    content = readGuide(guideMessage, sim, (warning) => warnings.push(warning));
+    content = readGuide(guideMessage, sim, (warning) => warnings.push(warning), playMigrator(engine));
   } catch (error) {
     noticeText.lang = 'en'; // messages for authors are always in English
     console.error((noticeText.textContent = (error as Error).message));
     return undefined;
   }
   notice.remove();
+  for (const [, id] of content.steps.flatMap(({ play }) => play)) engine.askFor(`${id}`);
   for (const warning of warnings) console.warn(warning);
   if (warnings.length) showNotice(warnings.slice(0, MAX_WARNINGS).map((each) => element('span', { lang: 'en' }, each)));
   const bookmarkKey = `${sim.id} ${guideMessage.file}${twinSuffix(sim.id)}`;

@@ -32,12 +32,11 @@ export async function narrateScenario(
   if (player) return new ReplayNarrator(player, engine, column, !!parseBoolean(params.get('paused') ?? '0'));
   const commands = runOf(engine);
   const all = await scenarios(displayQuery);
-  // Find the most specific scenario whose parameters all match the query. A scenario may list more than one value for
-  // `at`, so that older links still match.
+  // Find the most specific scenario whose parameters all match the query.
   const [found] = all
     .map((scenario) => ({ scenario, run: new URLSearchParams(scenario.parameters) }))
-    .filter(({ run }) => [...run.keys()].every((name) => run.getAll(name).includes(params.get(name)!)))
-    .sort((a, b) => new Set(b.run.keys()).size - new Set(a.run.keys()).size);
+    .filter(({ run }) => [...run].every(([name, value]) => params.get(name) === value))
+    .sort((a, b) => [...b.run].length - [...a.run].length);
   return found && new ScenarioNarrator(found.scenario, all[found.scenario.followUp], commands, sim, engine, column);
 }
 
