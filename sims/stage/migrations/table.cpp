@@ -54,9 +54,15 @@ bool fix_setting(StoredLink& link, std::string_view setting) {
   return had_other_value;
 }
 
-// The same for a switch that is now always on, and was off in the links that were shared before it existed.
+// Whether Share wrote this link, with all of its settings.
+bool is_spelled_out(const StoredLink& link, std::string_view obscure_setting) {
+  // The oldest links to settings have a speed, but no link-version.
+  return link.has("link-version,speed") && link.has("seed") && link.has(obscure_setting);
+}
+
+// Like fix_setting(), for a switch that is now always on, and was off in the links that were shared before it existed.
 bool fix_switch(StoredLink& link, std::string_view id, std::string_view obscure_setting) {
-  const bool predates_it = link.uses(obscure_setting) && link.has("seed") && !link.has(id);
+  const bool predates_it = is_spelled_out(link, obscure_setting) && !link.has(id);
   const bool was_off = predates_it || link.uses(phrase({id, "=false"}));
   forget(link, id);
   return was_off;
@@ -87,6 +93,10 @@ void migrate_any_sim(StoredLink& link) {
 
 void migrate_cap(StoredLink& link) {
   if (fix_setting(link, "cp-reads=majority")) link.mark_as_differing();
+  // A withdrawal now builds on what the core says that it follows, and merges end.
+  const bool had_other_balances = link.uses("at-heal=keep-both,cut-kind=partial,cut-kind=one-way");
+  if (link.has("link-version") && had_other_balances && link.has_move("write-*"))
+    link.mark_as_differing();
   link.retire("steady");
   drop_questions(link, "corners,heal,news");
 }
@@ -121,6 +131,8 @@ void migrate_ring(StoredLink& link) {
 
 void migrate_locks(StoredLink& link) {
   if (fix_setting(link, "timeout=4")) link.mark_as_differing();
+  // The store applied a duplicated write again.
+  if (link.has("link-version") && link.has_move("duplicate")) link.mark_as_differing();
   link.retire("new-run,try-again,oversleep");
   drop_questions(link, "servers,store");
 }
@@ -163,6 +175,9 @@ void migrate_election(StoredLink& link) {
     if (!move.is("cut-link")) return move.command;
     return phrase({cut_command(chosen.number()), "=", move.value()});
   });
+  // An even number of nodes was split in half.
+  const bool had_halves = link.uses("nodes=4,nodes=6") && link.has_move("two-sides");
+  if (link.has("link-version") && had_halves) link.mark_as_differing();
   // That experiment drew random numbers.
   if (link.has_move("crashes")) link.mark_as_differing();
   forget(link, "link,cut-link");
@@ -212,7 +227,7 @@ void migrate_read_replicas(StoredLink& link) {
 // Without a selected photo, each write went on to another one, which reads and deletes then used.
 void migrate_repair(StoredLink& link) {
   constexpr std::uint32_t photos = 16;
-  const bool predates_selection = link.has("node-6-down") && link.has("seed");
+  const bool predates_selection = is_spelled_out(link, "node-6-down");
   Tracked selected{link, "photo", predates_selection ? "0" : "9"};
   std::uint32_t last = Tracked{link, "seed", "1"}.number() % photos;
   link.rewrite_moves([&](const Move& move) {
@@ -226,6 +241,8 @@ void migrate_repair(StoredLink& link) {
     return phrase({"photo=", last + 1, ",", move.command});
   });
   forget(link, "photo=0");
+  // A lost hint is now sent again, and a duplicated answer counts once.
+  if (link.has("link-version") && link.has_move("drop,duplicate")) link.mark_as_differing();
   drop_questions(link, "mechanisms");
   move_scenario_end(link, "node-2-down=true@0,write@0.2,node-2-down=false@3", "3.4", "4");
   move_scenario_end(
@@ -326,8 +343,7 @@ void migrate_two_phase_commit(StoredLink& link) {
 
 // There were three versions of the judge's rules, and today's follow the third.
 void migrate_write_a_node(StoredLink& link) {
-  const bool predates_versions =
-      link.has("link-version") && link.has("operations") && !link.has("rules");
+  const bool predates_versions = is_spelled_out(link, "operations") && !link.has("rules");
   if (predates_versions || link.uses("rules=1,rules=2")) link.mark_as_differing();
   link.drop("rules");
   link.replace_move("rules", "schedule=none");
