@@ -15,6 +15,9 @@ const say = createTranslator('page', english);
 /** Keeps the replay from skipping ahead after the tab was hidden. */
 const LONGEST_FRAME_SECONDS = 0.25;
 
+const FALLS_SHORT = { verdict: 'replay_unsolved', sentence: 'replay_falls_short' } as const;
+const OTHER_RELEASE = { verdict: 'replay_by_hand', sentence: 'replay_other_release' } as const;
+
 export class ReplayNarrator implements Narrator {
   /** Identifies the run. The replay ends when the viewer changes it. */
   private readonly run: string;
@@ -27,14 +30,14 @@ export class ReplayNarrator implements Narrator {
     private readonly player: ReplayPlayer,
     private readonly engine: Engine,
     private readonly column: Column,
-    isPaused: boolean,
+    private readonly options: { isPaused: boolean; isFromThisRelease: boolean },
   ) {
     // The card has the replay's controls, and the page's own would work against them.
     addStyles(`.page:has(.replaying) :is(.foot, .extras, :has(> [data-view])) { display: none; }
       .page:has(.replaying) .story { --lines: 5; }`);
     this.run = runOf(this.engine);
     player.goTo(0);
-    if (!isPaused) this.play();
+    if (!options.isPaused) this.play();
   }
 
   narrate(): Narration | undefined {
@@ -57,6 +60,7 @@ export class ReplayNarrator implements Narrator {
     const isSolved = screen === 'result';
     // A program passes by surviving a search for bugs, which a link can't record.
     const needsSearch = !isSolved && !!this.engine.program();
+    const miss = this.options.isFromThisRelease ? FALLS_SHORT : OTHER_RELEASE;
     const lastMove = moves[made - 1];
     return {
       kind: 'story',
@@ -68,10 +72,10 @@ export class ReplayNarrator implements Narrator {
       question: goal,
       verdict:
         isOver && !needsSearch
-          ? { text: isSolved ? sayStoryText('story_solved') : say('replay_unsolved'), correct: isSolved }
+          ? { text: isSolved ? sayStoryText('story_solved') : say(miss.verdict), correct: isSolved }
           : undefined,
       sentence: isOver
-        ? say(isSolved ? 'replay_end' : needsSearch ? 'replay_program' : 'replay_falls_short')
+        ? say(isSolved ? 'replay_end' : needsSearch ? 'replay_program' : miss.sentence)
         : lastMove
           ? say('replay_move', { move: made, moves: moves.length, words: lastMove.words })
           : say('replay_start'),

@@ -29,7 +29,12 @@ export async function narrateScenario(
 ): Promise<Narrator | undefined> {
   const params = new URLSearchParams(query);
   const player = params.has('task') && ReplayPlayer.open(engine, sim.id, Number(params.get('seed')) || 1);
-  if (player) return new ReplayNarrator(player, engine, column, !!parseBoolean(params.get('paused') ?? '0'));
+  if (player) {
+    return new ReplayNarrator(player, engine, column, {
+      isPaused: !!parseBoolean(params.get('paused') ?? '0'),
+      isFromThisRelease: params.get('link-version') === engine.version(),
+    });
+  }
   const commands = runOf(engine);
   const all = await scenarios(displayQuery);
   // Find the most specific scenario whose parameters all match the query.
