@@ -23,7 +23,7 @@ const LockServiceOptions& checked(const LockServiceOptions& options) {
   if (options.workers < 1 || options.workers > 64) {
     throw_invalid_argument("lock service: the number of workers must be 1 to 64");
   }
-  if (options.keep_alive_interval <= 0 ||
+  if (options.keep_alive_interval <= 0 || options.keep_alive_interval > simulation::end_of_time ||
       options.session_timeout <= 2 * options.keep_alive_interval) {
     throw_invalid_argument(
         "lock service: the session's time-out must be longer than two intervals of keep-alives");
@@ -404,7 +404,8 @@ std::size_t LockService::believers() const {
 Time LockService::session_ends(NodeId worker) const {
   const SessionId session = workers_.at(worker).session;
   if (!table_.has(session)) return never;
-  return sessions_[session - 1].heard + options_.session_timeout;
+  const Time heard = sessions_[session - 1].heard;
+  return heard + std::min(options_.session_timeout, never - heard);
 }
 
 }  // namespace distributed::coordination

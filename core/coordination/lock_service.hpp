@@ -136,7 +136,7 @@ class LockService : public simulation::Cluster<LockMessage> {
   void pause(NodeId worker);
   /// The worker continues what it was doing, and reads its messages afterwards.
   void resume(NodeId worker);
-  /// Sets the time from acquiring the lock to writing, for future lock holders.
+  /// Sets the time from acquiring the lock to writing, for future lock holders. Negative counts as 0.
   void set_work(Time work) { options_.work = work; }
   /// A worker that has yet to write does so now, or as soon as it is resumed.
   void finish_work(NodeId worker);

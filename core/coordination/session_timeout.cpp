@@ -13,8 +13,10 @@ double SessionTimeout::ended_for_nothing(double mean_pause) const {
         " s; all must be above 0, and the time-out no shorter than the interval of keep-alives");
   }
   // e^(-(timeout - since)/mean), averaged over the time since the last keep-alive.
-  return portable_exp(-timeout / mean_pause) * portable_expm1(keep_alive / mean_pause) *
-         mean_pause / keep_alive;
+  // Both exponents are at most 0, so neither factor can overflow.
+  const double interval = keep_alive / mean_pause;
+  const double mean_decay = interval > 0 ? -portable_expm1(-interval) / interval : 1;
+  return portable_exp((keep_alive - timeout) / mean_pause) * mean_decay;
 }
 
 }  // namespace distributed::coordination

@@ -62,7 +62,15 @@ void QuorumClient::start_over() {
   for (Replica& replica : replicas) replica.version = 1;
 }
 
+void QuorumClient::check(const std::vector<Trip>& trips) const {
+  for (const Trip& trip : trips) {
+    if (trip.node >= 0 && trip.node < static_cast<int>(replicas.size())) continue;
+    throw_out_of_range("quorum: there is no replica ", trip.node, ", only ", replicas.size());
+  }
+}
+
 void QuorumClient::write(int needed, std::vector<Trip> trips) {
+  check(trips);
   add({.is_write = true,
        .needed = needed,
        .version = count_up(latest_, "quorum: the version"),
@@ -70,6 +78,7 @@ void QuorumClient::write(int needed, std::vector<Trip> trips) {
 }
 
 void QuorumClient::read(int needed, std::vector<Trip> trips) {
+  check(trips);
   add({.is_write = false, .needed = needed, .trips = std::move(trips)});
 }
 
@@ -262,16 +271,18 @@ void QuorumClient::drop(MessageId message) {
 
 void QuorumClient::delay(MessageId message, Time by) {
   const auto [request, trip] = carrying(message);
-  hold_up(trip, by);
+  Trip later = trip;  // hold_up() throws if a time overflows
+  hold_up(later, by);
+  trip = later;
   note(Happening::delayed, now_, request, trip);
 }
 
 void QuorumClient::duplicate(MessageId message, Time behind) {
   const auto [request, trip] = carrying(message);
-  trip.twin = true;
   Trip copy = trip;
-  copy.message = ++sent_;
   hold_up(copy, behind);
+  copy.twin = trip.twin = true;
+  copy.message = ++sent_;
   note(Happening::duplicated, now_, request, copy, {.copy_of = message});
   request.trips.push_back(copy);
 }

@@ -98,7 +98,7 @@ class QuorumClient {
 
   /// Adds a request that needs `needed` replicas to answer, with the message times given in
   /// `trips`. Discards earlier requests that have no messages left to deliver, except that read()
-  /// keeps the last write.
+  /// keeps the last write. Both throw std::out_of_range if a trip goes to a replica that doesn't exist.
   void write(int needed, std::vector<Trip> trips);
   void read(int needed, std::vector<Trip> trips);
 
@@ -155,6 +155,7 @@ class QuorumClient {
   std::pair<Request&, Trip&> carrying(simulation::MessageId message);
   simulation::Pulse<Kind> pulse_of(const Request& request, const Trip& trip,
                                    simulation::Flight flight = {}) const;
+  void check(const std::vector<Trip>& trips) const;
   void add(Request request);
   void step(Request& request, Trip& trip);
   void send(const Request& request, Trip& trip, Trip::Leg leg);

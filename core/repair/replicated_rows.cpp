@@ -277,13 +277,20 @@ void ReplicatedRows::receive(NodeId from, NodeId to, const RowMessage& message) 
   }
 }
 
+void ReplicatedRows::check_node(NodeId node) const {
+  if (node >= size())
+    throw_out_of_range("replicated rows: there is no node ", node, ", only ", size());
+}
+
 void ReplicatedRows::crash(NodeId node) {
-  if (node == client() || !up(node)) return;
+  check_node(node);
+  if (!up(node)) return;
   network().crash(node);
   if (node < options_.copies) nodes_[node].down_since = age();
 }
 
 void ReplicatedRows::restart(NodeId node) {
+  check_node(node);
   if (up(node)) return;
   network().restart(node);
   forget_tombstones();

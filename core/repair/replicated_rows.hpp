@@ -124,7 +124,8 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
 
   void crash(NodeId node);
   void restart(NodeId node);
-  /// Skips ahead without simulating any events. No message should be in flight.
+  /// Skips ahead without simulating any events. No message should be in flight. A negative
+  /// time counts as 0.
   void skip(Time time);
 
   /// How long a replica has been down; 0 if it is up. `node` must not be a fallback node.
@@ -170,6 +171,7 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   };
 
   Time age() const { return now() + skipped_; }
+  void check_node(NodeId node) const;
   void put(RowId row, bool deleted);
   bool take(NodeId node, const RowMessage::Row& row);
   void keep(const Hint& hint);

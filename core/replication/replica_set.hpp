@@ -91,6 +91,7 @@ class ReplicaSet {
   const SingleLeader& cluster() const { return cluster_; }
   SingleLeader& cluster() { return cluster_; }
   Time now() const { return cluster_.now(); }
+  static std::size_t size() { return Settings::nodes; }
   NodeId leader() const { return cluster_.leader(); }
   /// How many writes the set begins with, and the instant at which they are applied everywhere.
   static constexpr std::size_t writes_before = 2;

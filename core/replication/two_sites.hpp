@@ -105,6 +105,7 @@ class TwoSites {
 
   const Leaderless& cluster() const { return cluster_; }
   Leaderless& cluster() { return cluster_; }
+  static std::size_t size() { return nodes; }
   Time now() const { return cluster_.now(); }
 
   /// The one-way latency between the sites, initially 40.5 ms. set_link() throws

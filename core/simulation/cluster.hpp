@@ -54,6 +54,7 @@ class Cluster : public Base {
   void release(MessageId message, Time after = 0) { simulation_.release(message, after); }
   void record(bool on) { simulation_.record(on); }
   std::vector<TraceEvent<Kind>> take_trace() { return simulation_.take_trace(); }
+  void limit_events_per_instant(std::uint32_t most) { simulation_.limit_events_per_instant(most); }
   Transcript& transcript() { return simulation_.transcript(); }
 
  protected:

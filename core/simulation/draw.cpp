@@ -4,12 +4,19 @@
 
 namespace distributed::simulation {
 
-std::int64_t Draw::between(std::int64_t low, std::int64_t high) {
-  if (low > high) throw_invalid_argument("Draw: there is nothing to choose from");
-  const auto first = static_cast<std::uint64_t>(low);
-  const std::uint64_t count = static_cast<std::uint64_t>(high) - first + 1;  // 0 means 2^64
+void Draw::check_range(bool has_values) {
+  if (!has_values) throw_invalid_argument("Draw: there is nothing to choose from");
+}
+
+std::uint64_t Draw::up_to(std::uint64_t most) {
   const std::uint64_t bits = rng_();
-  return static_cast<std::int64_t>(first + (count == 0 ? bits : bits % count));
+  return most == UINT64_MAX ? bits : bits % (most + 1);
+}
+
+std::int64_t Draw::between(std::int64_t low, std::int64_t high) {
+  check_range(low <= high);
+  const auto first = static_cast<std::uint64_t>(low);
+  return static_cast<std::int64_t>(first + up_to(static_cast<std::uint64_t>(high) - first));
 }
 
 std::size_t Draw::index_below(std::size_t count) {

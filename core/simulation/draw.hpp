@@ -31,10 +31,12 @@ class Draw {
   /// From `low` to `high`, inclusive. Throws std::invalid_argument unless low <= high.
   template <typename Integer>
   Integer number(std::string_view name, Integer low, std::type_identity_t<Integer> high) {
-    const std::int64_t value =
-        between(static_cast<std::int64_t>(low), static_cast<std::int64_t>(high));
+    check_range(low <= high);
+    const auto first = static_cast<std::uint64_t>(low);
+    const auto value =
+        static_cast<Integer>(first + up_to(static_cast<std::uint64_t>(high) - first));
     note(name, std::to_string(value));
-    return static_cast<Integer>(value);
+    return value;
   }
 
   /// One of these numbers or enumerators. Throws std::invalid_argument if there is none.
@@ -76,6 +78,8 @@ class Draw {
   const std::string& text() const { return text_; }
 
  private:
+  static void check_range(bool has_values);
+  std::uint64_t up_to(std::uint64_t most);
   std::int64_t between(std::int64_t low, std::int64_t high);
   std::size_t index_below(std::size_t count);
 

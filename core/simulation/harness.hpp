@@ -25,7 +25,9 @@
 //
 // The cluster needs now(), next_event(), advance_to() and settled(). The harness uses the rest of
 // the interface where it exists. If the cluster has size(), the nodes from that number on are
-// clients, which never crash. To keep a model of what should happen, derive a struct from it.
+// clients, which never crash. To keep a model of what should happen, derive a struct from it. A
+// protocol that keeps its messages in cluster() has them disturbed there, but its links are left to
+// your operations, because it has its own functions for them.
 //
 // Sources: J. Zhou et al., "FoundationDB: A Distributed Unbundled Transactional Key Value Store",
 // SIGMOD 2021, section 4; A. Groce et al., "Swarm Testing", ISSTA 2012.
@@ -46,7 +48,8 @@ template <typename Protocol>
 class Harness {
  public:
   using Action = std::function<void(Protocol&, Draw&)>;
-  using Property = std::function<bool(const Protocol&)>;
+  /// It may update a model that you keep in the cluster, but must not act on the cluster.
+  using Property = std::function<Check(Protocol&)>;
 
   /// `make` builds a cluster from options that it draws.
   explicit Harness(std::function<Protocol(Draw&)> make, HarnessOptions options = {}) {
@@ -55,7 +58,7 @@ class Harness {
       return std::make_unique<Adapter>(build, draw);
     };
     if constexpr (requires(const Protocol& protocol) { protocol.agrees(); }) {
-      test_.agrees = [](const TestedCluster& cluster) { return unwrap(cluster).agrees(); };
+      test_.agrees = [](TestedCluster& cluster) { return unwrap(cluster).agrees(); };
     }
   }
 
@@ -79,7 +82,7 @@ class Harness {
     test_.at_rest.push_back({std::move(name), wrap(std::move(holds))});
   }
 
-  /// Runs after the harness's own repairs, to undo your faults or to start a failover.
+  /// Runs after the harness's own repairs, to undo other faults or to start a failover.
   void repair(Action action) { test_.repair = wrap(std::move(action)); }
 
   /// For protocols that promise to settle, or to agree, only under some options.
@@ -87,7 +90,7 @@ class Harness {
   void agrees_if(Property is_promised) { test_.promises_agreement = wrap(std::move(is_promised)); }
 
   /// The cluster's state in words. A failure ends with it, and a rejected call must not change it.
-  void state(std::function<std::string(const Protocol&)> describe) {
+  void state(std::function<std::string(Protocol&)> describe) {
     test_.state = wrap(std::move(describe));
   }
 
@@ -103,8 +106,22 @@ class Harness {
   }
 
  private:
+  // The object that has the messages.
+  static auto& engine_of(auto& protocol) {
+    if constexpr (requires { protocol.cluster().in_flight(); }) {
+      return protocol.cluster();
+    } else {
+      return protocol;
+    }
+  }
+
   struct Adapter final : TestedCluster {
-    Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw) : protocol(make(draw)) {}
+    Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw) : protocol(make(draw)) {
+      constexpr std::uint32_t most_events = 20'000;
+      if constexpr (requires { engine_of(protocol).limit_events_per_instant(most_events); }) {
+        engine_of(protocol).limit_events_per_instant(most_events);
+      }
+    }
 
     Time now() const override { return protocol.now(); }
     Time next_event() const override { return protocol.next_event(); }
@@ -123,7 +140,9 @@ class Harness {
       return nullptr;
     }
     Transcript* transcript() override {
-      if constexpr (requires { protocol.transcript(); }) return &protocol.transcript();
+      if constexpr (requires { engine_of(protocol).transcript(); }) {
+        return &engine_of(protocol).transcript();
+      }
       return nullptr;
     }
     bool crash([[maybe_unused]] NodeId node) override {
@@ -138,42 +157,40 @@ class Harness {
     }
 
     static constexpr bool has_messages = requires(Protocol & cluster) {
-      cluster.drop(MessageId{});
+      engine_of(cluster).drop(MessageId{});
     };
     std::vector<Flight> in_flight() const override {
       std::vector<Flight> flights;
       if constexpr (has_messages) {
-        for (const Flight& flight : protocol.in_flight()) {
+        for (const Flight& flight : engine_of(protocol).in_flight()) {
           if (!flight.lost()) flights.push_back(flight);
         }
       }
       return flights;
     }
     void drop([[maybe_unused]] MessageId message) override {
-      if constexpr (has_messages) protocol.drop(message);
+      if constexpr (has_messages) engine_of(protocol).drop(message);
     }
     void delay([[maybe_unused]] MessageId message, [[maybe_unused]] Time by) override {
-      if constexpr (has_messages) protocol.delay(message, by);
+      if constexpr (has_messages) engine_of(protocol).delay(message, by);
     }
     void duplicate([[maybe_unused]] MessageId message, [[maybe_unused]] Time behind) override {
-      if constexpr (has_messages) protocol.duplicate(message, behind);
+      if constexpr (has_messages) engine_of(protocol).duplicate(message, behind);
     }
 
     Protocol protocol;
   };
 
-  static const Protocol& unwrap(const TestedCluster& cluster) {
-    return static_cast<const Adapter&>(cluster).protocol;
+  static Protocol& unwrap(TestedCluster& cluster) {
+    return static_cast<Adapter&>(cluster).protocol;
   }
-  static ProtocolTest::Action wrap(Action action) {
-    return [act = std::move(action)](TestedCluster& cluster, Draw& draw) {
-      act(static_cast<Adapter&>(cluster).protocol, draw);
+
+  template <typename Result, typename... Arguments>
+  static std::function<Result(TestedCluster&, Arguments...)> wrap(
+      std::function<Result(Protocol&, Arguments...)> function) {
+    return [call = std::move(function)](TestedCluster& cluster, Arguments... arguments) {
+      return call(unwrap(cluster), arguments...);
     };
-  }
-  template <typename Result>
-  static std::function<Result(const TestedCluster&)> wrap(
-      std::function<Result(const Protocol&)> query) {
-    return [ask = std::move(query)](const TestedCluster& cluster) { return ask(unwrap(cluster)); };
   }
 
   ProtocolTest test_;

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "draw.hpp"
@@ -36,6 +37,22 @@ struct HarnessOptions {
   std::vector<Fault> without{};
   /// Whether the links between clients and servers fail too.
   bool cuts_client_links = true;
+  /// Whether the cluster must also settle before the repairs, with links still cut and nodes down.
+  bool settles_unrepaired = false;
+};
+
+/// What a property returns: true, false, or Check::broken("node 2 has an older value").
+struct Check {
+  Check(bool result) : holds(result) {}
+  Check(const char*) = delete;  // it would count as true
+  static Check broken(std::string what_is_wrong) {
+    Check check{false};
+    check.detail = std::move(what_is_wrong);
+    return check;
+  }
+
+  bool holds;
+  std::string detail;
 };
 
 struct Failure {
@@ -72,7 +89,7 @@ class TestedCluster {
 /// What a Harness has been told. Its functions explain the members.
 struct ProtocolTest {
   using Action = std::function<void(TestedCluster&, Draw&)>;
-  using Property = std::function<bool(const TestedCluster&)>;
+  using Property = std::function<Check(TestedCluster&)>;
   struct NamedAction {
     std::string name;
     Action act;
@@ -93,7 +110,7 @@ struct ProtocolTest {
   Property agrees;
   Property promises_rest;
   Property promises_agreement;
-  std::function<std::string(const TestedCluster&)> state;
+  std::function<std::string(TestedCluster&)> state;
 };
 
 /// Plans the seed's run, plays it, and shrinks it if it fails.

@@ -34,6 +34,7 @@
 #include <vector>
 
 #include "../random/generator.hpp"
+#include "../text/error.hpp"
 #include "event_queue.hpp"
 #include "flight.hpp"
 #include "network.hpp"
@@ -64,6 +65,7 @@ class Simulation {
 
   /// Sends a message now; a node that is down sends nothing.
   void send(NodeId from, NodeId to, Message message) {
+    const bool is_connected = network_.connected(from, to);  // throws before anything has changed
     if (!network_.up(from)) return;
     notice_cuts();
     Flight flight;
@@ -71,7 +73,7 @@ class Simulation {
     flight.from = from;
     flight.to = to;
     flight.sent_at = now_;
-    if (!network_.connected(from, to)) {
+    if (!is_connected) {
       flight.loss = Loss::cut;
       flight.lost_at = now_;
     } else if (network_.loses(from, to, rng_)) {
@@ -86,7 +88,7 @@ class Simulation {
   }
 
   /// Calls timer(node, token) after `delay` (a negative delay counts as 0), unless the node crashes
-  /// first or the timer is canceled.
+  /// first, is still down then, or the timer is canceled. With a delay of `never`, it never fires.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
     Flight flight;
     flight.to = node;
@@ -109,6 +111,10 @@ class Simulation {
     restores_seen_ = network_.restores();
   }
 
+  /// Makes step() throw std::runtime_error after that many events at one instant, rather than loop
+  /// forever. There is no limit by default.
+  void limit_events_per_instant(std::uint32_t most) { most_events_per_instant_ = most; }
+
   /// When the next event is due; `never` if there is none.
   Time next_event() const { return has_restored_link() ? now_ : queue_.next_time(); }
 
@@ -122,7 +128,11 @@ class Simulation {
         return true;
       }
     }
-    if (queue_.empty()) return false;
+    if (queue_.next_time() == never) return false;
+    events_this_instant_ = queue_.next_time() == now_ ? events_this_instant_ + 1 : 1;
+    if (events_this_instant_ > most_events_per_instant_) {
+      throw_runtime_error("the clock stands still, because events keep causing others at once");
+    }
     notice_cuts();
     now_ = queue_.next_time();
     ++handled_;
@@ -193,7 +203,8 @@ class Simulation {
   }
 
   /// Duplicates the message. The copy gets the next id, which sent() then returns, and arrives
-  /// `behind` later than the original. A negative `behind` counts as 0.
+  /// `behind` later than the original. A negative `behind` counts as 0. The copy of a held
+  /// message is held too.
   Disturbance duplicate(MessageId message, Time behind = 0) {
     const auto [event, found] = find(message);
     if (!event) return found;
@@ -325,6 +336,8 @@ class Simulation {
   std::uint64_t handled_ = 0;
   std::uint64_t cuts_seen_ = 0;
   std::uint64_t restores_seen_ = 0;
+  std::uint32_t events_this_instant_ = 0;
+  std::uint32_t most_events_per_instant_ = UINT32_MAX;
   bool records_ = false;
   bool watches_links_ = false;
 };

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <limits>
 
+#include "coordination/lock_service.hpp"
+#include "coordination/session_timeout.hpp"
 #include "gossip/convergence.hpp"
 #include "growth/shop.hpp"
 #include "history/contradiction.hpp"
@@ -17,6 +19,7 @@
 #include "partition/membership_change.hpp"
 #include "partition/range.hpp"
 #include "queueing/read_replicas_law.hpp"
+#include "quorum/client.hpp"
 #include "sharding/user_query.hpp"
 #include "simulation/draw.hpp"
 
@@ -166,6 +169,31 @@ TEST_CASE("A query may include a column's last value") {
   CHECK_THROWS_AS(Users::text(Column::name, Users::names), std::out_of_range);
   CHECK_THROWS_AS(Users::key(Column::country, Users::countries), std::out_of_range);
   CHECK_THROWS_AS(Users(1, 10, 1).value(10, Column::name), std::out_of_range);
+}
+
+TEST_CASE("The share of pauses that expire a session is 0 to 1, however long they are") {
+  for (const double pause : {1e-300, 0.001, 1.0, 1e300}) {
+    const double share = coordination::SessionTimeout{4, 1}.ended_for_nothing(pause);
+    CHECK((share >= 0 && share <= 1));
+  }
+}
+
+TEST_CASE("A lock service takes `never` as a session timeout, but not between keep-alives") {
+  using coordination::LockService, simulation::never;
+  CHECK_THROWS_AS(LockService({.keep_alive_interval = never}, Generator{1}), std::invalid_argument);
+  LockService service{{.session_timeout = never}, Generator{1}};
+  service.take_lock(0);
+  service.advance_to(simulation::seconds(2));
+  CHECK(service.holder() == 0u);
+  CHECK(service.session_ends(0) == never);
+}
+
+TEST_CASE("A quorum client rejects a trip to a replica that doesn't exist") {
+  QuorumClient client{3};
+  CHECK_THROWS_AS(client.write(1, {{.node = 3}}), std::out_of_range);
+  CHECK_THROWS_AS(client.read(1, {{.node = -1}}), std::out_of_range);
+  CHECK(client.latest() == 1);
+  CHECK(client.requests().empty());
 }
 
 }  // namespace edge_values

@@ -24,8 +24,8 @@ struct VisibleSideEffect {
   std::string_view sim, controls, settings;
 };
 constexpr VisibleSideEffect visible_side_effects[] = {
-    {"quorum-calculator", "n,preset-*", "n,w,r"},
-    {"read-replica-load", "add-replica,more-traffic,admit-*", "replicas,rate"},
+    {"quorum-calculator", "n", "n,w,r"},
+    {"read-replica-load", "add-replica,admit-*", "replicas,rate"},
     {"grow-a-database", "next-challenge", "challenge"},
     // Only the story has this button.
     {"replication-lag", "post", "hold"},

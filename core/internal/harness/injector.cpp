@@ -134,6 +134,12 @@ void Injector::repair_everything() {
   say("* the faults stop");
   heal();
   while (!crashed_.empty()) restart(crashed_.front());
+  // An operation may have crashed others. Without a network, there is no telling which.
+  const Network* network = cluster_.network();
+  for (NodeId node = 0; node < cluster_.servers(); ++node) {
+    if (!network) cluster_.restart(node);
+    if (network && !network->up(node)) restart(node);
+  }
 }
 
 }  // namespace distributed::simulation

@@ -125,11 +125,13 @@ class Player {
   }
 
   void come_to_rest(const Plan& plan) {
+    if (test_.options.settles_unrepaired) wait_until_settled("the cluster settles without repairs");
+    if (broken_) return;
     injector_.repair_everything();
     if (test_.repair) call({"repair", test_.repair}, {.seed = plan.repair_seed});
     check(test_.always);
     const Time a_while = 100 * test_.options.pace;
-    if (test_.promises_rest && !test_.promises_rest(cluster_)) {
+    if (test_.promises_rest && !test_.promises_rest(cluster_).holds) {
       return run_until(cluster_.now() + a_while);
     }
     settle();
@@ -138,15 +140,20 @@ class Player {
     settle();
   }
 
-  void settle() {
+  void wait_until_settled(const char* property) {
     const Time deadline = cluster_.now() + test_.options.time_to_settle;
     while (!broken_ && !cluster_.settled()) {
-      if (!handle_instant(deadline)) fail("the cluster settles after the faults stop");
+      if (!handle_instant(deadline)) fail(property);
     }
+  }
+
+  void settle() {
+    wait_until_settled("the cluster settles after the faults stop");
     if (broken_) return;
     say("the cluster has settled");
-    const bool must_agree = !test_.promises_agreement || test_.promises_agreement(cluster_);
-    if (must_agree && test_.agrees && !test_.agrees(cluster_)) fail("the replicas agree at rest");
+    const bool must_agree = !test_.promises_agreement || test_.promises_agreement(cluster_).holds;
+    if (must_agree && test_.agrees && !test_.agrees(cluster_).holds)
+      fail("the replicas agree at rest");
     check(test_.at_rest);
   }
 
@@ -170,7 +177,10 @@ class Player {
 
   void check(const std::vector<ProtocolTest::NamedProperty>& properties) {
     for (const ProtocolTest::NamedProperty& property : properties) {
-      if (!broken_ && !property.holds(cluster_)) fail(property.name);
+      if (broken_) return;
+      const Check result = property.holds(cluster_);
+      if (!result.detail.empty()) say("! " + result.detail);
+      if (!result.holds) fail(property.name);
     }
   }
 

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "../simulation/seeds.hpp"
-#include "../simulation/wrapped.hpp"
 #include "election/electorate.hpp"
 
 namespace election_faults {
@@ -15,7 +14,7 @@ using simulation::Draw, simulation::Harness, simulation::milliseconds;
 
 struct WrittenRaft : Raft {
   using Raft::Raft;
-  mutable std::vector<Fate> fates;  // by write, as last seen
+  std::vector<Fate> fates;  // by write, as last seen
 };
 
 Harness<WrittenRaft> raft_harness(RaftRule left_out) {
@@ -44,7 +43,7 @@ Harness<WrittenRaft> raft_harness(RaftRule left_out) {
   harness.invalid_call("write to node 99", [](Raft& raft, Draw&) { raft.write(99); });
   harness.always("the five safety properties",
                  [](const Raft& raft) { return !raft.promises().broken(); });
-  harness.always("a write's fate is final", [](const WrittenRaft& raft) {
+  harness.always("a write's fate is final", [](WrittenRaft& raft) {
     for (std::uint32_t write = 1; write <= raft.fates.size(); ++write) {
       const Raft::Fate before = std::exchange(raft.fates[write - 1], raft.fate(write));
       if (before != Raft::Fate::pending && before != raft.fate(write)) return false;
@@ -102,7 +101,7 @@ TEST_CASE("Bully holds under random faults", "[harness]") {
 }
 
 TEST_CASE("Electorate holds under random faults", "[harness]") {
-  using Nodes = WithMessages<Electorate>;
+  using Nodes = Electorate;
   Harness harness{[](Draw& draw) {
                     return Nodes{{.algorithm = draw.one_of("algorithm", {ElectionAlgorithm::raft,
                                                                          ElectionAlgorithm::bully}),

@@ -18,7 +18,7 @@ void settle(ReplicatedRows& rows) {
 
 struct Rows : ReplicatedRows {
   using ReplicatedRows::ReplicatedRows;
-  mutable std::array<std::uint64_t, row_count> newest{};  // that any replica or hint has had
+  std::array<std::uint64_t, row_count> newest{};  // that any replica or hint has had
 };
 
 Harness<Rows> rows_harness() {
@@ -33,7 +33,7 @@ Harness<Rows> rows_harness() {
                  .latency = draw.latency("latency", milliseconds(30))},
                 draw.rng()};
   };
-  Harness<Rows> harness{make};
+  Harness<Rows> harness{make, {.settles_unrepaired = true}};
   const auto any_row = [](Draw& draw) { return draw.number("row", 0u, row_count - 1); };
   harness.operation("write", [=](ReplicatedRows& rows, Draw& draw) { rows.write(any_row(draw)); });
   harness.operation("delete", [=](ReplicatedRows& rows, Draw& draw) { rows.erase(any_row(draw)); });
@@ -47,10 +47,11 @@ Harness<Rows> rows_harness() {
   harness.invalid_call("read row 99", [](ReplicatedRows& rows, Draw&) { rows.read(99); });
   harness.invalid_call("compare with node 99",
                        [](ReplicatedRows& rows, Draw&) { rows.compare(0, 99); });
-  harness.invalid_call("crash node 99", [](ReplicatedRows& rows, Draw&) { rows.crash(99); });
+  harness.invalid_call("crash the client",
+                       [](ReplicatedRows& rows, Draw&) { rows.crash(rows.client()); });
   harness.at_rest("every hint has been handed off",
                   [](const ReplicatedRows& rows) { return rows.hints().empty(); });
-  harness.always("no stored write is lost", [](const Rows& rows) {
+  harness.always("no stored write is lost", [](Rows& rows) {
     std::array<std::uint64_t, row_count> held{};
     for (const auto& hint : rows.hints())
       held[hint.row] = std::max(held[hint.row], hint.copy.version);

@@ -2,7 +2,6 @@
 #include <set>
 
 #include "../simulation/seeds.hpp"
-#include "../simulation/wrapped.hpp"
 #include "replication/replica_set.hpp"
 #include "text/phrase.hpp"
 
@@ -12,9 +11,9 @@ using namespace distributed;
 using namespace distributed::replication;
 using simulation::Draw, simulation::Harness, simulation::never;
 
-struct Set : WithMessages<ReplicaSet> {
-  using WithMessages::WithMessages;
-  mutable bool has_lost_a_write = false;  // at any time, because a later failover can bring it back
+struct Set : ReplicaSet {
+  using ReplicaSet::ReplicaSet;
+  bool has_lost_a_write = false;  // at any time, because a later failover can bring it back
 };
 
 ReplicaSetSettings any_settings(Draw& draw) {
@@ -31,7 +30,6 @@ ReplicaSetSettings any_settings(Draw& draw) {
 Harness<Set> harness_with(Remedy remedy) {
   const auto make = [remedy](Draw& draw) {
     Set set{draw.rng()()};
-    set.clients = 1;
     set.change(any_settings(draw));
     set.set_remedy(remedy);
     return set;
@@ -50,10 +48,7 @@ Harness<Set> harness_with(Remedy remedy) {
                        [](Set& set, Draw&) { set.change({.link_ms = -1}); });
   harness.invalid_call("read from node 9", [](Set& set, Draw&) { set.read(9); });
   harness.invalid_call("crash node 9", [](Set& set, Draw&) { set.crash(9); });
-  harness.repair([](Set& set, Draw&) {
-    set.cut_off_leader(false);
-    for (NodeId node = 0; node < set.size(); ++node) set.restart(node);
-  });
+  harness.repair([](Set& set, Draw&) { set.cut_off_leader(false); });
   harness.state([](const Set& set) {
     return phrase({"acks ", set.settings().acks, ", link ", set.settings().link_ms});
   });
@@ -81,7 +76,7 @@ TEST_CASE("A replica set holds under random faults", "[harness]") {
 
 TEST_CASE("A read from the leader is stale only after a failover has lost a write", "[harness]") {
   Harness<Set> harness = harness_with(Remedy::leader);
-  harness.always("the client reads its writes", [](const Set& set) {
+  harness.always("the client reads its writes", [](Set& set) {
     const std::vector<WriteRecord>& writes = set.cluster().writes();
     set.has_lost_a_write |= std::any_of(writes.begin(), writes.end(),
                                         [](const WriteRecord& write) { return write.lost; });

@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "../simulation/seeds.hpp"
-#include "../simulation/wrapped.hpp"
 #include "history/linearizability.hpp"
 #include "replication/two_sites.hpp"
 #include "text/phrase.hpp"
@@ -11,7 +10,7 @@ namespace two_sites_faults {
 using namespace distributed;
 using namespace distributed::replication;
 using simulation::Draw, simulation::Harness, simulation::milliseconds;
-using Sites = WithMessages<TwoSites>;
+using Sites = TwoSites;
 
 SiteRules any_rules(Draw& draw) {
   return {draw.one_of("writes", {Needs::majority, Needs::site}),

@@ -146,6 +146,40 @@ TEST_CASE("The harness leaves out the faults and promises that a protocol doesn'
   CHECK_FALSE(diverging.search(200));
 }
 
+TEST_CASE("The harness restarts a node that an operation crashed") {
+  Harness<Mirror> harness = harness_for(Bug::none);
+  harness.operation("crash the copy", [](Mirror& mirror, Draw&) { mirror.crash(1); });
+  CHECK_FALSE(harness.search(200));
+}
+
+TEST_CASE("The harness can demand that a cluster settle before its repairs") {
+  CHECK(harness_for(Bug::none, {.settles_unrepaired = true}).search(200).value().property ==
+        "the cluster settles without repairs");
+}
+
+TEST_CASE("The harness reports timers that keep the clock from moving") {
+  Harness<Mirror> harness = harness_for(Bug::none, {.steps = 3});
+  harness.operation("retry at once", [](Mirror& mirror, Draw&) { mirror.timeout = 0; });
+  CHECK_THAT(harness.search(200).value().text(), ContainsSubstring("the clock stands still"));
+}
+
+TEST_CASE("A property can say what is wrong") {
+  Harness<Mirror> harness = harness_for(Bug::none);
+  harness.always("nothing is copied", [](const Mirror& mirror) -> Check {
+    if (mirror.values[1] != 0) return Check::broken("node 1 has a value");
+    return true;
+  });
+  CHECK_THAT(harness.search(200).value().text(), ContainsSubstring("! node 1 has a value"));
+}
+
+TEST_CASE("A draw covers any range of whole numbers") {
+  Draw draw{1};
+  CHECK(draw.number("any", std::uint64_t{0}, UINT64_MAX) == Generator{1}());
+  CHECK(draw.number("last", UINT64_MAX, UINT64_MAX) == UINT64_MAX);
+  CHECK(draw.number("negative", -3, -3) == -3);
+  CHECK_THROWS_AS(draw.number("none", 1, 0), std::invalid_argument);
+}
+
 TEST_CASE("The harness rejects a pace that isn't positive") {
   CHECK_THROWS_AS(harness_for(Bug::none, {.pace = 0}).run(1), std::invalid_argument);
 }

@@ -469,3 +469,13 @@ TEST_CASE("A protocol that watches the links hears at once that one was restored
   CHECK(watcher.heard == std::vector<Time>{10});
   CHECK(simulation.next_event() == never);
 }
+
+TEST_CASE("Neither a step nor a rejected send disturbs a held message", "[simulation]") {
+  Diary diary(three());
+  diary.simulation.send(0, 1, {1});
+  diary.simulation.hold(1);
+  CHECK_FALSE(diary.simulation.step(diary));
+  CHECK_THROWS_AS(diary.simulation.send(0, 9, {2}), std::out_of_range);
+  CHECK(diary.simulation.sent() == 1);
+  CHECK(diary.pages.empty());
+}
