@@ -25,6 +25,18 @@ std::vector<int> nodes_of(const std::vector<Trip>& trips, Test is_in) {
   return nodes;
 }
 
+bool has_left(const Request& request) {
+  return std::any_of(request.trips.begin(), request.trips.end(),
+                     [](const Trip& trip) { return trip.leg != Leg::waiting; });
+}
+
+void check_replicas(const std::vector<Trip>& trips, std::size_t count) {
+  for (const Trip& trip : trips) {
+    if (trip.node < 0 || static_cast<std::size_t>(trip.node) >= count)
+      throw_out_of_range("quorum: replica ", trip.node, " is unknown, there are ", count);
+  }
+}
+
 void hold_up(Trip& trip, Time by) {
   count_up(trip.answered, "quorum: the time of the answer", by);
   if (trip.leg == Leg::there) trip.arrived += by;
@@ -63,6 +75,7 @@ void QuorumClient::start_over() {
 }
 
 void QuorumClient::write(int needed, std::vector<Trip> trips) {
+  check_replicas(trips, replicas.size());
   add({.is_write = true,
        .needed = needed,
        .version = count_up(latest_, "quorum: the version"),
@@ -70,6 +83,7 @@ void QuorumClient::write(int needed, std::vector<Trip> trips) {
 }
 
 void QuorumClient::read(int needed, std::vector<Trip> trips) {
+  check_replicas(trips, replicas.size());
   add({.is_write = false, .needed = needed, .trips = std::move(trips)});
 }
 
@@ -81,6 +95,12 @@ void QuorumClient::add(Request request) {
   }
   requests.push_back(std::move(request));
   requests_ = std::move(requests);
+
+  // No answer will come to decide a request that asks nobody, or that needs none.
+  Request& added = requests_.back();
+  if (added.needed > 0 && added.travels()) return;
+  added.confirmed = confirmed_;
+  decide(added, Trip{}, now_);
 }
 
 void QuorumClient::run(Time until) {
@@ -116,7 +136,7 @@ void QuorumClient::give_up(bool write) {
 void QuorumClient::step(Request& request, Trip& trip) {
   const Time at = trip.next();
   if (trip.leg == Leg::waiting) {
-    request.confirmed = confirmed_;
+    if (!has_left(request)) request.confirmed = confirmed_;
     return send(request, trip, Leg::there);
   }
   Replica& replica = replicas[static_cast<std::size_t>(trip.node)];
@@ -268,10 +288,11 @@ void QuorumClient::delay(MessageId message, Time by) {
 
 void QuorumClient::duplicate(MessageId message, Time behind) {
   const auto [request, trip] = carrying(message);
-  trip.twin = true;
+  if (behind < 0) throw_out_of_range("quorum: behind is ", behind, ", must not be negative");
   Trip copy = trip;
-  copy.message = ++sent_;
   hold_up(copy, behind);
+  copy.message = ++sent_;
+  copy.twin = trip.twin = true;
   note(Happening::duplicated, now_, request, copy, {.copy_of = message});
   request.trips.push_back(copy);
 }

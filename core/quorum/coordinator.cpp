@@ -18,6 +18,7 @@ void Coordinator::change(const Quorum& quorum) {
   if (quorum.n > static_cast<int>(replicas.size())) {
     throw_out_of_range("quorum: n is ", quorum.n, ", must be at most ", replicas.size());
   }
+  if (quorum.n < 0) throw_out_of_range("quorum: n is ", quorum.n, ", must not be negative");
   if (quorum.w < 0) throw_out_of_range("quorum: w is ", quorum.w, ", must not be negative");
   if (quorum.r < 0) throw_out_of_range("quorum: r is ", quorum.r, ", must not be negative");
   quorum_ = quorum;
@@ -78,6 +79,10 @@ void Coordinator::read(Time now) {
 }
 
 void Coordinator::read_past(Time now, Time pause) {
+  if (quorum_.w > live() - quorum_.r) {
+    throw_out_of_range("quorum: no read can miss a write, because only ", live(),
+                       " replicas are up");
+  }
   arrive(now);
   refused_ = Outcome::none;
   const std::vector<int> written = some_of(up(), quorum_.w);
