@@ -33,6 +33,7 @@ Caption phone_caption(const ReplicationLag& site, bool checks_monotonic) {
   if (own && !is_saved) {
     if (site.never_reached_leader(*own)) return {texts::phone_unsaved};
     if (!own->confirmed && site.survived_failover(*own)) return {texts::no_answer};
+    if (own->confirmed && !site.moving()) return {texts::no_answer};  // the ACK was dropped
     if (own->had(site.set().leader()) && !site.moving() &&
         (!site.is_holding() || site.blocker_of(*own)))
       return {texts::phone_blocked, Tone::bad, texts::say_blocked};

@@ -31,6 +31,8 @@ News news_of(const ReplicationLag& site, const WriteRecord& write) {
       return {Tone::plain, texts::no_answer, words(texts::had_by)};
     if (write.lost && !write.confirmed)
       return {Tone::bad, texts::write_is_gone, words(texts::gone_untold)};
+    if (write.confirmed && !site.moving())
+      return {Tone::plain, texts::no_answer, words(texts::had_by)};
     return {Tone::plain, write.confirmed ? texts::done_comes : texts::not_confirmed,
             words(texts::had_by)};
   }
