@@ -98,7 +98,7 @@ class QuorumClient {
 
   /// Adds a request that needs `needed` replicas to answer, with the message times given in
   /// `trips`. Discards earlier requests that have no messages left to deliver, except that read()
-  /// keeps the last write.
+  /// keeps the last write. Throws std::out_of_range for a trip to an unknown replica.
   void write(int needed, std::vector<Trip> trips);
   void read(int needed, std::vector<Trip> trips);
 

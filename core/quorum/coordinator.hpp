@@ -41,7 +41,7 @@ class Coordinator : public QuorumClient {
   };
 
   /// Creates `most` replicas. This and change() throw std::out_of_range if quorum.n > most, or if
-  /// quorum.w or quorum.r is negative. If either exceeds quorum.n, its requests are refused.
+  /// n, w or r is negative. If w or r exceeds n, its requests are refused.
   Coordinator(int most, const Quorum& quorum, TravelTime travel, Generator rng);
 
   const Quorum& quorum() const { return quorum_; }
@@ -56,7 +56,7 @@ class Coordinator : public QuorumClient {
   void write(simulation::Time now);
   void read(simulation::Time now);
   /// Sends a write and then, `pause` after its last acknowledgment, a read to replicas that did not
-  /// get it. Requires w + r <= live().
+  /// get it. Throws std::out_of_range unless w + r <= live().
   void read_past(simulation::Time now, simulation::Time pause);
 
   // The functions below predict how the last requests will end if no more faults occur.
