@@ -25,6 +25,18 @@ std::vector<int> nodes_of(const std::vector<Trip>& trips, Test is_in) {
   return nodes;
 }
 
+bool has_left(const Request& request) {
+  return std::any_of(request.trips.begin(), request.trips.end(),
+                     [](const Trip& trip) { return trip.leg != Leg::waiting; });
+}
+
+void check_replicas(const std::vector<Trip>& trips, std::size_t count) {
+  for (const Trip& trip : trips) {
+    if (trip.node < 0 || static_cast<std::size_t>(trip.node) >= count)
+      throw_out_of_range("quorum: replica ", trip.node, " is unknown, there are ", count);
+  }
+}
+
 void hold_up(Trip& trip, Time by) {
   count_up(trip.answered, "quorum: the time of the answer", by);
   if (trip.leg == Leg::there) trip.arrived += by;
@@ -54,7 +66,13 @@ std::vector<int> Request::answered() const {
   return nodes_of(trips, [](const Trip& trip) { return trip.leg == Leg::done; });
 }
 
-QuorumClient::QuorumClient(int count) : replicas(static_cast<std::size_t>(count)) {}
+QuorumClient::QuorumClient(int count)
+    : replicas(static_cast<std::size_t>(count)), is_up_(replicas.size(), true) {}
+
+bool QuorumClient::settled() const {
+  return std::none_of(requests_.begin(), requests_.end(),
+                      [](const Request& request) { return request.travels(); });
+}
 
 void QuorumClient::start_over() {
   requests_.clear();
@@ -62,15 +80,8 @@ void QuorumClient::start_over() {
   for (Replica& replica : replicas) replica.version = 1;
 }
 
-void QuorumClient::check(const std::vector<Trip>& trips) const {
-  for (const Trip& trip : trips) {
-    if (trip.node >= 0 && trip.node < static_cast<int>(replicas.size())) continue;
-    throw_out_of_range("quorum: there is no replica ", trip.node, ", only ", replicas.size());
-  }
-}
-
 void QuorumClient::write(int needed, std::vector<Trip> trips) {
-  check(trips);
+  check_replicas(trips, replicas.size());
   add({.is_write = true,
        .needed = needed,
        .version = count_up(latest_, "quorum: the version"),
@@ -78,7 +89,7 @@ void QuorumClient::write(int needed, std::vector<Trip> trips) {
 }
 
 void QuorumClient::read(int needed, std::vector<Trip> trips) {
-  check(trips);
+  check_replicas(trips, replicas.size());
   add({.is_write = false, .needed = needed, .trips = std::move(trips)});
 }
 
@@ -90,9 +101,15 @@ void QuorumClient::add(Request request) {
   }
   requests.push_back(std::move(request));
   requests_ = std::move(requests);
+
+  // No answer will come to decide a request that asks nobody, or that needs none.
+  Request& added = requests_.back();
+  if (added.needed > 0 && added.travels()) return;
+  added.confirmed = confirmed_;
+  decide(added, Trip{}, now_);
 }
 
-void QuorumClient::run(Time until) {
+void QuorumClient::advance_to(Time until) {
   while (true) {
     Request* request = nullptr;
     Trip* trip = nullptr;
@@ -125,11 +142,11 @@ void QuorumClient::give_up(bool write) {
 void QuorumClient::step(Request& request, Trip& trip) {
   const Time at = trip.next();
   if (trip.leg == Leg::waiting) {
-    request.confirmed = confirmed_;
+    if (!has_left(request)) request.confirmed = confirmed_;
     return send(request, trip, Leg::there);
   }
   Replica& replica = replicas[static_cast<std::size_t>(trip.node)];
-  const bool arrives = trip.leg == Leg::back || !replica.down;
+  const bool arrives = trip.leg == Leg::back || is_up(trip.node);
   note(arrives ? Happening::arrived : Happening::lost, at, request, trip,
        {.loss = arrives ? simulation::Loss::none : simulation::Loss::receiver_down});
   if (arrives && trip.leg == Leg::there) {
@@ -193,7 +210,7 @@ Time QuorumClient::end() const {
   for (const Request& request : requests_) {
     for (const Trip& trip : request.trips) {
       if (!trip.travels()) continue;
-      const bool lost = trip.leg != Leg::back && replicas[static_cast<std::size_t>(trip.node)].down;
+      const bool lost = trip.leg != Leg::back && !is_up(trip.node);
       end = std::max(end, lost ? trip.arrived : trip.answered);
     }
   }
@@ -203,7 +220,7 @@ Time QuorumClient::end() const {
 QuorumClient QuorumClient::decided() const {
   QuorumClient copy = *this;
   copy.record(false);
-  copy.run(copy.end());
+  copy.advance_to(copy.end());
   return copy;
 }
 
@@ -279,10 +296,11 @@ void QuorumClient::delay(MessageId message, Time by) {
 
 void QuorumClient::duplicate(MessageId message, Time behind) {
   const auto [request, trip] = carrying(message);
+  if (behind < 0) throw_out_of_range("quorum: behind is ", behind, ", must not be negative");
   Trip copy = trip;
   hold_up(copy, behind);
-  copy.twin = trip.twin = true;
   copy.message = ++sent_;
+  copy.twin = trip.twin = true;
   note(Happening::duplicated, now_, request, copy, {.copy_of = message});
   request.trips.push_back(copy);
 }

@@ -4,7 +4,7 @@
 //
 //   QuorumClient client{5};
 //   client.write(3, {{.node = 0, .sent = 0, .arrived = 700, .answered = 1500}, ...});
-//   client.run(900);                              // node 0 has version 2; its ack is in flight
+//   client.advance_to(900);                       // node 0 has version 2; its ack is in flight
 //   client.decided().last_write()->succeeded;     // whether the write will succeed
 //
 //      client ──write──► replica ──acknowledgement──► client     stored when the write arrives,
@@ -85,7 +85,6 @@ class QuorumClient {
 
   struct Replica {
     int version = 1;
-    bool down = false;  // if true, messages that reach this replica are lost
   };
 
   explicit QuorumClient(int replicas);
@@ -93,17 +92,26 @@ class QuorumClient {
   /// Callers may modify the replicas, but must not resize the vector.
   std::vector<Replica> replicas;
 
+  /// Messages that reach a crashed replica are lost. All three throw std::out_of_range for an unknown
+  /// replica.
+  void crash(int replica) { is_up_.at(static_cast<std::size_t>(replica)) = false; }
+  void restart(int replica) { is_up_.at(static_cast<std::size_t>(replica)) = true; }
+  bool is_up(int replica) const { return is_up_.at(static_cast<std::size_t>(replica)); }
+
+  /// Whether every round trip has ended.
+  bool settled() const;
+
   /// Resets all replicas to version 1 and discards the messages in flight.
   void start_over();
 
   /// Adds a request that needs `needed` replicas to answer, with the message times given in
   /// `trips`. Discards earlier requests that have no messages left to deliver, except that read()
-  /// keeps the last write. Both throw std::out_of_range if a trip goes to a replica that doesn't exist.
+  /// keeps the last write. Throws std::out_of_range for a trip to an unknown replica.
   void write(int needed, std::vector<Trip> trips);
   void read(int needed, std::vector<Trip> trips);
 
   /// Advances the simulation to `until`.
-  void run(simulation::Time until);
+  void advance_to(simulation::Time until);
   /// Delivers one message in flight, for callers that choose the order themselves. If a replica
   /// responds to it, the response takes `back` to arrive.
   void deliver(simulation::MessageId message, simulation::Time back);
@@ -115,7 +123,7 @@ class QuorumClient {
   /// A copy with all messages delivered, which shows the outcome if no more faults occur.
   QuorumClient decided() const;
 
-  /// Reschedules all pending messages to arrive by `now`, so that run(now) delivers them. Skips
+  /// Reschedules all pending messages to arrive by `now`, so that advance_to(now) delivers them. Skips
   /// trips that delay() held up or duplicate() created.
   void hurry(simulation::Time now);
 
@@ -155,7 +163,6 @@ class QuorumClient {
   std::pair<Request&, Trip&> carrying(simulation::MessageId message);
   simulation::Pulse<Kind> pulse_of(const Request& request, const Trip& trip,
                                    simulation::Flight flight = {}) const;
-  void check(const std::vector<Trip>& trips) const;
   void add(Request request);
   void step(Request& request, Trip& trip);
   void send(const Request& request, Trip& trip, Trip::Leg leg);
@@ -164,6 +171,7 @@ class QuorumClient {
   void note(simulation::Happening what, simulation::Time at, const Request& request,
             const Trip& trip, simulation::Flight flight = {});
 
+  std::vector<bool> is_up_;
   std::vector<Request> requests_;
   int latest_ = 1, confirmed_ = 1;
   simulation::Time now_ = 0;

@@ -18,6 +18,7 @@ void Coordinator::change(const Quorum& quorum) {
   if (quorum.n > static_cast<int>(replicas.size())) {
     throw_out_of_range("quorum: n is ", quorum.n, ", must be at most ", replicas.size());
   }
+  if (quorum.n < 0) throw_out_of_range("quorum: n is ", quorum.n, ", must not be negative");
   if (quorum.w < 0) throw_out_of_range("quorum: w is ", quorum.w, ", must not be negative");
   if (quorum.r < 0) throw_out_of_range("quorum: r is ", quorum.r, ", must not be negative");
   quorum_ = quorum;
@@ -28,14 +29,14 @@ void Coordinator::change(const Quorum& quorum) {
 std::vector<int> Coordinator::up() const {
   std::vector<int> nodes;
   for (int i = 0; i < quorum_.n; ++i) {
-    if (!replicas[static_cast<std::size_t>(i)].down) nodes.push_back(i);
+    if (is_up(i)) nodes.push_back(i);
   }
   return nodes;
 }
 
 void Coordinator::arrive(Time now) {
   hurry(now);
-  run(now);
+  advance_to(now);
 }
 
 bool Coordinator::enough(int needed, Outcome otherwise) {
@@ -67,17 +68,21 @@ void Coordinator::write(Time now) {
   arrive(now);
   if (!enough(quorum_.w, Outcome::write_refused)) return;
   QuorumClient::write(quorum_.w, trips(some_of(up(), quorum_.w), now));
-  run(now);
+  advance_to(now);
 }
 
 void Coordinator::read(Time now) {
   arrive(now);
   if (!enough(quorum_.r, Outcome::read_refused)) return;
   QuorumClient::read(quorum_.r, trips(some_of(up(), quorum_.r), now));
-  run(now);
+  advance_to(now);
 }
 
 void Coordinator::read_past(Time now, Time pause) {
+  if (quorum_.w > live() - quorum_.r) {
+    throw_out_of_range("quorum: no read can miss a write, because only ", live(),
+                       " replicas are up");
+  }
   arrive(now);
   refused_ = Outcome::none;
   const std::vector<int> written = some_of(up(), quorum_.w);
@@ -91,7 +96,7 @@ void Coordinator::read_past(Time now, Time pause) {
                    [&](int node) { return std::count(written.begin(), written.end(), node) > 0; }),
                others.end());
   QuorumClient::read(quorum_.r, trips(some_of(others, quorum_.r), end + pause));
-  run(now);
+  advance_to(now);
 }
 
 Coordinator::Outcome Coordinator::outcome() const {

@@ -5,7 +5,7 @@
 //   Coordinator client{7, {5, 2, 2}, {.least = 0.5, .most = 0.9}, Generator{42}};
 //   client.write(0);                                 // at time 0, to 2 of the 5 replicas
 //   client.read_past(seconds(1), milliseconds(400)); // a write, then a read that misses it
-//   client.replicas[0].down = true;                  // of 7 replicas, the first 5 take part
+//   client.crash(0);                                 // of 7 replicas, the first 5 take part
 //   client.outcome();                                // how the last request will end
 //
 // Starting a request first delivers the messages of earlier requests, except those that were
@@ -41,7 +41,7 @@ class Coordinator : public QuorumClient {
   };
 
   /// Creates `most` replicas. This and change() throw std::out_of_range if quorum.n > most, or if
-  /// quorum.w or quorum.r is negative. If either exceeds quorum.n, its requests are refused.
+  /// n, w or r is negative. If w or r exceeds n, its requests are refused.
   Coordinator(int most, const Quorum& quorum, TravelTime travel, Generator rng);
 
   const Quorum& quorum() const { return quorum_; }
@@ -52,11 +52,11 @@ class Coordinator : public QuorumClient {
   std::vector<int> up() const;
   int live() const { return static_cast<int>(up().size()); }
 
-  // `now` must not be before the instant up to which run() has simulated.
+  // `now` must not be before the instant up to which advance_to() has simulated.
   void write(simulation::Time now);
   void read(simulation::Time now);
   /// Sends a write and then, `pause` after its last acknowledgment, a read to replicas that did not
-  /// get it. Requires w + r <= live().
+  /// get it. Throws std::out_of_range unless w + r <= live().
   void read_past(simulation::Time now, simulation::Time pause);
 
   // The functions below predict how the last requests will end if no more faults occur.

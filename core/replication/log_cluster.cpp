@@ -208,8 +208,9 @@ void LogCluster::receive(NodeId from, NodeId to, const LogClusterMessage& messag
 
 void LogCluster::timer(NodeId node, std::uint64_t token) {
   Node& self = nodes_[node];
-  if (self.due[token] != now()) return;
-  self.due[token] = never;
+  Time& due = self.due[static_cast<std::size_t>(token)];
+  if (due != now()) return;
+  due = never;
   switch (static_cast<Timer>(token)) {
     case silence_timer:
       suspect(node);

@@ -80,7 +80,7 @@ const CLAIMS = {
     assert.deepEqual([...new Set(nodes.map(({ values }) => values.length))], [2]);
   },
   'to skip the parts that match'() {
-    const outage = 'node-2-down=true@0,later@0,write@0.2,write@1.2,write@2.2,node-2-down=false@4';
+    const outage = 'node-2-down=true@0,later@0,write@0.2,photo=16@1.2,write@1.2,photo=7@2.2,write@2.2,node-2-down=false@4';
     const { differing, lastCompare } = play('replica-repair', `do=${outage},compare@4.2&at=9`);
     assert.deepEqual([differing, lastCompare.rows], [0, 3]);
   },

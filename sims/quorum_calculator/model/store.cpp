@@ -50,7 +50,7 @@ void Store::send(Request& request, const Trips& trips) {
   }
   distributed::QuorumClient& engine = client_;
   request.is_write ? engine.write(request.needed, trips) : engine.read(request.needed, trips);
-  engine.run(now());
+  engine.advance_to(now());
 }
 
 Store::Trips Store::send_write(int needed, int quick_count) {
@@ -177,12 +177,12 @@ void Store::run(Time until) {
       if (next.kind == Kind::read) answered_versions_[node] = version(node);
       client_.deliver(next.id, way_back_[node]);
     } else {
-      client_.run(next.arrives_at);
+      client_.advance_to(next.arrives_at);
       send_read(std::exchange(planned_, {}));
     }
     observe();
   }
-  client_.run(until);
+  client_.advance_to(until);
   std::erase_if(lost_, [this](const Packet& packet) { return packet.arrives_at <= now(); });
 }
 

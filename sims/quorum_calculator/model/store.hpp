@@ -45,8 +45,8 @@ class Store {
   int version(int replica) const { return client_.replicas[replica].version; }
   /// The version in the replica's latest response to a read.
   int answered_version(int replica) const { return answered_versions_[replica]; }
-  bool up(int replica) const { return !client_.replicas[replica].down; }
-  void set_up(int replica, bool up) { client_.replicas[replica].down = !up; }
+  bool up(int replica) const { return client_.is_up(replica); }
+  void set_up(int replica, bool up) { up ? client_.restart(replica) : client_.crash(replica); }
   std::vector<int> live() const { return client_.up(); }
   /// The version of the last write; 1 before the first.
   int latest() const { return client_.latest(); }

@@ -49,14 +49,14 @@ TEST_CASE("A write is stored where it arrives and has succeeded with the last an
   Followed client{5};
   client.write(3, trips_to({0, 2, 4}, 100));
   CHECK(client.end() == 124);
-  client.run(112);
+  client.advance_to(112);
   CHECK(client.replicas[0].version == 2);
   CHECK(client.replicas[2].version == 2);
   CHECK(client.replicas[4].version == 1);
   CHECK(client.decided().replicas[4].version == 2);
   CHECK(client.decided().last_write()->succeeded);
   CHECK_FALSE(client.last_write()->succeeded);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.successes == std::vector<simulation::Time>{124});
   CHECK(client.last_write()->answered() == std::vector<int>{0, 2, 4});
   CHECK(client.last == 6);
@@ -66,13 +66,13 @@ TEST_CASE("A write is stored where it arrives and has succeeded with the last an
 TEST_CASE("A read returns the newest of its answers", "[quorum-client]") {
   QuorumClient client{5};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(long_enough);
+  client.advance_to(long_enough);
   client.read(2, trips_to({1, 2}, 200));
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_read()->version == 2);
   CHECK_FALSE(client.last_read()->stale());
   client.read(2, trips_to({2, 3}, 300));
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_read()->version == 1);
   CHECK(client.last_read()->stale());
 }
@@ -80,9 +80,9 @@ TEST_CASE("A read returns the newest of its answers", "[quorum-client]") {
 TEST_CASE("A dropped write is never stored, and the write fails", "[quorum-client]") {
   Followed client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(5);
+  client.advance_to(5);
   client.drop(2);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.replicas[0].version == 2);
   CHECK(client.replicas[1].version == 1);
   CHECK_FALSE(client.last_write()->succeeded);
@@ -94,34 +94,34 @@ TEST_CASE("A dropped acknowledgement leaves the write stored and unacknowledged"
           "[quorum-client]") {
   Followed client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(15);
+  client.advance_to(15);
   REQUIRE(client.last == 4);
   client.drop(4);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.replicas[1].version == 2);
   CHECK_FALSE(client.last_write()->succeeded);
   // Nothing was promised: a read of version 1 is not stale, and one may return version 2.
   client.read(1, trips_to({2}, 100));
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_read()->version == 1);
   CHECK_FALSE(client.last_read()->stale());
   client.read(1, trips_to({1}, 200));
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_read()->version == 2);
 }
 
 TEST_CASE("A read that overtakes a delayed write returns the old value", "[quorum-client]") {
   Followed client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(5);
+  client.advance_to(5);
   client.delay(2, 500);
   client.read(1, trips_to({1}, 100));
   CHECK(client.decided().last_read()->version == 1);
-  client.run(200);
+  client.advance_to(200);
   CHECK(client.last_read()->version == 1);
   CHECK_FALSE(client.last_read()->stale());
   CHECK_FALSE(client.last_write()->succeeded);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.replicas[1].version == 2);
   CHECK(client.last_write()->succeeded);
   CHECK(client.successes == std::vector<simulation::Time>{121, 521});
@@ -130,12 +130,12 @@ TEST_CASE("A read that overtakes a delayed write returns the old value", "[quoru
 TEST_CASE("A write that comes late does not overwrite a newer one", "[quorum-client]") {
   Followed client{2};
   client.write(1, trips_to({0}, 0));
-  client.run(5);
+  client.advance_to(5);
   client.delay(1, 500);
   client.write(1, trips_to({0}, 100));
-  client.run(200);
+  client.advance_to(200);
   CHECK(client.replicas[0].version == 3);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.replicas[0].version == 3);
   CHECK(client.successes.size() == 2);
 }
@@ -143,10 +143,10 @@ TEST_CASE("A write that comes late does not overwrite a newer one", "[quorum-cli
 TEST_CASE("A message that arrives twice is stored once and counts once", "[quorum-client]") {
   Followed client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(5);
+  client.advance_to(5);
   client.duplicate(1, 50);
   client.drop(2);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   // Two acknowledgements of node 0 are not two nodes.
   CHECK_FALSE(client.last_write()->succeeded);
   CHECK(client.last_write()->answered() == std::vector<int>{0});
@@ -156,10 +156,10 @@ TEST_CASE("A message that arrives twice is stored once and counts once", "[quoru
 TEST_CASE("A duplicate does what the lost original would have done", "[quorum-client]") {
   Followed client{3};
   client.write(1, trips_to({0}, 0));
-  client.run(5);
+  client.advance_to(5);
   client.duplicate(1, 50);
   client.drop(1);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_write()->succeeded);
   CHECK(client.successes == std::vector<simulation::Time>{70});
 }
@@ -167,11 +167,11 @@ TEST_CASE("A duplicate does what the lost original would have done", "[quorum-cl
 TEST_CASE("A duplicated answer counts once", "[quorum-client]") {
   Followed client{3};
   client.read(2, trips_to({0, 1}, 0));
-  client.run(10);
+  client.advance_to(10);
   REQUIRE(client.last == 3);
   client.duplicate(3, 5);
   client.drop(2);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK_FALSE(client.last_read()->succeeded);
   CHECK(client.failures.size() == 1);
 }
@@ -180,10 +180,11 @@ TEST_CASE("Messages to a node that is down are lost, those that it sent before a
           "[quorum-client]") {
   Followed client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(10);
-  client.replicas[0].down = client.replicas[1].down = true;
+  client.advance_to(10);
+  client.crash(0);
+  client.crash(1);
   CHECK(client.end() == 20);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_write()->answered() == std::vector<int>{0});
   CHECK(client.replicas[1].version == 1);
   CHECK(client.losses == 1);
@@ -192,10 +193,10 @@ TEST_CASE("Messages to a node that is down are lost, those that it sent before a
 TEST_CASE("hurry() lets all messages arrive, except those that were delayed", "[quorum-client]") {
   Followed client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(5);
+  client.advance_to(5);
   client.delay(2, 500);
   client.hurry(6);
-  client.run(6);
+  client.advance_to(6);
   CHECK(client.last_write()->answered() == std::vector<int>{0});
   CHECK(client.end() == 521);
 }
@@ -206,8 +207,8 @@ TEST_CASE("A client's run does not depend on the size of the time steps", "[quor
     client->write(3, trips_to({4, 1, 2}, 0));
     client->read(3, trips_to({0, 3, 4}, 12));
   }
-  large.run(50);
-  for (simulation::Time t = 0; t <= 50; ++t) small.run(t);
+  large.advance_to(50);
+  for (simulation::Time t = 0; t <= 50; ++t) small.advance_to(t);
   CHECK(large.successes == small.successes);
   for (std::size_t i = 0; i < 2; ++i) {
     for (std::size_t j = 0; j < 3; ++j) {
@@ -221,12 +222,12 @@ TEST_CASE("Messages are followed as those of the engine are", "[quorum-client]")
   QuorumClient client{2};
   client.record(true);
   client.write(1, trips_to({1}, 100));
-  client.run(105);
+  client.advance_to(105);
   client.delay(1, 50);
   client.duplicate(1, 7);
   client.drop(1);
-  client.replicas[1].down = true;
-  client.run(long_enough);
+  client.crash(1);
+  client.advance_to(long_enough);
   const auto trace = client.take_trace();
   REQUIRE(trace.size() == 5);
   CHECK(trace[0].what == Happening::sent);
@@ -264,13 +265,13 @@ TEST_CASE("After start_over() the next write is version 2", "[quorum]") {
 TEST_CASE("A caller may deliver messages itself, and give a request up", "[quorum-client]") {
   QuorumClient client{3};
   client.write(2, trips_to({0, 1}, 0));
-  client.run(0);
+  client.advance_to(0);
   client.deliver(1, 500);
   CHECK(client.in_flight().back().arrives_at == 510);
   CHECK_THROWS(client.drop(1));
-  client.run(100);
+  client.advance_to(100);
   client.give_up(true);
-  client.run(long_enough);
+  client.advance_to(long_enough);
   CHECK(client.last_write()->counted == std::vector<int>{1});
   CHECK(client.confirmed() == 1);
 }

@@ -59,14 +59,14 @@ TEST_CASE("Each message travels as long as was asked for", "[coordinator]") {
 TEST_CASE("A request for which too few replicas are up is refused, and nothing is sent",
           "[coordinator]") {
   Coordinator client = client_of({3, 3, 2});
-  client.replicas[1].down = true;
+  client.crash(1);
   CHECK(client.up() == std::vector<int>{0, 2});
   client.write(0);
   CHECK(client.outcome() == Outcome::write_refused);
   CHECK(client.requests().empty());
   client.read(0);
   CHECK(client.outcome() == Outcome::done);
-  client.replicas[0].down = true;
+  client.crash(0);
   client.read(all);
   CHECK(client.outcome() == Outcome::read_refused);
   client.change({3, 1, 1});
@@ -78,7 +78,7 @@ TEST_CASE("A request for which too few replicas are up is refused, and nothing i
 TEST_CASE("A write whose replicas fail meanwhile has failed", "[coordinator]") {
   Coordinator client = client_of({3, 3, 3});
   client.write(0);
-  client.replicas[0].down = true;
+  client.crash(0);
   CHECK(client.outcome() == Outcome::write_failed);
 }
 
@@ -95,7 +95,7 @@ TEST_CASE("A read past the write asks no replica that the write reached", "[coor
     Coordinator client = client_of({6, 2, 4}, seed);
     client.read_past(0, 400);
     CHECK(client.overlap().empty());
-    client.run(all);
+    client.advance_to(all);
     REQUIRE(client.last_read());
     CHECK(client.last_read()->stale());
     simulation::Time written = 0;
