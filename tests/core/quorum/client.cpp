@@ -31,8 +31,8 @@ struct Followed : QuorumClient {
       (request.succeeded ? successes : failures).push_back(at);
     }
   }
-  void run(simulation::Time until) {
-    QuorumClient::run(until);
+  void advance_to(simulation::Time until) {
+    QuorumClient::advance_to(until);
     listen();
   }
   simulation::MessageId last = 0;

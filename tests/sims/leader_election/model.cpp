@@ -63,7 +63,7 @@ TEST_CASE("Four nodes tolerate no more failures than three, and neither half can
   }
   auto model = model_with<LeaderElection>("nodes", "4");
   for (const char* link : {"cut-1-3", "cut-1-4", "cut-2-3", "cut-2-4"})
-    play::set(model, link, true);
+    play::set(model, link, "true");
   for (NodeId node = 0; node < 4; ++node) CHECK(model.reached(node) == 2);
   model.advance(long_enough);
   CHECK_FALSE(model.nodes().leader());
