@@ -41,7 +41,7 @@ export interface Control {
   offered?: false;
   /**
    * Where the control appears: in the scene ('picture'), among the main controls or under Settings ('panel'), in the
-   * timeline, under Experiments ('explore'), or only in the URL ('parameter').
+   * timeline, under Experiments ('explore'), or only where a URL, a task or a guide asks for it ('parameter').
    */
   place: 'picture' | 'panel' | 'timeline' | 'explore' | 'parameter';
   /** The name of the group of related controls that it belongs to. */

@@ -34,8 +34,9 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .texts = texts::all_texts,
     .step = 0.5,
     .narrator = narrator,
-    .only_first = "add-node,reset,remove-node-1,remove-node-2,remove-node-3,remove-node-4,remove-"
-                  "node-5,remove-node-6,remove-node-7,remove-node-8",
+    .only_first = "add-node,reset",
+    .only_first_in_scene = "remove-node-1,remove-node-2,remove-node-3,remove-node-4,"
+                           "remove-node-5,remove-node-6,remove-node-7,remove-node-8",
     .questions = questions,
     .tasks = story,
     .moments = moments,

@@ -100,6 +100,7 @@ TEST_CASE("Each control of Experiments is in one question, and lists name what t
       }
     };
     check_names(sim->only_first);
+    check_names(sim->only_first_in_scene);
     for (std::string_view rest = sim->things_to_try_need; !rest.empty();) {
       std::string_view values = take_until(rest, '&');
       const std::string_view mode = take_until(values, '=');

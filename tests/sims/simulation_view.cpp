@@ -102,6 +102,20 @@ TEST_CASE("A hidden control or tab appears only if `only` lists it or the URL op
   }
 }
 
+TEST_CASE("`only` gives a widget to the scene's moves that it names", "[all-sims]") {
+  for (const Sim* sim : tested_sims()) {
+    const auto session = play::open(*sim, "");
+    REQUIRE_FALSE(session->offer_only("first"));
+    for (const Control* control : session->controls()) {
+      const bool is_named = is_listed(control->id, sim->only_first);
+      if (control->place != ControlPlace::picture || control->prompt) continue;
+      INFO(sim->id << ", " << control->id);
+      CHECK(session->page().on_first_screen(*control) ==
+            (is_named && control->kind != ControlKind::toggle));
+    }
+  }
+}
+
 TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's",
           "[all-sims][at-random]") {
   constexpr std::uint32_t seeds = MICROSIMS_SANITIZED ? 1 : 6;

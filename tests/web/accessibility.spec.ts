@@ -323,6 +323,7 @@ test('a person can switch from the picture to words, keeps the chosen speed, and
   await page.evaluate(() => microsim.ready);
   await expect(page.locator('#canvas')).toBeHidden();
   await openTab(page, 'experiments');
+  await page.locator('#experiments .picker select').selectOption('fresh');
   await expect(page.locator('#experiments .control').first()).toBeVisible();
   await button(page, texts.simulate_write).click();
   await button(page, texts.simulate_stale_read).click();

@@ -94,7 +94,7 @@ test('a link in a text plays in the small sim beside it, and keeps the looks of 
   await expect.poll(() => sim().evaluate(() => microsim.now), { timeout: 15_000 }).toBe(1.4);
   expect(await sim().evaluate(() => (microsim.state() as { staleReads: number }).staleReads)).toBe(1);
   const offered = await sim().evaluate(() =>
-    microsim.controls().filter(({ place, offered }) => (place === 'panel' || place === 'picture') && offered !== false),
+    microsim.controls().filter(({ place, offered }) => place !== 'timeline' && place !== 'explore' && offered !== false),
   );
   expect(offered.map(({ id }) => id)).toEqual(['write', 'read']);
   await expect

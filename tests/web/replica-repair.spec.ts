@@ -52,10 +52,10 @@ test('a deleted row comes back using only the keyboard', async ({ page }) => {
     await control.press('Enter');
     await advance(page, 5);
   };
-  await press(`${texts.write} 9`);
+  await press(texts.write);
   await page.getByRole('button', { name: fill(stage.click_to_stop, { node: 'Node 2' }) }).press('Enter');
   await settle(page);
-  await press(`${texts.erase} 9`);
+  await press(texts.erase);
   await press(texts.days_later);
   await press(fill(stage.click_to_start, { node: 'Node 2' }));
   await press(texts.compare);

@@ -46,6 +46,8 @@ struct Sim {
   const Narrator& (*narrator)() = nullptr;
   /// The controls that `only=first` offers, such as "add-node,reset". If empty, it offers the main controls.
   std::string_view only_first{};
+  /// The moves that it also offers, but only in the scene.
+  std::string_view only_first_in_scene{};
   /// If false, the Messages tab appears only if a task, a guide or a URL asks for it.
   bool has_messages_tab = true;
   /// Puts the main controls above the stage instead of below it.

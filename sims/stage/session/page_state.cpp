@@ -21,6 +21,7 @@ std::string main_ids_and_reset(std::span<const Control* const> controls) {
 
 PageState::PageState(const Sim& sim)
     : only_first_(sim.only_first),
+      only_first_in_scene_(sim.only_first_in_scene),
       questions_(sim.questions),
       has_messages_tab_(sim.has_messages_tab) {}
 
@@ -59,6 +60,7 @@ std::optional<Error> PageState::offer_only(std::string_view ids,
                                            std::span<const Control* const> controls) {
   if (ids == "first") {
     offered_ids_ = only_first_;
+    offered_in_scene_ = only_first_in_scene_;
     if (offered_ids_.empty()) offered_ids_ = main_ids_and_reset(controls);
     return std::nullopt;
   }
@@ -75,12 +77,13 @@ std::optional<Error> PageState::offer_only(std::string_view ids,
                  rejected_input_text(in_quotes(id))};
   }
   offered_ids_ = ids;
+  offered_in_scene_ = {};
   return std::nullopt;
 }
 
 bool PageState::offers(const Control& control) const {
   if (offered_ids_.empty() || control.place == ControlPlace::timeline ||
-      is_listed(control.id, offered_ids_)) {
+      is_listed(control.id, offered_ids_) || is_listed(control.id, offered_in_scene_)) {
     return true;
   }
   // Offering the Experiments toggle ("explore") offers everything inside that panel.
@@ -92,7 +95,10 @@ void PageState::ask_for(std::string_view control) {
 }
 
 bool PageState::lists(const Control& control) const {
-  if (control.place == ControlPlace::picture) return false;
+  if (control.place == ControlPlace::picture) {
+    // A toggle in the scene stands for a thing there, such as a node.
+    return control.kind != ControlKind::toggle && is_listed(control.id, offered_ids_);
+  }
   if (!offers_everything()) return true;
   if (control.id == "step") return !shows_timeline_;  // the timeline has Next event
   if (control.id == "diagram") return has_messages_tab_;
@@ -101,8 +107,9 @@ bool PageState::lists(const Control& control) const {
 
 bool PageState::on_first_screen(const Control& control) const {
   const ControlPlace place = control.place;
-  if (place == ControlPlace::picture || place == ControlPlace::timeline) return false;
+  if (place == ControlPlace::timeline) return false;
   if (control.id == "explore" || control.id == "question" || control.prompt) return false;
+  if (place == ControlPlace::picture) return lists(control);
   if (!offered_ids_.empty()) return is_listed(control.id, offered_ids_);
   if (control.id == "reset") return true;
   if (place == ControlPlace::parameter) return is_listed(control.id, requested_ids_);

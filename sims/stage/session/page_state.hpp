@@ -48,16 +48,18 @@ class PageState {
   bool offers_everything() const { return offered_ids_.empty(); }
   /// Gives a widget to a control that is Shown::never, because a guide uses it.
   void ask_for(std::string_view control);
-  /// Whether an offered control has a widget. With `only`, each one does that isn't in the scene.
+  /// Whether an offered control has a widget. With `only`, so does each that it names, except the scene's toggles.
   bool lists(const Control& control) const;
   /// Whether the control is visible below the scene without opening anything.
   bool on_first_screen(const Control& control) const;
 
  private:
   std::string_view only_first_;
+  std::string_view only_first_in_scene_;
   Panel panel_ = Panel::none, stowed_panel_ = Panel::none;
   std::span<const Question> questions_;
   std::string question_ = "all", stowed_question_;
+  std::string_view offered_in_scene_;  // offered as well, but without widgets
   std::string offered_ids_;    // comma-separated ids; empty means that all controls are offered
   std::string requested_ids_;  // see ask_for()
   bool shows_timeline_ = true;
