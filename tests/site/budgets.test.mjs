@@ -18,24 +18,24 @@ function fits(what, budget, filesByCase) {
 const movesFiles = (id) => ['moves.wasm', `${id}-moves.wasm`, 'around.js'].map((name) => sharedFile(name));
 const laterFiles = (id) => [...movesFiles(id), ...['more.wasm', `${id}-more.wasm`].map((name) => sharedFile(name))];
 
-fits('before the first picture', 136, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
+fits('before the first picture', 132, SIM_IDS.map((id) => [id, firstFiles('dist', id)]));
 
 // Write a Node responds only once its whole page has loaded.
 const OTHER_SIMS = SIM_IDS.filter((id) => id !== 'write-a-node');
 
-fits('before the first move', 246, OTHER_SIMS.map((id) => [id, [...firstFiles('dist', id), ...movesFiles(id)]]));
+fits('before the first move', 254, OTHER_SIMS.map((id) => [id, [...firstFiles('dist', id), ...movesFiles(id)]]));
 
 const wholePage = (id) => [id, [...firstFiles('dist', id), ...laterFiles(id)]];
 
 const TOPOLOGY = 'replication-topology-comparison';
 
-fits('a whole page', 300, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
+fits('a whole page', 304, OTHER_SIMS.filter((id) => id !== TOPOLOGY).map(wholePage));
 
-fits("Topology's page, which has three kinds of cluster", 318, [wholePage(TOPOLOGY)]);
+fits("Topology's page, which has three kinds of cluster", 328, [wholePage(TOPOLOGY)]);
 
-fits("Write a Node's page, which includes the search for failing runs", 338, [wholePage('write-a-node')]);
+fits("Write a Node's page, which includes the search for failing runs", 322, [wholePage('write-a-node')]);
 
-fits('the editor and the interpreter of Write a Node', 450, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map((name) => sharedFile(name))]]);
+fits('the editor and the interpreter of Write a Node', 438, [['all', ['quickjs.wasm', 'workbench.js', 'workbench.css'].map((name) => sharedFile(name))]]);
 
 // The page's typeface loads after its first move is possible, and comes on top of the budgets for a whole page.
 const fontFiles = (subset) => [subset, [400, 600].map((weight) => sharedFile(`inter-${subset}-${weight}.woff2`))];

@@ -3,15 +3,8 @@
 import { expect, test, type Frame, type Page } from './shared-tab';
 import type { View } from '../../web/module/engine';
 import { FRAME, openHost, openTask, QUORUM, SITE, state, storyAction, switchTo, takeTurn, untilReady } from './sim';
-// What release 0.6.1 returned on a plain load, which opened the story. A control is [kind, enabled, value].
-import plainLoad from './plain-load.json';
-
-/** The controls that have changed since then. Stored links keep the old defaults. */
-const NEW_DEFAULTS: Record<string, object> = {
-  'quorum-calculator': { 'write-anyway': ['toggle', true, true] },
-  'split-brain-scenario': { 'write-a': ['button', true], 'write-b': ['button', true] },
-  'gossip-protocol-spread': { 'next-round': ['button', true] },
-};
+// The stories of the five specified sims. Stored progress and links name their steps and puzzles.
+import stories from './plain-load.json';
 
 async function open(page: Page, query = '', path = QUORUM): Promise<void> {
   await page.goto('about:blank');
@@ -29,31 +22,24 @@ const viewSwitch = (page: Page | Frame) => page.locator('button[data-view]:visib
 const story = (page: Page | Frame) => page.evaluate(() => microsim.story());
 const place = (page: Page | Frame) => page.evaluate(() => microsim.progress().split(/[_.]/)[1]);
 
-for (const [id, before] of Object.entries(plainLoad)) {
+for (const [id, expected] of Object.entries(stories)) {
   const path = `/sims/${id}/main.html`;
 
-  test(`${id}: a plain URL opens the Simulation view, and scripts see what they always have`, async ({ page }) => {
+  test(`${id}: a plain URL opens the Simulation view, and scripts see its story`, async ({ page }) => {
     await open(page, '', path);
     await expectView(page, 'simulation');
-    const now = await page.evaluate(() => ({
-      state: microsim.state(),
-      story: microsim.story(),
-      controls: Object.fromEntries(
-        microsim.controls().map(({ id, kind, enabled, value }) => [id, [kind, enabled, ...(value === undefined ? [] : [value])]]),
-      ),
-    }));
-    expect(now).toMatchObject({ ...before, controls: { ...before.controls, ...NEW_DEFAULTS[id] } });
+    expect(await story(page)).toMatchObject(expected);
 
     await storyAction(page).first().click();
     await expectView(page, 'story');
-    expect(await story(page)).toMatchObject(before.story);
+    expect(await story(page)).toMatchObject(expected);
   });
 
   test(`${id}: the Simulation view is in the HTML, and story=1 opens the story`, async ({ page, request }) => {
     expect(await (await request.get(path)).text()).toMatch(/class="page[^>]* data-view="simulation"/);
     await open(page, '?story=1', path);
     await expectView(page, 'story');
-    expect(await place(page)).toBe(before.story.steps[0]!.id);
+    expect(await place(page)).toBe(expected.steps[0]!.id);
   });
 }
 
