@@ -16,6 +16,7 @@
 #include <string>
 #include <string_view>
 
+#include "../text/phrase.hpp"
 #include "trace.hpp"
 
 namespace distributed::simulation {
@@ -29,7 +30,7 @@ std::string enum_text(Enum value) {
   if constexpr (requires { std::string{name_of(value)}; }) {
     return std::string{name_of(value)};
   } else {
-    return "#" + std::to_string(static_cast<int>(value));
+    return phrase({"#", static_cast<int>(value)});
   }
 }
 

@@ -87,7 +87,7 @@ void Injector::partition(Generator& rng) {
   const std::uint32_t sides = bernoulli(rng, 0.25) ? 3 : 2;
   std::vector<std::vector<NodeId>> groups(sides);
   for (NodeId node = 0; node < nodes; ++node) groups[uniform_below(rng, sides)].push_back(node);
-  say("* the network is partitioned:" + groups_text(groups));
+  say(phrase({"* the network is partitioned:", groups_text(groups)}));
   cluster_.network()->partition(groups, nodes);
 }
 
