@@ -380,6 +380,7 @@ test("the results page keeps the student's name, even when the progress is clear
   await page.goto(RESULTS);
   await expect(name).toHaveValue('Sam');
   await page.goto('/');
+  page.once('dialog', (question) => question.accept());
   await page.locator('#played button').click();
   await page.goto(RESULTS);
   await expect(name).toHaveValue('Sam');

@@ -11,7 +11,10 @@ import story from '../../web/page/story/story.texts.json';
 const PATH = path.flatMap(({ sims }) => sims);
 
 const stored = (page: Page, list: string) => page.evaluate((list) => localStorage.getItem(`microsims-${list}`), list);
-const clear = (page: Page) => page.getByRole('button', { name: site['gallery.clear'] }).click();
+function clear(page: Page): Promise<void> {
+  page.once('dialog', (question) => question.accept());
+  return page.getByRole('button', { name: site['gallery.clear'] }).click();
+}
 const isFirstStepDone = (page: Page) => page.evaluate(() => microsim.ready.then(() => microsim.story().steps[0]!.done));
 
 async function finishFirstStep(page: Page): Promise<void> {

@@ -43,7 +43,12 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   await page.evaluate(() => localStorage.setItem('microsims-of-someone-else', 'stays'));
 
   await page.goto('/');
-  await page.getByRole('button', { name: site['gallery.clear'] }).click();
+  const clear = page.getByRole('button', { name: site['gallery.clear'] });
+  page.once('dialog', (question) => question.dismiss());
+  await clear.click();
+  await expect(clear).toBeVisible();
+  page.once('dialog', (question) => question.accept());
+  await clear.click();
   await page.goto(RESULTS);
   await expect(page.locator('#answers dd')).toHaveText('Ada says seven');
   const listed = [...PROGRESS, ...WRITING, ...SETTINGS, ...TAB];

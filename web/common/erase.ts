@@ -5,7 +5,18 @@ import { restartPage } from './restart';
 import { keysStartingWith, remove } from './storage';
 import { PROGRESS, SETTINGS, WRITING } from './stored';
 
+/** It may hold a copied hand-in. Unlike the Clipboard API, this finishes before the page reloads, and works over HTTP. */
+function overwriteClipboard(): void {
+  const overwrite = (event: ClipboardEvent) => {
+    event.clipboardData?.setData('text/plain', ' ');
+    event.preventDefault();
+  };
+  addEventListener('copy', overwrite, { once: true });
+  document.execCommand('copy');
+}
+
 export function eraseEverything(): void {
+  overwriteClipboard();
   for (const key of [...PROGRESS, ...WRITING, ...SETTINGS].flatMap(keysStartingWith)) remove(key);
   announceErasure();
   restartPage();

@@ -105,6 +105,7 @@ function showProgress(): void {
 }
 
 requireElement('#played button').addEventListener('click', () => {
+  if (!confirm(say('gallery.script.confirm_clear'))) return;
   clearPlayed();
   showProgress();
   continueLink.focus(); // the button has just disappeared
