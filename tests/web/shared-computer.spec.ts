@@ -140,3 +140,11 @@ test('a link that is too long is refused with the limit', async ({ page }) => {
   await openPlain(page, `#w=2&r=${'.'.repeat(200_000)}2`);
   await expect(page.locator('.notice')).toContainText('200000');
 });
+
+test('erasing takes a copied hand-in off the clipboard', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(RESULTS);
+  await page.evaluate(() => navigator.clipboard.writeText("Ada's hand-in"));
+  await Promise.all([page.waitForEvent('load'), erase(page)]);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).not.toContain('Ada');
+});
