@@ -5,6 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
+import { TRANSLATED_TAGS } from '../../web/generator/i18n/languages.mjs';
+import { completeTable } from '../../web/generator/i18n/tables.mjs';
 import { text } from '../../web/generator/common/files.mjs';
 import { LANGUAGES, SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 import { expectedPaths } from '../../web/package/npm/copy/destination.mjs';
@@ -149,4 +151,19 @@ test('--answer-keys writes the keys to a private folder, and to no other', () =>
   }
   assert.equal(book.read('../../keys/sims/.gitignore'), '*\n');
   assert.deepEqual([book.read(RECORD), keysIn(book)], [record, []]);
+});
+
+test("no file of a copy holds a lesson's answer, in any language", () => {
+  const book = newTextbook();
+  book.copy('--sims=quorum-calculator', '--lessons', '--offline', '--languages=all');
+  const answers = ['en', ...TRANSLATED_TAGS]
+    .flatMap((tag) => Object.entries(completeTable('lessons/quorum-calculator', tag)))
+    .filter(([key]) => key.endsWith('.answer'))
+    // The longest stretch that no markup or escape interrupts.
+    .map(([, answer]) => answer.split(/[*`<>&'"“”„[\]]/).sort((a, b) => b.length - a.length)[0]);
+  assert.ok(answers.length > 12);
+  for (const path of book.files().filter((each) => /\.(html|md|json|js)$/.test(each))) {
+    const content = book.read(path);
+    assert.deepEqual([path, ...answers.filter((answer) => content.includes(answer))], [path]);
+  }
 });

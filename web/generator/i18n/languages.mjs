@@ -24,8 +24,12 @@ const tableNamesForSim = (id) => ['shared', id, `lessons/${id}`, ...(id === 'wri
  * The content of a language's file in dist/. It omits untranslated sentences, because a page also fetches the fallback
  * language.
  */
-const tableToShip = (table, tag) =>
-  TRANSLATED_TAGS.includes(tag) ? usableTranslation(table, tag) : completeTable(table, tag);
+function tableToShip(table, tag) {
+  const whole = TRANSLATED_TAGS.includes(tag) ? usableTranslation(table, tag) : completeTable(table, tag);
+  if (!table.startsWith('lessons/')) return whole;
+  // A page needs only a lesson's summary and scenarios. The rest includes its answer key.
+  return Object.fromEntries(Object.entries(whole).filter(([key]) => /^(sentence|runs)\b/.test(key)));
+}
 
 const engineEntries = (id, tag) => moduleEntries(completeTable('shared', tag), completeTable(id, tag));
 
@@ -113,15 +117,9 @@ export async function writeLanguages(engine, { build, script, wasm, parts }, dis
   }
 }
 
-/** The tables to inline in offline.html. From the lesson, it needs only the summary and the scenarios. */
+/** The tables to inline in offline.html. */
 export function offlineTables(id) {
-  const neededOffline = (table, file) =>
-    table.startsWith('lessons/')
-      ? Object.fromEntries(Object.entries(file).filter(([key]) => /^(sentence|runs)\b/.test(key)))
-      : file;
   return Object.fromEntries(
-    TRANSLATED_TAGS.flatMap((tag) =>
-      tableNamesForSim(id).map((table) => [`${tag}/${table}`, neededOffline(table, tableToShip(table, tag))]),
-    ),
+    TRANSLATED_TAGS.flatMap((tag) => tableNamesForSim(id).map((table) => [`${tag}/${table}`, tableToShip(table, tag)])),
   );
 }

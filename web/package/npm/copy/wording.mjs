@@ -125,9 +125,8 @@ function readTexts(source, id, language) {
   };
   return [id, 'shared', `lessons/${id}`, ...(id === 'write-a-node' ? ['editor'] : [])].flatMap((table) => {
     const translation = read(language, table);
-    const shownKeys = table.startsWith('lessons/') ? /^(sentence|runs)\b/ : /^[^@]/;
     return Object.entries(read('en', table))
-      .filter(([key]) => shownKeys.test(key))
+      .filter(([key]) => !key.startsWith('@'))
       .map(([key, english]) => ({ table, key, english, current: translation[key] || english }));
   });
 }
