@@ -86,7 +86,7 @@ TEST_CASE("CAP: merging three withdrawals comes to an end", "[cap-theorem]") {
 TEST_CASE("CAP: CP keeps both withdrawals across a partial partition", "[cap-theorem]") {
   const auto session =
       play::open(*microsims::find_sim("cap-theorem"),
-                 "?cut-kind=partial&link-version=2&do=cut@0,write-b@1,write-a@2.7,heal@3.1&at=20");
+                 "?cut-kind=partial&do=cut@0,write-b@1,write-a@2.7,heal@3.1&at=20");
   const auto& sim = play::model_of<CapTheorem>(*session);
   CHECK(sim.cash_paid() == 150);
   CHECK(sim.newest_balance() == 350);
