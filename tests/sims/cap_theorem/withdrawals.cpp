@@ -74,7 +74,7 @@ TEST_CASE("CAP: AP that keeps both deducts every paid withdrawal under random fa
 
 TEST_CASE("CAP: merging three withdrawals comes to an end", "[cap-theorem]") {
   const auto session = play::open(*microsims::find_sim("cap-theorem"),
-                                  "?choice=ap&at-heal=keep-both&link-version=2"
+                                  "?choice=ap&at-heal=keep-both"
                                   "&do=write-a@0,write-b@0,write-a@0.8&at=0.8");
   REQUIRE_FALSE(session->advance(play::long_enough));
   const auto& sim = play::model_of<CapTheorem>(*session);
