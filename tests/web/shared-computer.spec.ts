@@ -40,6 +40,7 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   await page.goto(RESULTS);
   await page.getByLabel(site['sheet.name']).first().fill('Ada');
   await page.evaluate(() => localStorage.setItem('microsims-finished', 'quorum-calculator/write'));
+  await page.evaluate(() => localStorage.setItem('microsims-result-shown-write-a-node/echo', '1'));
   await page.evaluate(() => localStorage.setItem('microsims-of-someone-else', 'stays'));
 
   await page.goto('/');
@@ -55,6 +56,7 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   const keys = (await stored(editor)).map(([key]) => key);
   expect(keys.filter((key) => !listed.some((start) => key.startsWith(start)))).toEqual(['microsims-of-someone-else']);
   expect(WRITING.filter((start) => !keys.some((key) => key.startsWith(start)))).toEqual([]);
+  expect(keys).toContain('microsims-result-shown-write-a-node/echo');
 
   await erase(page);
   await expect(page.locator('#total')).toHaveText(report.results_nothing);

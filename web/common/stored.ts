@@ -10,7 +10,6 @@ export const PROGRESS = [
   'microsims-finished',
   'microsims-solved',
   'microsims-result-replay-', // replays.ts
-  'microsims-result-shown-',
   'microsims-chapter', // site/progress.ts
 ] as const;
 
@@ -27,6 +26,7 @@ export const WRITING = [
 export const SETTINGS = [
   'microsim-language', // language.ts
   'microsims-cleared', // played.ts
+  'microsims-result-shown-', // replays.ts. It outlasts Clear progress, as a program copied from the solution does.
 ] as const;
 
 /** What a tab needs to continue after a reload, in sessionStorage. */
