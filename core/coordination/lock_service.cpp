@@ -163,7 +163,8 @@ void LockService::store(NodeId worker, Token token) {
     largest_ = (std::max)(largest_, token);
     is_accepted_[token] = accepted;
     writes_.push_back({worker, token, now(), accepted, accepted && is_old});
-    const auto kind = !accepted ? Event::refused : is_old ? Event::overwritten : Event::written;
+    auto kind = Event::refused;
+    if (accepted) kind = is_old ? Event::overwritten : Event::written;
     events_.push_back({kind, worker, now(), token});
   }
   simulation_.send(store(), node_of(worker),

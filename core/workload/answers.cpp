@@ -13,11 +13,12 @@ Verdict take_answer(Workload workload, Operation& operation, const Body& answer)
   if (answer.type() != type) {
     return {.kind = Verdict::wrong_type, .value = std::string(answer.type()), .expected = type};
   }
-  const std::string name = operation.kind == Operation::echo       ? "echo"
-                           : operation.kind == Operation::generate ? "id"
-                           : operation.kind != Operation::read     ? ""
-                           : workload == Workload::broadcast       ? "messages"
-                                                                   : "value";
+  std::string name;
+  if (operation.kind == Operation::echo) name = "echo";
+  if (operation.kind == Operation::generate) name = "id";
+  if (operation.kind == Operation::read) {
+    name = workload == Workload::broadcast ? "messages" : "value";
+  }
   std::string_view result = name.empty() ? "" : answer.member(name);
   // Maelstrom's schema accepts null in place of a list.
   if (workload == Workload::broadcast && result == "null") result = "[]";

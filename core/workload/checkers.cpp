@@ -187,10 +187,15 @@ Verdict check_key(const Run& run, std::uint32_t key, Strictness strictness) {
     if (strictness == Strictness::as_knossos && knossos_ignores(operation)) continue;
     const bool reads = operation.kind == Operation::read;
     places.push_back(i);
-    history.push_back({.kind = reads                                    ? CasOperation::read
-                               : operation.kind == Operation::write     ? CasOperation::write
-                               : operation.outcome == Operation::failed ? CasOperation::refused
-                                                                        : CasOperation::cas,
+    auto kind = CasOperation::cas;
+    if (reads) {
+      kind = CasOperation::read;
+    } else if (operation.kind == Operation::write) {
+      kind = CasOperation::write;
+    } else if (operation.outcome == Operation::failed) {
+      kind = CasOperation::refused;
+    }
+    history.push_back({.kind = kind,
                        .from = number(operation.from),
                        .value = number(reads ? operation.result : operation.argument),
                        .call = operation.called_at});

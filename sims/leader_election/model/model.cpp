@@ -99,11 +99,11 @@ void LeaderElection::declare() {
   restart.when([this] { return !protocol_.all_up(); }, texts::all_are_up);
   Control& write = action("write", texts::write, MarkKind::write, &Electorate::write);
   write.shown(Shown::in_scene)
-      .when(
-          [this] { return is_raft() && protocol_.leader() && !full(); },
-          [this] {
-            return !is_raft() ? texts::no_log : full() ? texts::log_is_full : texts::no_leader_now;
-          });
+      .when([this] { return is_raft() && protocol_.leader() && !full(); },
+            [this] {
+              if (!is_raft()) return texts::no_log;
+              return full() ? texts::log_is_full : texts::no_leader_now;
+            });
   declare_nodes();
   declare_moves_by_hand();
   declare_experiments();
