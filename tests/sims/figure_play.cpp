@@ -72,11 +72,8 @@ void Figure::tap(std::string_view target) {
   look();
 }
 
-void Figure::follow_link() {
-  const Idea idea = link();
-  if (idea.commands.empty()) FAIL(moves_ << ": there is no link after '" << said() << "'");
-  append(moves_, {" [", idea.label, "]"});
-  use(idea.commands);
+void Figure::start_goal(int number) {
+  use(session_->model().goal_button(number).id);
 }
 
 void Figure::wait(double seconds) {
@@ -87,17 +84,6 @@ void Figure::wait(double seconds) {
 
 void Figure::settle() {
   for (int second = 0; second < long_enough; ++second) wait(1);
-}
-
-std::vector<std::string> Figure::follow_tour() {
-  std::vector<std::string> followed;
-  while (true) {
-    for (int second = 0; second < long_enough && link().commands.empty(); ++second) wait(1);
-    if (link().commands.empty() || offers_story()) return followed;
-    if (followed.size() == 2) FAIL(moves_ << ": a third link, '" << link().label << "'");
-    followed.push_back(link().label);
-    follow_link();
-  }
 }
 
 void Figure::accept_invitation() {
@@ -121,9 +107,10 @@ void Figure::play_at_random(std::uint32_t seed, int moves) {
 
 void Figure::move_at_random(distributed::Generator& rng) {
   const auto one_in = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n) == 0; };
-  if (!link().commands.empty() && !offers_story() && one_in(2)) {
-    follow_link();
-    return;
+  if (const GoalCard card = goals(); !card.goals.empty()) {
+    if (card.action && one_in(3)) return use(std::string{card.action->id});
+    if (card.started && one_in(20)) return use(Model::leave_goal);
+    if (one_in(8)) return use(std::string{any_one_of(card.goals, rng).button->id});
   }
   const bool is_in_scene = !targets().empty() && one_in(3);
   const std::string id = is_in_scene ? any_one_of(targets(), rng).id : any_one_of(controls, rng);
@@ -163,9 +150,12 @@ void Figure::finish_animation_before(const std::string& control) {
 
 std::optional<Error> Figure::give(const Command& command) {
   const std::string time = format_link_time(session_->model().now());
-  if (auto error = command.value ? session_->set(command.id, *command.value)
-                                 : session_->follow({.commands = command.id}))
+  if (command.id == clear_run_command) {
+    session_->clear_run();
+  } else if (auto error = command.value ? session_->set(command.id, *command.value)
+                                        : session_->press(command.id)) {
     return error;
+  }
   append(moves_, {as_logged(command), "@", time});
   INFO(moves_);
   after_command(command);
@@ -186,8 +176,8 @@ std::string Figure::said() const {
   return Presenter{*session_}.status_line().text();
 }
 
-Idea Figure::link() const {
-  return Presenter{*session_}.idea();
+GoalCard Figure::goals() const {
+  return Presenter{*session_}.goals();
 }
 
 std::optional<Command> Figure::invitation() const {

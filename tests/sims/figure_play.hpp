@@ -20,6 +20,7 @@
 #include "play.hpp"
 #include "stage/draw/watched.hpp"
 #include "stage/raster/rasterizer.hpp"
+#include "stage/story/goal_card.hpp"
 
 namespace play {
 
@@ -32,7 +33,7 @@ class Figure {
   /// Opens the sim as a page with this query does.
   explicit Figure(std::string_view sim, std::string_view query = "", ImVec2 size = laptop_figure);
 
-  /// Called after each command that was accepted, including each one of a link or a gesture.
+  /// Called after each command that was accepted, including each one of a gesture.
   std::function<void(const microsims::Command&)> after_command = [](const microsims::Command&) {};
   /// Called with a fresh picture after each move, and whenever time has passed.
   std::function<void()> check = [] {};
@@ -49,25 +50,24 @@ class Figure {
   void change(std::string_view setting);
   /// Activates one of targets(), which may refuse.
   void tap(std::string_view target);
-  void follow_link();
+  /// Starts a goal, from 1.
+  void start_goal(int number);
   /// Lets seconds of run time pass.
   void wait(double seconds);
   /// Waits until the model is idle, or for `long_enough` if it never is.
   void settle();
-  /// Waits for each link and follows it, until the figure invites a move or offers the story. Returns
-  /// their labels. More than two fail the test.
-  std::vector<std::string> follow_tour();
   /// Gives the invited command, and waits for its result.
   void accept_invitation();
-  /// Uses `controls`, targets and links, at rest, during animations and twice in a row. Ends settled.
+  /// Uses `controls`, targets and goals, at rest, during animations and twice in a row. Ends settled.
   void play_at_random(std::uint32_t seed, int moves);
 
   // What the reader sees. The cast's easing is skipped, and chips are shown.
 
-  /// The status line, without its link.
+  /// The status line.
   std::string said() const;
-  microsims::Idea link() const;
-  bool offers_story() const { return link().commands == "story"; }
+  microsims::GoalCard goals() const;
+  /// Whether the started goal is met right now.
+  bool has_won() const { return goals().status.kind == microsims::tasks::Status::Kind::won; }
   std::optional<microsims::Command> invitation() const;
   /// The scene's text and pieces, in the order of drawing.
   const std::vector<microsims::Canvas::OccupiedArea>& drawn() const;

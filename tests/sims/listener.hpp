@@ -35,7 +35,7 @@ class Listener {
   }
 
   std::vector<std::string> heard;
-  std::vector<std::string> offers;  // questions, invitations and links
+  std::vector<std::string> offers;  // questions, invitations and news of goals
 
  private:
   microsims::Session* session_;

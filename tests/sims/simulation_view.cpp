@@ -132,6 +132,8 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
         play::use_any(*session, rng);
         REQUIRE_FALSE(session->advance(0.5));
       }
+      // In a goal, Reset starts the goal again (goals.cpp).
+      if (session->model().goal_number() > 0) play::press(*session, Model::leave_goal);
       INFO(sim->id << play::link_to(*session));
       const auto settings = setting_values(*session);
       session->playback().set_speed(2);
@@ -143,7 +145,7 @@ TEST_CASE("Reset keeps the learner's settings, and reset() restores the author's
       CHECK(play::narrated(*play::open(*sim, play::link_to(*session))).describe() ==
             play::narrated(*session).describe());
 
-      REQUIRE_FALSE(session->follow({.commands = std::string{story_command}}));
+      session->navigator().show_story();
       CHECK(session->navigator().current_task() == session->navigator().task_ids().front());
       session->navigator().show_simulation();
       CHECK(setting_values(*session) == settings);

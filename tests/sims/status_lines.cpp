@@ -47,30 +47,6 @@ void play_at_random(const Sim& sim, const std::function<void(const Session&)>& o
   }
 }
 
-/// Plays on from a dare's first line, with the moves that the hand shows and any others in the scene.
-void play_dare_at_random(const Session& start, const std::function<void(const Session&)>& observe) {
-  const std::uint32_t seeds = MICROSIMS_SANITIZED ? 1 : 8;
-  for (std::uint32_t seed = 1; seed <= seeds; ++seed) {
-    const auto session = play::open(start.sim(), play::link_to(start));
-    distributed::Generator rng{seed};
-    for (int step = 0; step < 8; ++step) {
-      auto moves = play::usable_in_run(*session);
-      std::erase_if(moves, [](const Control* control) {
-        return control->place != ControlPlace::picture || control->kind != ControlKind::button;
-      });
-      std::optional<Command> move = Presenter{*session}.status_line().invitation;
-      if (!moves.empty() && (!move || distributed::uniform_below(rng, 3) > 0)) {
-        const auto count = static_cast<std::uint32_t>(moves.size());
-        move = Command{moves[distributed::uniform_below(rng, count)]->id, {}};
-      }
-      if (!move) break;
-      REQUIRE_FALSE(session->perform_gesture({&*move, 1}));
-      for (int i = 0; i < 60 && (observe(*session), session->model().moving()); ++i)
-        REQUIRE_FALSE(session->advance(0.5));
-    }
-  }
-}
-
 }  // namespace
 
 TEST_CASE("Names and numbers of the sentence are those of the state, whatever is pressed",
@@ -88,8 +64,7 @@ TEST_CASE("Names and numbers of the sentence are those of the state, whatever is
   }
 }
 
-TEST_CASE("A figure's status line takes two lines at most on a phone, and its link works",
-          "[all-sims][at-random]") {
+TEST_CASE("A figure's status line takes two lines at most on a phone", "[all-sims][at-random]") {
   constexpr float line_width = 340;  // in a book's column on a phone that is 390 px wide
   DrawContext context;
   context.set_pixel_ratio(1);
@@ -101,52 +76,14 @@ TEST_CASE("A figure's status line takes two lines at most on a phone, and its li
   for (const Sim* sim : tested_sims()) {
     if (!sim->is_specified) continue;
     std::set<std::string> found;
-    int ideas = 0;
-    const auto observe = [&](const Session& session) {
+    play_at_random(*sim, [&](const Session& session) {
       const StatusLine status = play::narrated(session).status_line();
-      if (!found.insert(status.text() + status.idea.label).second) return;
-      INFO(sim->id << ": " << status.text() << " " << status.idea.label << " at "
-                   << play::link_to(session));
+      if (!found.insert(status.text()).second) return;
+      INFO(sim->id << ": " << status.text() << " at " << play::link_to(session));
       const auto lines = canvas.wrap_lines(status.news, line_width, TextSize::medium);
       REQUIRE_FALSE(lines.empty());
-      if (status.invitation) {
-        // The invitation is bold, and takes the place of the link.
-        const std::string rest = phrase({lines.back(), " ", status.words});
-        CHECK(lines.size() - 1 +
-                  canvas.wrap_lines(rest, line_width, TextSize::medium_strong).size() <=
-              2);
-        return;
-      }
-      const float last = canvas.text_width(phrase({lines.back(), " "}), TextSize::medium) +
-                         canvas.text_width(status.idea.label, TextSize::medium_strong);
-      CHECK(lines.size() + (!status.idea.label.empty() && last > line_width) <= 2);
-      if (status.idea.label.empty() || status.idea.commands == "story") return;
-      ++ideas;
-      const auto copy = play::open(*sim, play::link_to(session));
-      CHECK_FALSE(copy->follow(status.idea));
-      CHECK(play::link_to(*copy) != play::link_to(session));
-    };
-    play_at_random(*sim, observe);
-    // A reader who presses what the figure suggests, follows every link and plays the dare.
-    const auto session = play::open(*sim, "");
-    bool has_seen_dare = false;
-    for (int step = 0; step < 24; ++step) {
-      const StatusLine status = Presenter{*session}.status_line();
-      if (status.idea.commands == story_command) break;
-      if (status.invitation) {
-        if (!std::exchange(has_seen_dare, true)) play_dare_at_random(*session, observe);
-        const Command move = *status.invitation;
-        REQUIRE_FALSE(session->perform_gesture({&move, 1}));
-      } else if (!status.idea.label.empty()) {
-        REQUIRE_FALSE(session->follow(status.idea));
-      } else if (play::can_follow(*session, status)) {
-        play::follow(*session, status);
-      }
-      for (int i = 0; i < 60 && (observe(*session), session->model().moving()); ++i)
-        REQUIRE_FALSE(session->advance(0.5));
-    }
-    // In Topology, the scorecard's rows are the tour.
-    CHECK((ideas > 0 || sim->id == "replication-topology-comparison"));
+      CHECK(lines.size() <= 2);
+    });
   }
 }
 

@@ -467,9 +467,9 @@ std::string screen_reader_status_json() {
 }
 
 /// What a screen reader should say about the events since the last call; may be empty.
-std::string speak(bool shows_idea) {
+std::string speak(bool shows_goals) {
   const std::string response = announcer->speak();
-  return joined(response, announcer->speak_offer(shows_idea));
+  return joined(response, announcer->speak_offer(shows_goals));
 }
 
 /// The model's SceneSummary, as "items", "caption", "headings" and "rows".
@@ -633,10 +633,6 @@ void show_chips(bool is_shown) {
 
 void reach_for(const std::string& target) {
   if (stage) stage->reach_for(target);
-}
-
-std::string follow_idea() {
-  return command_result(session->follow(Presenter{*session}.idea()));
 }
 
 void add_caption(double seconds, const std::string& sentence) {
@@ -825,7 +821,6 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("spotlight", &set_spotlight);
   function("showChips", &show_chips);
   function("reachFor", &reach_for);
-  function("followIdea", &follow_idea);
   function("addCaption", &add_caption);
   function("pinStory", &pin_story);
   function("passTime", &pass_time);

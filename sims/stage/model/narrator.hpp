@@ -25,7 +25,7 @@ namespace microsims {
 struct Narration {
   StatusLine status{};
   /// What a screen reader says about the last action: the result first, in about 25 words at most. It is empty
-  /// while the result is pending. The Announcer adds the status line's idea or invitation. If it is nullopt, the
+  /// while the result is pending. The Announcer adds any new question or news of a goal. If it is nullopt, the
   /// Announcer assembles a response from the run's events instead.
   std::optional<std::string> spoken{};
 };

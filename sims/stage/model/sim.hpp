@@ -19,8 +19,9 @@ class View;
 class EditorState;
 struct Box;
 namespace tasks {
+struct Goal;
 struct Story;
-}
+}  // namespace tasks
 
 /// An entry under Experiments: a question and its answer. Controls join it with Control::in_experiment().
 struct Question {
@@ -70,7 +71,9 @@ struct Sim {
   /// Whether the sim follows a textbook's specification. A plain URL then opens its Simulation view,
   /// which is laid out as a figure: the scene, the status line and the specified controls.
   bool is_specified = false;
-  /// Returns what the Simulation view suggests trying. A figure has StatusLine::idea instead.
+  /// A figure's goals.
+  const std::array<tasks::Goal, Model::goal_count>& (*goals)() = nullptr;
+  /// Returns what the Simulation view of any other sim suggests trying.
   std::array<Text, 3> (*things_to_try)() = nullptr;
   /// The modes in which those things are possible, as in "by-hand=false&item=none,in-stock". They aren't
   /// suggested while one of these controls has another value.

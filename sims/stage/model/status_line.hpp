@@ -12,12 +12,6 @@
 
 namespace microsims {
 
-/// The next thing worth trying, which a figure offers as a link at the end of its status line.
-struct Idea {
-  std::string label{};     // says what the link does; empty if there is no idea
-  std::string commands{};  // what it does, as in "w=2,simulate-write"
-};
-
 struct StatusLine {
   std::string news{};            // what just happened; shown even if the control is hidden
   std::string words{};           // advice, if the news calls for any
@@ -26,8 +20,7 @@ struct StatusLine {
   /// Playback slows down so that the user can read each new status line. A status line that keeps this id doesn't
   /// count as new when its wording changes.
   std::string_view id{};
-  Idea idea{};
-  /// The move in the scene that `words` invites at the end of a figure's tour. The hand points at it.
+  /// The move in the scene that `words` invites. The hand points at it.
   std::optional<Command> invitation{};
 
   /// The whole status line: `news` followed by `words`.

@@ -85,18 +85,28 @@ bool is_browsing_run(const Session& session) {
   return !timeline.at_end() || (session.playback().paused() && timeline.now() > 0ms);
 }
 
+std::string goal_news(const GoalCard& card) {
+  std::string next;
+  if (card.next)
+    next = fill(stage_texts::goal_next_spoken, {{"title", card.goals[*card.next].button->label}});
+  if (!card.started) return next;
+  if (card.status.kind == tasks::Status::Kind::won)
+    return joined(joined(as_sentence(stage_texts::goal_met), card.status.sentence), next);
+  if (!card.status.sentence.empty()) return card.status.sentence;
+  return fill(stage_texts::goal_spoken, {{"task", card.task}});
+}
+
 // The decision that the Simulation view puts to the user.
-std::string current_offer(const Session& session, bool shows_idea) {
+std::string current_offer(const Session& session, bool shows_goals) {
   if (!session.simulation().is_on_screen()) return {};
   for (const Control& control : session.model().controls().all()) {
     const Text question = control.prompt ? control.prompt() : Text{};
     if (!question.empty() && session.page().offers(control)) return std::string{question.view()};
   }
   const Presenter presenter{session};
-  if (presenter.invitation()) return session.narrator().status_line(session.model()).words;
-  const Idea idea = presenter.idea();
-  if (!shows_idea || idea.label.empty()) return {};
-  return fill(stage_texts::story_next, {{"title", idea.label}});
+  if (session.sim().goals) return shows_goals ? goal_news(presenter.goals()) : std::string{};
+  return presenter.invitation() ? session.narrator().status_line(session.model()).words
+                                : std::string{};
 }
 
 }  // namespace
@@ -174,11 +184,11 @@ std::string Announcer::speak() {
   return text;
 }
 
-std::string Announcer::speak_offer(bool shows_idea) {
+std::string Announcer::speak_offer(bool shows_goals) {
   // An offer follows the result.
   const bool is_pending =
       announced_.is_moving && announced_.response && announced_.response->empty();
-  std::string offer = is_pending ? std::string{} : current_offer(*session_, shows_idea);
+  std::string offer = is_pending ? std::string{} : current_offer(*session_, shows_goals);
   if (offer == announced_offer_) return {};
   announced_offer_ = offer;
   if (last_response_.find(offer) != std::string::npos) return {};
@@ -188,6 +198,12 @@ std::string Announcer::speak_offer(bool shows_idea) {
 void Announcer::note_commands(std::span<const Mark> marks) {
   for (const Mark& mark : marks) {
     if (!mark.command || mark.value) continue;
+    // A goal answers with its task, even if the one before was the same.
+    const int goal = session_->model().goal_number();
+    if (goal > 0 && mark.id == session_->model().goal_button(goal).id) {
+      announced_offer_.clear();
+      continue;
+    }
     const bool is_shown = session_->page().panel() == Panel::experiments ||
                           session_->find(mark.id)->place != ControlPlace::explore;
     if (is_shown) press_needs_announcement_ = true;

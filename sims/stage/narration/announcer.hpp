@@ -44,9 +44,9 @@ class Announcer {
   /// The response to everything since the last call. May be empty.
   std::string speak();
 
-  /// The question, invitation or link that has appeared since the last call, unless speak() has just
-  /// said it. A page that leaves out the status line's link passes false.
-  std::string speak_offer(bool shows_idea = true);
+  /// The question, invitation or news of a goal that has appeared since the last call, unless speak() has
+  /// just said it. A page that leaves out the goals passes false.
+  std::string speak_offer(bool shows_goals = true);
 
  private:
   /// The parts of the session whose changes are announced.

@@ -45,19 +45,14 @@ StatusLine Presenter::status_line() const {
   return status;
 }
 
-Idea Presenter::idea() const {
-  if (!session_.page().offers_everything()) return {};
-  Idea idea = session_.narrator().status_line(session_.model()).idea;
-  if (idea.commands != story_command) return idea;
-  // One offer at a time: the story waits until the reader has made the invited move.
-  if (!session_.tasks().story() || invitation()) return {};
-  if (session_.tasks().index() > 0) idea.label = stage_texts::story_resume.view();
-  return idea;
+GoalCard Presenter::goals() const {
+  if (!session_.simulation().is_on_screen() || !session_.page().offers_everything()) return {};
+  return goal_card(session_.sim(), session_.model(), session_.tasks().record());
 }
 
 std::optional<Command> Presenter::invitation() const {
   if (!can_invite(session_)) return std::nullopt;
-  return status_line().invitation;
+  return session_.sim().goals ? goals().first_move : status_line().invitation;
 }
 
 std::string Presenter::story_sentence() const {

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "stage/session/session.hpp"
+#include "stage/story/goal_card.hpp"
 
 namespace microsims {
 
@@ -18,10 +19,10 @@ class Presenter {
   /// The sentence above the scene. It only suggests a step that the user can take right now.
   StatusLine status_line() const;
 
-  /// The status line's idea, unless the page doesn't offer every control.
-  Idea idea() const;
+  /// A figure's goals. There are none in the story, or if the page doesn't offer every control.
+  GoalCard goals() const;
 
-  /// The move that the status line invites, if the scene is at rest and the page offers every control.
+  /// The move that the status line or a goal invites, if the scene is at rest and the page offers every control.
   std::optional<Command> invitation() const;
 
   /// The story's sentence and question as plain text. Empty while the page shows the status line instead.

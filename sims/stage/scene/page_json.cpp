@@ -149,6 +149,33 @@ void write_task_controls(Json& json, const Session& session) {
   });
 }
 
+void write_goals(Json& json, const GoalCard& card) {
+  if (card.goals.empty()) return;
+  // Indexed by Status::Kind.
+  constexpr const char* states[] = {"open", "open", "missed", "lost", "won"};
+  json.key("goals").object([&] {
+    json.key("all").array([&] {
+      for (const GoalCard::Entry& goal : card.goals) {
+        json.object([&] {
+          json.member("id", goal.button->id);
+          json.member("title", goal.button->label);
+          json.member("isDone", goal.is_done);
+        });
+      }
+    });
+    if (card.next) json.member("next", *card.next);
+    if (!card.started) return;
+    json.key("started").object([&] {
+      json.member("index", *card.started);
+      json.member("task", card.task.view());
+      json.member("state", states[static_cast<int>(card.status.kind)]);
+      json.member("note", card.status.sentence);
+      json.member("hasHand", card.first_move.has_value());
+      if (card.action) json.member("action", card.action->id);
+    });
+  });
+}
+
 bool allows_things_to_try(const Session& session) {
   for (std::string_view rest = session.sim().things_to_try_need; !rest.empty();) {
     std::string_view values = take_until(rest, '&');
@@ -202,9 +229,7 @@ void write_page_state(Json& json, const Session& session) {
   json.member("control", status.control);
   if (status.value) write_value(json.key("value"), *status.value);
   if (status.invitation) json.member("invitesMove", true);
-  const Idea idea = Presenter{session}.idea();
-  json.member("idea", idea.label);
-  json.member("ideaOpensStory", idea.commands == story_command);
+  write_goals(json, Presenter{session}.goals());
   write_term_definitions(json.key("terms"), status.text());
   json.member("waits", session.playback().state() == Playback::State::at_moment
                            ? stage_texts::time_waits.view()

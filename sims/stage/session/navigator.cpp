@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "stage/story/goal_card.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims {
@@ -151,7 +152,9 @@ bool Navigator::restore_progress(std::string_view text, bool moves) {
 }
 
 void Navigator::check_goal() {
-  if (!is_playing_link_) tasks_.check();
+  if (is_playing_link_) return;
+  tasks_.check();
+  if (simulation_.is_on_screen()) tick_met_goal(run_.sim(), run_.model(), record_);
 }
 
 void Navigator::retranslate_saved_runs() {

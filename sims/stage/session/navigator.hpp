@@ -15,9 +15,6 @@ namespace microsims {
 
 class Session;
 
-/// Besides controls, an Idea's commands can name Navigator::show_story().
-inline constexpr std::string_view story_command = "story";
-
 class Navigator {
  public:
   /// Every argument must outlive this. The session is there to validate the moves that a URL implies.
@@ -59,7 +56,7 @@ class Navigator {
   std::string progress() const;
   /// Adds to the record. If it `moves`, it also goes to the text's place. False if the text is malformed.
   bool restore_progress(std::string_view text, bool moves);
-  /// Checks the goal of the task on screen, unless a link's commands are running.
+  /// Checks the goal of the task or the figure on screen, unless a link's commands are running.
   void check_goal();
   /// Replays the runs that aren't on screen in the new language.
   void retranslate_saved_runs();

@@ -103,24 +103,6 @@ std::optional<Error> Session::perform_gesture(std::span<const Command> commands)
   return first_error;
 }
 
-std::optional<Error> Session::follow(const Idea& idea) {
-  std::optional<Error> error;
-  run_.begin_gesture();
-  for (std::string_view rest = idea.commands; !rest.empty() && !error;) {
-    std::string_view value = take_until(rest, ',');
-    const std::string_view id = take_until(value, '=');
-    if (id == story_command) {
-      navigator_.show_story();
-    } else if (id == clear_run_command) {
-      clear_run();
-    } else {
-      error = value.empty() ? press(id) : set_text(id, value);
-    }
-  }
-  run_.end_gesture();
-  return error;
-}
-
 std::optional<Error> Session::offer_only(std::string_view ids) {
   if (auto error = page_.offer_only(ids, controls())) return error;
   navigator_.follow_offered_controls();

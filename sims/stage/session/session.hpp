@@ -83,8 +83,6 @@ class Session {
   /// Executes the commands of one finished gesture. It skips any that are invalid or over the puzzle's
   /// budget, and returns the first error.
   std::optional<Error> perform_gesture(std::span<const Command> commands);
-  /// Executes an idea's commands as one gesture, up to the first that fails.
-  std::optional<Error> follow(const Idea& idea);
   /// See PageState::offer_only().
   std::optional<Error> offer_only(std::string_view ids);
 

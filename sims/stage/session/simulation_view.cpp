@@ -62,7 +62,11 @@ bool SimulationView::has_played() const {
 }
 
 void SimulationView::start_over() {
-  start_over_with(run_.model());
+  const Model& model = run_.model();
+  RunRecipe next = empty_run_with(model);
+  if (model.goal_number() > 0)
+    next.moves.push_back({0ms, {model.goal_button(model.goal_number()).id, std::nullopt}});
+  start_instead(next, begin_replacement());
 }
 
 std::optional<Error> SimulationView::replace_run(std::string_view setting, const Value& value,
@@ -78,7 +82,8 @@ std::optional<Error> SimulationView::replace_run(std::string_view setting, const
     // A slider's second value finds the run empty already, but must not erase the first one's notice.
     const std::string_view started_over = stage_texts::setting_started_over.view();
     if (has_played() || notice().starts_with(started_over)) news = started_over;
-    start_over_with(*changed);
+    RunRecipe next = empty_run_with(*changed);
+    start_instead(next, begin_replacement());
   }
   show_notice(joined(news, adjustment));
   is_notice_of_replay_ = replays;
@@ -160,10 +165,10 @@ void SimulationView::finish_replacement(std::unique_ptr<Replacement> replacement
   if (!can_be_undone) replaced_ = {};
 }
 
-void SimulationView::start_over_with(const Model& chosen) {
+RunRecipe SimulationView::empty_run_with(const Model& chosen) const {
   RunRecipe next{run_.settings().for_simulation()};
   carry_settings(run_until(run_.timeline().position()), chosen, Carry::all_settings, next.settings);
-  start_instead(next, begin_replacement());
+  return next;
 }
 
 // Returns the notice, which is empty if there was nothing to replay.

@@ -16,7 +16,7 @@
 
 namespace microsims {
 
-/// Besides controls, an Idea's commands can name Session::clear_run().
+/// A model that keeps results across Reset declares a button with this id. See Session::clear_run().
 inline constexpr std::string_view clear_run_command = "clear-run";
 
 class SimulationView {
@@ -34,7 +34,7 @@ class SimulationView {
   /// Whether time has passed, or the learner has done more than choose settings.
   bool has_played() const;
 
-  /// Starts a new run with the learner's settings.
+  /// Starts a new run with the learner's settings, in the goal that they were playing.
   void start_over();
   /// Changes a setting whose effect is `replays_moves` or `starts_over`.
   std::optional<Error> replace_run(std::string_view setting, const Value& value, Effect effect);
@@ -62,7 +62,7 @@ class SimulationView {
   std::unique_ptr<Replacement> begin_replacement();
   void finish_replacement(std::unique_ptr<Replacement> replacement, bool can_be_undone);
   // `chosen` is a model that has the learner's settings.
-  void start_over_with(const Model& chosen);
+  RunRecipe empty_run_with(const Model& chosen) const;
   std::string replay_with(const Model& chosen);
   void start_instead(RunRecipe& next, std::unique_ptr<Replacement> replacement);
   bool take_back_moves();

@@ -388,7 +388,8 @@ export function play(engine, runFrame, width) {
     const { control, value } = JSON.parse(engine.hint());
     if (control) act({ id: control, value });
     engine.showChips(step % 2 === 0);
-    if (step % 3 === 0) engine.followIdea();
+    const { goals } = JSON.parse(engine.page());
+    if (goals && step % 6 === 2) engine.press(goals.all[Math.floor(step / 6) % goals.all.length].id);
     engine.passTime(0.05);
     if (step > HINTS_TO_FOLLOW / 2) breakMessage();
     advanceAndQuery();

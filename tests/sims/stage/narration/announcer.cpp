@@ -59,7 +59,7 @@ class Lamp : public ModelOf<Lamp> {
 
 const Sim lamp = play::sim_of_model<Lamp>("lamp");
 
-// Writes its own responses. Once it has boiled, it asks a question, and then it offers a link.
+// Writes its own responses. Once it has boiled, it asks a question.
 class Kettle : public ModelOf<Kettle> {
  public:
   explicit Kettle(std::uint64_t) { declare(); }
@@ -69,7 +69,7 @@ class Kettle : public ModelOf<Kettle> {
   std::optional<std::string> response() const { return moving() ? "" : result_; }
   StatusLine status_line() const {
     if (!is_poured_) return {.news = "The cup is empty."};
-    return {.news = "The cup is full.", .idea = {"Boil more", "boil"}};
+    return {.news = "The cup is full."};
   }
 
  protected:
@@ -254,15 +254,7 @@ TEST_CASE("Each action gets the model's response, and each offer is spoken once"
     listener.wait(10);
   }
   CHECK(listener.heard == Heard{"The water boiled.", "You poured tea.", "You poured tea."});
-  CHECK(listener.offers == Heard{"Tea or coffee?", "Next: Boil more"});
-}
-
-TEST_CASE("A link that the page leaves out isn't spoken", "[announcer]") {
-  Session session{kettle, 1};
-  Announcer announcer{session};
-  play::press(session, "tea");
-  CHECK(announcer.speak() == "You poured tea.");
-  CHECK(announcer.speak_offer(false).empty());
+  CHECK(listener.offers == Heard{"Tea or coffee?"});
 }
 
 TEST_CASE("Reset is answered with the status line, and without the time", "[announcer]") {
