@@ -265,11 +265,7 @@ TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][board
     for (const char* moves : {"test-latency", "leader-waits=yes", "test-reads", "reads-see=stale",
                               "test-conflicts", "on-conflict=merge", "test-geography",
                               "ben-in=new-york", "node-1=false", "node-2=false,node-3=false"}) {
-      for (std::string_view rest = moves; !rest.empty();) {
-        std::string_view value = take_until(rest, ',');
-        const std::string_view id = take_until(value, '=');
-        REQUIRE_FALSE((value.empty() ? session.press(id) : session.set_text(id, value)));
-      }
+      play::perform(session, moves);
       REQUIRE_FALSE(session.advance(30));
       check.observe(session);
     }

@@ -82,8 +82,11 @@ TEST_CASE("A larger frame never shows less of a figure", "[all-sims][frames]") {
       figure.use(commands);
       figure.settle();
       check_that_larger_shows_no_less(figure.session());
-      figure.follow_tour();
-      check_that_larger_shows_no_less(figure.session());
+      for (int goal = 1; goal <= Model::goal_count; ++goal) {
+        figure.start_goal(goal);
+        figure.settle();
+        check_that_larger_shows_no_less(figure.session());
+      }
     }
   }
 }

@@ -81,6 +81,22 @@ std::size_t count_events(const Model& model, std::string_view id) {
   return static_cast<std::size_t>(std::count(ids.begin(), ids.end(), id));
 }
 
+void perform(Session& session, std::string_view commands) {
+  session.run().begin_gesture();
+  while (!commands.empty()) {
+    std::string_view value = take_until(commands, ',');
+    const std::string_view id = take_until(value, '=');
+    if (id == clear_run_command) {
+      session.clear_run();
+    } else if (value.empty()) {
+      press(session, id);
+    } else {
+      set(session, id, value);
+    }
+  }
+  session.run().end_gesture();
+}
+
 bool can_follow(const Session& session, const StatusLine& status) {
   const Control* next = session.model().controls().find(status.control);
   return next && (status.value || next->kind == ControlKind::button);

@@ -79,6 +79,8 @@ void press_and_wait(microsims::Model& model, std::string_view id, double seconds
 /// `text` as a link has it: "3", "true", "leaderless".
 void set(const microsims::Model& model, std::string_view id, std::string_view text);
 void set(microsims::Session& session, std::string_view id, std::string_view text);
+/// Gives commands as one gesture, as in "w=2,simulate-write". "clear-run" is the Reset button.
+void perform(microsims::Session& session, std::string_view commands);
 
 /// Whether the status line names a control of the model, and says what to do with it.
 bool can_follow(const microsims::Session& session, const microsims::StatusLine& status);

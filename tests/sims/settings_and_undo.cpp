@@ -129,7 +129,9 @@ class RandomLearner {
 
   bool execute(const Command& command) {
     if (command.value) return !session_->change_setting(command.id, *command.value);
-    return !session_->follow({.commands = command.id});
+    if (command.id != clear_run_command) return !session_->press(command.id);
+    session_->clear_run();
+    return true;
   }
 
   bool perform(const Command& command) {

@@ -161,7 +161,8 @@ TEST_CASE("Reset undoes a crash, and keeps the URL's settings along with the lea
   for (const Sim* sim : tested_sims()) {
     if (sim->id != "quorum-calculator") continue;
     const auto session = play::open(*sim, "?n=7");
-    REQUIRE_FALSE(session->follow({.commands = "w=6,node-2-down=true,simulate-write,clear-run"}));
+    play::perform(*session, "w=6,node-2-down=true,simulate-write");
+    session->clear_run();
     CHECK(play::link_to(*session) == play::link_to(*play::open(*sim, "?n=7&w=6")));
     session->reset();
     CHECK(play::link_to(*session) == play::link_to(*play::open(*sim, "?n=7")));

@@ -1,8 +1,8 @@
-// `announcements SIM` takes every offer that a figure makes, and prints what a screen reader is told:
+// `announcements SIM` starts each goal of a figure, takes what it offers, and prints what a screen reader is told:
 //
 //   > heal                        the reader's move
 //   The two leaders disagree.     a response
-//   ? Which write wins?           a question, an invitation or a link
+//   ? Which write wins?           a question, or news of a goal
 //
 // The scene's summary comes last. The program fails if a move gets no response or too long a one.
 
@@ -19,7 +19,7 @@ using namespace microsims;
 
 namespace {
 
-constexpr int max_moves = 12;
+constexpr int max_moves_per_goal = 4;
 constexpr int max_seconds_per_move = 90;
 
 void print_line(const std::string& line) {
@@ -30,19 +30,21 @@ std::string command_text(const Command& command) {
   return command.value ? phrase({command.id, "=", text_of(*command.value)}) : command.id;
 }
 
-// The commands of the next move, as an Idea has them. Empty at the end of the route.
-std::string next_move(const Session& session) {
+// The move that the figure asks for or points at, if any.
+std::optional<Command> next_move(const Session& session) {
   for (const Control& control : session.model().controls().all()) {
     const bool is_answer = control.prompt && !control.prompt().empty();
-    if (is_answer && control.kind == ControlKind::button) return std::string{control.id};
+    if (is_answer && control.kind == ControlKind::button) return Command{control.id, {}};
   }
-  const Presenter presenter{session};
-  if (const auto invitation = presenter.invitation()) return command_text(*invitation);
-  const Idea idea = presenter.idea();
-  if (idea.commands == story_command) return {};
-  if (!idea.commands.empty()) return idea.commands;
+  const GoalCard card = Presenter{session}.goals();
+  if (card.status.is_final()) return std::nullopt;
+  if (card.first_move) return card.first_move;
+  if (card.action) return Command{card.action->id, {}};
   const StatusLine status = play::narrated(session).status_line();
-  return command_text({status.control, status.value});
+  const Control* control = session.find(status.control);
+  if (!control || !control->is_enabled()) return std::nullopt;
+  if (!status.value && control->kind != ControlKind::button) return std::nullopt;
+  return Command{status.control, status.value};
 }
 
 // Prints what is said until the scene is at rest. Returns whether the move got a proper response.
@@ -57,6 +59,8 @@ bool listen_until_rest(const Session& session, play::Listener& listener) {
       is_brief = is_brief && response.size() <= Announcer::longest;
     }
     for (const std::string& offer : listener.offers) print_line("? " + offer);
+    // A goal's task answers the move that starts it.
+    if (session.model().marks_in_goal().empty() && !listener.offers.empty()) is_answered = true;
     listener.heard.clear();
     listener.offers.clear();
   }
@@ -86,15 +90,18 @@ int main(int count, char** arguments) {
   Session session{*sim, 1};
   SessionBuilder{session}.choose_defaults("");
   play::Listener listener{session};
-  for (int move = 0; move < max_moves; ++move) {
-    const std::string commands = next_move(session);
-    if (commands.empty()) break;
-    print_line("> " + commands);
-    if (session.follow({.commands = commands}) || !listen_until_rest(session, listener)) {
-      std::fprintf(stderr, "%s was refused, or got no brief response\n", commands.c_str());
-      return 1;
+  for (int goal = 1; goal <= Model::goal_count; ++goal) {
+    std::optional<Command> move = Command{session.model().goal_button(goal).id, {}};
+    for (int made = 0; move && made <= max_moves_per_goal; ++made) {
+      const std::string text = command_text(*move);
+      print_line("> " + text);
+      if (session.perform_gesture({&*move, 1}) || !listen_until_rest(session, listener)) {
+        std::fprintf(stderr, "%s was refused, or got no brief response\n", text.c_str());
+        return 1;
+      }
+      print_line("");
+      move = next_move(session);
     }
-    print_line("");
   }
   print_summary(play::narrated(session).summary());
   return 0;

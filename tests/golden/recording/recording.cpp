@@ -99,10 +99,11 @@ class Recorder {
 
   void play_a_move() {
     const std::uint32_t kind = draw(20);
-    const Idea idea = Presenter{*session_}.idea();
-    if (kind < 5 && !idea.label.empty() && idea.commands != story_command) {
-      (void)session_->follow(idea);
-      observe("follow " + idea.commands);
+    const GoalCard card = Presenter{*session_}.goals();
+    if (kind < 2 && !card.goals.empty()) {
+      const std::string id = card.goals[draw(Model::goal_count)].button->id;
+      (void)session_->press(id);
+      observe("start " + id);
     } else if (kind < 9) {
       use_a_target();
     } else if (kind < 18) {
@@ -199,8 +200,9 @@ class Recorder {
            json.member("rows", summary.table.rows);
          }));
     const StatusLine status = narrator.status_line();
-    note("status", phrase({status.text(), " id ", status.id, " idea ", status.idea.commands,
-                           " invites ", status.invitation ? status.invitation->id : ""}));
+    note("status", phrase({status.text(), " id ", status.id, " goal ",
+                           Presenter{*session_}.goals().status.sentence, " invites ",
+                           status.invitation ? status.invitation->id : ""}));
     (void)announcer_.trigger_count();
     note("spoken", announcer_.speak());
     note("offer", announcer_.speak_offer());

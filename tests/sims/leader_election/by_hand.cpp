@@ -95,7 +95,7 @@ TEST_CASE("Leader Election: each side of a partition has a leader only with Bull
     INFO(seed);
     const auto session = play::open(*find_sim("leader-election"), phrase({"?nodes=3&seed=", seed}));
     const auto leaders_after = [&](const char* commands) {
-      REQUIRE_FALSE(session->follow({.commands = commands}));
+      play::perform(*session, commands);
       REQUIRE_FALSE(session->advance(15));
       return play::model_of<LeaderElection>(*session).nodes().leaders().size();
     };

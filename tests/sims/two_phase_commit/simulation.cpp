@@ -61,7 +61,7 @@ TEST_CASE("Two-phase commit: the second transfer pauses again after Reset", "[tw
       for (int frame = 0; frame < 600; ++frame) session->tick(0.1);
       CHECK(session->playback().paused() == (transfer == 2));
     }
-    REQUIRE_FALSE(session->follow({.commands = "clear-run"}));
+    play::perform(*session, "clear-run");
   }
 }
 

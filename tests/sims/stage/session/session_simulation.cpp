@@ -106,7 +106,7 @@ TEST_CASE("Undo outlasts a visit to the story and a fork, but not Restore Defaul
   CHECK_FALSE(session->simulation().can_undo());
   session->navigator().show_simulation();
   session->timeline().go_to(session->timeline().beginning());
-  REQUIRE_FALSE(session->follow({.commands = "run-query,insert"}));
+  play::perform(*session, "run-query,insert");
   session->simulation().undo();
   CHECK(logged_ids(*session).empty());
   session->simulation().undo();
@@ -139,7 +139,7 @@ TEST_CASE("Undo brings back what lay beyond a rewind", "[session][cross-sim]") {
     Timeline& timeline = session->timeline();
     const Timeline::Position end = timeline.end(), left_at{timeline.commands()[1].at, 1};
     timeline.go_to(left_at);
-    REQUIRE_FALSE(session->follow({.commands = gesture}));
+    play::perform(*session, gesture);
     session->simulation().undo();
     CHECK(timeline.position() == left_at);
     CHECK(timeline.end() == end);
