@@ -98,7 +98,7 @@ export interface Engine {
    */
   news(): string;
   /** Returns the pending screen reader announcement, or ''. */
-  speak(showsIdea: boolean): string;
+  speak(showsGoals: boolean): string;
   /** The scene for screen readers, as JSON: a list of `items`, and a table's `caption`, `headings` and `rows`. */
   summary(): string;
   /**
@@ -158,8 +158,6 @@ export interface Engine {
   showChips(isShown: boolean): void;
   /** Shows the chips of the thing that this target is on, until the next move. */
   reachFor(target: string): void;
-  /** Does what Page.idea says. */
-  followIdea(): string;
   /** Makes the replay that tell() has started wait for this caption to be read. Add them in order. */
   addCaption(seconds: number, sentence: string): void;
   /** Shows or hides the story for good, whichever controls are offered. */
@@ -351,6 +349,24 @@ export interface Target {
 /** What changing a setting by hand does to the run. */
 export type SettingEffect = 'applies' | 'replays' | 'restarts' | 'view';
 
+/** See GoalCard in sims/stage/story/goal_card.hpp. */
+export interface Goals {
+  /** Each `id` is a button that starts the goal. */
+  all: { id: string; title: string; isDone: boolean }[];
+  /** The index of the goal to offer. There is none once all are done. */
+  next?: number;
+  started?: {
+    index: number;
+    task: string;
+    state: 'open' | 'missed' | 'lost' | 'won';
+    /** A remark on the attempt, or the reason for its verdict. */
+    note: string;
+    hasHand: boolean;
+    /** The id of a button to show with the goal. */
+    action?: string;
+  };
+}
+
 /** The state of all the HTML around the canvases, except the timeline. */
 export interface Page {
   /** The two halves of the status line: what happened (`news`) and what to do next (`words`). */
@@ -359,10 +375,9 @@ export interface Page {
   /** The control that the status line mentions ('' if none) and the value it asks for. */
   control: string;
   value?: Value;
-  /** The label of the link that a figure offers after the status line. Empty if there is none. */
-  idea: string;
-  ideaOpensStory: boolean;
-  /** Whether `words` invites a move in the scene, as a figure's dare does. */
+  /** A figure's goals, unless the page hides some of its controls. */
+  goals?: Goals;
+  /** Whether `words` invites a move in the scene. */
   invitesMove?: boolean;
   /** The definition of each glossary term in the status line. */
   terms: Record<string, string>;

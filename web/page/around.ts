@@ -19,6 +19,7 @@ import { onFirstView } from '../screen/first-view';
 import type { Screen } from '../screen/screen';
 import { listenToClicker } from './story/clicker';
 import { Column } from './story/column';
+import { GoalCard } from './story/goals';
 import { narrateStatusLine } from './story/status-line';
 import { StoryMemory } from './story/memory';
 import { createReplaySaver } from './story/replays';
@@ -46,6 +47,7 @@ export class PageUi {
   /** Keeps the column empty until a scenario's captions have loaded. */
   isNarratorLoading = false;
   private readonly story: StoryNarrator;
+  private readonly goals: GoalCard | undefined;
   private readonly viewSwitch: ViewSwitch;
   private readonly actions: Actions;
   private readonly layout: ControlLayout;
@@ -109,6 +111,8 @@ export class PageUi {
     const popups = new Popups(engine, screen, this.actions);
     this.column = new Column(popups, this.actions.refresh, (color) => engine.spotlight(color));
     this.story = new StoryNarrator(engine, this.actions, parameters);
+    const openPuzzles = this.story.isFigure ? undefined : () => this.story.openPuzzles();
+    if (document.querySelector('.goals')) this.goals = new GoalCard(this.actions, openPuzzles);
     this.viewSwitch = new ViewSwitch((view) => {
       this.narrator = undefined;
       this.story.setView(view);
@@ -185,6 +189,7 @@ export class PageUi {
     classList.toggle('paused', page.paused);
     const isBorrowed = !!this.narrator || this.isNarratorLoading || !!document.querySelector('.guided');
     this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isFigure, isBorrowed);
+    this.goals?.show(isBorrowed || classList.contains('in-experiment') ? undefined : page);
     this.layout.show(page, isBorrowed || !!document.querySelector('.status-only, .has-editor'));
     this.reader.changed(byCommand);
     this.column.finishShowing();

@@ -40,7 +40,7 @@ export class LiveRegion {
 
   private speak(): void {
     this.timer = 0;
-    const text = this.engine.speak(!!document.querySelector('.idea'));
+    const text = this.engine.speak(!!document.querySelector('.as-figure .goals:not([hidden])'));
     if (text && !this.isAlreadySpoken(text)) this.announce(text);
   }
 }

@@ -193,6 +193,7 @@ export function firstScreen(engine, { id, title, about }) {
     view,
     views: page.hasSwitch ? toHtml(['story', 'simulation'].map(viewButton)) : '',
     stops: toHtml(stopsMarkup(element, stops, () => false)),
+    goals: page.goals ? element('div', { class: 'goals', role: 'group' }).html : '',
     story: storyHtml(opening),
     workbench: id === WRITE_A_NODE ? workbenchHtml(engine.program()) : '',
     controlsAbove: page.controlsOnTop ? controlsHtml(opening) : '',

@@ -1,4 +1,4 @@
-// Makes Tab reach the next decision. A question, an invitation or a link usually appears above the control that caused it,
+// Makes Tab reach the next decision. A question, an invitation or a goal's verdict usually appears above the control that caused it,
 // where Tab would never find it. So the next Tab visits it, and if the user passes it by, Tab goes on from where they were.
 // Shift+Tab takes the same way back.
 
@@ -28,11 +28,16 @@ function decisionOf(page: Page, { kind, state, eyebrow, actions }: Narration): D
   if (kind === 'story')
     return { name: '', selector: '.wanted :is(button, input, select), .page:not(.has-editor) .targets [tabindex="0"]' };
   if (page.invitesMove) return { name: page.words, selector: '[data-invited], .wanted input' };
-  // A figure may name a target in place of a link, such as the next row of a scorecard.
+  const { started } = page.goals ?? {};
+  if (started?.state === 'won' || started?.state === 'lost')
+    return { name: `${started.index} ${started.state}`, selector: '.goal-actions .plain' };
+  if (started?.hasHand) return { name: started.task, selector: '[data-invited], .wanted :is(button, input)' };
+  // A figure may name a target in the scene, such as the next row of a scorecard.
   const { control, value } = page;
-  if (page.isSpecified && !page.idea)
-    return { name: control, selector: `[data-target="${control}"], [data-target="${control}=${value}"]` };
-  return { name: page.idea, selector: '.idea' };
+  return {
+    name: page.isSpecified ? control : '',
+    selector: `[data-target="${control}"], [data-target="${control}=${value}"]`,
+  };
 }
 
 const isVisible = (element: Element) => element.checkVisibility({ visibilityProperty: true });

@@ -51,8 +51,6 @@ export class Column {
   private readonly waitingNews: string[] = [];
   private hadFocus = false;
   private needsFocus = false;
-  /** The label of the status line's link, which keeps its element from one offer to the next. */
-  private detailText: string | null | undefined;
   private nounColor = '';
 
   /**
@@ -137,7 +135,6 @@ export class Column {
     const { kind, state, title, eyebrow, recap, detail, dismiss, lang } = narration;
     this.hadFocus = this.element.contains(document.activeElement);
     this.needsFocus = !!before && document.hasFocus() && this.outdatesFocus(narration, before);
-    this.detailText = detail?.textContent;
     this.addPartsFor(narration);
     this.stops.show(narration.stops ?? []);
     this.rules?.show(narration.isPuzzle && narration.note ? narration.sentence : '');
@@ -195,7 +192,6 @@ export class Column {
     if (narration.recap) return !before.recap;
     if (narration.kind !== 'status' && !isSameStep(narration, before))
       return !!focused.closest('.story, .stops, .route, .views, .targets');
-    if (focused === narration.detail) return focused.textContent !== this.detailText;
     const index = [...this.buttons.children].indexOf(focused);
     return narration.actions[index]?.label !== before.actions[index]?.label;
   }

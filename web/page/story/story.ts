@@ -2,7 +2,6 @@
 // this adds the page's wording.
 
 import { language, locale, localizedPage } from '../../common/language';
-import { element, setText } from '../../common/element';
 import { requestResults } from '../../common/results-request';
 import { hasUnsavedWork } from '../../common/storage';
 import type { Actions } from '../../controls/kit/widgets';
@@ -18,13 +17,6 @@ import { say } from './say';
 export class StoryNarrator {
   /** Called with the story whenever it may have changed. */
   onChange: (story: StoryState) => void = () => {};
-  /** The link at the end of a figure's status line. */
-  private readonly idea = element('button', {
-    type: 'button',
-    className: 'idea',
-    // The next idea takes this one's place, so the second click of a double click would skip it.
-    onclick: ({ detail }) => detail < 2 && this.actions.run(() => this.engine.followIdea()),
-  });
   /** The last task that was on screen unfinished. A link that opens at a result needs no word about credit. */
   private lastOpenTask = -1;
 
@@ -50,6 +42,10 @@ export class StoryNarrator {
     this.actions.run(() => this.engine.openTask(id));
   }
 
+  openPuzzles(): void {
+    this.open(this.read()!.puzzles[0]!.id);
+  }
+
   openRecap(): void {
     this.actions.run(() => this.engine.openRecap());
   }
@@ -71,7 +67,8 @@ export class StoryNarrator {
     return JSON.parse(this.engine.story()) as StoryState | null;
   }
 
-  private get isFigure(): boolean {
+  /** Whether the page has no navigation. */
+  get isFigure(): boolean {
     return isTeaser || this.parameters.isFigure;
   }
 
@@ -100,17 +97,13 @@ export class StoryNarrator {
       detail: say(puzzles.length ? 'story_length' : 'story_length_in_steps', length),
       run,
     };
-    setText(this.idea, page.idea);
-    // A page without navigation would have no way back from the story.
-    const showsIdea = page.idea && !(page.ideaOpensStory && this.isFigure);
     return {
       kind: 'status',
       stops: [],
-      ...(showsIdea && { detail: this.idea }),
       eyebrow: say('early_simulation'),
       title: document.title,
       sentence: statusOf(page),
-      // A sim that has paused itself says what it is waiting for, and a dare invites a move.
+      // A sim that has paused itself says what it is waiting for or which move it invites.
       question: page.waits || page.invitesMove ? page.news && literal(page.words) : '',
       suggestions:
         this.isFigure || page.isSpecified
