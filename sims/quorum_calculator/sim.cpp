@@ -1,6 +1,7 @@
 // The Quorum Calculator: with N replicas, when do a write to W and a read from R have to overlap?
 
 #include "quorum_calculator/experiments/experiments.hpp"
+#include "quorum_calculator/goals.hpp"
 #include "quorum_calculator/narrator/narrator.hpp"
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/story.hpp"
@@ -47,6 +48,7 @@ const Sim quorum_calculator =
                                                     .only_first = "simulate-write,simulate-read,r",
                                                     .questions = questions,
                                                     .tasks = story,
+                                                    .goals = goals,
                                                     .moments = moments,
                                                     .has_board = true,
                                                     .shows = show(Layout::calculator, Part::prices),

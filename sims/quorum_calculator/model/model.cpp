@@ -41,6 +41,9 @@ void QuorumCalculator::declare() {
   declare_experiments();
   declare_crashes();
   declare_chosen_writes();
+  declare_goals({{{"goal-read-back", texts::goal_read_back},
+                  {"goal-old-price", texts::goal_old_price},
+                  {"goal-survive", texts::goal_survive}}});
 }
 
 void QuorumCalculator::declare_quorum() {
@@ -158,7 +161,6 @@ void QuorumCalculator::fit_quorums() {
 void QuorumCalculator::forget_picks() {
   journal_.rejection.reset();
   journal_.picked.clear();
-  journal_.is_daring = false;
 }
 
 // The replicas keep their data.
@@ -174,7 +176,7 @@ void QuorumCalculator::reset_scene() {
   journal_.sales.clear();
   if (has_begun()) note_event(Event::resize);
   catch_up();
-  journal_.has_discarded_write |= store_.latest() > 1;
+  journal_.has_discarded_state |= store_.latest() > 1 || std::ssize(store_.live()) < store_.size();
   store_.start_over(quorum().n);
   // Nodes that a URL parameter takes down before the run starts stay down.
   for (int node = 0; node < most_replicas && has_begun(); ++node) store_.set_up(node, true);
@@ -182,7 +184,24 @@ void QuorumCalculator::reset_scene() {
   record_.end_all(Delivery::lost, now());
 }
 
+// The second and third goals start from quorums that can't meet them.
+void QuorumCalculator::enter_goal() {
+  if (goal() == Goal::none) {
+    note_event(Event::none);
+    return;
+  }
+  if (goal() == Goal::old_price) settings_.quorum = {5, 3, 3};
+  if (goal() == Goal::survive) settings_.quorum = {4, 3, 2};
+  reset_scene();
+  if (goal() == Goal::old_price) {
+    write();
+    finish_request();
+  }
+  note_event(Event::goal_start);
+}
+
 void QuorumCalculator::set_down(int node, bool is_down) {
+  journal_.has_crashed_replica |= is_down;
   store_.set_up(node, !is_down);
   std::erase(journal_.picked, node);
   if (has_begun()) note_event(Event::crash_or_restart, node);
@@ -246,7 +265,6 @@ void QuorumCalculator::deliver(int node) {
 }
 
 void QuorumCalculator::ask(int node) {
-  const bool is_daring = outcome().would_read_answer_dare();
   std::vector<int> picked = journal_.picked;
   picked.push_back(node);
   const bool is_complete = std::ssize(picked) == quorum().r;
@@ -256,7 +274,6 @@ void QuorumCalculator::ask(int node) {
   if (!can_wait && !try_to_read()) return;
   store_.forget_read();
   journal_.rejection.reset();
-  journal_.is_daring = is_daring;
   note_event(Event::request);
   if (!is_complete) {
     journal_.picked = std::move(picked);
@@ -280,9 +297,7 @@ void QuorumCalculator::read_worst_case() {
 
 // If too few replicas lack the last write, this sends a new one first.
 void QuorumCalculator::read_stale() {
-  const bool is_daring = outcome().would_read_answer_dare();
   begin_request();
-  journal_.is_daring = is_daring;
   if (std::ssize(store_.missed()) >= quorum().r) {
     store_.read_past(quorum().r);
   } else {
@@ -371,9 +386,6 @@ void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
                   .earlier_version = std::exchange(journal_.last_version_read, request.version)};
   if (sales.size() == 2) sales.erase(sales.begin());
   sales.push_back(sale);
-  journal_.has_read_stale |= sale.is_stale;
-  journal_.has_read_write |= request.waited_for > 0;
-  if (journal_.is_daring) journal_.has_met_overlap |= outcome().dare == Dare::impossible;
   if (sale.is_stale) return mark(MarkKind::conflict, "stale-read", texts::read_stale);
   mark(MarkKind::settled, "fresh-read", texts::read_fresh);
 }

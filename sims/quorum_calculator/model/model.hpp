@@ -33,12 +33,15 @@ struct Settings {
   double uptime() const { return uptime_percent / 100; }
 };
 
+enum class Goal { none, read_back, old_price, survive };
+
 class QuorumCalculator : public ModelOf<QuorumCalculator> {
  public:
   explicit QuorumCalculator(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
   const distributed::Quorum& quorum() const { return settings_.quorum; }
+  Goal goal() const { return static_cast<Goal>(goal_number()); }
   Outcome outcome() const { return outcome_of(quorum(), store_, journal_); }
   /// For drawing the messages in flight. Everything else is in outcome().
   const Store& store() const { return store_; }
@@ -62,6 +65,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void declare() override;
   void simulate(Milliseconds time) override;
   void reset_scene() override;
+  void enter_goal() override;
 
  private:
   static constexpr int most_replicas = 7;

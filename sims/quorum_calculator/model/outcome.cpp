@@ -40,28 +40,6 @@ Replica replica_of(int node, const Store& store, const Journal& journal) {
   return replica;
 }
 
-Dare result_of_dare(const Outcome& outcome) {
-  if (!outcome.journal.picked.empty()) return Dare::picking;
-  if (outcome.verdict == Verdict::none || outcome.journal.last_event != Event::request)
-    return Dare::none;
-  if (outcome.verdict == Verdict::stale) return Dare::won;
-  if (outcome.verdict == Verdict::lucky) return Dare::missed;
-  return outcome.must_overlap ? Dare::impossible : Dare::too_late;
-}
-
-// The dare is set after a read or a new W or R, until the reader has seen what such quorums allow.
-Dare dare_in(const Outcome& outcome) {
-  const Journal& journal = outcome.journal;
-  if (!journal.has_read_write || outcome.write != Progress::succeeded || outcome.down > 0)
-    return Dare::none;
-  if (journal.is_daring) return result_of_dare(outcome);
-  const bool has_read = journal.last_event == Event::request && outcome.sale;
-  if (!has_read && journal.last_event != Event::quorum_change) return Dare::none;
-  if (outcome.quorum.consistent()) return journal.has_met_overlap ? Dare::none : Dare::open;
-  const bool can_be_won = outcome.lagging >= outcome.quorum.r || outcome.awaits_next_write;
-  return can_be_won && !journal.has_read_stale ? Dare::open : Dare::none;
-}
-
 }  // namespace
 
 Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal) {
@@ -97,7 +75,6 @@ Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const 
   outcome.write_quorum_met = quorum.w;
   if (const auto& write = store.last_write(); write && outcome.sale)
     outcome.write_quorum_met = std::min(quorum.w, static_cast<int>(write->answered.size()));
-  outcome.dare = dare_in(outcome);
   return outcome;
 }
 

@@ -12,7 +12,16 @@
 namespace microsims::quorum_sim {
 
 /// What happened last. The start and the end of a request both count as `request`.
-enum class Event { none, request, resize, quorum_change, crash_or_restart, delivery, drop };
+enum class Event {
+  none,
+  goal_start,
+  request,
+  resize,
+  quorum_change,
+  crash_or_restart,
+  delivery,
+  drop
+};
 
 enum class Operation { write, read };
 
@@ -27,17 +36,6 @@ enum class Verdict {
   overlap          ///< some lack it, but it shares a replica with the write quorum
 };
 
-/// The dare: to read the old price from replicas that the reader picks.
-enum class Dare {
-  none,
-  open,
-  picking,
-  won,
-  missed,      ///< other picks would have won, so it is open again
-  impossible,  ///< W + R > N
-  too_late     ///< the delayed writes were delivered meanwhile
-};
-
 /// A write or a read, as the Store records it.
 struct Request {
   bool is_write = false;
@@ -46,8 +44,9 @@ struct Request {
   int confirmed = 0;   // for a read, the newest acknowledged version when it started
   int waited_for = 0;  // the W of that version's write, or 0 if there was none
   bool succeeded = false, over = false;
-  bool is_held = false;  // for a write, whether it waits for its delayed messages
-  bool by_luck = false;  // whether enough replicas lacked that version for a read to miss it
+  bool is_held = false;     // for a write, whether it waits for its delayed messages
+  bool by_luck = false;     // whether enough replicas lacked that version for a read to miss it
+  bool is_earlier = false;  // whether a replica has crashed or restarted since it ended
   std::vector<int> asked{}, answered{};  // `answered` has those that counted, in order
   std::vector<int> received{};           // for a write, the replicas that it has reached
   Verdict verdict = Verdict::none;       // for a read, decided at the moment that it ends
@@ -82,12 +81,9 @@ struct Journal {
   std::vector<int> picked;             // for the next read, which starts once there are R of them
   std::vector<Sale> sales;             // the last two since the last write
   std::size_t customers = 0;           // how many sales there have been in all
-  bool has_discarded_write = false;    // by changing N
-  bool has_read_stale = false;
+  bool has_discarded_state = false;    // a write or a crash, by changing N
+  bool has_crashed_replica = false;
   int last_version_read = 1;
-  bool has_read_write = false;   // an acknowledged one, after which the dare can be set
-  bool is_daring = false;        // the picks, or the last read, answer the dare
-  bool has_met_overlap = false;  // a dare has proved impossible
 };
 
 enum class Progress {
@@ -146,10 +142,7 @@ struct Outcome {
   bool awaits_next_write = false;
   /// Whether a read can be made to miss a write.
   bool can_read_stale = false;
-  Dare dare = Dare::none;
 
-  bool is_dare_open() const { return dare == Dare::open || dare == Dare::missed; }
-  bool would_read_answer_dare() const { return is_dare_open() || dare == Dare::picking; }
   bool has_write_failed() const { return write == Progress::failed; }
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.

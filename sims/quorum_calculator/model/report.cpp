@@ -25,7 +25,7 @@ const char* result_id(const Outcome& outcome) {
 std::vector<Metric> QuorumCalculator::metrics() const {
   const distributed::Quorum& sizes = quorum();
   const Tone tone = sizes.consistent() ? Tone::good : Tone::bad;
-  const int down = outcome().down;
+  const int down = sizes.n - static_cast<int>(store_.live().size());
   const auto tolerance = [down](const char* id, Text label, int nodes) {
     return Metric{id, label, nodes, nodes_unit, {}, down > nodes ? Tone::bad : Tone::plain};
   };

@@ -37,6 +37,13 @@ void Store::start_over(int replicas) {
   forget_read();
 }
 
+void Store::set_up(int replica, bool up) {
+  if (up == client_.is_up(replica)) return;
+  up ? client_.restart(replica) : client_.crash(replica);
+  if (write_) write_->is_earlier = write_->over;
+  if (read_) read_->is_earlier = read_->over;
+}
+
 std::vector<int> Store::missed() const {
   std::vector<int> nodes = live();
   std::erase_if(nodes, [this](int node) { return version(node) >= client_.confirmed(); });
@@ -162,6 +169,36 @@ void Store::observe() {
   news_.push_back({std::nullopt, now()});
 }
 
+// Requires a write, one of whose messages a crashed replica has just lost.
+void Store::wait_for_slower_replica() {
+  if (write_->over || write_->is_held) return;
+  auto expected = std::ssize(write_->received);
+  std::optional<Packet> slower;
+  for (const Packet& packet : client_.in_flight()) {
+    if (packet.kind != Kind::write || !up(static_cast<int>(packet.to))) continue;
+    if (is_late(packet)) {
+      slower = packet;
+    } else {
+      ++expected;
+    }
+  }
+  if (slower && expected < write_->needed)
+    release_at(*slower, std::max(now(), slower->sent_at + first_part));
+}
+
+// Sends the read again, with other replicas in place of those that are down.
+void Store::ask_instead_of(int crashed) {
+  if (!read_ || read_->over || client_.live() < read_->needed) return;
+  std::vector<int> asked = read_->asked;
+  if (std::erase(asked, crashed) == 0) return;
+  std::erase_if(asked, [this](int node) { return !up(node); });
+  std::vector<int> others = live();
+  for (const int node : asked) std::erase(others, node);
+  for (const int node : client_.some_of(others, read_->needed - static_cast<int>(asked.size())))
+    asked.push_back(node);
+  read_from(asked);
+}
+
 // Messages that are due at the same instant arrive in the order of sending.
 void Store::run(Time until) {
   while (true) {
@@ -176,6 +213,8 @@ void Store::run(Time until) {
       if (next.kind == Kind::write && up(node)) write_->received.push_back(node);
       if (next.kind == Kind::read) answered_versions_[node] = version(node);
       client_.deliver(next.id, way_back_[node]);
+      if (next.kind == Kind::write && !up(node)) wait_for_slower_replica();
+      if (next.kind == Kind::read && !up(node)) ask_instead_of(node);
     } else {
       client_.advance_to(next.arrives_at);
       send_read(std::exchange(planned_, {}));
@@ -245,8 +284,11 @@ std::optional<Store::Packet> Store::waiting_for(int replica) const {
 }
 
 void Store::release(int replica) {
-  const Packet packet = *waiting_for(replica);
-  client_.delay(packet.id, now() + last_part - packet.arrives_at);
+  release_at(*waiting_for(replica), now());
+}
+
+void Store::release_at(const Packet& packet, Time start) {
+  client_.delay(packet.id, start + last_part - packet.arrives_at);
   released_.push_back(packet.id);
   forget_read();
 }
@@ -257,10 +299,13 @@ std::optional<float> Store::delayed_progress(const Packet& packet) const {
   if (packet.kind != Kind::write || packet.lost() || !(late || is_released || let_go_))
     return std::nullopt;
   if (late && write_ && write_->is_held) return 0.5f;
-  const Time from = late ? packet.sent_at : is_released ? packet.arrives_at - last_part : *let_go_;
-  const Time to = late ? from + first_part : packet.arrives_at;
-  const double share = static_cast<double>(now() - from) / static_cast<double>(to - from);
-  return static_cast<float>((late ? 0 : 1) + std::clamp(share, 0.0, 1.0)) / 2;
+  const auto half_done = [this](Time from, Time to) {
+    const double share = static_cast<double>(now() - from) / static_cast<double>(to - from);
+    return static_cast<float>(std::clamp(share, 0.0, 1.0)) / 2;
+  };
+  const Time sets_off = is_released || late ? packet.arrives_at - last_part : *let_go_;
+  if (now() < sets_off) return half_done(packet.sent_at, packet.sent_at + first_part);
+  return 0.5f + half_done(sets_off, packet.arrives_at);
 }
 
 void Store::drop(distributed::simulation::MessageId message) {

@@ -10,8 +10,11 @@
 // W replicas, chosen at random, are fast. The writes to the others are scheduled so far ahead that they
 // never arrive by themselves, and let_arrive() skips the clock forward to deliver them.
 //
+// A crash fails a request only if too few replicas are left: a write then waits for a slower replica, and a
+// read asks another.
+//
 // Source: G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, section
-// 4.5. There are no retries, and a write that fails stays on the replicas that it reached.
+// 4.5. Dropped messages aren't sent again, and a write that fails stays on the replicas that it reached.
 
 #include <optional>
 #include <utility>
@@ -46,7 +49,7 @@ class Store {
   /// The version in the replica's latest response to a read.
   int answered_version(int replica) const { return answered_versions_[replica]; }
   bool up(int replica) const { return client_.is_up(replica); }
-  void set_up(int replica, bool up) { up ? client_.restart(replica) : client_.crash(replica); }
+  void set_up(int replica, bool up);
   std::vector<int> live() const { return client_.up(); }
   /// The version of the last write; 1 before the first.
   int latest() const { return client_.latest(); }
@@ -123,6 +126,9 @@ class Store {
   Trips send_write(int needed, int quick_count);
   void send_read(const Trips& trips);
   void send(Request& request, const Trips& trips);
+  void release_at(const Packet& packet, Time start);
+  void wait_for_slower_replica();
+  void ask_instead_of(int crashed);
   void keep_lost(Packet packet);
   bool any_in_flight(Kind kind) const;
   void update(std::optional<Request>& shown, Kind there, Kind back);

@@ -7,7 +7,6 @@
 #include "quorum_calculator/narrator/summary.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/text/sentences.hpp"
-#include "stage/texts.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -21,6 +20,7 @@ enum class Situation {
   cluster_reset,
 
   // The last move changed the cluster or a setting.
+  goal_started,
   node_crashed,
   node_restarted,
   replicas_down,
@@ -33,6 +33,7 @@ enum class Situation {
   write_before_stale_read,
   write_survived_crashes,
   write_failed_from_crashes,
+  write_reached_nobody,
   write_timed_out,
   write_failed,
   write_can_be_missed,
@@ -58,12 +59,6 @@ enum class Situation {
   read_of_price_everywhere,
   read_with_nothing_newer,
   read_through_overlap,
-
-  // A read that answered the dare.
-  dare_won,
-  dare_missed,
-  dare_impossible,
-  dare_too_late,
 };
 
 // Whether the last thing that happened was the end of a write.
@@ -74,16 +69,17 @@ bool has_just_written(const Outcome& outcome) {
 
 Situation situation_before_writes(const Outcome& outcome) {
   if (outcome.down > 0) return Situation::replicas_down;
-  if (outcome.journal.has_discarded_write && outcome.journal.last_event == Event::resize)
+  if (outcome.journal.has_discarded_state && outcome.journal.last_event == Event::resize)
     return Situation::cluster_reset;
   return outcome.quorum.consistent() ? Situation::opening : Situation::quorum_rule;
 }
 
 Situation situation_after_failed_write(const Outcome& outcome, const Request& write) {
   const bool has_enough_replicas = outcome.up >= write.needed;
+  if (outcome.journal.last_event == Event::quorum_change) return Situation::quorum_rule;
+  if (write.received.empty()) return Situation::write_reached_nobody;
   if (has_just_written(outcome) && write.needed == outcome.quorum.w && !has_enough_replicas)
     return Situation::write_failed_from_crashes;
-  if (outcome.journal.last_event == Event::quorum_change) return Situation::quorum_rule;
   if (has_enough_replicas && outcome.delayed_writes > 0) return Situation::write_timed_out;
   return Situation::write_failed;
 }
@@ -106,10 +102,6 @@ Situation situation_after_write(const Outcome& outcome, const Request& write) {
 }
 
 Situation situation_after_read(const Outcome& outcome) {
-  if (outcome.dare == Dare::won) return Situation::dare_won;
-  if (outcome.dare == Dare::missed) return Situation::dare_missed;
-  if (outcome.dare == Dare::impossible) return Situation::dare_impossible;
-  if (outcome.dare == Dare::too_late) return Situation::dare_too_late;
   if (outcome.sale && outcome.sale->went_back() && !outcome.sale->is_stale)
     return Situation::read_went_back;
   switch (outcome.verdict) {
@@ -136,6 +128,8 @@ Situation situation_after_read(const Outcome& outcome) {
 std::optional<Situation> situation_after_move(const Outcome& outcome) {
   const int node = outcome.journal.last_node;
   switch (outcome.journal.last_event) {
+    case Event::goal_start:
+      return Situation::goal_started;
     case Event::crash_or_restart:
       return outcome.replicas[node].is_up ? Situation::node_restarted : Situation::node_crashed;
     case Event::drop:
@@ -222,6 +216,12 @@ std::string write_quorum_by_name(const Outcome& outcome) {
   return as_sentence(describe_with(texts::write_acknowledged, write, write.answered));
 }
 
+Narration start_of_goal(const Outcome& outcome) {
+  const auto& [n, w, r] = outcome.quorum;
+  const std::string sizes = fill(texts::new_cluster, {{"n", n}, {"w", w}, {"r", r}});
+  return plain(outcome.last_write ? joined(sizes, write_quorum_by_name(outcome)) : sizes);
+}
+
 // A listener who has just written hears which replicas have the write instead.
 Narration successful_write(const std::string& status, const Outcome& outcome) {
   if (!has_just_written(outcome)) return plain(status);
@@ -248,8 +248,6 @@ std::string read_status(Text sentence, const Outcome& outcome) {
                          {"old", price_of(read.version)},
                          {"earlier", price_of(outcome.sale ? outcome.sale->earlier_version : 1)},
                          {"w", read.waited_for},
-                         {"r", read.needed},
-                         {"n", outcome.quorum.n},
                          {"count", outcome.overlap.size()},
                          {"numbers", node_numbers(outcome.overlap)}});
 }
@@ -283,6 +281,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::cluster_reset:
       return cluster_news(texts::new_store, outcome);
 
+    case Situation::goal_started:
+      return start_of_goal(outcome);
     case Situation::node_crashed:
       return node_news(texts::node_crashed, outcome, availability(outcome));
     case Situation::node_restarted:
@@ -308,6 +308,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return failed_write(outcome.quorum.write_tolerance() > 0 ? texts::too_many_crashes
                                                                : texts::needs_every_replica,
                           outcome);
+    case Situation::write_reached_nobody:
+      return plain(texts::write_reached_nobody);
     case Situation::write_timed_out:
       return failed_write(texts::write_timed_out, outcome);
     case Situation::write_failed:
@@ -352,17 +354,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return fresh_read(texts::fresh_among_confirmed, outcome);
     case Situation::read_through_overlap:
       return successful_read(texts::fresh_by_rule, outcome, {});
-
-    case Situation::dare_won:
-      return plain(read_status(is_consistent ? texts::stale_earlier_w : texts::dare_won, outcome));
-    case Situation::dare_missed:
-      return plain(read_status(texts::dare_missed, outcome));
-    case Situation::dare_impossible:
-      return {
-          .status = {read_status(texts::dare_impossible, outcome)},
-          .spoken = joined(read_status(texts::dare_impossible, outcome), about_overlap(outcome))};
-    case Situation::dare_too_late:
-      return plain(read_status(texts::dare_too_late, outcome));
   }
   return {};
 }
@@ -371,29 +362,12 @@ Narration words_for(Situation situation, const Outcome& outcome) {
 std::string response_to_quorum(const Outcome& outcome, std::string_view status) {
   const std::string rule = overlap_rule(outcome.quorum);
   if (outcome.down > 0) return joined(rule, availability(outcome));
-  if (outcome.journal.last_event == Event::resize && outcome.journal.has_discarded_write)
+  if (outcome.journal.last_event == Event::resize && outcome.journal.has_discarded_state)
     return joined(status, rule);
   if (outcome.awaits_next_write)
     return joined(rule, fill(texts::verdict_from_next_write, {{"needed", outcome.acknowledged_w}}));
   return joined(rule, fill(texts::told_tolerances, {{"writes", outcome.quorum.write_tolerance()},
                                                     {"reads", outcome.quorum.read_tolerance()}}));
-}
-
-// One link leads to a read, and so to the dare. The other sets the dare again, on the other side of W + R > N.
-Idea next_idea(const Outcome& outcome) {
-  const int w = outcome.quorum.w;
-  const Journal& journal = outcome.journal;
-  if (outcome.is_busy || outcome.are_delayed_writes_arriving || !journal.picked.empty()) return {};
-  if (outcome.down > 0 || journal.rejection || outcome.write != Progress::succeeded) return {};
-  if (!outcome.sale) return {texts::idea_read, "simulate-read"};
-  if (outcome.acknowledged_w != w) return {};
-  const auto try_with = [&outcome](int size) {
-    if (size == outcome.quorum.r) return Idea{texts::idea_read, "simulate-read"};
-    return Idea{fill(texts::idea_other_r, {{"r", size}}), phrase({"r=", size})};
-  };
-  if (!journal.has_met_overlap) return try_with(outcome.quorum.n - w + 1);
-  if (!journal.has_read_stale && outcome.lagging > 0) return try_with(outcome.lagging);
-  return {stage_texts::story_start, "story"};
 }
 
 // The control of the first replica for which `is_wanted` is true, or else of node 1.
@@ -402,28 +376,14 @@ std::string first_control(std::string_view prefix, const Outcome& outcome, const
   return phrase({prefix, nodes.empty() ? 1 : nodes.front() + 1});
 }
 
-// Where the dare can't be won, it begins with the best try. Otherwise that would be the answer.
-Command first_move_of_dare(const Outcome& outcome) {
-  const auto is_best_try = [&](const Replica& replica) {
-    return outcome.must_overlap && replica.version < outcome.latest_version;
-  };
-  return {first_control("ask-", outcome, is_best_try), {}};
-}
-
-void add_next_step(StatusLine& line, Situation situation, const Outcome& outcome) {
-  line.control = outcome.last_write ? "simulate-read" : "simulate-write";
-  if (situation == Situation::write_held) {
-    line.control = first_control("deliver-", outcome,
-                                 [](const Replica& each) { return each.is_awaiting_write; });
-  } else if (situation == Situation::picking_replicas) {
-    line.control = first_control("ask-", outcome,
-                                 [](const Replica& each) { return each.is_up && !each.is_asked; });
-  } else if (outcome.is_dare_open()) {
-    line.words = (outcome.dare == Dare::missed ? texts::dare_again : texts::dare).view();
-    line.invitation = first_move_of_dare(outcome);
-  } else {
-    line.idea = next_idea(outcome);
-  }
+std::string next_control(Situation situation, const Outcome& outcome) {
+  if (situation == Situation::write_held)
+    return first_control("deliver-", outcome,
+                         [](const Replica& each) { return each.is_awaiting_write; });
+  if (situation == Situation::picking_replicas)
+    return first_control("ask-", outcome,
+                         [](const Replica& each) { return each.is_up && !each.is_asked; });
+  return outcome.last_write ? "simulate-read" : "simulate-write";
 }
 
 // Whether the last move changed a setting other than N, W and R, which has no result until the next request.
@@ -443,7 +403,7 @@ class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
     const Outcome outcome = model.outcome();
     const Event event = outcome.journal.last_event;
     Narration narration = words_for(situation, outcome);
-    add_next_step(narration.status, situation, outcome);
+    narration.status.control = next_control(situation, outcome);
     if (has_changed_option(model)) {
       narration.spoken.reset();
     } else if (model.moving() || event == Event::none) {

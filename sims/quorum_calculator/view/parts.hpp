@@ -16,17 +16,12 @@ struct Shelf {
 void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
                    const Shelf& shelf);
 
-/// A row each for W, N and R. The two quorums are pushed to opposite ends of N, which shows the least that
-/// they can overlap. While replicas are down, the figure's show instead whether each fits among the rest.
+/// A row of N cells each for W, N and R. The two quorums are pushed to opposite ends, which shows the least
+/// that they can overlap. In the figure, crashes use up the cells that each quorum can spare.
 void draw_quorums(cast::Board& board, const Outcome& outcome, Box box, bool has_bars);
 
 inline cast::Color verdict_color(const Outcome& outcome) {
   return outcome.quorum.consistent() ? cast::Color::good : cast::Color::bad;
-}
-
-/// While the figure sets its dare, it shows only the chips for that.
-inline bool is_inviting(const cast::Board& board) {
-  return board.canvas().is_figure && board.canvas().hand;
 }
 
 void draw_cafe(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome);

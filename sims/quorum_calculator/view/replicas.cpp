@@ -25,13 +25,10 @@ struct Replicas {
   std::vector<Store::Packet> packets = store.in_flight();
   int count = outcome.quorum.n;
   float pitch = 0.94f * board.bounds().width / static_cast<float>(std::max(count, 5));
-  bool has_halos = board.has_layout(Layout::calculator);
-  float radius = std::min(shelf.radius, (has_halos ? 0.41f : 0.46f) * pitch);
+  bool is_figure = board.has_layout(Layout::calculator);
+  float radius = std::min(shelf.radius, (is_figure ? 0.41f : 0.46f) * pitch);
   Seats seats = row(count, {shelf.writer.x, shelf.y}, pitch);
   float envelopes_y = shelf.y - radius - 1.6f * board.em();
-  // A crash or a restart puts the requests before it in the past.
-  bool are_requests_past = board.has_layout(Layout::calculator) && !outcome.is_busy &&
-                           outcome.journal.last_event == Event::crash_or_restart;
 
   // The wires leave side by side, and the outer ones turn first, so that none cross.
   Route write_route(int node) const {
@@ -52,6 +49,9 @@ struct Replicas {
   const Replica& replica(int node) const { return outcome.replicas[node]; }
   bool is_asked(int node) const { return shows_read && replica(node).is_asked; }
   bool has_answered(int node) const { return shows_read && replica(node).has_answered; }
+  bool is_earlier(const std::optional<Request>& request) const {
+    return is_figure && request && request->is_earlier;
+  }
   bool has_write(int node) const { return replica(node).has_received_write; }
 
   Color color_of(int node) const {
@@ -86,15 +86,15 @@ struct Replicas {
   Text reason_at(int node, const Sale& sale) const {
     if (color_of(node) == Color::good) return texts::in_both;
     if (!has_write(node)) return {};
-    if (sale.is_unacknowledged && outcome.has_write_failed() && is_asked(node))
+    if (!is_figure && sale.is_unacknowledged && outcome.has_write_failed() && is_asked(node))
       return texts::not_rolled_back;
     if (!sale.went_back() || sale.is_stale) return {};
-    return board.has_layout(Layout::calculator) ? texts::not_asked : texts::not_read;
+    return is_figure ? texts::not_asked : texts::not_read;
   }
 
   void draw_reasons() const {
     const std::optional<Sale>& sale = outcome.sale;
-    int labels_left = board.has_layout(Layout::calculator) ? count : 1;
+    int labels_left = is_figure ? count : 1;
     for (int node = 0; sale && node < count; ++node) {
       const bool is_shared = color_of(node) == Color::good;
       const Text reason = reason_at(node, *sale);
@@ -116,9 +116,9 @@ struct Replicas {
   }
 
   void draw_wires() const {
-    const bool is_unread_figure = board.has_layout(Layout::calculator) && !outcome.last_read;
+    const bool is_unread_figure = is_figure && !outcome.last_read;
     const bool is_write_past =
-        are_requests_past || (board.has_layout(Layout::cafe) && outcome.last_read);
+        is_earlier(outcome.last_write) || (board.has_layout(Layout::cafe) && outcome.last_read);
     for (int node = 0; node < count; ++node) {
       const bool is_held_up = !replica(node).is_up || replica(node).is_awaiting_write;
       if (!has_write(node)) draw_idle_wire(board, write_route(node), is_held_up);
@@ -128,7 +128,8 @@ struct Replicas {
     }
     for (int node = 0; node < count; ++node) {
       if (has_write(node)) draw_wire(board, write_route(node), Color::write, is_write_past);
-      if (has_answered(node)) draw_wire(board, read_route(node), Color::read, are_requests_past);
+      if (has_answered(node))
+        draw_wire(board, read_route(node), Color::read, is_earlier(outcome.last_read));
     }
   }
 
@@ -150,7 +151,7 @@ struct Replicas {
 
   // In the figure, a replica that is up has several actions, which appear when the reader reaches for it.
   std::vector<Chip> actions_of(int node) const {
-    if (!board.has_layout(Layout::calculator) || !replica(node).is_up) return {};
+    if (!is_figure || !replica(node).is_up) return {};
     std::vector<Chip> actions;
     // While a write waits, its envelopes are the way to deliver it.
     if (outcome.write != Progress::waiting) {
@@ -176,13 +177,28 @@ struct Replicas {
         .is_owner_tappable = board.offers(read.action.command) || !board.allows(deliver_to(node))};
   }
 
+  // What a tap on a replica does during a goal whose task says so.
+  std::optional<Chip> goal_chip_of(int node) const {
+    if (model.goal() == Goal::survive) return crash_chip_of(node);
+    if (model.goal() == Goal::old_price && replica(node).is_up) return read_chip_of(node);
+    return std::nullopt;
+  }
+
+  // The one of a replica's actions that is on show before the reader reaches for it.
+  std::optional<Chip> chip_on_show(int node) const {
+    if (!outcome.journal.picked.empty()) return read_chip_of(node);
+    if (!board.canvas().hides_chips) return chips_of(node).all.front();
+    return std::nullopt;
+  }
+
   // The replica whose actions are on show, if any.
   int reached_replica() const {
+    if (board.canvas().input().gestures.reached.empty()) return nobody;
     for (int node = 0; node < count; ++node) {
+      const std::optional<Chip> shown = chip_on_show(node);
       for (const Chip& chip : actions_of(node)) {
         // A chip that is on show anyway can take the focus without bringing out the others.
-        const bool is_on_show = !board.canvas().hides_chips &&
-                                chip.action.command == crash_chip_of(node).action.command;
+        const bool is_on_show = shown && chip.action.command == shown->action.command;
         if (!is_on_show && touch::is_reached(board.canvas(), chip.action.command)) return node;
       }
     }
@@ -209,13 +225,9 @@ struct Replicas {
   void draw_actions(int node, const Box& token, int reached) const {
     Canvas& canvas = board.canvas();
     const Box area = board.to_canvas(token);
-    // During the dare, and once a read has its first replica, a tap reads at once, as in the story.
-    if (board.has_layout(Layout::calculator) &&
-        (is_inviting(board) || !outcome.journal.picked.empty())) {
-      const Chip read = read_chip_of(node);
-      if (!board.offers(read.action.command)) return;
-      hang_row(token, {read}, stagger(board, pitch, node));
-      touch::tap_also(canvas, model, area, read.action.command);
+    if (const auto chip = goal_chip_of(node); chip && board.offers(chip->action.command)) {
+      hang_row(token, {*chip}, stagger(board, pitch, node));
+      touch::tap_also(canvas, model, area, chip->action.command);
       return;
     }
     std::vector<Chip> actions = actions_of(node);
@@ -224,18 +236,18 @@ struct Replicas {
       touch::explain(canvas, area, stage_texts::choose_action);
       return;
     }
-    Chips chips = chips_of(node);
+    const Chips chips = chips_of(node);
     if (reached != nobody) {
       if (actions.empty()) actions = chips.all;
     } else if (actions.empty()) {
       hang_chips(board, token, chips);
       // A replica without an action of its own takes the envelope that waits for it.
       if (!chips.is_owner_tappable) touch::tap_also(canvas, model, area, deliver_to(node));
-    } else if (!canvas.hides_chips) {
+    } else if (const auto shown = chip_on_show(node)) {
       // A row of replicas has room for only one chip on each.
-      chips.is_owner_tappable = false;
-      hang_chips(board, token, chips);
-      actions.pop_back();
+      hang_row(token, {*shown}, stagger(board, pitch, node));
+      std::erase_if(actions,
+                    [&](const Chip& chip) { return chip.action.command == shown->action.command; });
     }
     for (const Chip& chip : actions) touch::conceal(canvas, model, area, chip.action, true);
   }
@@ -262,7 +274,7 @@ struct Replicas {
     const bool is_compact = board.pick(false, true);
     const bool has_price = board.shows(Part::prices);
     const Hue hue = hue_of(node);
-    if (has_halos) draw_halo(node);
+    if (is_figure) draw_halo(node);
     const Box token = draw_server(board, {.at = seats[node],
                                           .radius = radius,
                                           .number = number_text(node + 1),
@@ -284,7 +296,6 @@ struct Replicas {
       return board.fits(words, pitch - envelope_size(board, price).x / 2 - 3.4f * board.em());
     };
     const Command deliver = deliver_to(node);
-    const bool has_drop_chip = has_room(stage_texts::drop_chip) && !is_inviting(board);
     const Box envelope = draw_waiting_envelope(
         board,
         {.at = at,
@@ -292,10 +303,9 @@ struct Replicas {
          .destination = seats[node],
          .deliver = {deliver, fill(texts::deliver_price, {{"price", price}, {"number", node + 1}})},
          .drop = {std::move(drop), fill(texts::drop_write, {{"number", node + 1}})},
-         .drop_side = has_drop_chip ? std::optional{Side::right} : std::nullopt,
+         .drop_side = has_room(stage_texts::drop_chip) ? std::optional{Side::right} : std::nullopt,
          .why_inert = board.offers({"ask-1", {}}) ? texts::stays_delayed : Text{}});
-    if (has_room(texts::delayed) &&
-        (board.canvas().hides_chips || is_inviting(board) || !board.allows(deliver)) &&
+    if (has_room(texts::delayed) && (board.canvas().hides_chips || !board.allows(deliver)) &&
         outcome.last_write && outcome.last_write->succeeded)
       draw_note(board, right_of(envelope), texts::delayed);
   }
@@ -357,7 +367,7 @@ struct Replicas {
     draw_wires();
     const int reached = reached_replica();
     for (int node = 0; node < count; ++node) draw_replica(node, reached);
-    if (!are_requests_past) draw_reasons();
+    if (!is_earlier(outcome.last_read)) draw_reasons();
     draw_delayed_writes();
     draw_traffic(board, [this](const Message& message) { return flight_of(message); });
   }

@@ -74,14 +74,20 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
   const Type tolerance =
       board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
                           0.96f * box.width, {.size = Size::subhead, .is_bold = false});
+  bool is_unavailable = false;
   for (const char* id : {"writeTolerance", "readTolerance"}) {
     const Metric& metric = find_metric(metrics, id);
     Type type = tolerance;
     if (metric.tone == Tone::bad) type.color = board.hue(Color::bad).text;
+    is_unavailable |= metric.tone == Tone::bad;
     draw_readout(board, cut_top(box, 0.235f * height), label_for(metric), type);
   }
+  // The guarantee says nothing about availability, so it mustn't drown out a failure.
+  Type verdict{Size::heading, board.hue(verdict_color(outcome)).text};
+  if (outcome.quorum.consistent() && (is_unavailable || condition.is_unmet))
+    verdict = {.size = tolerance.size, .is_bold = false};
   draw_readout(board, cut_top(box, 0.3f * height), label_for(find_metric(metrics, "consistent")),
-               {Size::heading, board.hue(verdict_color(outcome)).text});
+               verdict);
   if (!has_condition) return;
   Type note{.color = board.theme().text_soft, .is_bold = false};
   if (condition.is_unmet) note = {.color = board.hue(Color::write).text};
@@ -91,7 +97,6 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
 
 std::string caption_of_bars(const Outcome& outcome) {
   const distributed::Quorum& quorum = outcome.quorum;
-  if (outcome.down > 0) return fill(texts::count_up, {{"up", outcome.up}, {"n", quorum.n}});
   if (!quorum.consistent()) return texts::worst_miss;
   return fill(texts::worst_overlap, {{"count", least_overlap(quorum)}});
 }
@@ -105,13 +110,8 @@ void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outc
     Box top = cut_top(box, 0.45f * box.height);
     draw_quorums(board, outcome, cut_left(top, plan.bars_width), true);
     cut_left(top, 0.7f * board.em());
-    draw_sum(board, outcome, cut_top(top, 0.55f * top.height));
-    if (outcome.down == 0 && outcome.quorum.consistent()) {
-      const std::string legend =
-          fill(texts::bar_shared, {{"count", least_overlap(outcome.quorum)}});
-      draw_note(board, inside(top, Side::left, 0), board.fitting({legend, ""}, top.width),
-                Align::left);
-    }
+    draw_sum(board, outcome, cut_top(top, 0.42f * top.height));
+    draw_note(board, inside(top, Side::left, 0), caption_of_bars(outcome), Align::left, top.width);
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
@@ -123,22 +123,48 @@ void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outc
   draw_guarantees(board, model, outcome, box);
 }
 
-// The result of a request, beside its client.
-void draw_result(Board& board, const Box& client, std::string_view result, Color color) {
-  if (color == Color::bad) {
-    draw_stamp(board, right_of(client), result);
+// The result of a request, beside its client. One from before a crash or a restart is gray.
+struct Result {
+  std::string words{};
+  Color color = Color::idle;
+};
+
+void draw_result(Board& board, const Box& client, const Result& result) {
+  if (result.color == Color::bad) {
+    draw_stamp(board, right_of(client), result.words, Color::bad, Size::subhead);
     return;
   }
   const float room = board.bounds().width - client.right() - board.em();
-  draw_text(board, right_of(client), board.fitting({result, ""}, room), color);
+  if (result.color == Color::idle) {
+    draw_note(board, right_of(client), result.words, Align::left, room);
+    return;
+  }
+  draw_text(board, right_of(client), board.fitting({result.words, ""}, room), result.color);
 }
 
-std::string result_of_write(const Outcome& outcome) {
-  if (outcome.has_write_failed()) return texts::failed;
-  if (outcome.write != Progress::succeeded) return {};
-  const int needed = outcome.last_write->needed;
-  if (needed == outcome.quorum.w) return texts::acknowledged;
-  return fill(texts::acknowledged_earlier, {{"needed", needed}});
+Result result_of_write(const Outcome& outcome) {
+  const auto& write = outcome.last_write;
+  if (!write || !write->over) return {};
+  if (write->is_earlier)
+    return {write->succeeded ? texts::succeeded_earlier : texts::failed_earlier};
+  if (!write->succeeded) return {texts::failed, Color::bad};
+  if (write->needed == outcome.quorum.w) return {texts::acknowledged, Color::write};
+  return {fill(texts::acknowledged_earlier, {{"needed", write->needed}}), Color::write};
+}
+
+Result result_of_read(const Outcome& outcome) {
+  if (const std::size_t picked = outcome.journal.picked.size(); picked > 0)
+    return {fill(texts::count_picked, {{"count", picked}, {"r", outcome.quorum.r}}), Color::read};
+  if (outcome.read == Progress::rejected) return {texts::failed, Color::bad};
+  const auto& read = outcome.last_read;
+  if (!read || !read->over) return {};
+  if (read->is_earlier) return {read->succeeded ? texts::read_earlier : texts::failed_earlier};
+  if (!outcome.sale) return {texts::failed, Color::bad};
+  if (outcome.sale->is_stale) return {texts::stale_stamp, Color::bad};
+  if (outcome.sale->went_back()) return {texts::older_stamp, Color::bad};
+  if (outcome.sale->is_unacknowledged && outcome.has_write_failed())
+    return {texts::not_rolled_back, Color::write};
+  return {fill(texts::consulted, {{"count", read->needed}}), Color::read};
 }
 
 std::string with_price(Text client, int version) {
@@ -147,15 +173,14 @@ std::string with_price(Text client, int version) {
 
 Box draw_writer(Board& board, const Outcome& outcome, const Box& area) {
   const auto& write = outcome.last_write;
-  const bool has_failed = outcome.has_write_failed();
   const Box client = draw_client(board, inside(area, Side::above, 0.1f),
                                  write ? with_price(texts::writer, write->version) : texts::writer);
-  draw_result(board, client, result_of_write(outcome), has_failed ? Color::bad : Color::write);
+  draw_result(board, client, result_of_write(outcome));
   const Command deliver{"let-them-arrive", {}};
-  if (board.allows(deliver) && !outcome.is_busy && !is_inviting(board)) {
+  if (board.allows(deliver) && !outcome.is_busy) {
     hang_chips(board, client,
                {{{texts::deliver, {deliver, texts::let_arrive}, Color::write}}, Side::left});
-  } else if (has_failed) {
+  } else if (outcome.has_write_failed() && !write->is_earlier) {
     const NamedValues counts = {{"count", write->answered.size()}, {"needed", write->needed}};
     draw_text(board, left_of(client),
               board.fitting({fill(texts::count_acks, counts), fill(texts::count_only, counts)},
@@ -169,21 +194,18 @@ Box draw_reader(Board& board, const Outcome& outcome, const Box& area) {
   const std::optional<Sale>& sale = outcome.sale;
   const Box client = draw_client(board, inside(area, Side::below, 0.5f),
                                  sale ? with_price(texts::reader, sale->version) : texts::reader);
-  if (!outcome.journal.picked.empty()) {
-    draw_result(board, client,
-                fill(texts::count_picked,
-                     {{"count", outcome.journal.picked.size()}, {"r", outcome.quorum.r}}),
-                Color::read);
-  } else if (outcome.has_read_failed()) {
-    draw_result(board, client, texts::failed, Color::bad);
-  } else if (sale && (sale->is_stale || sale->went_back())) {
-    draw_result(board, client, sale->is_stale ? texts::stale_stamp : texts::older_stamp,
-                Color::bad);
-  } else if (sale) {
-    draw_result(board, client, fill(texts::consulted, {{"count", outcome.last_read->needed}}),
-                Color::read);
-  }
+  draw_result(board, client, result_of_read(outcome));
   return client;
+}
+
+// After the first read, fault tolerance is the half of the panel that the reader hasn't tried.
+void invite_crash(Board& board, const Outcome& outcome, const Box& reader) {
+  if (!outcome.sale || outcome.journal.has_crashed_replica) return;
+  if (!board.offers({"node-1-down", true})) return;
+  const float room = reader.x - 2 * board.em();
+  draw_note(board, left_of(reader),
+            board.fitting({texts::invite_crash, texts::invite_crash_short, ""}, room,
+                          {.is_bold = false}));
 }
 
 void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome& outcome) {
@@ -192,10 +214,8 @@ void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome&
   Box area = board.bounds();
   draw_panel(board, model, outcome, plan,
              cut_bottom(area, board.stretch(plan.panel_height)).middle(area.width, 0.8f * em));
-  // Where the dare can be won, the hand would give the answer away or mislead, so it stays off the board.
-  if (is_inviting(board) && !outcome.must_overlap)
-    board.invite(*board.canvas().hand, moved(area, {-2 * area.width, 0}));
   const Box writer = draw_writer(board, outcome, area), reader = draw_reader(board, outcome, area);
+  if (model.goal() == Goal::none) invite_crash(board, outcome, reader);
   draw_replicas(board, model, outcome,
                 {.writer = writer.bottom_middle(),
                  .reader = reader.top_middle(),

@@ -9,6 +9,7 @@
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/narration/presenter.hpp"
+#include "stage/texts.hpp"
 
 using namespace microsims;
 using play::HasSentence;
@@ -28,16 +29,16 @@ class QuorumByHand {
   }
 
   void use(const std::string& commands) {
-    REQUIRE_FALSE(session_->follow({.commands = commands}));
+    play::perform(*session_, commands);
     settle();
   }
-  void follow_link() { use(Presenter{*session_}.idea().commands); }
   void tap(std::string_view target) { tap_at(place_of(target)); }
   void tap_replicas(std::initializer_list<std::size_t> numbers) {
     for (const std::size_t number : numbers) tap_at(replicas_.at(number - 1));
   }
 
   std::string said() const { return Presenter{*session_}.status_line().text(); }
+  std::string verdict() const { return Presenter{*session_}.goals().status.sentence; }
   quorum_sim::Outcome outcome() const {
     return play::model_of<quorum_sim::QuorumCalculator>(*session_).outcome();
   }
@@ -93,81 +94,60 @@ TEST_CASE("From the first screen, taps choose the replicas of a write and of a r
     }
     figure.tap_replicas({2});
     figure.tap("ask-2");
-    figure.tap_replicas({3, 4});
-    CHECK(figure.outcome().overlap == std::vector{2});
-    CHECK(figure.said() == phrase({fill(hand_words::fresh_by_rule,
-                                        {{"price", "$3"}, {"count", 1}, {"numbers", "3"}}),
-                                   " ", hand_words::dare}));
+    // Outside a goal, a tap still only brings out a replica's actions.
+    figure.tap_replicas({1});
+    CHECK(figure.outcome().journal.picked == std::vector{1});
+    CHECK(figure.shows(stage_texts::crash_chip));
+    figure.tap("ask-1");
+    figure.tap("ask-4");
+    CHECK(figure.outcome().overlap == std::vector{0});
+    CHECK_THAT(figure.said(), HasSentence(hand_words::fresh_by_rule, {{"price", "$3"}}));
+  }
+}
+
+TEST_CASE("After a write and a read, the scene invites a crash, and takes one",
+          "[quorum-calculator]") {
+  for (const ImVec2 size : both_boards) {
+    QuorumByHand figure{size};
+    const auto invites = [&] {
+      return figure.shows(hand_words::invite_crash) || figure.shows(hand_words::invite_crash_short);
+    };
+    CHECK_FALSE(invites());
+    figure.use("simulate-write,simulate-read");
+    CHECK(invites());
+    figure.tap_replicas({4});
+    figure.tap("node-4-down");
+    CHECK(figure.outcome().down == 1);
+    CHECK_FALSE(invites());
+    CHECK(figure.shows(hand_words::read_earlier));
   }
 }
 
 // With this seed, the write reaches nodes 1, 2 and 4.
-TEST_CASE("The dare is lost while W + R > N, and can be missed and then won with a smaller R",
+TEST_CASE("A tap reads a replica during the second goal, and crashes it during the third",
           "[quorum-calculator]") {
   for (const ImVec2 size : both_boards) {
     QuorumByHand figure{size};
-    figure.use("simulate-write,simulate-read");
+    figure.use("goal-old-price");
     CHECK(figure.shows_hand());
     figure.tap_replicas({3, 3, 5});
     CHECK_THAT(figure.said(), HasSentence(hand_words::picking, {{"count", 1}}));
     figure.tap_replicas({2});
-    CHECK_THAT(figure.said(), HasSentence(hand_words::dare_impossible));
-    CHECK(figure.outcome().overlap == std::vector{1});
-
-    figure.follow_link();
-    CHECK_THAT(figure.said(), HasSentence(hand_words::dare));
-    CHECK_FALSE(figure.shows_hand());
+    CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_cannot_miss, {{"count", 3}}));
+    figure.use("r=2");
     figure.tap_replicas({1, 3});
-    CHECK_THAT(figure.said(), HasSentence(hand_words::dare_missed));
+    CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_pick_others));
     figure.tap_replicas({3, 5});
-    CHECK_THAT(figure.said(), HasSentence(hand_words::dare_won, {{"old", "$4"}}));
+    CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_stale));
     CHECK(figure.shows(hand_words::stale_stamp));
 
-    // After the verdict, a replica has all its actions again.
-    figure.tap_replicas({4});
-    figure.tap("node-4-down");
-    CHECK(figure.outcome().down == 1);
+    figure.use("goal-survive,n=5");
+    figure.tap_replicas({1, 2, 5, 1});
+    CHECK(figure.outcome().down == 2);
+    figure.use("leave-goal");
+    figure.tap_replicas({3});
+    CHECK(figure.outcome().down == 2);
   }
-}
-
-TEST_CASE("The dare survives the sliders, and Simulate Stale Read wins it", "[quorum-calculator]") {
-  for (const std::string_view sliders : {"w=2", "r=2", "w=2 r=2", "r=2 w=2", "w=4 w=1"}) {
-    INFO(sliders);
-    QuorumByHand figure{play::laptop_figure};
-    figure.use("simulate-write,simulate-read");
-    for (std::size_t at = 0; at < sliders.size(); at += 4) {
-      figure.use(std::string{sliders.substr(at, 3)});
-      CHECK_THAT(figure.said(), HasSentence(hand_words::dare));
-      CHECK(figure.shows(hand_words::read));
-    }
-    figure.use("simulate-stale-read");
-    CHECK_THAT(figure.said(), HasSentence(hand_words::dare_won));
-  }
-}
-
-TEST_CASE("After a new W, the dare's verdict is about the W that the write used",
-          "[quorum-calculator]") {
-  QuorumByHand lowered{play::laptop_figure};
-  lowered.use("simulate-write,simulate-read");
-  lowered.use("w=2");
-  lowered.tap_replicas({3, 5, 1});
-  CHECK_THAT(lowered.said(), HasSentence(hand_words::dare_impossible, {{"w", 3}}));
-
-  QuorumByHand raised{play::laptop_figure};
-  raised.use("simulate-write,simulate-read");
-  raised.use("r=2,w=4");
-  raised.tap_replicas({3, 5});
-  CHECK_THAT(raised.said(), HasSentence(hand_words::stale_earlier_w));
-}
-
-TEST_CASE("A dare that a delivery has spoiled still gets a verdict", "[quorum-calculator]") {
-  QuorumByHand figure{play::laptop_figure};
-  figure.use("simulate-write,simulate-read");
-  figure.use("r=2");
-  figure.tap_replicas({3});
-  figure.tap("deliver-5");
-  figure.tap_replicas({5});
-  CHECK_THAT(figure.said(), HasSentence(hand_words::dare_too_late));
 }
 
 TEST_CASE("A replica's chips stay apart and on the board, also at the ends of a full row",

@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <set>
+#include <tuple>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../sanitized.hpp"
-#include "quorum_calculator/model/names.hpp"
+#include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/cast/board.hpp"
 
@@ -61,10 +62,19 @@ class QuorumTally {
  private:
   bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
 
+  void start_goal(std::string_view id) {
+    if (id == "goal-old-price") std::tie(n_, w_, r_) = std::tuple{5, 3, 3};
+    if (id == "goal-survive") std::tie(n_, w_, r_) = std::tuple{4, 3, 2};
+    version_ = id == "goal-old-price" ? 2 : 1;
+    written_w_ = w_;
+    down_.clear();
+  }
+
   void note(const Command& command) {
     const auto number = [&] { return static_cast<int>(std::get<double>(*command.value)); };
     if (command.id == "w") w_ = number();
     if (command.id == "r") r_ = number();
+    if (command.id.starts_with("goal-")) start_goal(command.id);
     if (command.id == "n") {
       n_ = number();
       w_ = std::min(w_, n_);
@@ -108,8 +118,6 @@ class QuorumTally {
     for (int count = 1; count <= n_; ++count) {
       if (figure_.shows(fill(quorum_words::worst_overlap, {{"count", count}})))
         CHECK(count == shared);
-      if (figure_.shows(fill(quorum_words::bar_at_least, {{"count", count}})))
-        CHECK(count == shared);
     }
   }
 
@@ -143,9 +151,6 @@ class QuorumTally {
     if (!is_acknowledged()) return;
     CHECK(figure_.shows(quorum_words::stale_stamp) == (newest < version_));
     CHECK(std::ssize(green) >= written_w_ + r_ - n_);
-    if (says(quorum_words::dare_impossible)) CHECK((written_w_ + r_ > n_ && !green.empty()));
-    if (says(quorum_words::dare_won)) CHECK((w_ + r_ <= n_ && newest < version_));
-    if (says(quorum_words::dare_missed)) CHECK((written_w_ + r_ <= n_ && newest == version_));
     if (!says(quorum_words::fresh_by_rule)) return;
     std::vector<int> price_and_nodes{dollars()};
     for (const int node : green) price_and_nodes.push_back(node);
@@ -218,46 +223,14 @@ TEST_CASE("The quorums' colors, prices and sums agree with a tally in random pla
     QuorumTally tally{figure};
     for (std::uint32_t round = 0; round < 4; ++round) {
       figure.play_at_random(4 * seed + round, 8);
-      figure.follow_tour();
+      figure.use("simulate-write");
+      figure.settle();
+      figure.use("simulate-read");
+      figure.settle();
     }
     reads += tally.reads_checked();
   }
   CHECK(reads > 0);
-}
-
-TEST_CASE("With any W and R, the dare comes after one link, and its verdict follows from W + R",
-          "[quorum-calculator]") {
-  for (int w = 1; w <= 5; ++w) {
-    for (int r = 1; r <= 5; ++r) {
-      play::Figure figure{"quorum-calculator"};
-      QuorumTally tally{figure};
-      // Reads the replicas with the oldest prices.
-      const auto try_hardest = [&](int size) {
-        REQUIRE(figure.invitation().has_value());
-        const std::vector<DrawnReplica> replicas = drawn_replicas(figure);
-        for (const int version : {1, 2}) {
-          for (int node = 0; node < 5; ++node) {
-            if (replicas[node].version == version && size-- > 0)
-              figure.tap(phrase({"ask-", node + 1}));
-          }
-        }
-        figure.settle();
-      };
-      figure.use(phrase({"w=", w, ",r=", r, ",simulate-write"}));
-      std::size_t links = 0;
-      for (int dare = 0; dare < 2 && !figure.offers_story(); ++dare) {
-        links += figure.follow_tour().size();
-        const int size = static_cast<int>(figure.session().find("r")->number());
-        try_hardest(size);
-        CHECK_THAT(figure.said(), play::HasSentence(w + size > 5 ? quorum_words::dare_impossible
-                                                                 : quorum_words::dare_won));
-      }
-      CHECK(links <= 2);
-      CHECK(figure.offers_story());
-      CHECK(figure.session().find("w")->number() == w);
-      CHECK(play::count_events(figure.session().model(), "stale-read") == (w < 5 ? 1U : 0U));
-    }
-  }
 }
 
 TEST_CASE("A write fails after N - W + 1 crashes, and the picture counts its acknowledgments",
@@ -278,7 +251,7 @@ TEST_CASE("A write fails after N - W + 1 crashes, and the picture counts its ack
   }
 }
 
-TEST_CASE("Every board shows the bars and each replica's version", "[quorum-calculator]") {
+TEST_CASE("Every board shows the quorums and each replica's version", "[quorum-calculator]") {
   for (const ImVec2 size : {ImVec2{335, 352}, {430, 410}, {390, 560}, {600, 336}, {1000, 760}}) {
     for (int n = 3; n <= 7; ++n) {
       CAPTURE(size.x, size.y, n);
@@ -292,7 +265,7 @@ TEST_CASE("Every board shows the bars and each replica's version", "[quorum-calc
       };
       CHECK(count(2) == 3);
       CHECK(count(1) == n - 3);
-      CHECK(figure.shows(phrase({"W = 3 N = ", n, " R = 3 ", quorum_words::write})));
+      CHECK(figure.shows(phrase({"W = 3 N = ", n, " R = 3"})));
     }
   }
 }
@@ -311,11 +284,52 @@ TEST_CASE("Reading a failed write leaves the figure's bars in agreement with its
   CHECK_FALSE(figure.shows(quorum_words::acknowledged));
 }
 
-TEST_CASE("A write that fails although enough replicas are up says why", "[quorum-calculator]") {
-  play::Figure figure{"quorum-calculator"};
-  figure.use("simulate-write,node-1-down=true");
+TEST_CASE("A crash during a request fails it only beyond its fault tolerance",
+          "[quorum-calculator]") {
+  for (const bool is_write : {true, false}) {
+    for (unsigned crashed = 0; crashed < 32; ++crashed) {
+      CAPTURE(is_write, crashed);
+      quorum_sim::QuorumCalculator model{crashed};
+      play::press_and_wait(model, is_write ? "simulate-write" : "simulate-read", 0.1);
+      for (unsigned node = 0; node < 5; ++node) {
+        if ((crashed >> node) % 2 == 1)
+          play::set(model, phrase({"node-", node + 1, "-down"}), "true");
+      }
+      model.advance(2.9);
+      const quorum_sim::Outcome outcome = model.outcome();
+      CHECK((is_write ? outcome.write : outcome.read) ==
+            (outcome.down <= 2 ? quorum_sim::Progress::succeeded : quorum_sim::Progress::failed));
+    }
+  }
+}
+
+TEST_CASE("A write that reached no replica has nothing to roll back", "[quorum-calculator]") {
+  play::Figure figure{"quorum-calculator", "?n=3"};
+  figure.use("node-1-down=true,node-2-down=true,node-3-down=true,simulate-write");
   figure.settle();
-  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::write_timed_out, {{"answers", 2}}));
+  CHECK(figure.said() == quorum_words::write_reached_nobody.view());
+}
+
+TEST_CASE("The cells count the quorums, their overlap and the crashes", "[quorum-calculator]") {
+  for (const auto& [w, r] : {std::pair{2, 2}, {3, 3}, {4, 3}, {5, 1}}) {
+    for (const int down : {0, 1}) {
+      CAPTURE(w, r, down);
+      play::Figure figure{"quorum-calculator", phrase({"?w=", w, "&r=", r, "&node-2-down=", down})};
+      const auto cells = [&](cast::Color color) {
+        const auto is_cell = [&](const Canvas::OccupiedArea& area) {
+          const Box& box = area.box;
+          return area.words.empty() && box.width > 1.3f * box.height &&
+                 DrawnReplica{.face = box, .fill = figure.color_at({box.x + 4, box.center().y})}.is(
+                     color);
+        };
+        return std::count_if(figure.drawn().begin(), figure.drawn().end(), is_cell);
+      };
+      CHECK(cells(cast::Color::write) == std::min(w, 5 - down));
+      CHECK(cells(cast::Color::read) == r);
+      CHECK(cells(cast::Color::good) == std::max(0, w + r - 5));
+      CHECK(cells(cast::Color::bad) == std::max(0, w + down - 5));
+    }
+  }
 }
 
 TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum-calculator]") {
@@ -330,11 +344,11 @@ TEST_CASE("The ground shows between the halos of neighboring replicas", "[quorum
   }
 }
 
-TEST_CASE("A phone's bars give the least overlap, and it says why a failed write is still stored",
+TEST_CASE("A phone gives the least overlap, and it says why a failed write is still stored",
           "[quorum-calculator]") {
   play::Figure figure{"quorum-calculator", "", play::phone_figure};
   figure.use("w=4,r=2");
-  CHECK(figure.shows(fill(quorum_words::bar_at_least, {{"count", 1}})));
+  CHECK(figure.shows(fill(quorum_words::worst_overlap, {{"count", 1}})));
   figure.use("node-1-down=true,node-2-down=true,simulate-write");
   figure.settle();
   CHECK_THAT(figure.said(), play::HasSentence(quorum_words::too_many_crashes));

@@ -265,7 +265,7 @@ TEST_CASE("A replica is in the overlap from when it is picked, unless its respon
   CHECK(model.outcome().overlap == std::vector{2});
   CHECK_THAT(play::narrated(model).describe(), HasSentence(texts::told_both, {{"numbers", "3"}}));
   for (const char* id : {"ask-4", "ask-5"}) play::press(model, id);
-  play::set(model, "node-3-down", "true");
+  for (const char* id : {"node-1-down", "node-2-down", "node-3-down"}) play::set(model, id, "true");
   model.advance(5);
   REQUIRE(model.outcome().read == Progress::failed);
   CHECK(model.outcome().overlap.empty());

@@ -1,0 +1,140 @@
+// The figure's three goals.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../figure_play.hpp"
+#include "../has_sentence.hpp"
+#include "../sanitized.hpp"
+#include "quorum_calculator/model/model.hpp"
+#include "quorum_calculator/texts.hpp"
+#include "stage/narration/presenter.hpp"
+
+using namespace microsims;
+
+namespace {
+
+namespace goal_words = quorum_calculator_texts;
+
+// Makes the moves, and lets each one finish.
+tasks::Status status_after(Session& session, std::string_view moves) {
+  while (!moves.empty()) {
+    play::perform(session, take_until(moves, ','));
+    if (session.model().moving()) REQUIRE_FALSE(session.advance(3));
+    REQUIRE_FALSE(session.model().moving());
+  }
+  return Presenter{session}.goals().status;
+}
+
+struct GoalRoute {
+  std::string_view moves;
+  Text verdict;
+  tasks::Status::Kind kind;
+};
+
+// With this seed, a goal's first write reaches nodes 1, 2 and 4.
+void check_routes(std::string_view goal, std::initializer_list<GoalRoute> routes) {
+  for (const GoalRoute& route : routes) {
+    INFO(route.moves);
+    const auto session = play::open(*find_sim("quorum-calculator"), "");
+    const tasks::Status status = status_after(*session, phrase({goal, ",", route.moves}));
+    CHECK_THAT(status.sentence, play::HasSentence(route.verdict));
+    CHECK(status.kind == route.kind);
+  }
+}
+
+}  // namespace
+
+TEST_CASE("The first goal takes a write and a read that returns it", "[quorum-calculator]") {
+  using Kind = tasks::Status::Kind;
+  check_routes(
+      "goal-read-back",
+      {{"simulate-write,simulate-read", goal_words::goal_overlapped, Kind::won},
+       {"w=1,r=1,write-2,ask-2", goal_words::goal_unguaranteed, Kind::won},
+       {"simulate-write", goal_words::goal_now_read, Kind::note},
+       {"simulate-write,simulate-read,r=4", goal_words::goal_now_read, Kind::note},
+       {"simulate-write,simulate-read,node-1-down=true", goal_words::goal_now_read, Kind::note},
+       {"simulate-read", goal_words::goal_write_first, Kind::miss},
+       {"w=1,simulate-stale-read", goal_words::goal_missed_write, Kind::miss}});
+  check_routes("goal-read-back", {{"w=5,node-1-down=true,simulate-write,simulate-read",
+                                   goal_words::goal_restart, Kind::miss}});
+}
+
+TEST_CASE("The second goal takes a stale read, and says what prevents one", "[quorum-calculator]") {
+  using Kind = tasks::Status::Kind;
+  check_routes("goal-old-price",
+               {{"r=2,ask-3,ask-5", goal_words::goal_stale, Kind::won},
+                {"r=1,simulate-stale-read", goal_words::goal_stale, Kind::won},
+                {"w=2,simulate-write,simulate-worst-read", goal_words::goal_stale, Kind::won},
+                {"simulate-worst-read", goal_words::goal_cannot_miss, Kind::miss},
+                {"w=5,simulate-write,simulate-read", goal_words::goal_cannot_miss, Kind::miss},
+                {"r=2,ask-1,ask-5", goal_words::goal_pick_others, Kind::miss},
+                {"w=2", goal_words::goal_write_again, Kind::note},
+                {"let-them-arrive", goal_words::goal_write_again, Kind::note},
+                {"r=2,deliver-5,ask-3,ask-5", goal_words::goal_write_again, Kind::note}});
+}
+
+TEST_CASE("The third goal is won by exactly the quorums that overlap and spare two replicas",
+          "[quorum-calculator]") {
+  for (int n = 3; n <= 7; ++n) {
+    for (int w = 1; w <= n; ++w) {
+      for (int r = 1; r <= n; ++r) {
+        CAPTURE(n, w, r);
+        const auto session = play::open(*find_sim("quorum-calculator"), "");
+        const tasks::Status status = status_after(
+            *session, phrase({"goal-survive,n=", n, ",w=", w, ",r=", r,
+                              ",node-1-down=true,node-3-down=true,simulate-write,simulate-read"}));
+        Text reason = n < 5 ? goal_words::goal_too_small : goal_words::goal_no_guarantee;
+        if (w + r > n) reason = goal_words::goal_survived;
+        if (r > n - 2) reason = goal_words::goal_no_reads;
+        if (w > n - 2) reason = goal_words::goal_no_writes;
+        CHECK_THAT(status.sentence, play::HasSentence(reason));
+        CHECK((status.kind == tasks::Status::Kind::won) == (w + r > n && std::max(w, r) <= n - 2));
+      }
+    }
+  }
+}
+
+TEST_CASE("The third goal counts only requests that met the crashes", "[quorum-calculator]") {
+  using Kind = tasks::Status::Kind;
+  check_routes("goal-survive",
+               {{"n=5,r=3,simulate-write,simulate-read,node-1-down=true,node-2-down=true",
+                 goal_words::goal_now_write, Kind::note},
+                {"n=5,r=3,node-1-down=true,node-2-down=true,node-3-down=true,simulate-write",
+                 goal_words::goal_two_are_enough, Kind::miss}});
+}
+
+TEST_CASE("No result or win outlives a change of the cluster, and each goal can be won afterward",
+          "[quorum-calculator][at-random]") {
+  constexpr std::string_view solutions[] = {
+      "w=3,r=3,simulate-write,simulate-read", "r=2,simulate-stale-read",
+      "n=6,r=4,node-2-down=true,node-6-down=true,simulate-write,simulate-read"};
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 3 : 12); ++seed) {
+    play::Figure figure{"quorum-calculator", phrase({"?seed=", seed})};
+    figure.controls.emplace_back("clear-run");
+    bool has_changed = false;  // since the last request, which was over by then
+    bool was_moving = false;
+    figure.after_command = [&](const Command& command) {
+      has_changed = command.id.ends_with("-down") && !was_moving;
+      if (command.id == "n" || command.id == "w" || command.id == "r")
+        CHECK_FALSE(figure.has_won());
+    };
+    figure.check = [&] {
+      was_moving = figure.session().model().moving();
+      if (!has_changed) return;
+      CHECK_FALSE(figure.has_won());
+      for (const Text result :
+           {goal_words::acknowledged, goal_words::stale_stamp, goal_words::in_both})
+        CHECK_FALSE(figure.shows(result));
+    };
+    for (int goal = 1; goal <= 3; ++goal) {
+      figure.play_at_random(3 * seed + static_cast<std::uint32_t>(goal), 12);
+      figure.use("simulate-write");
+      figure.start_goal(goal);
+      CHECK_FALSE(figure.has_won());
+      figure.use(solutions[goal - 1]);
+      figure.settle();
+      // The first goal keeps N, so its read can miss.
+      CHECK(figure.has_won() == (goal > 1 || !figure.shows(goal_words::stale_stamp)));
+    }
+  }
+}
