@@ -46,7 +46,8 @@ export class GoalCard {
   ) {
     const words = element('div', { className: 'goal-words' }, this.heading, this.task, this.note);
     this.element.ariaLabel = say('goals');
-    this.element.append(this.list, element('div', { className: 'goal-card' }, words, this.buttons));
+    const caption = element('p', { className: 'goal-caption', ariaHidden: 'true' }, say('goals'));
+    this.element.append(caption, this.list, element('div', { className: 'goal-card' }, words, this.buttons));
   }
 
   /** Pass undefined while something else takes the figure's place. */
@@ -76,7 +77,7 @@ export class GoalCard {
         button.replaceChildren(markOf(index, isDone), title);
         button.ariaLabel = nameOf(goals, index);
         button.ariaCurrent = index === goals.started?.index ? 'true' : null;
-        button.dataset.offer = index === shown && !goals.started ? say('goal_start') : '';
+        if (index === shown && !goals.started) button.append(element('span', { className: 'goal-start' }, say('goal_start')));
         // A tap on the started goal mustn't discard the attempt.
         button.onclick = () => index !== goals.started?.index && this.actions.press(id);
       },
