@@ -62,6 +62,7 @@ export class GoalCard {
 
     const hadFocus = this.buttons.contains(document.activeElement);
     this.element.dataset.state = goals.started?.state ?? (shown === undefined ? 'finished' : 'offer');
+    this.element.classList.toggle('started', !!goals.started);
     this.showList(goals, shown);
     this.showWords(goals, shown);
     this.showButtons(buttons);
@@ -77,7 +78,8 @@ export class GoalCard {
         button.replaceChildren(markOf(index, isDone), title);
         button.ariaLabel = nameOf(goals, index);
         button.ariaCurrent = index === goals.started?.index ? 'true' : null;
-        if (index === shown && !goals.started) button.append(element('span', { className: 'goal-start' }, say('goal_start')));
+        if (index === shown && !goals.started)
+          button.append(element('span', { className: 'goal-start' }, say('goal_start')));
         // A tap on the started goal mustn't discard the attempt.
         button.onclick = () => index !== goals.started?.index && this.actions.press(id);
       },
