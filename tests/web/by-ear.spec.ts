@@ -61,24 +61,6 @@ test('a question is spoken, and Tab visits its answers and then goes on from whe
   await expect(heading(page)).toBeFocused();
 });
 
-test('a tour can be followed to its invitation with Tab and Enter, and each offer is spoken', async ({ page }) => {
-  await openPlain(page);
-  const [link, spoken] = [page.locator('.idea'), page.locator('#news')];
-  await button(page, quorum.simulate_write).press('Enter');
-  await finishAnimation(page);
-  do {
-    await expect(spoken).toContainText((await link.textContent())!);
-    await page.keyboard.press('Tab');
-    await expect(link).toBeFocused();
-    await page.keyboard.press('Enter');
-    await finishAnimation(page);
-    await expect(heading(page)).toBeFocused();
-  } while (await link.count());
-  await expect(spoken).toContainText((await page.locator('#sentence .question').textContent())!);
-  await page.keyboard.press('Tab');
-  await expect(page.locator('[data-invited]')).toBeFocused();
-});
-
 test('a crash by keyboard leaves the focus on a new Restart button', async ({ page }) => {
   await openPlain(page);
   await target(page, 'node-3-down').press('Shift');
@@ -166,9 +148,10 @@ test('the arrow keys visit only a node that was picked up and the places where i
   await expect(page.locator('[data-kind=drag]:focus')).toHaveCount(1);
 });
 
-test('Shift+Tab retraces the way through an offered link', async ({ page }) => {
-  await openPlain(page, '?vnodes=2', RING);
-  const [add, link, remove] = [control(page, 'add-node'), page.locator('.idea'), control(page, 'remove-node')];
+test("Shift+Tab retraces the way through a goal's verdict", async ({ page }) => {
+  await openPlain(page, '', RING);
+  const [add, link, remove] = [control(page, 'add-node'), page.locator('.goal-actions .plain'), control(page, 'remove-node')];
+  await page.locator('.goals button:visible').first().press('Enter');
   await add.press('Enter');
   await finishAnimation(page);
   for (const [key, stop] of [
@@ -241,18 +224,6 @@ test('after a cut, an arrow key goes to another link instead of offering to heal
   await settle(page);
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-target^=cut]:focus')).toHaveCount(1);
-});
-
-test("the heading that takes the focus from a pressed link doesn't repeat the page's title", async ({ page }) => {
-  for (const width of [1366, 390]) {
-    await page.setViewportSize({ width, height: 700 });
-    await openPlain(page, '', SPLIT_BRAIN);
-    await control(page, 'partition').press('Enter');
-    await finishAnimation(page);
-    await page.locator('.idea').press('Enter');
-    await expect(heading(page)).toBeFocused();
-    await expect(heading(page)).toHaveAccessibleName('Simulation');
-  }
 });
 
 test('an object to drag says which keys move it', async ({ page }) => {

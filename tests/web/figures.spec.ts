@@ -2,9 +2,6 @@
 
 import { expect, test, type Frame, type Page } from './shared-tab';
 import { PNG } from 'pngjs';
-import quorum from '../../sims/quorum_calculator/texts.json';
-import stage from '../../sims/stage/texts.json';
-import { sentence } from '../sentence.mjs';
 import texts from '../../web/controls/texts.json';
 import { commands, openHost, openPlain, openSettings, QUORUM, settle, showChips, SITE, SPECIFIED, state, target, untilReady, widget } from './sim';
 import { isDark } from './site';
@@ -34,13 +31,14 @@ async function openBook(page: Page, html: string): Promise<Frame> {
 const frameOf = (query = '', attributes = '') => `<iframe src="${SITE}${QUORUM}${query}" width="688" height="642" ${attributes}></iframe>`;
 
 for (const [id, specified] of Object.entries(SPECIFIED)) {
-  test(`${id} fills its frame, with one menu, one link to the story and at most one control of ours`, async ({ page }) => {
+  test(`${id} fills its frame, with one menu, one goal, one link to the story and at most one control of ours`, async ({ page }) => {
     await page.setViewportSize({ width: 688, height: 642 });
     await openPlain(page, '', `/sims/${id}/main.html`);
     await settle(page);
     // The status line has room for a second line, which is one more line of text.
     expect(await tallestBlankBand(page)).toBeLessThanOrEqual(LINE_OF_TEXT + 12);
-    await expect(page.locator('.page button:visible:not(.control *, [data-target], .idea)')).toHaveCount(2);
+    await expect(page.locator('.page button:visible:not(.control *, [data-target], .goals *)')).toHaveCount(2);
+    await expect(page.locator('.goals button:visible')).toHaveCount(2); // Start, and another goal
     const shown = await page.locator('.controls > .control').evaluateAll((all) => all.map(({ dataset }) => dataset.id!));
     // The Quorum Calculator's specification implies buttons to write and to read, without naming them.
     const ours = shown.filter((each) => !specified.includes(each) && !/^(simulate-write|simulate-read|reset)$/.test(each));
@@ -73,37 +71,6 @@ test('chips appear after a tap on a node, a Tab into the scene or a choice in th
 
   await openPlain(page, '?only=node-2-down');
   expect(await isChip()).toBe(true);
-});
-
-test('one link leads to the dare, which is played in the scene, and another sets it again', async ({ page }) => {
-  await openPlain(page, '?paused=1');
-  const [idea, status] = [page.locator('.idea'), page.locator('#sentence')];
-  const finish = async () => {
-    await page.evaluate(() => microsim.advance(10));
-    await settle(page);
-  };
-  const read = async (...numbers: number[]) => {
-    await expect(status).toContainText(quorum.dare);
-    await expect(idea).toHaveCount(0);
-    for (const number of numbers) {
-      await target(page, `ask-${number}`).click();
-      await settle(page);
-    }
-    await finish();
-  };
-  await expect(idea).toHaveCount(0);
-  await widget(page, 'simulate-write').click();
-  await finish();
-  await idea.click();
-  await finish();
-  await read(3, 4, 5); // the write reached nodes 1, 2 and 4
-  await expect(status).toContainText(sentence(quorum.dare_impossible));
-
-  await idea.click();
-  await read(3, 5);
-  await expect(status).toContainText(sentence(quorum.dare_won));
-  expect(await state(page)).toMatchObject({ consistent: false, lastRead: { stale: true } });
-  await expect(idea).toHaveText(stage.story_start);
 });
 
 test('a specified button returns from Experiments to the scene that it animates', async ({ page }) => {

@@ -8,10 +8,10 @@ import manual from '../../web/page/help/manual.texts.json';
 
 const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
 
-/** Tabs to the next control, past the link that the status line may just have offered. */
+/** Tabs to the next control, past the move that a goal may just have invited. */
 async function tabOn(page: Page): Promise<void> {
   await page.keyboard.press('Tab');
-  if (await page.locator('.idea:focus, [data-invited]:focus').count()) await page.keyboard.press('Tab');
+  if (await page.locator('[data-invited]:focus').count()) await page.keyboard.press('Tab');
 }
 
 test('the specification can be played through by keyboard alone', async ({ page }) => {

@@ -158,7 +158,7 @@ export class Column {
     // Without the space, Chromium runs the two together for a screen reader.
     setText(this.card.querySelector('.eyebrow')!, eyebrow && `${eyebrow}\u00a0`);
     setText(this.card.querySelector('.title')!, title);
-    // The heading takes the focus from a pressed link. It shouldn't then repeat the page's title.
+    // The heading takes the focus from a button that has gone. It shouldn't then repeat the page's title.
     this.card.querySelector('.title')!.ariaHidden = kind === 'status' ? 'true' : null;
     this.showSentence(narration, before);
     if (detail !== before?.detail) {

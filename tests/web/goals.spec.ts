@@ -1,0 +1,95 @@
+// A figure's goal card, played in the Quorum Calculator. tests/sims/goals.cpp has what holds for all five.
+
+import quorum from '../../sims/quorum_calculator/texts.json';
+import texts from '../../web/page/story/story.texts.json';
+import { expect, type Page, test } from './shared-tab';
+import { commands, openPlain, settle, target, widget } from './sim';
+
+const card = (page: Page) => page.locator('.goals');
+const cardButton = (page: Page, name: string) =>
+  page.locator('.goal-actions').getByRole('button', { name, exact: true });
+
+async function finish(page: Page): Promise<void> {
+  await page.evaluate(() => microsim.advance(10));
+  await settle(page);
+}
+
+async function writeAndRead(page: Page): Promise<void> {
+  for (const id of ['simulate-write', 'simulate-read']) {
+    await widget(page, id).click();
+    await finish(page);
+  }
+}
+
+test("a book's column offers one goal at a time, and the last leads to the puzzles", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 642 });
+  await openPlain(page);
+  await cardButton(page, texts.goal_start).click();
+  await expect(page.locator('.goal-task')).toHaveText(quorum.goal_read_back_aim);
+  const scene = await page.locator('#canvas').boundingBox();
+  await writeAndRead(page);
+  await expect(card(page)).toHaveAttribute('data-state', 'won');
+  expect(await page.locator('#canvas').boundingBox(), 'a verdict leaves the scene in place').toEqual(scene);
+
+  await cardButton(page, texts.goal_next).click();
+  await finish(page);
+  await page.evaluate(() => microsim.set('r', 2));
+  await widget(page, 'simulate-stale-read').click();
+  await finish(page);
+  await cardButton(page, texts.goal_next).click();
+  await page.evaluate(() => ['n', 'r'].forEach((id, i) => microsim.set(id, [5, 3][i]!)));
+  for (const node of [1, 2]) {
+    await settle(page);
+    await target(page, `node-${node}-down`).click();
+  }
+  await writeAndRead(page);
+  await cardButton(page, texts.goal_puzzles).click();
+  await expect(page.locator('.story')).toHaveClass(/in-puzzle/);
+  await expect(card(page)).toBeHidden();
+});
+
+test('a phone can skip to any goal, and leave it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openPlain(page);
+  for (let skips = 0; skips < 2; ++skips) await cardButton(page, texts.goal_another).click();
+  expect(await commands(page)).toBe(0);
+  await cardButton(page, texts.goal_start).click();
+  await expect(page.locator('.goal-task')).toHaveText(quorum.goal_survive_aim);
+  await expect(widget(page, 'reset')).toBeInViewport({ ratio: 1 });
+  await cardButton(page, texts.goal_leave).click();
+  await expect(card(page)).toHaveAttribute('data-state', 'offer');
+});
+
+test('a wide window lists all three, and free play ticks the first', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openPlain(page);
+  const goals = page.locator('.goal-list button');
+  await expect(goals).toHaveCount(3);
+  await writeAndRead(page);
+  await expect(goals.locator('.done')).toHaveCount(1);
+  await expect(goals.nth(1)).toContainText(texts.goal_start);
+  await goals.nth(2).click();
+  const moves = await commands(page);
+  await goals.nth(2).click();
+  expect(await commands(page), 'the started goal is not started again').toBe(moves);
+});
+
+test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 642 });
+  await openPlain(page);
+  await cardButton(page, texts.goal_start).press('Enter');
+  await expect(card(page).getByRole('heading')).toBeFocused();
+  await expect(page.locator('#news')).toContainText(quorum.goal_read_back_aim);
+  for (const id of ['simulate-write', 'simulate-read']) {
+    await widget(page, id).press('Enter');
+    await finish(page);
+  }
+  await expect(page.locator('#news')).toContainText((await page.locator('.goal-note').textContent())!);
+  await page.keyboard.press('Tab');
+  await expect(cardButton(page, texts.goal_next)).toBeFocused();
+});
+
+test('a page with only some controls has no goals', async ({ page }) => {
+  await openPlain(page, '?only=first');
+  await expect(card(page)).toBeHidden();
+});
