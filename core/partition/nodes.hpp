@@ -27,6 +27,7 @@ struct Node {
   std::string name{};    ///< hashed, so it decides where the node's keys lie
   double weight = 1.0;   ///< share of the keys, relative to other nodes; positive
   std::string region{};  ///< where the node is; only GeographicPartitioner uses it
+  std::string rack{};    ///< nodes that can fail together share one; only preference lists use it
 };
 
 class Nodes {

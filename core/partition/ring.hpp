@@ -4,7 +4,7 @@
 //
 //   Ring ring{{.vnodes = 150}, {{.id = 1, .name = "node-1"}, {.id = 2, .name = "node-2"}}};
 //   ring.owner("alice");                    // 1 or 2
-//   ring.preference_list("alice", 3);       // the replicas: distinct nodes, clockwise
+//   ring.preference_list("alice", 3);       // the replicas: clockwise, on distinct racks
 //   ring.join({.id = 3, .name = "node-3"}); // takes keys from the others, moves no other key
 //
 //            0 = 2^32
@@ -16,7 +16,8 @@
 //
 // When a node joins, leaves or changes its weight, only its own points are hashed, and merged into
 // the sorted table. In schemes where a node's point count depends on all nodes (Ketama and Envoy),
-// only the points that the other nodes gain or lose are hashed in addition.
+// only the points that the other nodes gain or lose are hashed in addition. moved_ranges.hpp lists
+// the ranges that change hands.
 //
 // Sources: D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997; preference list:
 // G. DeCandia et al., "Dynamo", SOSP 2007, 4.3.
@@ -25,6 +26,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <numeric>
 #include <span>
 #include <string_view>
@@ -118,22 +120,26 @@ class HashRing {
   /// The first `replicas` distinct nodes clockwise from a key, its owner first. If fewer nodes have
   /// a point on the ring, it lists all that do. A node can be too light to earn a point, as the
   /// last is in a Ketama ring with weights of 1024, 1024 and 5.
+  ///
+  /// A node is skipped if its rack is already in the list. If that leaves the list short, each further
+  /// lap of the ring adds one more node from each rack. A node without a rack is alone in its own.
   std::vector<NodeId> preference_list(std::string_view key, std::size_t replicas) const {
     return preference_list_of_hash(scheme_.of_key(key), replicas);
   }
 
   /// The same for a hashed key.
   std::vector<NodeId> preference_list_of_hash(Point hash, std::size_t replicas) const {
-    const auto with_points =
-        nodes_.size() - static_cast<std::size_t>(std::count(counts_.begin(), counts_.end(), 0u));
     std::vector<NodeId> list;
     if (table_.empty()) return list;
-    std::size_t place = table_.successor(hash);
-    for (std::size_t seen = 0;
-         seen < table_.size() && list.size() < (std::min)(replicas, with_points); ++seen) {
-      const NodeId owner = table_.owner(place);
-      if (std::find(list.begin(), list.end(), owner) == list.end()) list.push_back(owner);
-      place = place + 1 == table_.size() ? 0 : place + 1;
+    for (std::size_t lap = 0; lap < lap_sizes_.size() && list.size() < replicas; ++lap) {
+      const std::size_t full = (std::min)(replicas, list.size() + lap_sizes_[lap]);
+      std::size_t place = table_.successor(hash);
+      for (std::size_t seen = 0; seen < table_.size() && list.size() < full; ++seen) {
+        const NodeId owner = table_.owner(place);
+        const bool is_listed = std::find(list.begin(), list.end(), owner) != list.end();
+        if (!is_listed && rack_mates(owner, list) == lap) list.push_back(owner);
+        place = place + 1 == table_.size() ? 0 : place + 1;
+      }
     }
     return list;
   }
@@ -185,6 +191,27 @@ class HashRing {
     if (table_.empty()) throw_out_of_range("the ring has no points: no node has joined");
   }
 
+  std::size_t rack_mates(NodeId id, const std::vector<NodeId>& list) const {
+    if (!has_racks_) return 0;
+    const std::string_view rack = nodes_.at(id).rack;
+    if (rack.empty()) return 0;
+    const auto is_mate = [&](NodeId other) { return nodes_.at(other).rack == rack; };
+    return static_cast<std::size_t>(std::count_if(list.begin(), list.end(), is_mate));
+  }
+
+  void count_racks() {
+    std::map<std::string_view, std::size_t> sizes;
+    lap_sizes_.clear();
+    for (std::size_t i = 0; i < nodes_.size(); ++i) {
+      if (counts_[i] == 0) continue;
+      const std::string_view rack = nodes_[i].rack;
+      const std::size_t lap = rack.empty() ? 0 : sizes[rack]++;
+      if (lap == lap_sizes_.size()) lap_sizes_.push_back(0);
+      ++lap_sizes_[lap];
+    }
+    has_racks_ = !sizes.empty();
+  }
+
   // Hashes all points of all nodes.
   void build() {
     counts_ = scheme_.counts(nodes_);
@@ -196,6 +223,7 @@ class HashRing {
       runs.push_back({nodes_[i].id, counts_[i]});
     }
     table_.assign(points, runs);
+    count_racks();
   }
 
   // Gives every node the number of points that the scheme wants it to have.
@@ -214,12 +242,15 @@ class HashRing {
     }
     table_.insert(std::move(gained));
     table_.erase(std::move(lost));
+    count_racks();
   }
 
   Scheme scheme_;
   Nodes nodes_;
   std::vector<std::uint32_t> counts_;  // each node's point count or `given`, in the order of nodes_
   PointTable<Point> table_;
+  std::vector<std::size_t> lap_sizes_;  // how many racks have at least 1, 2, ... nodes with points
+  bool has_racks_ = false;
 };
 
 using Ring = HashRing<PlainPoints>;

@@ -8,6 +8,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -256,5 +257,55 @@ TEST_CASE("The next point of a node is the first clockwise that is its own", "[p
       CHECK(ring.table().owner(place) == id);
     }
     CHECK(ring.next_of(ring.owner_of_hash(hash), hash) == ring.table().successor(hash));
+  }
+}
+
+TEST_CASE("A preference list takes each rack's first node, then each rack's second, and so on",
+          "[partition]") {
+  Generator rng{79};
+  for (int run = 0; run < 200; ++run) {
+    const PlainPoints scheme{1 + uniform_below(rng, 8)};
+    std::vector<Node> nodes = some_nodes(2 + uniform_below(rng, 10));
+    Ring plain{scheme, nodes};
+    const std::uint32_t racks = 1 + uniform_below(rng, 5);
+    for (Node& node : nodes) {
+      if (bernoulli(rng, 0.9)) node.rack = std::to_string(uniform_below(rng, racks));
+    }
+    Ring racked{scheme, nodes};
+    if (bernoulli(rng, 0.5)) {
+      plain.leave(nodes[0].id);
+      racked.leave(nodes[0].id);
+    }
+
+    const std::string key = std::to_string(run);
+    std::map<std::string, int> met;
+    std::multimap<int, NodeId> by_lap;
+    for (const NodeId id : plain.preference_list(key, nodes.size())) {
+      const std::string& rack = racked.nodes().at(id).rack;
+      by_lap.emplace(rack.empty() ? 0 : met[rack]++, id);
+    }
+    std::vector<NodeId> expected;
+    for (const auto& [lap, id] : by_lap) {
+      expected.push_back(id);
+      REQUIRE(racked.preference_list(key, expected.size()) == expected);
+    }
+    REQUIRE(racked.preference_list(key, 99) == expected);
+    REQUIRE(expected.size() == racked.nodes().size());
+    REQUIRE(expected.front() == plain.owner(key));
+  }
+}
+
+TEST_CASE("With ten racks, no list of three repeats one", "[partition]") {
+  Ring ring{{.vnodes = 20}};
+  for (Node& node : some_nodes(100)) {
+    node.rack = std::to_string(node.id % 10);
+    ring.join(node);
+  }
+  for (const auto point : ring.table().points()) {
+    std::set<std::string> racks;
+    for (const NodeId id : ring.preference_list_of_hash(point, 3)) {
+      racks.insert(ring.nodes().at(id).rack);
+    }
+    REQUIRE(racks.size() == 3);
   }
 }
