@@ -1,5 +1,6 @@
 #include "replication/cluster.hpp"
 
+#include "random/distributions.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
@@ -95,7 +96,40 @@ std::optional<Figures> Database::figures() const {
   return figures_of(writes_.back(), all_up, asked(), now());
 }
 
+const ReadResult& Database::result_of(std::uint32_t read) const {
+  if (read < 1 || read > read_count()) {
+    throw_out_of_range("Database: there is no read ", read, " among ", read_count());
+  }
+  return read_at(read - 1);
+}
+
+Statistics Database::statistics() const {
+  Statistics all;
+  all.writes = writes_.size();
+  double write_ms = 0;
+  for (const WriteRecord& write : writes_) {
+    if (write.acknowledged_at == simulation::never) continue;
+    ++all.acknowledged;
+    all.lost += write.lost;
+    write_ms += simulation::to_milliseconds(write.latency());
+  }
+  if (all.acknowledged > 0) all.mean_write_ms = write_ms / static_cast<double>(all.acknowledged);
+
+  all.reads = read_count();
+  double read_ms = 0;
+  for (std::size_t i = 0; i < all.reads; ++i) {
+    const ReadResult& result = read_at(i);
+    if (!result.done()) continue;
+    ++all.answered;
+    all.stale += result.stale();
+    read_ms += simulation::to_milliseconds(result.latency());
+  }
+  if (all.answered > 0) all.mean_read_ms = read_ms / static_cast<double>(all.answered);
+  return all;
+}
+
 WriteRecord& Database::begin_write(std::int64_t value) {
+  first_read_after_.push_back(SIZE_MAX);
   WriteRecord& record = writes_.emplace_back();
   record.number = static_cast<std::uint32_t>(writes_.size());
   record.value = value;
@@ -106,7 +140,18 @@ WriteRecord& Database::begin_write(std::int64_t value) {
 
 void Database::tell_client(std::size_t write) {
   Time& known = writes_[write - 1].acknowledged_at;
-  if (known == simulation::never) known = now();
+  if (known != simulation::never) return;
+  known = now();
+  first_read_after_[write - 1] = read_count() + 1;
+}
+
+NodeId Database::random_live_node(Generator& rng) const {
+  std::vector<NodeId> nodes;
+  for (NodeId node = 0; node < size(); ++node) {
+    if (up(node)) nodes.push_back(node);
+  }
+  if (nodes.empty()) return 0;
+  return nodes[uniform_below(rng, static_cast<std::uint32_t>(nodes.size()))];
 }
 
 bool Database::reachable(NodeId from, NodeId to) const {

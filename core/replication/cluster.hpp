@@ -1,12 +1,20 @@
 #pragma once
 // The base class of the replicated databases: nodes and clients on a simulated network, a record of
-// every write, and a write's measured and expected cost.
+// every write and read, and their statistics. One driver works for all of them:
 //
 //   for (Database* database : {&single_leader, &multi_leader, &leaderless}) {
 //     database->write(500);
 //     database->advance_to(seconds(1));
 //     database->figures()->latency_ms;       // how long the client of the last write waited
+//     const std::uint32_t read = database->read();
+//     database->advance_to(seconds(2));
+//     database->result_of(read).stale();     // statistics.hpp defines "stale" and "lost"
+//     database->statistics();
 //   }
+//
+// A crash loses whatever the node was still replicating. A real message spends part of its latency in
+// the sender's buffers, and no guarantee can rest on its having left them, so the model takes the worst
+// case: messages in flight to other nodes are lost, while answers to clients still arrive.
 //
 // Senders retry until they get an answer. So that a run can end, they pause while the receiver is
 // down or cut off, and resume as soon as it restarts or its link is restored.
@@ -19,6 +27,7 @@
 
 #include "../random/generator.hpp"
 #include "../simulation/cluster.hpp"
+#include "statistics.hpp"
 #include "write_record.hpp"
 
 namespace distributed::replication {
@@ -78,6 +87,16 @@ class Database {
   /// The first client sends a write now. Returns its number; its record is writes()[number - 1].
   virtual std::uint32_t write(std::int64_t value) = 0;
 
+  /// The first client sends a read now, to one random node that is up, or in Leaderless to a quorum.
+  /// Returns its number, 1, 2, ...
+  virtual std::uint32_t read() = 0;
+
+  /// Throws std::out_of_range if no read has that number.
+  const ReadResult& result_of(std::uint32_t read) const;
+
+  /// Of all writes and reads so far.
+  Statistics statistics() const;
+
   /// The number of database nodes, without clients.
   std::size_t size() const { return network().size() - clients_; }
 
@@ -136,6 +155,17 @@ class Database {
   /// Records that the client received the write's acknowledgment. Duplicates are ignored.
   void tell_client(std::size_t write);
 
+  virtual std::size_t read_count() const = 0;
+  virtual const ReadResult& read_at(std::size_t index) const = 0;
+
+  /// Whether the write's client had its acknowledgment before the read was sent, even at one instant.
+  bool was_acknowledged_before(std::uint32_t write, std::uint32_t read) const {
+    return first_read_after_[write - 1] <= read;
+  }
+
+  /// A random node that is up; node 0 if none is.
+  NodeId random_live_node(Generator& rng) const;
+
   /// Whether both nodes are up, and messages get from each to the other.
   bool reachable(NodeId from, NodeId to) const;
 
@@ -151,6 +181,8 @@ class Database {
  private:
   // For each ordered pair, how often its two links had been cut when they were last seen intact.
   std::vector<std::uint32_t> cuts_seen_;
+  // By write number - 1: the first read that is sent after its acknowledgment; SIZE_MAX before that.
+  std::vector<std::size_t> first_read_after_;
 };
 
 template <class Message>

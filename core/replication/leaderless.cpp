@@ -214,6 +214,7 @@ void Leaderless::crash(NodeId node) {
   if (!up(node)) return;
   nodes_[node].compares = false;
   simulation_.network().crash(node);
+  simulation_.lose_unsent(node, size());
   for (const std::uint32_t write : retries_.pending()) redirect_soon(write);
 }
 
@@ -397,7 +398,10 @@ void Leaderless::record_answer(NodeId from, const LeaderlessMessage& message, st
   record.context.merge(message.clock);
   if (options_.policy) record.value = value_in(record.context);
   if (message.version == record.version) ++record.holders;
-  if (record.consulted.size() == quorum) record.answered_at = now();
+  if (record.consulted.size() < quorum) return;
+  record.answered_at = now();
+  record.misses_write =
+      record.version < record.expected || !includes(record.context, record.expected_context);
 }
 
 void Leaderless::repair(std::uint32_t read) {

@@ -81,25 +81,15 @@ struct LeaderlessRequest {
   std::optional<VersionVector> context = std::nullopt;
 };
 
-/// The record of one read.
-struct ReadRecord {
-  std::uint32_t number = 0;
-  Time sent_at = 0;
-  Time answered_at = simulation::never;  ///< when the R-th answer arrived
-  std::uint32_t version = 0;             ///< the newest version among the first R answers
-  std::int64_t value = 0;
+/// The record of one read. It is answered when the R-th answer arrives, and its `version` is the
+/// newest among those.
+struct ReadRecord : ReadResult {
   std::size_t holders = 0;        ///< how many of those answers had `version`
   std::uint32_t expected = 0;     ///< latest write that was acknowledged when the read began
   std::vector<NodeId> consulted;  ///< the replicas whose answers counted
   VersionVector context;          ///< with a policy: every write that those answers include
   /// Where concurrent writes all count (crdt, application): all that were acknowledged when it began.
   VersionVector expected_context;
-
-  bool done() const { return answered_at != simulation::never; }
-  /// Whether it missed a write that had been acknowledged when it began, and that still counts.
-  bool stale() const {
-    return done() && (version < expected || !includes(context, expected_context));
-  }
 };
 
 struct LeaderlessMessage {
@@ -138,7 +128,8 @@ class Leaderless : public Cluster<LeaderlessMessage> {
 
   /// A client sends a read now; returns the read's number. The read completes when R replicas have
   /// answered, and never times out.
-  std::uint32_t read(const LeaderlessRequest& by = {});
+  std::uint32_t read(const LeaderlessRequest& by);
+  std::uint32_t read() override { return read({}); }
 
   void advance_to(Time time) override { simulation_.advance_to(time, *this); }
 
@@ -239,6 +230,8 @@ class Leaderless : public Cluster<LeaderlessMessage> {
   };
 
   void reconnect(NodeId from, NodeId to) override;
+  std::size_t read_count() const override { return reads_.size(); }
+  const ReadResult& read_at(std::size_t index) const override { return reads_[index]; }
   bool have_same_writes(NodeId a, NodeId b) const override;
   std::size_t asked() const override { return options_.read_quorum; }
 

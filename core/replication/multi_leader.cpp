@@ -92,7 +92,7 @@ std::uint32_t MultiLeader::resolve(NodeId leader, std::int64_t value) {
   const std::uint32_t write = begin_write_at(leader, value, client());
   take_write(leader, write);
   writes_.back().confirmed = true;
-  tell_client(write);
+  receive_answer(write);
   return write;
 }
 
@@ -130,11 +130,25 @@ void MultiLeader::send_write(std::uint32_t write) {
   retries_.set_timer(simulation_, from, write, options_.retry_interval);
 }
 
+void MultiLeader::receive_answer(std::uint32_t write) {
+  retries_.finish(write);
+  if (writes_[write - 1].acknowledged_at != simulation::never) return;
+  tell_client(write);
+  acknowledged_.push_back(write);
+  for (const auto& [leader, count] : dots_[write - 1]) {
+    all_acknowledged_.merge(nodes_[leader].accepted[static_cast<std::size_t>(count - 1)].clock);
+  }
+}
+
 std::uint32_t MultiLeader::read(NodeId node) {
   check_node(node);
   has_read_arrived_.push_back(false);
   const auto number = static_cast<std::uint32_t>(has_read_arrived_.size());
-  reads_.push_back({.number = number, .node = node, .sent_at = now()});
+  NodeRead& record = reads_.emplace_back();
+  record.number = number;
+  record.node = node;
+  record.sent_at = now();
+  expected_.push_back(all_acknowledged_);
   simulation_.send(client(), node, {Kind::read, number});
   return number;
 }
@@ -149,6 +163,24 @@ void MultiLeader::serve(NodeId node, std::uint32_t read) {
   record.version = version(node);
   record.value = value(node);
   record.satisfied = true;
+  note_acknowledged_writes(node);
+  record.misses_write = misses_write(node, read);
+}
+
+void MultiLeader::note_acknowledged_writes(NodeId node) {
+  std::size_t& had = nodes_[node].acknowledged_had;
+  while (had < acknowledged_.size() && is_set(nodes_[node].has, acknowledged_[had])) ++had;
+}
+
+bool MultiLeader::misses_write(NodeId node, std::uint32_t read) const {
+  const std::size_t had = nodes_[node].acknowledged_had;
+  if (had == acknowledged_.size() || !was_acknowledged_before(acknowledged_[had], read))
+    return false;
+  if (options_.policy != ConflictPolicy::last_write_wins) return true;
+  // The writes that it lacks don't matter if its own value would beat them.
+  VersionVector with_them = clock(node);
+  with_them.merge(expected_[read - 1]);
+  return versions_in(with_them).back().write != version(node);
 }
 
 void MultiLeader::accept(NodeId leader, std::uint32_t write) {
@@ -198,6 +230,7 @@ void MultiLeader::crash(NodeId node) {
   }
   nodes_[node].retry_armed = false;
   simulation_.network().crash(node);
+  simulation_.lose_unsent(node, size());
 }
 
 void MultiLeader::restart(NodeId node) {
@@ -292,8 +325,7 @@ void MultiLeader::receive(NodeId from, NodeId to, const MultiLeaderMessage& mess
       break;
     }
     case Kind::answer:
-      retries_.finish(message.write);
-      tell_client(message.write);
+      receive_answer(message.write);
       break;
     default:
       break;

@@ -91,6 +91,7 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
   /// The first client sends a read to any node now; returns its number, 1, 2, ... A node that is down
   /// never answers. Throws std::out_of_range if there is no such node.
   std::uint32_t read(NodeId node);
+  std::uint32_t read() override { return read(random_live_node(simulation_.chance())); }
   const std::vector<NodeRead>& reads() const { return reads_; }
 
   /// The application replaces all values that the leader holds with one value, at once and as a new
@@ -173,7 +174,10 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
     std::vector<bool> has;  // by write number
     std::int64_t sum = 0;   // with ConflictPolicy::crdt
 
-    std::vector<Version> log;  // a record for observers
+    // Records for observers.
+    std::vector<Version> log;
+    std::size_t acknowledged_had = 0;  // it has that many of `acknowledged_`, from the start
+
     // Only leaders use the rest.
     std::vector<Sibling>
         accepted;  // by count - 1; an entry never changes, and no write is here twice
@@ -185,6 +189,8 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
   };
 
   void reconnect(NodeId from, NodeId to) override;
+  std::size_t read_count() const override { return reads_.size(); }
+  const ReadResult& read_at(std::size_t index) const override { return reads_[index]; }
   bool have_same_writes(NodeId a, NodeId b) const override { return clock(a) == clock(b); }
 
   std::uint32_t begin_write_at(NodeId leader, std::int64_t value, NodeId from);
@@ -197,7 +203,10 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
   void accept(NodeId leader, std::uint32_t write);
   void take_write(NodeId leader, std::uint32_t write);
   void answer_what_is_safe(NodeId leader);
+  void receive_answer(std::uint32_t write);
   void serve(NodeId node, std::uint32_t read);
+  bool misses_write(NodeId node, std::uint32_t read) const;
+  void note_acknowledged_writes(NodeId node);
 
   void merge(NodeId node, const VersionVector& incoming);
   bool is_in(const VersionVector& context, std::uint32_t write) const;
@@ -223,6 +232,9 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
   // Records for observers.
   std::vector<NodeRead> reads_;
   ConflictLog conflicts_;
+  std::vector<std::uint32_t> acknowledged_;  // in the order in which their clients heard of them
+  VersionVector all_acknowledged_;
+  std::vector<VersionVector> expected_;  // by read number - 1: `all_acknowledged_` when it was sent
   VersionVector all_accepted_;
   std::uint32_t winner_ = 0;  // the latest version in `all_accepted_`, which is never `lost`
 };

@@ -10,30 +10,21 @@
 #include <cstdint>
 
 #include "../simulation/simulation.hpp"
+#include "statistics.hpp"
 
 namespace distributed::replication {
 
 using simulation::NodeId;
 using simulation::Time;
 
-struct NodeRead {
-  std::uint32_t number = 0;  ///< 1, 2, ... in the order of reading
+struct NodeRead : ReadResult {
   NodeId node = 0;
   std::uint32_t needs = 0;  ///< the write that the node must apply before answering; 0 for none
   Time patience = simulation::never;  ///< the longest that the node waits for `needs`
-  Time sent_at = 0;
   Time arrived_at = simulation::never;
   Time served_at = simulation::never;
   Time discarded_at = simulation::never;  ///< when the node crashed while the read waited there
-  Time answered_at = simulation::never;   ///< when the client received the answer
-  std::uint32_t version = 0;              ///< the last write that the node had applied; 0: none
-  std::int64_t value = 0;
   bool satisfied = false;  ///< whether the node had applied the write that the read needs
-
-  /// How long the client waited; `never` if it is still waiting.
-  Time latency() const {
-    return answered_at == simulation::never ? simulation::never : answered_at - sent_at;
-  }
 
   /// How long the read waited at the node for the write it needs; `never` if it is still waiting.
   Time waited() const {

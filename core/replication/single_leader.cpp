@@ -124,6 +124,7 @@ void SingleLeader::crash(NodeId node) {
   self.early.clear();
   self.applied.stop(now());
   simulation_.network().crash(node);
+  simulation_.lose_unsent(node, size());
   if (node == leader_) retry_armed_ = false;
   watch_leader();
 }
@@ -278,8 +279,27 @@ Time SingleLeader::all_applied_at(NodeId node) const {
   return applied.size() == 0 ? 0 : applied.visible_at(applied.size() - 1);
 }
 
+// How many entries at the start of the leader's log the node's readers see. A leader writes each
+// position once, so logs that agree in one entry agree in all before it.
+std::size_t SingleLeader::seen_of_leaders_log(NodeId node) const {
+  const LogEntry* const own = log(node).data();
+  const LogEntry* const leaders = log(leader_).data();
+  const std::size_t most = std::min(applied(node), log(leader_).size());
+  const auto agrees_there = [&](const LogEntry& entry) { return entry == leaders[&entry - own]; };
+  return static_cast<std::size_t>(std::partition_point(own, own + most, agrees_there) - own);
+}
+
 std::size_t SingleLeader::unseen(NodeId node) const {
-  return log(leader_).size() - std::min(applied(node), common_length(log(node), log(leader_)));
+  return log(leader_).size() - seen_of_leaders_log(node);
+}
+
+// The acknowledged writes that aren't lost are all in the leader's log.
+bool SingleLeader::misses_write(NodeId node, std::uint32_t read) const {
+  for (std::size_t i = seen_of_leaders_log(node); i < log(leader_).size(); ++i) {
+    const std::uint32_t write = log(leader_)[i].write;
+    if (was_acknowledged_before(write, read) && visible_at(node, write) > now()) return true;
+  }
+  return false;
 }
 
 Time SingleLeader::lag_time(NodeId node) const {
@@ -477,6 +497,7 @@ void SingleLeader::serve_or_wait(NodeId node, std::uint32_t read) {
   record.served_at = now();
   record.version = visible_version(node);
   record.value = visible_value(node);
+  record.misses_write = misses_write(node, read);
   record.satisfied = record.needs == 0 || visible_at(node, record.needs) <= now();
 }
 

@@ -147,6 +147,7 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   /// std::out_of_range if there is no such node, std::invalid_argument if there is no such write or
   /// patience is negative.
   std::uint32_t read(NodeId node, std::uint32_t needs = 0, Time patience = simulation::never);
+  std::uint32_t read() override { return read(random_live_node(simulation_.chance())); }
   const std::vector<NodeRead>& reads() const { return reads_; }
 
   void advance_to(Time time) override;
@@ -270,6 +271,8 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   };
 
   void reconnect(NodeId from, NodeId to) override;
+  std::size_t read_count() const override { return reads_.size(); }
+  const ReadResult& read_at(std::size_t index) const override { return reads_[index]; }
   bool have_same_writes(NodeId a, NodeId b) const override;
 
   void send_write(std::uint32_t write);
@@ -299,6 +302,8 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   Time ready_at(NodeId node, const WaitingRead& read) const;
   void serve_or_wait(NodeId node, std::uint32_t read);
   Time all_applied_at(NodeId node) const;
+  std::size_t seen_of_leaders_log(NodeId node) const;
+  bool misses_write(NodeId node, std::uint32_t read) const;
 
   void watch_leader();
   std::optional<NodeId> best_replica() const;

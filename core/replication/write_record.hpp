@@ -50,8 +50,7 @@ struct WriteRecord {
   Time sent_at = 0;
   Time acknowledged_at = simulation::never;  ///< when the client received the acknowledgment
   bool confirmed = false;                    ///< the answer was sent; it may not have arrived yet
-  /// Whether it is missing from the leader's log after a failover, and won't be resent, or
-  /// last-write-wins has discarded it in a conflict. A write that comes back is no longer lost.
+  /// As defined in statistics.hpp. A write that its client will resend, or that has come back, isn't.
   bool lost = false;
   /// For each node, when it got this write or one that supersedes it; `never` if it lacks it. A lost
   /// write keeps the times of the nodes that had it.

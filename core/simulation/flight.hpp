@@ -26,6 +26,7 @@ enum class Loss : std::uint8_t {
   chance,         ///< the link loses some messages at random
   receiver_down,  ///< the receiver was down when it arrived
   dropped,        ///< dropped on purpose: Simulation::drop
+  sender_down,    ///< the sender crashed before it had left: Simulation::lose_unsent
 };
 
 /// The result of dropping, delaying or duplicating a message.

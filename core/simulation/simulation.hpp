@@ -191,6 +191,17 @@ class Simulation {
     return found;
   }
 
+  /// Loses all messages in flight from a node that has crashed to the nodes numbered below `among`,
+  /// as if they had still been in its buffers.
+  void lose_unsent(NodeId from, std::size_t among) {
+    notice_cuts();
+    queue_.change_each([&](Event& event) {
+      const Flight& flight = event.flight;
+      if (event.is_timer() || flight.lost()) return;
+      if (flight.from == from && flight.to < among) lose(event, Loss::sender_down);
+    });
+  }
+
   /// Delays the message's arrival by `by`. A negative value counts as 0.
   Disturbance delay(MessageId message, Time by) {
     const auto [event, found] = find(message);

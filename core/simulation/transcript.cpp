@@ -12,6 +12,8 @@ const char* cause_of(Loss loss) {
       return "the link is cut";
     case Loss::receiver_down:
       return "the receiver is down";
+    case Loss::sender_down:
+      return "the sender crashed";
     case Loss::dropped:
       return "dropped";
     case Loss::chance:

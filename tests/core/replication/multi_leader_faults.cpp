@@ -40,6 +40,8 @@ struct Run : MultiLeader {
   std::vector<NodeId> last_takers;
   std::set<std::size_t> redirected;
   std::set<std::size_t> resolutions;
+  // For each read, the acknowledged writes that its node lacked when it was sent.
+  std::vector<std::vector<std::uint32_t>> missing;
   bool has_resolved_wrongly = false;
 };
 
@@ -78,7 +80,14 @@ void add_operations(Harness<Run>& harness) {
     run.has_resolved_wrongly |= run.value(leader) != value || run.siblings(leader).size() != 1;
     run.note_takers();
   });
-  harness.operation("read", [](Run& run, Draw& draw) { run.read(draw.node()); });
+  harness.operation("read", [](Run& run, Draw& draw) {
+    const NodeId node = draw.node();
+    std::vector<std::uint32_t>& missing = run.missing.emplace_back();
+    for (const WriteRecord& write : run.writes()) {
+      if (write.latency() != never && !write.had(node)) missing.push_back(write.number);
+    }
+    run.read(node);
+  });
   harness.invalid_call("write from client 9",
                        [](Run& run, Draw&) { run.write_from(9, run.leaders()[0], 1); });
   harness.invalid_call("write to node 99", [](Run& run, Draw&) { run.write(99, 1); });
@@ -118,7 +127,20 @@ bool keeps_concurrent_writes(const Run& run, NodeId node) {
   });
 }
 
+bool read_is_true(const Run& run, const NodeRead& read) {
+  if (!read.done()) return !read.stale();
+  Time had_all_at = -1;
+  for (const std::uint32_t write : run.missing[read.number - 1]) {
+    had_all_at = std::max(had_all_at, run.writes()[write - 1].had_at[read.node]);
+  }
+  if (had_all_at < read.served_at) return !read.stale();
+  return had_all_at == read.served_at || run.options.policy == last_write_wins || read.stale();
+}
+
 void add_promises(Harness<Run>& harness) {
+  harness.always("a stale read is one that lacks an acknowledged write", [](const Run& run) {
+    return all(run.reads(), [&](const NodeRead& read) { return read_is_true(run, read); });
+  });
   harness.always("nodes with the same writes have the same value and siblings", [](const Run& run) {
     return all_nodes(run, [&](NodeId a) {
       return all_nodes(run, [&](NodeId b) {
