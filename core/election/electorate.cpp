@@ -297,8 +297,8 @@ void Electorate::look() {
   for (NodeId node = 0; node < size(); ++node) look_at(node);
   agreed_ = agrees();
   const Time awake = now() - woken_at_;
-  const bool reported =
-      awake >= longest_scene || (awake >= shortest_scene && (agreed_ || is_hopeless()));
+  const bool is_decided = agreed_ ? !has_timeout_coming() : is_hopeless();
+  const bool reported = awake >= longest_scene || (awake >= shortest_scene && is_decided);
   const bool quiet = reported && cluster().in_flight().empty();
   settled_ = flaps_.left == 0 && quiet;
 }
@@ -380,6 +380,17 @@ bool Electorate::agrees() const {
     }
   }
   return true;
+}
+
+// Whether a follower has been cut off from its Raft leader, and has yet to notice.
+bool Electorate::has_timeout_coming() const {
+  if (!is_raft()) return false;
+  const NodeId leader = *this->leader();
+  for (NodeId node = 0; node < size(); ++node) {
+    const bool follows = role(node) == Role::follower && raft_.term(node) == raft_.term(leader);
+    if (follows && !linked(node, leader) && !stood_.has(node)) return true;
+  }
+  return false;
 }
 
 bool Electorate::reaches_majority(NodeId node) const {

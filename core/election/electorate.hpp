@@ -9,9 +9,9 @@
 //   nodes.take_events();                            // stood, elected, ...
 //
 // Heartbeats never stop, so the cluster counts as idle (settled()) once every node that a leader can
-// reach follows it, once it is certain that no node can be elected, or 3 s after the last outside
-// change. It is never idle within 300 ms of such a change, while a message is in flight, or while a
-// node is still flapping.
+// reach follows it and its other followers have timed out, once it is certain that no node can be
+// elected, or 3 s after the last outside change. It is never idle within 300 ms of such a change,
+// while a message is in flight, or while a node is still flapping.
 //
 // The timing is that of Ongaro's experiment (election/failover_times.hpp): messages take 30 to
 // 40 ms, and election timeouts are 300 to 600 ms.
@@ -175,6 +175,7 @@ class Electorate {
   void look_at(NodeId node);
   void emit(ElectionEvent::Kind kind, NodeId node, std::uint32_t write = 0);
   bool is_hopeless() const;
+  bool has_timeout_coming() const;
   bool reaches_majority(NodeId node) const;
   void upset();
   void flap();

@@ -184,8 +184,7 @@ void LeaderElection::declare_experiments() {
       .in_experiment(texts::ask_situations)
       .when(raft_only, texts::no_votes);
   pre_votes.why_irrelevant = [this] { return is_by_hand_ ? texts::ignored_by_hand : Text{}; };
-  Control& go_on = action("go-on", texts::let_it_run, MarkKind::act, &Electorate::wake);
-  go_on.shown(Shown::in_scene).when([this] { return protocol_.settled(); }, texts::runs_already);
+  action("go-on", texts::let_it_run, MarkKind::act, &Electorate::wake).shown(Shown::in_scene);
   controls_.group(texts::section_experiment);
   controls_.toggle("second-down", texts::one_more_down, second_down_)
       .in_experiment(texts::ask_failover);

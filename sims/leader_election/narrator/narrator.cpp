@@ -50,6 +50,7 @@ enum class Situation {
   split_vote,
 
   // It is busy under a leader.
+  bully_keeps_trying,  // also at rest, because it never ends
   bully_announces,
   node_catching_up,
   repairing_logs,
@@ -68,6 +69,7 @@ enum class Situation {
   stale_candidate_lost,
   majority_side_won,
   leader_elected,
+  minority_campaigns,
   leader_keeps_majority,
   leader_steady,
 };
@@ -82,13 +84,40 @@ std::optional<NodeId> recovering_node(const LeaderElection& model) {
   return std::nullopt;
 }
 
-// A node that can reach a majority, but not the working leader.
-std::optional<NodeId> cut_off_follower(const LeaderElection& model) {
+// A live node that can't reach the working leader, and meets the condition.
+std::optional<NodeId> cut_off_node(const LeaderElection& model, auto matches) {
+  const Electorate& nodes = model.nodes();
   const NodeId leader = *model.working_leader();
-  for (NodeId node = 0; node < model.nodes().size(); ++node) {
-    if (model.reaches_majority(node) && !model.nodes().linked(node, leader)) return node;
+  for (NodeId node = 0; node < nodes.size(); ++node) {
+    if (nodes.up(node) && !nodes.linked(node, leader) && matches(node)) return node;
   }
   return std::nullopt;
+}
+
+// One that could win an election comes first.
+std::optional<NodeId> cut_off_follower(const LeaderElection& model) {
+  const auto rival = cut_off_node(model, [&](NodeId node) { return model.reaches_majority(node); });
+  return rival ? rival : cut_off_node(model, [](NodeId) { return true; });
+}
+
+// In Bully, a higher node answers its elections, but the winner's announcement never reaches it.
+std::optional<NodeId> endless_candidate(const LeaderElection& model) {
+  const Electorate& nodes = model.nodes();
+  return cut_off_node(model, [&](NodeId node) {
+    if (nodes.role(node) != Electorate::Role::candidate) return false;
+    for (NodeId higher = node + 1; higher < nodes.size(); ++higher) {
+      if (nodes.up(higher) && nodes.linked(node, higher)) return true;
+    }
+    return false;
+  });
+}
+
+std::optional<NodeId> minority_candidate(const LeaderElection& model) {
+  const auto& raft = model.nodes().raft();
+  return cut_off_node(model, [&](NodeId node) {
+    return raft.role(node) == distributed::election::RaftRole::candidate &&
+           !model.reaches_majority(node);
+  });
 }
 
 bool holds_doomed_write(const LeaderElection& model) {
@@ -153,7 +182,9 @@ Situation situation_without_leader(const LeaderElection& model) {
 Situation situation_under(const LeaderElection& model, NodeId leader) {
   const Electorate& nodes = model.nodes();
   if (!model.is_raft()) {
-    return model.episode().elected ? Situation::bully_announces : Situation::heartbeats;
+    if (endless_candidate(model)) return Situation::bully_keeps_trying;
+    if (model.episode().elected) return Situation::bully_announces;
+    return cut_off_follower(model) ? Situation::follower_cut_off : Situation::heartbeats;
   }
   if (recovering_node(model)) return Situation::node_catching_up;
   if (nodes.is_whole() && holds_doomed_write(model)) return Situation::repairing_logs;
@@ -172,6 +203,7 @@ Situation situation_at_rest(const LeaderElection& model) {
   const auto leader = model.working_leader();
   if (!leader) return Situation::undecided;
   if (!model.is_raft()) {
+    if (endless_candidate(model)) return Situation::bully_keeps_trying;
     return episode.elected ? Situation::bully_won : Situation::highest_id_leads;
   }
   if (episode.elected) {
@@ -179,6 +211,7 @@ Situation situation_at_rest(const LeaderElection& model) {
     return nodes.is_whole() ? Situation::leader_elected : Situation::majority_side_won;
   }
   if (episode.asked) return Situation::pre_vote_failed;
+  if (minority_candidate(model)) return Situation::minority_campaigns;
   return nodes.all_up() && nodes.is_whole() ? Situation::leader_steady
                                             : Situation::leader_keeps_majority;
 }
@@ -273,6 +306,9 @@ std::string news_of(Situation situation, const LeaderElection& model) {
     case Situation::split_vote:
       return texts::votes_split;
 
+    case Situation::bully_keeps_trying:
+      return fill(texts::bully_keeps_trying,
+                  {{"node", called(*endless_candidate(model))}, {"leader", called(*leader)}});
     case Situation::bully_announces:
       return with_node(texts::bully_calls, leader);
     case Situation::node_catching_up:
@@ -310,6 +346,9 @@ std::string news_of(Situation situation, const LeaderElection& model) {
       const double took = distributed::simulation::to_milliseconds(nodes.elections().back().took);
       return fill(texts::won, {{"node", called(*leader)}, {"time", ms_text(took)}});
     }
+    case Situation::minority_campaigns:
+      return fill(texts::campaigns_in_vain,
+                  {{"node", called(*minority_candidate(model))}, {"leader", called(*leader)}});
     case Situation::leader_keeps_majority:
       return with_node(texts::keeps_majority, leader);
     case Situation::leader_steady:
@@ -367,6 +406,8 @@ std::string aside_to(Situation situation, const LeaderElection& model) {
     if (finding->kind == Finding::Kind::deposed) return fill(texts::was_deposed, values);
     if (finding->kind == Finding::Kind::stale) return fill(texts::lacks_write, values);
   }
+  if (situation == Situation::bully_keeps_trying && model.episode().elected)
+    return with_node(texts::took_over, model.working_leader());
   const bool has_new_leader = model.is_raft() && model.episode().elected && model.working_leader();
   if (!has_new_leader || model.nodes().settled() || situation == Situation::took_over) return {};
   return with_node(texts::took_over, model.working_leader());

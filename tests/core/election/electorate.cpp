@@ -196,3 +196,19 @@ TEST_CASE("If the network is cut in two, the leader is with the node after it", 
     }
   }
 }
+
+TEST_CASE("An electorate doesn't settle before an isolated follower has timed out", "[election]") {
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    Electorate nodes({.pre_vote = seed % 2 == 0}, Generator{seed});
+    const NodeId leader = *nodes.leader();
+    const NodeId follower = (leader + 1) % nodes.size();
+    for (NodeId other = 0; other < nodes.size(); ++other) {
+      if (other != follower) nodes.cut(follower, other, true);
+    }
+    const Time cut_at = nodes.now();
+    play(nodes);
+    CHECK(nodes.role(follower) == Electorate::Role::candidate);
+    CHECK(nodes.leader() == leader);
+    CHECK(nodes.now() - cut_at < seconds(1));
+  }
+}

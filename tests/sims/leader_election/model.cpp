@@ -142,8 +142,7 @@ TEST_CASE("One cut link deposes healthy leaders, unless pre-vote is on", "[leade
   const StatusLine without =
       play::narrated(*play::open(sim, "?nodes=3&seed=1&do=cut-1-2=true@0&at=16")).status_line();
   CHECK_THAT(without.news, HasSentence(texts::leaders_fell, {{"count", 2}}));
-  const auto with =
-      play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-1-2=true@0,go-on@4.5&at=8");
+  const auto with = play::open(sim, "?nodes=3&pre-vote=true&seed=1&do=cut-1-2=true@0&at=8");
   CHECK_THAT(play::narrated(*with).prompt(), HasSentence(texts::leader_stayed));
 }
 

@@ -27,6 +27,16 @@ TEST_CASE(
   CHECK_THAT(after(bully + "node-3=false ..."), HasSentence(key::bully_won, {{"node", "Node 2"}}));
 }
 
+TEST_CASE("Leader Election: a node that can't hear the leader is in the status line",
+          "[leader-election]") {
+  const std::string bully = "algorithm=bully cut-1-5=true";
+  CHECK_THAT(after(bully), HasSentence(key::cannot_hear, {{"node", "Node 1"}}));
+  CHECK_THAT(after(bully + " ..."),
+             HasSentence(key::bully_keeps_trying, {{"node", "Node 1"}, {"leader", "Node 5"}}));
+  CHECK_THAT(after("cut-1-2=true cut-1-3=true cut-1-4=true cut-1-5=true ..."),
+             HasSentence(key::campaigns_in_vain, {{"node", "Node 1"}, {"leader", "Node 2"}}));
+}
+
 TEST_CASE("Leader Election: every move gets an answer", "[leader-election]") {
   CHECK_THAT(after("write ..."), HasSentence(key::write_committed, {{"write", 3}}));
   CHECK_THAT(after("cut-1-2=true cut-2-3=true cut-2-4=true cut-2-5=true write ..."),
