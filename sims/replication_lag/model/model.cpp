@@ -181,10 +181,8 @@ void ReplicationLag::send_read(std::optional<NodeId> node) {
   act([&] { protocol_.read(node); });
 }
 
-// Entries that the learner is holding haven't left the leader yet, so they go down with it.
 void ReplicationLag::crash_or_restart(NodeId node, bool up) {
   last_move_ = {up ? Move::restart : Move::crash, node};
-  if (!up) drop_held_from(lane_of(node, node));
   up ? protocol_.restart(node) : protocol_.crash(node);
 }
 
@@ -224,18 +222,6 @@ bool ReplicationLag::should_fast_forward() const {
 // The protocol numbers the client after the nodes, but its lane comes first.
 int ReplicationLag::lane_of(NodeId node, NodeId) const {
   return node == nodes ? 0 : static_cast<int>(node) + 1;
-}
-
-bool ReplicationLag::refused(const Message& message) const {
-  const int leader = lane_of(protocol_.leader(), nodes);
-  if (message.kind != static_cast<int>(DatabaseMessageKind::data) || message.from == leader)
-    return false;
-  if (message.to == leader) return true;
-  const auto& messages = record_.messages();
-  return std::any_of(messages.begin(), messages.end(), [&](const Message& other) {
-    return other.number > message.number && other.from == leader && other.to == message.to &&
-           other.fate == Delivery::arrived && other.kind == message.kind;
-  });
 }
 
 void ReplicationLag::inject_fault(const Message& message, Fault fault) {

@@ -149,8 +149,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
  protected:
   void declare() override;
   int lane_of(NodeId node, NodeId other) const override;
-  /// Whether log entries reached a node that had already switched to a newer leader.
-  bool refused(const Message& message) const override;
   bool should_fast_forward() const override;
   void record_new_events(Milliseconds at) override;
   Time next_event_time() const override;

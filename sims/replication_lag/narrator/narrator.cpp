@@ -74,7 +74,7 @@ const NodeRead* read_to_report(const ReplicationLag& site) {
   return node == read->node && move == related ? read : nullptr;
 }
 
-// A replica may have been down for the failover, or may have got the old leader's log after it.
+// A replica may have been down for the failover.
 std::optional<NodeId> replica_with_lost_copy(const ReplicationLag& site) {
   const SingleLeader& cluster = site.set().cluster();
   for (NodeId node = 1; node < ReplicationLag::nodes; ++node) {
@@ -262,8 +262,7 @@ std::string about_unacknowledged_loss(const ReplicationLag& site) {
 std::string about_lost_copy(const ReplicationLag& site) {
   const WriteRecord& own = *site.set().last_own();
   const NodeId node = *replica_with_lost_copy(site);
-  const bool is_late = own.had_at[node] > site.set().cluster().last_failover()->at;
-  return fill(is_late ? texts::lost_with_late_copy : texts::lost_with_copy,
+  return fill(texts::lost_with_copy,
               {{"comment", site.comment_name(own.number)}, {"node", site.name(node)}});
 }
 

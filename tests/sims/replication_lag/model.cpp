@@ -395,20 +395,21 @@ TEST_CASE("A blocked write leaves the model idle", "[replication-lag]") {
              HasSentence(texts::no_write_without, {{"node", replica(3)}}));
 }
 
-TEST_CASE("A crashed leader's entry is refused, but isn't reported as dropped while its log has it",
-          "[replication-lag]") {
+TEST_CASE(
+    "A crashed leader's entry reaches no replica, and isn't reported as dropped while its log has "
+    "it",
+    "[replication-lag]") {
   ReplicationLag lag{1};
   press_and_wait(lag, "write", 0.6);
   press_and_wait(lag, "crash-leader", long_enough);
-  // Replicas 2 and 3 had it for a moment.
-  CHECK(lag.set().diverged() == std::vector<std::uint32_t>{3});
+  CHECK(lag.set().diverged().empty());
   CHECK(replication_lag_sim::losses(lag) ==
         fill(texts::confirmed_but_lost, {{"comments", own_comment()}}));
-  std::string refused;
+  std::string lost;
   for (const Message& message : lag.record().messages()) {
-    if (message.fate == Delivery::refused) append(refused, {message.from, "-", message.to, " "});
+    if (message.fate == Delivery::lost && message.from == 1) append(lost, {message.to, " "});
   }
-  CHECK(refused == "1-2 ");
+  CHECK(lost == "2 3 4 ");
 }
 
 TEST_CASE("A replica that has a write and still has to apply it is not behind",

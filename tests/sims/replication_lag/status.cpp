@@ -154,8 +154,7 @@ TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is m
   constexpr const char* moves[] = {"write", "write", "burst", "read-2", "crash-leader"};
   const auto mentions_loss = [](const std::string& said) {
     return (HasSentence(texts::visitors_lost) || HasSentence(texts::lost_though_saved) ||
-            HasSentence(texts::lost_with_copy) || HasSentence(texts::lost_with_late_copy) ||
-            HasSentence(texts::write_returned))
+            HasSentence(texts::lost_with_copy) || HasSentence(texts::write_returned))
         .match(said);
   };
   int losses = 0;

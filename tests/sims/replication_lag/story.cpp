@@ -92,11 +92,9 @@ TEST_CASE("Replication Lag: the status line explains the picture", "[replication
   CHECK(status_after("mode=synchronous write +2500 replica-1=false +100") ==
         joined(fill(texts::crashed, {{"node", texts::replica_1}}),
                fill(texts::write_waits, {{"count", 3}})));
-  CHECK(status_after("write +1000 crash-leader +1400") ==
-        joined(fill(texts::crashed, {{"node", texts::the_first_leader}}),
-               fill(texts::lost_with_late_copy,
-                    {{"comment", fill(texts::your_comment, {{"words", texts::comment_cute}})},
-                     {"node", replica_2}})));
+  CHECK(
+      status_after("write +1000 crash-leader +1400") ==
+      joined(fill(texts::crashed, {{"node", texts::the_first_leader}}), texts::lost_though_saved));
 }
 
 TEST_CASE("Replication Lag: the leader is labeled with its mode", "[replication-lag]") {
