@@ -131,6 +131,11 @@ struct CheckoutScene {
     }
     return nullptr;
   }
+  // A duplicate travels on its original's line.
+  const Message* original_of(const Message* message) const {
+    while (message && message->copy_of) message = model.record().find(message->copy_of);
+    return message;
+  }
   Route route_of(const Line& line) const {
     const float x = server_of(line.attempt);
     return {{line.is_request ? client : x, y_of(line.from_row)},
@@ -424,7 +429,7 @@ struct CheckoutScene {
       draw_waiting(route, request_text(Operation::charge), Color::write);
     }
     for (const Line& line : lines) {
-      if (line.message != waiting) continue;
+      if (line.message != original_of(waiting)) continue;
       const Route route = route_of(line);
       draw_waiting(route, label_of(line, route.length() - 3.5f * em), color_of(waiting->kind));
     }
@@ -435,15 +440,14 @@ struct CheckoutScene {
 
   void draw_flights() const {
     draw_traffic(board, [this](const Message& message) -> std::optional<Flight> {
-      const Message* original = &message;
-      while (original && original->copy_of) original = model.record().find(original->copy_of);
+      const Message* original = original_of(&message);
       for (const Line& line : lines) {
         if (line.message != original || !message.is_in_flight()) continue;
         const Flight flight{route_of(line), label_of(line, 0), color_of(message.kind)};
         const std::optional<float> share = model.share_by_hand(message);
         if (!share) return flight;
         // A message that is next in line would cover the chips of the waiting one.
-        if (&message == waiting || (waiting && *share < 0.5f)) break;
+        if (original == original_of(waiting) || (waiting && *share < 0.5f)) break;
         // Where the rows are close, a delayed request rides above its wire to clear its retry.
         const Point lift{0, is_delayed(message) ? std::max(0.f, 3.1f * em - pitch) : 0};
         const Box envelope =

@@ -147,6 +147,14 @@ std::optional<Situation> progress_of(const Retries& shop) {
   return attempt.number > 1 ? Situation::retrying : first_attempt_at(attempt.operation);
 }
 
+std::string introduction(const Retries& shop) {
+  const std::string price = Retries::dollars(Retries::price);
+  if (shop.item() != Item::none) return fill(texts::ready_with_item, {{"price", price}});
+  const bool lacks_lock = shop.dedupe() != Dedupe::none && !shop.has_unique_key();
+  return joined(fill(texts::ready, {{"price", price}}),
+                lacks_lock ? texts::ready_without_lock : Text{});
+}
+
 std::string sentence_for(Situation situation, const Retries& shop) {
   switch (situation) {
     case Situation::double_charge:
@@ -212,7 +220,7 @@ std::string sentence_for(Situation situation, const Retries& shop) {
     case Situation::late_messages:
       return texts::late_messages;
     case Situation::opening:
-      return fill(texts::ready, {{"price", Retries::dollars(Retries::price)}});
+      return introduction(shop);
   }
   return {};
 }

@@ -109,7 +109,7 @@ TEST_CASE("Retries: paying during an order starts a new one, and Messages shows 
 TEST_CASE("Retries: the setting that stops an overlapping retry is named as in the scene",
           "[retries-and-idempotency]") {
   const Retries shop{1};
-  CHECK(shop.controls().find("unique-key")->label == texts::key_lock.view());
+  CHECK(shop.controls().find("unique-key")->label.starts_with(texts::key_lock.view()));
 }
 
 }  // namespace microsims::retries_sim

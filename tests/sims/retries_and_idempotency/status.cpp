@@ -29,6 +29,21 @@ TEST_CASE("Retries: a crash isn't blamed for a double charge that came before it
              HasSentence(key::found_key_lost));
 }
 
+TEST_CASE("Retries: a duplicate that waits can be delivered in the scene",
+          "[retries-and-idempotency]") {
+  play::Figure figure{"retries-and-idempotency", "?story=0&do=hold@0,duplicate=m1@1&at=9"};
+  const auto& shop = play::model_of<retries_sim::Retries>(figure.session());
+  REQUIRE(shop.waiting_message());
+  REQUIRE(shop.waiting_message()->copy_of != 0);
+  CHECK(figure.shows(key::deliver_short));
+}
+
+TEST_CASE("Retries: the opening explains the item and the key lock", "[retries-and-idempotency]") {
+  CHECK_THAT(after("item=in-stock"), HasSentence(key::ready_with_item));
+  CHECK_THAT(after("dedupe=key unique-key=false"), HasSentence(key::ready_without_lock));
+  CHECK_THAT(after("dedupe=key"), !HasSentence(key::ready_without_lock));
+}
+
 TEST_CASE("Retries: every move gets an answer", "[retries-and-idempotency]") {
   CHECK_THAT(after("deliver ..."), HasSentence(key::answer_request_arrived));
   CHECK_THAT(after("discard ..."), HasSentence(key::answer_request_lost));
