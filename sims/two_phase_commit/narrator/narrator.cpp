@@ -6,7 +6,6 @@
 #include <cstdlib>
 
 #include "stage/text/sentences.hpp"
-#include "stage/text/wording.hpp"
 #include "two_phase_commit/narrator/labels.hpp"
 
 namespace microsims::two_phase_commit_sim {
@@ -282,13 +281,6 @@ std::string next_control(const TwoPhaseCommit& bank) {
   return "begin";
 }
 
-bool is_too_long(const StatusLine& status) {
-  constexpr int most_characters = 140;
-  const std::string text = status.text();
-  const auto starts_character = [](unsigned char byte) { return (byte & 0xC0U) != 0x80U; };
-  return std::count_if(text.begin(), text.end(), starts_character) > most_characters;
-}
-
 // The hints go first. If several faults still compete for the line, the explanation goes too.
 enum class Detail { full, without_hints, brief };
 
@@ -315,16 +307,36 @@ StatusLine status_for(Situation situation, const TwoPhaseCommit& bank, Detail de
   return status;
 }
 
-// It measures the English, so that every language says the same things.
+// Whether the situation's sentence takes more than half of the status line.
+bool has_long_sentence(Situation situation, const TwoPhaseCommit& bank) {
+  switch (situation) {
+    case Situation::commit_lost:
+      return bank.money().missing == 0;
+    case Situation::money_lost:
+    case Situation::money_created:
+    case Situation::blocked_and_down:
+    case Situation::blocked_without_asking:
+    case Situation::blocked_after_asking:
+    case Situation::blocked:
+    case Situation::decision_forgotten:
+    case Situation::committed_after_asking:
+    case Situation::committed_after_waiting:
+    case Situation::opening:
+      return true;
+    default:
+      return false;
+  }
+}
+
+// A long sentence leaves room for one short remark, and any other for two. Counting them, rather than
+// characters, makes every language say the same things.
 Detail detail_that_fits(Situation situation, const TwoPhaseCommit& bank) {
-  const StringTable* language = set_string_table(nullptr);
-  const bool is_crowded =
-      !damage_news(situation, bank).empty() || (!bank.up(coordinator) && !answer(bank).empty());
-  Detail detail = Detail::full;
-  if (is_too_long(status_for(situation, bank, detail))) detail = Detail::without_hints;
-  if (is_crowded && is_too_long(status_for(situation, bank, detail))) detail = Detail::brief;
-  set_string_table(language);
-  return detail;
+  const int room = has_long_sentence(situation, bank) ? 1 : 2;
+  const bool has_damage = !damage_news(situation, bank).empty();
+  const bool must_say_down = !bank.up(coordinator) && situation != Situation::coordinator_down;
+  const int remarks = !answer(bank).empty() + has_damage + must_say_down;
+  if (remarks > room || (has_damage && room == 1)) return Detail::brief;
+  return remarks < room && bank.money().missing == 0 ? Detail::full : Detail::without_hints;
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
