@@ -25,7 +25,8 @@ struct TracksPlan {
   float clock_radius, person_height;
   Side chip_side;
   Placement person, clock_caption;  // by the clock
-  Placement decision;               // by the node
+  float caption_room;
+  Placement decision;  // by the node
   Point axis_tip;
   Text axis_title, loss;
 };
@@ -46,6 +47,7 @@ constexpr TracksPlan wide_tracks{.two_nodes = {.first = {850, 116}, .step = {0, 
                                  .chip_side = Side::right,
                                  .person = {.side = Side::left, .gap = 3.9f, .flush = Flush::end},
                                  .clock_caption = {.side = Side::below},
+                                 .caption_room = 170,
                                  .decision = {.side = Side::below, .gap = 0.6f},
                                  .axis_tip = {850, 520},
                                  .axis_title = texts::time_axis,
@@ -68,6 +70,7 @@ constexpr TracksPlan narrow_tracks{
     .chip_side = Side::below,
     .person = {.side = Side::left, .gap = 2.2f, .flush = Flush::end},
     .clock_caption = {.side = Side::below, .gap = 1.5f, .flush = Flush::end},
+    .caption_room = 116,
     .decision = {.side = Side::above, .gap = 0.25f},
     .axis_tip = {10, 340},
     .axis_title = texts::time_axis_short,
@@ -173,10 +176,18 @@ struct TracksScene {
       // The counter sums up the events that have scrolled off the track.
       std::string counter = model.stamp() == Stamp::lamport ? "0" : "[0,0,0]",
                   caption = texts::at_start;
+      bool has_scrolled = false;
       for (std::size_t i = 0; i < events.size(); ++i) {
         if (events[i].node != node || is_visible(i)) continue;
+        has_scrolled = true;
         counter = model.timestamp(i);
         caption = fill(texts::after_events, {{"count", events[i].vector.at(node)}});
+      }
+      // The last track names a vector's slots even after its events have scrolled off.
+      if (model.stamp() == Stamp::vector && (!has_scrolled || node + 1 == tracks)) {
+        const std::string slots =
+            phrase({"[", model.editor(0), ",", model.editor(1), ",", model.editor(2), "]"});
+        caption = board.fitting({slots, caption}, plan.caption_room);
       }
       draw_tag(board, clock.center(), counter, Color::down);
       draw_note(board, plan.clock_caption(clock), caption);

@@ -32,6 +32,7 @@ enum class Situation {
   proposing,
   adopting,
   // One value is chosen.
+  chosen_but_at_risk,
   chosen_after_backoff,
   chosen_by_adoption,
   chosen,
@@ -96,7 +97,24 @@ Situation situation_in_flight(const Paxos& model) {
   return self.value == self.wanted ? Situation::proposing : Situation::adopting;
 }
 
+// Turning the rule off changes nothing until the chosen value's rival finishes phase 1.
+bool will_ignore_choice(const Paxos& model, NodeId node) {
+  const protocol::Cluster& cluster = model.cluster();
+  const protocol::Proposer& self = cluster.proposer(node);
+  const bool is_before_phase_2 = self.phase == Phase::preparing || self.phase == Phase::rejected;
+  return is_before_phase_2 && cluster.options.adoption == protocol::Adoption::off &&
+         !cluster.chosen().empty() && !model.is_chosen(self.wanted);
+}
+
+// The proposer whose value isn't chosen.
+NodeId rival_of_choice(const Paxos& model) {
+  return model.is_chosen(ann) ? proposer_b : proposer_a;
+}
+
 Situation choice_situation(const Paxos& model) {
+  const NodeId rival = rival_of_choice(model);
+  if (will_ignore_choice(model, rival) && model.waiting_requests(rival) != 0)
+    return Situation::chosen_but_at_risk;
   if (model.seat().has_backed_off) return Situation::chosen_after_backoff;
   const Attempt& last = current_attempt(model);
   const bool has_adopted = last.has_adopted && last.fate == Attempt::Fate::chosen;
@@ -148,6 +166,14 @@ std::string about_ignoring(const Paxos& model) {
              : joined(news, about_choice(texts::news_is_chosen, model));
 }
 
+std::string about_rival(const Paxos& model) {
+  const NodeId rival = rival_of_choice(model);
+  return fill(texts::news_at_risk,
+              {{"value", Paxos::value_name(model.cluster().chosen().front())},
+               {"node", Paxos::name(rival)},
+               {"rival", Paxos::value_name(model.cluster().proposer(rival).wanted)}});
+}
+
 // A choice is final only while the rules hold.
 Text finality(const Paxos& model) {
   const bool is_final = model.cluster().options.adoption == protocol::Adoption::on &&
@@ -190,6 +216,8 @@ std::string sentence_for(Situation situation, const Paxos& model) {
       return about_proposer(texts::news_adopting, model);
     case Situation::choice_forgotten:
       return joined(about_choice(texts::news_erased, model), finality(model));
+    case Situation::chosen_but_at_risk:
+      return about_rival(model);
     case Situation::chosen_after_backoff:
       return joined(about_choice(texts::news_backed_off, model), finality(model));
     case Situation::chosen_by_adoption:
@@ -256,6 +284,8 @@ void add_next_step(Situation situation, const Paxos& model, StatusLine& status) 
     status.words = texts::advise_delivery.view();
     status.control = Paxos::deliver_control(proposer_a, acceptor_ids[0]);
     status.invitation = Command{status.control, {}};
+  } else if (situation == Situation::chosen_but_at_risk) {
+    status.words = texts::advise_delivery.view();
   } else if (const auto obstacle = obstacle_of(model)) {
     if (obstacle != situation) status.news = joined(status.news, sentence_for(*obstacle, model));
   } else if (situation == Situation::chosen &&
@@ -264,15 +294,9 @@ void add_next_step(Situation situation, const Paxos& model, StatusLine& status) 
   }
 }
 
-// Turning the rule off changes nothing until the chosen value's rival finishes phase 1.
-bool awaits_rivals_proposal(Situation situation, const Paxos& model) {
-  const bool is_before_phase_2 = situation == Situation::preparing ||
-                                 situation == Situation::preparing_again ||
-                                 situation == Situation::backing_off;
-  const protocol::Cluster& cluster = model.cluster();
-  return is_before_phase_2 && cluster.options.adoption == protocol::Adoption::off &&
-         !cluster.chosen().empty() &&
-         !model.is_chosen(cluster.proposer(trying_proposer(model)).wanted);
+bool is_about_phase_1(Situation situation) {
+  return situation == Situation::preparing || situation == Situation::preparing_again ||
+         situation == Situation::backing_off;
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
@@ -294,8 +318,9 @@ class PaxosNarrator final : public NarratorOf<Paxos, Situation> {
       status.news = joined(answer(model), status.news);
     } else if (!model.moving()) {
       add_next_step(situation, model, status);
-    } else if (awaits_rivals_proposal(situation, model)) {
-      status.words = texts::advise_phase_2.view();
+    } else if (is_about_phase_1(situation) && will_ignore_choice(model, trying_proposer(model))) {
+      const protocol::Value wanted = model.cluster().proposer(trying_proposer(model)).wanted;
+      status.words = fill(texts::advise_phase_2, {{"value", Paxos::value_name(wanted)}});
     }
     return {std::move(status)};
   }

@@ -1,5 +1,7 @@
 #include "consistency_levels/model/diagnosis.hpp"
 
+#include <algorithm>
+
 namespace microsims {
 namespace {
 
@@ -51,6 +53,17 @@ bool has_blind_reply(const ConsistencyLevels& model) {
 bool is_stalled(const ConsistencyLevels& model, const StoreCall& call) {
   return !call.answered() && call.service != Service::eventual && !model.is_served(call) &&
          (model.store().now() - call.sent_at > round_trip || !model.moving());
+}
+
+bool awaits_reply(const ConsistencyLevels& model, const StoreCall& call) {
+  const TunableStore& store = model.store();
+  const auto lacks = [&](std::uint32_t key) {
+    return std::any_of(store.calls().begin(), store.calls().end(), [&](const StoreCall& seen) {
+      return model.client_of(seen) == model.client_of(call) && seen.answered() && seen.key == key &&
+             store.is_newer(seen.write, store.latest(call.node, key));
+    });
+  };
+  return lacks(1) && !lacks(0) && !model.is_holding_reply(call.node);
 }
 
 Text seen_list_of(const ConsistencyLevels& model, NodeId client) {
@@ -106,7 +119,9 @@ Remark reason_in(const ConsistencyLevels& model) {
   if (calls.empty() && !model.record().messages().empty()) return {t::began_anew, 1};
   for (auto call = calls.rbegin(); call != calls.rend(); ++call) {
     if (!is_stalled(model, *call)) continue;
-    if (call->service != Service::strong) return {t::reason_catching_up, call->node};
+    if (call->service != Service::strong)
+      return {awaits_reply(model, *call) ? t::reason_awaits_reply : t::reason_catching_up,
+              call->node};
     if (model.cut() && call->node == 2) return {t::reason_no_majority, call->node, Tone::bad};
     return {t::reason_majority, call->node};
   }

@@ -13,6 +13,9 @@ struct Remark {
 
 /// The stamp on the phone of whoever read last.
 Remark verdict_on(const ConsistencyLevels& model);
+/// Whether a stalled call needs the reply, and no longer the post, to reach its node.
+bool awaits_reply(const ConsistencyLevels& model, const StoreCall& call);
+
 /// What a node is waiting for, or why it answered the latest read as it did.
 Remark reason_in(const ConsistencyLevels& model);
 /// What a client says about its feed, if it can tell that something is wrong.

@@ -198,7 +198,8 @@ StatusLine status_for(Situation situation, const ConsistencyLevels& model) {
     case Situation::waiting_for_node:
       return after_event(waiting(t::waits));
     case Situation::waiting_for_update:
-      return after_event(waiting(t::waits_for_update));
+      return after_event(waiting(awaits_reply(model, *model.waiting_call()) ? t::waits_for_reply
+                                                                            : t::waits_for_update));
     case Situation::waiting_for_majority:
       return after_event(waiting(t::waits_for_majority), cue_if_stopped);
     case Situation::asking_majority:

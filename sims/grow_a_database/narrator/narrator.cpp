@@ -39,6 +39,7 @@ enum class Situation {
   hint,
   over_budget,
   scans_remain,
+  cores_fall_short,
   target_missed,
 
   lone_quorum,
@@ -61,6 +62,11 @@ bool remedy_left_scans(const GrowADatabase& model) {
       model.load().shares[static_cast<std::size_t>(GrowADatabase::Work::search)];
   return is_tuning && is_in_use(model.setup(), model.remedy()) &&
          searches >= *std::max_element(model.load().shares.begin(), model.load().shares.end());
+}
+
+bool is_overloaded_despite_cores(const GrowADatabase& model) {
+  return model.has_tried_remedy() && model.remedy() == Remedy::machine &&
+         is_in_use(model.setup(), Remedy::machine) && model.load().busy() > 1;
 }
 
 bool has_chosen_lone_quorum(const GrowADatabase& model) {
@@ -95,6 +101,7 @@ Situation situation_while_measuring(const GrowADatabase& model) {
 
 Situation situation_off_target(const GrowADatabase& model) {
   if (is_only_over_budget(model)) return Situation::over_budget;
+  if (is_overloaded_despite_cores(model)) return Situation::cores_fall_short;
   return remedy_left_scans(model) ? Situation::scans_remain : Situation::target_missed;
 }
 
@@ -122,6 +129,16 @@ std::string two_sentences(std::string_view first, std::string_view second) {
 std::string budget_words(const GrowADatabase& model) {
   return fill(texts::budget_is, {{"cost", hourly_cost_text(model.present().gauges.cost_per_hour)},
                                  {"budget", hourly_cost_text(model.budget())}});
+}
+
+std::string contention_words(const GrowADatabase& model) {
+  const std::uint32_t cores = model.setup().cores;
+  const std::uint32_t half = cores / 2;
+  const double times = capacity(model.costs().cores, cores) / capacity(model.costs().cores, half);
+  return fill(texts::cores_contend, {{"share", percent_text(model.load().busy(), 0)},
+                                     {"cores", cores},
+                                     {"times", number_text(times, 2)},
+                                     {"half", half}});
 }
 
 std::string news_of(Situation situation, const GrowADatabase& model) {
@@ -176,6 +193,8 @@ std::string news_of(Situation situation, const GrowADatabase& model) {
       return two_sentences(
           model.verdict(),
           fill(texts::still_scans, {{"share", percent_text(model.load().busy(), 0)}}));
+    case Situation::cores_fall_short:
+      return two_sentences(model.verdict(), contention_words(model));
     case Situation::target_missed:
       return two_sentences(model.verdict(), headline(model).words);
 

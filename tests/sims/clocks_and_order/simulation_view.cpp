@@ -119,4 +119,13 @@ TEST_CASE("Clocks: the status line mentions each loss", "[clocks-and-order][at-r
   CHECK(lost > 0);
 }
 
+TEST_CASE("Clocks: a vector's slots have their editors' names", "[clocks-and-order]") {
+  const std::string slots =
+      phrase({"[", texts::editor_1, ",", texts::editor_2, ",", texts::editor_3, "]"});
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    CHECK(play::Figure("clocks-and-order", "?story=0&stamp=vector", size).shows(slots));
+    CHECK_FALSE(play::Figure("clocks-and-order", "?story=0&stamp=lamport", size).shows(slots));
+  }
+}
+
 }  // namespace microsims::clocks_by_hand

@@ -26,6 +26,21 @@ void change_and_settle(play::Figure& figure, std::string_view setting) {
 
 }  // namespace
 
+TEST_CASE("Consistency Levels: a blocked read names the write that it waits for",
+          "[consistency-levels]") {
+  play::Figure figure{"consistency-levels", "?story=0&level=session"};
+  for (const char* move : {"post", "deliver-1-2", "read-b-2", "reply", "read-b-3"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  CHECK(figure.shows(texts::reason_catching_up));
+  CHECK_THAT(figure.said(), HasSentence(texts::waits_for_update));
+  figure.use("deliver-1-3");
+  figure.settle();
+  CHECK(figure.shows(texts::reason_awaits_reply));
+  CHECK_THAT(figure.said(), HasSentence(texts::waits_for_reply));
+}
+
 TEST_CASE("Consistency Levels: the three things to try work in order", "[consistency-levels]") {
   play::Figure figure{"consistency-levels"};
   make_moves(figure, {"post", "reload-0", "read-a-3"});

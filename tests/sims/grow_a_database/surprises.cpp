@@ -20,6 +20,13 @@ std::string after(std::string_view script) {
 
 }  // namespace
 
+TEST_CASE("Grow a Database: it says why twice the cores don't halve the load",
+          "[grow-a-database]") {
+  // By the Universal Scalability Law, 8 cores do the work of 7.00, and 4 that of 3.77.
+  CHECK_THAT(after("by-itself=false grow ... grow ... grow ... add-cores ..."),
+             HasSentence(key::cores_contend, {{"cores", 8}, {"times", "1.86"}, {"half", 4}}));
+}
+
 TEST_CASE("Grow a Database: a loss, a failover or a repair is in the status line",
           "[grow-a-database]") {
   constexpr const char* moves[] = {

@@ -127,6 +127,20 @@ TEST_CASE("Paxos: with the rule off during phase 1, the status line says what to
   CHECK_THAT(after("adopt=false propose-a ... propose-a"), !HasSentence(key::advise_phase_2));
 }
 
+TEST_CASE("Paxos: turning the rule off says at once what the waiting rival will propose",
+          "[paxos]") {
+  play::Figure figure{"paxos"};
+  for (const char* move : {"propose-a", "propose-a", "deliver-b1"}) {
+    figure.use(move);
+    figure.settle();
+  }
+  CHECK_THAT(figure.said(), !HasSentence(key::news_at_risk));
+  figure.change("adopt=false");
+  figure.settle();
+  CHECK_THAT(figure.said(), HasSentence(key::news_at_risk, {{"rival", key::ben}}));
+  CHECK(figure.said().size() <= 140);
+}
+
 TEST_CASE("Paxos: a rejection and its retry fit the status line", "[paxos]") {
   const std::string said = after("deliver-b3 ... deliver-a3 ...");
   CHECK_THAT(said, HasSentence(key::duel_retried));
