@@ -69,12 +69,6 @@ class HoldingModelOf : public ProtocolModelOf<M, Protocol> {
       }
     });
   }
-  /// Loses the messages that are waiting to leave a lane. Call it inside act().
-  void drop_held_from(int from) {
-    for (const Held& held : held_) {
-      if (held.from == from && held.is_waiting()) cluster().drop(id_of(held.number));
-    }
-  }
 
   /// Whether the clock has stopped for a delivery.
   bool waits_for_delivery() const {
