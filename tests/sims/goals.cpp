@@ -63,7 +63,8 @@ TEST_CASE("A figure opens in free play, and offers its first goal", "[all-sims][
     if (!sim->is_specified) continue;
     CHECK_FALSE(card.started);
     CHECK(card.next == 0U);
-    CHECK(Presenter{*play::open(*sim, "?only=first")}.goals().goals.empty());
+    REQUIRE_FALSE(session->offer_only("first"));
+    CHECK(Presenter{*session}.goals().goals.empty());
   }
 }
 
