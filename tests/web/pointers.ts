@@ -19,8 +19,13 @@ export const INTERRUPTIONS = {
 export type Interruption = (typeof INTERRUPTIONS)[Device][number];
 
 const MOVES_PER_LEG = 4;
+const FRAME_MS = 16;
 
 export const moved = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy });
+
+/** A straight path for Pointer.flick(). */
+export const line = (start: Point, dx: number, dy: number, steps = 4): Point[] =>
+  Array.from({ length: steps + 1 }, (_, i) => moved(start, (dx * i) / steps, (dy * i) / steps));
 
 export async function centerOf(element: Locator): Promise<Point> {
   const { x, y, width, height } = (await element.boundingBox())!;
@@ -69,6 +74,39 @@ export class Pointer {
     await this.release();
   }
 
+  /**
+   * Moves a finger through the points, one per frame, after resting on the first. The events carry their own times, so
+   * they don't depend on the machine's speed. A scroll goes on after the finger has lifted.
+   */
+  async flick([start, ...path]: Point[], restMs = 0): Promise<void> {
+    let time = Date.now() - restMs - path.length * FRAME_MS;
+    await this.sendTouch('touchStart', [start!], time);
+    time += restMs;
+    for (const point of path) await this.sendTouch('touchMove', [point], (time += FRAME_MS));
+    await this.sendTouch('touchEnd', [], time);
+  }
+
+  /** Taps the same point twice, as quickly as a person does. */
+  async doubleTap(at: Point): Promise<void> {
+    const start = Date.now() - 300;
+    for (const [i, time] of [start, start + 200].entries()) {
+      if (this.device === 'finger') {
+        await Promise.all([this.sendTouch('touchStart', [at], time), this.sendTouch('touchEnd', [], time + 60)]);
+      } else {
+        const click = { ...at, button: 'left', clickCount: i + 1, timestamp: time / 1000 } as const;
+        for (const type of ['mousePressed', 'mouseReleased'] as const) await this.client.send('Input.dispatchMouseEvent', { type, ...click });
+      }
+    }
+  }
+
+  /** Puts a finger on each point, and moves them apart sideways. The first point is the left one. */
+  async spread(left: Point, right: Point): Promise<void> {
+    await this.sendTouch('touchStart', [left]);
+    await this.sendTouch('touchStart', [left, right]);
+    for (const gap of [12, 24, 36, 48]) await this.sendTouch('touchMove', [moved(left, -gap, 0), moved(right, gap, 0)]);
+    await this.sendTouch('touchEnd', []);
+  }
+
   async interrupt(how: Interruption): Promise<void> {
     if (how === 'Escape') return this.page.keyboard.press('Escape');
     if (how === 'a second finger') return this.sendTouch('touchStart', [this.at, { x: 5, y: 5 }]);
@@ -88,8 +126,9 @@ export class Pointer {
     await this.page.waitForFunction((scale) => Math.abs(visualViewport!.scale - scale) < 0.01, scale);
   }
 
-  private async sendTouch(type: 'touchStart' | 'touchMove' | 'touchEnd' | 'touchCancel', points: Point[]): Promise<void> {
-    await this.client.send('Input.dispatchTouchEvent', { type, touchPoints: points.map((point, id) => ({ ...point, id })) });
+  private async sendTouch(type: 'touchStart' | 'touchMove' | 'touchEnd' | 'touchCancel', points: Point[], time = Date.now()): Promise<void> {
+    const touchPoints = points.map((point, id) => ({ ...point, id }));
+    await this.client.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: time / 1000 });
   }
 
   private async sendMouse(type: 'mousePressed' | 'mouseMoved' | 'mouseReleased', button: 'none' | 'left' | 'right', buttons: number): Promise<void> {

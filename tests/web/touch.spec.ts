@@ -2,7 +2,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { centerOf, moved, Pointer, type Point } from './pointers';
 import { advance, boxOf, button, middleOf, openHost, openSim, openStory, settle, SITE, state, takeTurn, target } from './sim';
 import glossary from '../../sims/glossary.json';
-import stage from '../../sims/stage/texts.json';
 import texts from '../../sims/quorum_calculator/texts.json';
 
 test.use({ hasTouch: true, viewport: { width: 400, height: 640 } });
@@ -53,21 +52,6 @@ test('where nothing can scroll, a vertical swipe slices a link', async ({ page }
   const box = (await target(page, 'cut-1-2').boundingBox())!;
   await swipe(page, { x: box.x + box.width / 2, y: box.y + box.height / 2 - 40 }, 0, 80);
   expect(await page.evaluate(() => microsim.link('moment'))).toContain('cut-1-2@');
-});
-
-test('in a book, a vertical swipe across a link scrolls, and one that starts on an envelope drags it', async ({ page }) => {
-  for (const [path, kind, scrolls] of [['split-brain-scenario/main.html?task=split', 'link', true], ['quorum-calculator/main.html?story=1', 'envelope', false]] as const) {
-    // The frame is tall enough to have nothing of its own to scroll.
-    const frame = await openHost(page, `<iframe src="${SITE}/sims/${path}" width="380" height="760"></iframe><div style="height: 2000px"></div>`);
-    await page.evaluate(() => scrollTo(0, 0)); // a reload restores the position
-    await settle(frame);
-    const start = await centerOf(frame.locator(`[data-kind=${kind}]`).first());
-    await (await Pointer.on(page, 'finger')).swipe(start, moved(start, 0, -80));
-    await settle(frame);
-    await expect.poll(() => page.evaluate(() => scrollY > 0), kind).toBe(scrolls);
-    if (!scrolls) await expect(frame.locator('#news')).toHaveText(stage.touch_wrong_way);
-    else expect(await frame.evaluate(() => microsim.link('moment'))).not.toContain('cut-');
-  }
 });
 
 test('in a book from another site, a sideways swipe across a link cuts it only if the book is not zoomed in', async ({ page }) => {

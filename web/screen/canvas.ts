@@ -2,23 +2,28 @@
 // the mouse, taps, drags and strokes.
 
 import { PointerPhase } from '../module/engine';
-import { classifyGesture, isPanning, isZoomedIn, watchZoom } from './gesture';
+import { classifyGesture, hasPickedUp, isPanning, leansSideways, watchZoom } from './gesture';
 
 const RIGHT_BUTTON = 2;
-const DRAGGABLE = '[data-kind=drag], [data-kind=envelope]';
+
+interface Gesture {
+  start: PointerEvent;
+  latest: PointerEvent;
+  /** 'undecided' while it could still scroll, 'lifted' while it waits for its click, and 'void' once it is canceled. */
+  state: 'undecided' | 'pressed' | 'lifted' | 'void';
+}
 
 /**
  * Sends pointer events to the module. A finger or pen that moves sideways drags, like a mouse. One that moves vertically
- * scrolls the page (touch-action: pan-y) and never presses anything, unless it is on a draggable object or there is
- * nothing to scroll. On a page that is zoomed in, every swipe pans.
+ * scrolls the page (touch-action: pan-y) and never presses anything, unless it has rested on a draggable object or there
+ * is nothing to scroll. On a page that is zoomed in, every swipe pans.
  */
 export function forwardPointerEvents(
   canvas: HTMLCanvasElement,
   send: (phase: PointerPhase, x: number, y: number) => void,
 ): void {
   const parent = canvas.parentElement!;
-  /** The pointer that is down. It is 'undecided' while it could still scroll, and 'void' once it is canceled. */
-  let gesture: { start: PointerEvent; state: 'undecided' | 'pressed' | 'void' } | undefined;
+  let gesture: Gesture | undefined;
   let blocksContextMenu = false;
   const sendAt = (phase: PointerPhase, { clientX, clientY }: PointerEvent) => {
     const { left, top } = canvas.getBoundingClientRect();
@@ -41,6 +46,15 @@ export function forwardPointerEvents(
     canvas.classList.remove('pressed');
     gesture.state = 'void';
   };
+  const release = () => {
+    send(PointerPhase.released, 0, 0);
+    canvas.classList.remove('pressed');
+    gesture = undefined;
+  };
+  const movesFreely = ({ start, latest }: Gesture) =>
+    start.pointerType === 'mouse' || parent.matches('.unscrolled') || hasPickedUp(start, latest);
+  // The page is zoomed in, or too narrow for the board (layout.css).
+  const pansSideways = () => getComputedStyle(gesture!.start.target as Element).touchAction === 'manipulation';
   const isGesture = (event: PointerEvent) => event.pointerId === gesture?.start.pointerId;
   // The buttons over the scene's targets (controls/scene/targets.ts) count as part of the canvas.
   const isPartOfCanvas = (target: EventTarget | null) =>
@@ -51,6 +65,7 @@ export function forwardPointerEvents(
 
   on('pointerdown', (event) => {
     blocksContextMenu = false;
+    if (gesture?.state === 'lifted') gesture = undefined;
     if (gesture && gesture.state !== 'void' && !isGesture(event)) return cancel();
     if (!event.isPrimary) return;
     cancel();
@@ -61,37 +76,55 @@ export function forwardPointerEvents(
       return;
     }
     if (event.button !== 0) return send(PointerPhase.canceled, 0, 0);
-    gesture = { start: event, state: 'undecided' };
-    const canScroll = event.pointerType === 'touch' || event.pointerType === 'pen';
-    if (!canScroll || ((event.target as Element).matches(DRAGGABLE) && !isZoomedIn())) beginDrag();
+    gesture = { start: event, latest: event, state: 'undecided' };
+  });
+  // input/repeats.ts stops this event and the click if they are the second half of a double click.
+  parent.addEventListener('mousedown', () => {
+    if (gesture?.state === 'undecided' && gesture.start.pointerType === 'mouse') beginDrag();
   });
   on('pointermove', (event) => {
-    if (!gesture) return void (event.isPrimary && isPartOfCanvas(event.target) && sendAt(PointerPhase.moved, event));
+    if (!gesture || gesture.state === 'lifted') {
+      if (event.isPrimary && isPartOfCanvas(event.target)) sendAt(PointerPhase.moved, event);
+      return;
+    }
     if (!isGesture(event)) return;
+    gesture.latest = event;
     // A second button doesn't fire pointerdown, and a release outside the window may fire nothing.
     if (event.buttons & RIGHT_BUTTON) blocksContextMenu = true;
     if (event.buttons !== 1 || isPanning(gesture.start, event)) cancel();
     if (!event.buttons) gesture = undefined;
     if (gesture?.state === 'undecided') {
       const swipe = classifyGesture(gesture.start, event);
-      if (swipe === 'scroll' && !parent.matches('.unscrolled')) cancel();
+      if (swipe === 'scroll' && !movesFreely(gesture)) cancel();
       else if (swipe) beginDrag();
     }
     if (gesture?.state === 'pressed') sendAt(PointerPhase.moved, event);
   });
+  // WebKit takes over a sideways swipe as soon as it drifts up or down (w3c/pointerevents#303), unless the page has
+  // refused to scroll from the swipe's first pixels on. No touch-action can say that a finger has picked something up.
+  const keepFromScrolling = (event: TouchEvent) => {
+    if (event.touches.length > 1) cancel();
+    if (!gesture || gesture.state === 'void' || !event.cancelable || pansSideways()) return;
+    const { start, latest, state } = gesture;
+    if (state === 'pressed' || leansSideways(start, latest) || hasPickedUp(start, latest)) event.preventDefault();
+  };
+  parent.addEventListener('touchmove', keepFromScrolling, { passive: false });
   on('pointerup', (event) => {
-    if (!isGesture(event)) return;
-    const isTap = !classifyGesture(gesture!.start, event);
-    if (gesture!.state === 'undecided' && isTap) press();
-    if (gesture!.state === 'pressed') {
-      send(PointerPhase.released, 0, 0);
+    if (!gesture || !isGesture(event)) return;
+    const isTap = !classifyGesture(gesture.start, event);
+    if (gesture.state === 'pressed') {
+      release();
       // A finger that has lifted isn't hovering over the end of its swipe.
       if (event.pointerType === 'touch' && !isTap) send(PointerPhase.left, 0, 0);
-    }
-    canvas.classList.remove('pressed');
-    gesture = undefined;
+    } else if (gesture.state === 'undecided' && isTap) gesture.state = 'lifted';
+    else gesture = undefined;
   });
-  // For any pointer, because input/repeats.ts sends this without an id.
+  // Only the browser knows whether a touch has stopped a scroll, and then it sends no click. A key's click has no detail.
+  parent.addEventListener('click', ({ detail }) => {
+    if (gesture?.state !== 'lifted' || !detail) return;
+    press();
+    release();
+  });
   on('pointercancel', () => {
     cancel();
     gesture = undefined;

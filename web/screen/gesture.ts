@@ -2,13 +2,28 @@
 
 /** How far a finger can move, in CSS pixels, and still count as a tap. */
 const TAP_TOLERANCE = 10;
+/** How far a finger has to move before its direction means anything. */
+const JITTER = 3;
+/** How long a finger has to rest on an object to pick it up. One that scrolls is on its way sooner. */
+const PICK_UP_MS = 200;
 const MAX_PHONE_WIDTH = 500;
+const DRAGGABLE = '[data-kind=drag], [data-kind=envelope]';
 
 /** What a finger that touched down at `start` is doing now. Undefined while it could still be a tap. */
 export function classifyGesture(start: PointerEvent, now: PointerEvent): 'drag' | 'scroll' | undefined {
   const [dx, dy] = [Math.abs(now.clientX - start.clientX), Math.abs(now.clientY - start.clientY)];
   if (Math.max(dx, dy) < TAP_TOLERANCE) return undefined;
   return dx > dy ? 'drag' : 'scroll';
+}
+
+/** Whether a finger has set out sideways, even if it could still be a tap. */
+export function leansSideways(start: PointerEvent, now: PointerEvent): boolean {
+  return Math.abs(now.clientX - start.clientX) > Math.max(JITTER, Math.abs(now.clientY - start.clientY));
+}
+
+/** Whether a finger has been on a draggable object for long enough to take it in any direction. */
+export function hasPickedUp(start: PointerEvent, now: PointerEvent): boolean {
+  return (start.target as Element).matches(DRAGGABLE) && now.timeStamp - start.timeStamp >= PICK_UP_MS;
 }
 
 /** The viewport that a pinch zooms. It belongs to the outermost page, which a frame from another origin can't see. */
@@ -21,7 +36,7 @@ function pinchedViewport(): VisualViewport | null {
 }
 
 /** Whether the user has pinched to zoom in, so that a swipe is meant to pan. */
-export const isZoomedIn = (): boolean => (pinchedViewport()?.scale ?? 1) > 1.05;
+const isZoomedIn = (): boolean => (pinchedViewport()?.scale ?? 1) > 1.05;
 
 /**
  * Whether a swipe is meant to pan a page that is zoomed in. A frame from another origin can only tell from the finger

@@ -1,5 +1,7 @@
 // What the page's popovers share. Most of them are part of the page where there is room, and open from a button elsewhere.
 
+import { embedded } from '../../common/host-page';
+
 /** Makes a popover open just above an edge of `anchor`, at its end. popups.css reads --bottom. */
 export function openAbove(popover: HTMLElement, anchor: HTMLElement, edge: 'top' | 'bottom' = 'top'): void {
   const place = () => {
@@ -29,4 +31,21 @@ export function closePopoversOnOutsideTap(): void {
     for (const popover of document.querySelectorAll<HTMLElement>(':popover-open:not(.tip)'))
       if (pointerType === 'touch' && popover !== opener && !popover.contains(target as Node)) close(popover);
   });
+}
+
+/** A browser closes a popover on a click elsewhere in its frame, but not on one in the page around the frame. */
+export function closeMenusOnClickInHost(): void {
+  if (!embedded) return;
+  const closeMenus = () => {
+    // Settings is a panel, which a reader may keep open while following the book's instructions.
+    for (const menu of document.querySelectorAll<HTMLElement>(':popover-open:not(.tip, #settings)')) {
+      // Closing a menu that has the focus would pull the focus back into the frame.
+      if (menu.contains(document.activeElement)) (document.activeElement as HTMLElement).blur();
+      close(menu);
+    }
+  };
+  addEventListener('blur', closeMenus);
+  // On iOS, a tap on plain text doesn't move the focus. Only a host with our origin lets us listen for it.
+  const listenToHost = () => frameElement?.ownerDocument.addEventListener('pointerup', closeMenus, { once: true });
+  addEventListener('toggle', listenToHost, true);
 }

@@ -122,7 +122,7 @@ export class Targets {
       button.toggleAttribute('data-answers', !!prompts[target.control] && !target.isRefused);
       const [, , width = 0, height = 0] = target.rect;
       button.className = Math.abs(width - height) < 2 ? 'round' : '';
-      // The sim decides which target the pointer is on. The top element decides only whether a swipe can scroll.
+      // The sim decides which target the pointer is on. The top element decides only whether a finger can pick it up.
       button.style.zIndex = `${LAYERS[target.kind] * targets.length - i}`;
     });
     this.arrange();

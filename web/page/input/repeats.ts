@@ -1,9 +1,21 @@
-// Ignores the rest of a double click or a held Enter key if it lands on a different control. That happens when the
-// first press swaps the controls: a guide's Next button becomes an answer, or closing a notice uncovers the scene.
+// Ignores the rest of a double click, a double tap or a held Enter key if it would make a move that nobody meant. The
+// first press may swap the controls: a guide's Next button becomes an answer, or closing a notice uncovers the scene. Or
+// the second press may undo the first, by healing the link that it cut.
 
 const CONTROL_SELECTOR = 'button, a, summary, input, select, canvas, dialog';
+/** A double tap counts once on these. People press the other buttons, and the scene's steppers, quickly on purpose. */
+const ACTS_ONCE = `canvas, [data-target]:not([data-target$='+'], [data-target$='-']), label:has([type=checkbox])`;
+/** The two halves of a double tap are at most this far apart. */
+const DOUBLE_TAP = { ms: 400, pixels: 24 };
+
+function isDoubleTap(first: MouseEvent, second: MouseEvent): boolean {
+  const distance = Math.hypot(second.clientX - first.clientX, second.clientY - first.clientY);
+  return second.timeStamp - first.timeStamp < DOUBLE_TAP.ms && distance < DOUBLE_TAP.pixels;
+}
 
 export function ignoreStrayRepeats(): void {
+  let isFinger = false;
+  let lastAccepted: MouseEvent | undefined;
   let firstClickedControl: Element | null = null;
   let isStray = false;
   let firstKeyTarget: EventTarget | null = null;
@@ -14,18 +26,24 @@ export function ignoreStrayRepeats(): void {
   const onMouseDown = (event: MouseEvent) => {
     const target = event.target as Element;
     const control = target.closest?.('label') ?? target.closest?.(CONTROL_SELECTOR);
-    if (event.detail <= 1) firstClickedControl = control;
-    isStray = !!control && control !== firstClickedControl;
-    if (!isStray) return;
-    ignore(event);
-    // A canvas listens to pointer events, which fire before `mousedown`, so cancel the press that it has already seen.
-    target.dispatchEvent(new PointerEvent('pointercancel', { isPrimary: true }));
+    const isQuick = !!lastAccepted && isDoubleTap(lastAccepted, event);
+    // Browsers count a finger's taps badly: iOS never does, and Android includes taps on neighboring targets.
+    const isRepeat = isFinger ? isQuick : event.detail > 1;
+    if (!isRepeat) firstClickedControl = control;
+    isStray = !!control && isRepeat && (control !== firstClickedControl || (isQuick && control.matches(ACTS_ONCE)));
+    if (isStray) ignore(event);
+    else lastAccepted = event;
+  };
+  const onClick = (event: MouseEvent) => {
+    if (isStray && event.detail > 0) ignore(event);
+    isStray = false;
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (!event.repeat) firstKeyTarget = event.target;
     else if (event.key === 'Enter' && event.target !== firstKeyTarget) ignore(event);
   };
+  addEventListener('pointerdown', ({ pointerType }) => (isFinger = pointerType === 'touch'), true);
   addEventListener('mousedown', onMouseDown, true);
-  addEventListener('click', (event) => isStray && event.detail > 1 && ignore(event), true);
+  addEventListener('click', onClick, true);
   addEventListener('keydown', onKeyDown, true);
 }

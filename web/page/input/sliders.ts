@@ -35,6 +35,8 @@ export function guardSliders(): void {
     } else if (start.isPrimary) held = undefined;
     else markAsScroll(); // a second finger starts a pinch
   });
+  // A touch that stops a scroll can't be canceled. Any other can, as long as its listener isn't passive.
+  addEventListener('touchstart', ({ cancelable }) => cancelable || markAsScroll(), { capture: true, passive: false });
   on('input', (event) => {
     if (event.target !== held?.slider) return;
     event.stopImmediatePropagation();
