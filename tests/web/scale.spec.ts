@@ -54,31 +54,52 @@ test('a sim alone in a large window fills it, including text and controls', asyn
   }
 });
 
-for (const [width, height] of [[1920, 1080], [1366, 700]] as const) {
-  test(`at ${width} px, the browser's zoom enlarges a figure's text and scene, also after a reload`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
+/**
+ * To a page, zooming is a smaller window with a higher pixel ratio. Chromium keeps the sizes of the screen and the outer
+ * window, and Firefox divides them too.
+ */
+async function emulateZoom(page: Page, browser: 'Chromium' | 'Firefox', width: number, height: number) {
+  await page.setViewportSize({ width, height });
+  await page.addInitScript(([width, height, dividesAll]) => {
+    const size = (pixels: number) => ({ get: () => Math.round(pixels / (dividesAll ? devicePixelRatio : 1)) });
+    Object.defineProperties(window, { outerWidth: size(width), outerHeight: size(height + 90) });
+    Object.defineProperty(screen, 'width', size(width));
+  }, [width, height, browser === 'Firefox'] as const);
+  const client = await page.context().newCDPSession(page);
+  return async (zoom: number) => {
+    const size = { width: Math.round(width / zoom), height: Math.round(height / zoom) };
+    await client.send('Emulation.setDeviceMetricsOverride', { ...size, deviceScaleFactor: zoom, mobile: false });
+    await settle(page);
+  };
+}
+
+const inDevicePixels = (page: Page) =>
+  page.evaluate(() => ({
+    text: devicePixelRatio * parseFloat(getComputedStyle(document.documentElement).fontSize),
+    sceneWidth: devicePixelRatio * document.querySelector('#canvas')!.clientWidth,
+    sceneHeight: devicePixelRatio * document.querySelector('#canvas')!.clientHeight,
+  }));
+
+for (const [browser, width, height] of [['Chromium', 1920, 1080], ['Firefox', 1920, 1080], ['Chromium', 1366, 700]] as const) {
+  test(`at ${width} px, ${browser}'s zoom enlarges a figure's text and scene, and a reload keeps it`, async ({ page }) => {
+    const zoomTo = await emulateZoom(page, browser, width, height);
     await openSim(page);
-    const inDevicePixels = () =>
-      page.evaluate(() => ({
-        text: devicePixelRatio * parseFloat(getComputedStyle(document.querySelector('.controls button')!).fontSize),
-        scene: devicePixelRatio * document.querySelector('#canvas')!.clientWidth,
-      }));
-    const before = await inDevicePixels();
-    const expectEnlarged = async () => {
-      await settle(page);
-      const { text, scene } = await inDevicePixels();
-      expect(text / before.text).toBeCloseTo(1.25);
-      expect(scene / before.scene).toBeGreaterThan(1.05);
-      await expect(page.locator('.controls')).toBeInViewport({ ratio: 0.99 });
-    };
-    // To a page, zooming is a smaller window with a higher pixel ratio, whose outer size stays the same.
-    const zoomed = { width: Math.round(width / 1.25), height: height / 1.25, deviceScaleFactor: 1.25, mobile: false };
-    const client = await page.context().newCDPSession(page);
-    await client.send('Emulation.setDeviceMetricsOverride', zoomed);
-    await expectEnlarged();
-    await page.addInitScript((outer) => void Object.assign(window, outer), { outerWidth: width, outerHeight: height + 90 });
-    await openSim(page);
-    await expectEnlarged();
+    const before = await inDevicePixels(page);
+    await zoomTo(1.25);
+    expect((await inDevicePixels(page)).sceneWidth / before.sceneWidth).toBeGreaterThan(1.05);
+    await expect(page.locator('.controls')).toBeInViewport({ ratio: 0.99 });
+
+    await zoomTo(1.5);
+    const { sceneWidth, sceneHeight } = await inDevicePixels(page);
+    expect(Math.min(sceneWidth / before.sceneWidth, sceneHeight / before.sceneHeight)).toBeGreaterThan(1.1);
+
+    for (const zoom of [1.5, 0.8]) {
+      await zoomTo(zoom);
+      const zoomed = await inDevicePixels(page);
+      expect(zoomed.text / before.text).toBeCloseTo(zoom);
+      await openSim(page);
+      expect(await inDevicePixels(page), `reloaded at ${zoom}`).toEqual(zoomed);
+    }
   });
 }
 

@@ -2,12 +2,12 @@
 // a lecture hall. So does an iframe in full screen. In any other, the scale comes from the URL.
 
 import { embedded } from '../common/host-page';
+import { browserZoom } from './zoom';
 
 export const MAX_SCALE = 2;
 const BASE_WINDOW = { width: 1360, height: 680 }; // a larger window scales the page up
 const MIN_WIDTH = 320; // the minimum page width, before scaling
-const LEAST_ZOOM = 1.08; // a window's borders account for less
-const ROUNDING_ERROR = 8; // in device pixels, when a size is converted from whole CSS pixels
+const WIDE_LAYOUT = { width: 960, height: 560 }; // the smallest window that has the words beside the scene (layout.css)
 // Round the scale down to a multiple of 1/8, because each new scale has to rasterize the glyphs again.
 const STEPS_PER_UNIT = 8;
 /** The wide board and the narrow one, with their smallest text at 12 px. */
@@ -21,21 +21,9 @@ export function parseScale(text: string): number | undefined {
   return scale >= 1 && scale <= MAX_SCALE ? scale : undefined;
 }
 
-/** The window's size in device pixels, which zooming doesn't change, and in CSS pixels without zoom. */
-let measured = { pixels: [0, 0], width: 0, height: 0 };
-
 /** Zooming makes the window seem smaller. Scaling down to fit that would undo the zoom. */
-function unzoomedWindow(): typeof measured {
-  const pixels = [innerWidth * devicePixelRatio, innerHeight * devicePixelRatio];
-  if (pixels.every((length, i) => Math.abs(length - measured.pixels[i]!) <= ROUNDING_ERROR)) return measured;
-  // Except in Firefox, the outer size ignores the zoom. Toolbars add to only one of its sides.
-  const ratio = Math.min(outerWidth / innerWidth, outerHeight / innerHeight);
-  const zoom = ratio > LEAST_ZOOM ? ratio : 1;
-  return (measured = { pixels, width: innerWidth * zoom, height: innerHeight * zoom });
-}
-
-function scaleToFill(): number {
-  const { width, height } = unzoomedWindow();
+function scaleToFill(zoom: number): number {
+  const [width, height] = [Math.round(innerWidth * zoom), Math.round(innerHeight * zoom)];
   // On a 4:3 projector, the story column would leave too little for the scene. This scale gives it a frame's layout.
   if (width === 1024 && height > 700 && height < 800) return 1.25;
   return Math.min(width / BASE_WINDOW.width, height / BASE_WINDOW.height);
@@ -69,11 +57,19 @@ export function applyScale(urlScale: number): number {
   // The browser's text size setting, without our own zoom. The font size is rounded, so the quotient has to be too.
   const zoom = Number(root.style.getPropertyValue('--zoom')) || 1;
   const textScale = Math.round((parseFloat(getComputedStyle(root).fontSize) / zoom) * 100) / 1600;
-  const windowScale = embedded && !document.fullscreenElement ? 1 : scaleToFill();
+  const fillsWindow = !embedded || !!document.fullscreenElement;
+  const windowZoom = fillsWindow ? browserZoom() : 1;
+  const windowScale = fillsWindow ? scaleToFill(windowZoom) : 1;
   const fittingScale = Math.min(Math.max(windowScale, textScale), innerWidth / MIN_WIDTH, MAX_SCALE);
   const scale = urlScale || Math.max(1, Math.floor(fittingScale * STEPS_PER_UNIT) / STEPS_PER_UNIT);
+  // Once zooming has pushed the words under the scene, they would take its room. So the page keeps its height, and scrolls.
+  const isWide = innerWidth >= WIDE_LAYOUT.width * scale && innerHeight >= WIDE_LAYOUT.height * scale;
+  const factors = {
+    '--scale': scale,
+    '--zoom': Math.max(1, scale / textScale),
+    '--windows-high': isWide ? 1 : Math.max(1, windowZoom),
+  };
   // Changing a custom property of the root restyles the whole page, so leave it unset at 1.
-  for (const [name, value] of Object.entries({ '--scale': scale, '--zoom': Math.max(1, scale / textScale) }))
-    root.style.setProperty(name, value === 1 ? '' : `${value}`);
+  for (const [name, value] of Object.entries(factors)) root.style.setProperty(name, value === 1 ? '' : `${value}`);
   return scale;
 }

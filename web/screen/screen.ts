@@ -18,9 +18,16 @@ export type Renderer = (typeof RENDERERS)[number];
 
 /** The smallest height that every scene can be laid out in. In a shorter canvas, the scene is scaled down. */
 const MIN_SCENE_HEIGHT = 220;
+const OUTER_SIZE_DELAY_MS = 250;
 
 // Keep the canvas in main memory. The module renders in software, so uploading each frame to the GPU only costs time.
 const contextOf = (canvas: HTMLCanvasElement) => canvas.getContext('2d', { alpha: false, willReadFrequently: true });
+
+/** Whether a swipe may have something to scroll. A frame can't tell about the page around it. */
+function canScroll(): boolean {
+  if (embedded && !document.fullscreenElement) return true;
+  return [requireElement('.page'), document.documentElement].some((each) => each.scrollHeight > each.clientHeight);
+}
 
 interface PaneCanvas {
   canvas: HTMLCanvasElement;
@@ -71,6 +78,12 @@ export class Screen implements Surface {
     };
     resized();
     addEventListener('resize', resized);
+    // The window's outer size, which gives away the zoom, can change a moment after its inner size.
+    let recheck = 0;
+    addEventListener('resize', () => {
+      clearTimeout(recheck);
+      recheck = window.setTimeout(() => applyScale(this.urlScale) === this.scale || resized(), OUTER_SIZE_DELAY_MS);
+    });
     watchPixelRatio(resized);
     this.resolution.redraw = () => engine.resized();
     this.add(Pane.scene, requireElement('#canvas'));
@@ -84,10 +97,7 @@ export class Screen implements Surface {
       const zoom = (canvas as { currentCSSZoom?: number }).currentCSSZoom ?? 1;
       Object.assign(target, { width: canvas.clientWidth, height: canvas.clientHeight, zoom });
       // A vertical swipe can slice a link only if there is nothing for it to scroll.
-      if (pane === Pane.scene && !embedded) {
-        const { scrollHeight, clientHeight } = requireElement('.page');
-        canvas.parentElement!.classList.toggle('unscrolled', scrollHeight <= clientHeight);
-      }
+      if (pane === Pane.scene) canvas.parentElement!.classList.toggle('unscrolled', !canScroll());
       this.engine.resized();
     };
     measure();
