@@ -265,7 +265,7 @@ TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][board
     for (const char* moves : {"test-latency", "leader-waits=yes", "test-reads", "reads-see=stale",
                               "test-conflicts", "on-conflict=merge", "test-geography",
                               "ben-in=new-york", "node-1=false", "node-2=false,node-3=false"}) {
-      REQUIRE_FALSE(session.follow({.commands = moves}));
+      play::perform(session, moves);
       REQUIRE_FALSE(session.advance(30));
       check.observe(session);
     }
