@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "stage/timeline/slider_drag.hpp"
+
 namespace microsims {
 namespace {
 
@@ -63,6 +65,11 @@ std::vector<UnmadeMove> Timeline::unmade_until(Position position) const {
 void Timeline::append(Command command, bool continues_gesture) {
   checkpoint_if_due();
   fork();
+  // The next notch of a drag may take this one back, so the last checkpoint follows the drag.
+  if (continues_gesture && moves_same_slider(*this, command)) {
+    if (checkpoints_.size() > 1) checkpoints_.pop_back();
+    checkpoints_.push_back({applied_count_, model_->copy()});
+  }
   std::string message;
   if (fault_of(command.id)) message = lasting_name(*model_, targeted_message(*model_, command));
   commands_.push_back({now(), std::move(command), continues_gesture, std::move(message)});
@@ -189,8 +196,13 @@ void Timeline::move_to(Position position) {
 // Ends the run at the current position, and keeps the longer version as the other run.
 void Timeline::fork() {
   if (at_end()) return;
-  other_run_ =
-      std::make_unique<OtherRun>(OtherRun{commands_, unmade_, end_, std::move(end_model_)});
+  const bool loses_only_a_notch =
+      applied_count_ + 1 == commands_.size() && ends_in_passing_value(*this);
+  if (!loses_only_a_notch) {
+    other_run_ =
+        std::make_unique<OtherRun>(OtherRun{commands_, unmade_, end_, std::move(end_model_)});
+  }
+  end_model_.reset();
   commands_.resize(applied_count_);
   unmade_ = unmade_until(position());
   end_ = now();
