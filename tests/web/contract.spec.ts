@@ -201,9 +201,9 @@ for (const way of ['key', 'tap'] as const) {
     await openSim(page, '?paused=1', '/sims/replication-topology-comparison/main.html');
     const ids = await target(page, 'test-geography').evaluate((row: HTMLElement, way) => {
       const { x, y, width, height } = row.getBoundingClientRect();
-      const finger = { pointerType: 'touch', isPrimary: true, clientX: x + width / 2, clientY: y + height / 2 };
+      const finger = { pointerType: 'touch', isPrimary: true, bubbles: true, detail: 1, clientX: x + width / 2, clientY: y + height / 2 };
       if (way === 'key') row.click();
-      else for (const type of ['pointerdown', 'pointerup']) row.dispatchEvent(new PointerEvent(type, finger));
+      else for (const type of ['pointerdown', 'pointerup', 'click']) row.dispatchEvent(new PointerEvent(type, finger));
       microsim.set('topology', 'leaderless');
       return microsim.history().filter(({ kind }) => kind === 'command').map(({ id }) => id);
     }, way);

@@ -132,9 +132,9 @@ test('sims follow a theme switch that only marks a box around them', async ({ pa
 
 test('in a box that cuts off the rest, the sim scrolls inside', async ({ page }) => {
   const boxes = [
-    `<div style="height: 300px; overflow: hidden">${PLAIN}</div>`,
-    `<div style="position: relative; padding-top: 44%">${PLAIN.replace('<iframe', '<iframe style="position: absolute; top: 0; height: 100%"')}</div>`,
-    '<micro-sim name="quorum-calculator" style="height: 300px"></micro-sim>',
+    `<div style="height: 260px; overflow: hidden">${PLAIN}</div>`,
+    `<div style="position: relative; padding-top: 38%">${PLAIN.replace('<iframe', '<iframe style="position: absolute; top: 0; height: 100%"')}</div>`,
+    '<micro-sim name="quorum-calculator" style="height: 260px"></micro-sim>',
   ];
   for (const box of boxes) {
     const frame = await openHost(page, `${SCRIPT}${box}<p>Text below</p>`);
@@ -296,6 +296,7 @@ test('a plain frame is as wide as the text, unless its author sets a width', asy
 });
 
 test('on a slide that is lower than the sim, the board shrinks only while it is legible, and the rest can be scrolled to', async ({ page }) => {
+  await page.setViewportSize({ width: 630, height: 800 }); // any wider, and the words would move beside the scene
   const slide = '<div id="slide" style="height: 440px; overflow: hidden"><section style="transform: scale(0.8); transform-origin: 0 0"><h2>Quorums</h2>';
   const frame = await openHost(page, `${SCRIPT}${slide}<p><micro-sim name="isolation-levels"></micro-sim></p></section></div>`);
   const { y, height } = (await page.locator('#slide').boundingBox())!;

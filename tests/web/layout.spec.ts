@@ -23,8 +23,8 @@ const misfits = (page: Page) =>
       [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility({ visibilityProperty: true }));
     const outside = shown('.page :is(h1, .waits, #sentence, .pane, .control, .figure > *, button, .clock)').filter((each) => {
       const { left, right } = each.getBoundingClientRect();
-      // A board that is too wide scrolls within the stage.
-      return !each.closest('.spots, .has-board .scene') && (left < -0.5 || right > innerWidth + 0.5);
+      // The scene clips the buttons over it.
+      return !each.closest('.spots, .targets') && (left < -0.5 || right > innerWidth + 0.5);
     });
     const small = shown('.page :is(a, button, input, select)').filter((each) => {
       const { width, height } = each.getBoundingClientRect();
@@ -68,12 +68,12 @@ for (const id of SIMS) {
   });
 }
 
-test("at 320 px a story's board keeps its smallest size, and only the board scrolls sideways", async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 });
+test("below 320 px a story's board keeps its smallest size, and only the board scrolls sideways", async ({ page }) => {
+  await page.setViewportSize({ width: 305, height: 640 });
   await openSim(page, '?story=1');
   await settle(page);
   const overflow = (selector: string) => page.locator(selector).evaluate((each) => each.scrollWidth - each.clientWidth);
-  expect((await page.locator('#canvas').boundingBox())!.width).toBe(335);
+  expect((await page.locator('#canvas').boundingBox())!.width).toBe(320);
   expect([await overflow('.page'), await overflow('html')]).toEqual([0, 0]);
   await page.locator('.stage').hover();
   // A real wheel sends a series of events, so keep turning it until the board has scrolled.

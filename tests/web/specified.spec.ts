@@ -12,8 +12,7 @@ import splitBrain from '../../sims/split_brain_scenario/texts.json';
 
 /** What is hidden, cut off or covered once the page has been scrolled to it. */
 function unreachable(ids: string[]): string[] {
-  // Below this width a board's text would be too small, so the board scrolls sideways within the stage.
-  const scene = innerWidth < 335 ? '.stage' : '#canvas';
+  const scene = '#canvas';
   const selectors = [scene, '.card .words', ...ids.map((id) => `:not(.spots) > .control[data-id="${id}"]`)];
   return selectors.filter((selector) => {
     const element = document.querySelector(selector);

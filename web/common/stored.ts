@@ -33,6 +33,7 @@ export const SETTINGS = [
 export const TAB = [
   'microsims-guide-', // bookmark.ts
   'microsims-editor', // node/drafts/tab-state.ts
+  'microsims-zoom', // screen/zoom.ts
 ] as const;
 
 /** The URL parameters in which a link or a change of language leaves a learner's work in the address bar. */

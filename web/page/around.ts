@@ -11,7 +11,7 @@ import { Help } from './help/help';
 import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
 import type { Parameters } from './api/parameters';
-import { closePopoversOnOutsideTap } from '../controls/overlays/popovers';
+import { closeMenusOnClickInHost, closePopoversOnOutsideTap } from '../controls/overlays/popovers';
 import { Popups } from '../controls/overlays/popups';
 import { ScreenReaderView } from '../reader/reader';
 import { say } from '../controls/say';
@@ -35,6 +35,7 @@ declare const AROUND_CSS: string;
 addStyles(AROUND_CSS);
 ignoreStrayRepeats();
 closePopoversOnOutsideTap();
+closeMenusOnClickInHost();
 
 export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
 export { loadTypeface } from './typeface';

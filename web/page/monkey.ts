@@ -94,9 +94,10 @@ export class Monkey {
     const { left, top, width, height } = this.canvas.getBoundingClientRect();
     const [x, y] = [this.randomBelow(width), this.randomBelow(height)];
     const finger = { clientX: left + x, clientY: top + y, isPrimary: true, pointerType: 'touch' };
-    const send = (type: string) => this.canvas.dispatchEvent(new PointerEvent(type, finger));
+    const send = (type: string) =>
+      this.canvas.dispatchEvent(new PointerEvent(type, { ...finger, bubbles: true, detail: 1 }));
     send('pointerdown');
-    setTimeout(() => send('pointerup'), PRESS_MS);
+    setTimeout(() => ['pointerup', 'click'].forEach(send), PRESS_MS);
     return `a tap at ${x}, ${y}`;
   }
 

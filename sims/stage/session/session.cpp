@@ -6,6 +6,7 @@
 #include "stage/session/builtin_controls.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/texts.hpp"
+#include "stage/timeline/slider_drag.hpp"
 
 namespace microsims {
 
@@ -66,6 +67,13 @@ std::optional<Error> Session::execute(Command command) {
     return error;
   const ControlKind kind = find(command.id)->kind;
   const bool continues_gesture = simulation_.prepare_for_move();
+  // A task's verdict stands, so the value that earned it has to stay in the run.
+  const bool follows_verdict = tasks_.is_in_task() && tasks_.has_played_on();
+  if (continues_gesture && !follows_verdict && replaces_passing_value(timeline(), command)) {
+    take_back_passing_value(timeline());
+    (void)run_.add_to_gesture();  // the jump has interrupted it
+    if (auto error = validate_command(model(), command)) return error;
+  }
   playback().execute(std::move(command), kind, continues_gesture);
   navigator_.check_goal();
   return std::nullopt;

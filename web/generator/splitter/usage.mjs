@@ -265,6 +265,8 @@ function playFirstMoves(engine, runFrame, open) {
     else if (view === 'simulation' && control.id in settings)
       engine.changeSetting(control.id, sampleValues(control)[0]);
     else engine.set(control.id, sampleValues(control)[0]);
+    // A drag's third value replaces its second.
+    if (control.kind === 'slider') for (const _ of [2, 3]) engine.set(control.id, sampleValues(control)[0]);
     watch();
     engine.skipUntilEnabled(control.id);
   }
