@@ -30,11 +30,7 @@ Status read_back_goal(const Attempt&, const QuorumCalculator& model) {
     return won_by_quorums(outcome.must_overlap ? texts::goal_overlapped : texts::goal_unguaranteed,
                           outcome);
   }
-  if (outcome.up < (has_written ? outcome.quorum.r : outcome.quorum.w))
-    return miss(texts::goal_restart);
-  if (has_written) return note(texts::goal_now_read);
-  return has_current_read(outcome) && !outcome.last_write ? miss(texts::goal_write_first)
-                                                          : Status{};
+  return has_written ? note(texts::goal_now_read) : Status{};
 }
 
 Status old_price_goal(const Attempt&, const QuorumCalculator& model) {
@@ -57,15 +53,14 @@ Status old_price_goal(const Attempt&, const QuorumCalculator& model) {
 }
 
 Status survive_two_goal(const Attempt&, const QuorumCalculator& model) {
-  constexpr int crashes = 2;
   const Outcome outcome = model.outcome();
   const auto& [n, w, r] = outcome.quorum;
-  if (outcome.down < crashes) return {};
+  if (outcome.down < goal_crashes) return {};
   const auto& write = outcome.last_write;
   const bool has_tried_write = write && write->over && !write->is_earlier && write->needed == w;
   const bool blocks_write = has_tried_write && outcome.up < w;
   const bool blocks_read = outcome.read != Progress::none && outcome.up < r;
-  if ((blocks_write || blocks_read) && outcome.down > crashes)
+  if ((blocks_write || blocks_read) && outcome.down > goal_crashes)
     return miss(texts::goal_two_are_enough);
   if (blocks_write) return miss(texts::goal_no_writes, {{"w", w}, {"spare", n - w}});
   if (blocks_read) return miss(texts::goal_no_reads, {{"r", r}, {"spare", n - r}});
@@ -73,25 +68,16 @@ Status survive_two_goal(const Attempt&, const QuorumCalculator& model) {
     return note(texts::goal_now_write, {{"down", outcome.down}});
   if (!has_current_read(outcome)) return note(texts::goal_now_read);
   if (outcome.quorum.consistent()) return won(texts::goal_survived, {{"up", outcome.up}});
-  return n > 2 * crashes ? miss(texts::goal_no_guarantee) : miss(texts::goal_too_small, {{"n", n}});
-}
-
-// A replica that lacks the write. That is no answer, because the goal starts with W + R > N.
-std::string first_read(const QuorumCalculator& model) {
-  const std::vector<int> lagging = model.store().missed();
-  return phrase({"ask-", lagging.empty() ? 1 : lagging.front() + 1});
+  return n > 2 * goal_crashes ? miss(texts::goal_no_guarantee)
+                              : miss(texts::goal_too_small, {{"n", n}});
 }
 
 }  // namespace
 
 const tasks::Goals& goals() {
   static const tasks::Goals all{{
-      {.task = texts::goal_read_back_aim,
-       .judge = goal<read_back_goal>,
-       .first_move = [](const QuorumCalculator&) { return std::string{"simulate-write"}; }},
-      {.task = texts::goal_old_price_aim,
-       .judge = goal<old_price_goal>,
-       .first_move = [](const QuorumCalculator& model) { return first_read(model); }},
+      {.task = texts::goal_read_back_aim, .judge = goal<read_back_goal>},
+      {.task = texts::goal_old_price_aim, .judge = goal<old_price_goal>},
       {.task = texts::goal_survive_aim,
        .judge = goal<survive_two_goal>,
        .first_move = [](const QuorumCalculator&) { return std::string{"node-1-down=true"}; }},

@@ -48,10 +48,10 @@ const Sim quorum_calculator =
                                                     .only_first = "simulate-write,simulate-read,r",
                                                     .questions = questions,
                                                     .tasks = story,
-                                                    .goals = goals,
                                                     .moments = moments,
                                                     .has_board = true,
                                                     .shows = show(Layout::calculator, Part::prices),
-                                                    .is_specified = true});
+                                                    .is_specified = true,
+                                                    .goals = goals});
 
 }  // namespace microsims

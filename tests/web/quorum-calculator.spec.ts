@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from './shared-tab';
 import {
-  advance, controls, described, middleOf, openPlain, paint, pressAndAdvance, simPage, widget,
+  advance, commands, controls, described, middleOf, openPlain, paint, pressAndAdvance, simPage, target, widget,
   type Part, type QuorumState,
 } from './sim';
 import { sentence } from '../sentence.mjs';
@@ -60,7 +60,7 @@ test('nodes with the write glow orange, nodes that were read blue, and nodes in 
     return { orange: seen(ORANGE!.fill), blue: seen(BLUE!.fill), green: seen(GREEN!.fill) };
   };
   await open(page, '?paused=1&w=2&r=2');
-  nodes = await placesOfNodes(page); // now, because a dare has no Crash chips
+  nodes = await placesOfNodes(page);
   expect(await discs()).toEqual({ orange: 0, blue: 0, green: 0 });
   await pressAndAdvance(page, 'simulate-stale-read', 60);
   expect(await discs()).toEqual({ orange: 2, blue: 2, green: 0 });
@@ -107,4 +107,32 @@ test('the disabled Simulate Stale Read says what to lower, without covering the 
     const tip = (await page.getByRole('tooltip').boundingBox())!;
     for (const id of ['n', 'w', 'r']) expect(tip.y + tip.height).toBeLessThanOrEqual((await widget(page, id).boundingBox())!.y);
   }
+});
+
+test('the second and third goals are won with taps on the replicas', async ({ page }) => {
+  await openPlain(page, '?paused=1');
+  const card = page.locator('.goals');
+  const tap = async (...ids: string[]) => {
+    for (const id of ids) {
+      const before = await commands(page);
+      await target(page, id).click();
+      await expect.poll(() => commands(page)).toBe(before + 1);
+    }
+    await advance(page, 10);
+  };
+  await page.evaluate(() => microsim.press('goal-old-price'));
+  await tap('ask-3', 'ask-4', 'ask-5'); // the write reached nodes 1, 2 and 4
+  await expect(card).toContainText(sentence(texts.goal_cannot_miss));
+  await page.getByRole('slider', { name: texts.r, exact: true }).fill('2');
+  await tap('ask-3', 'ask-5');
+  await expect(card).toHaveAttribute('data-state', 'won');
+
+  await page.evaluate(() => microsim.press('goal-survive'));
+  await page.getByRole('slider', { name: texts.n, exact: true }).fill('5');
+  await page.getByRole('slider', { name: texts.r, exact: true }).fill('3');
+  await tap('node-1-down', 'node-4-down');
+  await pressAndAdvance(page, 'simulate-write', 10);
+  await expect(card).toContainText(texts.goal_now_read);
+  await pressAndAdvance(page, 'simulate-read', 10);
+  await expect(card).toHaveAttribute('data-state', 'won');
 });

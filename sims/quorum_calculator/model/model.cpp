@@ -18,6 +18,7 @@ constexpr FaultDelays fault_delays{.delayed = distributed::simulation::seconds(2
 constexpr Microseconds least_late = 3s;
 
 constexpr int clients_lane = 0;
+constexpr int none_quick = 0;  // for a write that the reader delivers
 
 constexpr Named latencies[] = {{"lnkd-ssd", texts::ssd},
                                {"lnkd-disk", texts::disk},
@@ -40,7 +41,6 @@ void QuorumCalculator::declare() {
   declare_requests_by_hand();
   declare_experiments();
   declare_crashes();
-  declare_chosen_writes();
   declare_goals({{{"goal-read-back", texts::goal_read_back},
                   {"goal-old-price", texts::goal_old_price},
                   {"goal-survive", texts::goal_survive}}});
@@ -65,7 +65,9 @@ void QuorumCalculator::declare_quorum() {
 }
 
 void QuorumCalculator::declare_requests() {
-  controls_.button("simulate-write", texts::simulate_write, MarkKind::write, [this] { write(); })
+  controls_
+      .button("simulate-write", texts::simulate_write, MarkKind::write,
+              [this] { write(quorum().w); })
       .shown(Shown::main);
   controls_.button("simulate-read", texts::simulate_read, MarkKind::read, [this] { read(); })
       .shown(Shown::main);
@@ -81,7 +83,7 @@ void QuorumCalculator::declare_requests() {
     return store_.late() > 0 && (store_.last_write()->over || store_.last_write()->is_held);
   };
   controls_.button("let-them-arrive", texts::let_arrive, MarkKind::write, [this] { let_arrive(); })
-      .shown(Shown::in_scene)
+      .shown(Shown::never)
       .when(has_delayed_writes, texts::nothing_in_flight);
   controls_
       .button("simulate-worst-read", texts::simulate_worst_read, MarkKind::read,
@@ -90,7 +92,7 @@ void QuorumCalculator::declare_requests() {
 }
 
 void QuorumCalculator::declare_requests_by_hand() {
-  controls_.button("send-write", texts::send_write, MarkKind::write, [this] { write_held(); })
+  controls_.button("send-write", texts::send_write, MarkKind::write, [this] { write(none_quick); })
       .shown(Shown::never);
   for (int node = 0; node < most_replicas; ++node) {
     const auto can_deliver = [this, node] {
@@ -102,8 +104,16 @@ void QuorumCalculator::declare_requests_by_hand() {
                 MarkKind::write, [this, node] { deliver(node); })
         .shown(Shown::in_scene)
         .when(can_deliver, texts::nothing_to_deliver);
-  }
-  for (int node = 0; node < most_replicas; ++node) {
+    // The reader delivers the rest of this write's messages.
+    const auto write_here = [this, node] {
+      write(none_quick);
+      deliver(node);
+    };
+    controls_
+        .button(phrase({"write-", node + 1}), fill(texts::write_to, {{"number", node + 1}}),
+                MarkKind::write, write_here)
+        .shown(Shown::in_scene)
+        .when([this, node] { return node < quorum().n; }, texts::no_such_node);
     const auto why_not_ask = [this, node] {
       if (node >= quorum().n) return texts::no_such_node;
       if (!store_.up(node)) return texts::cannot_ask;
@@ -138,16 +148,6 @@ void QuorumCalculator::declare_crashes() {
             [this, node] { return !store_.up(node); },
             [this, node](bool is_down) { set_down(node, is_down); })
         .in_scene(MarkKind::cut, MarkKind::heal)
-        .when([this, node] { return node < quorum().n; }, texts::no_such_node);
-  }
-}
-
-void QuorumCalculator::declare_chosen_writes() {
-  for (int node = 0; node < most_replicas; ++node) {
-    controls_
-        .button(phrase({"write-", node + 1}), fill(texts::write_to, {{"number", node + 1}}),
-                MarkKind::write, [this, node] { write_to(node); })
-        .shown(Shown::in_scene)
         .when([this, node] { return node < quorum().n; }, texts::no_such_node);
   }
 }
@@ -194,7 +194,7 @@ void QuorumCalculator::enter_goal() {
   if (goal() == Goal::survive) settings_.quorum = {4, 3, 2};
   reset_scene();
   if (goal() == Goal::old_price) {
-    write();
+    write(quorum().w);
     finish_request();
   }
   note_event(Event::goal_start);
@@ -233,33 +233,21 @@ void QuorumCalculator::clear_previous_write() {
   journal_.sales.clear();
 }
 
-void QuorumCalculator::write() {
+// See Store::write().
+void QuorumCalculator::write(int quick_count) {
   begin_request();
   clear_previous_write();
-  store_.write(quorum().w);
+  store_.write(quorum().w, quick_count);
   sync_clocks({.origin = -ahead_});
-}
-
-void QuorumCalculator::write_held() {
-  begin_request();
-  clear_previous_write();
-  store_.write_held(quorum().w);
-  sync_clocks({.origin = -ahead_});
-}
-
-// The reader delivers the rest of its messages.
-void QuorumCalculator::write_to(int node) {
-  write_held();
-  deliver(node);
 }
 
 // Before the first write, this sends one.
 void QuorumCalculator::deliver(int node) {
-  if (!store_.last_write()) write_held();
+  if (!store_.last_write()) write(none_quick);
   if (!store_.waiting_for(node)) return;
   if (store_.last_read() || store_.read_follows()) finish_request();
   catch_up();
-  store_.release(node);
+  store_.release(node, store_.now());
   note_event(Event::delivery, node);
   sync_clocks({.origin = -ahead_});
 }

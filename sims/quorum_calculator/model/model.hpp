@@ -34,6 +34,8 @@ struct Settings {
 };
 
 enum class Goal { none, read_back, old_price, survive };
+/// How many crashes Goal::survive asks for.
+constexpr int goal_crashes = 2;
 
 class QuorumCalculator : public ModelOf<QuorumCalculator> {
  public:
@@ -52,6 +54,8 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   std::vector<Metric> waits() const;
 
   Milliseconds busy_for() const override;
+  /// A write and a read in a row would otherwise be a long wait.
+  double time_scale() const override { return store_.read_follows() ? 2 : 1; }
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
 
@@ -75,7 +79,6 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void declare_requests_by_hand();
   void declare_experiments();
   void declare_crashes();
-  void declare_chosen_writes();
 
   void fit_quorums();
   void forget_picks();
@@ -84,9 +87,7 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   bool try_to_read();
   void begin_request();
   void clear_previous_write();
-  void write();
-  void write_held();
-  void write_to(int node);
+  void write(int quick_count);
   void deliver(int node);
   void ask(int node);
   void read();

@@ -31,7 +31,6 @@ enum class Verdict {
   stale,
   unacknowledged,  ///< it found a write that has failed or is still waiting
   lucky,           ///< it could have missed the write
-  everywhere,      ///< every replica has that version
   nothing_newer,   ///< no replica that it could have asked lacks the newest acknowledged version
   overlap          ///< some lack it, but it shares a replica with the write quorum
 };

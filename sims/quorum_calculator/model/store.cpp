@@ -60,7 +60,7 @@ void Store::send(Request& request, const Trips& trips) {
   engine.advance_to(now());
 }
 
-Store::Trips Store::send_write(int needed, int quick_count) {
+Store::Trips Store::write(int needed, int quick_count) {
   const std::vector<int> nodes = client_.some_of(live(), client_.live());
   const int count = std::min(quick_count, client_.live());
   const Trips quick = client_.trips({nodes.begin(), nodes.begin() + count}, now());
@@ -88,37 +88,29 @@ void Store::send_read(const Trips& trips) {
   send(*read_, trips);
 }
 
-void Store::write(int needed) {
-  send_write(needed, needed);
-}
-
-void Store::write_held(int needed) {
-  send_write(needed, 0);
-}
-
 void Store::read_from(const std::vector<int>& replicas) {
   send_read(client_.trips(replicas, now()));
 }
 
 void Store::read(int needed) {
-  send_read(client_.trips(client_.some_of(live(), needed), now()));
+  read_from(client_.some_of(live(), needed));
 }
 
 void Store::read_oldest(int needed) {
   std::vector<int> nodes = live();
   std::reverse(nodes.begin(), nodes.end());
   distributed::stable_sort(nodes, [this](int a, int b) { return version(a) < version(b); });
-  send_read(client_.trips({nodes.begin(), nodes.begin() + needed}, now()));
+  read_from({nodes.begin(), nodes.begin() + needed});
 }
 
 void Store::read_past(int needed) {
-  send_read(client_.trips(client_.some_of(missed(), needed), now()));
+  read_from(client_.some_of(missed(), needed));
 }
 
 void Store::write_and_read_past(int written, int needed) {
   std::vector<int> others = live();
   Time answered = 0;
-  for (const Trip& trip : send_write(written, written)) {
+  for (const Trip& trip : write(written, written)) {
     std::erase(others, trip.node);
     answered = std::max(answered, trip.answered);
   }
@@ -138,11 +130,9 @@ Verdict Store::verdict_of(const Request& read) const {
   if (read.unacknowledged()) return Verdict::unacknowledged;
   if (read.by_luck && !distributed::Quorum{size(), read.waited_for, read.needed}.consistent())
     return Verdict::lucky;
-  const auto has_latest = [this](const auto& replica) { return replica.version == latest(); };
-  if (std::all_of(client_.replicas.begin(), client_.replicas.begin() + size(), has_latest))
-    return Verdict::everywhere;
   // Otherwise the read has the newest acknowledged version, which need not be the last write's.
-  return write_->succeeded && !missed().empty() ? Verdict::overlap : Verdict::nothing_newer;
+  return write_ && write_->succeeded && !missed().empty() ? Verdict::overlap
+                                                          : Verdict::nothing_newer;
 }
 
 // Copies the engine's result. Only a held write waits for delayed messages.
@@ -183,20 +173,19 @@ void Store::wait_for_slower_replica() {
     }
   }
   if (slower && expected < write_->needed)
-    release_at(*slower, std::max(now(), slower->sent_at + first_part));
+    release(static_cast<int>(slower->to), std::max(now(), slower->sent_at + first_part));
 }
 
 // Sends the read again, with other replicas in place of those that are down.
 void Store::ask_instead_of(int crashed) {
   if (!read_ || read_->over || client_.live() < read_->needed) return;
-  std::vector<int> asked = read_->asked;
-  if (std::erase(asked, crashed) == 0) return;
-  std::erase_if(asked, [this](int node) { return !up(node); });
-  std::vector<int> others = live();
-  for (const int node : asked) std::erase(others, node);
-  for (const int node : client_.some_of(others, read_->needed - static_cast<int>(asked.size())))
-    asked.push_back(node);
-  read_from(asked);
+  const auto was_asked = [this](int node) {
+    return std::count(read_->asked.begin(), read_->asked.end(), node) > 0;
+  };
+  if (!was_asked(crashed)) return;
+  std::vector<int> nodes = live();
+  distributed::stable_sort(nodes, [&](int a, int b) { return was_asked(a) && !was_asked(b); });
+  read_from({nodes.begin(), nodes.begin() + read_->needed});
 }
 
 // Messages that are due at the same instant arrive in the order of sending.
@@ -283,11 +272,8 @@ std::optional<Store::Packet> Store::waiting_for(int replica) const {
   return std::nullopt;
 }
 
-void Store::release(int replica) {
-  release_at(*waiting_for(replica), now());
-}
-
-void Store::release_at(const Packet& packet, Time start) {
+void Store::release(int replica, Time start) {
+  const Packet packet = *waiting_for(replica);
   client_.delay(packet.id, start + last_part - packet.arrives_at);
   released_.push_back(packet.id);
   forget_read();

@@ -2,7 +2,7 @@
 // Runs this sim's requests on the core's quorum engine (quorum/client.hpp).
 //
 //   Store store{7, Generator{42}};
-//   store.write(3);      // goes to every replica, and three of them respond promptly
+//   store.write(3, 3);   // goes to every replica, and three of them respond promptly
 //   store.finish();      // those three have version 2, and the other writes are still in flight
 //   store.read(2);       // may miss version 2
 //   store.let_arrive();  // delivers the delayed writes
@@ -29,6 +29,7 @@ class Store {
  public:
   using Time = distributed::simulation::Time;
   using Kind = distributed::QuorumClient::Kind;
+  using Trips = std::vector<distributed::Trip>;
   using Packet = distributed::simulation::Pulse<Kind>;
 
   /// A request has ended or, if `request` is empty, the delayed writes have arrived.
@@ -59,9 +60,9 @@ class Store {
   std::vector<int> missed() const;
 
   // These require that only delayed writes are in flight. A read also needs enough replicas that are up.
-  void write(int needed);
-  /// Delays every message of the write, which then waits for them to be released.
-  void write_held(int needed);
+  /// At most `quick_count` replicas answer soon, and this returns the trips to them. With none, the write is
+  /// held: it waits for its delayed messages to be released.
+  Trips write(int needed, int quick_count);
   void read_from(const std::vector<int>& replicas);
   void read(int needed);
   /// Reads from the replicas with the oldest versions, preferring high numbers in a tie.
@@ -75,8 +76,8 @@ class Store {
   void let_arrive();
   /// The delayed write that waits in front of this replica, if there is one.
   std::optional<Packet> waiting_for(int replica) const;
-  /// Lets that one write travel on, and forgets the read.
-  void release(int replica);
+  /// Lets that one write travel on from the time `start`, and forgets the read.
+  void release(int replica, Time start);
   void forget_read() {
     read_.reset();
     planned_.clear();
@@ -120,13 +121,8 @@ class Store {
   }
 
  private:
-  using Trips = std::vector<distributed::Trip>;
-
-  /// Returns the trips to the replicas that answer soon, of which there are at most `quick_count`.
-  Trips send_write(int needed, int quick_count);
   void send_read(const Trips& trips);
   void send(Request& request, const Trips& trips);
-  void release_at(const Packet& packet, Time start);
   void wait_for_slower_replica();
   void ask_instead_of(int crashed);
   void keep_lost(Packet packet);

@@ -34,9 +34,7 @@ enum class Situation {
   write_survived_crashes,
   write_failed_from_crashes,
   write_reached_nobody,
-  write_timed_out,
   write_failed,
-  write_can_be_missed,
   write_delayed_to_the_rest,
   write_not_everywhere,
   write_everywhere,
@@ -56,7 +54,6 @@ enum class Situation {
   read_of_unfinished_write,
   lucky_read,
   read_went_back,
-  read_of_price_everywhere,
   read_with_nothing_newer,
   read_through_overlap,
 };
@@ -68,37 +65,30 @@ bool has_just_written(const Outcome& outcome) {
 }
 
 Situation situation_before_writes(const Outcome& outcome) {
-  if (outcome.down > 0) return Situation::replicas_down;
   if (outcome.journal.has_discarded_state && outcome.journal.last_event == Event::resize)
     return Situation::cluster_reset;
   return outcome.quorum.consistent() ? Situation::opening : Situation::quorum_rule;
 }
 
 Situation situation_after_failed_write(const Outcome& outcome, const Request& write) {
-  const bool has_enough_replicas = outcome.up >= write.needed;
   if (outcome.journal.last_event == Event::quorum_change) return Situation::quorum_rule;
   if (write.received.empty()) return Situation::write_reached_nobody;
-  if (has_just_written(outcome) && write.needed == outcome.quorum.w && !has_enough_replicas)
+  if (has_just_written(outcome) && write.needed == outcome.quorum.w && outcome.up < write.needed)
     return Situation::write_failed_from_crashes;
-  if (has_enough_replicas && outcome.delayed_writes > 0) return Situation::write_timed_out;
   return Situation::write_failed;
 }
 
 Situation situation_after_write(const Outcome& outcome, const Request& write) {
   const Event event = outcome.journal.last_event;
-  const int down = outcome.down;
   // A replica can crash with its acknowledgment already in flight, so too few may be up.
-  if (has_just_written(outcome) && down > 0 && outcome.up >= write.needed)
+  if (has_just_written(outcome) && outcome.down > 0 && outcome.up >= write.needed)
     return Situation::write_survived_crashes;
   if (write.needed != outcome.quorum.w && event != Event::delivery)
     return Situation::w_changed_since_write;
-  const int missed = outcome.lagging;
-  if (missed >= outcome.quorum.r) return Situation::write_can_be_missed;
   if (event == Event::quorum_change) return Situation::quorum_rule;
   const int rest = outcome.quorum.n - write.needed;
-  if (rest > 0 && outcome.delayed_writes == rest && missed + down >= rest)
-    return Situation::write_delayed_to_the_rest;
-  return missed > 0 ? Situation::write_not_everywhere : Situation::write_everywhere;
+  if (rest > 0 && outcome.delayed_writes == rest) return Situation::write_delayed_to_the_rest;
+  return outcome.lagging > 0 ? Situation::write_not_everywhere : Situation::write_everywhere;
 }
 
 Situation situation_after_read(const Outcome& outcome) {
@@ -114,8 +104,6 @@ Situation situation_after_read(const Outcome& outcome) {
                                       : Situation::read_of_unfinished_write;
     case Verdict::lucky:
       return Situation::lucky_read;
-    case Verdict::everywhere:
-      return Situation::read_of_price_everywhere;
     case Verdict::nothing_newer:
       return Situation::read_with_nothing_newer;
     case Verdict::overlap:
@@ -138,6 +126,7 @@ std::optional<Situation> situation_after_move(const Outcome& outcome) {
       if (node != nobody && !outcome.replicas[node].is_up)
         return Situation::delivered_to_crashed_node;
       break;
+    case Event::none:
     case Event::quorum_change:
       if (outcome.down > 0) return Situation::replicas_down;
       break;
@@ -204,7 +193,6 @@ std::string write_status(Text sentence, const Outcome& outcome) {
                          {"w", write.needed},
                          {"needed", write.needed},
                          {"answers", write.answered.size()},
-                         {"r", outcome.quorum.r},
                          {"late", outcome.delayed_writes},
                          {"missed", outcome.lagging},
                          {"down", outcome.down},
@@ -229,11 +217,6 @@ Narration successful_write(const std::string& status, const Outcome& outcome) {
           .spoken = joined(write_quorum_by_name(outcome), about_delayed_writes(outcome))};
 }
 
-Narration surviving_write(const Outcome& outcome) {
-  const std::string status = write_status(texts::write_survived, outcome);
-  return {.status = {status}, .spoken = joined(status, write_quorum_by_name(outcome))};
-}
-
 Narration failed_write(Text sentence, const Outcome& outcome) {
   const std::string status = write_status(sentence, outcome);
   if (!has_just_written(outcome)) return plain(status);
@@ -252,17 +235,12 @@ std::string read_status(Text sentence, const Outcome& outcome) {
                          {"numbers", node_numbers(outcome.overlap)}});
 }
 
-// A listener also hears which replicas were asked, and then `more`.
-Narration successful_read(Text sentence, const Outcome& outcome, std::string_view more) {
-  const Request& read = *outcome.last_read;
+// A listener also hears which replicas were asked.
+Narration successful_read(Text sentence, const Outcome& outcome) {
   const std::string status = read_status(sentence, outcome);
   if (outcome.journal.last_event != Event::request) return plain(status);
   return {.status = {status},
-          .spoken = joined(joined(status, about_replicas(texts::told_asked, read.asked)), more)};
-}
-
-Narration fresh_read(Text sentence, const Outcome& outcome) {
-  return successful_read(sentence, outcome, about_overlap(outcome));
+          .spoken = joined(status, about_replicas(texts::told_asked, outcome.last_read->asked))};
 }
 
 Narration picked_replica(const Outcome& outcome) {
@@ -303,19 +281,13 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::write_before_stale_read:
       return plain(write_status(texts::new_write_first, outcome));
     case Situation::write_survived_crashes:
-      return surviving_write(outcome);
+      return successful_write(write_status(texts::write_survived, outcome), outcome);
     case Situation::write_failed_from_crashes:
-      return failed_write(outcome.quorum.write_tolerance() > 0 ? texts::too_many_crashes
-                                                               : texts::needs_every_replica,
-                          outcome);
+      return failed_write(texts::too_many_crashes, outcome);
     case Situation::write_reached_nobody:
       return plain(texts::write_reached_nobody);
-    case Situation::write_timed_out:
-      return failed_write(texts::write_timed_out, outcome);
     case Situation::write_failed:
       return failed_write(texts::write_failed, outcome);
-    case Situation::write_can_be_missed:
-      return successful_write(write_status(texts::written_can_miss, outcome), outcome);
     case Situation::write_delayed_to_the_rest:
       return successful_write(write_status(texts::written_some, outcome), outcome);
     case Situation::write_not_everywhere:
@@ -339,21 +311,20 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::read_failed:
       return plain(texts::read_failed);
     case Situation::stale_read:
-      return successful_read(is_consistent ? texts::stale_earlier_w : texts::stale, outcome, {});
+      return successful_read(is_consistent ? texts::stale_earlier_w : texts::stale, outcome);
     case Situation::read_of_failed_write:
-      return fresh_read(texts::failed_but_read, outcome);
+      return successful_read(texts::failed_but_read, outcome);
     case Situation::read_of_unfinished_write:
-      return fresh_read(texts::unfinished_but_read, outcome);
+      return successful_read(texts::unfinished_but_read, outcome);
     case Situation::lucky_read:
-      return fresh_read(is_consistent ? texts::lucky_earlier_w : texts::fresh_by_luck, outcome);
+      return successful_read(is_consistent ? texts::lucky_earlier_w : texts::fresh_by_luck,
+                             outcome);
     case Situation::read_went_back:
-      return successful_read(texts::went_back, outcome, {});
-    case Situation::read_of_price_everywhere:
-      return fresh_read(texts::fresh_everywhere, outcome);
+      return successful_read(texts::went_back, outcome);
     case Situation::read_with_nothing_newer:
-      return fresh_read(texts::fresh_among_confirmed, outcome);
+      return successful_read(texts::fresh_among_confirmed, outcome);
     case Situation::read_through_overlap:
-      return successful_read(texts::fresh_by_rule, outcome, {});
+      return successful_read(texts::fresh_by_rule, outcome);
   }
   return {};
 }
@@ -368,22 +339,6 @@ std::string response_to_quorum(const Outcome& outcome, std::string_view status) 
     return joined(rule, fill(texts::verdict_from_next_write, {{"needed", outcome.acknowledged_w}}));
   return joined(rule, fill(texts::told_tolerances, {{"writes", outcome.quorum.write_tolerance()},
                                                     {"reads", outcome.quorum.read_tolerance()}}));
-}
-
-// The control of the first replica for which `is_wanted` is true, or else of node 1.
-std::string first_control(std::string_view prefix, const Outcome& outcome, const auto& is_wanted) {
-  const std::vector<int> nodes = outcome.replicas_where(is_wanted);
-  return phrase({prefix, nodes.empty() ? 1 : nodes.front() + 1});
-}
-
-std::string next_control(Situation situation, const Outcome& outcome) {
-  if (situation == Situation::write_held)
-    return first_control("deliver-", outcome,
-                         [](const Replica& each) { return each.is_awaiting_write; });
-  if (situation == Situation::picking_replicas)
-    return first_control("ask-", outcome,
-                         [](const Replica& each) { return each.is_up && !each.is_asked; });
-  return outcome.last_write ? "simulate-read" : "simulate-write";
 }
 
 // Whether the last move changed a setting other than N, W and R, which has no result until the next request.
@@ -403,7 +358,9 @@ class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
     const Outcome outcome = model.outcome();
     const Event event = outcome.journal.last_event;
     Narration narration = words_for(situation, outcome);
-    narration.status.control = next_control(situation, outcome);
+    narration.status.control = outcome.last_write ? "simulate-read" : "simulate-write";
+    // Playback would otherwise slow a request down again for each new sentence.
+    if (outcome.is_busy && situation != Situation::write_held) narration.status.id = "request";
     if (has_changed_option(model)) {
       narration.spoken.reset();
     } else if (model.moving() || event == Event::none) {

@@ -43,10 +43,6 @@ std::string about_delayed_writes(const Outcome& outcome) {
   return about_replicas(texts::told_delayed, outcome.replicas_where(is_waiting));
 }
 
-std::string about_overlap(const Outcome& outcome) {
-  return about_replicas(texts::told_both, outcome.overlap);
-}
-
 std::string about_last_write(const Outcome& outcome) {
   const Request& write = *outcome.last_write;
   if (!write.over) {
@@ -73,7 +69,7 @@ SceneSummary summarize(const QuorumCalculator& model) {
   add(about_replicas(texts::told_picked, outcome.journal.picked));
   if (const auto& read = outcome.last_read)
     add(describe_with(sentence_about_read(*read), *read, read->asked));
-  add(about_overlap(outcome));
+  add(about_replicas(texts::told_both, outcome.overlap));
   if (outcome.last_write) add(about_last_write(outcome));
   add(about_contents(outcome));
   add(joined(fill(outcome.quorum.consistent() ? texts::told_more : texts::told_not_more,

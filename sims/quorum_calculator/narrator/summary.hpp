@@ -12,7 +12,6 @@ SceneSummary summarize(const QuorumCalculator& model);
 std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version = 0);
 std::string about_holders(Text sentence, const Outcome& outcome, int version);
 std::string about_delayed_writes(const Outcome& outcome);
-std::string about_overlap(const Outcome& outcome);
 
 /// Requires a write.
 std::string about_last_write(const Outcome& outcome);

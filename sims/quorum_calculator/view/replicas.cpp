@@ -60,26 +60,13 @@ struct Replicas {
     return replica(node).has_acknowledged ? Color::write : Color::idle;
   }
 
-  // Whether the write reached this replica, but ended without its acknowledgment.
-  bool got_write_late(int node) const {
-    return has_write(node) && outcome.write != Progress::waiting && !replica(node).has_acknowledged;
-  }
-
-  Hue hue_of(int node) const {
-    if (color_of(node) != Color::idle || !got_write_late(node)) return board.hue(color_of(node));
-    Hue pale = board.hue(Color::write);
-    pale.fill = mixed(pale.fill, white, 0.6f);
-    pale.edge = mixed(pale.edge, white, 0.3f);
-    return pale;
-  }
-
   // The cast's own glow is too wide for a row this tight.
   void draw_halo(int node) const {
     // It appears at once, like the color. Growing it would repaint the whole node on every frame.
     if (!replica(node).is_up || color_of(node) == Color::idle) return;
     const float width = std::min(0.26f * radius, 0.48f * pitch - radius);
     board.disc(seats[node] + Point{0, 0.12f * radius}, radius + width,
-               {mixed(board.theme().region, hue_of(node).fill, 0.28f)});
+               {mixed(board.theme().region, board.hue(color_of(node)).fill, 0.28f)});
   }
 
   // This replica's part in what the last read returned, if it had one.
@@ -149,32 +136,21 @@ struct Replicas {
     return {texts::read, {{phrase({"ask-", node + 1}), {}}, label}, Color::read};
   }
 
-  // In the figure, a replica that is up has several actions, which appear when the reader reaches for it.
+  // The actions that are offered. Several appear only when the reader reaches for their replica.
   std::vector<Chip> actions_of(int node) const {
-    if (!is_figure || !replica(node).is_up) return {};
     std::vector<Chip> actions;
     // While a write waits, its envelopes are the way to deliver it.
-    if (outcome.write != Progress::waiting) {
+    if (is_figure && replica(node).is_up && outcome.write != Progress::waiting) {
       actions.push_back(
           {fill(texts::write_price, {{"price", price_of(outcome.latest_version + 1)}}),
            board.action_for({phrase({"write-", node + 1}), {}}), Color::write});
     }
-    actions.push_back(read_chip_of(node));
-    actions.push_back(crash_chip_of(node));
-    std::erase_if(actions, [this](const Chip& chip) { return !board.offers(chip.action.command); });
-    if (actions.size() < 2) actions.clear();
-    return actions;
-  }
-
-  // The chip that stands for a replica's actions: Crash where that is offered, and otherwise Read.
-  Chips chips_of(int node) const {
     const Chip crash = crash_chip_of(node);
-    if (board.offers(crash.action.command))
-      return {{crash}, Side::below, stagger(board, pitch, node)};
-    const Chip read = read_chip_of(node);
-    return {
-        .all = {read},
-        .is_owner_tappable = board.offers(read.action.command) || !board.allows(deliver_to(node))};
+    if (replica(node).is_up || !board.offers(crash.action.command))
+      actions.push_back(read_chip_of(node));
+    actions.push_back(crash);
+    std::erase_if(actions, [this](const Chip& chip) { return !board.offers(chip.action.command); });
+    return actions;
   }
 
   // What a tap on a replica does during a goal whose task says so.
@@ -187,7 +163,7 @@ struct Replicas {
   // The one of a replica's actions that is on show before the reader reaches for it.
   std::optional<Chip> chip_on_show(int node) const {
     if (!outcome.journal.picked.empty()) return read_chip_of(node);
-    if (!board.canvas().hides_chips) return chips_of(node).all.front();
+    if (!board.canvas().hides_chips) return crash_chip_of(node);
     return std::nullopt;
   }
 
@@ -196,7 +172,9 @@ struct Replicas {
     if (board.canvas().input().gestures.reached.empty()) return nobody;
     for (int node = 0; node < count; ++node) {
       const std::optional<Chip> shown = chip_on_show(node);
-      for (const Chip& chip : actions_of(node)) {
+      const std::vector<Chip> actions = actions_of(node);
+      if (actions.size() < 2) continue;
+      for (const Chip& chip : actions) {
         // A chip that is on show anyway can take the focus without bringing out the others.
         const bool is_on_show = shown && chip.action.command == shown->action.command;
         if (!is_on_show && touch::is_reached(board.canvas(), chip.action.command)) return node;
@@ -226,6 +204,11 @@ struct Replicas {
     Canvas& canvas = board.canvas();
     const Box area = board.to_canvas(token);
     if (const auto chip = goal_chip_of(node); chip && board.offers(chip->action.command)) {
+      // Once the goal has its crashes, more Crash chips would only hide the read.
+      if (model.goal() == Goal::survive && replica(node).is_up && outcome.down >= goal_crashes) {
+        touch::tap(canvas, model, area, chip->action);
+        return;
+      }
       hang_row(token, {*chip}, stagger(board, pitch, node));
       touch::tap_also(canvas, model, area, chip->action.command);
       return;
@@ -236,14 +219,13 @@ struct Replicas {
       touch::explain(canvas, area, stage_texts::choose_action);
       return;
     }
-    const Chips chips = chips_of(node);
-    if (reached != nobody) {
-      if (actions.empty()) actions = chips.all;
-    } else if (actions.empty()) {
-      hang_chips(board, token, chips);
-      // A replica without an action of its own takes the envelope that waits for it.
-      if (!chips.is_owner_tappable) touch::tap_also(canvas, model, area, deliver_to(node));
-    } else if (const auto shown = chip_on_show(node)) {
+    // A replica without an action of its own takes the envelope that waits for it.
+    if (actions.empty() && board.allows(deliver_to(node))) {
+      touch::tap_also(canvas, model, area, deliver_to(node));
+    } else if (actions.size() < 2 && reached == nobody) {
+      hang_chips(board, token, {actions, Side::below, stagger(board, pitch, node)});
+      return;
+    } else if (const auto shown = chip_on_show(node); shown && reached == nobody) {
       // A row of replicas has room for only one chip on each.
       hang_row(token, {*shown}, stagger(board, pitch, node));
       std::erase_if(actions,
@@ -265,7 +247,7 @@ struct Replicas {
     const Point size = board.measure(version) + Point{0.6f * board.em(), 0};
     const Box box = Box::around(seats[node] + Point{0, radius + 1}, size.x, size.y);
     const Pen::Scope piece = board.piece(box, color_of(node));
-    board.box(box, box.height / 2, {board.theme().region, hue_of(node).edge, 1.5f});
+    board.box(box, box.height / 2, {board.theme().region, board.hue(color_of(node)).edge, 1.5f});
     board.text(box.center(), version);
   }
 
@@ -273,7 +255,6 @@ struct Replicas {
     const std::string version = fill(texts::version, {{"version", replica(node).version}});
     const bool is_compact = board.pick(false, true);
     const bool has_price = board.shows(Part::prices);
-    const Hue hue = hue_of(node);
     if (is_figure) draw_halo(node);
     const Box token = draw_server(board, {.at = seats[node],
                                           .radius = radius,
@@ -282,8 +263,7 @@ struct Replicas {
                                           .value = has_price ? price_of(replica(node).version) : "",
                                           .detail = is_compact ? "" : version,
                                           .color = color_of(node),
-                                          .health = health_of(node),
-                                          .hue = &hue});
+                                          .health = health_of(node)});
     draw_actions(node, token, reached);
     if (is_compact && has_price && replica(node).is_up) draw_version_on_rim(node, version);
   }

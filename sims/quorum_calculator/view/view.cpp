@@ -74,15 +74,14 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
   const Type tolerance =
       board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
                           0.96f * box.width, {.size = Size::subhead, .is_bold = false});
-  bool is_unavailable = false;
   for (const char* id : {"writeTolerance", "readTolerance"}) {
     const Metric& metric = find_metric(metrics, id);
     Type type = tolerance;
-    if (metric.tone == Tone::bad) type.color = board.hue(Color::bad).text;
-    is_unavailable |= metric.tone == Tone::bad;
+    if (metric.tone == Tone::bad) type = {tolerance.size, board.hue(Color::bad).text};
     draw_readout(board, cut_top(box, 0.235f * height), label_for(metric), type);
   }
   // The guarantee says nothing about availability, so it mustn't drown out a failure.
+  const bool is_unavailable = outcome.up < outcome.quorum.w || outcome.up < outcome.quorum.r;
   Type verdict{Size::heading, board.hue(verdict_color(outcome)).text};
   if (outcome.quorum.consistent() && (is_unavailable || condition.is_unmet))
     verdict = {.size = tolerance.size, .is_bold = false};
@@ -95,8 +94,16 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
                note);
 }
 
-std::string caption_of_bars(const Outcome& outcome) {
+// A note that is left out if it would take more than two lines.
+void draw_short_note(Board& board, const Anchor& at, std::string_view words, Align align,
+                     float width) {
+  if (board.measure(words, {.width = width, .is_bold = false}).y < 3 * board.em())
+    draw_note(board, at, words, align, width);
+}
+
+std::string caption_of_cells(const Outcome& outcome) {
   const distributed::Quorum& quorum = outcome.quorum;
+  if (outcome.down > 0) return fill(texts::count_down, {{"down", outcome.down}, {"n", quorum.n}});
   if (!quorum.consistent()) return texts::worst_miss;
   return fill(texts::worst_overlap, {{"count", least_overlap(quorum)}});
 }
@@ -111,12 +118,13 @@ void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outc
     draw_quorums(board, outcome, cut_left(top, plan.bars_width), true);
     cut_left(top, 0.7f * board.em());
     draw_sum(board, outcome, cut_top(top, 0.42f * top.height));
-    draw_note(board, inside(top, Side::left, 0), caption_of_bars(outcome), Align::left, top.width);
+    draw_short_note(board, inside(top, Side::left, 0), caption_of_cells(outcome), Align::left,
+                    top.width);
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
     draw_quorums(board, outcome, bars, true);
-    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_bars(outcome));
+    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_cells(outcome));
     cut_left(box, 1.3f * board.em());
     draw_sum(board, outcome, cut_top(box, 0.26f * box.height));
   }
@@ -131,24 +139,23 @@ struct Result {
 
 void draw_result(Board& board, const Box& client, const Result& result) {
   if (result.color == Color::bad) {
-    draw_stamp(board, right_of(client), result.words, Color::bad, Size::subhead);
+    draw_stamp(board, right_of(client), result.words);
     return;
   }
   const float room = board.bounds().width - client.right() - board.em();
-  if (result.color == Color::idle) {
-    draw_note(board, right_of(client), result.words, Align::left, room);
-    return;
-  }
-  draw_text(board, right_of(client), board.fitting({result.words, ""}, room), result.color);
+  const Type type{.color = board.theme().text_soft, .is_bold = result.color != Color::idle};
+  draw_text(board, right_of(client), board.fitting({result.words, ""}, room, type), result.color,
+            type);
 }
 
 Result result_of_write(const Outcome& outcome) {
   const auto& write = outcome.last_write;
   if (!write || !write->over) return {};
-  if (write->is_earlier)
-    return {write->succeeded ? texts::succeeded_earlier : texts::failed_earlier};
-  if (!write->succeeded) return {texts::failed, Color::bad};
-  if (write->needed == outcome.quorum.w) return {texts::acknowledged, Color::write};
+  const bool has_same_w = write->needed == outcome.quorum.w;
+  if (!write->succeeded && has_same_w && !write->is_earlier) return {texts::failed, Color::bad};
+  if (!write->succeeded) return {texts::failed_earlier};
+  if (write->is_earlier) return {texts::succeeded_earlier};
+  if (has_same_w) return {texts::acknowledged, Color::write};
   return {fill(texts::acknowledged_earlier, {{"needed", write->needed}}), Color::write};
 }
 
@@ -175,17 +182,13 @@ Box draw_writer(Board& board, const Outcome& outcome, const Box& area) {
   const auto& write = outcome.last_write;
   const Box client = draw_client(board, inside(area, Side::above, 0.1f),
                                  write ? with_price(texts::writer, write->version) : texts::writer);
-  draw_result(board, client, result_of_write(outcome));
-  const Command deliver{"let-them-arrive", {}};
-  if (board.allows(deliver) && !outcome.is_busy) {
-    hang_chips(board, client,
-               {{{texts::deliver, {deliver, texts::let_arrive}, Color::write}}, Side::left});
-  } else if (outcome.has_write_failed() && !write->is_earlier) {
-    const NamedValues counts = {{"count", write->answered.size()}, {"needed", write->needed}};
-    draw_text(board, left_of(client),
-              board.fitting({fill(texts::count_acks, counts), fill(texts::count_only, counts)},
-                            client.x - board.em()),
-              Color::bad);
+  const Result result = result_of_write(outcome);
+  draw_result(board, client, result);
+  if (result.color == Color::bad) {
+    draw_text(
+        board, left_of(client),
+        fill(texts::count_acks, {{"count", write->answered.size()}, {"needed", write->needed}}),
+        Color::bad);
   }
   return client;
 }
@@ -202,10 +205,8 @@ Box draw_reader(Board& board, const Outcome& outcome, const Box& area) {
 void invite_crash(Board& board, const Outcome& outcome, const Box& reader) {
   if (!outcome.sale || outcome.journal.has_crashed_replica) return;
   if (!board.offers({"node-1-down", true})) return;
-  const float room = reader.x - 2 * board.em();
-  draw_note(board, left_of(reader),
-            board.fitting({texts::invite_crash, texts::invite_crash_short, ""}, room,
-                          {.is_bold = false}));
+  draw_short_note(board, left_of(reader, 0.8f), texts::invite_crash, Align::right,
+                  reader.x - board.em());
 }
 
 void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome& outcome) {

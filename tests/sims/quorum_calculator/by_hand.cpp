@@ -42,8 +42,11 @@ class QuorumByHand {
   quorum_sim::Outcome outcome() const {
     return play::model_of<quorum_sim::QuorumCalculator>(*session_).outcome();
   }
+  // Even if they wrap.
   bool shows(std::string_view words) const {
-    return has_area([&](const auto& area) { return area.words == words; });
+    std::string all = " ";
+    for (const auto& area : watched_.scene.occupied_areas()) append(all, {area.words, " "});
+    return all.find(phrase({" ", words, " "})) != std::string::npos;
   }
   bool shows_hand() const {
     return has_area([](const auto& area) { return area.sign == Canvas::Sign::hand; });
@@ -109,9 +112,7 @@ TEST_CASE("After a write and a read, the scene invites a crash, and takes one",
           "[quorum-calculator]") {
   for (const ImVec2 size : both_boards) {
     QuorumByHand figure{size};
-    const auto invites = [&] {
-      return figure.shows(hand_words::invite_crash) || figure.shows(hand_words::invite_crash_short);
-    };
+    const auto invites = [&] { return figure.shows(hand_words::invite_crash); };
     CHECK_FALSE(invites());
     figure.use("simulate-write,simulate-read");
     CHECK(invites());
@@ -129,7 +130,6 @@ TEST_CASE("A tap reads a replica during the second goal, and crashes it during t
   for (const ImVec2 size : both_boards) {
     QuorumByHand figure{size};
     figure.use("goal-old-price");
-    CHECK(figure.shows_hand());
     figure.tap_replicas({3, 3, 5});
     CHECK_THAT(figure.said(), HasSentence(hand_words::picking, {{"count", 1}}));
     figure.tap_replicas({2});
@@ -141,7 +141,9 @@ TEST_CASE("A tap reads a replica during the second goal, and crashes it during t
     CHECK_THAT(figure.verdict(), HasSentence(hand_words::goal_stale));
     CHECK(figure.shows(hand_words::stale_stamp));
 
-    figure.use("goal-survive,n=5");
+    figure.use("goal-survive");
+    CHECK(figure.shows_hand());
+    figure.use("n=5");
     figure.tap_replicas({1, 2, 5, 1});
     CHECK(figure.outcome().down == 2);
     figure.use("leave-goal");

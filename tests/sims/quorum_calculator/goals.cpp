@@ -8,6 +8,7 @@
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/narration/presenter.hpp"
+#include "stage/timeline/pacer.hpp"
 
 using namespace microsims;
 
@@ -19,8 +20,7 @@ namespace goal_words = quorum_calculator_texts;
 tasks::Status status_after(Session& session, std::string_view moves) {
   while (!moves.empty()) {
     play::perform(session, take_until(moves, ','));
-    if (session.model().moving()) REQUIRE_FALSE(session.advance(3));
-    REQUIRE_FALSE(session.model().moving());
+    if (session.model().moving()) REQUIRE_FALSE(session.advance(play::long_enough));
   }
   return Presenter{session}.goals().status;
 }
@@ -53,10 +53,11 @@ TEST_CASE("The first goal takes a write and a read that returns it", "[quorum-ca
        {"simulate-write", goal_words::goal_now_read, Kind::note},
        {"simulate-write,simulate-read,r=4", goal_words::goal_now_read, Kind::note},
        {"simulate-write,simulate-read,node-1-down=true", goal_words::goal_now_read, Kind::note},
-       {"simulate-read", goal_words::goal_write_first, Kind::miss},
        {"w=1,simulate-stale-read", goal_words::goal_missed_write, Kind::miss}});
-  check_routes("goal-read-back", {{"w=5,node-1-down=true,simulate-write,simulate-read",
-                                   goal_words::goal_restart, Kind::miss}});
+  for (const char* moves : {"simulate-read", "w=5,node-1-down=true,simulate-write,simulate-read"}) {
+    const auto session = play::open(*find_sim("quorum-calculator"), "?do=goal-read-back@0");
+    CHECK(status_after(*session, moves).kind == Kind::none);
+  }
 }
 
 TEST_CASE("The second goal takes a stale read, and says what prevents one", "[quorum-calculator]") {
@@ -135,6 +136,27 @@ TEST_CASE("No result or win outlives a change of the cluster, and each goal can 
       figure.settle();
       // The first goal keeps N, so its read can miss.
       CHECK(figure.has_won() == (goal > 1 || !figure.shows(goal_words::stale_stamp)));
+    }
+  }
+}
+
+TEST_CASE("No request keeps the reader waiting for more than three seconds",
+          "[quorum-calculator]") {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    for (const char* request : {"simulate-write", "simulate-read", "simulate-stale-read"}) {
+      CAPTURE(seed, request);
+      quorum_sim::QuorumCalculator model{seed};
+      play::set(model, "r", "2");
+      play::press(model, request);
+      Pacer pacer{play::narrated(model).narrator};
+      constexpr double frame = 0.02;
+      double owed_ms = 0;
+      for (int frames = 0; frames < 150 && model.moving(); ++frames) {
+        owed_ms +=
+            pacer.allow(model, frame, 1000 * frame * model.time_scale(), Milliseconds::max());
+        owed_ms -= static_cast<double>(model.run(Milliseconds{static_cast<int>(owed_ms)}).count());
+      }
+      CHECK_FALSE(model.moving());
     }
   }
 }

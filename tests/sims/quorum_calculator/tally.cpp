@@ -72,6 +72,7 @@ class QuorumTally {
 
   void note(const Command& command) {
     const auto number = [&] { return static_cast<int>(std::get<double>(*command.value)); };
+    has_delivered_ |= command.id.starts_with("deliver-");
     if (command.id == "w") w_ = number();
     if (command.id == "r") r_ = number();
     if (command.id.starts_with("goal-")) start_goal(command.id);
@@ -94,6 +95,7 @@ class QuorumTally {
     if (command.id == "simulate-write" || command.id.starts_with("write-") ||
         (command.id == "simulate-stale-read" && says(quorum_words::new_write_first))) {
       ++version_;
+      has_delivered_ = false;
       written_w_ = w_;
     }
   }
@@ -125,7 +127,7 @@ class QuorumTally {
     CHECK_FALSE((says(quorum_words::write_failed) || says(quorum_words::failed_but_read)));
     int colored = 0;
     for (const DrawnReplica& replica : replicas) {
-      if (replica.is(cast::Color::idle)) CHECK(replica.version < version_);
+      if (replica.is(cast::Color::idle) && !has_delivered_) CHECK(replica.version < version_);
       if (!replica.is(cast::Color::write) && !replica.is(cast::Color::good)) continue;
       ++colored;
       CHECK(replica.version == version_);
@@ -181,7 +183,6 @@ class QuorumTally {
     check_claim(quorum_words::write_survived, is_acknowledged(), {{"down", down}});
     check_claim(quorum_words::too_many_crashes, up < w_ && !is_acknowledged(),
                 {{"tolerance", n_ - w_}});
-    check_claim(quorum_words::needs_every_replica, down > 0 && w_ == n_, {});
   }
 
   void check() {
@@ -208,6 +209,7 @@ class QuorumTally {
   int r_ = 3;
   int version_ = 1;
   int written_w_ = 0;
+  bool has_delivered_ = false;  // by hand, which can take a write beyond its quorum
   std::set<std::string> down_;
   int reads_checked_ = 0;
 };
@@ -276,7 +278,7 @@ TEST_CASE("Reading a failed write leaves the figure's bars in agreement with its
   QuorumTally tally{figure};
   figure.use("w=5,r=1,node-1-down=true,simulate-write");
   figure.settle();
-  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::needs_every_replica));
+  CHECK_THAT(figure.said(), play::HasSentence(quorum_words::too_many_crashes, {{"tolerance", 0}}));
   CHECK(figure.shows(fill(quorum_words::count_acks, {{"count", 4}, {"needed", 5}})));
   figure.use("simulate-read");
   figure.settle();

@@ -51,7 +51,7 @@ TEST_CASE("A write without enough acknowledgements is reported as failed", "[quo
     return HasSentence(failed, {{"answers", 1}, {"needed", 2}, {"price", dollars(5)}});
   };
   CHECK_THAT(play::narrated(model).describe(), one_of_two(texts::told_write_failed));
-  CHECK_THAT(play::narrated(model).prompt(), HasSentence(texts::write_timed_out));
+  CHECK_THAT(play::narrated(model).prompt(), HasSentence(texts::write_failed));
   CHECK_THAT(play::history(*session), one_of_two(texts::write_failed_mark));
 }
 
@@ -115,7 +115,7 @@ TEST_CASE("Each message has its kind and its lanes", "[quorum-calculator]") {
   for (int kind = 1; kind < 4; ++kind) CHECK(of_kind[kind] == 3);
 }
 
-TEST_CASE("A hint says that every replica has a price only if that is true",
+TEST_CASE("A hint credits the overlap only if some replica lacks the price",
           "[quorum-calculator][hints]") {
   const auto news = [](const char* query) {
     return play::narrated(*play::open(sim, query)).status_line().news;
@@ -123,7 +123,7 @@ TEST_CASE("A hint says that every replica has a price only if that is true",
   CHECK(news("?n=3&w=2&r=2&seed=1&do=simulate-write@0,drop=m4@1,simulate-read@2&at=4") ==
         fill(texts::failed_but_read, {{"price", dollars(5)}}));
   CHECK(news("?n=3&w=1&r=1&do=simulate-write@0,let-them-arrive@3,simulate-read@6&at=9") ==
-        fill(texts::fresh_everywhere, {{"price", dollars(5)}}));
+        fill(texts::fresh_among_confirmed, {{"price", dollars(5)}}));
   CHECK(news("?n=3&w=1&r=1&do=node-1-down=true@0,simulate-write@0,let-them-arrive@3,"
              "simulate-read@6&at=9") ==
         fill(texts::fresh_among_confirmed, {{"price", dollars(5)}}));
