@@ -200,8 +200,6 @@ test('the Quorum Calculator plays as specified, and its status line stays true',
       sentence(quorum.written_some, { w: acknowledged, price, late }),
       isFresh && sentence(quorum.fresh_by_rule, { price, count: both.length, numbers: new Intl.ListFormat('en-GB').format(both.map(String)) }),
       isFresh && acknowledged + r > n && sentence(quorum.fresh_among_confirmed, { price }),
-      !lastRead?.stale && latestVersion > 1 && sentence(quorum.dare),
-      lastRead?.stale && !both.length && sentence(quorum.dare_won, { old: priceOf(lastRead.version) }),
       lastRead?.stale && !both.length && sentence(quorum.stale, { old: priceOf(lastRead.version), price }),
     ];
   });
