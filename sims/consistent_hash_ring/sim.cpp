@@ -1,6 +1,7 @@
 // The Consistent Hash Ring: which keys move when a node joins or leaves, and how virtual nodes even out the load.
 
 #include "consistent_hash_ring/experiments.hpp"
+#include "consistent_hash_ring/goals.hpp"
 #include "consistent_hash_ring/narrator/narrator.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/story.hpp"
@@ -40,9 +41,11 @@ const Sim consistent_hash_ring = sim_of<ConsistentHashRing, ConsistentHashRingVi
     .questions = questions,
     .tasks = story,
     .moments = moments,
+    .default_seed = 6892,  // with seed 1, every join and removal moves two keys
     .has_board = true,
     .shows = show(Layout::specified),
     .is_specified = true,
+    .goals = goals,
 });
 
 }  // namespace microsims

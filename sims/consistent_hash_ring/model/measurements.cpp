@@ -29,11 +29,10 @@ Sample ConsistentHashRing::measure_sample() const {
   const std::vector<Key> keys = placed_keys(ring_, bound_, max_keys);
   const std::vector<Key> earlier =
       change.kind == Kind::none ? keys : placed_keys(earlier_ring_, earlier_bound_, max_keys);
-  const bool has_gains = change.is_membership() || outcome_.dare.has_lost_node();
   for (std::size_t i = 0; i < keys.size(); ++i) {
     ++sample.keys[keys[i].owner];
     sample.moved += keys[i].owner != earlier[i].owner;
-    if (!has_gains) continue;
+    if (!change.is_membership()) continue;
     ++sample.gains[keys[i].owner];
     --sample.gains[earlier[i].owner];
   }
@@ -46,19 +45,48 @@ Sample ConsistentHashRing::measure_sample() const {
   }
   sample.peak_load = sample.most * static_cast<double>(nodes().size()) / max_keys;
 
-  const bool has_split =
-      change.kind == Kind::vnodes && settings_.vnodes > 1 && !settings_.has_limit();
   for (const Pile& shown : outcome_.piles) {
     Pile pile{shown.node};
     pile.gained = std::max(0., sample.gains[pile.node]);
     pile.lost = std::max(0., -sample.gains[pile.node]);
     pile.kept = sample.keys[pile.node] - pile.gained;
-    if (has_split)
-      pile.without_vnodes = sample_keys_in(spread_with(1).shares[nodes().index(pile.node)]);
-    sample.most_without_vnodes = std::max(sample.most_without_vnodes, pile.without_vnodes);
     sample.piles.push_back(pile);
   }
+
+  if (settings_.has_limit()) return sample;
+  if (goal() == Goal::survive && nodes().size() == goal_nodes) {
+    outline_worst_losses(sample, keys);
+  } else if (change.kind == Kind::vnodes && settings_.vnodes > 1) {
+    outline_without_vnodes(sample);
+  }
   return sample;
+}
+
+void ConsistentHashRing::outline_without_vnodes(Sample& sample) const {
+  sample.outlines = Sample::Outlines::without_vnodes;
+  for (Pile& pile : sample.piles) {
+    pile.outline = sample_keys_in(spread_with(1).shares[nodes().index(pile.node)]);
+    sample.tallest_outline = std::max(sample.tallest_outline, pile.outline);
+  }
+}
+
+void ConsistentHashRing::outline_worst_losses(Sample& sample, const std::vector<Key>& keys) const {
+  sample.outlines = Sample::Outlines::worst_loss;
+  for (const Node& gone : nodes()) {
+    Ring rest = ring_;
+    rest.leave(gone.id);
+    std::vector<double> loads = sample.keys;
+    for (const Key& key : keys) {
+      if (key.owner == gone.id) ++loads[rest.owner_of_hash(key.point)];
+    }
+    for (Pile& pile : sample.piles) {
+      pile.outline = std::max(pile.outline, loads[pile.node]);
+      if (pile.node == gone.id || loads[pile.node] <= sample.tallest_outline) continue;
+      sample.tallest_outline = loads[pile.node];
+      sample.worst_loss = gone.id;
+      sample.worst_heir = pile.node;
+    }
+  }
 }
 
 double ConsistentHashRing::share_of_ring(NodeId node) const {
@@ -71,8 +99,6 @@ const ConsistentHashRing& ConsistentHashRing::preview(NodeId node, unsigned toke
   const std::string move = phrase({placement_id(node, token), "=", degrees});
   if (preview_ && previewed_move_ == move) return *preview_;
   auto moved = std::make_shared<ConsistentHashRing>(*this);
-  // Only the drop takes up the dare, so that the bars count the same keys throughout a drag.
-  if (outcome_.dare.stage == Dare::Stage::offered) moved->outcome_.dare = {};
   moved->place(node, token, degrees);
   moved->simulate(moved->outcome_.ends - moved->outcome_.clock);
   preview_ = std::move(moved);

@@ -30,19 +30,17 @@ constexpr Placements layout_placements[] = {
     {{{{150}, {270}, {330}, {360}}}},
     {{{{30}, {110}, {160}, {270}, {310}}}},
     {{{{310, 330}, {10, 110}, {70, 200}, {30, 270}, {130, 250}}}}};
+constexpr Placements bunched_in_threes{{{{20}, {50}, {90}, {200}, {230}, {260}}}};
+constexpr Placements evenly_spaced{{{{30}, {90}, {150}, {210}, {270}, {330}}}};
 constexpr double limits[] = {0, 1.25, 2};
 constexpr Milliseconds settle_time = 400ms;  // after the last key has landed
 
-// All names are drawn up front, so that a node that rejoins gets its old position back. Even the
-// largest ring has a name to spare, for preview_join().
-std::vector<std::string> names_of_nodes(distributed::Generator rng) {
-  std::vector<std::string> names{"", "node:1", "node:2", "node:3", "node:4"};
-  while (names.size() <= max_nodes + 1) {
+std::string unused_name(distributed::Generator& rng, const std::vector<std::string>& names) {
+  while (true) {
     std::string name = "node:";
     for (int i = 0; i < 4; ++i) name += "0123456789abcdef"[distributed::uniform_below(rng, 16)];
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+    if (std::find(names.begin(), names.end(), name) == names.end()) return name;
   }
-  return names;
 }
 
 }  // namespace
@@ -56,10 +54,7 @@ std::optional<std::size_t> Settings::followed() const {
   return followed_key - 1;
 }
 
-ConsistentHashRing::ConsistentHashRing(std::uint64_t seed)
-    : names_(names_of_nodes(distributed::Generator{seed})),
-      initial_rng_(distributed::Generator{seed}.split()),
-      rng_(initial_rng_) {
+ConsistentHashRing::ConsistentHashRing(std::uint64_t seed) : seed_(seed) {
   restart();
   declare();
 }
@@ -74,6 +69,12 @@ void ConsistentHashRing::declare() {
   controls_.button("show-ring", texts::show_ring, [this] { end_comparison(); })
       .shown(Shown::in_scene)
       .when([this] { return outcome_.is_comparing(); }, texts::shows_ring);
+  controls_.button("rejoin-node", texts::rejoin, MarkKind::heal, [this] { join_at_hash(spare()); })
+      .shown(Shown::never)
+      .when([this] { return can_add(); }, texts::ring_is_full);
+  declare_goals({{{"goal-join", texts::goal_join},
+                  {"goal-balance", texts::goal_balance},
+                  {"goal-survive", texts::goal_survive}}});
 }
 
 void ConsistentHashRing::declare_figure() {
@@ -107,21 +108,18 @@ void ConsistentHashRing::declare_options() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] {
         settings_.counted = Settings::Counted::shown;  // the sample isn't replicated
-        leave_dare();
+        release_sample();
         note_piles();
       });
   controls_.choice("bound", texts::limit, settings_.limit, load_limits)
       .effect(Effect::applies_from_now_on)
-      .on_change([this] {
-        rebuild_ring(Kind::bound);
-        leave_dare();
-      });
+      .on_change([this] { rebuild_ring(Kind::bound); });
   // Declared after the controls that change it, so that a link's value wins.
   controls_.choice("histogram", texts::histogram, settings_.counted, counted_keys)
       .effect(Effect::changes_view)
       .on_change([this] {
         slider_chose_sample_ = false;
-        leave_dare();
+        release_sample();
       });
 }
 
@@ -142,7 +140,7 @@ void ConsistentHashRing::declare_starting_ring() {
   };
   controls_
       .button("compare-hash-mod", texts::compare_hash_mod, [this] { start_demo(Demo::hash_mod); })
-      .shown(Shown::never)
+      .shown(Shown::in_scene)
       .when([this] { return outcome_.change.is_membership() && !outcome_.is_migrating(); },
             texts::needs_change);
   controls_.choice("layout", texts::layout, settings_.positions, layouts)
@@ -187,25 +185,61 @@ void ConsistentHashRing::declare_placement(NodeId node, unsigned token) {
       .when(can_place, texts::no_such_position);
 }
 
+// The bars go back to the keys that the setting names.
+void ConsistentHashRing::release_sample() {
+  outcome_.change.keeps_sample = false;
+  preview_.reset();
+}
+
+void ConsistentHashRing::enter_goal() {
+  const bool had_sample = std::exchange(was_showing_sample_, shows_sample());
+  if (goal() == Goal::none) {
+    // The last change was counted in keys that the ring no longer shows.
+    if (had_sample) forget_change();
+    return;
+  }
+  outcome_.has_dropped_options = settings_.has_limit() || settings_.replicas() > 1;
+  settings_ = {.keys = settings_.keys};
+  slider_chose_sample_ = false;
+  if (!shows_sample()) {
+    restart();
+    return;
+  }
+  settings_.nodes = goal_nodes;
+  restart_with(goal() == Goal::balance ? bunched_in_threes : evenly_spaced);
+}
+
 void ConsistentHashRing::restart() {
-  rng_ = initial_rng_;
+  restart_with(layout_placements[static_cast<int>(settings_.positions)]);
+}
+
+void ConsistentHashRing::restart_with(const Placements& placements) {
+  rng_ = distributed::Generator{seed_}.split();
+  name_rng_ = distributed::Generator{seed_};
+  // Even the largest ring has a name to spare, for preview_join().
+  names_ = {"", "node:1", "node:2", "node:3", "node:4"};
+  while (names_.size() <= max_nodes + 1) names_.push_back(unused_name(name_rng_, names_));
+  has_left_.reset();
   node_limit_ = settings_.nodes <= default_max_nodes ? default_max_nodes : max_nodes;
-  placements_ = layout_placements[static_cast<int>(settings_.positions)];
+  placements_ = placements;
   distributed::Nodes members;
   for (NodeId number = 1; number <= settings_.nodes; ++number)
     members.add({.id = number, .name = names_[number]});
   ring_ = placements_.ring_of(members, settings_.vnodes);
-  earlier_ring_ = ring_;
-  outcome_.dare = {};
-  outcome_.has_changed_nodes = false;
-  preview_join();
   spreads_.clear();
-  outcome_.change = {};
   outcome_.total_migrated = 0;
   outcome_.keys.resize(static_cast<std::size_t>(settings_.keys));
-  place_keys(Since::last_change);
-  note_piles();
   settings_.followed_key = std::min(settings_.followed_key, settings_.keys);
+  forget_change();
+}
+
+void ConsistentHashRing::forget_change() {
+  outcome_.has_changed_nodes = false;
+  preview_join();
+  outcome_.change = {};
+  place_keys();
+  note_earlier_ring();
+  note_piles();
 }
 
 void ConsistentHashRing::change_vnodes() {
@@ -218,15 +252,18 @@ void ConsistentHashRing::change_vnodes() {
     settings_.counted = Settings::Counted::shown;
     outcome_.change.keeps_sample = !settings_.has_limit();
   }
-  follow_dare_to_slider();
 }
 
+// A new node may reuse the letter of one that has left, but not its name, which would give it the same position.
 void ConsistentHashRing::add_node() {
-  const NodeId number = spare();
-  if (placements_.has(number)) placements_.degrees[number - 1] = {};
-  change_nodes(Kind::joined, number);
-  ++outcome_.nodes_added;
-  offer_dare();
+  const NodeId node = spare();
+  if (has_left_[node]) names_[node] = unused_name(name_rng_, names_);
+  join_at_hash(node);
+}
+
+void ConsistentHashRing::join_at_hash(NodeId node) {
+  if (placements_.has(node)) placements_.degrees[node - 1] = {};
+  change_nodes(Kind::joined, node);
 }
 
 // Picks a random node that is not fixed. Those sort after the fixed ones.
@@ -238,14 +275,10 @@ void ConsistentHashRing::remove_node() {
 }
 
 void ConsistentHashRing::remove(NodeId node) {
-  const bool is_dared = awaits_removal();
+  const bool was_within_goal = is_within_goal();
+  has_left_[node] = true;
   change_nodes(Kind::left, node);
-  if (!is_dared) {
-    offer_dare();
-    return;
-  }
-  outcome_.dare = {.stage = Dare::Stage::node_left, .gone = node, .heir = outcome_.change.neighbor};
-  outcome_.change.keeps_sample = true;
+  outcome_.change.was_within_goal = was_within_goal;
 }
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
@@ -255,7 +288,6 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
     if (degrees == 0) return;
     chosen = {degrees, 0};
     change_nodes(Kind::joined, node);
-    leave_dare();
     outcome_.change.keeps_sample = keeps_sample;
     return;
   }
@@ -265,7 +297,6 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   ring_ = ring_with(settings_.vnodes);
   if (!outcome_.has_changed_nodes) preview_join();
   outcome_.change = {.kind = Kind::placed, .node = node, .keeps_sample = keeps_sample};
-  follow_dare_to_drag();
   start_migration();
 }
 
@@ -296,7 +327,6 @@ void ConsistentHashRing::start_demo(Demo demo) {
 void ConsistentHashRing::end_comparison() {
   outcome_.demo = Demo::none;
   outcome_.demo_left = 0ms;
-  outcome_.change.was_compared = true;
 }
 
 void ConsistentHashRing::note_earlier_ring() {
@@ -327,18 +357,13 @@ void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
 
 void ConsistentHashRing::rebuild_ring(Kind why) {
   Change& change = outcome_.change;
-  // Dragging the slider issues many commands, which count as one change.
-  const bool is_dragging = why == Kind::vnodes && change.kind == why;
-  if (!is_dragging) {
-    change.vnodes_before = static_cast<int>(ring_.scheme().vnodes);
-    note_earlier_ring();
-  }
-  change = {.kind = why, .vnodes_before = change.vnodes_before};
+  change = {.kind = why, .vnodes_before = static_cast<int>(ring_.scheme().vnodes)};
+  note_earlier_ring();
   ring_ = ring_with(settings_.vnodes);
   // Keep the experiments in step with the slider.
   compare(placements_.ring_of(compared_.before.nodes(), settings_.vnodes), Node{compared_.node},
           compared_.joined() ? Kind::joined : Kind::left);
-  change.reassigned = place_keys(is_dragging ? Since::start_of_drag : Since::last_change);
+  change.reassigned = place_keys();
   note_piles();
 }
 
@@ -370,7 +395,7 @@ std::vector<Key> ConsistentHashRing::placed_keys(const Ring& ring, double bound,
 }
 
 // Assigns the keys on the current ring, and returns how many changed owners.
-int ConsistentHashRing::place_keys(Since since) {
+int ConsistentHashRing::place_keys() {
   sample_.reset();
   preview_.reset();
   outcome_.picked = outcome_.missed = 0;
@@ -381,8 +406,7 @@ int ConsistentHashRing::place_keys(Since since) {
   std::vector<Key> keys = placed_keys(ring_, bound_, outcome_.keys.size());
   int changed = 0;
   for (std::size_t i = 0; i < keys.size() && outcome_.change.kind != Kind::none; ++i) {
-    const Key& old = outcome_.keys[i];
-    keys[i].from = since == Since::start_of_drag ? old.from : old.owner;
+    keys[i].from = outcome_.keys[i].owner;
     changed += keys[i].from != keys[i].owner;
   }
   outcome_.keys = std::move(keys);
@@ -393,9 +417,9 @@ int ConsistentHashRing::place_keys(Since since) {
 void ConsistentHashRing::start_migration() {
   Change& change = outcome_.change;
   spreads_.clear();
-  change.moved = place_keys(Since::last_change);
+  change.moved = place_keys();
   outcome_.total_migrated += change.moved;
-  schedule_moves();
+  if (!shows_sample()) schedule_moves();  // the sample's keys change owners at once
   note_handover();
   note_piles();
 }
@@ -431,10 +455,9 @@ void ConsistentHashRing::simulate(Milliseconds time) {
   note_landings(before);
 }
 
-// A long migration plays faster, so that nobody waits more than three seconds for its result. The dare
-// takes several drags, and draws no keys in flight.
+// A long migration plays faster, so that nobody waits more than three seconds for its result.
 double ConsistentHashRing::time_scale() const {
-  const double longest_wait = outcome_.dare.is_on() ? 0.5 : 2.8;
+  constexpr double longest_wait = 2.8;
   return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / longest_wait) : 1;
 }
 
@@ -544,14 +567,17 @@ bool ConsistentHashRing::has_moved_slider() const {
 
 Turnover ConsistentHashRing::turnover() const {
   const Change& change = outcome_.change;
-  const int all = counts_sample() ? max_keys : static_cast<int>(outcome_.keys.size());
+  if (shows_sample()) return {sample().moved, max_keys};
+  const auto all = static_cast<int>(outcome_.keys.size());
   if (change.kind == Kind::vnodes && !has_moved_slider()) return {0, all};
-  const int on_ring = change.node == 0 ? change.reassigned : outcome_.arrived;
-  const int moved = counts_sample() ? sample().moved : on_ring;
-  // Once a node has left in the dare, the slider replays that removal.
-  const bool is_resplit =
-      moved > 0 && change.kind == Kind::vnodes && !outcome_.dare.has_lost_node();
-  return {moved, all, is_resplit};
+  return {change.node == 0 ? change.reassigned : outcome_.arrived, all};
+}
+
+bool ConsistentHashRing::is_within_goal() const {
+  if (!shows_sample()) return false;
+  if (goal() == Goal::balance) return sample().most <= goal_load();
+  return sample().outlines == Sample::Outlines::worst_loss &&
+         sample().tallest_outline <= goal_load();
 }
 
 bool ConsistentHashRing::is_overloaded(NodeId node, int limit) const {

@@ -11,9 +11,10 @@
 // that it can be watched. Changing the virtual nodes or the load limit rebuilds the ring and
 // reassigns its keys instantly.
 //
-// model.cpp has the controls and what they do, outcome.hpp what happened, dare.cpp the figure's dare,
-// measurements.cpp what is worked out only on demand, and report.cpp the metrics and state().
+// model.cpp has the controls and what they do, outcome.hpp what happened, measurements.cpp what is worked
+// out only on demand, and report.cpp the metrics and state().
 
+#include <bitset>
 #include <memory>
 #include <optional>
 #include <string>
@@ -70,7 +71,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   // The ring's geometry.
 
   const Ring& ring() const { return ring_; }
-  /// The ring before the last change, or before the removal that the dare is about.
+  /// The ring before the last change.
   const Ring& earlier_ring() const { return earlier_ring_; }
   const distributed::Nodes& nodes() const { return ring_.nodes(); }
   const Placements& placements() const { return placements_; }
@@ -94,12 +95,13 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   /// Whether it counts the sample instead of the keys on the ring.
   bool counts_sample() const {
-    return settings_.counted == Settings::Counted::background || outcome_.change.keeps_sample;
+    return shows_sample() || settings_.counted == Settings::Counted::background ||
+           outcome_.change.keeps_sample;
   }
   const std::vector<Pile>& piles() const {
     return counts_sample() ? sample().piles : outcome_.piles;
   }
-  /// The last change in the keys that it counts. A key on the ring is counted when it lands.
+  /// The last change in the keys that the ring shows. One that migrates is counted when it lands.
   Turnover turnover() const;
   /// Whether the bars are compared with those for one virtual node.
   bool compares_evenness() const;
@@ -112,17 +114,18 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The same for the keys that the bars count.
   std::optional<int> capacity() const;
 
-  // The dare.
+  // The figure's goals.
 
-  /// Whether every node can be dragged, one can be spared, and only their positions decide the load.
-  bool suits_dare() const;
-  /// Whether a drag would take it up, or go on with it.
-  bool offers_dare() const;
-  /// The most that a node of an even ring has of the sample, while the dare is played by hand.
-  std::optional<int> even_load() const;
-  bool exceeds_even_load(NodeId node) const;
-  /// Whether the reader has evened out the ring, so that a removal comes next.
-  bool awaits_removal() const;
+  Goal goal() const { return static_cast<Goal>(goal_number()); }
+  /// Whether the goal is about the sample, which then takes the place of the keys on the ring.
+  bool shows_sample() const { return goal() == Goal::balance || goal() == Goal::survive; }
+  /// The most that such a goal lets a node have.
+  int goal_load() const { return goal() == Goal::balance ? balanced_load : survivable_load; }
+  bool exceeds_goal(NodeId node) const {
+    return shows_sample() && sample().keys[node] > goal_load();
+  }
+  /// Whether no node exceeds it, and in the last goal, whether none would after any one loss.
+  bool is_within_goal() const;
 
   // Previews of a move.
 
@@ -160,11 +163,9 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
  protected:
   void declare() override;
   void simulate(Milliseconds time) override;
+  void enter_goal() override;
 
  private:
-  /// Which owners a key's new one is compared with.
-  enum class Since { last_change, start_of_drag };
-
   void declare_figure();
   void declare_removals();
   void declare_options();
@@ -172,21 +173,19 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void declare_touches();
   void declare_placement(NodeId node, unsigned token);
 
+  void release_sample();
   void restart();
+  void restart_with(const Placements& placements);
+  void forget_change();
   void change_vnodes();
   void add_node();
+  void join_at_hash(NodeId node);
   void remove_node();
   void remove(NodeId node);
   void place(NodeId node, unsigned token, int degrees);
   void pick(NodeId node);
   void start_demo(Demo demo);
   void end_comparison();
-
-  // dare.cpp
-  void offer_dare();
-  void leave_dare();
-  void follow_dare_to_drag();
-  void follow_dare_to_slider();
 
   void note_earlier_ring();
   void change_nodes(Kind kind, NodeId number);
@@ -195,7 +194,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void preview_join();
   /// The first `count` keys on a ring, at rest. `bound` is as in Settings.
   static std::vector<Key> placed_keys(const Ring& ring, double bound, std::size_t count);
-  int place_keys(Since since);
+  int place_keys();
   void start_migration();
   void schedule_moves();
 
@@ -205,13 +204,18 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // measurements.cpp
   Sample measure_sample() const;
+  void outline_without_vnodes(Sample& sample) const;
+  void outline_worst_losses(Sample& sample, const std::vector<Key>& keys) const;
 
   Settings settings_;
   Outcome outcome_;
 
+  std::uint64_t seed_;
+  distributed::Generator rng_{0};  // picks the nodes to remove
+  distributed::Generator name_rng_{0};
   std::vector<std::string> names_;  // indexed by node number
-  distributed::Generator initial_rng_;
-  distributed::Generator rng_;
+  std::bitset<max_nodes + 2> has_left_;
+  bool was_showing_sample_ = false;  // before the goal changed
   NodeId node_limit_ = default_max_nodes;
   bool slider_chose_sample_ = false;
   Placements placements_;

@@ -31,6 +31,13 @@ constexpr int max_named_keys = 12;
 constexpr Milliseconds arc_handover = 700ms;
 constexpr Milliseconds departure = 1100ms;
 
+enum class Goal { none, join, balance, survive };
+/// The last two goals are about this many nodes, and the most that each may have of the Sample: when they
+/// are balanced by hand, and when one of them has been lost.
+constexpr NodeId goal_nodes = 6;
+constexpr int balanced_load = 2000;
+constexpr int survivable_load = 2800;
+
 inline bool is_fixed(NodeId node) {
   return node <= fixed_nodes;
 }
@@ -70,16 +77,16 @@ struct Change {
   NodeId neighbor = 0;
 
   // If it joined or left.
-  std::size_t neighbors = 0;  // how many nodes gave up or inherited its arcs
-  int by_hash_mod = 0;        // how many of the same keys hash % N would have moved
-  int already_leaving = 0;    // keys that were in flight from the node when it was removed
-  bool was_compared = false;  // the user has come back from hash % N
+  std::size_t neighbors = 0;     // how many nodes gave up or inherited its arcs
+  int by_hash_mod = 0;           // how many of the same keys hash % N would have moved
+  int already_leaving = 0;       // keys that were in flight from the node when it was removed
+  bool was_within_goal = false;  // just before the node left
 
   // If the ring was rebuilt.
   int reassigned = 0;  // keys that got a new owner, relative to vnodes_before
   int vnodes_before = 0;
 
-  /// The bars count the sample whatever the setting says: in the dare, or with the slider back at 1.
+  /// The bars count the sample whatever the setting says, since the slider has just gone back to 1.
   bool keeps_sample = false;
 
   bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
@@ -95,7 +102,7 @@ struct Pile {
   double lost = 0;
   int change = 0;                   // in the keys on the ring that it owns
   std::vector<std::size_t> keys{};  // the indices of those that it stores, in that order
-  double without_vnodes = 0;        // see Sample::most_without_vnodes
+  double outline = 0;               // see Sample::Outlines
 
   double owned() const { return kept + gained; }
   double stored() const { return kept + gained + copies; }
@@ -113,33 +120,11 @@ struct Probe {
   NodeId owner;
 };
 
-/// The figure's dare: even out 10,000 keys by hand, lose a node, and see whether virtual nodes do better.
-struct Dare {
-  enum class Stage {
-    unset,      ///< the reader has yet to add or remove a node, or to move the slider
-    offered,    ///< the next drag takes it up, if the ring suits it
-    balancing,  ///< nodes are being dragged
-    node_left,  ///< one was removed from the even ring
-    judged,     ///< the slider has reached its end since then
-    over        ///< the ring has changed after the verdict
-  };
-  /// A ring is even if no node has more than this multiple of the average load.
-  static constexpr double tolerance = 1.25;
-
-  Stage stage = Stage::unset;
-  NodeId gone = 0;  // the node that left
-  NodeId heir = 0;  // the one that inherited its only arc
-
-  bool has_lost_node() const { return stage == Stage::node_left || stage == Stage::judged; }
-  bool is_on() const { return stage == Stage::balancing || has_lost_node(); }
-};
-
 struct Outcome {
   std::vector<Key> keys;
   Change change;
-  Dare dare;
-  bool has_changed_nodes = false;  // by any join or removal
-  int nodes_added = 0;             // with Add Node, including before a reset
+  bool has_changed_nodes = false;    // by any join or removal
+  bool has_dropped_options = false;  // starting the goal turned off replication or the load limit
   int total_migrated = 0;
 
   /// The time since the last change. It stops at `ends`, when the migration is over.
@@ -181,12 +166,18 @@ struct Outcome {
 struct Turnover {
   int moved;
   int all;
-  bool is_resplit = false;  // they moved because the slider divided the ring into new arcs
 };
 
 /// The last change's outcome for 10,000 keys, which are enough to show how even the load is. They don't
 /// migrate, and they aren't replicated.
 struct Sample {
+  /// What each pile's outline stands for.
+  enum class Outlines {
+    none,
+    without_vnodes,  ///< its keys with one virtual node, once the slider has chosen several
+    worst_loss       ///< the most keys that it has after the loss of any one other node
+  };
+
   std::vector<double> keys;  // how many each node owns, indexed by node number
   /// How many each gained in a join or a removal. A loss is negative.
   std::vector<double> gains;
@@ -196,8 +187,10 @@ struct Sample {
   NodeId idlest = 0;
   double most = 0;       // the busiest node's keys
   double peak_load = 0;  // the same, as a multiple of the average
-  /// What `most` would be with one virtual node. It is 0 unless the last change chose several, without a limit.
-  double most_without_vnodes = 0;
+  Outlines outlines = Outlines::none;
+  double tallest_outline = 0;
+  NodeId worst_loss = 0;  // the node whose loss leaves that many keys on `worst_heir`
+  NodeId worst_heir = 0;
 };
 
 /// A key's owners before and after a change.

@@ -7,7 +7,6 @@
 #include "consistent_hash_ring/narrator/summary.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/text/sentences.hpp"
-#include "stage/texts.hpp"
 
 namespace microsims::ring_sim {
 
@@ -18,6 +17,7 @@ namespace {
 enum class Situation {
   // The ring hasn't changed.
   opening,
+  sample_put_away,
 
   // The last change was to a setting.
   load_limited,
@@ -49,13 +49,9 @@ enum class Situation {
   // It was moved by hand.
   node_placed,
 
-  // The dare.
-  ring_uneven,
-  ring_even,
-  heir_overloaded,
-  heir_had_room,
-  virtual_nodes_won,
-  hand_held_its_own,
+  // A goal is about the sample.
+  load_to_balance,
+  worst_loss,
 };
 
 Situation situation_after_slider(const ConsistentHashRing& model) {
@@ -90,17 +86,9 @@ Situation situation_after_migration(const ConsistentHashRing& model) {
   return change.already_leaving > 0 ? Situation::left_during_migration : Situation::left_no_keys;
 }
 
-Situation situation_in_dare(const ConsistentHashRing& model) {
-  const Dare& dare = model.outcome().dare;
-  const int vnodes = model.settings().vnodes;
-  if (!dare.has_lost_node())
-    return model.awaits_removal() ? Situation::ring_even : Situation::ring_uneven;
-  if (vnodes == 1)
-    return model.exceeds_even_load(dare.heir) ? Situation::heir_overloaded
-                                              : Situation::heir_had_room;
-  if (vnodes < max_vnodes) return Situation::sample_with_several_arcs_each;
-  return model.sample().most < model.sample().most_without_vnodes ? Situation::virtual_nodes_won
-                                                                  : Situation::hand_held_its_own;
+Situation situation_before_change(const ConsistentHashRing& model) {
+  return model.record().last_command_id() == Model::leave_goal ? Situation::sample_put_away
+                                                               : Situation::opening;
 }
 
 Situation situation_in(const ConsistentHashRing& model) {
@@ -108,13 +96,15 @@ Situation situation_in(const ConsistentHashRing& model) {
   const Settings& settings = model.settings();
   const Change& change = outcome.change;
   if (change.node == 0 && settings.has_limit()) return Situation::load_limited;
-  if (change.kind == Kind::none) return Situation::opening;
-  if (change.kind == Kind::bound) return Situation::limit_removed;
   if (outcome.is_comparing()) return Situation::compared_with_hash_mod;
-  // The goal stays on screen from one drag to the next.
-  if (outcome.dare.stage == Dare::Stage::balancing) return situation_in_dare(model);
+  const bool can_be_judged =
+      model.shows_sample() && !change.is_membership() && !settings.has_limit();
+  if (can_be_judged && model.sample().outlines == Sample::Outlines::worst_loss)
+    return Situation::worst_loss;
+  if (can_be_judged && settings.vnodes == 1) return Situation::load_to_balance;
+  if (change.kind == Kind::none) return situation_before_change(model);
+  if (change.kind == Kind::bound) return Situation::limit_removed;
   if (outcome.is_migrating()) return situation_during_migration(change, settings);
-  if (outcome.dare.is_on()) return situation_in_dare(model);
   if (change.kind == Kind::vnodes) return situation_after_slider(model);
   return situation_after_migration(model);
 }
@@ -129,28 +119,35 @@ Narration pending(const std::string& news) {
   return {.status = {.news = news}, .spoken = ""};
 }
 
+// The counter is about the keys on the ring, so this adds what the bars show if they count others.
+std::string with_bars(const std::string& news, const ConsistentHashRing& model) {
+  if (model.outcome().is_migrating() || model.shows_sample()) return news;
+  if (model.counts_sample())
+    return joined(news, fill(texts::in_sample, {{"count", model.sample().moved}}));
+  const bool omits_replicas =
+      model.settings().replicas() > 1 && model.outcome().change.is_membership();
+  return omits_replicas ? joined(news, texts::owners_only) : news;
+}
+
 // Fills in a sentence about the node that joined, left or moved.
 std::string about_change(Text sentence, const ConsistentHashRing& model) {
-  const Outcome& outcome = model.outcome();
-  const Change& change = outcome.change;
+  const Change& change = model.outcome().change;
   const std::string neighbor = change.handover ? node_label(change.neighbor) : "";
-  std::string news = fill(sentence, {{"node", node_label(change.node)},
-                                     {"count", model.turnover().moved},
-                                     {"all", model.turnover().all},
-                                     {"giver", neighbor},
-                                     {"heir", neighbor},
-                                     {"givers", change.neighbors},
-                                     {"heirs", change.neighbors}});
-  if (model.settings().replicas() > 1 && change.is_membership() && !outcome.is_migrating())
-    append(news, {" ", texts::owners_only});
-  return news;
+  const std::string news = fill(sentence, {{"node", node_label(change.node)},
+                                           {"count", model.turnover().moved},
+                                           {"all", model.turnover().all},
+                                           {"giver", neighbor},
+                                           {"heir", neighbor},
+                                           {"givers", change.neighbors},
+                                           {"heirs", change.neighbors}});
+  return with_bars(news, model);
 }
 
 // "k5 and k10", or "7 keys" if there are too many to remember by ear.
 std::string migrated_keys_text(const ConsistentHashRing& model) {
   constexpr int most_named = 4;
   const Outcome& outcome = model.outcome();
-  if (const int count = model.turnover().moved; count > most_named || model.counts_sample())
+  if (const int count = model.turnover().moved; count > most_named || model.shows_sample())
     return fill(texts::count_keys, {{"count", count}});
   std::vector<std::string> labels;
   for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
@@ -184,23 +181,22 @@ std::string about_hash_mod(const Outcome& outcome) {
                                        {"all", outcome.keys.size()}});
 }
 
-std::string about_balance(Text sentence, const ConsistentHashRing& model) {
-  return fill(sentence, {{"node", node_label(model.sample().busiest)},
-                         {"most", number_text(model.sample().most, 0)},
-                         {"idlest", node_label(model.sample().idlest)},
-                         {"fewest", number_text(model.sample().keys[model.sample().idlest], 0)},
-                         {"goal", model.even_load().value_or(0)}});
+// What a goal's start or a drag has done, ahead of how the goal stands.
+std::string about_move_in_goal(const ConsistentHashRing& model) {
+  const Change& change = model.outcome().change;
+  if (change.kind == Kind::placed)
+    return as_sentence(fill(texts::node_moved, {{"node", node_label(change.node)}}));
+  // If the start has turned options off, the line needs the room to say so.
+  if (change.kind != Kind::none || model.outcome().has_dropped_options) return {};
+  return fill(texts::goal_ring, {{"count", model.nodes().size()}});
 }
 
-std::string about_removal(Text sentence, const ConsistentHashRing& model) {
-  const Dare& dare = model.outcome().dare;
+std::string about_balance(const ConsistentHashRing& model) {
   const Sample& sample = model.sample();
-  return fill(sentence, {{"gone", node_label(dare.gone)},
-                         {"node", node_label(dare.heir)},
-                         {"count", number_text(sample.keys[dare.heir], 0)},
-                         {"heirs", model.compared_change().heirs()},
-                         {"most", number_text(sample.most, 0)},
-                         {"before", number_text(sample.most_without_vnodes, 0)}});
+  return fill(texts::load_range, {{"node", node_label(sample.busiest)},
+                                  {"most", number_text(sample.most, 0)},
+                                  {"idlest", node_label(sample.idlest)},
+                                  {"fewest", number_text(sample.keys[sample.idlest], 0)}});
 }
 
 // A load limit makes exceptions to the rule.
@@ -214,7 +210,9 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
   const Settings& settings = model.settings();
   switch (situation) {
     case Situation::opening:
-      return explained(texts::opening);
+      return explained(joined(ownership_rule(settings), texts::opening));
+    case Situation::sample_put_away:
+      return explained(fill(texts::goal_left, {{"count", outcome.keys.size()}}));
 
     case Situation::load_limited:
       return explained(texts::limited);
@@ -243,9 +241,7 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return pending(texts::makes_move);
 
     case Situation::took_keys_from_neighbor:
-      // The sample's numbers are longer, and an invitation may follow.
-      return handed_over(model.counts_sample() ? texts::took_of_sample : texts::few_joined,
-                         texts::heard_joined, model);
+      return handed_over(texts::few_joined, texts::heard_joined, model);
     case Situation::took_no_keys:
       return explained(about_change(texts::none_joined, model), ownership_rule(settings));
     case Situation::took_arcs_from_several:
@@ -264,128 +260,53 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return explained(about_hash_mod(outcome), texts::why_remainders);
 
     case Situation::node_placed:
-      return {.status = {.news = describe_placement(model)},
+      return {.status = {.news = with_bars(describe_placement(model), model)},
               .spoken =
                   joined(model.counts_sample() ? describe_placement(model) : describe_change(model),
                          ownership_rule(settings))};
 
-    case Situation::ring_uneven:
-      return {
-          .status = {.news = joined(about_balance(texts::dare_uneven, model), texts::dare_goal)},
-          .spoken = joined(about_balance(texts::heard_uneven, model), about_busiest_arc(model))};
-    case Situation::ring_even:
-      return {.status = {.news = texts::dare_even},
-              .spoken = about_balance(texts::heard_even, model)};
-    case Situation::heir_overloaded:
-      return explained(about_removal(texts::dare_hot_spot, model), texts::why_owner);
-    case Situation::heir_had_room:
-      return explained(about_removal(texts::dare_had_room, model), texts::why_owner);
-    case Situation::virtual_nodes_won:
-      return explained(about_removal(texts::dare_lost, model));
-    case Situation::hand_held_its_own:
-      return explained(about_removal(texts::dare_held, model));
+    case Situation::load_to_balance:
+      return explained(joined(about_move_in_goal(model), about_balance(model)),
+                       about_busiest_arc(model));
+    case Situation::worst_loss:
+      return explained(
+          joined(about_move_in_goal(model),
+                 describe_worst_loss(outcome.change.kind == Kind::vnodes ? texts::worst_loss_with
+                                                                         : texts::worst_loss,
+                                     model)));
   }
   return {};
 }
 
-// The next move that spaces the nodes evenly, for a script that follows the status line. A reader
-// sees only which node the hand is on.
-Command spacing_move(const ConsistentHashRing& model) {
-  const std::size_t count = model.nodes().size();
-  for (std::size_t place = count; place > 0; --place) {
-    const NodeId node = model.nodes().begin()[place - 1].id;
-    const int degrees = static_cast<int>(360 / Placements::step * place / count) * Placements::step;
-    if (model.placements().degrees[node - 1][0] != degrees)
-      return {placement_id(node, 0), static_cast<double>(degrees)};
+std::string next_control(const ConsistentHashRing& model) {
+  if (model.shows_sample() && model.nodes().size() == goal_nodes) {
+    if (model.is_within_goal()) return "remove-node";
+    return model.goal() == Goal::survive ? "vnodes" : placement_id(model.sample().busiest, 0);
   }
-  return {placement_id(model.nodes().begin()->id, 0), double{Placements::step}};
+  const bool has_too_many = model.shows_sample() && model.nodes().size() > goal_nodes;
+  return has_too_many || !model.can_add() ? "remove-node" : "add-node";
 }
 
-void invite_removal(StatusLine& line, const ConsistentHashRing& model) {
-  line.words = texts::invite_removal;
-  line.control = "remove-node";
-  line.invitation = Command{removal_id(model.nodes().end()[-1].id), {}};
-}
-
-void invite_slide(StatusLine& line, const ConsistentHashRing& model) {
-  line.words = model.settings().vnodes == 1 ? texts::invite_slide : texts::slide_on;
-  line.control = "vnodes";
-  line.value = double{max_vnodes};
-  line.invitation = Command{line.control, line.value};
-}
-
-void lead_through_dare(StatusLine& line, const ConsistentHashRing& model) {
-  const Dare::Stage stage = model.outcome().dare.stage;
-  if (stage == Dare::Stage::judged) {
-    line.idea = {stage_texts::story_start, "story"};
-  } else if (stage == Dare::Stage::node_left) {
-    invite_slide(line, model);
-  } else if (model.awaits_removal()) {
-    invite_removal(line, model);
-  } else {
-    const Command move = spacing_move(model);
-    line.control = move.id;
-    line.value = move.value;
-  }
-}
-
-// There is room for only one offer. The comparison with hash % N is the main lesson, so it follows the first
-// join, and the dare follows later ones.
-bool offers_hash_mod(const ConsistentHashRing& model) {
-  const Change& change = model.outcome().change;
-  if (change.kind == Kind::joined && model.offers_dare() && model.outcome().nodes_added != 1)
-    return false;
-  const Settings& settings = model.settings();
-  return change.is_membership() && !change.was_compared && model.can_show_hash_mod() &&
-         !model.counts_sample() && !settings.has_limit() && settings.replicas() == 1;
-}
-
-void lead_to_dare(StatusLine& line, const ConsistentHashRing& model) {
-  const Dare::Stage stage = model.outcome().dare.stage;
-  if (offers_hash_mod(model)) {
-    line.idea = {texts::compare_hash_mod, "compare-hash-mod"};
-  } else if (model.offers_dare()) {
-    line.words = texts::invite_drag;
-    line.invitation = spacing_move(model);
-  } else if (stage == Dare::Stage::over) {
-    line.idea = {stage_texts::story_start, "story"};
-  } else if (stage == Dare::Stage::offered && model.suits_dare()) {
-    line.idea = {texts::idea_by_hand, "vnodes=1"};
-  } else if (model.can_add() && (stage == Dare::Stage::unset || !model.can_remove())) {
-    line.words = texts::try_adding;
-  }
-}
-
-void add_next_step(Narration& narration, const ConsistentHashRing& model) {
+// What the last move has done to the controls.
+Text side_effect(const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
-  StatusLine& line = narration.status;
-  line.control = model.can_add() ? "add-node" : "remove-node";
-  if (model.moving() || outcome.change.kind == Kind::none || outcome.is_comparing()) return;
-  if (outcome.dare.is_on()) {
-    lead_through_dare(line, model);
-    return;
-  }
-  lead_to_dare(line, model);
-  // Remove Node has just been disabled. The reason is news, since a page may leave out advice.
-  if (outcome.change.kind == Kind::left && !model.can_remove()) {
-    const Text reason =
-        is_fixed(model.nodes().end()[-1].id) ? texts::fixed_nodes : texts::at_minimum;
-    line.news = joined(line.news, reason);
-    narration.spoken = joined(narration.spoken.value_or(""), reason);
-  }
-  // The Announcer adds only invitations and links.
-  if (!line.invitation) narration.spoken = joined(narration.spoken.value_or(""), line.words);
+  if (model.moving() || outcome.is_comparing()) return {};
+  if (outcome.change.kind == Kind::left && !model.can_remove()) return texts::at_minimum;
+  const bool has_just_started = model.goal() != Goal::none && model.marks_in_goal().empty();
+  return has_just_started && outcome.has_dropped_options ? texts::options_off : Text{};
 }
 
-// A command that leaves the ring unchanged also leaves the status line, so it needs a response of its own.
+// A command that leaves the ring unchanged needs a response of its own.
 void respond_to(std::string_view command, Narration& narration, const ConsistentHashRing& model) {
   if (matches_any(command, "pick-*,find-owner")) {
     narration.spoken.reset();
   } else if (command == "follow-key") {
     const auto key = model.settings().followed();
     narration.spoken = key ? describe_key(model, *key) : std::string{texts::heard_no_key};
+    if (key) narration.status.news = *narration.spoken;
   } else if (command == "replicas") {
     narration.spoken = fill(texts::heard_replicas, {{"count", model.settings().replicas()}});
+    narration.status.news = *narration.spoken;
   } else if (command == "histogram" && (model.counts_sample() || !model.has_moved_slider())) {
     narration.spoken = describe_range(model);
   } else if (command == "show-ring") {
@@ -401,7 +322,9 @@ class RingNarrator final : public NarratorOf<ConsistentHashRing, Situation> {
 
   Narration narrate(Situation situation, const ConsistentHashRing& model) const override {
     Narration narration = words_for(situation, model);
-    add_next_step(narration, model);
+    narration.status.control = next_control(model);
+    narration.status.news = joined(narration.status.news, side_effect(model));
+    narration.spoken = joined(narration.spoken.value_or(""), side_effect(model));
     if (model.outcome().is_migrating()) {
       narration.spoken = "";
     } else if (const std::string_view command = model.record().last_command_id();

@@ -98,6 +98,8 @@ Text sentence_for(Kind kind) {
 }
 
 std::string describe_sample_change(const ConsistentHashRing& model) {
+  if (model.sample().outlines == Sample::Outlines::worst_loss)
+    return describe_worst_loss(texts::worst_loss, model);
   if (model.outcome().change.kind == Kind::placed) return describe_placement(model);
   if (model.compares_evenness()) return describe_evenness(model);
   const double gain = model.sample().gains[model.outcome().change.node];
@@ -117,8 +119,9 @@ std::vector<std::string> summary_items(const ConsistentHashRing& model) {
                                      {"all", model.outcome().keys.size()}}));
   // The story draws the sample in place of the keys on the ring, so their counts would mislead.
   add(model.counts_sample() ? describe_sample_change(model) : describe_change(model));
-  if (!model.counts_sample()) add(as_sentence(counter_text(model.turnover())));
-  if (const auto most = model.even_load()) add(fill(texts::even_means, {{"count", *most}}));
+  if (!model.counts_sample() || model.shows_sample())
+    add(as_sentence(counter_text(model.turnover())));
+  if (model.shows_sample()) add(fill(texts::line_is_at, {{"count", model.goal_load()}}));
   if (const auto key = model.settings().followed()) add(describe_key(model, *key));
   add(joined(fill(model.counts_sample() ? texts::ring_of_sample : texts::ring_now,
                   {{"nodes", model.nodes().size()}, {"keys", model.outcome().keys.size()}}),
@@ -243,18 +246,26 @@ std::string describe_placement(const ConsistentHashRing& model) {
                          {"all", keys.all}});
 }
 
+std::string describe_worst_loss(Text sentence, const ConsistentHashRing& model) {
+  const Sample& sample = model.sample();
+  return fill(sentence, {{"count", model.settings().vnodes},
+                         {"gone", node_label(sample.worst_loss)},
+                         {"node", node_label(sample.worst_heir)},
+                         {"most", number_text(sample.tallest_outline, 0)}});
+}
+
 // Quotes only numbers that the slider and the histogram show.
 std::string describe_evenness(const ConsistentHashRing& model) {
   const Sample& sample = model.sample();
   const int vnodes = model.settings().vnodes;
   if (vnodes == 1) return fill(texts::busiest_is, {{"node", node_label(sample.busiest)}});
   Text sentence = texts::busiest_has;
-  if (sample.most < sample.most_without_vnodes) sentence = texts::busiest_fell;
+  if (sample.most < sample.tallest_outline) sentence = texts::busiest_fell;
   // Virtual nodes help on average, but a small ring can be unlucky.
-  if (sample.most > sample.most_without_vnodes) sentence = texts::busiest_rose;
+  if (sample.most > sample.tallest_outline) sentence = texts::busiest_rose;
   return fill(sentence, {{"count", vnodes},
                          {"most", number_text(sample.most, 0)},
-                         {"before", number_text(sample.most_without_vnodes, 0)}});
+                         {"before", number_text(sample.tallest_outline, 0)}});
 }
 
 std::string describe_methods(const ConsistentHashRing& model) {

@@ -13,17 +13,18 @@ namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
-// The dashed line. There is none if it has no name. Without `keys`, the name is that of the outlines.
+// The dashed line. There is none if it has no name.
 struct Reference {
   double keys = 0;
   std::string name{};
   ImU32 color = 0;
 };
 
-// Whether each bar stands in the outline that it has with one virtual node.
-bool shows_outlines(const Board& board, const ConsistentHashRing& model) {
-  return board.has_layout(Layout::specified) && model.compares_evenness() &&
-         model.settings().vnodes > 1;
+using Outlines = Sample::Outlines;
+
+Outlines outlines_of(const Board& board, const ConsistentHashRing& model) {
+  const bool has_any = board.has_layout(Layout::specified) && model.counts_sample();
+  return has_any ? model.sample().outlines : Outlines::none;
 }
 
 Reference reference_of(const Board& board, const ConsistentHashRing& model, double mean) {
@@ -32,10 +33,9 @@ Reference reference_of(const Board& board, const ConsistentHashRing& model, doub
     return {static_cast<double>(*capacity), capacity_text(model), red};
   if (const int limit = key_limit(board); limit > 0 && !model.counts_sample())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
-  if (shows_outlines(board, model)) return {0, texts::with_one_each, board.theme().text};
-  if (const auto most = model.even_load())
-    return {static_cast<double>(*most), fill(texts::goal, {{"count", *most}}), red};
-  if (mean == 0) return {};
+  if (const int most = model.goal_load(); model.shows_sample())
+    return {static_cast<double>(most), fill(texts::goal, {{"count", most}}), red};
+  if (mean == 0 || outlines_of(board, model) != Outlines::none) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
           board.theme().text_soft};
 }
@@ -54,6 +54,7 @@ struct Histogram {
   float em = board.em();
   float width = std::min(0.84f * pitch, 4.4f * em);
   bool is_figure = board.has_layout(Layout::specified);
+  Outlines outlines = outlines_of(board, model);
 
   Box span(float x, double from, double keys) const {
     const float height = unit * static_cast<float>(keys);
@@ -100,10 +101,15 @@ struct Histogram {
 
   bool has_room_for_counts() const { return pitch >= 2.6f * em; }
 
-  Box outline_of(const Pile& pile, float x) const { return span(x, 0, pile.without_vnodes); }
+  Box outline_of(const Pile& pile, float x) const { return span(x, 0, pile.outline); }
 
   void draw_outline(const Pile& pile, float x, const Hue& own) const {
-    const double excess = pile.without_vnodes - pile.stored();
+    const double excess = pile.outline - pile.stored();
+    if (outlines == Outlines::worst_loss && excess > 0) {
+      const Box inherited = span(x, pile.stored(), excess);
+      const Hue& hue = board.hue(pile.outline > model.goal_load() ? Color::bad : Color::good);
+      board.box(inherited, 0, {mixed(board.theme().region, hue.fill, 0.22f)});
+    }
     if (excess > 0) {
       draw_dashed_cap(board, span(x, pile.stored(), excess).inset_by(1), board.theme().text);
     } else {
@@ -118,6 +124,11 @@ struct Histogram {
     const std::string count = number_text(before, 0);
     const Type type{.color = board.theme().text_soft, .is_bold = false};
     if (emptied.height <= 0 || !has_room_for_counts()) return;
+    if (model.shows_sample()) {
+      const double clear_of_line = std::max<double>(before, model.goal_load());
+      draw_if_free(board, above(span(x, 0, clear_of_line), 0.1f), count, {});
+      return;
+    }
     const bool fits_inside =
         emptied.height >= 1.2f * em && span(x, 0, pile.stored()).height >= 1.15f * em;
     if (fits_inside) {
@@ -132,7 +143,7 @@ struct Histogram {
     const auto draw_up_to = [&](const char* part, double keys, ImU32 paint, Color noun_color) {
       float height =
           board.canvas().tween(phrase({part, pile.node}), span(x, 0, keys).height, motion_time);
-      if (shows_outlines(board, model))
+      if (outlines == Outlines::without_vnodes)
         height += (outline_of(pile, x).height - height) * (1 - evened);
       const Pen::Scope noun = board.as_noun(noun_color);
       board.box({x - width / 2, floor - height, width, height}, 0, {paint});
@@ -149,11 +160,12 @@ struct Histogram {
     const std::string node = node_label(pile.node);
     const std::string count = number_text(pile.stored(), 0);
     const Anchor foot = below(span(x, 0, 0), 0.25f);
+    const ImU32 color = model.exceeds_goal(pile.node) ? board.hue(Color::bad).text : own.text;
     if (pitch >= 4.3f * em) {
-      board.text(foot, phrase({node, ": ", count}), {.color = own.text});
+      board.text(foot, phrase({node, ": ", count}), {.color = color});
       return;
     }
-    board.text(foot, count, {.color = own.text, .is_bold = false});
+    board.text(foot, count, {.color = color, .is_bold = false});
     const Box bar = span(x, 0, pile.stored());
     const Hue& base = pile.kept == 0 && pile.gained > 0 ? board.hue(Color::write) : own;
     if (bar.height < 1.15f * em) {
@@ -193,7 +205,7 @@ struct Histogram {
       draw_dashed_cap(board, lost.inset_by(1), orange.text);
     }
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
-    if (shows_outlines(board, model)) draw_outline(pile, x, own);
+    if (outlines != Outlines::none) draw_outline(pile, x, own);
     if (!has_blocks && is_figure && has_room_for_counts()) {
       label_below(pile, x, own);
       return;
@@ -207,51 +219,68 @@ struct Histogram {
 };
 
 Text histogram_title(const Board& board, const ConsistentHashRing& model) {
+  if (model.shows_sample()) return texts::per_node;
   if (model.counts_sample())
     return board.shows(Part::sample) ? texts::per_node_of_10000 : texts::sample_of_10000;
   return model.settings().replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
 }
 
+struct LegendEntry {
+  enum class Swatch { none, outline, line };
+  std::string name;
+  Swatch swatch = Swatch::none;
+  ImU32 color = 0;
+
+  float indent(const Board& board) const { return swatch == Swatch::none ? 0 : 1.2f * board.em(); }
+  Type type(const Board& board, float width) const {
+    return {.color = color, .align = Align::left, .width = width - indent(board), .is_bold = false};
+  }
+  Point size(const Board& board, float width) const {
+    return board.measure(name, type(board, width)) + Point{indent(board), 0};
+  }
+
+  void draw(Board& board, Point left_middle, float width) const {
+    const float em = board.em();
+    const Box words = board.text(left_middle + Point{indent(board), 0}, name, type(board, width));
+    const Box mark{left_middle.x, words.y + 0.2f * em, 0.85f * em, 0.85f * em};
+    if (swatch == Swatch::outline) draw_dashed_cap(board, mark, color);
+    if (swatch == Swatch::line)
+      board.dashes({mark.left_middle(), mark.right_middle()}, color, 1.5f, 0.2f * em, 0.22f * em);
+  }
+};
+
+// There is room for two entries, so the title gives way if there are both outlines and a line.
 void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
                  const Reference& reference) {
-  const float em = board.em();
-  const float swatch = 1.2f * em;
-  const Type title_type{.align = Align::left, .width = box.width, .is_bold = false};
-  const Type entry_type{.color = reference.color,
-                        .align = Align::left,
-                        .width = box.width - swatch,
-                        .is_bold = false};
-  const Text title = histogram_title(board, model);
-  if (reference.name.empty()) {
-    board.text(box.left_middle(), title, title_type);
+  std::vector<LegendEntry> entries{{std::string{histogram_title(board, model)}}};
+  if (const Outlines outlines = outlines_of(board, model); outlines != Outlines::none) {
+    const Text name = outlines == Outlines::worst_loss ? texts::after_loss : texts::with_one_each;
+    entries.push_back({std::string{name}, LegendEntry::Swatch::outline, board.theme().text});
+  }
+  if (!reference.name.empty())
+    entries.push_back({reference.name, LegendEntry::Swatch::line, reference.color});
+  const LegendEntry& last = entries.back();
+  if (entries.size() == 1) {
+    last.draw(board, box.left_middle(), box.width);
     return;
   }
-  const Point entry = board.measure(reference.name, entry_type);
-  Box name;
+  LegendEntry& first = entries[entries.size() - 2];
+  const float em = board.em();
+  const Point size = last.size(board, box.width);
   if (const bool is_row = box.height < 2 * em; is_row) {
-    const float from_right = entry.x + 0.6f * em;
-    board.text(box.left_middle(),
-               board.fitting({title, texts::keys_10000}, box.width - from_right - 1.5f * swatch,
-                             title_type),
-               title_type);
-    name = board.text(Point{box.right_middle()} - Point{from_right, 0}, reference.name, entry_type);
-  } else {
-    // A legend that is taller than its box grows upward, since the board ends below it.
-    const float excess =
-        std::max(0.f, board.measure(title, title_type).y + entry.y + 0.5f * em - box.height);
-    const Box heading =
-        board.text(Point{box.left_middle()} - Point{0, (entry.y + excess) / 2 + 0.15f * em}, title,
-                   title_type);
-    name = board.text(below(heading, 0.3f, Flush::start) + Point{swatch, 0}, reference.name,
-                      entry_type);
+    if (first.swatch == LegendEntry::Swatch::none && model.counts_sample())
+      first.name = board.fitting({first.name, texts::keys_10000}, box.width - size.x - 1.2f * em,
+                                 {.is_bold = false});
+    first.draw(board, box.left_middle(), box.width);
+    last.draw(board, Point{box.right_middle()} - Point{size.x + 0.6f * em, 0}, box.width);
+    return;
   }
-  const Box mark{name.x - swatch, name.y + 0.2f * em, 0.85f * em, 0.85f * em};
-  if (shows_outlines(board, model)) {
-    draw_dashed_cap(board, mark, reference.color);
-  } else {
-    board.dashes({mark.left_middle(), mark.right_middle()}, reference.color, 1.5f, 0.2f * em,
-                 0.22f * em);
-  }
+  // A legend that is taller than its box grows upward, since the board ends below it.
+  const float first_height = first.size(board, box.width).y;
+  const float height = first_height + 0.3f * em + size.y;
+  const float bottom = std::min(box.center().y + height / 2, box.bottom() - 0.1f * em);
+  first.draw(board, {box.x, bottom - height + first_height / 2}, box.width);
+  last.draw(board, {box.x, bottom - size.y / 2}, box.width);
 }
 
 }  // namespace
@@ -265,8 +294,8 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
     }
   }
   double total = 0, tallest = 0;
-  const double tallest_outline =
-      shows_outlines(board, model) ? model.sample().most_without_vnodes : 0;
+  const bool has_outlines = outlines_of(board, model) != Outlines::none;
+  const double tallest_outline = has_outlines ? model.sample().tallest_outline : 0;
   for (const Pile& pile : piles) {
     total += pile.stored();
     tallest = std::max(tallest, pile.stored() + pile.lost);
@@ -283,8 +312,9 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
   const bool has_headroom = !board.has_layout(Layout::specified) && plot.height > 6 * em;
   double top = std::max({tallest, tallest_outline, reference.keys});
   if (has_headroom && !has_blocks) top = std::max(top, 0.47 * total);
-  // The dare's line holds still while a drag changes the bars, unless one outgrows the chart.
-  if (model.even_load()) top = std::max(top, 1.45 * reference.keys);
+  // A goal's line holds still while a drag changes the bars, unless one outgrows the chart.
+  if (model.shows_sample()) top = std::max(top, 0.35 * total);
+  if (model.shows_sample() && has_outlines) cut_top(plot, 1.2f * em);  // for the tallest's count
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
                             .model = model,
@@ -298,19 +328,19 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
     const float y = histogram.span(0, 0, reference.keys).y;
     board.dashes({{plot.x, y}, {plot.right(), y}}, reference.color, width, 0.2f * em, 0.3f * em);
   };
-  if (reference.keys > 0 && !model.even_load()) draw_reference(1.5f);
+  if (reference.keys > 0 && !model.shows_sample()) draw_reference(1.5f);
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
     histogram.draw(piles[i], middle.x, has_blocks);
     // The status line quotes the tallest outline.
-    if (shows_outlines(board, model) && piles[i].without_vnodes == tallest_outline)
+    if (has_outlines && piles[i].outline == tallest_outline)
       histogram.label_outline(piles[i], middle.x, tallest_outline);
     touch::explain(board.canvas(),
                    board.to_canvas(Box::around(middle, histogram.pitch, whole.height)),
                    node_tooltip(model, piles[i].node));
   }
   // A goal goes over the bars, to show which ones it cuts.
-  if (model.even_load()) draw_reference(2.5f);
+  if (model.shows_sample()) draw_reference(2.5f);
   board.line({{plot.x, plot.bottom() + 1}, {plot.right(), plot.bottom() + 1}},
              board.theme().text_soft, 1.5f);
 }

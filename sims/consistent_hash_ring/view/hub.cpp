@@ -52,29 +52,29 @@ void draw_positions(Board& board, const Dial& dial, int now) {
   if (has_chip) draw_chip(board, below(words), split);
 }
 
-// The counter breaks before its slash, in the languages that have one. Returns its first line's bounds.
+// The counter breaks after its slash, in the languages that have one. Returns its bounds.
 Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float width) {
-  const std::string counter = counter_text(model.turnover());
-  const std::size_t half = counter.find(" /");
-  const std::string first = counter.substr(0, half);
-  const ImU32 color = model.outcome().change.moved > 0 ? board.hue(Color::write).text : 0;
-  Type type = board.shrunk_to_fit(first, width, {Size::heading, color});
-  type.width = width + (half == counter.npos ? 0 : board.em());  // keeps each half on one line
-  const Box box = board.text(at, first, type);
-  if (half != counter.npos) board.text(below(box, 0), counter.substr(half + 1), type);
+  const Turnover keys = model.turnover();
+  const bool has_moved = keys.moved > 0 || model.outcome().is_migrating();
+  std::string first = counter_text(keys);
+  const std::size_t slash = first.find(" / ");
+  const std::string second = slash == first.npos ? "" : first.substr(slash + 3);
+  if (slash != first.npos) first.resize(slash + 2);
+  Type type = board.shrunk_to_fit(first, width,
+                                  {Size::heading, has_moved ? board.hue(Color::write).text : 0});
+  type.width = width + board.em();
+  if (slash != first.npos && !board.fits(first, type.width, type))
+    first.replace(slash, 1, "\u00a0");
+  Box box = board.text(above(Box::around(at, 0, 0), 0), first, type);
+  if (!second.empty()) box.height += board.text(below(box, 0), second, type).height;
   return box;
 }
 
-// Beside 10,000 keys, the ring is too small for the counter's full wording. Returns the number's bounds.
-Box write_short_counter(Board& board, const ConsistentHashRing& model, Point at, float width) {
-  const Turnover keys = model.turnover();
-  const Text meaning = keys.is_resplit ? texts::to_new_arcs : texts::of_all_migrated;
-  const ImU32 color = keys.moved > 0 ? board.hue(Color::write).text : 0;
-  const Box number = board.text(at - Point{0, 0.7f * board.em()}, number_text(keys.moved, 0),
-                                {Size::heading, color});
-  board.text(below(number, 0), fill(meaning, {{"all", keys.all}}),
-             {.width = std::min(width, 6.5f * board.em()), .is_bold = false});
-  return number;
+bool invites_comparison(const ConsistentHashRing& model) {
+  const Settings& settings = model.settings();
+  return model.outcome().change.is_membership() && !model.outcome().is_migrating() &&
+         model.can_show_hash_mod() && !model.counts_sample() && !settings.has_limit() &&
+         settings.replicas() == 1;
 }
 
 }  // namespace
@@ -121,9 +121,12 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   // During a drag, it counts what the drop would move.
   const ConsistentHashRing& shown = picture.shown();
   const Dial& dial = picture.dial();
-  const float width = 2 * dial.radius - 8.2f * board.em();  // between the keys
-  const Box box = model.counts_sample() ? write_short_counter(board, shown, dial.center, width)
-                                        : write_counter(board, shown, dial.center, width);
+  const float keys = (picture.shows_sample() ? 4.5f : 8.2f) * board.em();  // on both sides
+  const float width = 2 * dial.radius - keys;
+  const Box box = write_counter(board, shown, dial.center, width);
+  if (!picture.preview() && invites_comparison(model)) {
+    draw_chip(board, below(box, 0.25f), {texts::compare_short, {{"compare-hash-mod", {}}}});
+  }
   std::string above_it = note;
   if (const auto key = model.settings().followed()) {
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
@@ -131,7 +134,7 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   }
   if (!above_it.empty()) {
     draw_note(board, above(box, 0.2f), above_it, Align::center, width);
-  } else if (!model.counts_sample()) {
+  } else {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");

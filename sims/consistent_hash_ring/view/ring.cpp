@@ -7,7 +7,6 @@
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/drag.hpp"
 #include "stage/draw/easing.hpp"
-#include "stage/touch/outcome.hpp"
 
 namespace microsims::ring_sim {
 
@@ -25,9 +24,9 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
       model_(model),
       outcome_(model.outcome()),
       dial_(dial),
-      shows_sample_(model.counts_sample() &&
-                    (board.shows(Part::sample) || model.outcome().dare.is_on())),
-      labels_keys_(!shows_sample_ && outcome_.has_named_keys()) {
+      shows_sample_(model.shows_sample() || (model.counts_sample() && board.shows(Part::sample))),
+      labels_keys_(!shows_sample_ && outcome_.has_named_keys()),
+      marks_reassigned_(outcome_.change.node == 0 && model.turnover().moved > 0) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
     probe_ = model.probe(outcome_.found - (outcome_.demo_progress(Demo::pick) < 1));
@@ -56,17 +55,8 @@ void RingPicture::offer_drags() {
   if (!hides_chips || gestures.picked == was_picked) return;
   gestures.reached = gestures.picked;
   for (const Token& token : tokens_) {
-    if (token.index == 0 && gestures.picked == placement_id(token.node, 0)) answer_tap(token);
+    if (gestures.picked == placement_id(token.node, 0)) gestures.reached = removal_id(token.node);
   }
-}
-
-void RingPicture::answer_tap(const Token& token) const {
-  Canvas& canvas = board_.canvas();
-  const Command remove{removal_id(token.node), {}};
-  canvas.input().gestures.reached = remove.id;
-  // The keyboard has an element for each of the two moves, so only a pointer takes this shortcut.
-  if (model_.awaits_removal() && canvas.input().is_captured())
-    touch::attempt(canvas, model_, {remove.id, board_.to_canvas(dial_.face(token.at))}, remove);
 }
 
 void RingPicture::place_tokens() {
@@ -128,6 +118,7 @@ const Token* RingPicture::token_of(NodeId node) const {
 }
 
 bool RingPicture::has_migrated(const Key& key) const {
+  if (marks_reassigned_ && !preview_) return key.from != key.owner;
   if (preview_ || !board_.shows(Part::newcomer)) return key.migrates();
   return key.owner == outcome_.change.node;
 }
@@ -230,13 +221,14 @@ Point RingPicture::flight_position(const Key& key, float angle, float distance) 
 
 // Too many keys to label become dots, and of thousands only the first are drawn.
 void RingPicture::draw_key_dots() const {
-  const auto most = static_cast<std::size_t>(7 * dial_.radius);
+  const auto most = static_cast<std::size_t>((model_.shows_sample() ? 4 : 7) * dial_.radius);
   const auto names = key_names(shows_sample_ ? most : std::min(most, outcome_.keys.size()));
   const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
   const Outcome& outcome = shown().outcome();
   const auto& now = shown().ring();
-  const bool marks_moves = outcome.change.is_membership() || outcome.dare.has_lost_node();
-  const auto& before = marks_moves ? shown().earlier_ring() : now;
+  const auto& before = outcome.change.is_membership() ? shown().earlier_ring() : now;
+  // The figure's counter needs more room than a step's number.
+  const float band = (model_.shows_sample() ? 0.13f : 0.22f) * dial_.radius;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const Key* key = shows_sample_ ? nullptr : &outcome.keys[i];
     const Hash hash = key ? key->point : now.scheme().of_key(names[i]);
@@ -244,7 +236,7 @@ void RingPicture::draw_key_dots() const {
     const bool moves = key ? key->migrates() : before.next(hash).owner != owner;
     // Golden-ratio steps scatter the dots evenly.
     const float depth = static_cast<float>(i * 40503U % 65536U) / 65536.f;
-    const float distance = dial_.radius - 1.2f * dial_.band() - 0.22f * dial_.radius * depth;
+    const float distance = dial_.radius - 1.2f * dial_.band() - band * depth;
     const Pen::Scope noun = board_.as_noun(moves ? Color::write : Color::idle);
     board_.disc(key && is_in_flight(*key) ? flight_position(*key, angle_of(hash), distance)
                                           : dial_.at(angle_of(hash), distance),
@@ -317,9 +309,9 @@ void RingPicture::draw_probe() const {
 Health RingPicture::health_of(NodeId node) const {
   if (!model_.nodes().contains(node))
     return board_.shows(Part::failure) ? Health::down : Health::up;
-  // A puzzle doesn't give its verdict during the drag, but the dare does.
+  // A puzzle doesn't give its verdict during the drag, but a goal does.
   if (!preview_ && model_.is_overloaded(node, key_limit(board_))) return Health::overloaded;
-  return shown().exceeds_even_load(node) ? Health::overloaded : Health::up;
+  return shown().exceeds_goal(node) ? Health::overloaded : Health::up;
 }
 
 Box RingPicture::draw_node(const Token& token) const {

@@ -56,7 +56,6 @@ class RingPicture {
   void place_keys();
   void offer_drags();
   void offer_drag(Token& token);
-  void answer_tap(const Token& token) const;
   bool has_migrated(const Key& key) const;
   Box tag_at(float angle, std::size_t key) const;
   bool is_in_flight(const Key& key) const;
@@ -78,6 +77,7 @@ class RingPicture {
   const Outcome& outcome_;
   Dial dial_;
   bool shows_sample_, labels_keys_;
+  bool marks_reassigned_;  // a setting has given keys new owners, and the counter counts them
   NodeId lifted_ = 0;
   std::vector<Token> tokens_;
   std::vector<float> key_angles_;  // the probe's is last

@@ -27,6 +27,7 @@ struct ScenePlan {
 struct FigurePlan {
   Stretch radius;
   Stretch sampled_radius;  // while the bars count 10,000 keys
+  Stretch goal_radius;     // while the ring shows them too
   float token, margin = 0;
   float left, legend_width, right;  // across the histogram, around its piles
   float legend_row =
@@ -41,6 +42,7 @@ struct Plans {
 constexpr Plans wide_plans{
     .figure = {.radius = {172, 256},
                .sampled_radius = {170, 196},
+               .goal_radius = {140, 190},
                .token = 23,
                .margin = 180,
                .left = 12,
@@ -59,6 +61,7 @@ constexpr Plans wide_plans{
 constexpr Plans narrow_plans{
     .figure = {.radius = {120, 180},
                .sampled_radius = {118, 144},
+               .goal_radius = {102, 136},
                .token = 15,
                .left = 4,
                .legend_width = 84,
@@ -75,17 +78,17 @@ constexpr Plans narrow_plans{
                   .piles = {.x = 88, .y = 330, .width = 300, .height = 80}}};
 
 // The ring is as large as the board allows, and the histogram gets the rest. With 10,000 keys the bars
-// are the result, so the ring makes room for them. It does so on the way from the comparison to the
-// dare, so that the nodes stay in place from one drag to the next.
+// are the result, so the ring makes room for them.
 ScenePlan figure_plan(const Board& board, const FigurePlan& plan, const ConsistentHashRing& model) {
   const bool is_sampled = model.counts_sample();
-  const bool awaits_dare = model.outcome().change.was_compared && model.offers_dare();
   Box rest = board.bounds();
   Dial dial{.center = {}, .radius = 0, .token = plan.token};
-  const float rim = dial.reach() + 2;
+  const float in_goal = board.phase("in goal", model.shows_sample());
+  const float rim = dial.reach() + 2 + 0.45f * plan.token * in_goal;  // for a hot node's badge
   dial.radius = std::min(board.stretch(plan.radius), rest.width / 2 - rim);
-  dial.radius += (board.stretch(plan.sampled_radius) - dial.radius) *
-                 board.phase("sampled", is_sampled || awaits_dare);
+  dial.radius +=
+      (board.stretch(plan.sampled_radius) - dial.radius) * board.phase("sampled", is_sampled);
+  dial.radius += (board.stretch(plan.goal_radius) - dial.radius) * in_goal;
   const Box zone = cut_top(rest, 2 * (dial.radius + rim));
   dial.center = zone.center();
   cut_left(rest, plan.left);
@@ -319,9 +322,10 @@ struct RingScene {
       lowest = std::max(lowest, token.bounds.bottom());
     }
     if (plan.piles.width > 0) {
-      // In the figure, the piles reach up to the ring, or to a node that stands below it.
+      // In the figure, the piles reach up to the ring, or to a node that stands below it. A goal's line
+      // has to hold still while the nodes move.
       Box piles = plan.piles;
-      if (is_figure) cut_top(piles, lowest + 0.5f * em - piles.y);
+      if (is_figure && !model.shows_sample()) cut_top(piles, lowest + 0.5f * em - piles.y);
       // A puzzle's bars wait for the drop, or a drag around the ring would solve it.
       draw_histogram(board, is_figure ? picture.shown() : model, plan.legend, piles);
     }

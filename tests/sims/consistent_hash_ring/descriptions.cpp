@@ -80,7 +80,7 @@ TEST_CASE("With a load limit the hint does not say that all keys move to the new
 
 TEST_CASE("The hint doesn't give the result until the keys have landed", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1};
-  CHECK(play::narrated(sim).prompt() == sentence::opening.view());
+  CHECK_THAT(play::narrated(sim).prompt(), HasSentence(sentence::opening));
   press(sim, "add-node");
   CHECK_THAT(play::narrated(sim).prompt(), !ContainsSubstring("2"));
   CHECK_THAT(play::narrated(sim).describe(), !HasSentence(sentence::move_in_list, {{"to", "F"}}));
@@ -101,7 +101,8 @@ TEST_CASE("The status line says where a removed node's keys went", "[consistent-
   const auto had = static_cast<int>(sim.sample().keys[3]);
   press_and_wait(sim, "remove-node-3", long_enough);
   CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", had}, {"all", max_keys}}));
+             HasSentence(sentence::shared_out, {{"heirs", 4}, {"all", 10}}) &&
+                 HasSentence(sentence::in_sample, {{"count", had}}));
 }
 
 TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs",
@@ -162,13 +163,13 @@ TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-r
         from.insert(key.from);
         to.insert(key.owner);
       }
-      // The status line counts the keys that the bars count.
-      for (NodeId node = 1; sim.counts_sample() && node <= max_nodes; ++node) {
+      // The status line counts the keys that the ring shows.
+      for (NodeId node = 1; sim.shows_sample() && node <= max_nodes; ++node) {
         if (sim.sample().gains[node] < 0) from.insert(node);
         if (sim.sample().gains[node] > 0) to.insert(node);
       }
       const std::set changed{sim.outcome().change.node};
-      const bool landed = sim.outcome().arrived == sim.outcome().change.moved;
+      const bool landed = sim.shows_sample() || sim.outcome().arrived == sim.outcome().change.moved;
       for (const auto& [claim, holds] :
            {std::pair{sentence::few_joined, landed && to == changed},
             {sentence::many_joined, landed && (to == changed || to.empty())},

@@ -267,30 +267,20 @@ TEST_CASE("Changing the virtual nodes reassigns keys at once, which isn't a migr
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
   // Without a session, this is an initial setting and not a move.
-  CHECK(counter_text(sim.turnover()) == fill(sentence::counter, {{"moved", 0}, {"all", max_keys}}));
+  CHECK(counter_text(sim.turnover()) == fill(sentence::counter, {{"moved", 0}, {"all", 10}}));
   for (const Key& key : sim.outcome().keys) CHECK_FALSE(sim.outcome().is_moving(key));
   set(sim, "histogram", "shown");
   CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence::vnodes_moved_some));
 }
 
-TEST_CASE("Dragging the slider counts reassigned keys from where the drag began",
-          "[consistent-hash-ring]") {
-  ConsistentHashRing at_once{1}, dragged{1};
-  set(at_once, "vnodes", "50");
-  REQUIRE(at_once.outcome().change.reassigned > 0);
-  for (int vnodes = 2; vnodes <= 50; ++vnodes) set(dragged, "vnodes", std::to_string(vnodes));
-  CHECK(dragged.outcome().change.reassigned == at_once.outcome().change.reassigned);
-  set(dragged, "histogram", "shown");
-  CHECK_THAT(play::narrated(dragged).describe(),
-             HasSentence(sentence::vnodes_moved_some, {{"before", 1}}));
-  set(dragged, "vnodes", "1");
-  CHECK_THAT(play::narrated(dragged).describe(),
-             HasSentence(sentence::vnodes_moved_none, {{"before", 1}}));
-  // A node that joins ends the change.
-  set(dragged, "vnodes", "20");
-  press(dragged, "add-node");
-  set(dragged, "vnodes", "21");
-  CHECK(dragged.outcome().change.vnodes_before == 20);
+TEST_CASE("Sliding back reassigns as many keys as sliding there did", "[consistent-hash-ring]") {
+  ConsistentHashRing sim{1};
+  set(sim, "vnodes", "50");
+  const int there = sim.outcome().change.reassigned;
+  REQUIRE(there > 0);
+  set(sim, "vnodes", "1");
+  CHECK(sim.outcome().change.reassigned == there);
+  CHECK(sim.outcome().change.vnodes_before == 50);
 }
 
 TEST_CASE("Nodes, up to 64, and keys, up to 10,000, are parameters", "[consistent-hash-ring]") {
@@ -331,7 +321,7 @@ TEST_CASE("Clicking a node removes it, as long as four remain", "[consistent-has
       CHECK(sim.outcome().keys[i].owner == next_clockwise(sim, sim.outcome().keys[i].point));
       CHECK((sim.outcome().keys[i].owner != before[i]) == (before[i] == node));
     }
-    press(sim, "add-node");  // it rejoins and gets its keys back
+    press(sim, "rejoin-node");  // it gets its keys back
     CHECK(owners(sim) == before);
   }
   ConsistentHashRing sim{1};
@@ -368,12 +358,22 @@ TEST_CASE("A node that rejoins keeps its name and position", "[consistent-hash-r
     for (int i = 0; i < 20; ++i) {
       if (enabled(sim, "remove-node")) press(sim, "remove-node");
       if (enabled(sim, "remove-node") && i % 3 == 0) press(sim, "remove-node");
-      while (enabled(sim, "add-node")) press(sim, "add-node");
+      while (enabled(sim, "rejoin-node")) press(sim, "rejoin-node");
       for (const distributed::Node& node : sim.nodes()) {
         CHECK(names[node.id] == node.name);
         CHECK(sim.home_of(node) == static_cast<Hash>(distributed::xxh64(node.name + "#0") >> 32));
       }
     }
+  }
+}
+
+TEST_CASE("Add Node gives each new node a new position", "[consistent-hash-ring]") {
+  ConsistentHashRing sim{1};
+  std::set<Hash> positions{sim.home_of(sim.nodes().at(5))};
+  for (int i = 0; i < 20; ++i) {
+    press(sim, "remove-node");
+    press(sim, "add-node");
+    CHECK(positions.insert(sim.home_of(sim.nodes().at(5))).second);
   }
 }
 
@@ -393,8 +393,7 @@ TEST_CASE("Each landing key is logged, and so is the end of the migration",
   }
 }
 
-TEST_CASE("A node can be placed by hand, and Add Node still uses its hash",
-          "[consistent-hash-ring]") {
+TEST_CASE("A node can be placed by hand, and rejoins at its hash", "[consistent-hash-ring]") {
   ConsistentHashRing sim{1}, hashed{1};
   press(hashed, "add-node");
   set(sim, "place-6", "150");
@@ -413,6 +412,6 @@ TEST_CASE("A node can be placed by hand, and Add Node still uses its hash",
   set(sim, "vnodes", "1");
   CHECK_FALSE(enabled(sim, "place-6b"));
   press(sim, "remove-node-6");
-  press(sim, "add-node");
+  press(sim, "rejoin-node");
   CHECK(sim.ring().points_of(6) == hashed.ring().points_of(6));
 }

@@ -1,4 +1,4 @@
-// The figure's gestures and its dare, by eye and by ear.
+// The figure's gestures, by eye and by ear.
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -98,11 +98,10 @@ TEST_CASE("The comparison with hash % N has a way back, which changes nothing",
   figure.use("add-node,remove-node");
   figure.settle();
   const auto before = figure.labels();
-  figure.follow_link();
+  figure.tap("compare-hash-mod");
   CHECK(figure.shows(figure_words::show_ring));
   figure.tap("show-ring");
   CHECK(figure.labels() == before);
-  CHECK(figure.invitation().has_value());
 }
 
 TEST_CASE("From the first screen, keys change owners as a dragged node passes them",
@@ -145,39 +144,37 @@ TEST_CASE("A tap lifts a node and shows its own chip, until the next move",
   }
 }
 
-TEST_CASE("The dare can be played with three drags and a tap", "[consistent-hash-ring]") {
+TEST_CASE("The load can be balanced with three drags, which the bars preview",
+          "[consistent-hash-ring]") {
   for (const ImVec2 size : figure_boards) {
     HeldRing ring{"", size};
-    ring.give({{"add-node", {}}});
-    ring.carry(2, 140);
-    CHECK_THAT(ring.words(), ContainsSubstring(" F k5 "));
-    ring.drop();
-    CHECK_THAT(ring.said(), play::HasSentence(figure_words::dare_goal));
-    CHECK_THAT(ring.words(), ContainsSubstring(fill(figure_words::goal, {{"count", 2083}})));
-    ring.carry(3, 280);
-    const std::string previewed = number_text(ring.model().preview(3, 0, 280).sample().keys[4], 0);
-    CHECK_THAT(ring.words(), ContainsSubstring(previewed));
-    ring.drop();
-    CHECK(number_text(ring.model().sample().keys[4], 0) == previewed);
-    ring.carry(4, 330);
-    ring.drop();
-    CHECK_THAT(ring.said(), play::HasSentence(figure_words::dare_even));
-    ring.give(ring.watched.click(ring.center_of("place-3")));
-    CHECK_THAT(ring.said(),
-               play::HasSentence(figure_words::dare_hot_spot, {{"gone", "C"}, {"node", "D"}}));
+    ring.give({{"goal-balance", {}}});
+    CHECK_THAT(ring.words(), ContainsSubstring(fill(figure_words::goal, {{"count", 2000}})));
+    for (const auto& [node, degrees] : {std::pair<NodeId, int>{2, 320}, {5, 140}, {3, 80}}) {
+      ring.carry(node, static_cast<float>(degrees));
+      const double previewed = ring.model().preview(node, 0, degrees).sample().keys[node];
+      CHECK_THAT(ring.words(), ContainsSubstring(number_text(previewed, 0)));
+      ring.drop();
+      CHECK(ring.model().sample().keys[node] == previewed);
+    }
+    CHECK(ring.model().is_within_goal());
+    // A tap still only lifts a node.
+    CHECK(ring.watched.click(ring.center_of("place-3")).empty());
   }
 }
 
 // Each move is the one that makes the arcs most alike.
-TEST_CASE("The keyboard's spots are enough to even out any ring", "[consistent-hash-ring]") {
-  for (int seed = 1; seed <= 9; ++seed) {
-    INFO(seed);
-    play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed})};
-    for (int added = 0; added <= seed % 3; ++added) figure.use("add-node");
+TEST_CASE("The keyboard's spots are enough to balance the load after any first move",
+          "[consistent-hash-ring]") {
+  for (int first = 1; first <= 6; ++first) {
+    INFO(first);
+    play::Figure figure{"consistent-hash-ring"};
+    figure.start_goal(2);
+    figure.use(phrase({"place-", first, "=", 60 * first}));
     const auto model = [&]() -> const ConsistentHashRing& {
       return play::model_of<ConsistentHashRing>(figure.session());
     };
-    for (int moves = 0; moves < 20 && !model().awaits_removal(); ++moves) {
+    for (int moves = 0; moves < 20 && !model().is_within_goal(); ++moves) {
       double least = 1e9;
       std::pair<std::string, std::string> best;
       for (NodeId node = 1; node <= model().nodes().size(); ++node) {
@@ -196,29 +193,14 @@ TEST_CASE("The keyboard's spots are enough to even out any ring", "[consistent-h
       figure.tap(best.second);
       figure.settle();
     }
-    CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::heard_even));
-  }
-}
-
-// A page shows the news, and may leave out the advice.
-TEST_CASE("The dare's goal is in the news during and after every drag", "[consistent-hash-ring]") {
-  play::Figure figure{"consistent-hash-ring"};
-  figure.use("add-node");
-  figure.settle();
-  figure.check = [&] {
-    CHECK_THAT(play::narrated(figure.session()).status_line().news,
-               play::HasSentence(figure_words::dare_goal));
-  };
-  for (const char* drag : {"place-2=140", "place-3=280"}) {
-    figure.use(drag);
-    figure.settle();
+    CHECK(model().is_within_goal());
   }
 }
 
 TEST_CASE("The news says why no more nodes can be removed, once that is so",
           "[consistent-hash-ring]") {
-  for (const auto& [removal, reason] : {std::pair{"remove-node", figure_words::fixed_nodes},
-                                        {"remove-node-1", figure_words::at_minimum}}) {
+  const Text reason = figure_words::at_minimum;
+  for (const char* removal : {"remove-node", "remove-node-1"}) {
     play::Figure figure{"consistent-hash-ring"};
     CHECK_FALSE(figure.shows(reason));
     figure.use(removal);
@@ -257,14 +239,13 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
        {ImVec2{335, 352}, {358, 450}, {390, 560}, {600, 336}, {688, 490}, {1000, 760}}) {
     play::Figure figure{"consistent-hash-ring", "", size};
     for (const char* moves :
-         {"add-node,vnodes=50",
-          "vnodes=1,place-2=140,place-3=280,place-4=330,remove-node-3,vnodes=50"}) {
+         {"add-node,vnodes=50", "goal-balance,place-2=320", "goal-survive,vnodes=2", "vnodes=50"}) {
       figure.use(moves);
       figure.settle();
       INFO(size.x << " x " << size.y << ": " << figure.said());
       const std::vector<int> numbers = play::whole_numbers_in(figure.said());
       CHECK(numbers.size() >= 2);
-      // The slider shows its own value, and the heirs are counted by their bars.
+      // The slider shows its own value.
       for (const int number : numbers)
         CHECK((number <= max_vnodes || figure.shows(phrase({number}))));
     }
@@ -308,7 +289,7 @@ TEST_CASE("The worked example of hash % N is a key that moves", "[consistent-has
   play::Figure figure{"consistent-hash-ring", "?seed=1"};
   figure.use("add-node,remove-node-1");
   figure.settle();
-  figure.follow_link();
+  figure.tap("compare-hash-mod");
   figure.settle();
   const auto owners =
       static_cast<const ConsistentHashRing&>(figure.session().model()).hash_mod_owners();

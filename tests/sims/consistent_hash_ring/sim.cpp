@@ -47,7 +47,8 @@ TEST_CASE("The figure has the counter inside the ring and the histogram below it
     const Box ring = bounds_in_ring_scene(watched, "follow-key");
     CHECK(ring_label(watched, "C: 3").y > ring.bottom());
     CHECK(play::scene_shows(session, "Keys migrated: 0 / Total keys: 10", size));
-    CHECK(ring.contains(ring_label(watched, "/ Total keys: 10").center()));
+    CHECK(ring.contains(ring_label(watched, "Keys migrated: 0 /").center()));
+    CHECK(ring.contains(ring_label(watched, "Total keys: 10").center()));
   }
 }
 
@@ -135,17 +136,20 @@ TEST_CASE("The ring stays in place from one step to the next", "[consistent-hash
 
 TEST_CASE("From first load, a change involves one neighbor and virtual nodes always help",
           "[consistent-hash-ring]") {
+  const std::uint32_t seed = find_sim("consistent-hash-ring")->default_seed;
+  std::set<int> counts;
   for (const char* change : {"add-node", "remove-node"}) {
-    ConsistentHashRing sim{1};
+    ConsistentHashRing sim{seed};
     play::press_and_wait(sim, change, play::long_enough);
     REQUIRE(sim.outcome().change.moved > 0);
+    CHECK(counts.insert(sim.outcome().change.moved).second);
     for (const auto& key : sim.outcome().keys) {
       if (key.migrates())
         CHECK((key.from == sim.outcome().change.neighbor ||
                key.owner == sim.outcome().change.neighbor));
     }
   }
-  const ConsistentHashRing sim{1};
+  const ConsistentHashRing sim{seed};
   for (int vnodes = 2; vnodes <= 50; ++vnodes) {
     INFO(vnodes);
     CHECK(sim.spread_with(vnodes).max_over_mean() < sim.spread_with(1).max_over_mean());

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "../figure_play.hpp"
@@ -20,10 +19,6 @@ using namespace microsims::ring_sim;
 namespace {
 
 namespace ring_words = consistent_hash_ring_texts;
-
-std::string sample_counter(int moved, Text meaning = ring_words::of_all_migrated) {
-  return phrase({number_text(moved, 0), " ", fill(meaning, {{"all", 10'000}})});
-}
 
 // Takes only the nodes and their positions from the model, and works out the rest.
 class RingTally {
@@ -44,6 +39,7 @@ class RingTally {
     std::string nodes;
     Owners on_ring;
     Owners by_remainder;
+    int worst = 0;  // the heaviest load after any one loss, if the goal is about that
   };
   enum class Screen { ring, slider, remainders };
 
@@ -71,16 +67,25 @@ class RingTally {
     for (const auto& node : model().nodes()) now_.nodes += node_label(node.id);
     for (const std::string& key : key_names(shown))
       now_.by_remainder += now_.nodes[distributed::xxh64(key) % now_.nodes.size()];
+    if (goal_ != "goal-survive") return;
+    for (const auto& gone : model().nodes()) {
+      distributed::Nodes rest;
+      for (const auto& node : model().nodes()) {
+        if (node.id != gone.id) rest.add(node);
+      }
+      now_.worst = std::max(now_.worst, busiest(owners_with(vnodes_, rest)));
+    }
   }
 
   void note(const Command& command) {
     if (command.id == "follow-key") return;
-    if (command.id == "compare-hash-mod") {
-      screen_ = Screen::remainders;
+    if (command.id == "compare-hash-mod" || command.id == "show-ring") {
+      screen_ = command.id == "show-ring" ? Screen::ring : Screen::remainders;
       return;
     }
-    if (command.id == "show-ring") {
-      screen_ = Screen::ring;
+    if (command.id.starts_with("goal-") || command.id == "leave-goal" ||
+        command.id == "clear-run") {
+      note_goal(command.id);
       return;
     }
     const bool is_slide = command.id == "vnodes";
@@ -88,13 +93,21 @@ class RingTally {
       const auto vnodes = static_cast<unsigned>(std::get<double>(*command.value));
       if (std::exchange(vnodes_, vnodes) == vnodes) return;
     }
-    // A run of slides is one change.
-    if (!is_slide || screen_ != Screen::slider) before_ = now_;
+    before_ = now_;
     screen_ = is_slide ? Screen::slider : Screen::ring;
-    if (!is_slide) nodes_before_ = std::exchange(nodes_now_, model().nodes());
     recount();
     if (command.id == "add-node") CHECK(now_.nodes.size() == before_.nodes.size() + 1);
     if (command.id.starts_with("remove")) CHECK(now_.nodes.size() == before_.nodes.size() - 1);
+  }
+
+  void note_goal(std::string_view id) {
+    const bool had_dots = has_dots();
+    if (id != "clear-run") goal_ = id;
+    if (id == "leave-goal" && !had_dots) return;
+    if (goal_.starts_with("goal-")) vnodes_ = 1;
+    screen_ = Screen::ring;
+    recount();
+    before_ = now_;
   }
 
   static int differences(const Owners& before, const Owners& after, int keys = shown) {
@@ -128,14 +141,9 @@ class RingTally {
                                       [&](char node) { return held(now_.on_ring, node); })};
   }
 
-  char idlest_node() const {
-    return *std::ranges::min_element(now_.nodes, {},
-                                     [&](char node) { return held(now_.on_ring, node); });
-  }
-
-  // The legend says which keys are counted, and the dare has no tags.
+  bool has_dots() const { return goal_ == "goal-balance" || goal_ == "goal-survive"; }
+  // The legend says which keys are counted.
   bool is_sampled() const { return figure_.shows("10,000"); }
-  bool is_in_dare() const { return !figure_.labels().at(1).starts_with('k'); }
 
   void check_bars() const {
     for (const char node : now_.nodes) {
@@ -145,79 +153,60 @@ class RingTally {
     }
   }
 
-  void check_counter(int moved) const {
-    const std::string counter = fill(ring_words::counter, {{"moved", moved}, {"all", shown}});
-    const bool is_resplit = screen_ == Screen::slider && moved > 0 && !is_in_dare();
-    const Text meaning = is_resplit ? ring_words::to_new_arcs : ring_words::of_all_migrated;
-    CHECK(figure_.shows(is_sampled() ? sample_counter(moved, meaning) : counter));
+  void check_counter(int moved, int all) const {
+    CHECK(figure_.shows(fill(ring_words::counter, {{"moved", moved}, {"all", all}})));
     for (const Text result :
-         {ring_words::few_joined, ring_words::took_of_sample, ring_words::many_joined,
-          ring_words::shared_out, ring_words::placed, ring_words::placed_one_of_many}) {
+         {ring_words::few_joined, ring_words::many_joined, ring_words::shared_out,
+          ring_words::placed, ring_words::placed_one_of_many}) {
       if (play::HasSentence(result).match(figure_.said()))
         CHECK_THAT(figure_.said(), play::HasSentence(result, {{"count", moved}}));
     }
   }
 
-  // Each of the gone node's keys has an heir.
-  void check_verdict() const {
-    const auto is_gone = [&](const auto& node) { return !model().nodes().contains(node.id); };
-    const auto gone = std::find_if(nodes_before_.begin(), nodes_before_.end(), is_gone);
-    REQUIRE(gone != nodes_before_.end());
-    const Owners before = owners_with(vnodes_, nodes_before_);
-    check_counter(differences(before, now_.on_ring, sampled));
-    if (model().moving() || (vnodes_ > 1 && vnodes_ < 50)) return;
-    const char heir = now_.on_ring[before.find(node_label(gone->id))];
-    const int most = busiest(now_.on_ring);
-    const int by_hand = busiest(owners_with(1, model().nodes()));
-    Text expected = most < by_hand ? ring_words::dare_lost : ring_words::dare_held;
-    if (vnodes_ == 1)
-      expected = is_over_line(held(now_.on_ring, heir)) ? ring_words::dare_hot_spot
-                                                        : ring_words::dare_had_room;
-    std::set<char> heirs;
-    for (int i = 0; i < sampled; ++i) {
-      if (before[i] != now_.on_ring[i]) heirs.insert(now_.on_ring[i]);
-    }
-    CHECK(figure_.said().starts_with(fill(expected, {{"node", std::string{heir}},
-                                                     {"gone", node_label(gone->id)},
-                                                     {"count", held(now_.on_ring, heir)},
-                                                     {"heirs", heirs.size()},
-                                                     {"most", most},
-                                                     {"before", by_hand}})));
+  // Whether the last move met the goal, or left it met.
+  bool deserves_win() const {
+    const std::size_t before = before_.nodes.size();
+    const std::size_t now = now_.nodes.size();
+    if (goal_ == "goal-join")
+      return now > before && !model().outcome().is_migrating() &&
+             differences(before_.on_ring, now_.on_ring) > 0;
+    const bool has_lost_one = before == 6 && now == 5;
+    if (goal_ == "goal-survive")
+      return (now == 6 && now_.worst <= 2800) || (has_lost_one && before_.worst <= 2800);
+    const auto is_light = [&](char node) { return held(before_.on_ring, node) <= 2000; };
+    return goal_ == "goal-balance" && has_lost_one && vnodes_ == 1 &&
+           std::ranges::all_of(before_.nodes, is_light);
   }
 
-  bool is_over_line(int keys) const {
-    return 4 * keys * static_cast<int>(now_.nodes.size()) > 5 * sampled;
-  }
-
-  void check_dare() const {
-    CHECK(is_sampled());
+  void check_dots() const {
     check_bars();
-    if (nodes_before_.size() > now_.nodes.size()) {
-      check_verdict();
-      return;
+    check_counter(differences(before_.on_ring, now_.on_ring, sampled), sampled);
+    const std::string said = figure_.said();
+    if (play::HasSentence(ring_words::load_range).match(said)) {
+      CHECK_THAT(said,
+                 play::HasSentence(ring_words::load_range,
+                                   {{"node", busiest_node()}, {"most", busiest(now_.on_ring)}}));
     }
-    check_counter(differences(before_.on_ring, now_.on_ring, sampled));
-    if (model().moving()) return;
-    const int most = busiest(now_.on_ring);
-    CHECK(figure_.said().starts_with(
-        fill(is_over_line(most) ? ring_words::dare_uneven : ring_words::dare_even,
-             {{"node", busiest_node()},
-              {"most", most},
-              {"idlest", std::string(1, idlest_node())},
-              {"fewest", held(now_.on_ring, idlest_node())}})));
+    if (goal_ != "goal-survive" || now_.nodes.size() != 6) return;
+    CHECK(figure_.shows(number_text(now_.worst, 0)));
+    if (before_.nodes.size() == 6) CHECK(said.find(number_text(now_.worst, 0)) != said.npos);
   }
 
   void check_ring() const {
     const Owners tags = tagged_owners();
     if (!model().moving()) CHECK(tags == now_.on_ring.substr(0, shown));
-    check_counter(is_sampled() ? differences(before_.on_ring, now_.on_ring, sampled)
-                               : differences(before_.on_ring, tags));
+    check_counter(differences(before_.on_ring, tags), shown);
+    if (play::HasSentence(ring_words::in_sample).match(figure_.said())) {
+      const int moved = differences(before_.on_ring, now_.on_ring, sampled);
+      CHECK_THAT(figure_.said(), play::HasSentence(ring_words::in_sample, {{"count", moved}}));
+    }
     check_bars();
   }
 
   void check_slider() const {
     check_ring();
     REQUIRE(is_sampled());
+    if (model().record().last_command_id() == "follow-key") return;
     if (vnodes_ == 1) {
       CHECK(figure_.said().starts_with(fill(ring_words::busiest_is, {{"node", busiest_node()}})));
       return;
@@ -254,8 +243,9 @@ class RingTally {
   }
 
   void check() const {
-    if (screen_ != Screen::remainders && is_in_dare()) {
-      check_dare();
+    CHECK(figure_.has_won() == deserves_win());
+    if (has_dots()) {
+      check_dots();
       return;
     }
     switch (screen_) {
@@ -273,96 +263,35 @@ class RingTally {
 
   play::Figure& figure_;
   unsigned vnodes_ = 1;
-  distributed::Nodes nodes_now_ = model().nodes();
-  distributed::Nodes nodes_before_ = nodes_now_;  // the last join, removal or drag
+  std::string goal_;
   Screen screen_ = Screen::ring;
   Cluster before_;
   Cluster now_;
 };
 
-// Spaces the nodes evenly.
-void space_evenly(play::Figure& figure) {
-  const distributed::Nodes nodes = play::model_of<ConsistentHashRing>(figure.session()).nodes();
-  for (const auto& node : nodes) {
-    const std::size_t step = 36 * (nodes.index(node.id) + 1) / nodes.size();
-    figure.use(phrase({placement_id(node.id, 0), "=", 10 * step}));
-  }
-  figure.settle();
-}
-
 }  // namespace
 
-TEST_CASE("The ring's counter, tags, bars and status line agree with a tally in random play",
-          "[consistent-hash-ring][at-random]") {
-  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 2 : 16); ++seed) {
+TEST_CASE(
+    "The ring's counter, tags, bars, status line and verdicts agree with a tally in random play",
+    "[consistent-hash-ring][at-random]") {
+  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 2 : 12); ++seed) {
     play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed}),
                         seed % 2 == 0 ? play::phone_figure : play::laptop_figure};
     RingTally tally{figure};
-    // The slider seldom returns to 1 by chance.
-    for (std::uint32_t round = 0; round < 3; ++round) {
-      figure.play_at_random(3 * seed + round, 8);
-      CHECK(figure.follow_tour().size() <= 2);
+    figure.controls.emplace_back("clear-run");
+    for (int goal = 0; goal <= 3; ++goal) {
+      if (goal > 0) figure.start_goal(goal);
+      // Chance seldom balances the load.
+      if (goal == 2 && seed % 2 == 0) figure.use("place-2=320,place-5=140,remove-node");
+      figure.play_at_random(4 * seed + static_cast<std::uint32_t>(goal), 6);
       figure.use("vnodes=2,vnodes=1");
     }
   }
 }
 
-TEST_CASE("The ring's dare has a true verdict for any seed, size and removal",
-          "[consistent-hash-ring]") {
-  int wins_of_virtual_nodes = 0;
-  const int seeds = MICROSIMS_SANITIZED ? 2 : 12;
-  for (int seed = 1; seed <= seeds; ++seed) {
-    play::Figure figure{"consistent-hash-ring", phrase({"?seed=", seed}),
-                        seed % 2 == 0 ? play::phone_figure : play::laptop_figure};
-    RingTally tally{figure};
-    figure.use("add-node");
-    CHECK(figure.follow_tour() == play::Ids{ring_words::compare_hash_mod});
-    figure.tap("show-ring");
-    for (int added = 0; added < seed % 3; ++added) figure.use("add-node");
-    CHECK(figure.follow_tour().empty());
-    CHECK(figure.said().ends_with(ring_words::invite_drag.view()));
-    space_evenly(figure);
-    CHECK(figure.said().ends_with(ring_words::invite_removal.view()));
-    figure.use(removal_id(static_cast<NodeId>(1 + seed % 6)));
-    figure.settle();
-    CHECK_THAT(figure.said(), play::HasSentence(ring_words::dare_hot_spot));
-    figure.use("vnodes=7,vnodes=1");
-    figure.use("vnodes=7");
-    figure.accept_invitation();
-    wins_of_virtual_nodes += play::HasSentence(ring_words::dare_lost).match(figure.said());
-    CHECK(figure.offers_story());
-    figure.use("vnodes=1,add-node");
-    CHECK(figure.follow_tour() == play::Ids{ring_words::compare_hash_mod});
-  }
-  CHECK(wins_of_virtual_nodes == seeds);
-}
-
-TEST_CASE("A reader who plans for the removal can beat virtual nodes", "[consistent-hash-ring]") {
-  play::Figure figure{"consistent-hash-ring"};
-  RingTally tally{figure};
-  figure.use("add-node,place-1=70,place-2=140,place-3=210,place-4=280,place-5=350,place-6=360");
-  figure.use("remove-node-6");
-  figure.settle();
-  CHECK_THAT(figure.said(), play::HasSentence(ring_words::dare_had_room));
-  figure.accept_invitation();
-  CHECK_THAT(figure.said(), play::HasSentence(ring_words::dare_held));
-}
-
-TEST_CASE("A removal from an uneven ring leaves the dare open", "[consistent-hash-ring]") {
-  play::Figure figure{"consistent-hash-ring"};
-  RingTally tally{figure};
-  figure.use("add-node,place-1=10,remove-node");
-  CHECK(figure.follow_tour() == play::Ids{ring_words::compare_hash_mod});
-  figure.tap("show-ring");
-  CHECK(figure.said().ends_with(ring_words::invite_drag.view()));
-  figure.use("vnodes=50");
-  CHECK(figure.follow_tour() == play::Ids{ring_words::idea_by_hand});
-  CHECK(figure.said().ends_with(ring_words::invite_drag.view()));
-}
-
 TEST_CASE("A ring that opens with virtual nodes has migrated no keys", "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring", "?vnodes=50"};
-  const std::string counter = sample_counter(0);
+  const std::string counter = fill(ring_words::counter, {{"moved", 0}, {"all", 10}});
   CHECK(figure.shows(counter));
   figure.tap("follow-key=1");
   CHECK(figure.shows(counter));

@@ -56,12 +56,14 @@ std::string broken(const ConsistentHashRing& sim) {
   for (const auto& load : sim.piles()) held += load.owned();
   const double keys = sim.counts_sample() ? 10'000 : static_cast<double>(sim.outcome().keys.size());
   if (std::round(held) != keys) return phrase({"the nodes have ", held, " keys of ", keys});
+  const auto& change = sim.outcome().change;
   int moved = 0;
   for (const auto& key : sim.outcome().keys) {
-    moved += key.migrates();
+    // The keys that a goal hides change owners without a migration.
+    const bool is_hidden_move = sim.shows_sample() && change.node != 0 && key.from != key.owner;
+    moved += key.migrates() || is_hidden_move;
     if (!sim.nodes().contains(key.owner)) return "a key belongs to a node that is gone";
     if (!key.migrates() || sim.capacity()) continue;
-    const auto& change = sim.outcome().change;
     const bool arrives = key.owner == change.node && change.kind != Kind::left;
     const bool departs = key.from == change.node && change.kind != Kind::joined;
     if (!arrives && !departs) return "a key moves unnecessarily";

@@ -1,0 +1,78 @@
+// The figure's goals: add a node, balance the load by hand, and make the balance survive a loss.
+
+#include "consistent_hash_ring/goals.hpp"
+
+#include "consistent_hash_ring/model/model.hpp"
+#include "consistent_hash_ring/texts.hpp"
+
+namespace microsims::ring_sim {
+namespace {
+
+namespace texts = consistent_hash_ring_texts;
+using namespace tasks;
+
+Status join_goal(const Attempt&, const ConsistentHashRing& model) {
+  const Outcome& outcome = model.outcome();
+  if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
+  if (outcome.change.kind != Kind::joined || outcome.is_migrating()) return {};
+  const auto [moved, all] = model.turnover();
+  if (moved == 0) return note(texts::goal_join_empty);
+  return won(texts::goal_join_won, {{"kept", all - moved}, {"all", all}});
+}
+
+// Whether the last change took one node from the ring that the goal is about.
+bool has_lost_one(const ConsistentHashRing& model) {
+  return model.outcome().change.kind == Kind::left && model.nodes().size() == goal_nodes - 1;
+}
+
+Status wrong_size(const ConsistentHashRing& model) {
+  return note(texts::goal_needs_six, {{"count", model.nodes().size()}});
+}
+
+Status balance_goal(const Attempt&, const ConsistentHashRing& model) {
+  const Change& change = model.outcome().change;
+  if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
+  if (model.settings().vnodes > 1) return note(texts::goal_balance_by_hand);
+  if (has_lost_one(model)) {
+    if (!change.was_within_goal) return lost(texts::goal_balance_early);
+    return won(texts::goal_balance_won,
+               {{"node", node_label(change.neighbor)},
+                {"count", number_text(model.sample().keys[change.neighbor], 0)}});
+  }
+  if (model.nodes().size() != goal_nodes) return wrong_size(model);
+  return model.is_within_goal() ? note(texts::goal_balance_even) : Status{};
+}
+
+Status judge_loss(const ConsistentHashRing& model) {
+  if (model.outcome().change.was_within_goal) return won(texts::goal_survive_held);
+  const NodeId busiest = model.sample().busiest;
+  if (!model.exceeds_goal(busiest)) return lost(texts::goal_survive_lucky);
+  return lost(texts::goal_survive_over, {{"node", node_label(busiest)}});
+}
+
+Status survive_goal(const Attempt&, const ConsistentHashRing& model) {
+  const int vnodes = model.settings().vnodes;
+  if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
+  if (has_lost_one(model)) return judge_loss(model);
+  if (model.nodes().size() != goal_nodes) return wrong_size(model);
+  if (model.is_within_goal())
+    return won(vnodes > 2 ? texts::goal_survive_won : texts::goal_survive_won_with_two);
+  const bool has_only_dragged = vnodes == 1 && model.outcome().change.kind == Kind::placed;
+  return has_only_dragged ? miss(texts::goal_survive_one_arc) : Status{};
+}
+
+}  // namespace
+
+const tasks::Goals& goals() {
+  static const tasks::Goals all{
+      {{.task = texts::goal_join_aim,
+        .judge = goal<join_goal>,
+        .first_move = [](const ConsistentHashRing&) { return std::string{"add-node"}; }},
+       {.task = texts::goal_balance_aim,
+        .judge = goal<balance_goal>,
+        .first_move = [](const ConsistentHashRing&) { return std::string{"place-6=300"}; }},
+       {.task = texts::goal_survive_aim, .judge = goal<survive_goal>}}};
+  return all;
+}
+
+}  // namespace microsims::ring_sim

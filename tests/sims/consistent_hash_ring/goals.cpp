@@ -1,0 +1,110 @@
+// How each of the figure's goals is won and missed. tally.cpp checks the verdicts in random play.
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "../figure_play.hpp"
+#include "../has_sentence.hpp"
+#include "consistent_hash_ring/model/model.hpp"
+#include "consistent_hash_ring/texts.hpp"
+
+using namespace microsims;
+using namespace microsims::ring_sim;
+
+namespace {
+
+namespace goal_words = consistent_hash_ring_texts;
+using GoalState = tasks::Status::Kind;
+
+// Each ends in the middle of a migration.
+constexpr const char* earlier_moves[] = {"add-node", "add-node,add-node,add-node,place-1=100",
+                                         "vnodes=30,replicas=3,bound=1.25,remove-node",
+                                         "goal-survive,vnodes=2,leave-goal,add-node"};
+
+void expect_verdict(int goal, std::string_view moves, GoalState state, Text sentence) {
+  for (const char* earlier : earlier_moves) {
+    INFO(earlier << ", then goal " << goal << ": " << moves);
+    play::Figure figure{"consistent-hash-ring"};
+    figure.use(earlier);
+    figure.start_goal(goal);
+    figure.use(moves);
+    figure.settle();
+    CHECK(figure.goals().status.kind == state);
+    CHECK_THAT(figure.goals().status.sentence, play::HasSentence(sentence));
+  }
+}
+
+}  // namespace
+
+TEST_CASE("A join that moves keys meets the ring's first goal", "[consistent-hash-ring]") {
+  expect_verdict(1, "add-node", GoalState::won, goal_words::goal_join_won);
+  expect_verdict(1, "vnodes=3,remove-node,add-node", GoalState::won, goal_words::goal_join_won);
+  expect_verdict(1, "place-6=110", GoalState::note, goal_words::goal_join_empty);
+  expect_verdict(1, "bound=1.25,add-node", GoalState::note, goal_words::goal_needs_no_limit);
+}
+
+TEST_CASE("The ring's second goal takes a balance by hand, and then a removal",
+          "[consistent-hash-ring]") {
+  expect_verdict(2, "place-2=320,place-5=140", GoalState::note, goal_words::goal_balance_even);
+  expect_verdict(2, "place-2=320,place-5=140,remove-node", GoalState::won,
+                 goal_words::goal_balance_won);
+  expect_verdict(2, "place-6=320,place-5=260,place-3=140,place-2=80,remove-node-1", GoalState::won,
+                 goal_words::goal_balance_won);
+  expect_verdict(2, "place-2=320,remove-node", GoalState::lost, goal_words::goal_balance_early);
+  expect_verdict(2, "vnodes=50,remove-node", GoalState::note, goal_words::goal_balance_by_hand);
+  expect_verdict(2, "add-node,add-node", GoalState::note, goal_words::goal_needs_six);
+}
+
+TEST_CASE("The ring's third goal takes many virtual nodes, or two that are well placed",
+          "[consistent-hash-ring]") {
+  expect_verdict(3, "vnodes=50", GoalState::won, goal_words::goal_survive_won);
+  expect_verdict(3, "vnodes=25,remove-node-2", GoalState::won, goal_words::goal_survive_held);
+  expect_verdict(3,
+                 "vnodes=2,place-4b=60,place-5b=120,place-6b=180,place-1b=240,place-2b=300,"
+                 "place-3b=360",
+                 GoalState::won, goal_words::goal_survive_won_with_two);
+  expect_verdict(3, "place-1=40", GoalState::miss, goal_words::goal_survive_one_arc);
+  expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_over);
+  expect_verdict(
+      3, "place-1=20,place-2=60,place-3=110,place-4=190,place-5=250,place-6=320,remove-node-2",
+      GoalState::lost, goal_words::goal_survive_lucky);
+  expect_verdict(3, "add-node,vnodes=50", GoalState::note, goal_words::goal_needs_six);
+}
+
+TEST_CASE("From the default ring, more virtual nodes never lose the third goal again",
+          "[consistent-hash-ring]") {
+  ConsistentHashRing ring{find_sim("consistent-hash-ring")->default_seed};
+  play::press(ring, "goal-survive");
+  for (int vnodes = 2; vnodes <= max_vnodes; ++vnodes) {
+    const bool was_safe = ring.is_within_goal();
+    play::set(ring, "vnodes", std::to_string(vnodes));
+    CHECK((ring.is_within_goal() || !was_safe));
+  }
+  CHECK(ring.is_within_goal());
+}
+
+TEST_CASE("The slider alone can meet the ring's third goal with other seeds",
+          "[consistent-hash-ring]") {
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+    INFO(seed);
+    ConsistentHashRing ring{seed};
+    play::press(ring, "goal-survive");
+    for (int vnodes = max_vnodes; vnodes > 1 && !ring.is_within_goal(); --vnodes)
+      play::set(ring, "vnodes", std::to_string(vnodes));
+    CHECK(ring.is_within_goal());
+  }
+}
+
+TEST_CASE("A goal of the ring says so if it turns options off", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring", "?replicas=2"};
+  figure.start_goal(2);
+  CHECK_THAT(figure.said(), play::HasSentence(goal_words::options_off));
+  figure.start_goal(2);
+  CHECK_THAT(figure.said(), !play::HasSentence(goal_words::options_off));
+}
+
+TEST_CASE("In a stored link, Add Node brings a removed node back", "[consistent-hash-ring]") {
+  const auto session = play::open(*find_sim("consistent-hash-ring"),
+                                  "?link-version=2&seed=1&do=remove-node@0,add-node@6&at=12");
+  CHECK(play::model_of<ConsistentHashRing>(*session).ring().points_of(5) ==
+        ConsistentHashRing{1}.ring().points_of(5));
+}
