@@ -57,6 +57,7 @@ Status survive_goal(const Attempt&, const ConsistentHashRing& model) {
   if (model.nodes().size() != goal_nodes) return wrong_size(model);
   if (model.is_within_goal())
     return won(vnodes > 2 ? texts::goal_survive_won : texts::goal_survive_won_with_two);
+  if (vnodes > 2) return note(texts::goal_survive_uneven);
   const bool has_only_dragged = vnodes == 1 && model.outcome().change.kind == Kind::placed;
   return has_only_dragged ? miss(texts::goal_survive_one_arc) : Status{};
 }

@@ -134,23 +134,30 @@ test('from the first screen, a dragged node takes the keys that it passes', asyn
   await expect(page.locator('#sentence')).toContainText(sentence(texts.placed, { node: 'B', count: 3, all: 10 }));
 });
 
-test('the dare can be played to its verdict with the keyboard', async ({ page }) => {
-  const line = page.locator('#sentence');
-  await open(page, '?seed=1&do=add-node@0,place-2=140@5&at=10');
-  await expect(line).toContainText(texts.dare_goal);
-  for (const [node, degrees, answer] of [[3, 280, texts.dare_goal], [4, 330, texts.dare_even]] as const) {
+test('the three goals can be met with the keyboard', async ({ page }) => {
+  const card = page.locator('.goals');
+  const start = (name: string) => page.locator('.goal-list button', { hasText: name }).press('Enter');
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await open(page);
+  await start(texts.goal_join);
+  await button(page, texts.add_node).press('Enter');
+  await advance(page, 10);
+  await expect(card).toContainText(sentence(texts.goal_join_won, { kept: 8, all: 10 }));
+
+  await start(texts.goal_balance);
+  for (const [node, degrees] of [[2, 320], [5, 150]] as const) {
     await target(page, `place-${node}`).press('Enter');
     await target(page, `place-${node}=${degrees}`).press('Enter');
     await expect.poll(async () => (await state(page)).nodes[node - 1]!.tokens[0]).toBeCloseTo(degrees);
-    await advance(page, 10);
-    await expect(line).toContainText(answer);
   }
+  await expect(card).toContainText(texts.goal_balance_even);
   await target(page, 'remove-node-3').press('Enter');
-  await expect.poll(async () => (await state(page)).nodes.length).toBe(5);
-  await advance(page, 10);
-  await expect(line).toContainText(sentence(texts.dare_hot_spot, { gone: 'C', node: 'D' }));
+  await expect(card).toContainText(sentence(texts.goal_balance_won, { node: 'E' }));
+
+  await start(texts.goal_survive);
+  await expect(card).toContainText(texts.goal_survive_aim);
   await page.getByRole('slider', { name: texts.vnodes, exact: true }).press('End');
-  await expect(line).toContainText(sentence(texts.dare_lost, { gone: 'C' }));
+  await expect(card).toContainText(texts.goal_survive_won);
 });
 
 test.describe('with a finger', () => {

@@ -126,7 +126,9 @@ struct Histogram {
     if (emptied.height <= 0 || !has_room_for_counts()) return;
     if (model.shows_sample()) {
       const double clear_of_line = std::max<double>(before, model.goal_load());
-      draw_if_free(board, above(span(x, 0, clear_of_line), 0.1f), count, {});
+      const Color color = before > model.goal_load() ? Color::bad : Color::good;
+      draw_if_free(board, above(span(x, 0, clear_of_line), 0.1f),
+                   fill(texts::worst, {{"count", count}}), {.color = board.hue(color).text});
       return;
     }
     const bool fits_inside =

@@ -65,7 +65,8 @@ Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float
   type.width = width + board.em();
   if (slash != first.npos && !board.fits(first, type.width, type))
     first.replace(slash, 1, "\u00a0");
-  Box box = board.text(above(Box::around(at, 0, 0), 0), first, type);
+  const float rest = second.empty() ? 0 : board.measure(second, type).y;
+  Box box = board.text(at - Point{0, rest / 2}, first, type);
   if (!second.empty()) box.height += board.text(below(box, 0), second, type).height;
   return box;
 }
@@ -75,6 +76,15 @@ bool invites_comparison(const ConsistentHashRing& model) {
   return model.outcome().change.is_membership() && !model.outcome().is_migrating() &&
          model.can_show_hash_mod() && !model.counts_sample() && !settings.has_limit() &&
          settings.replicas() == 1;
+}
+
+// The chip goes below the counter, or into the board's corner if a key is in the way.
+void offer_comparison(Board& board, const Box& counter) {
+  const Point size = chip_size(board, texts::compare_short);
+  Box place = board.box_at(below(counter, 0.15f), size);
+  if (!board.is_free(place.inset_by(2)))
+    place = board.box_at(inside(board.bounds(), Side::above, 0.2f, Flush::start), size);
+  draw_chip(board, place.center(), {texts::compare_short, {{"compare-hash-mod", {}}}});
 }
 
 }  // namespace
@@ -124,9 +134,7 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   const float keys = (picture.shows_sample() ? 4.5f : 8.2f) * board.em();  // on both sides
   const float width = 2 * dial.radius - keys;
   const Box box = write_counter(board, shown, dial.center, width);
-  if (!picture.preview() && invites_comparison(model)) {
-    draw_chip(board, below(box, 0.25f), {texts::compare_short, {{"compare-hash-mod", {}}}});
-  }
+  if (!picture.preview() && invites_comparison(model)) offer_comparison(board, box);
   std::string above_it = note;
   if (const auto key = model.settings().followed()) {
     above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",

@@ -221,14 +221,14 @@ Point RingPicture::flight_position(const Key& key, float angle, float distance) 
 
 // Too many keys to label become dots, and of thousands only the first are drawn.
 void RingPicture::draw_key_dots() const {
-  const auto most = static_cast<std::size_t>((model_.shows_sample() ? 4 : 7) * dial_.radius);
+  const auto most = static_cast<std::size_t>((model_.shows_sample() ? 3 : 7) * dial_.radius);
   const auto names = key_names(shows_sample_ ? most : std::min(most, outcome_.keys.size()));
   const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
   const Outcome& outcome = shown().outcome();
   const auto& now = shown().ring();
   const auto& before = outcome.change.is_membership() ? shown().earlier_ring() : now;
   // The figure's counter needs more room than a step's number.
-  const float band = (model_.shows_sample() ? 0.13f : 0.22f) * dial_.radius;
+  const float band = (model_.shows_sample() ? 0.09f : 0.22f) * dial_.radius;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const Key* key = shows_sample_ ? nullptr : &outcome.keys[i];
     const Hash hash = key ? key->point : now.scheme().of_key(names[i]);
