@@ -137,12 +137,10 @@ TEST_CASE("The ring stays in place from one step to the next", "[consistent-hash
 TEST_CASE("From first load, a change involves one neighbor and virtual nodes always help",
           "[consistent-hash-ring]") {
   const std::uint32_t seed = find_sim("consistent-hash-ring")->default_seed;
-  std::set<int> counts;
   for (const char* change : {"add-node", "remove-node"}) {
     ConsistentHashRing sim{seed};
     play::press_and_wait(sim, change, play::long_enough);
     REQUIRE(sim.outcome().change.moved > 0);
-    CHECK(counts.insert(sim.outcome().change.moved).second);
     for (const auto& key : sim.outcome().keys) {
       if (key.migrates())
         CHECK((key.from == sim.outcome().change.neighbor ||
@@ -156,6 +154,21 @@ TEST_CASE("From first load, a change involves one neighbor and virtual nodes alw
     CHECK(sim.spread_with(vnodes).variation() < sim.spread_with(1).variation());
   }
   CHECK(sim.spread_with(50).variation() < sim.spread_with(1).variation() / 4);
+}
+
+TEST_CASE("From first load, joins move different numbers of keys, and never none",
+          "[consistent-hash-ring]") {
+  for (const char* vnodes : {"1", "50"}) {
+    ConsistentHashRing sim{find_sim("consistent-hash-ring")->default_seed};
+    play::set(sim, "vnodes", vnodes);
+    std::set<int> counts;
+    while (sim.can_add()) {
+      play::press(sim, "add-node");
+      counts.insert(sim.outcome().change.moved);
+    }
+    CHECK(counts.size() > 1);
+    CHECK_FALSE(counts.contains(0));
+  }
 }
 
 TEST_CASE("With replicas, no count of owners is passed off as a change in a pile",
