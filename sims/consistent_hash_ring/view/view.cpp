@@ -83,7 +83,7 @@ ScenePlan figure_plan(const Board& board, const FigurePlan& plan, const Consiste
   const bool is_sampled = model.counts_sample();
   Box rest = board.bounds();
   Dial dial{.center = {}, .radius = 0, .token = plan.token};
-  const float in_goal = board.phase("in goal", model.shows_sample());
+  const float in_goal = board.phase("goal", model.shows_sample());
   const float rim = dial.reach() + 2 + 0.45f * plan.token * in_goal;  // for a hot node's badge
   dial.radius = std::min(board.stretch(plan.radius), rest.width / 2 - rim);
   dial.radius +=
