@@ -43,22 +43,17 @@ Status balance_goal(const Attempt&, const ConsistentHashRing& model) {
   return model.is_within_goal() ? note(texts::goal_balance_even) : Status{};
 }
 
-Status judge_loss(const ConsistentHashRing& model) {
-  if (model.outcome().change.was_within_goal) return won(texts::goal_survive_held);
-  const NodeId busiest = model.sample().busiest;
-  if (!model.exceeds_goal(busiest)) return lost(texts::goal_survive_lucky);
-  return lost(texts::goal_survive_over, {{"node", node_label(busiest)}});
-}
-
 Status survive_goal(const Attempt&, const ConsistentHashRing& model) {
+  const Change& change = model.outcome().change;
   const int vnodes = model.settings().vnodes;
   if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
-  if (has_lost_one(model)) return judge_loss(model);
+  if (has_lost_one(model))
+    return change.was_within_goal ? won(texts::goal_survive_held) : lost(texts::goal_survive_early);
   if (model.nodes().size() != goal_nodes) return wrong_size(model);
   if (model.is_within_goal())
     return won(vnodes > 2 ? texts::goal_survive_won : texts::goal_survive_won_with_two);
   if (vnodes > 2) return note(texts::goal_survive_uneven);
-  const bool has_only_dragged = vnodes == 1 && model.outcome().change.kind == Kind::placed;
+  const bool has_only_dragged = vnodes == 1 && change.kind == Kind::placed;
   return has_only_dragged ? miss(texts::goal_survive_one_arc) : Status{};
 }
 

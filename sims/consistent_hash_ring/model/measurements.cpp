@@ -39,10 +39,6 @@ Sample ConsistentHashRing::measure_sample() const {
   const auto most = std::max_element(sample.keys.begin(), sample.keys.end());
   sample.busiest = static_cast<NodeId>(most - sample.keys.begin());
   sample.most = *most;
-  sample.idlest = sample.busiest;
-  for (const distributed::Node& node : nodes()) {
-    if (sample.keys[node.id] < sample.keys[sample.idlest]) sample.idlest = node.id;
-  }
   sample.peak_load = sample.most * static_cast<double>(nodes().size()) / max_keys;
 
   for (const Pile& shown : outcome_.piles) {

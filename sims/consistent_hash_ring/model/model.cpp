@@ -108,7 +108,7 @@ void ConsistentHashRing::declare_options() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] {
         settings_.counted = Settings::Counted::shown;  // the sample isn't replicated
-        release_sample();
+        preview_.reset();
         note_piles();
       });
   controls_.choice("bound", texts::limit, settings_.limit, load_limits)
@@ -119,7 +119,7 @@ void ConsistentHashRing::declare_options() {
       .effect(Effect::changes_view)
       .on_change([this] {
         slider_chose_sample_ = false;
-        release_sample();
+        preview_.reset();
       });
 }
 
@@ -185,17 +185,9 @@ void ConsistentHashRing::declare_placement(NodeId node, unsigned token) {
       .when(can_place, texts::no_such_position);
 }
 
-// The bars go back to the keys that the setting names.
-void ConsistentHashRing::release_sample() {
-  outcome_.change.keeps_sample = false;
-  preview_.reset();
-}
-
 void ConsistentHashRing::enter_goal() {
-  const bool had_sample = std::exchange(was_showing_sample_, shows_sample());
   if (goal() == Goal::none) {
-    // The last change was counted in keys that the ring no longer shows.
-    if (had_sample) forget_change();
+    forget_change();  // it may have been counted in keys that the ring no longer shows
     return;
   }
   outcome_.has_dropped_options = settings_.has_limit() || settings_.replicas() > 1;
@@ -250,7 +242,6 @@ void ConsistentHashRing::change_vnodes() {
     settings_.counted = Settings::Counted::background;
   } else if (std::exchange(slider_chose_sample_, false)) {
     settings_.counted = Settings::Counted::shown;
-    outcome_.change.keeps_sample = !settings_.has_limit();
   }
 }
 
@@ -283,12 +274,10 @@ void ConsistentHashRing::remove(NodeId node) {
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   auto& chosen = placements_.degrees[node - 1];
-  const bool keeps_sample = outcome_.change.keeps_sample;
   if (!nodes().contains(node)) {
     if (degrees == 0) return;
     chosen = {degrees, 0};
     change_nodes(Kind::joined, node);
-    outcome_.change.keeps_sample = keeps_sample;
     return;
   }
   if (chosen[token] == degrees) return;
@@ -296,7 +285,7 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   note_earlier_ring();
   ring_ = ring_with(settings_.vnodes);
   if (!outcome_.has_changed_nodes) preview_join();
-  outcome_.change = {.kind = Kind::placed, .node = node, .keeps_sample = keeps_sample};
+  outcome_.change = {.kind = Kind::placed, .node = node};
   start_migration();
 }
 

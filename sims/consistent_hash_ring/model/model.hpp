@@ -95,8 +95,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   /// Whether it counts the sample instead of the keys on the ring.
   bool counts_sample() const {
-    return shows_sample() || settings_.counted == Settings::Counted::background ||
-           outcome_.change.keeps_sample;
+    return shows_sample() || settings_.counted == Settings::Counted::background;
   }
   const std::vector<Pile>& piles() const {
     return counts_sample() ? sample().piles : outcome_.piles;
@@ -173,7 +172,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void declare_touches();
   void declare_placement(NodeId node, unsigned token);
 
-  void release_sample();
   void restart();
   void restart_with(const Placements& placements);
   void forget_change();
@@ -215,7 +213,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   distributed::Generator name_rng_{0};
   std::vector<std::string> names_;  // indexed by node number
   std::bitset<max_nodes + 2> has_left_;
-  bool was_showing_sample_ = false;  // before the goal changed
   NodeId node_limit_ = default_max_nodes;
   bool slider_chose_sample_ = false;
   Placements placements_;

@@ -86,9 +86,6 @@ struct Change {
   int reassigned = 0;  // keys that got a new owner, relative to vnodes_before
   int vnodes_before = 0;
 
-  /// The bars count the sample whatever the setting says, since the slider has just gone back to 1.
-  bool keeps_sample = false;
-
   bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
 };
 using Kind = Change::Kind;
@@ -184,7 +181,6 @@ struct Sample {
   std::vector<Pile> piles;  // for the same nodes as Outcome::piles
   int moved = 0;            // keys that changed owners
   NodeId busiest = 0;
-  NodeId idlest = 0;
   double most = 0;       // the busiest node's keys
   double peak_load = 0;  // the same, as a multiple of the average
   Outlines outlines = Outlines::none;

@@ -22,8 +22,7 @@ enum class Situation {
   // The last change was to a setting.
   load_limited,
   limit_removed,
-  one_arc_each,
-  several_arcs_each,
+  arcs_each,
   sample_with_one_arc_each,
   sample_with_several_arcs_each,
 
@@ -55,11 +54,9 @@ enum class Situation {
 };
 
 Situation situation_after_slider(const ConsistentHashRing& model) {
-  const bool has_one_arc = model.settings().vnodes == 1;
-  if (!model.compares_evenness())
-    return has_one_arc ? Situation::one_arc_each : Situation::several_arcs_each;
-  return has_one_arc ? Situation::sample_with_one_arc_each
-                     : Situation::sample_with_several_arcs_each;
+  if (!model.compares_evenness()) return Situation::arcs_each;
+  return model.settings().vnodes == 1 ? Situation::sample_with_one_arc_each
+                                      : Situation::sample_with_several_arcs_each;
 }
 
 Situation situation_during_migration(const Change& change, const Settings& settings) {
@@ -97,11 +94,11 @@ Situation situation_in(const ConsistentHashRing& model) {
   const Change& change = outcome.change;
   if (change.node == 0 && settings.has_limit()) return Situation::load_limited;
   if (outcome.is_comparing()) return Situation::compared_with_hash_mod;
-  const bool can_be_judged =
+  const bool is_about_goal =
       model.shows_sample() && !change.is_membership() && !settings.has_limit();
-  if (can_be_judged && model.sample().outlines == Sample::Outlines::worst_loss)
+  if (is_about_goal && model.sample().outlines == Sample::Outlines::worst_loss)
     return Situation::worst_loss;
-  if (can_be_judged && settings.vnodes == 1) return Situation::load_to_balance;
+  if (is_about_goal && settings.vnodes == 1) return Situation::load_to_balance;
   if (change.kind == Kind::none) return situation_before_change(model);
   if (change.kind == Kind::bound) return Situation::limit_removed;
   if (outcome.is_migrating()) return situation_during_migration(change, settings);
@@ -165,10 +162,6 @@ Narration handed_over(Text status, Text spoken, const ConsistentHashRing& model)
                                   {"count", model.turnover().moved}})};
 }
 
-std::string about_arcs(const Settings& settings) {
-  return fill(texts::arc_per_vnode, {{"count", settings.vnodes}});
-}
-
 std::string about_busiest_arc(const ConsistentHashRing& model) {
   const NodeId busiest = model.sample().busiest;
   const NodeId before = model.ring().next(arc_of(model.ring(), busiest).start).owner;
@@ -181,11 +174,13 @@ std::string about_hash_mod(const Outcome& outcome) {
                                        {"all", outcome.keys.size()}});
 }
 
-// What a goal's start or a drag has done, ahead of how the goal stands.
+// What the last move has done, ahead of how the goal stands.
 std::string about_move_in_goal(const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
   if (change.kind == Kind::placed)
     return as_sentence(fill(texts::node_moved, {{"node", node_label(change.node)}}));
+  if (change.kind == Kind::vnodes)
+    return fill(texts::vnodes_now, {{"count", model.settings().vnodes}});
   // If the start has turned options off, the line needs the room to say so.
   if (change.kind != Kind::none || model.outcome().has_dropped_options) return {};
   return fill(texts::goal_ring, {{"count", model.nodes().size()}});
@@ -193,10 +188,8 @@ std::string about_move_in_goal(const ConsistentHashRing& model) {
 
 std::string about_balance(const ConsistentHashRing& model) {
   const Sample& sample = model.sample();
-  return fill(texts::load_range, {{"node", node_label(sample.busiest)},
-                                  {"most", number_text(sample.most, 0)},
-                                  {"idlest", node_label(sample.idlest)},
-                                  {"fewest", number_text(sample.keys[sample.idlest], 0)}});
+  return fill(texts::most_keys,
+              {{"node", node_label(sample.busiest)}, {"most", number_text(sample.most, 0)}});
 }
 
 // A load limit makes exceptions to the rule.
@@ -218,10 +211,9 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return explained(texts::limited);
     case Situation::limit_removed:
       return explained(texts::unlimited);
-    case Situation::one_arc_each:
-      return explained(about_arcs(settings));
-    case Situation::several_arcs_each:
-      return explained(about_arcs(settings), texts::why_virtual);
+    case Situation::arcs_each:
+      return explained(fill(texts::arc_per_vnode, {{"count", settings.vnodes}}),
+                       ownership_rule(settings));
     case Situation::sample_with_one_arc_each:
       return explained(describe_evenness(model), about_busiest_arc(model));
     case Situation::sample_with_several_arcs_each:
@@ -269,22 +261,9 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return explained(joined(about_move_in_goal(model), about_balance(model)),
                        about_busiest_arc(model));
     case Situation::worst_loss:
-      return explained(
-          joined(about_move_in_goal(model),
-                 describe_worst_loss(outcome.change.kind == Kind::vnodes ? texts::worst_loss_with
-                                                                         : texts::worst_loss,
-                                     model)));
+      return explained(joined(about_move_in_goal(model), describe_worst_loss(model)));
   }
   return {};
-}
-
-std::string next_control(const ConsistentHashRing& model) {
-  if (model.shows_sample() && model.nodes().size() == goal_nodes) {
-    if (model.is_within_goal()) return "remove-node";
-    return model.goal() == Goal::survive ? "vnodes" : placement_id(model.sample().busiest, 0);
-  }
-  const bool has_too_many = model.shows_sample() && model.nodes().size() > goal_nodes;
-  return has_too_many || !model.can_add() ? "remove-node" : "add-node";
 }
 
 // What the last move has done to the controls.
@@ -322,7 +301,7 @@ class RingNarrator final : public NarratorOf<ConsistentHashRing, Situation> {
 
   Narration narrate(Situation situation, const ConsistentHashRing& model) const override {
     Narration narration = words_for(situation, model);
-    narration.status.control = next_control(model);
+    narration.status.control = model.can_add() ? "add-node" : "remove-node";
     narration.status.news = joined(narration.status.news, side_effect(model));
     narration.spoken = joined(narration.spoken.value_or(""), side_effect(model));
     if (model.outcome().is_migrating()) {

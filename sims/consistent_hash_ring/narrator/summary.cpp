@@ -98,8 +98,7 @@ Text sentence_for(Kind kind) {
 }
 
 std::string describe_sample_change(const ConsistentHashRing& model) {
-  if (model.sample().outlines == Sample::Outlines::worst_loss)
-    return describe_worst_loss(texts::worst_loss, model);
+  if (model.sample().outlines == Sample::Outlines::worst_loss) return describe_worst_loss(model);
   if (model.outcome().change.kind == Kind::placed) return describe_placement(model);
   if (model.compares_evenness()) return describe_evenness(model);
   const double gain = model.sample().gains[model.outcome().change.node];
@@ -246,12 +245,11 @@ std::string describe_placement(const ConsistentHashRing& model) {
                          {"all", keys.all}});
 }
 
-std::string describe_worst_loss(Text sentence, const ConsistentHashRing& model) {
+std::string describe_worst_loss(const ConsistentHashRing& model) {
   const Sample& sample = model.sample();
-  return fill(sentence, {{"count", model.settings().vnodes},
-                         {"gone", node_label(sample.worst_loss)},
-                         {"node", node_label(sample.worst_heir)},
-                         {"most", number_text(sample.tallest_outline, 0)}});
+  return fill(texts::worst_loss, {{"gone", node_label(sample.worst_loss)},
+                                  {"node", node_label(sample.worst_heir)},
+                                  {"most", number_text(sample.tallest_outline, 0)}});
 }
 
 // Quotes only numbers that the slider and the histogram show.

@@ -25,7 +25,7 @@ std::string describe_range(const ConsistentHashRing& model);
 /// The move that a node made by hand, once its keys have landed.
 std::string describe_placement(const ConsistentHashRing& model);
 /// Requires a sample whose outlines are of the worst losses.
-std::string describe_worst_loss(Text sentence, const ConsistentHashRing& model);
+std::string describe_worst_loss(const ConsistentHashRing& model);
 /// Requires compares_evenness().
 std::string describe_evenness(const ConsistentHashRing& model);
 

@@ -49,7 +49,6 @@ struct Histogram {
   Board& board;
   const ConsistentHashRing& model;
   float floor, pitch, unit;  // `unit` is the height of one key
-  float evened;              // from 0 to 1, as the bars leave their outlines
 
   float em = board.em();
   float width = std::min(0.84f * pitch, 4.4f * em);
@@ -143,10 +142,8 @@ struct Histogram {
 
   void draw_bar(const Pile& pile, float x, const Hue& own) const {
     const auto draw_up_to = [&](const char* part, double keys, ImU32 paint, Color noun_color) {
-      float height =
+      const float height =
           board.canvas().tween(phrase({part, pile.node}), span(x, 0, keys).height, motion_time);
-      if (outlines == Outlines::without_vnodes)
-        height += (outline_of(pile, x).height - height) * (1 - evened);
       const Pen::Scope noun = board.as_noun(noun_color);
       board.box({x - width / 2, floor - height, width, height}, 0, {paint});
     };
@@ -322,8 +319,7 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
                             .model = model,
                             .floor = plot.bottom(),
                             .pitch = plot.width / static_cast<float>(count),
-                            .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em),
-                            .evened = board.phase("evened", model.counts_sample())};
+                            .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em)};
 
   draw_legend(board, model, legend, reference);
   const auto draw_reference = [&](float width) {

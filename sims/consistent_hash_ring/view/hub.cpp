@@ -126,8 +126,7 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
   }
 }
 
-void draw_counter(Board& board, const ConsistentHashRing& model, const RingPicture& picture,
-                  Text note) {
+void draw_counter(Board& board, const ConsistentHashRing& model, const RingPicture& picture) {
   // During a drag, it counts what the drop would move.
   const ConsistentHashRing& shown = picture.shown();
   const Dial& dial = picture.dial();
@@ -135,13 +134,10 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   const float width = 2 * dial.radius - keys;
   const Box box = write_counter(board, shown, dial.center, width);
   if (!picture.preview() && invites_comparison(model)) offer_comparison(board, box);
-  std::string above_it = note;
   if (const auto key = model.settings().followed()) {
-    above_it = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
-                       degrees_text(model.outcome().keys[*key].point)});
-  }
-  if (!above_it.empty()) {
-    draw_note(board, above(box, 0.2f), above_it, Align::center, width);
+    const std::string hash = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
+                                     degrees_text(model.outcome().keys[*key].point)});
+    draw_note(board, above(box, 0.2f), hash, Align::center, width);
   } else {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);

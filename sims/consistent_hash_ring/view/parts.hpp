@@ -5,10 +5,8 @@
 
 namespace microsims::ring_sim {
 
-/// The middle of the figure's ring: the counter. Above it is `note`, or else the name of the hash space,
-/// and below it the way to compare a join or a removal with hash % N.
-void draw_counter(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture,
-                  Text note);
+/// The middle of the figure's ring: the counter, and the way to compare a change with hash % N.
+void draw_counter(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture);
 /// The middle of a story's ring: the one number that the step is about.
 void draw_hub(cast::Board& board, const ConsistentHashRing& model, const RingPicture& picture);
 

@@ -332,17 +332,16 @@ struct RingScene {
     if (picture.probe() || picture.handover() || (picture.shows_sample() && !is_figure)) explain();
     draw_zero();
     const Text instruction = offer_actions();
-    const bool is_in_hub = is_figure && dial.radius > 10.5f * em;
     if (chip_in_hub != 0) {
       const Box chip = draw_chip(board, dial.center, chip_of(chip_in_hub));
       board.text(above(chip, 0.2f), fill(texts::node_name, {{"node", node_label(chip_in_hub)}}));
     } else if (is_figure) {
-      draw_counter(board, model, picture, is_in_hub ? instruction : Text{});
+      draw_counter(board, model, picture);
     } else {
       draw_hub(board, model, picture);
       if (const auto arc = picture.handover()) draw_transfer(*arc);
     }
-    if (!is_in_hub && !instruction.view().empty()) write_in_corner(instruction);
+    if (!instruction.view().empty()) write_in_corner(instruction);
     picture.draw_moving_things();
   }
 };

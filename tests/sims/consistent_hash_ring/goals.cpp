@@ -63,10 +63,10 @@ TEST_CASE("The ring's third goal takes many virtual nodes, or two that are well 
                  "place-3b=360",
                  GoalState::won, goal_words::goal_survive_won_with_two);
   expect_verdict(3, "place-1=40", GoalState::miss, goal_words::goal_survive_one_arc);
-  expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_over);
+  expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_early);
   expect_verdict(
       3, "place-1=20,place-2=60,place-3=110,place-4=190,place-5=250,place-6=320,remove-node-2",
-      GoalState::lost, goal_words::goal_survive_lucky);
+      GoalState::lost, goal_words::goal_survive_early);
   expect_verdict(3, "add-node,vnodes=50", GoalState::note, goal_words::goal_needs_six);
 }
 

@@ -227,10 +227,10 @@ TEST_CASE("A listener hears the sample's size and where the busiest arc is",
   figure.use("add-node,vnodes=50");
   figure.settle();
   CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::heard_sample));
-  figure.use("vnodes=1");
+  figure.start_goal(2);
   figure.settle();
   CHECK_THAT(heard_from_ring(figure),
-             play::HasSentence(figure_words::heard_arc, {{"before", "B"}, {"node", "F"}}));
+             play::HasSentence(figure_words::heard_arc, {{"before", "F"}, {"node", "A"}}));
 }
 
 TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
@@ -239,7 +239,7 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
        {ImVec2{335, 352}, {358, 450}, {390, 560}, {600, 336}, {688, 490}, {1000, 760}}) {
     play::Figure figure{"consistent-hash-ring", "", size};
     for (const char* moves :
-         {"add-node,vnodes=50", "goal-balance,place-2=320", "goal-survive,vnodes=2", "vnodes=50"}) {
+         {"add-node,vnodes=50", "goal-balance", "goal-survive,vnodes=2", "vnodes=50"}) {
       figure.use(moves);
       figure.settle();
       INFO(size.x << " x " << size.y << ": " << figure.said());

@@ -197,7 +197,7 @@ TEST_CASE("No migration takes more than three seconds to watch", "[consistent-ha
   }
 }
 
-TEST_CASE("Going back to one virtual node keeps the sample only until the next change",
+TEST_CASE("Going back to one virtual node restores what the histogram counted",
           "[consistent-hash-ring]") {
   for (const char* counted : {"shown", "background"}) {
     ConsistentHashRing sim{1};
@@ -206,9 +206,7 @@ TEST_CASE("Going back to one virtual node keeps the sample only until the next c
     for (const char* vnodes : {"2", "50"}) play::set(sim, "vnodes", vnodes);
     CHECK(sim.counts_sample());
     play::set(sim, "vnodes", "1");
-    CHECK(sim.counts_sample());
     CHECK(sim.controls().find("histogram")->chosen() == counted);
-    play::press(sim, "add-node");
     CHECK(sim.counts_sample() == before);
   }
 }

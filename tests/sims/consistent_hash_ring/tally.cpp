@@ -101,9 +101,7 @@ class RingTally {
   }
 
   void note_goal(std::string_view id) {
-    const bool had_dots = has_dots();
     if (id != "clear-run") goal_ = id;
-    if (id == "leave-goal" && !had_dots) return;
     if (goal_.starts_with("goal-")) vnodes_ = 1;
     screen_ = Screen::ring;
     recount();
@@ -182,10 +180,9 @@ class RingTally {
     check_bars();
     check_counter(differences(before_.on_ring, now_.on_ring, sampled), sampled);
     const std::string said = figure_.said();
-    if (play::HasSentence(ring_words::load_range).match(said)) {
-      CHECK_THAT(said,
-                 play::HasSentence(ring_words::load_range,
-                                   {{"node", busiest_node()}, {"most", busiest(now_.on_ring)}}));
+    if (play::HasSentence(ring_words::most_keys).match(said)) {
+      CHECK_THAT(said, play::HasSentence(ring_words::most_keys, {{"node", busiest_node()},
+                                                                 {"most", busiest(now_.on_ring)}}));
     }
     if (goal_ != "goal-survive" || now_.nodes.size() != 6) return;
     CHECK(figure_.shows(number_text(now_.worst, 0)));
@@ -205,12 +202,8 @@ class RingTally {
 
   void check_slider() const {
     check_ring();
-    REQUIRE(is_sampled());
-    if (model().record().last_command_id() == "follow-key") return;
-    if (vnodes_ == 1) {
-      CHECK(figure_.said().starts_with(fill(ring_words::busiest_is, {{"node", busiest_node()}})));
-      return;
-    }
+    REQUIRE(is_sampled() == (vnodes_ > 1));
+    if (vnodes_ == 1 || model().record().last_command_id() == "follow-key") return;
     const int most = busiest(now_.on_ring);
     const int before = busiest(owners_with(1, model().nodes()));
     Text expected = ring_words::busiest_has;
