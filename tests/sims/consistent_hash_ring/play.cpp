@@ -246,8 +246,10 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
       const std::vector<int> numbers = play::whole_numbers_in(figure.said());
       CHECK(numbers.size() >= 2);
       // The slider shows its own value.
-      for (const int number : numbers)
-        CHECK((number <= max_vnodes || figure.shows(phrase({number}))));
+      for (const int number : numbers) {
+        const std::string written = number == max_keys ? "10,000" : phrase({number});
+        CHECK((number <= max_vnodes || figure.shows(written)));
+      }
     }
   }
 }
