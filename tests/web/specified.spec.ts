@@ -116,21 +116,19 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
       return [
         !isSettled && sentence(count ? ring.joins : ring.node_joins, { node: joined }),
         count ? sentence(ring.few_joined, { count, all, node: joined, giver: labelIn(state, moved[0]!.from) }) : sentence(ring.none_joined, { node: joined, all }),
-        sentence(ring.invite_drag),
       ];
     }
     if (left) {
       return [
         !isSettled && sentence(count ? ring.leaves : ring.node_leaves, { node: left }),
         count ? sentence(ring.all_left, { count, node: left, heir: labelIn(state, moved[0]!.to) }) : sentence(ring.none_left, { node: left, all }),
-        nodes.length === 4 && sentence(ring.fixed_nodes),
+        nodes.length === 4 && sentence(ring.at_minimum),
       ];
     }
-    const busiest = nodes.reduce((a, b) => (b.share > a.share ? b : a)).label;
     return [
+      sentence(ring.why_owner),
       sentence(ring.opening),
-      vnodes === 1 && sentence(ring.busiest_is, { node: busiest }),
-      vnodes === 1 && sentence(ring.invite_drag),
+      vnodes === 1 && sentence(ring.arc_per_vnode, { count: 1 }),
       largestShare(state) < largestShare(earlier) && sentence(ring.busiest_fell),
     ];
   });

@@ -127,6 +127,12 @@ void migrate_ring(StoredLink& link) {
   forget(link, "look-up");
   drop_questions(link, "limit,copies");
   move_scenario_end(link, "add-node@0", "3.2", "3.6");
+  // Add Node brought a removed node back at its old position.
+  bool has_removal = false;
+  link.rewrite_moves([&](const Move& move) {
+    has_removal |= move.is("remove-node*");
+    return has_removal && move.is("add-node") ? std::string{"rejoin-node"} : move.command;
+  });
 }
 
 void migrate_locks(StoredLink& link) {
