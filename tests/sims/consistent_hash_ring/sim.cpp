@@ -47,7 +47,8 @@ TEST_CASE("The figure has the counter inside the ring and the histogram below it
     const Box ring = bounds_in_ring_scene(watched, "follow-key");
     CHECK(ring_label(watched, "C: 3").y > ring.bottom());
     CHECK(play::scene_shows(session, "Keys migrated: 0 / Total keys: 10", size));
-    CHECK(ring.contains(ring_label(watched, "/ Total keys: 10").center()));
+    CHECK(ring.contains(ring_label(watched, "Keys migrated: 0 /").center()));
+    CHECK(ring.contains(ring_label(watched, "Total keys: 10").center()));
   }
 }
 
@@ -135,8 +136,9 @@ TEST_CASE("The ring stays in place from one step to the next", "[consistent-hash
 
 TEST_CASE("From first load, a change involves one neighbor and virtual nodes always help",
           "[consistent-hash-ring]") {
+  const std::uint32_t seed = find_sim("consistent-hash-ring")->default_seed;
   for (const char* change : {"add-node", "remove-node"}) {
-    ConsistentHashRing sim{1};
+    ConsistentHashRing sim{seed};
     play::press_and_wait(sim, change, play::long_enough);
     REQUIRE(sim.outcome().change.moved > 0);
     for (const auto& key : sim.outcome().keys) {
@@ -145,13 +147,28 @@ TEST_CASE("From first load, a change involves one neighbor and virtual nodes alw
                key.owner == sim.outcome().change.neighbor));
     }
   }
-  const ConsistentHashRing sim{1};
+  const ConsistentHashRing sim{seed};
   for (int vnodes = 2; vnodes <= 50; ++vnodes) {
     INFO(vnodes);
     CHECK(sim.spread_with(vnodes).max_over_mean() < sim.spread_with(1).max_over_mean());
     CHECK(sim.spread_with(vnodes).variation() < sim.spread_with(1).variation());
   }
   CHECK(sim.spread_with(50).variation() < sim.spread_with(1).variation() / 4);
+}
+
+TEST_CASE("From first load, joins move different numbers of keys, and never none",
+          "[consistent-hash-ring]") {
+  for (const char* vnodes : {"1", "50"}) {
+    ConsistentHashRing sim{find_sim("consistent-hash-ring")->default_seed};
+    play::set(sim, "vnodes", vnodes);
+    std::set<int> counts;
+    while (sim.can_add()) {
+      play::press(sim, "add-node");
+      counts.insert(sim.outcome().change.moved);
+    }
+    CHECK(counts.size() > 1);
+    CHECK_FALSE(counts.contains(0));
+  }
 }
 
 TEST_CASE("With replicas, no count of owners is passed off as a change in a pile",
@@ -180,7 +197,7 @@ TEST_CASE("No migration takes more than three seconds to watch", "[consistent-ha
   }
 }
 
-TEST_CASE("Going back to one virtual node keeps the sample only until the next change",
+TEST_CASE("Going back to one virtual node restores what the histogram counted",
           "[consistent-hash-ring]") {
   for (const char* counted : {"shown", "background"}) {
     ConsistentHashRing sim{1};
@@ -189,9 +206,7 @@ TEST_CASE("Going back to one virtual node keeps the sample only until the next c
     for (const char* vnodes : {"2", "50"}) play::set(sim, "vnodes", vnodes);
     CHECK(sim.counts_sample());
     play::set(sim, "vnodes", "1");
-    CHECK(sim.counts_sample());
     CHECK(sim.controls().find("histogram")->chosen() == counted);
-    play::press(sim, "add-node");
     CHECK(sim.counts_sample() == before);
   }
 }
