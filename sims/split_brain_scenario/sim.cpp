@@ -1,6 +1,7 @@
 // The Split-Brain Scenario: what happens to a bank account when a partition leaves two leaders?
 
 #include "split_brain_scenario/experiments.hpp"
+#include "split_brain_scenario/goals.hpp"
 #include "split_brain_scenario/narrator/narrator.hpp"
 #include "split_brain_scenario/staging.hpp"
 #include "split_brain_scenario/story.hpp"
@@ -34,6 +35,7 @@ const Sim split_brain_scenario = sim_of<SplitBrainScenario, SceneView>(
      .moments = moments,
      .has_board = true,
      .shows = show(Layout::specified, Part::client_a, Part::client_b),
-     .is_specified = true});
+     .is_specified = true,
+     .goals = goals});
 
 }  // namespace microsims

@@ -1,14 +1,14 @@
 // Plays through the Split-Brain Scenario's specification on its page.
 
 import { expect, test } from './shared-tab';
-import { advance, button, commands, paint, pressAndAdvance, settle, showChips, simPage, target } from './sim';
+import { advance, button, commands, paint, pressAndAdvance, settle, simPage, target } from './sim';
 import colors from '../../sims/colors.json';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/split_brain_scenario/texts.json';
 
 interface SplitBrainState {
   phase: 'healthy' | 'partitioned' | 'elected' | 'conflict' | 'resolved';
-  nodes: { id: string; role: string; balance: number; log: string[]; besideNode1: boolean }[];
+  nodes: { id: string; role: string; balance: number; log: string[] }[];
   resolution: string | null;
 }
 
@@ -21,10 +21,16 @@ const logEntry = (write: string, amount: number): string => fill(texts.write_of,
 
 test.beforeEach(({ page }) => open(page, '?paused=1'));
 
-test('a node’s chip moves it to the other side of the next partition', async ({ page }) => {
-  await showChips(page);
-  await target(page, 'beside-3').click();
-  await expect.poll(async () => (await state(page)).nodes[2]!.besideNode1).toBe(true);
+test('the last goal can be won by keyboard, on the links alone', async ({ page }) => {
+  await page.evaluate(() => microsim.press('goal-rivals'));
+  for (const link of ['heal-2-5', 'heal-2-4', 'cut-1-5', 'cut-1-4', 'heal-1-4']) {
+    await expect(page.locator('.goals')).not.toHaveAttribute('data-state', 'won');
+    const before = await commands(page);
+    await target(page, link).press('Enter');
+    await expect.poll(() => commands(page)).toBe(before + 1);
+    await advance(page, 60);
+  }
+  await expect(page.locator('.goals[data-state=won]')).toContainText(fill(texts.goal_rivals_overlap, { node: 'Node 4' }));
 });
 
 test('one stroke across both of the links of Node 1 partitions the network', async ({ page }) => {

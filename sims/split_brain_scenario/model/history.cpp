@@ -14,6 +14,7 @@ void SplitBrainScenario::record_new_events(Milliseconds) {
   if (countdown && !countdown->has_expired && protocol_.now() >= countdown->timeout.due_at) {
     countdown->has_expired = true;
     run_.journal.has_timed_out = true;
+    has_waited_ = has_waited_ || is_specified_scene();
     age_writes();
     mark_node(MarkKind::act, "timeout", texts::heard_no_heartbeat, countdown->node);
   }
@@ -36,7 +37,7 @@ void SplitBrainScenario::note_roles() {
     const Role before = std::exchange(run_.roles[node], role);
     if (role == before) continue;
     age_writes();
-    if (before == Role::leader && protocol_.split()) journal.ousted = node;
+    if (before == Role::leader && protocol_.split()) journal.has_ousted = true;
     if (role == Role::down) {
       mark_node(MarkKind::cut, "powered-off", texts::powered_off, node);
     } else if (before == Role::down) {
@@ -126,6 +127,8 @@ void SplitBrainScenario::note_recovery() {
          fill(texts::agree_on, {{"nodes", names_of(nodes_up_to(settings_.nodes()))},
                                 {"balance", money(stored_balance())}}));
   }
+  // A merge by hand says nothing about the policy.
+  if (journal.resolution == Resolution::manual) return;
   const auto is_specified = [](const Request& request) { return request.cause != Cause::reader; };
   const auto first = run_.requests.begin() + static_cast<std::ptrdiff_t>(journal.first_write);
   if (run_.requests.end() - first >= 2 && std::all_of(first, run_.requests.end(), is_specified))

@@ -1,4 +1,4 @@
-// The settings, the passing of time, and the comparison of policies.
+// The settings, the goals' scenes, the passing of time, and the comparison of policies.
 
 #include "split_brain_scenario/model/model.hpp"
 
@@ -7,6 +7,18 @@
 #include "split_brain_scenario/model/timing.hpp"
 
 namespace microsims::split_brain {
+
+namespace {
+
+// Node 1 keeps its three replicas, and Node 2 has already lost an election on its own.
+void set_up_rivals(LogCluster& cluster) {
+  for (const NodePair& link : links_among(max_nodes)) {
+    if (link.first != 0 || !is_contested(link)) cluster.cut(link.first, link.second);
+  }
+  while (!cluster.settled()) cluster.advance_to(cluster.next_event());
+}
+
+}  // namespace
 
 SplitBrainScenario::SplitBrainScenario(std::uint64_t seed)
     : SplitBrainScenario(distributed::Generator{seed}) {}
@@ -22,43 +34,67 @@ void SplitBrainScenario::declare() {
   declare_settings();
   declare_links();
   declare_writes();
+  declare_goals({{{"goal-split", texts::goal_split},
+                  {"goal-prevent", texts::goal_prevent},
+                  {"goal-rivals", texts::goal_rivals}}});
+  controls_.button("clear-run", texts::clear_run, [this] { clear_run(); })
+      .shown(Shown::never)
+      .when([this] { return !run_.is_fresh; }, texts::nothing_to_clear);
 }
 
 // Links apply their values in this order, so the cluster size must come before the sides.
 void SplitBrainScenario::declare_settings() {
+  const auto is_free = [this] { return !run_.has_rivals; };
   controls_.choice("promotion", texts::rule, settings_.promotion, texts::promotions)
       .shown(Shown::main)
+      .when(is_free, texts::fixed_by_goal)
       .effect(Effect::resets_scene);
   controls_.choice("nodes", texts::nodes, settings_.size, texts::sizes)
       .in_experiment(texts::ask_rules)
       .shown(Shown::in_settings)
+      .when(is_free, texts::fixed_by_goal)
       .effect(Effect::resets_scene)
       .on_change([this] { forget_results(); });
-  // Switching sides is a move in the scene rather than a setting, so Reset takes it back.
   for (NodeId node = 1; node < max_nodes; ++node) {
     const auto why_not = [this, node] { return why_not_change_sides(node); };
     controls_
         .toggle(phrase({"beside-", node + 1}),
                 fill(texts::beside_node_1, {{"node", node_name(node)}}), settings_.beside[node])
-        .shown(Shown::in_scene)
+        .shown(Shown::never)
         .when([why_not] { return why_not().empty(); }, why_not)
-        .on_change([this] {
-          forget_results();
-          reset_scene();
-        });
+        .effect(Effect::resets_scene)
+        .on_change([this] { forget_results(); });
   }
-  controls_.toggle("by-hand", texts::by_hand, settings_.by_hand).effect(Effect::resets_scene);
+  controls_.toggle("by-hand", texts::by_hand, settings_.by_hand)
+      .when(is_free, texts::fixed_by_goal)
+      .effect(Effect::resets_scene);
 }
 
 Text SplitBrainScenario::why_not_change_sides(NodeId node) const {
-  if (node >= settings_.nodes()) return texts::no_such_node;
-  if (in_conflict()) return texts::decide_first;
-  return protocol_.split() ? texts::heal_first : Text{};
+  if (run_.has_rivals) return texts::fixed_by_goal;
+  return node >= settings_.nodes() ? texts::no_such_node : Text{};
 }
 
 void SplitBrainScenario::forget_results() {
   past_results_ = {};
   comparison_.reset();
+}
+
+// Reset keeps the model, so that the ten seconds pass in real time only once.
+void SplitBrainScenario::clear_run() {
+  settings_.manual_balance = default_manual_balance;
+  reset_scene();
+}
+
+// Free play continues from a goal's scene, unless that lacks Ann, Ben and some of the links.
+void SplitBrainScenario::enter_goal() {
+  if (goal() == Goal::none && !run_.has_rivals) return;
+  Settings next;
+  if (goal() == Goal::none) next.promotion = settings_.promotion;
+  if (goal() == Goal::rivals) next = {Promotion::majority, Settings::Size::five};
+  if (next.sides() != settings_.sides()) forget_results();
+  settings_ = next;
+  reset_scene();
 }
 
 LogCluster SplitBrainScenario::cluster_of(const Settings& settings, distributed::Generator rng) {
@@ -80,9 +116,10 @@ void SplitBrainScenario::start_over(distributed::Generator rng) {
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (!protocol_.up(node)) mark_node(MarkKind::heal, "powered-on", texts::powered_on, node);
   }
-  replace(cluster_of(settings_, rng));
-  run_ = {};
-  dare_ = {.has_ended = dare_.has_ended || dare_.is_attempted() || dare_.is_out_of_moves()};
+  run_ = {.has_rivals = goal() == Goal::rivals};
+  LogCluster cluster = cluster_of(settings_, rng);
+  if (run_.has_rivals) set_up_rivals(cluster);
+  replace(std::move(cluster));
 }
 
 bool SplitBrainScenario::is_timer_held() const {

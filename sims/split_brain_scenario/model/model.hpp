@@ -10,8 +10,8 @@
 //   healthy ──► partitioned ──► elected ──► conflict ──► resolved
 //        partition         10 s         heal        resolve
 //
-// model.cpp has the settings and the passing of time, moves.cpp the reader's moves, clients.cpp what Ann and Ben do,
-// history.cpp what is noted after each step, and outcome.hpp what others may read.
+// model.cpp has the settings, the goals' scenes and the passing of time, moves.cpp the reader's moves, clients.cpp what
+// Ann and Ben do, history.cpp what is noted after each step, and outcome.hpp what others may read.
 
 #include <bitset>
 #include <memory>
@@ -33,6 +33,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   explicit SplitBrainScenario(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
+  Goal goal() const { return static_cast<Goal>(goal_number()); }
   Outcome outcome() const;
   /// How every policy handles the chosen partition, which must have a node on each side.
   const Comparison& comparison() const;
@@ -51,6 +52,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
  protected:
   void declare() override;
   void reset_scene() override { start_over(rng_.split()); }
+  void enter_goal() override;
   Time next_event_time() const override;
   void record_messages() override;
   int lane_of(NodeId node, NodeId other) const override;
@@ -79,6 +81,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   /// Everything that belongs to the current cluster. A new policy, size or choice of sides replaces both.
   struct Run {
     bool is_fresh = true;
+    bool has_rivals = false;  // it was set up for Goal::rivals
     Journal journal{};
     std::vector<Request> requests{};  // one for each of the cluster's writes()
     std::size_t first_current = 0;    // the first write for which ClientWrite::is_current holds
@@ -108,9 +111,11 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_settings();
   Text why_not_change_sides(NodeId node) const;
   void forget_results();
+  void clear_run();
   static LogCluster cluster_of(const Settings& settings, distributed::Generator rng);
   void start_over(distributed::Generator rng);
   bool is_timer_held() const;
+  bool is_specified_scene() const;
   PolicyResult simulate_policy(Promotion policy, distributed::Generator rng) const;
 
   // moves.cpp
@@ -121,6 +126,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Text why_not_partition() const;
   Text why_not_heal() const;
   Text why_not_cut(NodePair link) const;
+  Text why_not_restore(NodePair link) const;
   Range balance_range() const;
   void begin_move();
   void partition();
@@ -184,7 +190,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   distributed::Generator rng_;
   Settings settings_;
   Run run_;
-  Dare dare_;
+  bool has_waited_ = false;  // the reader has seen the specified ten seconds go by
   std::shared_ptr<const Conflict> last_conflict_;  // shared, because checkpoints copy the model
   PastResults past_results_;
   mutable std::optional<Comparison> comparison_;  // a cache

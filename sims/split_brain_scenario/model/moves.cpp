@@ -63,6 +63,7 @@ void SplitBrainScenario::declare_links() {
     const NodeId a = link.first;
     const NodeId b = link.second;
     const auto why_not = [this, a, b] { return why_not_cut({a, b}); };
+    const auto why_stays_cut = [this, a, b] { return why_not_restore({a, b}); };
     controls_
         .button(cut_id(a, b), about_link(texts::cut_link, link), MarkKind::cut,
                 [this, a, b] {
@@ -76,11 +77,7 @@ void SplitBrainScenario::declare_links() {
                   heal_link({a, b});
                 })
         .shown(Shown::in_scene)
-        .when(
-            [this, a, b] {
-              return is_cut({a, b});
-            },
-            texts::link_is_whole);
+        .when([why_stays_cut] { return why_stays_cut().empty(); }, why_stays_cut);
   }
   controls_.button("start-timeout", texts::start_timeout, [this] { start_timer(); })
       .shown(Shown::in_scene)
@@ -101,6 +98,7 @@ void SplitBrainScenario::declare_writes() {
 }
 
 Text SplitBrainScenario::why_not_partition() const {
+  if (run_.has_rivals) return texts::fixed_by_goal;
   if (!settings_.sides().splits()) return texts::all_together;
   if (protocol_.split()) return texts::is_cut;
   return in_conflict() ? texts::decide_first : Text{};
@@ -108,6 +106,7 @@ Text SplitBrainScenario::why_not_partition() const {
 
 // A press between the timeout and the two writes waits for them, or the reader would miss the conflict.
 Text SplitBrainScenario::why_not_heal() const {
+  if (run_.has_rivals) return texts::fixed_by_goal;
   if (!protocol_.split()) return texts::is_whole;
   const bool must_wait = run_.journal.has_timed_out && has_specified_write_to_come();
   return must_wait ? texts::wait_for_answers : Text{};
@@ -117,6 +116,11 @@ Text SplitBrainScenario::why_not_cut(NodePair link) const {
   if (link.second >= settings_.nodes()) return texts::no_such_node;
   if (in_conflict()) return texts::decide_first;
   return is_cut(link) ? texts::link_is_cut : Text{};
+}
+
+Text SplitBrainScenario::why_not_restore(NodePair link) const {
+  if (run_.has_rivals && !is_contested(link)) return texts::fixed_by_goal;
+  return is_cut(link) ? Text{} : texts::link_is_whole;
 }
 
 // More writes can lead to a right balance that lies outside the two specified ones.
@@ -129,12 +133,6 @@ Range SplitBrainScenario::balance_range() const {
 // Every cut, heal and write starts here.
 void SplitBrainScenario::begin_move() {
   run_.is_fresh = false;
-  // A move that is made while the cluster is still busy leaves the dare's verdict standing, so that it gets read.
-  if (!moving()) {
-    if (dare_.is_attempted()) dare_ = {.is_set = true, .has_ended = true};
-    if (dare_.is_out_of_moves()) dare_.has_ended = true;
-  }
-  if (dare_.is_set) ++dare_.moves;
   const bool is_done = !moving() || run_.journal.resolution != Resolution::none;
   if (is_over() && is_done)
     run_.journal = {.opening_balance = stored_balance(), .first_write = run_.requests.size()};
@@ -142,8 +140,6 @@ void SplitBrainScenario::begin_move() {
 
 void SplitBrainScenario::partition() {
   begin_move();
-  dare_ = {.is_set = settings_.promotion == Promotion::majority && !settings_.by_hand,
-           .has_ended = dare_.has_ended};
   act([this] {
     set_cuts(settings_.sides().cuts());
     run_.is_timer_started = true;
@@ -168,10 +164,6 @@ void SplitBrainScenario::heal_link(NodePair link) {
 
 void SplitBrainScenario::rewire(const std::vector<NodePair>& cuts) {
   begin_move();
-  if (!dare_.is_attempted()) {
-    dare_.has_cut = !cuts.empty();
-    dare_.have_written = {};
-  }
   act([this, &cuts] { set_cuts(cuts); });
 }
 
@@ -201,7 +193,6 @@ void SplitBrainScenario::start_timer() {
 
 void SplitBrainScenario::send_write(int client) {
   begin_move();
-  if (dare_.is_set && protocol_.split()) dare_.have_written[client] = true;
   act([this, client] { write(client, Cause::reader); });
 }
 

@@ -25,21 +25,6 @@ std::optional<NodeId> fencer_of(NodeId node, const LogCluster& cluster) {
   return fencing->by;
 }
 
-// The verdict waits for the clients' replies, but not for the cluster to come to rest.
-bool is_verdict_due(const Outcome& outcome) {
-  const auto& [ann, ben] = outcome.clients;
-  if (ann.fate == Fate::under_way || ben.fate == Fate::under_way) return false;
-  if (outcome.dare.is_attempted()) return true;
-  return outcome.dare.is_out_of_moves() && (outcome.latest_writer || !outcome.is_moving);
-}
-
-DareStage stage_of_dare(const Outcome& outcome) {
-  if (outcome.dare.is_set && is_verdict_due(outcome)) return DareStage::verdict;
-  if (outcome.dare.has_ended) return DareStage::ended;
-  const bool is_replaying = outcome.is_moving && outcome.dare.moves == 0;
-  return outcome.dare.is_set && !is_replaying ? DareStage::open : DareStage::unset;
-}
-
 void add_ending(Outcome& outcome) {
   for (const int client : {0, 1}) {
     ClientState& state = outcome.clients[client];
@@ -227,7 +212,6 @@ void SplitBrainScenario::add_election(Outcome& outcome) const {
   outcome.election = election();
   outcome.timed_node = run_.timed_node;
   outcome.timer = timer();
-  if (const auto fencing = protocol_.fencing()) outcome.fencer = fencing->by;
   if (run_.journal.elected)
     outcome.since_election = simulation::to_seconds(protocol_.now() - protocol_.elected_at());
   outcome.leaders = protocol_.leaders();
@@ -281,6 +265,7 @@ void SplitBrainScenario::add_recovery(Outcome& outcome) const {
 Outcome SplitBrainScenario::outcome() const {
   Outcome outcome;
   outcome.settings = settings_;
+  outcome.goal = goal();
   outcome.journal = run_.journal;
   outcome.phase = phase();
   outcome.is_fresh = run_.is_fresh;
@@ -295,8 +280,6 @@ Outcome SplitBrainScenario::outcome() const {
   add_clients(outcome);
   add_recovery(outcome);
   add_ending(outcome);
-  outcome.dare = dare_;
-  outcome.dare_stage = stage_of_dare(outcome);
   return outcome;
 }
 

@@ -35,6 +35,13 @@ using NodePair = std::pair<NodeId, NodeId>;
 std::vector<NodeId> nodes_up_to(NodeId count);
 std::vector<NodePair> links_among(NodeId count);
 
+enum class Goal { none, split, prevent, rivals };
+
+/// In the last goal, Nodes 1 and 2 compete for the other three. Every link but these stays cut.
+constexpr bool is_contested(NodePair link) {
+  return link.first < 2 && link.second >= 2;
+}
+
 /// How Partition Network divides the nodes.
 struct Sides {
   NodeId nodes = 3;
@@ -98,9 +105,8 @@ struct Journal {
 
   bool is_recovering =
       false;  // from a cut until one leader's nodes agree, or a conflict is resolved
-  bool has_timed_out = false;  // some replica's timeout has expired
-  std::optional<NodeId>
-      ousted{};  // the latest leader to step down or be fenced while a link was cut
+  bool has_timed_out = false;       // some replica's timeout has expired
+  bool has_ousted = false;          // a leader has stepped down or been fenced while a link was cut
   std::optional<NodeId> elected{};  // the latest winner of an election
   double elected_after = not_yet;   // the seconds on the timer when it won
   std::size_t most_leaders = 1;     // at any one time
@@ -108,25 +114,6 @@ struct Journal {
   bool has_fenced_majority = false;  // more than half of the nodes have been off at once
   Resolution resolution = Resolution::none;
 };
-
-/// The reader's attempt to have two leaders accept writes at once under a majority quorum.
-struct Dare {
-  static constexpr int most_moves = 6;
-
-  bool is_set = false;                 // by Partition Network, under that policy
-  int moves = 0;                       // in this attempt
-  bool has_cut = false;                // the reader has changed the links, and some are cut
-  std::array<bool, 2> have_written{};  // during the partition, since the links last changed
-  bool has_ended = false;              // the reader has moved on from a verdict
-
-  /// Whether both clients have written. After the first verdict, an attempt also takes new cuts.
-  bool is_attempted() const {
-    return have_written[0] && have_written[1] && (has_cut || !has_ended);
-  }
-  bool is_out_of_moves() const { return moves >= most_moves && !has_ended; }
-};
-
-enum class DareStage : std::uint8_t { unset, open, verdict, ended };
 
 struct ClientWrite {
   std::size_t index;  ///< in the cluster's writes()
@@ -198,6 +185,7 @@ using PastResults = std::array<std::optional<PolicyResult>, policy_count>;
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): a run has only one
 struct Outcome {
   Settings settings;
+  Goal goal = Goal::none;
   Journal journal;
   Phase phase = Phase::healthy;
   bool is_fresh = true;  // no move has been made on this cluster
@@ -213,7 +201,6 @@ struct Outcome {
   Election election = Election::none;
   NodeId timed_node = 1;            // whose timeout is the next to expire, or was the last
   double timer = 0;                 // its seconds without a heartbeat, which stop when it wins
-  std::optional<NodeId> fencer;     // the node that is powering others off right now
   double since_election = not_yet;  // seconds
   std::vector<NodeId> leaders;
 
@@ -241,9 +228,6 @@ struct Outcome {
   bool has_failed_safely =
       false;  // every write that failed has been retried, and the balance is right
 
-  Dare dare;
-  DareStage dare_stage = DareStage::unset;
-
   PolicyResult result;
 
   bool has_policy(Promotion policy) const { return settings.promotion == policy; }
@@ -262,6 +246,8 @@ struct Outcome {
   std::vector<NodeId> nodes_in(Role role) const;
   std::vector<NodeId> leaderless_nodes() const;
   bool are_linked(NodeId a, NodeId b) const;
+  /// Whether a node is within reach of both Node 1 and Node 2.
+  bool is_shared(NodeId node) const { return are_linked(0, node) && are_linked(1, node); }
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
   bool has_heartbeat(NodeId from, NodeId to) const {
     return !is_syncing && from != to && nodes[to].leader == from;

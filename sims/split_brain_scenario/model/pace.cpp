@@ -1,31 +1,24 @@
 // How fast a run is shown.
 
 #include "split_brain_scenario/model/model.hpp"
+#include "split_brain_scenario/model/timing.hpp"
 
 namespace microsims::split_brain {
 
-namespace {
-
-// The specified scene counts its ten seconds in real time, but another policy or a second try counts faster.
-double specified_pace(const Outcome& outcome, const PastResults& past_results) {
-  const bool is_default = outcome.has_policy(Promotion::timeout_only);
-  if (outcome.journal.has_timed_out) return is_default ? 1.6 : 1.2;
-  if (past_results[static_cast<std::size_t>(outcome.settings.promotion)]) return 5;
-  return is_default ? 1 : 2.5;
+bool SplitBrainScenario::is_specified_scene() const {
+  return settings_.promotion == Promotion::timeout_only && has_specified_write_to_come();
 }
 
-}  // namespace
-
 double SplitBrainScenario::time_scale() const {
-  const Outcome outcome = this->outcome();
-  if (outcome.is_syncing) return 0.4;
-  if (outcome.awaits_writes) return specified_pace(outcome, past_results_);
-  if (!outcome.is_split && !outcome.leaders.empty()) return 1.5;
-  if (outcome.clients[0].fate == Fate::under_way || outcome.clients[1].fate == Fate::under_way)
-    return 1.5;
-  if (!protocol_.in_flight().empty() || outcome.fencer) return 2.5;
-  // A countdown leaves time for another move, unless the reader has started it because there is none.
-  return settings_.by_hand ? 7 : 5;
+  if (is_syncing()) return 0.4;
+  if (is_specified_scene() && !has_waited_) return 1;
+  const bool is_new_leader =
+      protocol_.elected() && protocol_.now() <= protocol_.elected_at() + pause_after_election;
+  const bool is_only_waiting =
+      protocol_.in_flight().empty() && !protocol_.fencing() && !is_new_leader;
+  if (is_only_waiting) return 7;
+  if (is_specified_scene()) return 1.6;
+  return protocol_.split() ? 2.5 : 2;
 }
 
 }  // namespace microsims::split_brain

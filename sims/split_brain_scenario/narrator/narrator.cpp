@@ -7,7 +7,6 @@
 #include "split_brain_scenario/model/model.hpp"
 #include "split_brain_scenario/narrator/summary.hpp"
 #include "stage/text/sentences.hpp"
-#include "stage/texts.hpp"
 
 namespace microsims::split_brain {
 
@@ -24,8 +23,6 @@ enum class Situation {
   timer_not_started,
   no_heartbeats,
   deposed_by_term,
-  timed_out,
-  fencing,
 
   // Its result.
   all_follow,
@@ -57,18 +54,19 @@ enum class Situation {
   awaiting_election,
   leaders_syncing,
   conflict,
-  replicating_decision,
   catching_up,
   retrying,
 
   // The ending.
   write_lost,
-  write_lost_under_bully,
   both_lost,
   merged_by_hand,
   retries_over,
   whole_again,
-  dare_verdict,
+
+  // The last goal.
+  rivals_opening,
+  rivals,
 };
 
 // The latest write. Of the two that follow Partition Network, one that failed is the news. Requires a write.
@@ -105,7 +103,8 @@ Situation situation_of_writes(const Outcome& outcome) {
 Situation situation_before_moves(const Outcome& outcome) {
   if (!outcome.settings.sides().splits()) return Situation::nothing_to_partition;
   if (outcome.settings.sides() != Sides{}) return Situation::new_sides;
-  return outcome.has_policy(Promotion::timeout_only) ? Situation::opening : Situation::new_policy;
+  const bool is_default = outcome.has_policy(Promotion::timeout_only) && outcome.goal == Goal::none;
+  return is_default ? Situation::opening : Situation::new_policy;
 }
 
 // A node that a candidate reaches, but that refused to vote because it hears a leader.
@@ -149,30 +148,22 @@ Situation situation_of_leaders(const Outcome& outcome) {
 Situation situation_of_election(const Outcome& outcome) {
   if (outcome.election == Election::none) return situation_of_leaders(outcome);
   if (outcome.election == Election::held) return Situation::timer_not_started;
-  if (outcome.fencer) return Situation::fencing;
-  if (outcome.is_timer_full()) return Situation::timed_out;
   return outcome.journal.was_deposed ? Situation::deposed_by_term : Situation::no_heartbeats;
 }
 
 Situation situation_while_split(const Outcome& outcome) {
   if (!outcome.latest_writer) return situation_of_election(outcome);
   if (!outcome.has_specified_writes()) return situation_of_writes(outcome);
-  // A fenced majority matters more than any write, and Bully differs from a plain timeout only in its election.
-  const bool is_about_leaders = outcome.awaits_writes || is_majority_off(outcome) ||
-                                (outcome.has_policy(Promotion::bully) && outcome.has_diverged);
+  // A fenced majority matters more than any write.
+  const bool is_about_leaders = outcome.awaits_writes || is_majority_off(outcome);
   return is_about_leaders ? situation_of_election(outcome) : situation_of_writes(outcome);
 }
 
 Situation situation_of_changed_history(const Outcome& outcome) {
-  if (outcome.is_moving)
-    return outcome.is_resolved() ? Situation::replicating_decision : Situation::catching_up;
   if (outcome.clients[0].is_lost && outcome.clients[1].is_lost) return Situation::both_lost;
-  if (outcome.result.lost == 0) {
-    return outcome.journal.resolution == Resolution::manual ? Situation::merged_by_hand
-                                                            : Situation::whole_again;
-  }
-  return outcome.has_policy(Promotion::bully) ? Situation::write_lost_under_bully
-                                              : Situation::write_lost;
+  if (outcome.result.lost > 0) return Situation::write_lost;
+  if (outcome.journal.resolution == Resolution::manual) return Situation::merged_by_hand;
+  return outcome.is_moving ? Situation::catching_up : Situation::whole_again;
 }
 
 Situation situation_while_whole(const Outcome& outcome) {
@@ -187,7 +178,14 @@ Situation situation_while_whole(const Outcome& outcome) {
   return outcome.is_moving ? Situation::catching_up : Situation::whole_again;
 }
 
+Situation situation_of_rivals(const Outcome& outcome) {
+  if (outcome.is_fresh) return Situation::rivals_opening;
+  if (outcome.leaders.size() > 1) return Situation::stale_leader;
+  return outcome.journal.was_deposed ? Situation::deposed_by_term : Situation::rivals;
+}
+
 Situation situation_of_cluster(const Outcome& outcome) {
+  if (outcome.goal == Goal::rivals) return situation_of_rivals(outcome);
   if (outcome.is_fresh) return situation_before_moves(outcome);
   if (outcome.in_conflict()) return Situation::conflict;
   return outcome.is_split ? situation_while_split(outcome) : situation_while_whole(outcome);
@@ -205,6 +203,7 @@ Narration pending(const std::string& status) {
 
 Narration new_run(Text sentence, const Outcome& outcome) {
   return plain(fill(sentence, {{"balance", money(initial_balance)},
+                               {"count", outcome.nodes.size()},
                                {"policy", text_of(outcome.settings.promotion)}}));
 }
 
@@ -283,17 +282,27 @@ Narration conflict_news(const Outcome& outcome) {
 }
 
 // A listener hears the statement instead.
-Narration loss_news(Text sentence, const Outcome& outcome) {
+Narration loss_news(const Outcome& outcome) {
   const int client = *outcome.first_loser;
   const std::string loss = fill(texts::heard_loss, {{"write", texts::writes[client].label},
                                                     {"purpose", texts::transactions[client]},
                                                     {"balance", money(outcome.stored_balance)},
                                                     {"correct", money(outcome.correct_balance)}});
   const std::string cost = about_cost(outcome);
-  return {.status = {joined(
-              fill(sentence, {{"client", texts::people[client]}, {"count", outcome.result.lost}}),
-              cost)},
-          .spoken = joined(loss, cost)};
+  const std::string status =
+      fill(texts::one_is_gone, {{"client", texts::people[client]}, {"count", outcome.result.lost}});
+  return {.status = {joined(status, cost)}, .spoken = joined(loss, cost)};
+}
+
+// A node that reaches a majority stays leaderless only if its voters have followed a later leader.
+std::string about_rivals_leader(const Outcome& outcome) {
+  if (!outcome.leaders.empty())
+    return fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}});
+  for (const NodeId node : {0U, 1U}) {
+    if (!outcome.is_moving && !outcome.nodes[node].lacks_majority)
+      return fill(texts::too_far_behind, {{"node", node_name(node)}});
+  }
+  return texts::nobody_leads;
 }
 
 Narration words_for(Situation situation, const Outcome& outcome) {
@@ -313,10 +322,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return countdown(outcome);
     case Situation::deposed_by_term:
       return plain(texts::deposed_by_term);
-    case Situation::timed_out:
-      return pending(texts::silent_too_long);
-    case Situation::fencing:
-      return pending(fill(texts::is_fencing, {{"node", node_name(*outcome.fencer)}}));
 
     case Situation::all_follow:
       return new_leader_news(texts::all_follow, outcome);
@@ -376,15 +381,11 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return pending(texts::leaders_sync);
     case Situation::conflict:
       return conflict_news(outcome);
-    case Situation::replicating_decision:
-      return pending(fill(texts::leaders_agreed, {{"balance", money(outcome.node_of(1).balance)}}));
     case Situation::catching_up:
       return pending(texts::nodes_catch_up);
 
     case Situation::write_lost:
-      return loss_news(texts::one_is_gone, outcome);
-    case Situation::write_lost_under_bully:
-      return loss_news(texts::bully_failed, outcome);
+      return loss_news(outcome);
     case Situation::both_lost:
       return plain(joined(texts::both_lost, about_cost(outcome)));
     case Situation::merged_by_hand:
@@ -394,11 +395,13 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::whole_again:
       return plain(fill(texts::whole_again, {{"leader", node_name(outcome.leaders.front())},
                                              {"balance", money(outcome.stored_balance)}}));
-    // A listener also hears how the last move turned out, which the picture shows.
-    case Situation::dare_verdict:
-      return {.status = {texts::dare_verdict},
-              .spoken = joined(words_for(situation_of_cluster(outcome), outcome).status.news,
-                               texts::dare_verdict)};
+
+    case Situation::rivals_opening:
+      return plain(texts::rivals_opening);
+    case Situation::rivals:
+      return plain(joined(fill(texts::rivals_reach, {{"first", outcome.nodes[0].reaches.size()},
+                                                     {"second", outcome.nodes[1].reaches.size()}}),
+                          about_rivals_leader(outcome)));
   }
   return {};
 }
@@ -432,54 +435,6 @@ std::string response_to_failover(const Outcome& outcome) {
   return joined(election.status.news, replies_of(outcome));
 }
 
-// Two links lead to the dare: one heals a split brain, and one replays it with a majority quorum.
-Idea next_idea(const Outcome& outcome) {
-  const Idea story{stage_texts::story_start, "story"};
-  if (!outcome.settings.sides().splits()) return {};
-  if (outcome.dare_stage == DareStage::verdict) return story;
-  const bool is_majority = outcome.has_policy(Promotion::majority);
-  if (!is_majority && (is_failover_over(outcome) || outcome.has_diverged))
-    return {texts::idea_heal, "heal"};
-  if (outcome.is_moving) return {};
-  if (is_majority) return outcome.dare_stage == DareStage::ended ? story : Idea{};
-  if (!outcome.has_changed_history && !outcome.retrier) return {};
-  if (outcome.dare_stage == DareStage::ended) return story;
-  return {texts::idea_majority, "promotion=majority,partition"};
-}
-
-void invite_write(StatusLine& line, Text words, int client) {
-  line.words = fill(words, {{"client", texts::people[client]}});
-  line.invitation = Command{texts::send_ids[client], {}};
-}
-
-// A client who has yet to write to one of the two leaders.
-std::optional<int> idle_client(const Outcome& outcome) {
-  if (is_failover_over(outcome) || !outcome.is_split || outcome.leaders.size() < 2) return {};
-  for (const int client : {0, 1}) {
-    if (outcome.clients[client].fate != Fate::confirmed) return client;
-  }
-  return {};
-}
-
-// The dare can't be won, so the hand shows only its two gestures.
-void add_dare(StatusLine& line, const Outcome& outcome) {
-  const auto [has_ann_written, has_ben_written] = outcome.dare.have_written;
-  const bool has_begun = outcome.dare.has_cut || has_ann_written || has_ben_written;
-  const bool is_time_to_write = has_begun && !outcome.leaders.empty() && !outcome.is_electing();
-  const int writer = has_ann_written ? 1 : 0;
-  // A page shows an invitation only at rest, so until then the task goes with the news.
-  if (outcome.is_moving) {
-    const bool asks_for_write = is_time_to_write && !outcome.latest_writer;
-    const Text task = asks_for_write ? texts::dare_write : texts::dare;
-    line.news = joined(line.news, fill(task, {{"client", texts::people[writer]}}));
-    return;
-  }
-  if (is_time_to_write) return invite_write(line, texts::dare_write, writer);
-  line.words = texts::dare;
-  const auto [a, b] = outcome.cuts.empty() ? NodePair{0, 1} : outcome.cuts.back();
-  line.invitation = Command{outcome.cuts.empty() ? cut_id(a, b) : heal_id(a, b), {}};
-}
-
 const char* next_control(const Controls& controls) {
   for (const char* id : {"resolve-lww", "start-timeout", "heal", "partition"}) {
     if (controls.find(id)->is_enabled()) return id;
@@ -487,30 +442,18 @@ const char* next_control(const Controls& controls) {
   return "";
 }
 
-void add_next_step(StatusLine& line, const Outcome& outcome, const Controls& controls) {
-  if (!outcome.is_moving) line.control = next_control(controls);
-  if (outcome.dare_stage == DareStage::open) return add_dare(line, outcome);
-  if (outcome.is_moving && !is_failover_over(outcome)) return;
-  if (const auto client = idle_client(outcome))
-    return invite_write(line, texts::invite_write, *client);
-  line.idea = next_idea(outcome);
-}
-
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation> {
   Situation situation_of(const SplitBrainScenario& model) const override {
-    const Outcome outcome = model.outcome();
-    if (outcome.dare_stage == DareStage::verdict) return Situation::dare_verdict;
-    return situation_of_cluster(outcome);
+    return situation_of_cluster(model.outcome());
   }
 
   Narration narrate(Situation situation, const SplitBrainScenario& model) const override {
     const Outcome outcome = model.outcome();
     Narration narration = words_for(situation, outcome);
-    add_next_step(narration.status, outcome, model.controls());
-    // Playback would otherwise hold up the writes for each sentence about the election.
-    if (outcome.awaits_writes && (!outcome.latest_writer || outcome.has_specified_writes()))
-      narration.status.id = "failover";
+    if (!outcome.is_moving) narration.status.control = next_control(model.controls());
+    // Playback would otherwise hold up the result for each sentence on the way to it.
+    narration.status.id = "run";
     if (model.record().last_command_id() == "manual-balance") {
       narration.spoken =
           as_sentence(labeled(texts::manual_balance, money(outcome.settings.manual_balance)));
@@ -522,13 +465,6 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
 
   SceneSummary summary_of(const SplitBrainScenario& model) const override {
     return summarize(model.outcome());
-  }
-
-  // The summary, oldest first.
-  std::string description_of(const SplitBrainScenario& model) const override {
-    std::string text;
-    for (const std::string& item : summary_of(model).items) text = joined(item, text);
-    return text;
   }
 
   std::string experiment_results_of(const SplitBrainScenario& model) const override {

@@ -49,21 +49,12 @@ std::string balances_in_words(const Outcome& outcome) {
   return fill(texts::balances, {{"balances", balances}});
 }
 
-std::string loss_in_words(const Outcome& outcome) {
-  if (!outcome.first_loser) return {};
-  return fill(texts::was_lost, {{"write", texts::writes[*outcome.first_loser].label}});
-}
-
+// The items about the writes say which of them were lost.
 std::string resolution_in_words(const Outcome& outcome) {
   const bool is_manual = outcome.journal.resolution == Resolution::manual;
-  const std::string remains =
-      fill(texts::balance_remains,
-           {{"how", is_manual ? texts::manual_resolution : texts::last_write_wins},
-            {"balance", money(outcome.stored_balance)}});
-  if (outcome.result.lost == 0) return joined(remains, texts::both_count);
-  if (outcome.clients[0].is_lost && outcome.clients[1].is_lost)
-    return joined(remains, texts::both_lost);
-  return joined(remains, loss_in_words(outcome));
+  return fill(texts::balance_remains,
+              {{"how", is_manual ? texts::manual_resolution : texts::last_write_wins},
+               {"balance", money(outcome.stored_balance)}});
 }
 
 }  // namespace
@@ -71,9 +62,9 @@ std::string resolution_in_words(const Outcome& outcome) {
 SceneSummary summarize(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.in_conflict()) items.push_back(conflict_in_words(outcome));
-  if (outcome.dare_stage == DareStage::verdict) items.emplace_back(texts::heard_overlap);
-  if (outcome.has_changed_history || (outcome.retrier && !outcome.is_moving))
-    items.push_back(joined(verdict(outcome), about_cost(outcome)));
+  if (outcome.has_changed_history && outcome.surplus != 0) items.push_back(about_cost(outcome));
+  if (outcome.is_resolved()) items.push_back(resolution_in_words(outcome));
+  if (outcome.has_failed_safely) items.push_back(about_retries(outcome));
   items.push_back(balances_in_words(outcome));
   for (auto write = outcome.writes.rbegin(); write != outcome.writes.rend(); ++write)
     items.push_back(write_in_words(*write));
@@ -82,11 +73,6 @@ SceneSummary summarize(const Outcome& outcome) {
   items.push_back(roles_in_words(outcome));
   items.push_back(about_network(outcome));
   return {.items = std::move(items)};
-}
-
-std::string verdict(const Outcome& outcome) {
-  if (outcome.is_resolved()) return resolution_in_words(outcome);
-  return outcome.first_loser ? loss_in_words(outcome) : about_retries(outcome);
 }
 
 std::string summarize(const Comparison& comparison) {
@@ -138,9 +124,7 @@ std::string about_retries(const Outcome& outcome) {
       fill(texts::retried, {{"client", texts::people[*outcome.retrier]}, {"balance", balance}});
   if (outcome.result.leaders > 1) return retried;
   if (outcome.journal.has_fenced_majority) return joined(retried, texts::fencing_needs_quorum);
-  const bool was_node_1_fenced =
-      outcome.has_policy(Promotion::fencing) && outcome.journal.ousted == 0U;
-  return joined(was_node_1_fenced ? texts::was_fenced : texts::no_split_brain, retried);
+  return joined(texts::no_split_brain, retried);
 }
 
 }  // namespace microsims::split_brain

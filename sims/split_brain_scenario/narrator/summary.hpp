@@ -8,8 +8,6 @@ namespace microsims::split_brain {
 
 /// Newest first.
 SceneSummary summarize(const Outcome& outcome);
-/// How the partition ended. Requires a resolved conflict, a lost write or a retry.
-std::string verdict(const Outcome& outcome);
 
 std::string summarize(const Comparison& comparison);
 /// One of a result's metrics as a phrase: "2 leaders", "failover after 10.0 s", "1 write lost".

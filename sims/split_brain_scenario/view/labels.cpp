@@ -6,8 +6,9 @@ namespace {
 
 Reason share_of(NodeId node, const Outcome& outcome) {
   const NodeState& state = outcome.nodes[node];
-  return {fill(state.lacks_majority ? texts::why_minority : texts::why_majority,
-               {{"count", state.reaches.size()}, {"nodes", outcome.nodes.size()}}),
+  Text words = state.lacks_majority ? texts::why_minority : texts::why_majority;
+  if (outcome.goal == Goal::rivals) words = texts::why_reaches;
+  return {fill(words, {{"count", state.reaches.size()}, {"nodes", outcome.nodes.size()}}),
           state.lacks_majority ? Tone::bad : Tone::good};
 }
 
@@ -18,20 +19,6 @@ Reason reason_under_majority(NodeId node, const Outcome& outcome) {
   if (!is_home || state.leader) return {};
   if (state.lacks_majority) return share_of(node, outcome);
   return {outcome.election == Election::none ? texts::why_not_elected : Text{}, Tone::bad};
-}
-
-// The partition is gone by now, so these labels recall why it never had two leaders.
-Reason reason_for_safety(NodeId node, const Outcome& outcome) {
-  const std::optional<NodeId> elected = outcome.journal.elected;
-  if (!elected || outcome.result.leaders > 1) return {};
-  if (outcome.journal.has_fenced_majority)
-    return {elected == node ? texts::why_fenced_majority : Text{}, Tone::bad};
-  if (outcome.journal.ousted != 0U) return {};
-  const bool by_votes = outcome.has_policy(Promotion::majority);
-  if (node == 0 && elected != node)
-    return {by_votes ? texts::why_stepped_down : texts::why_was_fenced, Tone::good};
-  if (by_votes && node == 1 && elected == node) return {texts::why_won_vote, Tone::good};
-  return {};
 }
 
 Reason reason_for_loss(NodeId node, const Outcome& outcome) {
@@ -66,11 +53,10 @@ Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) 
 }  // namespace
 
 Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
+  if (outcome.goal == Goal::rivals) return node < 2 ? share_of(node, outcome) : Reason{};
   // The story has moved on to the writes.
   if (wording == Wording::story && outcome.has_diverged) return {};
   if (outcome.nodes[node].has_rolled_back) return {texts::why_rolled_back, Tone::bad};
-  if (wording == Wording::specified && outcome.has_failed_safely)
-    return reason_for_safety(node, outcome);
   return outcome.is_split ? reason_while_split(node, outcome, wording)
                           : reason_for_loss(node, outcome);
 }

@@ -36,6 +36,7 @@ struct ClientPlan {
 
 struct Plan {
   Spot node_1, node_3, node_4{};  // a cut link meets the tear only if its ends mirror in x
+  Spot node_5{};                  // without one, it mirrors Node 3
   Stretch radius;
   float label_x, label_width, low_label_width;  // the top labels, and those of the other nodes
   Side lowest_label = Side::below;
@@ -56,6 +57,7 @@ struct Plans {
   Plan three, five;          // the cluster alone
   Plan bank;                 // the story's Ann and Ben
   Plan figure, five_figure;  // the Simulation view
+  Plan rivals;               // its last goal
   Plan merging = figure;     // the same, from the leaders' sync on
   Plan five_merging = five_figure;
 };
@@ -90,12 +92,16 @@ constexpr Plans wide_plans{
                     .timer = {860, {168, 212}}, .timer_width = 170, .legend = {210, {528, 724}},
                     .banner = {500, 40}, .prompt = {144, {286, 440}}, .receipt = {140, {286, 440}},
                     .choose_again = {850, {480, 640}}, .log = {126, {20, 30}},
-                    .log_width = 196, .client = wide_clients, .prompt_covers_clients = true}};
+                    .log_width = 196, .client = wide_clients, .prompt_covers_clients = true},
+    .rivals = {.node_1 = {150, {276, 372}}, .node_3 = {500, {96, 124}}, .node_4 = {500, {276, 372}},
+               .node_5 = {500, {456, 620}}, .radius = {54, 64},
+               .label_x = 130, .label_width = 240, .low_label_width = 0,
+               .timer = {830, {40, 70}}, .legend = {40, {516, 712}}}};
 
 constexpr ClientPlan narrow_clients{
     .feet = {28, {60, 92}}, .height = {50, 78}, .is_bust = true,
     .bubble_side = Side::right, .bubble_width = 96,
-    .wire_start = {13, {84, 116}}, .wire_bend = {13, {184, 218}},
+    .wire_start = {7, {84, 116}}, .wire_bend = {7, {184, 218}},
     .reply = {118, {82, 104}}, .reply_width = 120, .cash_scale = {0.45f, 0.5f}};
 constexpr Plans narrow_plans{
     .three = {.node_1 = {108, 118}, .node_3 = {282, 276}, .radius = {44, 44},
@@ -116,16 +122,20 @@ constexpr Plans narrow_plans{
                .label_x = 110, .label_width = 154, .low_label_width = 150, .lowest_label = Side::left,
                .timer = {314, {150, 186}}, .idle_timer = {82, {324, 440}}, .timer_width = 88,
                .legend = {16, {388, 532}},
-               .log = {66, {226, 286}}, .log_width = 112, .log_entries = 2,
+               .log = {68, {226, 286}}, .log_width = 112, .log_entries = 2,
                .client = narrow_clients, .has_low_logs = true},
     .five_figure = {.node_1 = {136, {184, 218}}, .node_3 = {300, {280, 380}},
                     .node_4 = {195, {362, 496}}, .radius = {25, 32},
                     .label_x = 110, .label_width = 154, .low_label_width = 100, .lowest_label = Side::left,
                     .timer = {310, {346, 476}}, .timer_width = 88, .legend = {14, {390, 536}},
                     .client = narrow_clients},
+    .rivals = {.node_1 = {52, {196, 270}}, .node_3 = {195, {56, 76}}, .node_4 = {195, {196, 270}},
+               .node_5 = {195, {336, 464}}, .radius = {33, 35},
+               .label_x = 46, .label_width = 80, .low_label_width = 0,
+               .timer = {300, {24, 40}}, .timer_width = 110, .legend = {12, {386, 532}}},
     .merging = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                 .label_x = 110, .label_width = 210, .low_label_width = 150, .lowest_label = Side::left,
-                .legend = {16, {388, 532}}, .banner = {195, {110, 134}}, .prompt = {98, {241, 350}},
+                .legend = {16, {388, 532}}, .banner = {195, {107, 128}}, .prompt = {98, {241, 350}},
                 .receipt = {90, {240, 350}}, .choose_again = {326, {270, 356}},
                 .log = {127, {6, 14}}, .log_width = 128,
                 .client = narrow_clients, .logs_replace_writes = true},

@@ -3,7 +3,7 @@
 #include "split_brain_scenario/view/view.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <cmath>
 #include <utility>
 
 #include "split_brain_scenario/staging.hpp"
@@ -28,11 +28,12 @@ constexpr Text tap_names[] = {texts::ann_tap, texts::ben_tap};
 constexpr Text amounts[] = {texts::amount_out, texts::amount_in};
 constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
 constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
-constexpr Color majority_colors[] = {Color::peer, Color::conflict};
+constexpr Color side_colors[] = {Color::peer, Color::conflict};
 constexpr Text missed[] = {texts::missed_ann, texts::missed_ben};
 
 const Plan& plan_for(const Board& board, const Outcome& outcome) {
   const Plans& plans = board.pick(wide_plans, narrow_plans);
+  if (outcome.goal == Goal::rivals) return plans.rivals;
   const bool five = outcome.nodes.size() > 3;
   const bool is_merging = outcome.is_syncing || outcome.is_resolved();
   // Only a script can cause a conflict in a task without clients.
@@ -50,16 +51,15 @@ struct Picture {
   bool& asks_balance;
   const Plan& plan = plan_for(board, outcome);
   const float em = board.em(), radius = board.stretch(plan.radius);
-  const bool is_bare = board.has_layout(Layout::nodes), five = outcome.nodes.size() > 3;
+  const bool has_rivals = outcome.goal == Goal::rivals;
+  const bool is_bare = has_rivals || board.has_layout(Layout::nodes);
+  const bool five = outcome.nodes.size() > 3;
   const bool is_figure = board.has_layout(Layout::specified);
   const Wording wording = is_figure ? Wording::specified : Wording::story;
-  const bool is_planning =
-      outcome.is_fresh && !outcome.settings.by_hand && board.allows({"beside-2", true});
-  const bool shows_overlap = is_figure && outcome.dare_stage == DareStage::verdict;
   const bool shows_damage = board.shows(Part::damage);
-  const bool ends_well = is_figure && outcome.has_failed_safely;
-  const bool has_receipt = plan.receipt && (ends_well || outcome.has_changed_history ||
-                                            (shows_damage && outcome.has_diverged));
+  const bool has_receipt =
+      plan.receipt && ((is_figure && outcome.has_failed_safely) || outcome.has_changed_history ||
+                       (shows_damage && outcome.has_diverged));
   /// The final statement takes the place of the requests and their replies.
   const bool has_statement = has_receipt && outcome.is_over;
   const bool has_verdict =
@@ -67,14 +67,13 @@ struct Picture {
 
   void draw() const {
     draw_partition();
-    if (shows_overlap) draw_majorities();
+    if (has_rivals) draw_sides();
     for (const auto& [a, b] : links_among(outcome.settings.nodes())) draw_link_between(a, b);
     const bool has_room = !has_receipt || (is_figure && !five && !plan.legend);
-    if (has_room && !shows_overlap) label_heartbeats();
+    if (has_room) label_heartbeats();
     for (const int client : {0, 1}) draw_writer(client);
     for (const NodeId node : outcome.all_nodes()) draw_node(node);
     for (const int client : {0, 1}) draw_log_of(client);
-    if (shows_overlap) label_majorities();
     draw_countdown();
     if (board.shows(Part::heal_chip)) draw_heal_chip();
     if (has_verdict) draw_verdict();
@@ -89,8 +88,9 @@ struct Picture {
   Mirror side_of(int client) const { return {board.bounds(), client == 1}; }
   // A node glides when the plan changes.
   Point at(NodeId node) const {
-    const Spot spot = node < 2 ? plan.node_1 : node == 3 ? plan.node_4 : plan.node_3;
-    const Point seat = Mirror{board.bounds(), node == 1 || node == 4}(at(spot));
+    const Spot spots[] = {plan.node_1, plan.node_1, plan.node_3, plan.node_4,
+                          plan.node_5 ? plan.node_5 : plan.node_3};
+    const Point seat = Mirror{board.bounds(), node == 1 || node == 4}(at(spots[node]));
     return {board.canvas().tween(phrase({"x", node}), seat.x),
             board.canvas().tween(phrase({"y", node}), seat.y)};
   }
@@ -107,14 +107,8 @@ struct Picture {
     return route.trimmed(0, 0.26f * radius * std::max(rise, 0.f));
   }
   Route client_route(int client) const {
-    const auto write = outcome.clients[client].write;
-    const NodeId node = write ? write->at : outcome.clients[client].target;
+    const NodeId node = outcome.clients[client].target;
     const Point start = side_of(client)(at(plan.client.wire_start)), seat = at(node);
-    if (node != outcome.clients[client].target) {
-      // A retry crosses to the leader on the other side.
-      const Route across{start, {board.bounds().center().x, start.y}, seat};
-      return above_rim(across.trimmed(0, radius + 3));
-    }
     const Point bend = side_of(client)(at(plan.client.wire_bend));
     // Ben's wire to Node 5 passes below the other nodes.
     const float level = node < 2 ? bend.y : node == 4 ? at(plan.node_4).y + 1.5f * radius : seat.y;
@@ -125,6 +119,18 @@ struct Picture {
     route.add(seat);
     return above_rim(route.trimmed(0, radius + 3));
   }
+  // A replica passes its client's write on to the leader, beside their link.
+  std::optional<Route> relay_route(int client) const {
+    const ClientState& state = outcome.clients[client];
+    if (!state.write || state.write->at == state.target) return {};
+    const Route link = link_route(state.target, state.write->at);
+    const Point normal = (link.at(1) - link.at(0)).unit().normal();
+    const Point aside = normal * std::copysign(1.1f * em, normal.y);
+    return Route{link.at(0) + aside, link.at(1) + aside};
+  }
+  bool has_link(NodeId a, NodeId b) const {
+    return !has_rivals || is_contested({std::min(a, b), std::max(a, b)});
+  }
   bool has_heartbeat(NodeId a, NodeId b) const {
     return outcome.has_heartbeat(a, b) || outcome.has_heartbeat(b, a);
   }
@@ -134,61 +140,25 @@ struct Picture {
     draw_chip(board, beside(owner, side), chip);
   }
 
-  Chips side_chips(NodeId node) const {
-    if (!is_planning || node == 0) return {};
-    const bool is_beside = outcome.settings.beside[node];
-    const touch::Action move{
-        {phrase({"beside-", node + 1}), !is_beside},
-        fill(is_beside ? texts::move_across : texts::move_beside, {{"node", node_name(node)}})};
-    Side side = five && node != 3 ? Side::below : Side::left;
-    if (node == 1) side = Side::above;
-    return {{{texts::switch_sides, move}}, side};
-  }
-  // The planned cut comes with a node's chip, and stays once the reader has moved it.
-  bool shows_planned_cut() const {
-    return outcome.settings.sides() != Sides{} || shows_chips(board, side_chips(1)) ||
-           shows_chips(board, side_chips(2));
-  }
-
-  // Two of the smallest majorities, as far apart as they can be.
-  NodeId shared_node() const { return five ? 3 : 2; }
-  std::vector<NodeId> majority_with(NodeId top) const {
-    if (!five) return {top, shared_node()};
-    return {top, top == 0 ? 4U : 2U, shared_node()};
-  }
-  bool is_connected(const std::vector<NodeId>& members) const {
-    return std::all_of(members.begin(), members.end(), [&](NodeId node) {
-      return outcome.are_linked(members.front(), node) && outcome.are_linked(members[1], node);
-    });
-  }
-  // A band joins the members, but never across a cut link.
-  void draw_majorities() const {
-    for (NodeId top = 0; top < 2; ++top) {
-      const std::vector<NodeId> members = majority_with(top);
-      const ImU32 edge = board.hue(majority_colors[top]).fill;
-      const float width = radius * (top == 0 ? 2.9f : 2.5f);
-      draw_band(members, edge, width);
-      draw_band(members, mixed(board.theme().board, edge, 0.25f), width - 0.3f * em);
+  // Each rival's side is a band over its working links, so a node that they share has both colors.
+  void draw_sides() const {
+    for (const NodeId rival : {0U, 1U}) {
+      const ImU32 edge = board.hue(side_colors[rival]).fill;
+      draw_band(rival, edge, 0);
+      draw_band(rival, mixed(board.theme().board, edge, 0.25f), 0.15f * em);
     }
   }
-  void draw_band(const std::vector<NodeId>& members, ImU32 color, float width) const {
-    for (std::size_t i = 0; i < members.size(); ++i) {
-      board.disc(at(members[i]), width / 2, {color});
-      if (i > 0 && outcome.are_linked(members[i - 1], members[i]))
-        board.line(Route{at(members[i - 1]), at(members[i])}, color, width);
+  void draw_band(NodeId rival, ImU32 color, float inset) const {
+    for (const NodeId node : outcome.nodes[rival].reaches) {
+      const float ring = rival == 0 && outcome.is_shared(node) ? 1.55f : 1.3f;
+      board.disc(at(node) + Point{0, 0.12f * radius}, ring * radius - inset, {color});
+      if (node != rival) board.line(Route{at(rival), at(node)}, color, radius - 2 * inset);
     }
   }
-  void label_majorities() const {
-    const bool is_first_whole = is_connected(majority_with(0));
-    for (NodeId top = 0; top < 2; ++top) {
-      const Text whole = top == 1 && is_first_whole ? texts::other_majority : texts::one_majority;
-      draw_tag(board, above_top_node(top, 1.6f * radius),
-               is_connected(majority_with(top)) ? whole : texts::cut_majority, majority_colors[top],
-               plan.label_width);
-    }
-    const Box ring = Box::around(at(shared_node()), 2.9f * radius, 2.9f * radius);
-    draw_label(board, beside(ring, Side::left, 0.2f), texts::in_both, Color::lead,
-               plan.low_label_width);
+  void draw_empty_crown(NodeId node) const {
+    const Pen::Scope placed = board.place(at(node) - Point{0, radius}, radius / 70);
+    board.path("M-23 0L-30 -29L-13 -16L0 -37L13 -16L30 -29L23 0Q0 -7 -23 0Z",
+               {board.theme().board, board.theme().text_soft, 2.5f});
   }
   Anchor above_top_node(NodeId node, float rise) const {
     return above(Mirror{board.bounds(), node == 1}(Box{plan.label_x, at(node).y - rise, 0, 0}),
@@ -197,7 +167,7 @@ struct Picture {
 
   // The ground tears if Node 1 is cut off. Any other partition of three nodes gets only the line.
   void draw_partition() const {
-    const bool is_torn = !five && !shows_overlap && outcome.nodes[0].reaches.size() == 1;
+    const bool is_torn = !five && outcome.nodes[0].reaches.size() == 1;
     Box ground = board.bounds().inset_by(0.15f * em);
     cut_bottom(ground, 0.5f * em);
     Route line{ground.top_middle(), ground.bottom_middle()};
@@ -206,23 +176,11 @@ struct Picture {
       draw_ground(board, side_of(1)(ground), 1.3f * em);
     }
     draw_ground(board, ground, 1.3f * em);
-    std::vector<Point> cuts;
-    for (const auto& [a, b] : links_among(outcome.settings.nodes())) {
-      const auto& sides = outcome.settings.beside;
-      if (is_planning ? sides[a] != sides[b] : !outcome.are_linked(a, b))
-        cuts.push_back(link_route(a, b).at(0.5f));
-    }
-    if (five || cuts.size() != 2 || shows_overlap) return;
-    if (is_planning && !shows_planned_cut()) return;
-    const Point beyond = (cuts[1] - cuts[0]).unit() * ((is_planning ? 0.7f : 1.7f) * em);
-    if (!is_torn) line = {cuts[0] - beyond, cuts[1] + beyond};
-    if (is_planning) {
-      board.dashes(line, board.theme().text_soft, 0.1f * em, 0.55f * em, 0.6f * em);
-      // The status line describes any other choice of sides.
-      if (outcome.settings.sides().with_node_1().size() == 1)
-        draw_note(board, left_of(Box::around(line.at(1) + Point{0, em}, 0, 0)), texts::planned_cut);
-      return;
-    }
+    if (five || outcome.cuts.size() != 2) return;
+    const Point first = link_route(outcome.cuts[0].first, outcome.cuts[0].second).at(0.5f);
+    const Point second = link_route(outcome.cuts[1].first, outcome.cuts[1].second).at(0.5f);
+    const Point beyond = (second - first).unit() * (1.7f * em);
+    if (!is_torn) line = {first - beyond, second + beyond};
     const Pen::Scope noun = board.as_noun(Color::bad);
     board.dashes(line.trimmed(0, (1 - board.entrance("partition")) * line.length()),
                  board.hue(Color::bad).text, 0.24f * em, 0.55f * em, 0.6f * em);
@@ -239,6 +197,7 @@ struct Picture {
   }
 
   void draw_link_between(NodeId a, NodeId b) const {
+    if (!has_link(a, b)) return;
     const bool is_cut = !outcome.are_linked(a, b);
     const auto is_offered = [this](const std::string& id) { return board.offers({id, {}}); };
     touch::Action toggle{{is_cut ? heal_id(a, b) : cut_id(a, b), {}},
@@ -275,12 +234,18 @@ struct Picture {
       } else if (b == 1) {
         if (!board.fits(texts::heartbeat, link.length())) continue;
         where = beside(middle, has_verdict ? Side::below : Side::above, 0.2f);
-      } else if (a == 0 && (has_heartbeat(1, 2) || has_receipt || is_planning)) {
+      } else if (a == 0 && (has_heartbeat(1, 2) || has_receipt)) {
         continue;
       }
       draw_text(board, where, texts::heartbeat, Color::good);
       return;
     }
+  }
+
+  std::string token_value(NodeId node) const {
+    if (!is_bare) return money(outcome.nodes[node].balance);
+    if (five && !has_rivals) return {};
+    return texts::roles[static_cast<int>(outcome.nodes[node].role)].label;
   }
 
   void draw_node(NodeId node) const {
@@ -294,18 +259,18 @@ struct Picture {
         .radius = radius,
         .number = number_text(node + 1),
         .name = name,
-        .value = !is_bare ? money(outcome.nodes[node].balance)
-                 : five   ? ""
-                          : job,
+        .value = token_value(node),
         .detail = is_bare ? "" : job,
         .color = role == Role::leader ? Color::lead : Color::idle,
         .health = role == Role::down ? Health::down : Health::up,
         .has_crown = role == Role::leader,
-        .glows = outcome.journal.elected == node && flash < 1 && !is_between_flashes,
-        .chips = side_chips(node)};
+        .glows = outcome.journal.elected == node && flash < 1 && !is_between_flashes};
     const Box token = draw_server(board, server);
+    if (is_figure) board.explain_inert(token, texts::node_is_inert);
+    if (has_rivals && node < 2 && role != Role::leader) draw_empty_crown(node);
+    if (has_rivals && outcome.is_shared(node))
+      draw_tag(board, below(token, 0.1f), texts::shared_node, Color::conflict);
     if (const auto by = outcome.nodes[node].fencer) draw_power_cut(*by, node);
-    if (shows_overlap) return;  // the two majorities have the labels
     const int client = node == 0 ? 0 : 1;
     const Reason why =
         shows_damage && node == outcome.clients[client].target && outcome.clients[client].has_missed
@@ -350,23 +315,25 @@ struct Picture {
   std::string timer_label() const {
     // The reader has seen only Node 2's timer so far, so any other node's timer needs a name.
     const NodeId node = outcome.timed_node;
-    if (is_figure && node != 1) return fill(texts::timer_of, {{"node", node_name(node)}});
+    if (is_figure && (node != 1 || has_rivals))
+      return fill(texts::timer_of, {{"node", node_name(node)}});
     return outcome.is_timer_full() ? texts::timed_out : texts::no_heartbeat;
   }
 
   // In the figure, Node 1's timer is on Node 1's side. The digits stay to the right of the dial.
   Point timer_place() const {
     const Point place = at(plan.timer);
-    if (!is_figure || outcome.timed_node != 0) return place;
+    if (!is_figure || five || outcome.timed_node != 0) return place;
     return {std::max(board.bounds().width - place.x - 4.4f * em, 1.4f * em), place.y};
   }
 
   // Once it has run out, it gives way to the story's people, a longer log, and a lower node's label and wire.
   bool shows_countdown() const {
+    if (has_rivals && outcome.nodes[outcome.timed_node].lacks_majority) return false;  // can't win
     if (outcome.is_electing()) return true;
     if (!outcome.is_split || outcome.election == Election::held || !outcome.is_timer_full())
       return false;
-    if (is_bare) return true;
+    if (is_bare) return !has_rivals;
     const bool is_ben_at_timer = outcome.clients[1].target == 1 && outcome.timed_node == 1;
     return is_figure && !five && !plan.has_low_logs && is_ben_at_timer &&
            outcome.nodes[1].log.size() < 2 && reason_for(2, outcome, wording).words.empty();
@@ -378,6 +345,7 @@ struct Picture {
       const Box dial = draw_timer(board, timer_place(), em,
                                   static_cast<float>(seconds / heartbeat_timeout), Color::bad);
       draw_text(board, right_of(dial, 0.3f), tenths_text(seconds), Color::bad, {Size::subhead});
+      if (plan.has_low_logs && shows_write_of(1)) return;  // Ben's wire takes the label's room
       draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0}, timer_label(), Align::center,
                 plan.timer_width);
     } else if (board.offers({"start-timeout", {}}) &&
@@ -393,8 +361,8 @@ struct Picture {
     if (!entry.is_committed)
       return fill(texts::uncommitted_entry, {{"balance", money(entry.balance)}});
     std::string named = brief_entry(entry);
-    // Above the banner, an entry has no room for a second line.
-    const bool fits = !plan.logs_replace_writes || board.fits(named, plan.log_width - 0.9f * em);
+    // On the narrow board, an entry has no room for a second line.
+    const bool fits = board.fits(named, plan.log_width - 0.9f * em);
     if (!entry.client || (is_figure && fits)) return named;
     return brief_entry(texts::people[*entry.client], entry.balance);
   }
@@ -412,9 +380,11 @@ struct Picture {
             .width = plan.log_width,
             .title = fill(texts::log_of, {{"node", node_name(node)}}),
             .entries = {{brief_entry(texts::start, initial_balance)}}};
-    // The nodes' labels, or the timer, need the third entry's room.
-    const bool is_crowded = (plan.logs_replace_writes && ends_well) || shows_countdown();
-    const std::size_t most = is_crowded ? 2 : plan.log_entries;
+    // The banner or the timer needs the third entry's room.
+    const bool is_crowded =
+        (plan.logs_replace_writes && outcome.in_conflict()) || shows_countdown();
+    std::size_t most = is_crowded ? 2 : plan.log_entries;
+    if (plan.has_low_logs && client == 1 && outcome.nodes[2].leads()) most = 1;  // for its crown
     for (const LogEntry& entry : outcome.nodes[node].log) {
       log.entries.push_back(
           {logged_write(entry), color_of(entry), entry.is_lost ? Icon::cross : Icon::none});
@@ -423,12 +393,21 @@ struct Picture {
     draw_log(board, log);
   }
 
+  // In the figure, a failed write leaves once its client's node has a leader that could commit it.
+  bool shows_write_of(int client) const {
+    const ClientState& state = outcome.clients[client];
+    if (!state.write) return false;
+    if (!is_figure || !state.has_failed() || state.write->is_current) return true;
+    const std::optional<NodeId> leader = outcome.node_of(client).leader;
+    return !leader || outcome.nodes[*leader].lacks_majority;
+  }
+
   Mood mood_of(int client) const {
+    if (!shows_write_of(client)) return Mood::calm;
     const Fate fate = outcome.clients[client].fate;
     if (outcome.clients[client].is_wronged) return Mood::wronged;
     if (outcome.in_conflict() || (shows_damage && outcome.has_diverged)) return Mood::waiting;
-    if (fate == Fate::confirmed) return Mood::pleased;
-    return fate == Fate::unsent ? Mood::calm : Mood::waiting;
+    return fate == Fate::confirmed ? Mood::pleased : Mood::waiting;
   }
 
   bool is_write_past(int client) const {
@@ -439,16 +418,24 @@ struct Picture {
     return outcome.latest_writer != client;
   }
 
+  void draw_wires_of(int client) const {
+    const std::optional<Route> relay = relay_route(client);
+    // The link that a write took may have been cut since.
+    if (relay && !outcome.clients[client].write->is_current) return;
+    draw_wire(board, client_route(client), Color::write, is_write_past(client));
+    if (relay) draw_wire(board, *relay, Color::write, is_write_past(client));
+  }
+
   void draw_writer(int client) const {
     if (!shows(client)) return;
     const Mirror side = side_of(client);
     const Fate fate = outcome.clients[client].fate;
-    const bool is_sent = fate != Fate::unsent;
+    const bool is_sent = shows_write_of(client);
     // One client's retry is the only thing to watch.
     const bool is_bystander = outcome.retrier == 1 - client && fate != Fate::under_way;
-    const bool shows_write = !is_bystander && !shows_overlap && !has_statement;
+    const bool shows_write = !is_bystander && !has_statement;
     if (is_sent && shows_write && !outcome.is_syncing && !plan.logs_replace_writes)
-      draw_wire(board, client_route(client), Color::write, is_write_past(client));
+      draw_wires_of(client);
     if (!is_sent && !is_figure) draw_idle_wire(board, client_route(client), true);
     const DrawnPerson person = draw_person(board, {.who = client == 0 ? Who::ann : Who::ben,
                                                    .feet = side(at(plan.client.feet)),
@@ -465,10 +452,8 @@ struct Picture {
             side(plan.client.bubble_side));
     } else if (is_sent && shows_write) {
       draw_write(client, person);
-    } else if (is_sent) {
-      if (has_statement) draw_speech(client, person, remark_of(client));
-      if (shows_overlap)
-        draw_reply(client, beside(person.bounds, side(plan.client.bubble_side), 0.5f));
+    } else if (is_sent && has_statement) {
+      draw_speech(client, person, remark_of(client));
     }
   }
 
@@ -598,7 +583,7 @@ struct Picture {
   void draw_prompt() const {
     const Text banner = texts::conflict_detected;
     draw_stamp(board, at(plan.banner), banner, Color::bad,
-               board.shrunk_to_fit(banner, 0.6f * board.bounds().width, {Size::heading}).size);
+               board.shrunk_to_fit(banner, 0.5f * board.bounds().width, {Size::heading}).size);
     const Box question =
         board.text(at(plan.prompt), texts::which_wins,
                    board.shrunk_to_fit(texts::which_wins, 2 * plan.prompt.x - em, {Size::subhead}));
@@ -638,12 +623,15 @@ struct Picture {
     const Text label = texts::messages[message.kind].label;
     if (const int client = std::min(message.from, message.to); client < lane_of_node(0)) {
       if (!shows(client) || !outcome.clients[client].write) return {};
-      if (kind == Kind::write)
-        return Flight{client_route(client), money(outcome.clients[client].write->balance)};
-      return Flight{client_route(client).reversed(), label,
-                    kind == Kind::done ? Color::good : Color::bad};
+      Route way = client_route(client);
+      if (const auto relay = relay_route(client)) {
+        for (const Point point : relay->points()) way.add(point);
+      }
+      if (kind == Kind::write) return Flight{way, money(outcome.clients[client].write->balance)};
+      return Flight{way.reversed(), label, kind == Kind::done ? Color::good : Color::bad};
     }
     const NodeId from = node_of_lane(message.from);
+    if (!has_link(from, node_of_lane(message.to))) return {};
     const Route route = link_route(from, node_of_lane(message.to));
     // Two syncs cross, so each keeps to its own side of the link.
     const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);

@@ -2,7 +2,6 @@
 #include "narrated.hpp"
 #include "promises.hpp"
 #include "split_brain_scenario/model/model.hpp"
-#include "split_brain_scenario/narrator/summary.hpp"
 #include "stage/text/text.hpp"
 
 using namespace microsims;
@@ -49,8 +48,7 @@ std::string untrue(const SplitBrainScenario& sim) {
     const bool counts = balance == sum || balance == write.balance;
     if (write.fate != split_brain::Fate::confirmed) continue;
     if (write.lost == counts) return phrase({write.name, " is in the balance, or lost: not both"});
-    const std::string lost = fill(key::was_lost, {{"write", write.name}});
-    if (verdict(outcome).find(lost) != lost.npos && counts)
+    if (counts && says(news, key::one_is_gone) && outcome.first_loser == write.client)
       return "a write that counts is called lost";
   }
   return {};

@@ -52,24 +52,6 @@ void make_random_move(const SplitBrainScenario& sim, distributed::Generator& rng
   play::press(sim, move);
 }
 
-bool gives_verdict(const play::Figure& figure) {
-  return figure.said() == texts::dare_verdict.view();
-}
-
-// Lets a reader's seconds pass, which the figure's pace turns into more of the run's.
-void watch(play::Figure& figure, double seconds) {
-  constexpr double step = 0.25;
-  const Model& model = figure.session().model();
-  for (int steps = 0; steps * step < seconds && model.moving(); ++steps)
-    figure.wait(step * model.time_scale());
-}
-
-void tap_link(play::Figure& figure, NodePair link) {
-  const std::string cut = cut_id(link.first, link.second);
-  const bool is_whole = figure.session().find(cut)->is_enabled();
-  figure.use(is_whole ? cut : heal_id(link.first, link.second));
-}
-
 }  // namespace
 
 TEST_CASE("Ann and Ben write as often as they are asked", "[split-brain-scenario]") {
@@ -108,73 +90,6 @@ TEST_CASE("A lone node that fences the majority gets a warning", "[split-brain-s
   CHECK_FALSE(figure.shows(texts::is_correct));
 }
 
-TEST_CASE("The dare ends for a reader who only cuts and heals", "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  play::set(sim, "promotion", "majority");
-  make_moves(sim, {"partition", "heal-1-2", "cut-1-2", "cut-2-3", "heal-1-2", "heal-1-3"});
-  CHECK(news_of(sim) != texts::dare_verdict.view());
-  make_moves(sim, {"cut-1-2"});
-  CHECK(news_of(sim) == texts::dare_verdict.view());
-}
-
-TEST_CASE("A verdict that comes between Ann's write and Ben's is given again after his",
-          "[split-brain-scenario]") {
-  SplitBrainScenario sim{1};
-  play::set(sim, "promotion", "majority");
-  make_moves(sim, {"partition", "heal-1-2", "heal-1-3", "cut-1-2", "cut-2-3", "cut-1-3"});
-  REQUIRE(sim.outcome().leaders.empty());
-  CHECK(play::narrated(sim).status_line().words == texts::dare.view());
-  for (const char* write : {"write-a", "write-b"}) {
-    make_moves(sim, {write});
-    CHECK(news_of(sim) == texts::dare_verdict.view());
-  }
-  make_moves(sim, {"write-a"});
-  CHECK_THAT(news_of(sim), HasSentence(texts::without_majority));
-}
-
-TEST_CASE("The dare stays in the status line, and every attempt gets its verdict within seconds",
-          "[split-brain-scenario][at-random]") {
-  constexpr std::array pauses{0.25, 0.5, 1.0, 2.0, 4.0, 10.0};
-  constexpr double longest_wait = 3;
-  for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 4 : 40); ++seed) {
-    const NodeId nodes = seed % 4 == 0 ? 5 : 3;
-    play::Figure figure{"split-brain-scenario",
-                        phrase({"?promotion=majority&seed=", seed, "&nodes=", nodes})};
-    const auto& sim = play::model_of<SplitBrainScenario>(figure.session());
-    distributed::Generator rng{seed};
-    const auto any_of = [&rng](const auto& all) {
-      return all[distributed::uniform_below(rng, static_cast<std::uint32_t>(all.size()))];
-    };
-    figure.use("partition");
-    figure.settle();
-    bool has_had_verdict = false;
-    figure.check = [&] {
-      has_had_verdict = has_had_verdict || gives_verdict(figure);
-      CHECK(figure.said().size() <= 140);
-      // A page shows the advice only if it invites a move.
-      const std::string shown = figure.invitation() ? figure.said() : news_of(sim);
-      if (!has_had_verdict) CHECK(shown.find("two leaders") != std::string::npos);
-    };
-    if (seed % 2 == 0) figure.use("heal");
-    for (int attempt = 0; attempt < 3; ++attempt) {
-      const std::size_t taps = any_of(std::array{1U, 2U, 3U, 4U});
-      for (std::size_t tap = 0; tap < taps || sim.outcome().cuts.empty(); ++tap) {
-        watch(figure, any_of(pauses));
-        tap_link(figure, any_of(links_among(nodes)));
-      }
-      const int first = any_of(std::array{0, 1});
-      for (const int client : {first, 1 - first}) {
-        watch(figure, any_of(pauses));
-        if (!figure.session().find(texts::send_ids[client])->is_enabled()) figure.settle();
-        figure.use(texts::send_ids[client]);
-      }
-      watch(figure, longest_wait);
-      CHECK(gives_verdict(figure));
-      figure.settle();
-    }
-  }
-}
-
 TEST_CASE("No moves beat a majority quorum, and every healed cluster comes to agree",
           "[split-brain-scenario][at-random]") {
   constexpr std::array pauses{0.0, 0.5, 2.0, 6.0, 11.0, 40.0};
@@ -209,9 +124,13 @@ TEST_CASE("The figure draws the reader's cuts, and never takes one back",
                         phrase({"?seed=", seed, "&promotion=", texts::promotions[seed % 4].id}),
                         seed % 8 < 4 ? play::laptop_figure : play::phone_figure};
     std::set<std::string> cuts;
+    bool has_rivals = false;
     figure.after_command = [&](const Command& command) {
       const std::string& id = command.id;
-      if (id == "heal") cuts.clear();
+      const bool leaves_rivals = id == "leave-goal" && has_rivals;
+      if (id == "heal" || id.starts_with("goal-") || leaves_rivals) cuts.clear();
+      if (id.starts_with("goal-") || leaves_rivals) has_rivals = id == "goal-rivals";
+      if (id == "goal-rivals") cuts = {"2-3", "2-4", "2-5"};
       if (id == "partition") cuts = {"1-2", "1-3"};
       if (id.starts_with("heal-")) cuts.erase(id.substr(5));
       if (id.starts_with("cut-")) cuts.insert(id.substr(4));
@@ -261,16 +180,16 @@ TEST_CASE("An uncommitted write is in the log, but not in the balance", "[split-
   CHECK_THAT(figure.said(), HasSentence(texts::not_committed));
 }
 
-TEST_CASE("The dare's verdict calls no nodes a majority across a cut link",
+TEST_CASE("A rejection leaves the picture once its client could write again",
           "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario", "?promotion=majority"};
-  for (const char* move : {"partition", "write-a", "write-b"}) {
+  for (const char* move : {"partition", "write-b"}) {
     figure.use(move);
     figure.settle();
+    CHECK(figure.shows(texts::screen_refused));
   }
-  REQUIRE(gives_verdict(figure));
-  CHECK((figure.shows(texts::one_majority) && figure.shows(texts::cut_majority)));
-  CHECK_FALSE(figure.shows(texts::other_majority));
+  figure.use("heal-1-2");
+  CHECK_FALSE(figure.shows(texts::screen_refused));
 }
 
 TEST_CASE("With three leaders, state() reports the conflict between the two clients' balances",

@@ -260,7 +260,7 @@ TEST_CASE("With a majority rule, Bully or fencing the same split ends as their r
                         {{"nodes", "Node 1"}, {"count", 1}, {"write", texts::withdrawal}}};
   for (const Expected& expected :
        {Expected{"majority", 1, 1, Fate::refused, Fate::confirmed, false, refused},
-        {"bully", 2, 2, Fate::confirmed, Fate::confirmed, true, HasSentence{texts::bully_elected}},
+        {"bully", 2, 2, Fate::confirmed, Fate::confirmed, true, HasSentence{texts::both_confirmed}},
         {"fencing", 1, 1, Fate::unanswered, Fate::confirmed, false, off}}) {
     SplitBrainScenario sim{1};
     set(sim, "promotion", expected.rule);
@@ -321,7 +321,7 @@ TEST_CASE("The comparison matches running each policy by hand", "[split-brain-sc
   }
 }
 
-TEST_CASE("Nodes can change sides, but not during a partition", "[split-brain-scenario]") {
+TEST_CASE("Nodes can change sides, which starts a new run", "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   CHECK_FALSE(enabled(sim, "beside-4"));
   set(sim, "nodes", "5");
@@ -333,7 +333,8 @@ TEST_CASE("Nodes can change sides, but not during a partition", "[split-brain-sc
   press(sim, "partition");
   CHECK_FALSE(sim.cluster().connected(0, 2));
   CHECK(sim.cluster().connected(0, 1));
-  CHECK_FALSE(enabled(sim, "beside-2"));
+  set(sim, "beside-2", "false");
+  CHECK_FALSE(sim.cluster().split());
 }
 
 TEST_CASE("Every participant has a lane, and every message a type", "[split-brain-scenario]") {

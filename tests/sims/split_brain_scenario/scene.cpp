@@ -103,7 +103,6 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
 TEST_CASE("The figure opens with Ann and Ben, and shows a write only once it is sent",
           "[split-brain-scenario]") {
   SceneAfter{"", ""}.shows({texts::ann, texts::ben});
-  CHECK(SceneAfter{"", ""}.boards_with(texts::switch_sides) == 0);
   CHECK(SceneAfter{"", "partition +11000"}.boards_with(texts::write_a) == 0);
   SceneAfter{"", "partition +11600"}.shows({log_line(texts::write_a, 500, texts::write_request)});
   CHECK(SceneAfter{"", "partition +11600"}.boards_with(texts::write_b) == 0);

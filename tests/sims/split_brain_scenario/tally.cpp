@@ -26,17 +26,24 @@ std::string deposit() {
 // It knows only the reader's moves, and never looks at the model.
 struct BankTally {
   std::string policy = "timeout";
-  std::set<char> beside_node_1{'1'};
   std::set<std::string> cuts;  // "1-2"
   int partitions = 0;          // of this cluster
   bool is_specified = true;    // it has had no writes but the two of its first partition
+  bool has_rivals = false;
   int stepper = 625;
   int chosen = 0;  // the balance that resolved the conflict, if any
 
   void count(const Command& command) {
     const std::string& id = command.id;
     if (command.value) return count_setting(id, text_of(*command.value));
-    if (id == "reset") *this = {};
+    if (id == "leave-goal" && !has_rivals) return;
+    if (id == "reset" || id.starts_with("goal-")) *this = {};
+    if (id == "leave-goal" || id == "goal-rivals") *this = {.policy = "majority"};
+    if (id == "goal-rivals") {
+      has_rivals = true;
+      is_specified = false;
+      cuts = {"2-3", "2-4", "2-5"};
+    }
     if (id == "partition") partition();
     if (id.starts_with("cut-") || id.starts_with("write-")) is_specified = false;
     if (id.starts_with("heal-")) is_specified = false;
@@ -55,14 +62,8 @@ struct BankTally {
       stepper = std::stoi(value);
       return;
     }
-    if (id == "promotion") {
-      if (value == policy) return;
-      policy = value;
-    } else if (value == "true") {
-      beside_node_1.insert(id.back());
-    } else {
-      beside_node_1.erase(id.back());
-    }
+    if (value == policy) return;
+    policy = value;
     cuts.clear();
     partitions = 0;
     is_specified = true;
@@ -71,11 +72,7 @@ struct BankTally {
 
   void partition() {
     if (++partitions > 1) is_specified = false;
-    cuts.clear();
-    for (const std::string link : {"1-2", "1-3", "2-3"}) {
-      if (beside_node_1.contains(link.front()) != beside_node_1.contains(link.back()))
-        cuts.insert(link);
-    }
+    cuts = {"1-2", "1-3"};
   }
 };
 
@@ -123,8 +120,7 @@ std::string cost_of(int balance) {
               {{"amount", money(std::abs(balance - 650))}});
 }
 
-std::string finding_for(int balance, const std::string& policy) {
-  if (policy == "bully" && (balance == 500 || balance == 750)) return texts::bully_failed;
+std::string finding_for(int balance) {
   switch (balance) {
     case 600 - 100 + 150:
       return fill(texts::added_by_hand, {{"balance", money(650)}});
@@ -137,19 +133,19 @@ std::string finding_for(int balance, const std::string& policy) {
   }
 }
 
-void check_resolved(const play::Figure& figure, int chosen, const std::string& policy) {
+void check_resolved(const play::Figure& figure, int chosen) {
   CHECK(figure.shows(phrase({deposit(), " ", money(chosen)})));  // the statement's total
   CHECK(figure.shows(texts::is_correct) == (chosen == 650));
   if (figure.session().model().moving()) return;
   check_agreement(figure, chosen);
-  CHECK(figure.said() == joined(finding_for(chosen, policy), cost_of(chosen)));
+  CHECK(figure.said() == joined(finding_for(chosen), cost_of(chosen)));
 }
 
 void check_bank(const play::Figure& figure, const BankTally& tally) {
   CHECK(drawn_cuts(figure) == tally.cuts);
   CHECK(figure.shows(texts::choose_again) == (tally.chosen != 0));
   if (!tally.is_specified) return;  // free_play.cpp tests any number of writes
-  if (tally.chosen != 0) return check_resolved(figure, tally.chosen, tally.policy);
+  if (tally.chosen != 0) return check_resolved(figure, tally.chosen);
 
   std::vector<int> leaders = drawn_balances(figure, texts::role_leader);
   // Only a retry, after the partition has healed, can count both writes.
@@ -196,28 +192,6 @@ TEST_CASE("Split-Brain's links, balances and losses match the reader's tally",
   }
 }
 
-TEST_CASE("Two links lead to Split-Brain's dare, which ends with a verdict and its reason",
-          "[split-brain-scenario]") {
-  for (const char* answer : {"resolve-lww", "resolve-manual", "resolve-a", "resolve-b"}) {
-    play::Figure figure{"split-brain-scenario"};
-    const auto follow = [&](Text label) {
-      figure.settle();
-      REQUIRE(figure.link().label == label.view());
-      figure.follow_link();
-      figure.settle();
-    };
-    figure.use("partition");
-    follow(texts::idea_heal);
-    figure.use(answer);
-    follow(texts::idea_majority);
-    CHECK_THAT(figure.said(), HasSentence(texts::dare));
-    for (int move = 0; move < 3; ++move) figure.accept_invitation();
-    CHECK(figure.said() == texts::dare_verdict.view());
-    CHECK(figure.shows(texts::in_both));
-    CHECK(figure.offers_story());
-  }
-}
-
 TEST_CASE("Healing a majority quorum's partition ends at $650", "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario", "?promotion=majority"};
   for (const char* button : {"partition", "heal"}) {
@@ -258,12 +232,10 @@ TEST_CASE("Split-Brain's proof is in the picture at every width and height",
       {"resolve-lww", {withdrawal(), fill(texts::should_be, {{"balance", money(650)}})}},
       {"promotion=majority,partition",
        {texts::screen_refused, fill(texts::why_minority, {{"count", 1}, {"nodes", 3}})}},
-      {"heal",
-       {texts::why_stepped_down, texts::why_won_vote, brief_entry(texts::retry_a, 650),
-        texts::is_correct}}};
+      {"heal", {brief_entry(texts::retry_a, 650), texts::is_correct}}};
   const auto session = play::open(*find_sim("split-brain-scenario"), "");
   for (const auto& [commands, proof] : tour) {
-    REQUIRE_FALSE(session->follow({.commands = commands}));
+    play::perform(*session, commands);
     REQUIRE_FALSE(session->advance(30));
     for (int width = 320; width <= 1000; width += 40) {
       for (const float height : {352.f, 450.f, 730.f}) {

@@ -34,7 +34,7 @@ TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
   press(sim, "resolve-manual");
   const std::string remains =
       fill(texts::balance_remains, {{"how", texts::manual_resolution}, {"balance", money(650)}});
-  CHECK(verdict(sim.outcome()) == remains + " " + texts::both_count);
+  CHECK(summarize(sim.outcome()).items.front() == remains);
   CHECK(sim.outcome().result.lost == 0);
 }
 
@@ -67,7 +67,7 @@ TEST_CASE("The status line describes the sync and then the resolution", "[split-
   press(sim, "resolve-lww");
   REQUIRE(sim.moving());
   CHECK(sim.cluster().log(0) == sim.cluster().log(1));
-  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::leaders_agreed));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::one_is_gone));
 }
 
 TEST_CASE("A log entry has a full and a brief form", "[split-brain-scenario]") {
@@ -155,13 +155,15 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
     REQUIRE_FALSE(session.advance(30));
   }
   CHECK(seconds_for_writes(session) < 5);
+  session.clear_run();
+  CHECK(seconds_for_writes(session) < 5);
 }
 
 TEST_CASE("A listener hears both balances, the chosen amount and which write was lost",
           "[split-brain-scenario]") {
   const auto session = play::open(*find_sim("split-brain-scenario"), "");
   const auto response_to = [&](const char* commands) {
-    REQUIRE_FALSE(session->follow({.commands = commands}));
+    play::perform(*session, commands);
     REQUIRE_FALSE(session->advance(30));
     return play::narrated(*session).response().value_or("");
   };
