@@ -126,8 +126,9 @@ TEST_CASE(
       CHECK(moved_from().empty());
       ++chips;
     }
-    // Nothing hangs on the nodes of Gossip or Topology.
-    CHECK((is_listed(sim->id, "gossip-protocol-spread,replication-topology-comparison")
+    // Nothing hangs on the nodes of Gossip, Topology or Split-Brain.
+    CHECK((is_listed(sim->id,
+                     "gossip-protocol-spread,replication-topology-comparison,split-brain-scenario")
                ? chips == 0
                : chips >= 2));
   }

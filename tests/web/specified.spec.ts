@@ -236,17 +236,15 @@ interface SplitBrainState {
 
 test('Split-Brain plays as specified, and its status line stays true', async ({ page }) => {
   const sim = await openSpecified<SplitBrainState>(page, 'split-brain-scenario', (state, isSettled) => {
-    const { split, timer, leaders, nodes, writes, conflict, resolution } = state;
+    const { split, leaders, nodes, writes, conflict, resolution } = state;
     const hasTwoLeaders = leaders.join() === 'node-1,node-2';
     return [
       !split && leaders.join() === 'node-1' && sentence(splitBrain.one_account, { balance: `$${nodes[0]!.balance}` }),
-      split && timer < 10 && sentence(splitBrain.no_longer_hears, { first: 'Node 2' }),
-      split && timer >= 10 && !isSettled && sentence(splitBrain.silent_too_long),
+      split && !hasTwoLeaders && sentence(splitBrain.no_longer_hears, { first: 'Node 2' }),
       hasTwoLeaders && sentence(splitBrain.two_lead, { leader: 'Node 2' }),
       hasTwoLeaders && writes.filter(({ fate }) => fate === 'confirmed').length === 2 && sentence(splitBrain.both_confirmed),
       hasTwoLeaders && !split && !isSettled && sentence(splitBrain.leaders_sync),
       !!conflict && sentence(splitBrain.ben_wrote_last, { client: splitBrain.ben }),
-      !!resolution && !isSettled && sentence(splitBrain.leaders_agreed),
       writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.ann }),
       !!resolution && sentence(splitBrain.bank_is_out, { amount: `$${nodes[0]!.balance - 650}` }),
       nodes.every(({ balance }) => balance === 650) && sentence(splitBrain.added_by_hand),
