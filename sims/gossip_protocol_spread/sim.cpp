@@ -1,6 +1,7 @@
 // Gossip Protocol Spread: how many rounds does it take for every node to hear that one has crashed?
 
 #include "gossip_protocol_spread/experiments.hpp"
+#include "gossip_protocol_spread/goals.hpp"
 #include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/story.hpp"
@@ -50,6 +51,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .has_messages_tab = false,
      .questions = questions,
      .tasks = story,
+     .goals = goals,
      .moments = moments,
      // With seed 1, fanouts of 1 and 2 both happen to converge in round 5.
      .default_seed = 183,

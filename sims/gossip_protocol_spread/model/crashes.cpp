@@ -33,21 +33,13 @@ void GossipProtocolSpread::declare_crashes() {
 Text GossipProtocolSpread::why_not_crash(std::uint32_t node) const {
   if (outcome_.spread.status(node) == NodeStatus::down) return texts::already_down;
   if (outcome_.crashes_left() == 0) return texts::no_crashes_left;
-  if (!settings().is_playable() || !outcome_.is_spreading()) return texts::cannot_crash;
-  return outcome_.is_in_head_start() ? texts::wait_for_head_start : Text{};
+  if (outcome_.is_in_head_start()) return texts::wait_for_head_start;
+  return settings().is_playable() && outcome_.is_spreading() ? Text{} : texts::cannot_crash;
 }
 
 void GossipProtocolSpread::start_at(std::uint32_t node) {
-  Dare& dare = outcome_.dare;
-  const bool is_attempt = outcome_.offers_dare();
   start(node);
-  if (is_attempt) {
-    // The first attempt can be won, with a round's head start if the fanout allows that.
-    const std::uint32_t first = settings().fanout < most_crashes ? 1 : 0;
-    dare.head_start = dare.won_in ? *dare.won_in + 1 : first;
-    outcome_.run_fanout = 0;  // the reader's own run stays in the chart
-  }
-  outcome_.is_paused = dare.head_start == 0U;
+  outcome_.is_paused = false;
 }
 
 void GossipProtocolSpread::crash(std::uint32_t node) {
@@ -67,14 +59,14 @@ void GossipProtocolSpread::crash(std::uint32_t node) {
   outcome_.picks.clear();
   outcome_.traced_number = 0;
   outcome_.run_fanout = 0;
-  if (outcome_.spread.informed() == 0) outcome_.dare.won_in = round;
 
   // Crashing the last uninformed node is a milestone too, which record_progress() has yet to log.
   const bool has_converged = outcome_.converged_in().has_value();
   recorded_ = outcome_.shown_informed() - has_converged;
   record_progress(now());
-  // The rounds wait for as long as the reader has a move to make.
-  outcome_.is_paused = outcome_.crashes_left() > 0 && !has_converged;
+  // The goal's rounds wait only for as long as the reader has a move to make.
+  if (outcome_.goal == Goal::stop && (outcome_.crashes_left() == 0 || has_converged))
+    outcome_.is_paused = false;
 }
 
 }  // namespace microsims::gossip_sim

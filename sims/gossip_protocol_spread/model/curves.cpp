@@ -10,7 +10,7 @@ namespace {
 
 // A finished run's curve ends in the round in which it reached every node.
 Curve curve_of(std::string name, const History& history, std::uint32_t live) {
-  Curve curve{.name = std::move(name), .informed = {history.begin(), history.end()}, .live = live};
+  Curve curve{.name = std::move(name), .informed = {history.begin(), history.end()}};
   if (history.back() < live) return curve;
   curve.converged_in = rounds_until(live, history);
   curve.informed.resize(*curve.converged_in + 1);
@@ -26,6 +26,7 @@ Curve current_curve(const Outcome& outcome, std::string name) {
   curve.converged_in = outcome.converged_in();  // not until the last message has arrived
   if (curve.converged_in) curve.informed.resize(*curve.converged_in + 1);
   curve.is_current = true;
+  curve.peak = outcome.peak();
   return curve;
 }
 
@@ -44,43 +45,29 @@ std::optional<Curve> expected_band(const Outcome& outcome) {
   if (!outcome.has_started || outcome.has_untried_settings()) {
     return Curve{.name = fill(texts::expected_with, {{"fanout", outcome.settings.fanout}}),
                  .informed = until_level(outcome.theory.expected, outcome.settings.live()),
-                 .is_expected = true,
-                 .live = outcome.settings.live()};
+                 .is_expected = true};
   }
   if (outcome.expected.size() <= 1) return std::nullopt;
   return Curve{.name = texts::predicted,
                .informed = outcome.expected,
                .from = outcome.expected_from,
-               .is_expected = true,
-               .live = outcome.settings.live()};
-}
-
-std::vector<Curve> curves_by_size(const Outcome& outcome) {
-  std::vector<Curve> all = curves_of_smaller_clusters(outcome);
-  for (Curve& own : curves_by_fanout(outcome)) all.push_back(std::move(own));
-  for (std::uint32_t i = 0; i < all.size(); ++i) {
-    all[i].name = fill(texts::with_nodes, {{"nodes", all[i].live + 1}});
-    // The smallest keeps the color that it had as a fanout.
-    all[i].series = 1 + (all[i].fanout - 1 + i) % 4;
-  }
-  return all;
+               .is_expected = true};
 }
 
 }  // namespace
 
-Comparison comparison_in(const Outcome& outcome) {
-  if (outcome.results.largest_converged == 0) return Comparison::none;
-  if (curves_by_fanout(outcome).size() > 1) return Comparison::fanouts;
-  return curves_of_smaller_clusters(outcome).empty() ? Comparison::none : Comparison::sizes;
+bool compares_traffic(const Outcome& outcome) {
+  return outcome.goal == Goal::scale || curves_by_fanout(outcome).size() > 1;
 }
 
 std::vector<Curve> curves_of(const Outcome& outcome) {
-  if (comparison_in(outcome) == Comparison::sizes) return curves_by_size(outcome);
   std::vector<Curve> all = curves_by_fanout(outcome);
   const bool has_earlier_run =
       std::any_of(all.begin(), all.end(), [](const Curve& curve) { return !curve.is_current; });
   if (outcome.has_noticed() && !outcome.run_fanout)
     all.insert(all.begin(), current_curve(outcome, texts::this_run));
+  // These goals draw their terms in the chart, which is enough to compare with.
+  if (outcome.has_goal_settings()) return all;
   if (auto previous = previous_curve(outcome); previous && !has_earlier_run) {
     // Once the slider has moved on, the status line calls this run by its fanout.
     if (!all.empty() && !outcome.has_untried_settings()) all.front().name = texts::this_run.view();
@@ -102,19 +89,7 @@ std::vector<Curve> curves_by_fanout(const Outcome& outcome) {
                              : curve_of(fanout_name(fanout), outcome.results.with_fanout(fanout),
                                         outcome.settings.live()));
     all.back().fanout = fanout;
-    all.back().series = fanout;
-  }
-  return all;
-}
-
-std::vector<Curve> curves_of_smaller_clusters(const Outcome& outcome) {
-  const std::uint32_t fanout = outcome.has_started ? outcome.run_fanout : outcome.settings.fanout;
-  std::vector<Curve> all;
-  if (fanout != outcome.settings.fanout || outcome.fanout_to_compare_with(fanout)) return all;
-  for (const auto& history : outcome.results.by_size[fanout - 1]) {
-    if (history.back() >= outcome.settings.live()) break;
-    all.push_back(curve_of({}, history, history.back()));
-    all.back().fanout = fanout;
+    if (!is_current) all.back().peak = outcome.results.peak_with(fanout);
   }
   return all;
 }

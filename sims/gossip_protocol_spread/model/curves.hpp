@@ -12,24 +12,18 @@ struct Curve {
   std::string name;
   std::vector<double> informed;
   std::uint32_t from = 0;
-  std::uint32_t fanout = 0;  // 0 unless this run stands for it
+  std::uint32_t fanout = 0;  // 0 unless this run stands for it, which gives it a color and a marker
+  std::size_t peak = 0;      // the messages in its busiest round, if that is known
   std::optional<std::uint32_t> converged_in{};
   bool is_current = false;
   bool is_expected = false;
-  std::uint32_t live = 0;
-  /// 1 to 4 for a run that is compared, which gives it a color and a marker.
-  std::uint32_t series = 0;
 };
 
-/// What differs between the runs in the chart.
-enum class Comparison { none, fanouts, sizes };
-
-Comparison comparison_in(const Outcome& outcome);
+/// Whether the runs' traffic is compared, as well as their speed.
+bool compares_traffic(const Outcome& outcome);
 /// This run, the ones to compare it with, and the theory, as far as there are any.
 std::vector<Curve> curves_of(const Outcome& outcome);
 std::vector<Curve> curves_by_fanout(const Outcome& outcome);
-/// They ran with the same fanout, style and loss rate. The smallest comes first.
-std::vector<Curve> curves_of_smaller_clusters(const Outcome& outcome);
 
 /// Cuts an expected curve off where it levels out.
 std::vector<double> until_level(std::vector<double> curve, std::uint32_t live);

@@ -42,6 +42,13 @@ void GossipProtocolSpread::declare() {
   declare_scene_controls();
   declare_sources();
   declare_crashes();
+  declare_goals({{{"goal-spread", texts::goal_spread},
+                  {"goal-scale", texts::goal_scale},
+                  {"goal-stop", texts::goal_stop}}});
+}
+
+Control& GossipProtocolSpread::unless_goal_sets(Control& setting) {
+  return setting.when([this] { return !outcome_.has_goal_settings(); }, texts::set_by_goal);
 }
 
 void GossipProtocolSpread::declare_main_controls() {
@@ -51,7 +58,7 @@ void GossipProtocolSpread::declare_main_controls() {
   controls_.slider("fanout", texts::fanout, outcome_.settings.fanout, {1, highest_fanout, 1})
       .shown(Shown::main)
       .effect(Effect::applies_from_now_on)
-      .on_change([this] { apply_settings(); });
+      .on_change([this] { change_fanout(); });
   controls_.button("start", texts::start, [this] { start_or_resume(); })
       .shown(Shown::main)
       .when(can_start, texts::goes_on);
@@ -65,18 +72,19 @@ void GossipProtocolSpread::declare_settings() {
   controls_.toggle("auto", texts::automatic, values.is_automatic)
       .effect(Effect::applies_from_now_on)
       .on_change([this] { outcome_.is_paused = false; });
-  controls_.choice("exchange", texts::exchange, values.exchange, exchanges)
+  unless_goal_sets(controls_.choice("exchange", texts::exchange, values.exchange, exchanges))
       .effect(Effect::resets_scene)
       .on_change([this] { keep_other_style(); });
-  controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1})
+  unless_goal_sets(controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1}))
       .effect(Effect::resets_scene)
       .on_change([&values] { values.down_number = std::min(values.down_number, values.nodes); });
-  controls_.slider("loss", texts::loss, values.loss_percent, {0, 80, 5})
+  unless_goal_sets(controls_.slider("loss", texts::loss, values.loss_percent, {0, 80, 5}))
       .effect(Effect::applies_from_now_on)
       .on_change([this] { change_loss(); });
   controls_.toggle("rumor", texts::rumor, values.is_flood)
       .effect(Effect::resets_scene)
-      .when([this] { return settings().fits_links(); }, texts::rumor_needs);
+      .when([this] { return settings().fits_links() && !outcome_.has_goal_settings(); },
+            [this] { return outcome_.has_goal_settings() ? texts::set_by_goal : texts::rumor_needs; });
 }
 
 void GossipProtocolSpread::declare_experiments() {
@@ -94,7 +102,7 @@ void GossipProtocolSpread::declare_scene_controls() {
   Control& crashed =
       controls_.slider("down-node", texts::down_node, outcome_.settings.down_number, {});
   crashed.range = [this] { return Range{1, static_cast<double>(settings().nodes), 1}; };
-  crashed.shown(Shown::in_scene).on_change([this] { reset_scene(); });
+  unless_goal_sets(crashed).shown(Shown::in_scene).on_change([this] { reset_scene(); });
   controls_.button("broadcast", texts::broadcast, [this] { send_broadcast(); }).shown(Shown::never);
 
   // Reset presses this, so the curves stay and the next run picks new peers.
@@ -120,7 +128,6 @@ void GossipProtocolSpread::reset_scene() {
   if (!settings().fits_links()) outcome_.settings.is_flood = false;
   outcome_.cuts = 0;
   outcome_.results.by_fanout = {};
-  outcome_.dare.won_in.reset();
   clear_run();
   outcome_.results.earlier.reset();
   outcome_.results.other_style = std::exchange(style_to_keep_, std::nullopt);
@@ -128,10 +135,31 @@ void GossipProtocolSpread::reset_scene() {
   update_theory();
 }
 
+// Trying a goal again keeps its earlier runs for comparison.
+void GossipProtocolSpread::enter_goal() {
+  const Goal previous = outcome_.goal;
+  const bool had_goal_settings = outcome_.has_goal_settings();
+  outcome_.goal = static_cast<Goal>(goal_number());
+  if (outcome_.goal == previous || !(had_goal_settings || outcome_.has_goal_settings())) {
+    if (outcome_.goal != Goal::none) clear_run();
+    return;
+  }
+  if (!had_goal_settings) readers_settings_ = settings();
+  Settings next = outcome_.has_goal_settings() ? Settings{} : readers_settings_;
+  next.fanout = settings().fanout;
+  next.is_automatic = settings().is_automatic;
+  next.threshold = settings().threshold;
+  if (outcome_.goal == Goal::scale) {
+    next.nodes = many_nodes;
+    next.stops_at_convergence = true;
+  }
+  outcome_.settings = next;
+  reset_scene();
+}
+
 // The last run's curve outlasts a change of style, so that the two styles can be compared.
 void GossipProtocolSpread::keep_other_style() {
   Results& results = outcome_.results;
-  results.by_size = {};
   style_to_keep_ = results.other_style;
   if (outcome_.run_fanout != settings().fanout) return;
   if (outcome_.has_started) {
@@ -152,8 +180,6 @@ void GossipProtocolSpread::clear_run() {
   outcome_.spread = GossipRun{settings().options()};
   outcome_.picks.clear();
   outcome_.crashes.clear();
-  outcome_.too_late.reset();
-  outcome_.dare.head_start.reset();
   outcome_.drops_used = 0;
   outcome_.arrivals.clear();
   outcome_.most_sent = 0;
@@ -166,11 +192,11 @@ void GossipProtocolSpread::clear_run() {
 void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   end_messages();
   if (outcome_.has_started) clear_run();
-  outcome_.run_fanout = settings().fanout;
+  // An attempt to stop the news isn't a run to compare fanouts by.
+  outcome_.run_fanout = outcome_.goal == Goal::stop ? 0 : settings().fanout;
   run_exchange_ = settings().exchange;
   outcome_.tried_fanout = settings().fanout;
   outcome_.tried_loss_percent = settings().loss_percent;
-  if (settings().nodes == specified_nodes) outcome_.has_run_specified = true;
   outcome_.spread = GossipRun{settings().options()};
   if (source) outcome_.spread.inform(*source);
   outcome_.source = source ? *source : outcome_.spread.inform_random(rng_);
@@ -247,7 +273,8 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
     outcome_.spread.run_round(rng_, outcome_.source, outcome_.picks);
   }
   outcome_.picks.clear();
-  if (outcome_.dare.head_start == outcome_.spread.round()) outcome_.is_paused = true;
+  const bool ends_head_start = outcome_.goal == Goal::stop && outcome_.spread.round() == head_start;
+  if (ends_head_start && !outcome_.spread.complete()) outcome_.is_paused = true;
   const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
                        settings().exchange};
   if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
@@ -291,6 +318,12 @@ void GossipProtocolSpread::list_arrivals() {
   distributed::stable_sort(outcome_.arrivals);
 }
 
+// A head start is only fair under one fanout, so a change begins another attempt.
+void GossipProtocolSpread::change_fanout() {
+  if (outcome_.goal == Goal::stop) clear_run();
+  apply_settings();
+}
+
 // Results from another loss rate can't be compared.
 void GossipProtocolSpread::change_loss() {
   Results& results = outcome_.results;
@@ -298,7 +331,6 @@ void GossipProtocolSpread::change_loss() {
   outcome_.broadcast.reset();
   if (results.earlier) results.earlier->fanout = 0;
   results.by_fanout = {};
-  results.by_size = {};
   apply_settings();
 }
 
@@ -308,7 +340,6 @@ void GossipProtocolSpread::apply_settings() {
   if (settings().is_flood && !settings().fits_links()) return reset_scene();
   outcome_.picks.clear();
   outcome_.results.other_style.reset();
-  outcome_.dare.won_in.reset();
   measurements_.forget_trials();
   update_theory();
   if (outcome_.is_running()) {
@@ -362,7 +393,7 @@ double GossipProtocolSpread::time_scale() const {
                           (1 + settings().loss() / 2);
     return std::max(2.5, 0.7 * rounds);
   }
-  return settings().is_small() && outcome_.crashes_left() > 0 ? 1 : 2;
+  return settings().is_small() && outcome_.goal != Goal::stop ? 1 : 2;
 }
 
 void GossipProtocolSpread::simulate(Milliseconds time) {
@@ -395,12 +426,7 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
       record_.mark(at, MarkKind::write, "heard", heard_in_words(outcome_, i), lane);
     }
   }
-  const std::uint32_t round = outcome_.spread.round();
-  const bool was_in_reach = !outcome_.too_late || outcome_.too_late->round == round;
-  if (known > most_crashes && was_in_reach && outcome_.crashes.empty())
-    outcome_.too_late = TooLate{round, known};
   if (known == live) {
-    if (outcome_.dare.head_start && outcome_.too_late) outcome_.dare.is_settled = true;
     record_.mark(at, MarkKind::settled, "all", texts::all_heard);
     keep_result();
   } else if (2 * recorded_ < live && 2 * known >= live) {
@@ -412,17 +438,9 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
 
 // A run whose settings changed along the way can't be compared with others.
 void GossipProtocolSpread::keep_result() {
-  outcome_.results.largest_converged =
-      std::max(outcome_.results.largest_converged, settings().nodes);
   if (!outcome_.run_fanout) return;
   outcome_.results.by_fanout[outcome_.run_fanout - 1] = outcome_.spread.history();
-  outcome_.results.messages_by_fanout[outcome_.run_fanout - 1] = outcome_.messages_to_converge();
-  if (settings().is_flood) return;
-  // A run is compared only with smaller clusters: the smallest and the nearest.
-  auto& runs = outcome_.results.by_size[outcome_.run_fanout - 1];
-  while (!runs.empty() && runs.back().back() >= outcome_.spread.live()) runs.pop_back();
-  runs.push_back(outcome_.spread.history());
-  if (runs.size() > 3) runs.erase(runs.begin() + 1);
+  outcome_.results.peak_by_fanout[outcome_.run_fanout - 1] = outcome_.peak();
 }
 
 std::vector<Lane> GossipProtocolSpread::lanes() const {

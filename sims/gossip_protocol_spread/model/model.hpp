@@ -50,6 +50,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare() override;
   void simulate(Milliseconds time) override;
   void reset_scene() override;
+  void enter_goal() override;
 
  private:
   void declare_main_controls();
@@ -57,7 +58,8 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare_experiments();
   void declare_scene_controls();
 
-  void select(std::uint32_t number);
+  Control& unless_goal_sets(Control& setting);
+  void change_fanout();
   void keep_other_style();
   void clear_run();
   /// A random node notices the crash. A chosen one also waits for its peers to be picked.
@@ -107,6 +109,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::size_t index_of(const Message& message) const;  // in Outcome::in_flight
 
   Outcome outcome_;
+  Settings readers_settings_;  // set aside while a goal has its own
   distributed::Generator rng_;
   Measurements measurements_;
   std::uint32_t recorded_ = 0;  // the number of informed nodes according to the history

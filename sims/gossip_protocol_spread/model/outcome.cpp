@@ -69,8 +69,13 @@ bool Outcome::converged_despite_loss() const {
   return run_fanout != 0 && settings.loss_percent > 0 && losses > 0;
 }
 
-std::uint64_t Outcome::messages_to_converge() const {
-  return spread.exchanges() - (is_past_convergence() ? spread.contacts().size() : 0);
+std::size_t Outcome::peak() const {
+  // One more round follows convergence, in which every node sends. It counts even if it is skipped.
+  const bool ends_with_all_sending =
+      settings.exchange != Exchange::pull && !settings.stops_at_convergence && !settings.is_flood;
+  if (run_fanout != 0 && converged_in() && ends_with_all_sending)
+    return std::size_t{run_fanout} * spread.live();
+  return costliest.messages;
 }
 
 // --- The latest round
@@ -258,15 +263,22 @@ std::uint32_t Outcome::crashed_with_news() const {
 }
 
 bool Outcome::is_in_head_start() const {
-  if (!dare.head_start || spread.round() > *dare.head_start) return false;
-  return spread.round() < *dare.head_start || !is_between_rounds();
+  if (goal != Goal::stop || converged_in()) return false;
+  return spread.round() < head_start || (spread.round() == head_start && !is_between_rounds());
+}
+
+std::uint32_t Outcome::informed_in_head_start() const {
+  std::uint32_t count = spread.history()[head_start];
+  for (const Crash& crash : crashes) count += crash.round == head_start && crash.had_news;
+  return count;
 }
 
 Verdict Outcome::verdict() const {
-  if (!is_over() || (crashes.empty() && !dare.head_start)) return Verdict::none;
+  if (crashes.empty()) return Verdict::none;
+  if (converged_in()) return Verdict::survived;
   // A delayed message can still bring the news back.
-  if (spread.informed() == 0) return in_flight.empty() ? Verdict::stopped : Verdict::none;
-  return too_late ? Verdict::too_late : Verdict::survivor;
+  const bool is_gone = is_over() && spread.informed() == 0 && in_flight.empty();
+  return is_gone ? Verdict::stopped : Verdict::none;
 }
 
 std::uint32_t Outcome::first_survivor() const {
@@ -276,11 +288,6 @@ std::uint32_t Outcome::first_survivor() const {
       first = node;
   }
   return first;
-}
-
-bool Outcome::offers_dare() const {
-  return is_over() && in_flight.empty() && !dare.is_settled && settings.is_playable() &&
-         settings.exchange == Exchange::push && !has_untried_settings() && !traced();
 }
 
 // --- Comparisons
@@ -300,11 +307,6 @@ std::optional<std::uint32_t> Outcome::fanout_to_compare_with(std::uint32_t fanou
     if (qualifies(other)) return other;
   }
   return std::nullopt;
-}
-
-std::uint32_t Outcome::peak_messages(std::uint32_t live, std::uint32_t fanout) const {
-  // The source never has to ask.
-  return fanout * (settings.exchange == Exchange::pull ? live - 1 : live);
 }
 
 }  // namespace microsims::gossip_sim

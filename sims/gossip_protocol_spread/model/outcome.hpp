@@ -25,7 +25,16 @@ using History = std::vector<std::uint32_t>;
 constexpr std::uint32_t specified_nodes = 12;
 constexpr std::uint32_t largest_drawn = 24;  // larger clusters record no messages
 constexpr std::uint32_t highest_fanout = 4;
-constexpr std::uint32_t most_crashes = 3;  // by the reader, in one run
+constexpr std::uint32_t most_crashes = 4;  // by the reader, in one run
+
+enum class Goal { none, spread, scale, stop };
+
+// The terms of Goal::scale. Fanout 2 nearly always misses the deadline, and fanout 4 breaks the limit.
+constexpr std::uint32_t many_nodes = 1000;
+constexpr std::uint32_t deadline = 9;          // in rounds
+constexpr std::uint32_t traffic_limit = 3000;  // messages per round
+// Goal::stop waits for the reader after this many rounds. With fanout 1, at most four nodes know by then.
+constexpr std::uint32_t head_start = 2;
 
 constexpr Milliseconds round_time = 1500ms;    // between automatic rounds
 constexpr Milliseconds messages_end = 1100ms;  // into a round
@@ -153,15 +162,13 @@ struct Results {
   std::optional<OtherStyle> other_style;
   /// For each fanout, the latest run that converged.
   std::array<History, highest_fanout> by_fanout;
-  std::array<std::uint64_t, highest_fanout> messages_by_fanout{};  // what those runs took
-  /// For each fanout, the latest run of up to three cluster sizes, smallest first.
-  std::array<std::vector<History>, highest_fanout> by_size;
-  std::uint32_t largest_converged = 0;  // in nodes
+  std::array<std::size_t, highest_fanout> peak_by_fanout{};  // their Outcome::peak()
 
   /// Empty if there is none.
   const History& with_fanout(std::uint32_t fanout) const { return by_fanout[fanout - 1]; }
   /// How many rounds that run took, or 0.
   std::uint32_t rounds_with(std::uint32_t fanout) const;
+  std::size_t peak_with(std::uint32_t fanout) const { return peak_by_fanout[fanout - 1]; }
 };
 
 /// A node that the reader crashed.
@@ -171,22 +178,8 @@ struct Crash {
   bool had_news;
 };
 
-/// The round in which more nodes knew than the reader can crash.
-struct TooLate {
-  std::uint32_t round;
-  std::uint32_t informed;
-};
-
-/// The figure dares the reader to stop the news, and gives it a longer head start after each success.
-struct Dare {
-  /// The round after which this run waits for the reader, if it is an attempt at the dare.
-  std::optional<std::uint32_t> head_start;
-  std::optional<std::uint32_t> won_in;  // the round of the last success with these settings
-  bool is_settled = false;              // an attempt has come too late
-};
-
-/// What came of the reader's crashes, or of the dare.
-enum class Verdict { none, stopped, too_late, survivor };
+/// What came of the reader's crashes.
+enum class Verdict { none, stopped, survived };
 
 /// How a run ended.
 enum class Ending {
@@ -198,8 +191,10 @@ enum class Ending {
 struct Outcome {
   Settings settings;
   Results results;
-  Dare dare;
-  bool has_run_specified = false;  // with 12 nodes
+  Goal goal = Goal::none;
+
+  /// Whether the goal decides every setting but the fanout, in place of the reader.
+  bool has_goal_settings() const { return goal == Goal::scale || goal == Goal::stop; }
 
   // --- The run
 
@@ -234,8 +229,9 @@ struct Outcome {
   }
   /// Whether it converged under one loss rate, which cost it some messages.
   bool converged_despite_loss() const;
-  /// As in the experiments, that extra round's messages don't count.
-  std::uint64_t messages_to_converge() const;
+  /// The messages in the busiest round. This is what a higher fanout costs, since the total until
+  /// convergence depends more on luck.
+  std::size_t peak() const;
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }
   Calls calls() const { return {spread.exchanges(), spread.informed() + crashed_with_news()}; }
@@ -320,7 +316,6 @@ struct Outcome {
   // --- Crashing nodes
 
   std::vector<Crash> crashes;
-  std::optional<TooLate> too_late;  // only if that came before the first crash
 
   std::uint32_t crashes_left() const {
     return most_crashes - static_cast<std::uint32_t>(crashes.size());
@@ -328,14 +323,15 @@ struct Outcome {
   /// Null unless the reader crashed this node.
   const Crash* crash_of(std::uint32_t node) const;
   std::uint32_t crashed_with_news() const;
+  /// Whether Goal::stop has yet to let the reader crash nodes.
   bool is_in_head_start() const;
+  /// How many nodes knew when the head start ended, which it must have.
+  std::uint32_t informed_in_head_start() const;
   /// Whether the news is out, but hasn't reached every live node.
   bool is_spreading() const { return is_running() && has_noticed() && !converged_in(); }
   Verdict verdict() const;
   /// The live node that has known the longest. Some live node must know.
   std::uint32_t first_survivor() const;
-  /// Whether choosing a source now begins an attempt at the dare.
-  bool offers_dare() const;
 
   // --- Comparisons
 
@@ -348,9 +344,6 @@ struct Outcome {
   bool has_untried_settings() const;
   /// A fanout other than this one that has a finished run, preferably the latest.
   std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;
-  /// The messages in a round in which every node that can make contact does. This is what a higher
-  /// fanout costs, since the total until convergence depends more on luck.
-  std::uint32_t peak_messages(std::uint32_t live, std::uint32_t fanout) const;
 };
 
 /// When one of a round's contacts starts, on that round's clock.

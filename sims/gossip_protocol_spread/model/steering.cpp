@@ -30,16 +30,17 @@ std::uint32_t last_uninformed(const Outcome& outcome) {
 
 void GossipProtocolSpread::declare_steering() {
   Settings& values = outcome_.settings;
-  controls_.toggle("stop-at-convergence", texts::stop_at_convergence, values.stops_at_convergence)
+  unless_goal_sets(controls_.toggle("stop-at-convergence", texts::stop_at_convergence, values.stops_at_convergence))
       .shown(Shown::never);
-  controls_.slider("drop-budget", texts::drop_budget, values.drop_budget, {0, 8, 1})
+  unless_goal_sets(controls_.slider("drop-budget", texts::drop_budget, values.drop_budget, {0, 8, 1}))
       .shown(Shown::never)
       .on_change([this] {
         outcome_.drops_used = 0;
         release_messages();
       });
   const auto can_switch = [this] {
-    return outcome_.is_running() && !outcome_.is_ticking() && !settings().is_small();
+    return outcome_.is_running() && !outcome_.is_ticking() && !settings().is_small() &&
+ !outcome_.has_goal_settings();
   };
   const auto why_not = [this] {
     return outcome_.spread.complete() ? texts::all_informed : texts::cannot_switch;
@@ -127,7 +128,6 @@ void GossipProtocolSpread::run_round_of(Exchange exchange) {
   outcome_.settings.exchange = exchange;
   apply_settings();
   outcome_.run_fanout = 0;
-  outcome_.results.by_size = {};
   outcome_.spread.switch_to(settings().options());
   run_round(now());
 }

@@ -8,7 +8,6 @@
 #include "gossip_protocol_spread/narrator/summary.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
-#include "stage/texts.hpp"
 
 namespace microsims::gossip_sim {
 namespace {
@@ -16,6 +15,9 @@ namespace {
 enum class Situation {
   // Between runs.
   opening,
+  started_over,
+  goal_begun,
+  attempt_ready,
   broadcast_sent,
   fanout_to_try,
   settings_to_try,
@@ -41,24 +43,36 @@ enum class Situation {
   readers_turn,
   crashed_informed_node,
   crashed_uninformed_node,
-  out_of_crashes,
+  gossip_goes_on,
   stopped,
-  too_late,
-  survivor,
+  survived,
 
   // Its result.
   flood_missed_nodes,
   higher_fanout_faster,
   fanouts_compared,
-  sizes_show_logarithm,
-  sizes_compared,
   converged_with_loss,
   converged,
 };
 
+// What the reader's last command did.
+enum class LastMove { cleared_run, changed_cluster, chose_goal, changed_rule, chose_source, played, other };
+
+LastMove last_move_in(const Model& model) {
+  const Mark* last = model.record().last_command();
+  const Control* control = last ? model.controls().find(last->id) : nullptr;
+  if (!control) return LastMove::other;
+  if (control->id.starts_with("start-at-")) return LastMove::chose_source;
+  if (matches_any(control->id, "start,next-round,auto,trace,crash-*")) return LastMove::played;
+  if (matches_any(control->id, "goal-*,leave-goal")) return LastMove::chose_goal;
+  if (control->id == "clear-run") return LastMove::cleared_run;
+  if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
+    return LastMove::changed_cluster;
+  return control->declared_effect ? LastMove::changed_rule : LastMove::other;
+}
+
 // The fanouts of this run and of the one that it is compared with.
 struct FanoutPair {
-  std::uint32_t other;
   std::uint32_t lower;
   std::uint32_t higher;
 };
@@ -67,54 +81,34 @@ std::optional<FanoutPair> compared_fanouts(const Outcome& outcome) {
   const std::uint32_t own = outcome.run_fanout;
   const auto other = outcome.fanout_to_compare_with(own);
   if (own == 0 || !other) return std::nullopt;
-  return FanoutPair{*other, std::min(own, *other), std::max(own, *other)};
-}
-
-Situation situation_after_sizes(const Outcome& outcome) {
-  const Curve smallest = curves_of_smaller_clusters(outcome).front();
-  // Between similar sizes, luck matters more than the logarithm.
-  const bool shows_log = outcome.spread.live() > 10 * smallest.live &&
-                         outcome.results.rounds_with(outcome.run_fanout) > *smallest.converged_in;
-  return shows_log ? Situation::sizes_show_logarithm : Situation::sizes_compared;
+  return FanoutPair{std::min(own, *other), std::max(own, *other)};
 }
 
 Situation situation_after_run(const Outcome& outcome) {
-  const Settings& settings = outcome.settings;
-  switch (outcome.verdict()) {
-    case Verdict::stopped:
-      return Situation::stopped;
-    case Verdict::too_late:
-      return Situation::too_late;
-    case Verdict::survivor:
-      return Situation::survivor;
-    case Verdict::none:
-      break;
-  }
+  if (outcome.verdict() == Verdict::stopped) return Situation::stopped;
+  if (outcome.verdict() == Verdict::survived) return Situation::survived;
   if (!outcome.crashes.empty()) return Situation::round_in_flight;
   if (outcome.ending() == Ending::died_out) return Situation::flood_missed_nodes;
   if (const auto pair = compared_fanouts(outcome)) {
-    const bool is_faster =
-        outcome.results.rounds_with(pair->higher) < outcome.results.rounds_with(pair->lower);
-    // Pull stops once all know, so it has no steady rate to weigh.
-    return is_faster && settings.exchange != Exchange::pull ? Situation::higher_fanout_faster
-                                                            : Situation::fanouts_compared;
+    const Results& results = outcome.results;
+    const bool is_faster = results.rounds_with(pair->higher) < results.rounds_with(pair->lower);
+    const bool is_busier = results.peak_with(pair->higher) > results.peak_with(pair->lower);
+    return is_faster && is_busier ? Situation::higher_fanout_faster : Situation::fanouts_compared;
   }
-  if (comparison_in(outcome) == Comparison::sizes) return situation_after_sizes(outcome);
   return outcome.converged_despite_loss() ? Situation::converged_with_loss : Situation::converged;
 }
 
 std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
-  if (outcome.is_ticking() && outcome.crashes_left() == 0) return Situation::out_of_crashes;
+  if (outcome.is_ticking() && !outcome.crashes.empty()) return Situation::gossip_goes_on;
   if (outcome.converged_in()) return std::nullopt;
-  if (outcome.is_in_head_start()) return Situation::head_start;
+  if (outcome.is_ticking() && outcome.is_in_head_start()) return Situation::head_start;
   if (outcome.is_ticking()) return std::nullopt;
   if (!outcome.crashes.empty() && outcome.crashes.back().round == outcome.spread.round()) {
     return outcome.crashes.back().had_news ? Situation::crashed_informed_node
                                            : Situation::crashed_uninformed_node;
   }
-  if (outcome.dare.head_start && outcome.crashes_left() > 0 && outcome.is_between_rounds())
-    return Situation::readers_turn;
-  return std::nullopt;
+  if (outcome.goal != Goal::stop || outcome.spread.round() != head_start) return std::nullopt;
+  return outcome.is_in_head_start() ? Situation::head_start : Situation::readers_turn;
 }
 
 Situation situation_in_run(const Outcome& outcome) {
@@ -134,11 +128,20 @@ Situation situation_in_run(const Outcome& outcome) {
   return is_crowded ? Situation::crowded_round_ended : Situation::round_ended;
 }
 
-Situation situation_in(const Outcome& outcome) {
+Situation situation_before_run(const Outcome& outcome, LastMove move) {
+  if (outcome.active_broadcast()) return Situation::broadcast_sent;
+  if (outcome.fanout_to_compare_with(outcome.settings.fanout)) return Situation::fanout_to_try;
+  if (outcome.has_goal_settings()) {
+    const bool is_new = move == LastMove::chose_goal && !outcome.results.earlier;
+    return is_new ? Situation::goal_begun : Situation::attempt_ready;
+  }
+  return move == LastMove::changed_cluster ? Situation::started_over : Situation::opening;
+}
+
+Situation situation_in(const Outcome& outcome, LastMove move) {
+  if (!outcome.has_started) return situation_before_run(outcome, move);
   const Settings& settings = outcome.settings;
   const bool has_other_fanout = outcome.fanout_to_compare_with(settings.fanout).has_value();
-  if (outcome.active_broadcast()) return Situation::broadcast_sent;
-  if (!outcome.has_started) return has_other_fanout ? Situation::fanout_to_try : Situation::opening;
   if (outcome.traced()) return Situation::tracing;
   const bool can_start_anew = !outcome.is_running() || (outcome.is_paused && settings.is_automatic);
   if (outcome.has_untried_settings() && can_start_anew)
@@ -232,25 +235,14 @@ Narration readers_move(Text sentence, const Outcome& outcome) {
 }
 
 Narration fanouts_result(Text sentence, const Outcome& outcome) {
-  const auto [other, lower, higher] = *compared_fanouts(outcome);
+  const auto [lower, higher] = *compared_fanouts(outcome);
   const Results& results = outcome.results;
-  const std::uint32_t live = outcome.spread.live();
   return run_result(fill(sentence, {{"higher", higher},
-                                    {"more", outcome.peak_messages(live, higher)},
-                                    {"fewer", outcome.peak_messages(live, lower)},
-                                    {"now", outcome.run_fanout},
-                                    {"rounds", results.rounds_with(outcome.run_fanout)},
-                                    {"before", other},
-                                    {"earlier", results.rounds_with(other)}}),
-                    outcome);
-}
-
-Narration sizes_result(Text sentence, const Outcome& outcome) {
-  const Curve smallest = curves_of_smaller_clusters(outcome).front();
-  return run_result(fill(sentence, {{"few", smallest.live + 1},
-                                    {"earlier", *smallest.converged_in},
-                                    {"many", outcome.settings.nodes},
-                                    {"rounds", outcome.results.rounds_with(outcome.run_fanout)}}),
+                                    {"lower", lower},
+                                    {"more", results.peak_with(higher)},
+                                    {"fewer", results.peak_with(lower)},
+                                    {"fast", results.rounds_with(higher)},
+                                    {"slow", results.rounds_with(lower)}}),
                     outcome);
 }
 
@@ -258,10 +250,14 @@ Narration words_for(Situation situation, const Outcome& outcome) {
   const Settings& settings = outcome.settings;
   switch (situation) {
     case Situation::opening:
-      // A long number leaves no room for the link on a phone.
-      return plain(
-          fill(settings.down_number < 100 ? texts::nobody_knows : texts::nobody_knows_brief,
-               {{"down", settings.down_number}}));
+      return plain(fill(settings.is_playable() ? texts::nobody_knows : texts::nobody_knows_brief,
+                        {{"down", settings.down_number}}));
+    case Situation::started_over:
+      return plain(fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
+    case Situation::goal_begun:
+      return plain(fill(texts::goal_begun, {{"nodes", settings.nodes}}));
+    case Situation::attempt_ready:
+      return plain(fill(texts::attempt_ready, {{"fanout", settings.fanout}}));
     case Situation::broadcast_sent:
       return plain(about_broadcast(outcome));
     case Situation::fanout_to_try:
@@ -295,24 +291,21 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return round_news(texts::crowded_last_round, outcome);
 
     case Situation::head_start:
-      if (outcome.dare.head_start == 0U) return plain(source_status(texts::no_answer, outcome));
-      return plain(fill(texts::head_start,
-                        {{"node", name_of(outcome.source)}, {"rounds", *outcome.dare.head_start}}));
+      return plain(fill(texts::head_start, {{"node", name_of(outcome.source)}, {"rounds", head_start}}));
     case Situation::readers_turn:
       return readers_move(texts::your_turn, outcome);
     case Situation::crashed_informed_node:
       return readers_move(texts::crashed_informed, outcome);
     case Situation::crashed_uninformed_node:
       return readers_move(texts::crashed_uninformed, outcome);
-    case Situation::out_of_crashes:
-      return plain(texts::out_of_crashes);
+    case Situation::gossip_goes_on:
+      return plain(joined(about_crashes(outcome), texts::survivors_gossip));
     case Situation::stopped:
       return plain(fill(texts::stopped, {{"round", outcome.spread.round()}}));
-    case Situation::too_late:
-      return plain(fill(texts::too_late, {{"round", outcome.too_late->round},
-                                          {"count", outcome.too_late->informed}}));
-    case Situation::survivor:
-      return plain(about_node(texts::survivor, outcome.first_survivor()));
+    case Situation::survived:
+      return plain(fill(texts::survived, {{"count", outcome.crashes.size()},
+                                          {"live", outcome.spread.live()},
+                                          {"round", *outcome.converged_in()}}));
 
     case Situation::flood_missed_nodes:
       return plain(with_count(texts::rumor_died, outcome.uninformed()));
@@ -320,10 +313,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return fanouts_result(texts::faster_but_busier, outcome);
     case Situation::fanouts_compared:
       return fanouts_result(texts::compared_by_chance, outcome);
-    case Situation::sizes_show_logarithm:
-      return sizes_result(texts::sizes_show_log, outcome);
-    case Situation::sizes_compared:
-      return sizes_result(texts::sizes_compared, outcome);
     case Situation::converged_with_loss:
       // The line has no room for the note on replies, but the summary has it.
       return run_result(about_cost(outcome), outcome);
@@ -333,81 +322,15 @@ Narration words_for(Situation situation, const Outcome& outcome) {
   return {};
 }
 
-// Scale is why gossip matters.
-Idea next_idea(const Outcome& outcome) {
-  constexpr std::uint32_t many_nodes = 1000;
-  const Settings& settings = outcome.settings;
-  // Reset keeps the cluster's size, whose slider is out of sight.
-  if (!outcome.has_started && !settings.is_small() && outcome.has_run_specified)
-    return {texts::idea_back, "nodes=12"};
-  if (!outcome.is_over() || outcome.has_untried_settings()) return {};
-  if (outcome.results.largest_converged >= many_nodes || settings.is_flood)
-    return {stage_texts::story_start, "story"};
-  return {texts::idea_scale, phrase({"nodes=", many_nodes, ",start"})};
-}
-
-std::string dare_after(Situation situation) {
-  if (situation == Situation::stopped) return texts::dare_later;
-  if (situation == Situation::too_late || situation == Situation::survivor)
-    return texts::dare_again;
-  return with_count(texts::dare, most_crashes);
-}
-
-// Any source will do, so the hand points near the middle.
-std::uint32_t source_to_invite(const Outcome& outcome) {
-  std::uint32_t node = 5;
-  while (outcome.shown(node) == NodeStatus::down) ++node;
-  return node;
-}
-
-void invite_fanout(StatusLine& line, Text words, std::uint32_t fanout) {
-  line.words = words.view();
-  line.control = "fanout";
-  line.value = fanout > 2 ? 1. : 4.;
-  line.invitation = Command{line.control, line.value};
-}
-
-void add_next_step(StatusLine& line, Situation situation, const Outcome& outcome) {
-  const std::uint32_t fanout = outcome.settings.fanout;
-  if (!outcome.is_ticking()) line.control = outcome.is_running() ? "next-round" : "start";
-  // Comparing fanouts is the specified experiment, so it comes before the dare. A reader who has
-  // skipped it is asked again afterward.
-  if (outcome.offers_dare() && situation == Situation::converged) {
-    invite_fanout(line, texts::try_other_fanout, fanout);
-  } else if (outcome.offers_dare()) {
-    line.words = dare_after(situation);
-    line.invitation = Command{start_at_id(source_to_invite(outcome)), {}};
-  } else if (situation == Situation::too_late && !outcome.fanout_to_compare_with(fanout)) {
-    invite_fanout(line, texts::invite_fanout, fanout);
-  } else {
-    line.idea = next_idea(outcome);
-  }
-}
-
-// What the reader's last command did, which decides what a listener needs to hear.
-enum class LastMove { cleared_scene, changed_rule, chose_source, played, other };
-
-LastMove last_move_in(const Model& model) {
-  const Mark* last = model.record().last_command();
-  const Control* control = last ? model.controls().find(last->id) : nullptr;
-  if (!control) return LastMove::other;
-  if (control->id.starts_with("start-at-")) return LastMove::chose_source;
-  if (is_listed(control->id, "start,next-round,auto,trace") || control->id.starts_with("crash-"))
-    return LastMove::played;
-  if (control->declared_effect == Effect::resets_scene ||
-      is_listed(control->id, "down-node,clear-run"))
-    return LastMove::cleared_scene;
-  return control->declared_effect ? LastMove::changed_rule : LastMove::other;
-}
-
 std::optional<std::string> response_to(LastMove move, Situation situation,
                                        const Narration& narration, const Outcome& outcome) {
   // The Announcer has the words for experiments and for faults.
   if (move == LastMove::other) return std::nullopt;
-  if (move == LastMove::cleared_scene && !outcome.has_started) return cluster_and_rule(outcome);
+  const bool has_cleared = move == LastMove::cleared_run || move == LastMove::changed_cluster;
+  if (has_cleared && !outcome.has_started) return cluster_and_rule(outcome);
   if (move == LastMove::chose_source && situation == Situation::automatic_run)
     return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
-  if (situation == Situation::tracing || situation == Situation::messages_held)
+  if (situation == Situation::tracing || situation == Situation::messages_held || situation == Situation::attempt_ready)
     return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);
@@ -432,13 +355,13 @@ std::string trial_results(const GossipProtocolSpread& model) {
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> {
   Situation situation_of(const GossipProtocolSpread& model) const override {
-    return situation_in(model.outcome());
+    return situation_in(model.outcome(), last_move_in(model));
   }
 
   Narration narrate(Situation situation, const GossipProtocolSpread& model) const override {
     const Outcome& outcome = model.outcome();
     Narration narration = words_for(situation, outcome);
-    add_next_step(narration.status, situation, outcome);
+    if (!outcome.is_ticking()) narration.status.control = outcome.is_running() ? "next-round" : "start";
     narration.spoken = response_to(last_move_in(model), situation, narration, outcome);
     return narration;
   }

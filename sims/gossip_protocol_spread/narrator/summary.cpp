@@ -37,12 +37,6 @@ std::string counter_at(std::uint32_t informed, const GossipRun& spread) {
               {{"round", spread.round()}, {"informed", informed}, {"live", spread.live()}});
 }
 
-std::string about_crashes(const Outcome& outcome) {
-  std::vector<int> nodes;
-  for (const Crash& crash : outcome.crashes) nodes.push_back(static_cast<int>(crash.node));
-  return fill(texts::you_crashed, {{"nodes", node_names(nodes)}});
-}
-
 std::vector<std::string> about_run(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.traced()) items.push_back(about_trace(outcome, longest_spoken_list));
@@ -68,14 +62,11 @@ std::vector<std::string> about_run(const Outcome& outcome) {
 std::vector<std::string> summary_items(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.has_started) items = about_run(outcome);
-  if (comparison_in(outcome) != Comparison::none) {
-    for (const Curve& curve : curves_of(outcome)) {
-      if (!curve.converged_in || curve.fanout == 0) continue;
-      items.push_back(fill(outcome.settings.exchange == Exchange::pull ? texts::compared_run_pull
-                                                                       : texts::compared_run,
-                           {{"run", curve.name},
-                            {"rounds", *curve.converged_in},
-                            {"peak", outcome.peak_messages(curve.live, curve.fanout)}}));
+  if (compares_traffic(outcome)) {
+    for (const Curve& curve : curves_by_fanout(outcome)) {
+      if (!curve.converged_in) continue;
+      items.push_back(fill(texts::compared_run,
+                           {{"run", curve.name}, {"rounds", *curve.converged_in}, {"peak", curve.peak}}));
     }
   }
   items.push_back(about_cluster(outcome));
@@ -113,6 +104,12 @@ std::string about_broadcast(const Outcome& outcome) {
   return fill(
       texts::broadcast_result,
       {{"sent", reach.messages}, {"reached", reach.informed}, {"live", outcome.spread.live()}});
+}
+
+std::string about_crashes(const Outcome& outcome) {
+  std::vector<int> nodes;
+  for (const Crash& crash : outcome.crashes) nodes.push_back(static_cast<int>(crash.node));
+  return fill(texts::you_crashed, {{"nodes", node_names(nodes)}});
 }
 
 std::string about_informed(const Outcome& outcome) {
@@ -153,7 +150,7 @@ std::string about_cost(const Outcome& outcome) {
               {{"loss", outcome.settings.loss_percent},
                {"live", outcome.spread.live()},
                {"rounds", *outcome.converged_in()},
-               {"messages", outcome.messages_to_converge()}});
+               {"peak", outcome.peak()}});
 }
 
 // The summary's table has the values of a curve that is too long to read out.

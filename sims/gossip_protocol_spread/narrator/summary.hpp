@@ -17,11 +17,13 @@ std::string describe_scene(const Outcome& outcome);
 std::string about_cluster(const Outcome& outcome);
 /// Requires a broadcast.
 std::string about_broadcast(const Outcome& outcome);
+/// Requires a crash by the reader.
+std::string about_crashes(const Outcome& outcome);
 /// Names the live nodes that know, if any do.
 std::string about_informed(const Outcome& outcome);
 /// How the selected node heard. The relays of a path with more hops are counted instead of named.
 std::string about_trace(const Outcome& outcome, std::size_t most_hops_named);
-/// The rounds and messages of a run that has converged.
+/// The rounds and peak traffic of a run that has converged.
 std::string about_cost(const Outcome& outcome);
 /// The shape of the run's curve. Empty until it has converged, and if the reader crashed nodes.
 std::string about_curve(const Outcome& outcome);

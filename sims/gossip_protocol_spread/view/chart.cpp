@@ -26,10 +26,8 @@ struct Plot {
   /// Leaves out the last `unfinished` rounds.
   Route route(const Curve& curve, std::size_t unfinished = 0) const {
     Route route;
-    // A smaller cluster's curve is stretched to the same height.
-    const double stretch = static_cast<double>(live) / curve.live;
     for (std::size_t i = 0; i + unfinished < curve.informed.size(); ++i)
-      route.add(at(static_cast<double>(curve.from + i), stretch * curve.informed[i]));
+      route.add(at(static_cast<double>(curve.from + i), curve.informed[i]));
     if (curve.is_expected) route.add(at(last_round, curve.informed.back()));  // it has leveled out
     return route;
   }
@@ -55,26 +53,26 @@ Route current_route(const Board& board, const Plot& plot, const Curve& curve,
 
 // Each fanout keeps its color, whichever one ran last.
 Color curve_color(const Curve& curve) {
-  constexpr Color by_series[] = {Color::conflict, Color::good, Color::read, Color::write};
-  return curve.series > 0 ? by_series[curve.series - 1] : Color::idle;
+  constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
+  return curve.fanout > 0 ? by_fanout[curve.fanout - 1] : Color::idle;
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
-  if (curve.series > 0) return board.hue(curve_color(curve)).text;
+  if (curve.fanout > 0) return board.hue(curve_color(curve)).text;
   return curve.is_current ? board.theme().text : board.theme().text_soft;
 }
 
-// Each series has a shape too, so that color isn't the only cue.
+// Each fanout has a shape too, so that color isn't the only cue.
 void draw_point(Board& board, const Curve& curve, Point at, float radius) {
   const Paint paint{ink_of(board, curve)};
-  switch (curve.series) {
+  switch (curve.fanout) {
     case 1:
       board.box(box_around(at, 0.9f * radius), 1, paint);
       break;
     case 3:
     case 4: {
       Route outline;
-      for (const Point corner : ring(static_cast<int>(curve.series), at, 1.3f * radius))
+      for (const Point corner : ring(static_cast<int>(curve.fanout), at, 1.3f * radius))
         outline.add(corner);
       board.polygon(outline, paint);
       break;
@@ -97,8 +95,7 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
   }
   draw_point(board, curve, route.at(1), 0.34f * em);
-  // In the dare, an earlier run's mark would be taken for this one's result.
-  if (!curve.converged_in || (outcome.dare.head_start && !curve.is_current)) return;
+  if (!curve.converged_in) return;
   const Point foot = plot.at(*curve.converged_in, 0);
   board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }
@@ -148,7 +145,7 @@ void label_curves(Board& board, Room& room, const Plot& plot, const std::vector<
       room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
   }
   for (const Curve& curve : curves) {
-    if (has_legend && curve.series > 0) continue;
+    if (has_legend && curve.fanout > 0) continue;
     const Pen::Scope noun = board.as_noun(curve_color(curve));
     if (curve.is_current && curve.converged_in && !compares) {
       const Route drop{plot.at(*curve.converged_in, 0),
@@ -160,31 +157,48 @@ void label_curves(Board& board, Room& room, const Plot& plot, const std::vector<
   }
 }
 
+// The deadline to reach every node by, or the most informed nodes that the reader's crashes can stop.
+void draw_goal_line(Board& board, Room& room, const Plot& plot, Goal goal) {
+  if (goal != Goal::scale && goal != Goal::stop) return;
+  const Type type{.color = board.hue(Color::bad).text};
+  Route line{plot.at(deadline, 0), plot.at(deadline, plot.live)};
+  Text words = texts::deadline_mark;
+  Anchor at = left_of(Box::around(line.at(0), 0, 0), 0.3f) + Point{0, -0.8f * board.em()};
+  if (goal == Goal::stop) {
+    line = {plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)};
+    words = texts::crashes_mark;
+    at = below(Box::around(line.at(1), 0, 0), 0.1f, Flush::end);
+  }
+  board.dashes(line, type.color, 2, 8, 6);
+  room.trace(line);
+  room.take(board.text(at, with_count(words, most_crashes), type));
+}
+
 }  // namespace
 
 void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em();
-  const bool compares_sizes = comparison_in(outcome) == Comparison::sizes;
-  const std::vector<Curve> curves = compares_sizes ? curves_of(outcome) : curves_by_fanout(outcome);
-  const auto value_of = [&](const Curve& curve) {
-    if (compares_sizes) return static_cast<float>(curve.informed.size() - 1);
-    if (curve.is_current)
-      return static_cast<float>(
-          std::min(outcome.shown_calls().all, outcome.messages_to_converge()));
-    return static_cast<float>(outcome.results.messages_by_fanout[curve.fanout - 1]);
-  };
-  float most = 1;
+  std::vector<Curve> curves = curves_of(outcome);
+  std::erase_if(curves, [](const Curve& curve) { return curve.fanout == 0 && !curve.is_current; });
+  const bool has_limit = outcome.goal == Goal::scale;
+  std::size_t most = has_limit ? highest_fanout * many_nodes : 1;
   float name_width = 0;
   for (const Curve& curve : curves) {
-    most = std::max(most, value_of(curve));
+    most = std::max(most, curve.peak);
     name_width = std::max(name_width, board.measure(curve.name).x);
   }
-  const float value_width = board.measure(number_text(most)).x + 0.5f * em;
+  const float value_width = board.measure(phrase({most})).x + 0.5f * em;
 
   cut_left(box, 0.04f * box.width);
-  const Text title = compares_sizes ? texts::bars_rounds : texts::bars_messages;
+  const Text title = texts::bars_peak;
   const Anchor corner = inside(box, Side::above, 0, Flush::start);
   cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
+  if (has_limit) {
+    const Box limit = draw_text(board, inside(box, Side::above, 0, Flush::start),
+                                with_count(texts::limit_mark, traffic_limit), Color::bad);
+    cut_top(box, limit.height);
+  }
+  if (curves.empty()) return;
   // If there is room, a bar gets a line of its own and can be twice as long.
   const float pitch = std::min(3.1f * em, box.height / static_cast<float>(curves.size()));
   const bool is_stacked = pitch >= 2.3f * em;
@@ -195,10 +209,16 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
     const Type type{.color = ink_of(board, curve)};
     draw_point(board, curve, cut_left(name, 0.8f * em).center(), 0.32f * em);
     board.text(inside(name, Side::left, 0.25f), curve.name, type);
-    const float length = std::max(2.f, (line.width - value_width) * value_of(curve) / most);
-    const Box bar = Box::around(cut_left(line, length).center(), length, 0.85f * em);
+    const float per_message = (line.width - value_width) / static_cast<float>(most);
+    const float length = std::max(2.f, per_message * static_cast<float>(curve.peak));
+    Box bar{line.x, line.center().y - 0.425f * em, length, 0.85f * em};
     board.box(bar, 1, {type.color});
-    board.text(right_of(bar, 0.3f), number_text(value_of(curve)), type);
+    if (has_limit) {
+      const Box allowed{bar.x, bar.y - 2, per_message * traffic_limit, bar.height + 4};
+      board.box(allowed, 1, {0, board.hue(Color::bad).text, 1.5f});
+      bar.width = std::max(bar.width, allowed.width);
+    }
+    board.text(right_of(bar, 0.3f), phrase({curve.peak}), type);
   }
 }
 
@@ -206,24 +226,17 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em(), live = static_cast<float>(outcome.settings.live());
   const std::vector<Curve> curves =
       board.shows(Part::fanouts) ? curves_by_fanout(outcome) : curves_of(outcome);
-  const Comparison comparison = comparison_in(outcome);
-  const bool has_legend = board.has_layout(Layout::simulation) && comparison != Comparison::none;
-  std::size_t rounds = outcome.settings.is_small() || comparison == Comparison::sizes ? 6 : 12;
+  const bool has_legend = board.has_layout(Layout::simulation) && compares_traffic(outcome);
+  std::size_t rounds = outcome.settings.is_small() ? 6 : 12;
   if (!outcome.has_started && board.shows(Part::long_axis)) rounds = 300;
   for (const Curve& curve : curves)
     rounds = std::max(rounds, curve.from + curve.informed.size() - 1);
 
   const Box ticks = cut_bottom(box, 1.7f * em);
-  const bool is_relative = comparison == Comparison::sizes;
-  const float highest = is_relative ? 100 : live;
-  const auto tick_text = [&](float value) {
-    return is_relative ? fill(texts::axis_share, {{"share", number_text(value)}})
-                       : number_text(value);
-  };
   const Box unit = draw_note(board, inside(ticks, Side::left, 0.2f), texts::fact_round);
   const Box title = draw_note(board, inside(box, Side::left, 0.2f), texts::axis_informed_short);
   // Only the levels near the middle have to fit beside the title.
-  const float level_width = board.measure(tick_text(std::ceil(0.7f * highest))).x;
+  const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
   cut_left(box, std::max(unit.width, title.width + level_width) + 0.9f * em);
   Room room{box.inset_by(-1)};
   cut_top(box, unit.height / 2);
@@ -232,15 +245,15 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
                   .live = live};
   const auto draw_level = [&](float value) {
-    const Point start = plot.at(0, value * live / highest);
+    const Point start = plot.at(0, value);
     board.line({start, Point{box.right(), start.y}}, board.theme().board_edge, 1.5f);
-    draw_note(board, start - Point{0.4f * em, 0}, tick_text(value), Align::right);
+    draw_note(board, start - Point{0.4f * em, 0}, number_text(value), Align::right);
   };
   // A level that is too close to the top is left out.
-  const float level_step = tick_step(highest, 3);
-  for (int level = 0; static_cast<float>(level) * level_step <= 0.8f * highest; ++level)
+  const float level_step = tick_step(live, 3);
+  for (int level = 0; static_cast<float>(level) * level_step <= 0.8f * live; ++level)
     draw_level(static_cast<float>(level) * level_step);
-  draw_level(highest);
+  draw_level(live);
 
   // The rounds in which runs converged come first, and other numbers make way for them.
   const auto draw_tick = [&](std::uint32_t round, const Type& type) {
@@ -248,6 +261,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     if (board.canvas().is_free(board.to_canvas(Box::around(at, 2 * em, em / 2))))
       board.text(at, phrase({round}), type);
   };
+  if (outcome.goal == Goal::scale) draw_tick(deadline, {.color = board.hue(Color::bad).text});
   for (const Curve& curve : curves) {
     if (curve.converged_in) draw_tick(*curve.converged_in, {.color = ink_of(board, curve)});
   }
@@ -258,6 +272,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     draw_tick(round, {.color = board.theme().text_soft, .is_bold = false});
   board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
+  draw_goal_line(board, room, plot, outcome.goal);
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
   if (!curves.empty()) label_curves(board, room, plot, curves, has_legend);

@@ -6,6 +6,7 @@
 #include "gossip_protocol_spread/view/parts.hpp"
 #include "stage/cast/movable.hpp"
 #include "stage/model/words.hpp"
+#include "stage/texts.hpp"
 #include "stage/touch/outcome.hpp"
 
 namespace microsims::gossip_sim {
@@ -77,18 +78,32 @@ Chips pick_chips(const Drawing& drawing, Room& room, std::uint32_t node) {
   return {{chip}, side};
 }
 
-// In the figure, a node starts the news between runs, and can be crashed during one. A tap does that
-// at once, since a round is over before a chip could be found, and a phone has no room for one.
-void offer_move(const Drawing& drawing, std::uint32_t node) {
+// A listener can't see a node's color, so the name says whether it knows.
+touch::Action crash_action(const Outcome& outcome, std::uint32_t node) {
+  const Text name = outcome.knows(node) ? texts::touch_crash_informed : stage_texts::click_to_stop;
+  return {{crash_id(node), {}}, about_node(name, node)};
+}
+
+// In the figure, a live node's chip starts the news between runs, and crashes the node during one.
+// The rows are too close for it to hang between them, so it lies over the token's lower half.
+Chips move_chips(const Drawing& drawing, std::uint32_t node) {
+  const auto& [board, plan, grid, outcome] = drawing;
+  if (outcome.goal == Goal::stop || outcome.shown(node) == NodeStatus::down) return {};
+  Chip chip{texts::start_chip, board.action_for({start_at_id(node), {}}), Color::read};
+  if (outcome.is_running() && !outcome.converged_in())
+    chip = {stage_texts::crash_chip, crash_action(outcome, node), Color::bad};
+  return {{chip}, Side::below, -grid.radius() - 0.5f * board.em()};
+}
+
+// The goal of stopping the news says that a tap crashes a node. One that has crashed keeps its
+// element, and so the focus.
+void offer_crash(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   const Box token = grid.token(node);
   if (node == outcome.settings.down())
     return board.explain_inert(token, about_node(texts::pick_down, node));
-  // A node that has just crashed keeps its element, and a second tap on it doesn't begin a new run.
-  const bool starts = !outcome.is_running() && !outcome.crash_of(node);
-  const Command command{starts ? start_at_id(node) : crash_id(node), {}};
-  touch::tap(board.canvas(), board.model(), board.to_canvas(token), board.action_for(command));
-  board.invite(command, token);
+  if (outcome.goal == Goal::stop || outcome.crash_of(node))
+    touch::tap(board.canvas(), board.model(), board.to_canvas(token), crash_action(outcome, node));
 }
 
 void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
@@ -107,19 +122,27 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   if (is_marked_first(drawing, node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
                {0, board.hue(Color::read).fill, 0.14f * radius});
+  const bool has_moves = board.shows(Part::details) && offers_moves(drawing);
+  const Chips chips = has_moves ? move_chips(drawing, node) : pick_chips(drawing, room, node);
+  const bool is_sign_covered = has_moves && !chips.all.empty() && shows_chips(board, chips);
+  if (is_sign_covered) {
+    const Point size = chip_size(board, chips.all.front().text);
+    room.take(Box::around(at + Point{0, 0.24f * radius + size.y / 2}, size.x, size.y));
+  }
   draw_server(board, {.at = at,
                       .radius = radius,
                       .number = phrase({node + 1}),
-                      .value = signs[static_cast<std::size_t>(status)],
+                      .value = is_sign_covered ? " " : signs[static_cast<std::size_t>(status)],
                       .color = color,
                       .health = status == NodeStatus::down ? Health::down : Health::up,
-                      .chips = pick_chips(drawing, room, node)});
+                      .chips = chips});
+  if (has_moves) offer_crash(drawing, node);
   const Point corner = at + Point{0.8f, -0.8f} * radius;
   const Pen::Scope noun = board.as_noun(color);
   if (status == NodeStatus::down) {
     draw_badge(board, Icon::cross, corner, std::max(10.f, 0.44f * radius), Color::bad);
-  } else if (radius < 1.5f * board.em()) {
-    // A token this small has room only for its number.
+  } else if (radius < 1.5f * board.em() || is_sign_covered) {
+    // The token has room only for its number.
     if (status != NodeStatus::unknown)
       draw_badge(board, status == NodeStatus::fresh ? Icon::alert : Icon::check, corner,
                  0.5f * radius, color);
@@ -131,7 +154,8 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
   Canvas& canvas = board.canvas();
   // A tooltip would cover the selected node's path, or the nodes that the reader is about to tap.
-  if (board.shows(Part::details) && !is_traced && !offers_moves(drawing) &&
+  const bool is_busy = is_traced || (is_sign_covered && canvas.hides_chips) || drawing.outcome.goal == Goal::stop;
+  if (board.shows(Part::details) && !is_busy &&
       canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
     canvas.tooltip(tooltip_of(drawing.outcome, node));
 }
@@ -235,7 +259,7 @@ void draw_labels(const Drawing& drawing, Room& room) {
     pin(drawing, room, peer, texts::picked, Color::write);
   if (outcome.settings.is_flood || outcome.verdict() == Verdict::stopped) {
     if (outcome.is_over()) label_outcome(drawing, room);
-  } else if (outcome.verdict() == Verdict::survivor) {
+  } else if (outcome.verdict() == Verdict::survived) {
     pin(drawing, room, outcome.first_survivor(), texts::survivor_label, Color::bad);
   } else if (outcome.spread.round() == 0 || board.shows(Part::ping)) {
     if (outcome.knows(outcome.source))
@@ -288,10 +312,8 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
 
   draw_messages(drawing, room, [&] {
     for (std::uint32_t node = 0; node < grid.size(); ++node) draw_node(drawing, room, node);
-    if (board.shows(Part::details)) {
+    if (board.shows(Part::details) && !outcome.has_goal_settings()) {
       if (outcome.has_started) offer_traces(drawing, area);
-      for (std::uint32_t node = 0; node < grid.size() && offers_moves(drawing); ++node)
-        offer_move(drawing, node);
       draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad,
                   outcome.settings.down(), [](std::uint32_t node) {
                     return Command{"down-node", node + 1.};

@@ -21,7 +21,7 @@ cast::Color color_of(NodeStatus status);
 /// Whether the node is marked as the one that noticed the crash.
 bool is_marked_first(const Drawing& drawing, std::uint32_t node);
 
-/// Whether touching a node starts the news there or crashes it.
+/// Whether the reader can start the news at a node, or crash it.
 bool offers_moves(const Drawing& drawing);
 /// A small cluster's nodes and messages, and labels that say why, which stay within `area`.
 void draw_cluster(const Drawing& drawing, const Box& area);
@@ -48,7 +48,7 @@ void offer_traces(const Drawing& drawing, const Box& ground);
 /// The path to the selected dot of the crowd in `box`, or else to the last one that heard.
 void draw_crowd_trace(const Drawing& drawing, const Box& box);
 
-/// A bar for each run that is compared. The bars are also the chart's legend.
+/// A bar for the peak traffic of each run that is compared. The bars are also the chart's legend.
 void draw_comparison(cast::Board& board, Box box, const Outcome& outcome);
 /// The line chart of informed nodes by round.
 void draw_growth_chart(cast::Board& board, Box box, const Outcome& outcome);

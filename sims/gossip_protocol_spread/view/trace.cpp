@@ -180,7 +180,7 @@ void draw_tree(const Drawing& drawing) {
       if (is_traced) {
         draw_message_arrow(board, route, true);
       } else {
-        const Pen::Scope faint = board.fade(recedes ? 0.3f : 0);
+        const Pen::Scope faint = board.fade(recedes ? 0.6f : 0);
         draw_branch(board, route);
       }
     }

@@ -55,17 +55,14 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
 
 std::string counter_text(const Outcome& outcome) {
   // The question was how many rounds the news takes, so the counter ends on the answer.
-  if (outcome.is_past_convergence()) {
-    return fill(texts::final_counter,
-                {{"live", outcome.spread.live()}, {"rounds", *outcome.converged_in()}});
-  }
+  const std::uint32_t round = outcome.converged_in().value_or(outcome.spread.round());
   const Broadcast* sent = outcome.active_broadcast();
   std::uint32_t informed = outcome.shown_informed();
   for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
     informed += outcome.knows(node);
   return fill(
       sent ? texts::broadcast_counter : texts::counter,
-      {{"round", outcome.spread.round()}, {"informed", informed}, {"live", outcome.spread.live()}});
+      {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
 }
 
 void draw_counter(const Drawing& drawing, const Box& line) {
@@ -94,16 +91,20 @@ void draw_drop_controls(const Drawing& drawing, const Box& line) {
 
 // --- The figure
 
-// Returns whether the run has a verdict.
-bool draw_verdict(const Drawing& drawing, const Box& line) {
-  constexpr Text stamps[] = {
-      {}, texts::stopped_stamp, texts::too_late_stamp, texts::survivor_stamp};
-  const Verdict verdict = drawing.outcome.verdict();
-  if (verdict == Verdict::none) return false;
+// What came of the reader's crashes, or how many are left. Returns whether there is either to show.
+bool draw_crash_result(const Drawing& drawing, const Box& line) {
+  const auto& [board, plan, grid, outcome] = drawing;
   // The stamp is taller than the line, and on a phone the counter is right below it.
-  const Point at = Point{line.center()} - Point{0, 0.25f * drawing.board.em()};
-  draw_stamp(drawing.board, at, stamps[static_cast<std::size_t>(verdict)],
-             verdict == Verdict::stopped ? Color::good : Color::bad);
+  const Point at = Point{line.center()} - Point{0, 0.25f * board.em()};
+  if (outcome.verdict() == Verdict::stopped) {
+    draw_stamp(board, at, texts::stopped_stamp, Color::good);
+  } else if (outcome.verdict() == Verdict::survived) {
+    draw_stamp(board, at, texts::survivor_stamp);
+  } else if (outcome.goal == Goal::stop && !outcome.is_in_head_start() && outcome.is_spreading()) {
+    draw_text(board, line.center(), with_count(texts::crashes_left, outcome.crashes_left()), Color::bad);
+  } else {
+    return false;
+  }
   return true;
 }
 
@@ -156,12 +157,12 @@ void draw_figure(const Drawing& drawing, Box area) {
   Box key = cut_top(area, has_own_line ? 1.5f * board.em() : 0);
   Box line = cut_top(area, 0.9f * plan.counter_height);
   if (!has_own_line) key = cut_right(line, plan.figure.key_width);
-  if (!draw_verdict(drawing, key)) draw_key(drawing, key);
+  if (!draw_crash_result(drawing, key)) draw_key(drawing, key);
   draw_counter(drawing, line);
   if (outcome.settings.holds_messages())
     draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
-  if (comparison_in(outcome) != Comparison::none)
+  if (compares_traffic(outcome))
     draw_comparison(board, cut_right(area, plan.figure.bars_width), outcome);
   draw_growth_chart(board, area, outcome);
 }
