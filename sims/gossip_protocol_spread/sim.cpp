@@ -51,12 +51,12 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .has_messages_tab = false,
      .questions = questions,
      .tasks = story,
-     .goals = goals,
      .moments = moments,
      // With seed 1, fanouts of 1 and 2 both happen to converge in round 5.
      .default_seed = 183,
      .has_board = true,
      .shows = show(Layout::simulation, Part::details),
-     .is_specified = true});
+     .is_specified = true,
+     .goals = goals});
 
 }  // namespace microsims

@@ -5,7 +5,6 @@ import { advance, button, described, paint, pressAndAdvance, settle, openPlain, 
 import { sentence } from '../sentence.mjs';
 import colors from '../../sims/colors.json';
 import texts from '../../sims/gossip_protocol_spread/texts.json';
-import stage from '../../sims/stage/texts.json';
 import controlTexts from '../../web/controls/texts.json';
 
 interface GossipState {
@@ -115,54 +114,38 @@ test('gossip converges on 2,000 nodes', async ({ page }) => {
   await settle(page);
 });
 
-test('the dare is won after one round and lost after two, by mouse and by keyboard', async ({ page }) => {
+test('the news can be stopped with fanout 1 but not 2, by mouse and by keyboard', async ({ page }) => {
   await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
-  const status = page.locator('#sentence');
-  const finish = async () => {
-    await advance(page, 60);
+  const informedAfterHeadStart = async () => {
+    await pressAndAdvance(page, 'start', 60);
     await settle(page);
+    return (await state(page)).nodes.flatMap((node, i) => (node.status === 'new' || node.status === 'spread' ? [i + 1] : []));
   };
-  const informed = async () =>
-    (await state(page)).nodes.flatMap((node, i) => (node.status === 'new' || node.status === 'spread' ? [i + 1] : []));
-  await pressAndAdvance(page, 'start', 60);
-  await expect(status).toContainText(texts.try_other_fanout);
-
-  await target(page, 'start-at-6').click();
-  await settle(page); // the scene handles a click in a later frame
-  await finish();
-  for (const number of await informed()) {
+  await page.evaluate(() => microsim.press('goal-stop'));
+  const knew = await informedAfterHeadStart();
+  for (const number of knew.slice(0, 4)) {
     await target(page, `crash-${number}`).click();
-    await settle(page);
+    await settle(page); // the scene handles a click in a later frame
   }
-  await expect(status).toContainText(sentence(texts.stopped, { round: 1 }));
+  await expect(page.locator('.goal-note')).toContainText(sentence(texts.goal_stop_outnumbered, { count: knew.length }));
 
-  await target(page, 'start-at-1').press('Enter');
-  await settle(page);
-  await finish();
-  const knew = await informed();
-  for (const number of knew.slice(0, 3)) {
-    await target(page, `crash-${number}`).press('Enter');
+  await page.getByRole('slider', { name: texts.fanout }).press('Home');
+  for (const number of await informedAfterHeadStart()) {
+    await page.getByRole('button', { name: sentence(texts.touch_crash_informed, { node: `Node ${number}` }) }).press('Enter');
     await settle(page);
   }
-  await finish();
-  await expect(status).toContainText(sentence(texts.too_late, { round: 2, count: knew.length }));
+  await expect(page.locator('.goal-note')).toContainText(texts.goal_stop_met);
 });
 
-test('after the dare, one link leads to 1,000 nodes, whose news can be traced, and one to the story', async ({ page }) => {
-  await openPlain(page, '?paused=1', '/sims/gossip-protocol-spread/main.html');
-  for (const control of ['start', 'start-at-6', 'start']) await pressAndAdvance(page, control, 60);
-  await expect(page.locator('#sentence')).toContainText(texts.invite_fanout);
-  await page.evaluate(() => microsim.set('fanout', 4));
+test('fanout 3 meets the goal on 1,000 nodes, whose news can be traced', async ({ page }) => {
+  await openPlain(page, '?paused=1&fanout=3', '/sims/gossip-protocol-spread/main.html');
+  await page.evaluate(() => microsim.press('goal-scale'));
   await pressAndAdvance(page, 'start', 60);
-  await button(page, texts.idea_scale).click();
-  await expect.poll(async () => (await state(page)).total).toBe(999);
-  await advance(page, 60);
   expect(await state(page)).toMatchObject({ informed: 999, running: false });
+  await expect(page.locator('.goal-note')).toContainText(texts.goal_scale_met);
   await settle(page);
   await page.getByRole('button', { name: sentence(texts.touch_trace) }).first().press('Enter');
   await expect.poll(async () => (await state(page)).trace?.length ?? 0).toBeGreaterThan(1);
-  await button(page, stage.story_start).click();
-  await expect(page.locator('.page')).toHaveAttribute('data-view', 'story');
 });
 
 test('from a plain URL, a larger fanout converges sooner', async ({ page }) => {

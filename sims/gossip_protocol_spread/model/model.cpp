@@ -75,7 +75,8 @@ void GossipProtocolSpread::declare_settings() {
   unless_goal_sets(controls_.choice("exchange", texts::exchange, values.exchange, exchanges))
       .effect(Effect::resets_scene)
       .on_change([this] { keep_other_style(); });
-  unless_goal_sets(controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1}))
+  unless_goal_sets(
+      controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1}))
       .effect(Effect::resets_scene)
       .on_change([&values] { values.down_number = std::min(values.down_number, values.nodes); });
   unless_goal_sets(controls_.slider("loss", texts::loss, values.loss_percent, {0, 80, 5}))
@@ -84,7 +85,9 @@ void GossipProtocolSpread::declare_settings() {
   controls_.toggle("rumor", texts::rumor, values.is_flood)
       .effect(Effect::resets_scene)
       .when([this] { return settings().fits_links() && !outcome_.has_goal_settings(); },
-            [this] { return outcome_.has_goal_settings() ? texts::set_by_goal : texts::rumor_needs; });
+            [this] {
+              return outcome_.has_goal_settings() ? texts::set_by_goal : texts::rumor_needs;
+            });
 }
 
 void GossipProtocolSpread::declare_experiments() {

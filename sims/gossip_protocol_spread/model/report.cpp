@@ -12,7 +12,6 @@ using namespace distributed::gossip;
 namespace {
 
 constexpr Unit expected_nodes{stage_texts::unit_nodes, 1, 1};
-constexpr Unit share_left{percent_unit.name, 100, 1};
 constexpr const char* status_ids[] = {"down", "unknown", "new", "spread"};
 
 }  // namespace

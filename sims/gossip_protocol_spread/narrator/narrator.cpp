@@ -56,7 +56,15 @@ enum class Situation {
 };
 
 // What the reader's last command did.
-enum class LastMove { cleared_run, changed_cluster, chose_goal, changed_rule, chose_source, played, other };
+enum class LastMove {
+  cleared_run,
+  changed_cluster,
+  chose_goal,
+  changed_rule,
+  chose_source,
+  played,
+  other
+};
 
 LastMove last_move_in(const Model& model) {
   const Mark* last = model.record().last_command();
@@ -80,7 +88,8 @@ struct FanoutPair {
 std::optional<FanoutPair> compared_fanouts(const Outcome& outcome) {
   const std::uint32_t own = outcome.run_fanout;
   const auto other = outcome.fanout_to_compare_with(own);
-  if (own == 0 || !other) return std::nullopt;
+  // The goal on 1,000 nodes compares a run with its own terms instead.
+  if (own == 0 || !other || outcome.goal == Goal::scale) return std::nullopt;
   return FanoutPair{std::min(own, *other), std::max(own, *other)};
 }
 
@@ -99,6 +108,7 @@ Situation situation_after_run(const Outcome& outcome) {
 }
 
 std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
+  if (outcome.verdict() == Verdict::survived) return Situation::survived;
   if (outcome.is_ticking() && !outcome.crashes.empty()) return Situation::gossip_goes_on;
   if (outcome.converged_in()) return std::nullopt;
   if (outcome.is_ticking() && outcome.is_in_head_start()) return Situation::head_start;
@@ -135,7 +145,9 @@ Situation situation_before_run(const Outcome& outcome, LastMove move) {
     const bool is_new = move == LastMove::chose_goal && !outcome.results.earlier;
     return is_new ? Situation::goal_begun : Situation::attempt_ready;
   }
-  return move == LastMove::changed_cluster ? Situation::started_over : Situation::opening;
+  const bool has_left_goal = move == LastMove::chose_goal && outcome.goal == Goal::none;
+  return move == LastMove::changed_cluster || has_left_goal ? Situation::started_over
+                                                            : Situation::opening;
 }
 
 Situation situation_in(const Outcome& outcome, LastMove move) {
@@ -253,7 +265,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(fill(settings.is_playable() ? texts::nobody_knows : texts::nobody_knows_brief,
                         {{"down", settings.down_number}}));
     case Situation::started_over:
-      return plain(fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
+      return plain(
+          fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
     case Situation::goal_begun:
       return plain(fill(texts::goal_begun, {{"nodes", settings.nodes}}));
     case Situation::attempt_ready:
@@ -291,7 +304,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return round_news(texts::crowded_last_round, outcome);
 
     case Situation::head_start:
-      return plain(fill(texts::head_start, {{"node", name_of(outcome.source)}, {"rounds", head_start}}));
+      return plain(
+          fill(texts::head_start, {{"node", name_of(outcome.source)}, {"rounds", head_start}}));
     case Situation::readers_turn:
       return readers_move(texts::your_turn, outcome);
     case Situation::crashed_informed_node:
@@ -330,7 +344,8 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
   if (has_cleared && !outcome.has_started) return cluster_and_rule(outcome);
   if (move == LastMove::chose_source && situation == Situation::automatic_run)
     return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
-  if (situation == Situation::tracing || situation == Situation::messages_held || situation == Situation::attempt_ready)
+  if (situation == Situation::tracing || situation == Situation::messages_held ||
+      situation == Situation::attempt_ready)
     return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);
@@ -361,7 +376,8 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
   Narration narrate(Situation situation, const GossipProtocolSpread& model) const override {
     const Outcome& outcome = model.outcome();
     Narration narration = words_for(situation, outcome);
-    if (!outcome.is_ticking()) narration.status.control = outcome.is_running() ? "next-round" : "start";
+    if (!outcome.is_ticking())
+      narration.status.control = outcome.is_running() ? "next-round" : "start";
     narration.spoken = response_to(last_move_in(model), situation, narration, outcome);
     return narration;
   }

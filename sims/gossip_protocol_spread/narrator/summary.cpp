@@ -65,8 +65,9 @@ std::vector<std::string> summary_items(const Outcome& outcome) {
   if (compares_traffic(outcome)) {
     for (const Curve& curve : curves_by_fanout(outcome)) {
       if (!curve.converged_in) continue;
-      items.push_back(fill(texts::compared_run,
-                           {{"run", curve.name}, {"rounds", *curve.converged_in}, {"peak", curve.peak}}));
+      items.push_back(
+          fill(texts::compared_run,
+               {{"run", curve.name}, {"rounds", *curve.converged_in}, {"peak", curve.peak}}));
     }
   }
   items.push_back(about_cluster(outcome));

@@ -95,7 +95,8 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
   }
   draw_point(board, curve, route.at(1), 0.34f * em);
-  if (!curve.converged_in) return;
+  // Beside the deadline, one run's mark is enough.
+  if (!curve.converged_in || (outcome.goal == Goal::scale && !curve.is_current)) return;
   const Point foot = plot.at(*curve.converged_in, 0);
   board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }
@@ -159,19 +160,19 @@ void label_curves(Board& board, Room& room, const Plot& plot, const std::vector<
 
 // The deadline to reach every node by, or the most informed nodes that the reader's crashes can stop.
 void draw_goal_line(Board& board, Room& room, const Plot& plot, Goal goal) {
-  if (goal != Goal::scale && goal != Goal::stop) return;
   const Type type{.color = board.hue(Color::bad).text};
-  Route line{plot.at(deadline, 0), plot.at(deadline, plot.live)};
-  Text words = texts::deadline_mark;
-  Anchor at = left_of(Box::around(line.at(0), 0, 0), 0.3f) + Point{0, -0.8f * board.em()};
-  if (goal == Goal::stop) {
-    line = {plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)};
-    words = texts::crashes_mark;
-    at = below(Box::around(line.at(1), 0, 0), 0.1f, Flush::end);
+  const auto draw = [&](const Route& line, Side side, Flush flush, const std::string& words) {
+    board.dashes(line, type.color, 2, 8, 6);
+    room.trace(line);
+    room.take(board.text(beside(Box::around(line.at(1), 0, 0), side, 0.2f, flush), words, type));
+  };
+  if (goal == Goal::scale) {
+    draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
+         with_count(texts::deadline_mark, deadline));
+  } else if (goal == Goal::stop) {
+    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::below,
+         Flush::end, with_count(texts::crashes_mark, most_crashes));
   }
-  board.dashes(line, type.color, 2, 8, 6);
-  room.trace(line);
-  room.take(board.text(at, with_count(words, most_crashes), type));
 }
 
 }  // namespace
@@ -234,12 +235,15 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
 
   const Box ticks = cut_bottom(box, 1.7f * em);
   const Box unit = draw_note(board, inside(ticks, Side::left, 0.2f), texts::fact_round);
-  const Box title = draw_note(board, inside(box, Side::left, 0.2f), texts::axis_informed_short);
+  // Beside the bars on a phone, the counter above has to name the axis.
+  const Box title = box.width < 18 * em ? Box{}
+                                        : draw_note(board, inside(box, Side::left, 0.2f),
+                                                    texts::axis_informed_short);
   // Only the levels near the middle have to fit beside the title.
   const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
   cut_left(box, std::max(unit.width, title.width + level_width) + 0.9f * em);
   Room room{box.inset_by(-1)};
-  cut_top(box, unit.height / 2);
+  cut_top(box, outcome.goal == Goal::scale ? 1.2f * unit.height : unit.height / 2);
   cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),
@@ -261,9 +265,11 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     if (board.canvas().is_free(board.to_canvas(Box::around(at, 2 * em, em / 2))))
       board.text(at, phrase({round}), type);
   };
-  if (outcome.goal == Goal::scale) draw_tick(deadline, {.color = board.hue(Color::bad).text});
-  for (const Curve& curve : curves) {
-    if (curve.converged_in) draw_tick(*curve.converged_in, {.color = ink_of(board, curve)});
+  for (const bool is_current : {true, false}) {
+    for (const Curve& curve : curves) {
+      if (curve.converged_in && curve.is_current == is_current)
+        draw_tick(*curve.converged_in, {.color = ink_of(board, curve)});
+    }
   }
   const int most_ticks = static_cast<int>(box.width / ((rounds < 100 ? 2.4f : 4) * em));
   const auto step =

@@ -85,14 +85,14 @@ touch::Action crash_action(const Outcome& outcome, std::uint32_t node) {
 }
 
 // In the figure, a live node's chip starts the news between runs, and crashes the node during one.
-// The rows are too close for it to hang between them, so it lies over the token's lower half.
+// The rows are too close for it to hang between them, so it covers the token's lower edge.
 Chips move_chips(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   if (outcome.goal == Goal::stop || outcome.shown(node) == NodeStatus::down) return {};
   Chip chip{texts::start_chip, board.action_for({start_at_id(node), {}}), Color::read};
   if (outcome.is_running() && !outcome.converged_in())
     chip = {stage_texts::crash_chip, crash_action(outcome, node), Color::bad};
-  return {{chip}, Side::below, -grid.radius() - 0.5f * board.em()};
+  return {{chip}, Side::below, -0.84f * grid.radius() - 0.5f * board.em()};
 }
 
 // The goal of stopping the news says that a tap crashes a node. One that has crashed keeps its
@@ -127,12 +127,12 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   const bool is_sign_covered = has_moves && !chips.all.empty() && shows_chips(board, chips);
   if (is_sign_covered) {
     const Point size = chip_size(board, chips.all.front().text);
-    room.take(Box::around(at + Point{0, 0.24f * radius + size.y / 2}, size.x, size.y));
+    room.take(Box::around(at + Point{0, 0.4f * radius + size.y / 2}, size.x, size.y));
   }
   draw_server(board, {.at = at,
                       .radius = radius,
                       .number = phrase({node + 1}),
-                      .value = is_sign_covered ? " " : signs[static_cast<std::size_t>(status)],
+                      .value = is_sign_covered ? "" : signs[static_cast<std::size_t>(status)],
                       .color = color,
                       .health = status == NodeStatus::down ? Health::down : Health::up,
                       .chips = chips});
@@ -154,7 +154,8 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
   Canvas& canvas = board.canvas();
   // A tooltip would cover the selected node's path, or the nodes that the reader is about to tap.
-  const bool is_busy = is_traced || (is_sign_covered && canvas.hides_chips) || drawing.outcome.goal == Goal::stop;
+  const bool is_busy =
+      is_traced || (is_sign_covered && canvas.hides_chips) || drawing.outcome.goal == Goal::stop;
   if (board.shows(Part::details) && !is_busy &&
       canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
     canvas.tooltip(tooltip_of(drawing.outcome, node));

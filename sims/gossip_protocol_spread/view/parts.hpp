@@ -45,7 +45,8 @@ bool is_on_traced_path(const Outcome& outcome, std::uint32_t node);
 void draw_tree(const Drawing& drawing);
 /// Lets the user select a node of a small cluster that has no moves, or touch the ground to select none.
 void offer_traces(const Drawing& drawing, const Box& ground);
-/// The path to the selected dot of the crowd in `box`, or else to the last one that heard.
+/// The dot of a crowd whose path is drawn: the selected one, or else the last one that heard.
+std::optional<std::uint32_t> path_end(const Outcome& outcome);
 void draw_crowd_trace(const Drawing& drawing, const Box& box);
 
 /// A bar for the peak traffic of each run that is compared. The bars are also the chart's legend.

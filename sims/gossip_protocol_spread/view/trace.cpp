@@ -181,6 +181,8 @@ void draw_tree(const Drawing& drawing) {
         draw_message_arrow(board, route, true);
       } else {
         const Pen::Scope faint = board.fade(recedes ? 0.6f : 0);
+        // A casing shows which arrow goes where at a crossing.
+        if (!recedes) board.line(route, board.theme().board, 1.1f * wire_width(board));
         draw_branch(board, route);
       }
     }
@@ -197,14 +199,16 @@ void offer_traces(const Drawing& drawing, const Box& ground) {
     canvas.set("trace", 0.);
 }
 
+std::optional<std::uint32_t> path_end(const Outcome& outcome) {
+  if (outcome.traced()) return outcome.traced();
+  if (!outcome.is_over() || outcome.goal == Goal::scale) return std::nullopt;
+  return outcome.last_to_hear();
+}
+
 void draw_crowd_trace(const Drawing& drawing, const Box& box) {
   const Outcome& outcome = drawing.outcome;
   const Dots dots{box, outcome.settings.nodes};
-  if (const auto traced = outcome.traced()) {
-    draw_crowd_path(drawing, box, dots, *traced);
-  } else if (outcome.is_over()) {
-    draw_crowd_path(drawing, box, dots, outcome.last_to_hear());
-  }
+  if (const auto end = path_end(outcome)) draw_crowd_path(drawing, box, dots, *end);
   offer_dots(drawing, box, dots);
 }
 

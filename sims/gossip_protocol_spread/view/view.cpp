@@ -44,7 +44,7 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
   }
   const bool can_trace = drawing.board.shows(Part::details) && drawing.outcome.has_started;
   {
-    const bool has_path = can_trace && (drawing.outcome.is_over() || drawing.outcome.traced());
+    const bool has_path = can_trace && path_end(drawing.outcome);
     const Pen::Scope behind = drawing.board.fade(0.45f * drawing.board.phase("path", has_path));
     draw_dots(drawing, ground, [&](std::uint32_t node) {
       return is_marked_first(drawing, node) ? Color::read : color_of(drawing.outcome.shown(node));
@@ -60,9 +60,8 @@ std::string counter_text(const Outcome& outcome) {
   std::uint32_t informed = outcome.shown_informed();
   for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
     informed += outcome.knows(node);
-  return fill(
-      sent ? texts::broadcast_counter : texts::counter,
-      {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
+  return fill(sent ? texts::broadcast_counter : texts::counter,
+              {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
 }
 
 void draw_counter(const Drawing& drawing, const Box& line) {
@@ -101,7 +100,8 @@ bool draw_crash_result(const Drawing& drawing, const Box& line) {
   } else if (outcome.verdict() == Verdict::survived) {
     draw_stamp(board, at, texts::survivor_stamp);
   } else if (outcome.goal == Goal::stop && !outcome.is_in_head_start() && outcome.is_spreading()) {
-    draw_text(board, line.center(), with_count(texts::crashes_left, outcome.crashes_left()), Color::bad);
+    draw_text(board, line.center(), with_count(texts::crashes_left, outcome.crashes_left()),
+              Color::bad);
   } else {
     return false;
   }
@@ -114,6 +114,7 @@ void draw_key(const Drawing& drawing, Box line) {
   const Outcome& outcome = drawing.outcome;
   const float em = board.em();
   const bool is_small = outcome.settings.is_small();
+  const bool has_path = is_small ? outcome.is_over() : path_end(outcome).has_value();
   // Writes an entry's words, and returns the place for its sign.
   const auto add_entry = [&](Text words, float sign_width) -> std::optional<Box> {
     const Box sign = cut_left(line, sign_width * em);
@@ -126,10 +127,10 @@ void draw_key(const Drawing& drawing, Box line) {
     if (!sign) return;
     draw_badge(board, icon, sign->center(), 0.6f * em, color);
     // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && (is_small || outcome.is_over()))
+    if (icon == Icon::none && (is_small || has_path))
       board.disc(sign->center(), 0.32f * em, {board.theme().region});
   };
-  if (!outcome.is_over() || outcome.settings.is_flood) {
+  if (!has_path || outcome.settings.is_flood) {
     draw_entry(Icon::alert, Color::write, texts::key_fresh);
     const bool only_pulls = outcome.settings.exchange == Exchange::pull;
     draw_entry(Icon::check, Color::good, only_pulls ? texts::key_earlier : texts::key_spread);
@@ -151,7 +152,9 @@ void draw_key(const Drawing& drawing, Box line) {
 
 void draw_figure(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
-  draw_nodes(drawing, cut_top(area, board.stretch(plan.figure.ground_height)),
+  // The goal of tuning the fanout is decided in the chart.
+  const float ground_share = outcome.goal == Goal::scale ? 0.7f : 1;
+  draw_nodes(drawing, cut_top(area, ground_share * board.stretch(plan.figure.ground_height)),
              board.stretch(plan.figure.radius));
   const bool has_own_line = plan.figure.key_width == 0;
   Box key = cut_top(area, has_own_line ? 1.5f * board.em() : 0);

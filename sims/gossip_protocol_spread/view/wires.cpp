@@ -209,12 +209,12 @@ void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
 }
 
 void draw_branch(Board& board, const Route& route) {
-  at_scale(board, route, 0.62f,
+  at_scale(board, route, 0.52f,
            [&](const Route& scaled) { draw_wire(board, scaled, Color::good); });
 }
 
 bool shows_gray_arrows(const Drawing& drawing) {
-  if (has_traced_path(drawing.outcome)) return false;
+  if (has_traced_path(drawing.outcome) || drawing.outcome.goal == Goal::stop) return false;
   // While the learner decides about held messages, the redundant ones would only be in the way.
   if (drawing.outcome.held_count() > 0) return false;
   // The story's tally counts them. In the figure, their envelopes and the status line say enough.

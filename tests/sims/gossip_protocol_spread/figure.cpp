@@ -23,7 +23,7 @@ struct PencilTally {
   int round = 0;
   int senders = 0;
   int messages = 0;
-  int messages_to_converge = 0;
+  int peak = 0;
   std::set<std::uint32_t> crashed;
   std::set<std::uint32_t> knew_before;  // this round
   int final_round = 0;                  // 0 until every node knows
@@ -39,7 +39,7 @@ struct PencilTally {
     fanouts_used.clear();
     round = 0;
     final_round = 0;
-    messages_to_converge = 0;
+    peak = 0;
   }
 
   void crash(std::uint32_t node) {
@@ -60,8 +60,8 @@ struct PencilTally {
     for (const gossip_sim::GossipRun::Contact& contact : contacts) {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
     }
+    peak = std::max(peak, messages);
     if (final_round > 0) return;
-    messages_to_converge += messages;
     fanouts_used.insert(fanout);
     if (count() < live) return;
     final_round = round;
@@ -77,6 +77,7 @@ class GossipReader {
       catch_up();
       check_counter();
       check_status();
+      check_goal();
     };
   }
 
@@ -86,12 +87,13 @@ class GossipReader {
   void note(const Command& command) {
     const int number = command.value ? static_cast<int>(std::get<double>(*command.value)) : 0;
     if (command.id == "fanout") tally_.fanout = number;
-    if (is_listed(command.id, "nodes,down-node")) tally_.rounds_by_fanout.clear();
+    if (command.id == "down-node") tally_.rounds_by_fanout.clear();
+    if (command.id == "fanout" && goal_ == "goal-stop") tally_.clear();
+    if (matches_any(command.id, "goal-*,leave-goal")) change_goal(command.id);
     const bool picks_source = command.id.starts_with("start-at-");
     const bool has_ended = tally_.final_round > 0 || tally_.informed.empty();
     const bool restarts = picks_source || (command.id == "start" && has_ended);
-    if (restarts || is_listed(command.id, "nodes,down-node,clear-run")) tally_.clear();
-    if (command.id == "nodes") tally_.live = number - 1;
+    if (restarts || is_listed(command.id, "down-node,clear-run")) tally_.clear();
     if (command.id.starts_with("crash-")) {
       tally_.crash(static_cast<std::uint32_t>(play::whole_numbers_in(command.id)[0] - 1));
     } else if (restarts || (command.id == "next-round" && tally_.informed.empty())) {
@@ -100,6 +102,14 @@ class GossipReader {
       tally_.add_round(model().outcome().spread.contacts());
     }
     last_seen_ = model().copy();
+  }
+
+  void change_goal(const std::string& goal) {
+    const bool keeps_cluster = !is_listed(goal_, "goal-scale,goal-stop");
+    goal_ = goal;
+    if (goal == "leave-goal" && keeps_cluster) return;
+    tally_.clear();
+    tally_.live = goal == "goal-scale" ? 999 : 11;
   }
 
   // A wait can span several automatic rounds, so this watches them on a copy.
@@ -128,17 +138,14 @@ class GossipReader {
   void check_counter() {
     const bool has_landed = model().outcome().is_between_rounds();
     if (!has_landed && !model().settings().is_small()) return;
-    const std::vector<std::string> labels = figure_.labels();
-    const int unaware = static_cast<int>(std::count(labels.begin(), labels.end(), "?"));
+    // A chip would cover its node's question mark.
+    int unaware = 0;
+    for (const auto& area : drawn_in_scene(figure_.session(), play::laptop_figure))
+      unaware += area.words == "?";
     const int counted = has_landed ? tally_.count() : tally_.live - unaware;
-    if (tally_.final_round > 0 && tally_.round > tally_.final_round) {
-      CHECK(figure_.shows(
-          fill(texts::final_counter, {{"live", counted}, {"rounds", tally_.final_round}})));
-    } else {
-      CHECK(figure_.shows(
-          fill(texts::counter,
-               {{"round", tally_.round}, {"informed", counted}, {"live", tally_.live}})));
-    }
+    const int round = tally_.final_round > 0 ? tally_.final_round : tally_.round;
+    CHECK(figure_.shows(
+        fill(texts::counter, {{"round", round}, {"informed", counted}, {"live", tally_.live}})));
     if (!has_landed || !model().settings().is_small()) return;
     std::set<std::uint32_t> colored = nodes_in(cast::Color::good);
     if (tally_.round > 0) CHECK(colored == tally_.knew_before);
@@ -159,33 +166,58 @@ class GossipReader {
             {{"senders", tally_.senders}, {"messages", tally_.messages}, {"count", gain}});
     if_said(texts::crowded_last_round,
             {{"count", gain}, {"messages", tally_.messages}, {"live", tally_.count()}});
-    for (const Text turn : {texts::your_turn, texts::crashed_informed, texts::crashed_uninformed}) {
-      if_said(turn, {{"left", 3 - tally_.crashed.size()}});
+    if_said(texts::your_turn, {{"count", tally_.count()}});
+    for (const Text turn : {texts::crashed_informed, texts::crashed_uninformed}) {
+      if_said(turn, {{"left", 4 - tally_.crashed.size()}});
       if (model().outcome().is_between_rounds()) if_said(turn, {{"count", tally_.count()}});
     }
     if (HasSentence(texts::stopped).match(said)) CHECK(tally_.informed.empty());
     if_said(texts::newest_tell, {{"live", tally_.count()}});
-    if_said(texts::converged, {{"live", tally_.count()},
-                               {"rounds", tally_.final_round},
-                               {"messages", tally_.messages_to_converge}});
-    for (const Text result : {texts::sizes_compared, texts::sizes_show_log})
-      if_said(result, {{"many", tally_.count() + 1}, {"rounds", tally_.final_round}});
-    if_said(texts::compared_by_chance, {{"now", tally_.fanout}, {"rounds", tally_.final_round}});
-    if (HasSentence(texts::faster_but_busier).match(said)) CHECK(weighs_two_real_runs(said));
-    for (const Text comparison : {texts::compared_by_chance, texts::try_fanout}) {
-      if (HasSentence(comparison).match(said)) CHECK(cites_a_real_run(comparison, said));
+    if_said(texts::survived, {{"count", tally_.crashed.size()},
+                              {"live", tally_.count()},
+                              {"round", tally_.final_round}});
+    if_said(texts::converged,
+            {{"live", tally_.count()}, {"rounds", tally_.final_round}, {"peak", tally_.peak}});
+    for (const Text comparison : {texts::faster_but_busier, texts::compared_by_chance}) {
+      if (HasSentence(comparison).match(said)) CHECK(weighs_two_real_runs(comparison, said));
     }
+    if (HasSentence(texts::try_fanout).match(said))
+      CHECK(cites_a_real_run(texts::try_fanout, said));
   }
 
-  bool weighs_two_real_runs(const std::string& said) const {
+  void check_goal() {
+    const std::string verdict = figure_.goals().status.sentence;
+    const auto says = [&](Text sentence, distributed::NamedValues values = {}) {
+      return HasSentence(sentence, values).match(verdict);
+    };
+    if (says(texts::goal_spread_met)) CHECK(tally_.count() == tally_.live);
+    if (says(texts::goal_scale_met))
+      CHECK((tally_.count() == 999 && tally_.final_round <= 9 && tally_.peak <= 3000));
+    if (says(texts::goal_scale_slow))
+      CHECK(says(texts::goal_scale_slow, {{"round", tally_.final_round}}));
+    if (says(texts::goal_scale_busy)) CHECK(says(texts::goal_scale_busy, {{"peak", tally_.peak}}));
+    if (says(texts::goal_stop_met)) CHECK((tally_.informed.empty() && tally_.round >= 2));
+    if (says(texts::goal_stop_outnumbered) || says(texts::goal_stop_survivor))
+      CHECK_FALSE(tally_.informed.empty());
+  }
+
+  // The bars have to show the same traffic as the sentence.
+  bool weighs_two_real_runs(Text comparison, const std::string& said) const {
+    if (comparison == texts::faster_but_busier) {
+      const std::vector<int> numbers = play::whole_numbers_in(said);
+      for (const auto& [fanout, peak] :
+           {std::pair{numbers[0], numbers[4]}, {numbers[1], numbers[5]}})
+        CHECK(figure_.shows(phrase({fill(texts::with_fanout, {{"fanout", fanout}}), " ", peak})));
+    }
     for (const auto& [other, results] : tally_.rounds_by_fanout) {
       const auto [lower, higher] = std::minmax(other, tally_.fanout);
       for (const int rounds : results) {
-        const int saved = (rounds - tally_.final_round) * (other == lower ? 1 : -1);
-        const HasSentence claim{
-            texts::faster_but_busier,
-            {{"higher", higher}, {"more", higher * tally_.live}, {"fewer", lower * tally_.live}}};
-        if (saved > 0 && claim.match(said)) return true;
+        const HasSentence claim{comparison,
+                                {{"higher", higher},
+                                 {"lower", lower},
+                                 {"fast", other == higher ? rounds : tally_.final_round},
+                                 {"slow", other == lower ? rounds : tally_.final_round}}};
+        if (claim.match(said)) return true;
       }
     }
     return false;
@@ -204,6 +236,7 @@ class GossipReader {
   play::Figure& figure_;
   std::unique_ptr<Model> last_seen_;
   PencilTally tally_;
+  std::string goal_;  // the last command that started or left one
 };
 
 }  // namespace

@@ -39,7 +39,7 @@ TEST_CASE("Each hop of a path is a message that arrived in the round in which it
         }
         busiest = std::max(busiest, model.outcome().spread.contacts().size());
       }
-      CHECK(model.outcome().peak_messages(model.outcome().spread.live(), 2) == busiest);
+      CHECK(model.outcome().peak() == busiest);
       CHECK(heard_in.at(model.outcome().last_to_hear()) == model.outcome().converged_in());
       for (const auto& [node, round] : heard_in) {
         const auto path = model.outcome().path_to(node);

@@ -7,7 +7,6 @@
 #include "../task_walk.hpp"
 #include "gossip_protocol_spread/view/grid.hpp"
 #include "played.hpp"
-#include "stage/narration/presenter.hpp"
 #include "stage/texts.hpp"
 
 using namespace microsims;
@@ -99,11 +98,10 @@ TEST_CASE("The chart and the counter end in the round in which every node knew",
   CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11});
   CHECK(run.converged_in == 4U);
   CHECK_THAT(play::narrated(*session).status_line().news,
-             HasSentence(texts::converged,
-                         {{"live", 11}, {"rounds", 4}, {"messages", 2 * (1 + 3 + 6 + 10)}}));
+             HasSentence(texts::converged, {{"live", 11}, {"rounds", 4}, {"peak", 2 * 11}}));
   for (const ImVec2 size : book_sizes) {
-    CHECK(play::scene_shows(*session, fill(texts::final_counter, {{"rounds", 4}, {"live", 11}}),
-                            size));
+    CHECK(play::scene_shows(
+        *session, fill(texts::counter, {{"round", 4}, {"informed", 11}, {"live", 11}}), size));
     CHECK(play::scene_shows(*session, texts::all_informed_mark, size));
   }
 }
@@ -172,17 +170,8 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
   }
 }
 
-TEST_CASE("After the dare come another fanout, 1,000 nodes and the story",
-          "[gossip-protocol-spread]") {
+TEST_CASE("The bars and each goal's terms are in every frame", "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
-  const auto follow = [&](const std::string& label, Text outcome) {
-    const Idea idea = play::narrated(*session).status_line().idea;
-    REQUIRE(idea.label == label);
-    REQUIRE_FALSE(session->follow(idea));
-    CHECK(play::narrated(*session).status_line().idea.label.empty());
-    play::moves(*session, "...");
-    CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(outcome));
-  };
   // Every height of both boards, at the narrowest and the widest.
   const auto check_every_frame = [&](const std::string& proof) {
     for (const float width : {335.f, 430.f, 600.f, 960.f}) {
@@ -195,33 +184,15 @@ TEST_CASE("After the dare come another fanout, 1,000 nodes and the story",
   const auto fanout_bar = [](int fanout, int messages) {
     return phrase({" ", fill(texts::with_fanout, {{"fanout", fanout}}), " ", messages});
   };
-  std::string size_bars = texts::bars_rounds;
-  const auto add_size_bar = [&](int nodes) {
-    append(size_bars, {" ", fill(texts::with_nodes, {{"nodes", nodes}}), " ",
-                       model_in(*session).outcome().converged_in().value_or(0)});
-  };
-  // The curves are 1, 3, 6, 10, 11 and 1, 5, 11.
   play::moves(*session, "start ... fanout=4 start ...");
-  check_every_frame(phrase(
-      {texts::bars_messages, fanout_bar(2, 2 * (1 + 3 + 6 + 10)), fanout_bar(4, 4 * (1 + 5))}));
-  add_size_bar(12);
-  play::moves(*session, "start-at-1 ... crash-12 crash-11 next-round ... start ...");
-  CHECK(Presenter{*session}.idea().label.empty());
-  play::moves(*session, "start-at-1 ... next-round ... crash-1 crash-2 crash-3 ...");
-  follow(texts::idea_scale, texts::sizes_show_log);
-  add_size_bar(1000);
-  check_every_frame(size_bars);
+  check_every_frame(phrase({texts::bars_peak, fanout_bar(2, 2 * 11), fanout_bar(4, 4 * 11)}));
+  play::moves(*session, "goal-scale start ...");
+  check_every_frame(fill(texts::limit_mark, {{"count", 3000}}));
+  check_every_frame(fill(texts::deadline_mark, {{"count", 9}}));
+  play::moves(*session, "goal-stop");
+  check_every_frame(fill(texts::crashes_mark, {{"count", 4}}));
+  play::moves(*session, "leave-goal nodes=1000 start ...");
   check_every_frame(texts::last_to_hear);
-  CHECK_THAT(play::narrated(*session).status_line().news,
-             HasSentence(texts::sizes_show_log, {{"many", 1000}, {"few", 12}, {"earlier", 2}}));
-  Watched watched{*session};
-  activate(*session, watched, std::string{watched.scene.targets().at(0).id});
-  CHECK_THAT(play::narrated(*session).status_line().news, HasSentence(texts::trace_hops));
-  CHECK(Presenter{*session}.idea().commands == story_command);
-  session->navigator().pin_story(false);
-  CHECK(Presenter{*session}.idea().label.empty());
-  session->clear_run();
-  follow(texts::idea_back, texts::nobody_knows);
 }
 
 TEST_CASE("Only the nodes that have just heard were informed by a message of this round",

@@ -154,17 +154,18 @@ TEST_CASE("A listener gets the curve's values and where it flattened", "[gossip-
                                               {"4", "11", "11", "11"}});
 }
 
-TEST_CASE("Pull has no steady rate, since it stops once all know", "[gossip-protocol-spread]") {
+TEST_CASE("Pull's traffic peaks in round 1, when all but the source ask",
+          "[gossip-protocol-spread]") {
   Gossip sim{1};
   set(sim, "exchange", "pull");
   for (const char* fanout : {"1", "4"}) {
     set(sim, "fanout", fanout);
     press_and_wait(sim, "start", 60);
   }
-  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::compared_by_chance));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
   for (const int peak : {10, 40})
-    CHECK_THAT(play::narrated(sim).describe(),
-               HasSentence(texts::compared_run_pull, {{"peak", peak}}));
+    CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::compared_run, {{"peak", peak}}));
 }
 
 TEST_CASE("A broadcast counts only the messages that have arrived", "[gossip-protocol-spread]") {
