@@ -10,7 +10,10 @@ namespace {
 using namespace tasks;
 
 Status judge_spread(const Attempt&, const GossipProtocolSpread& model) {
-  return model.outcome().converged_in() ? won(texts::goal_spread_met) : Status{};
+  const Outcome& outcome = model.outcome();
+  // An automatic run gets its verdict along with its result.
+  const bool is_playing = outcome.settings.is_automatic && !outcome.is_paused && !outcome.is_over();
+  return outcome.converged_in() && !is_playing ? won(texts::goal_spread_met) : Status{};
 }
 
 Status judge_scale(const Attempt&, const GossipProtocolSpread& model) {
@@ -27,6 +30,7 @@ Status judge_scale(const Attempt&, const GossipProtocolSpread& model) {
 
 Status judge_stop(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
+  if (outcome.has_untried_settings()) return {};
   if (outcome.verdict() == Verdict::stopped) return won(texts::goal_stop_met);
   const bool is_out_of_crashes = outcome.crashes_left() == 0 && outcome.shown_informed() > 0;
   if (!is_out_of_crashes && !outcome.converged_in()) return {};

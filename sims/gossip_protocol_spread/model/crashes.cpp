@@ -59,6 +59,7 @@ void GossipProtocolSpread::crash(std::uint32_t node) {
   outcome_.picks.clear();
   outcome_.traced_number = 0;
   outcome_.run_fanout = 0;
+  outcome_.tried_fanout = settings().fanout;
 
   // Crashing the last uninformed node is a milestone too, which record_progress() has yet to log.
   const bool has_converged = outcome_.converged_in().has_value();

@@ -53,12 +53,13 @@ Control& GossipProtocolSpread::unless_goal_sets(Control& setting) {
 
 void GossipProtocolSpread::declare_main_controls() {
   const auto can_start = [this] {
-    return !outcome_.is_running() || (outcome_.is_paused && settings().is_automatic);
+    return !outcome_.is_running() || (outcome_.is_paused && settings().is_automatic) ||
+           outcome_.needs_new_attempt();
   };
   controls_.slider("fanout", texts::fanout, outcome_.settings.fanout, {1, highest_fanout, 1})
       .shown(Shown::main)
       .effect(Effect::applies_from_now_on)
-      .on_change([this] { change_fanout(); });
+      .on_change([this] { apply_settings(); });
   controls_.button("start", texts::start, [this] { start_or_resume(); })
       .shown(Shown::main)
       .when(can_start, texts::goes_on);
@@ -195,8 +196,7 @@ void GossipProtocolSpread::clear_run() {
 void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   end_messages();
   if (outcome_.has_started) clear_run();
-  // An attempt to stop the news isn't a run to compare fanouts by.
-  outcome_.run_fanout = outcome_.goal == Goal::stop ? 0 : settings().fanout;
+  outcome_.run_fanout = is_comparable() ? settings().fanout : 0;
   run_exchange_ = settings().exchange;
   outcome_.tried_fanout = settings().fanout;
   outcome_.tried_loss_percent = settings().loss_percent;
@@ -219,8 +219,14 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
         true;
 }
 
+// An attempt to stop the news isn't a run to compare fanouts by.
+bool GossipProtocolSpread::is_comparable() const {
+  return outcome_.goal != Goal::stop && outcome_.crashes.empty();
+}
+
 void GossipProtocolSpread::start_or_resume() {
-  if (!outcome_.is_running() || outcome_.spread.complete()) return start();
+  if (!outcome_.is_running() || outcome_.spread.complete() || outcome_.needs_new_attempt())
+    return start();
   outcome_.is_paused = false;
   outcome_.traced_number = 0;
 }
@@ -269,6 +275,7 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   release_messages();
   outcome_.clock = std::max(outcome_.clock, messages_end);
   record_progress(at);
+  if (!outcome_.spread.complete()) outcome_.tried_fanout = settings().fanout;
   if (!outcome_.crashes.empty()) outcome_.spread.switch_to(settings().options());
   if (settings().is_flood) {
     outcome_.spread.run_round(flood_pushes());
@@ -321,12 +328,6 @@ void GossipProtocolSpread::list_arrivals() {
   distributed::stable_sort(outcome_.arrivals);
 }
 
-// A head start is only fair under one fanout, so a change begins another attempt.
-void GossipProtocolSpread::change_fanout() {
-  if (outcome_.goal == Goal::stop) clear_run();
-  apply_settings();
-}
-
 // Results from another loss rate can't be compared.
 void GossipProtocolSpread::change_loss() {
   Results& results = outcome_.results;
@@ -350,9 +351,8 @@ void GossipProtocolSpread::apply_settings() {
     outcome_.spread.set_loss(settings().loss());
     if (!outcome_.spread.complete()) {
       const bool waits_for_first_round = outcome_.spread.round() == 0 && !outcome_.is_ticking();
-      outcome_.run_fanout =
-          waits_for_first_round && outcome_.crashes.empty() ? settings().fanout : 0;
-      outcome_.tried_fanout = settings().fanout;
+      outcome_.run_fanout = waits_for_first_round && is_comparable() ? settings().fanout : 0;
+      if (!outcome_.is_readers_turn()) outcome_.tried_fanout = settings().fanout;
       outcome_.tried_loss_percent = settings().loss_percent;
     }
     expect(expected_curve(settings().exchange, outcome_.spread.live(), settings().fanout,

@@ -59,11 +59,11 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare_scene_controls();
 
   Control& unless_goal_sets(Control& setting);
-  void change_fanout();
   void keep_other_style();
   void clear_run();
   /// A random node notices the crash. A chosen one also waits for its peers to be picked.
   void start(std::optional<std::uint32_t> source = {});
+  bool is_comparable() const;
   void start_or_resume();
   void step();
   void send_broadcast();

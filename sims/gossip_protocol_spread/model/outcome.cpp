@@ -293,7 +293,7 @@ std::uint32_t Outcome::first_survivor() const {
 // --- Comparisons
 
 bool Outcome::has_untried_settings() const {
-  return (converged_in() || verdict() == Verdict::stopped) &&
+  return (converged_in() || verdict() == Verdict::stopped || is_readers_turn()) &&
          (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
 }
 

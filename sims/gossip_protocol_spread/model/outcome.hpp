@@ -325,6 +325,13 @@ struct Outcome {
   std::uint32_t crashed_with_news() const;
   /// Whether Goal::stop has yet to let the reader crash nodes.
   bool is_in_head_start() const;
+  bool is_readers_turn() const {
+    return goal == Goal::stop && is_spreading() && !is_in_head_start() && !is_ticking();
+  }
+  /// Whether the reader is done with this attempt at Goal::stop, though the news is still spreading.
+  bool needs_new_attempt() const {
+    return goal == Goal::stop && (crashes_left() == 0 || has_untried_settings());
+  }
   /// How many nodes knew when the head start ended, which it must have.
   std::uint32_t informed_in_head_start() const;
   /// Whether the news is out, but hasn't reached every live node.
@@ -340,7 +347,7 @@ struct Outcome {
   std::vector<double> expected;
   std::uint32_t expected_from = 0;
 
-  /// Whether the fanout or the loss rate has changed since the run converged or was stopped.
+  /// Whether the fanout or the loss rate has changed since the run converged, was stopped or began to wait for crashes.
   bool has_untried_settings() const;
   /// A fanout other than this one that has a finished run, preferably the latest.
   std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;

@@ -155,7 +155,8 @@ Situation situation_in(const Outcome& outcome, LastMove move) {
   const Settings& settings = outcome.settings;
   const bool has_other_fanout = outcome.fanout_to_compare_with(settings.fanout).has_value();
   if (outcome.traced()) return Situation::tracing;
-  const bool can_start_anew = !outcome.is_running() || (outcome.is_paused && settings.is_automatic);
+  const bool can_start_anew = !outcome.is_running() || outcome.needs_new_attempt() ||
+                              (outcome.is_paused && settings.is_automatic);
   if (outcome.has_untried_settings() && can_start_anew)
     return has_other_fanout ? Situation::fanout_to_try : Situation::settings_to_try;
   return outcome.is_over() ? situation_after_run(outcome) : situation_in_run(outcome);

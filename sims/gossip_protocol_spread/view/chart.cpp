@@ -164,7 +164,7 @@ void draw_goal_line(Board& board, Room& room, const Plot& plot, Goal goal) {
   const auto draw = [&](const Route& line, Side side, Flush flush, const std::string& words) {
     board.dashes(line, type.color, 2, 8, 6);
     room.trace(line);
-    room.take(board.text(beside(Box::around(line.at(1), 0, 0), side, 0.2f, flush), words, type));
+    room.take(board.text(beside(Box::around(line.at(1), 0, 0), side, 0.35f, flush), words, type));
   };
   if (goal == Goal::scale) {
     draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
@@ -191,6 +191,7 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const float value_width = board.measure(phrase({most})).x + 0.5f * em;
 
   cut_left(box, 0.04f * box.width);
+  cut_bottom(box, 0.2f * em);
   const Text title = texts::bars_peak;
   const Anchor corner = inside(box, Side::above, 0, Flush::start);
   cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
@@ -241,9 +242,9 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
                                                     texts::axis_informed_short);
   // Only the levels near the middle have to fit beside the title.
   const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
-  cut_left(box, std::max(unit.width, title.width + level_width) + 0.9f * em);
+  cut_left(box, std::max(unit.width + 0.4f * em, title.width + level_width) + 0.9f * em);
   Room room{box.inset_by(-1)};
-  cut_top(box, outcome.goal == Goal::scale ? 1.2f * unit.height : unit.height / 2);
+  cut_top(box, outcome.goal == Goal::scale ? 1.35f * unit.height : unit.height / 2);
   cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
                   .last_round = board.canvas().tween("last-round", static_cast<float>(rounds)),

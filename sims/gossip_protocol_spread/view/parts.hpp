@@ -30,6 +30,7 @@ void draw_cluster(const Drawing& drawing, const Box& area);
 void draw_message_arrow(cast::Board& board, const cast::Route& route, bool brings_news);
 /// A green arrow for a message that brought news in an earlier round.
 void draw_branch(cast::Board& board, const cast::Route& route);
+void draw_gray_envelope(cast::Board& board, cast::Point at, float width);
 bool shows_gray_arrows(const Drawing& drawing);
 /// Draws the wires, then calls `draw_nodes`, then draws the envelopes. The room must have the nodes in it.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes);

@@ -141,13 +141,8 @@ void draw_key(const Drawing& drawing, Box line) {
   const bool has_envelopes =
       is_small && !outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over();
   if (!has_envelopes) return draw_entry(Icon::none, Color::read, texts::key_first);
-  if (const auto sign = add_entry(texts::key_no_news, 1.6f)) {
-    // An envelope keeps itself on the board, so it can't be centered on the origin.
-    const Point size = envelope_size(board, "");
-    const float scale = 1.3f * em / size.x;
-    const Pen::Scope reduced = board.place(Point{sign->center()} - size * scale, scale);
-    draw_flying_envelope(board, size, "", Color::idle);
-  }
+  if (const auto sign = add_entry(texts::key_no_news, 1.6f))
+    draw_gray_envelope(board, sign->center(), 1.3f * em);
 }
 
 void draw_figure(const Drawing& drawing, Box area) {

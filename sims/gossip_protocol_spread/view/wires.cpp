@@ -6,6 +6,7 @@
 
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/view/parts.hpp"
+#include "stage/draw/message_position.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims::gossip_sim {
@@ -187,8 +188,28 @@ void draw_held_envelopes(const Drawing& drawing, Room& room,
   }
 }
 
+// In a crowded round, the messages with nothing new would bury the others, so they are drawn small.
+bool is_minor(const Drawing& drawing, const Message& message) {
+  return drawing.board.has_layout(Layout::simulation) && drawing.outcome.is_round_crowded() &&
+         !drawing.outcome.brings_news(message) &&
+         !drawing.board.canvas().is_highlighted(message.number);
+}
+
+void draw_minor_messages(const Drawing& drawing) {
+  Board& board = drawing.board;
+  for (const InFlight& one : drawing.outcome.in_flight) {
+    const Message& message = one.message;
+    const auto position = place_of(message, board.model().now());
+    if (!position || !is_minor(drawing, message)) continue;
+    const Route& route = drawing.grid.route(static_cast<std::uint32_t>(message.from),
+                                            static_cast<std::uint32_t>(message.to));
+    draw_gray_envelope(board, route.at(board.canvas().reduced_motion() ? 0.5f : position->share),
+                       0.9f * board.em());
+  }
+}
+
 std::optional<Flight> flight_of(const Drawing& drawing, const Message& message) {
-  if (!message.is_in_flight()) return std::nullopt;
+  if (!message.is_in_flight() || is_minor(drawing, message)) return std::nullopt;
   const auto to = static_cast<std::uint32_t>(message.to);
   const Route& route = drawing.grid.route(static_cast<std::uint32_t>(message.from), to);
   if (message.kind == ping_message) return Flight{route, texts::probe, Color::read};
@@ -211,6 +232,14 @@ void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
 void draw_branch(Board& board, const Route& route) {
   at_scale(board, route, 0.52f,
            [&](const Route& scaled) { draw_wire(board, scaled, Color::good); });
+}
+
+void draw_gray_envelope(Board& board, Point at, float width) {
+  // An envelope keeps itself on the board, so it can't be centered on the origin.
+  const Point size = envelope_size(board, "");
+  const float scale = width / size.x;
+  const Pen::Scope reduced = board.place(at - size * scale, scale);
+  draw_flying_envelope(board, size, "", Color::idle);
 }
 
 bool shows_gray_arrows(const Drawing& drawing) {
@@ -273,6 +302,7 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
                  0.8f * wire_width(board), 0, 1.5f * wire_width(board));
   }
 
+  if (!outcome.is_waiting()) draw_minor_messages(drawing);
   draw_nodes();
   for (const EnvelopeSlot& slot : slots) {
     if (slot.transfer.fate != Fate::lost) continue;

@@ -88,10 +88,11 @@ class GossipReader {
     const int number = command.value ? static_cast<int>(std::get<double>(*command.value)) : 0;
     if (command.id == "fanout") tally_.fanout = number;
     if (command.id == "down-node") tally_.rounds_by_fanout.clear();
-    if (command.id == "fanout" && goal_ == "goal-stop") tally_.clear();
     if (matches_any(command.id, "goal-*,leave-goal")) change_goal(command.id);
     const bool picks_source = command.id.starts_with("start-at-");
-    const bool has_ended = tally_.final_round > 0 || tally_.informed.empty();
+    const bool is_given_up = goal_ == "goal-stop" && model().outcome().spread.round() <
+                                                         static_cast<std::uint32_t>(tally_.round);
+    const bool has_ended = tally_.final_round > 0 || tally_.informed.empty() || is_given_up;
     const bool restarts = picks_source || (command.id == "start" && has_ended);
     if (restarts || is_listed(command.id, "down-node,clear-run")) tally_.clear();
     if (command.id.starts_with("crash-")) {

@@ -111,6 +111,17 @@ TEST_CASE("With fanout 1 the news can always be stopped, and with 4 never",
   }
 }
 
+TEST_CASE("After a change of fanout at the reader's turn, Start Gossip begins another attempt",
+          "[gossip-protocol-spread]") {
+  play::Figure figure{"gossip-protocol-spread"};
+  figure.start_goal(3);
+  run_with(figure, 2);
+  figure.use("fanout=1");
+  CHECK(figure.said() == texts::applies_next.view());
+  run_with(figure, 1);
+  CHECK(outcome_in(figure).spread.history() == gossip_sim::History{1, 2, 4});
+}
+
 TEST_CASE("Next Round also gives the news its head start", "[gossip-protocol-spread]") {
   play::Figure figure{"gossip-protocol-spread", "?fanout=1&auto=false"};
   figure.start_goal(3);
