@@ -95,8 +95,8 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
   }
   draw_point(board, curve, route.at(1), 0.34f * em);
-  // Beside the deadline, one run's mark is enough.
-  if (!curve.converged_in || (outcome.goal == Goal::scale && !curve.is_current)) return;
+  // Beside a goal's line, another mark would only be in the way.
+  if (!curve.converged_in || outcome.has_goal_settings()) return;
   const Point foot = plot.at(*curve.converged_in, 0);
   board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }
@@ -159,12 +159,11 @@ void label_curves(Board& board, Room& room, const Plot& plot, const std::vector<
 }
 
 // The deadline to reach every node by, or the most informed nodes that the reader's crashes can stop.
-void draw_goal_line(Board& board, Room& room, const Plot& plot, Goal goal) {
+void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
   const Type type{.color = board.hue(Color::bad).text};
   const auto draw = [&](const Route& line, Side side, Flush flush, const std::string& words) {
     board.dashes(line, type.color, 2, 8, 6);
-    room.trace(line);
-    room.take(board.text(beside(Box::around(line.at(1), 0, 0), side, 0.35f, flush), words, type));
+    board.text(beside(Box::around(line.at(1), 0, 0), side, 0.35f, flush), words, type);
   };
   if (goal == Goal::scale) {
     draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
@@ -279,10 +278,11 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
     draw_tick(round, {.color = board.theme().text_soft, .is_bold = false});
   board.line({box.top_left(), plot.at(0, 0), box.bottom_right()}, board.theme().text_soft, 1.5f);
 
-  draw_goal_line(board, room, plot, outcome.goal);
+  draw_goal_line(board, plot, outcome.goal);
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
-  if (!curves.empty()) label_curves(board, room, plot, curves, has_legend);
+  if (!curves.empty() && !outcome.has_goal_settings())
+    label_curves(board, room, plot, curves, has_legend);
 }
 
 }  // namespace microsims::gossip_sim

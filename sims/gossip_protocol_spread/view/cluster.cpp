@@ -234,7 +234,7 @@ void label_redundancy(const Drawing& drawing, Room& room) {
   if (best) draw_label(drawing.board, best->center(), label, Color::down);
 }
 
-// What became of a flood, or of news that the reader stopped.
+// What became of a flood.
 void label_outcome(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
   if (drawing.board.shows(Part::secret)) {
@@ -246,9 +246,8 @@ void label_outcome(const Drawing& drawing, Room& room) {
   const std::uint32_t missed = outcome.uninformed();
   const std::string words =
       missed > 1 ? with_count(texts::never_heard_many, missed) : texts::never_heard;
-  const Color color = outcome.settings.is_flood ? Color::bad : Color::down;
   for (std::uint32_t node = 0; node < drawing.grid.size(); ++node) {
-    if (outcome.shown(node) == NodeStatus::unknown && pin(drawing, room, node, words, color))
+    if (outcome.shown(node) == NodeStatus::unknown && pin(drawing, room, node, words, Color::bad))
       return;
   }
 }
@@ -258,7 +257,7 @@ void draw_labels(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
   for (const std::uint32_t peer : outcome.picks)
     pin(drawing, room, peer, texts::picked, Color::write);
-  if (outcome.settings.is_flood || outcome.verdict() == Verdict::stopped) {
+  if (outcome.settings.is_flood) {
     if (outcome.is_over()) label_outcome(drawing, room);
   } else if (outcome.verdict() == Verdict::survived) {
     pin(drawing, room, outcome.first_survivor(), texts::survivor_label, Color::bad);
@@ -290,7 +289,7 @@ Color color_of(NodeStatus status) {
 bool is_marked_first(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   return board.shows(Part::details) && outcome.has_started && node == outcome.source &&
-         outcome.has_noticed();
+         outcome.knows(node);
 }
 
 bool offers_moves(const Drawing& drawing) {
