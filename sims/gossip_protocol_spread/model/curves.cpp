@@ -30,14 +30,6 @@ Curve current_curve(const Outcome& outcome, std::string name) {
   return curve;
 }
 
-std::optional<Curve> previous_curve(const Outcome& outcome) {
-  if (outcome.results.earlier && outcome.results.earlier->history.size() > 1)
-    return curve_of(texts::before, outcome.results.earlier->history, outcome.settings.live());
-  if (!outcome.results.other_style) return std::nullopt;
-  return curve_of(label_of(outcome.results.other_style->exchange),
-                  outcome.results.other_style->history, outcome.settings.live());
-}
-
 // The theory waits for the first run, so that it can't spoil a prediction. Between runs, it follows the settings.
 std::optional<Curve> expected_band(const Outcome& outcome) {
   if (outcome.settings.is_flood || !(outcome.has_started || outcome.results.earlier))
@@ -68,10 +60,11 @@ std::vector<Curve> curves_of(const Outcome& outcome) {
     all.insert(all.begin(), current_curve(outcome, texts::this_run));
   // These goals draw their terms in the chart, which is enough to compare with.
   if (outcome.has_goal_settings()) return all;
-  if (auto previous = previous_curve(outcome); previous && !has_earlier_run) {
+  const std::optional<History>& previous = outcome.results.earlier;
+  if (previous && previous->size() > 1 && !has_earlier_run) {
     // Once the slider has moved on, the status line calls this run by its fanout.
     if (!all.empty() && !outcome.has_untried_settings()) all.front().name = texts::this_run.view();
-    all.push_back(std::move(*previous));
+    all.push_back(curve_of(texts::before, *previous, outcome.settings.live()));
   }
   // With more runs, the chart has no room for the theory.
   constexpr std::size_t most_runs_with_theory = 2;

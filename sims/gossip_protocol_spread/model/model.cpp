@@ -74,8 +74,7 @@ void GossipProtocolSpread::declare_settings() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] { outcome_.is_paused = false; });
   unless_goal_sets(controls_.choice("exchange", texts::exchange, values.exchange, exchanges))
-      .effect(Effect::resets_scene)
-      .on_change([this] { keep_other_style(); });
+      .effect(Effect::resets_scene);
   unless_goal_sets(
       controls_.slider("nodes", texts::nodes, values.nodes, {specified_nodes, 2000, 1}))
       .effect(Effect::resets_scene)
@@ -134,7 +133,6 @@ void GossipProtocolSpread::reset_scene() {
   outcome_.results.by_fanout = {};
   clear_run();
   outcome_.results.earlier.reset();
-  outcome_.results.other_style = std::exchange(style_to_keep_, std::nullopt);
   measurements_.forget_trials();
   update_theory();
 }
@@ -161,24 +159,11 @@ void GossipProtocolSpread::enter_goal() {
   reset_scene();
 }
 
-// The last run's curve outlasts a change of style, so that the two styles can be compared.
-void GossipProtocolSpread::keep_other_style() {
-  Results& results = outcome_.results;
-  style_to_keep_ = results.other_style;
-  if (outcome_.run_fanout != settings().fanout) return;
-  if (outcome_.has_started) {
-    style_to_keep_ = OtherStyle{outcome_.spread.history(), run_exchange_};
-  } else if (results.earlier) {
-    style_to_keep_ = OtherStyle{results.earlier->history, run_exchange_};
-  }
-}
-
 // Makes every node uninformed again, and keeps the run for comparison.
 void GossipProtocolSpread::clear_run() {
   outcome_.traced_number = 0;
   end_messages();
-  if (outcome_.has_started)
-    outcome_.results.earlier = Earlier{outcome_.spread.history(), outcome_.run_fanout};
+  if (outcome_.has_started) outcome_.results.earlier = outcome_.spread.history();
   outcome_.broadcast.reset();
   outcome_.has_started = false;
   outcome_.spread = GossipRun{settings().options()};
@@ -196,8 +181,8 @@ void GossipProtocolSpread::clear_run() {
 void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   end_messages();
   if (outcome_.has_started) clear_run();
-  outcome_.run_fanout = is_comparable() ? settings().fanout : 0;
-  run_exchange_ = settings().exchange;
+  // An attempt to stop the news isn't a run to compare fanouts by.
+  outcome_.run_fanout = outcome_.goal == Goal::stop ? 0 : settings().fanout;
   outcome_.tried_fanout = settings().fanout;
   outcome_.tried_loss_percent = settings().loss_percent;
   outcome_.spread = GossipRun{settings().options()};
@@ -217,11 +202,6 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   if (settings().is_small())
     send(outcome_.source, settings().down(), ping_message, now() + 50ms, request_latency).lost =
         true;
-}
-
-// An attempt to stop the news isn't a run to compare fanouts by.
-bool GossipProtocolSpread::is_comparable() const {
-  return outcome_.goal != Goal::stop && outcome_.crashes.empty();
 }
 
 void GossipProtocolSpread::start_or_resume() {
@@ -330,11 +310,9 @@ void GossipProtocolSpread::list_arrivals() {
 
 // Results from another loss rate can't be compared.
 void GossipProtocolSpread::change_loss() {
-  Results& results = outcome_.results;
   outcome_.run_fanout = 0;
   outcome_.broadcast.reset();
-  if (results.earlier) results.earlier->fanout = 0;
-  results.by_fanout = {};
+  outcome_.results.by_fanout = {};
   apply_settings();
 }
 
@@ -343,7 +321,6 @@ void GossipProtocolSpread::apply_settings() {
   outcome_.traced_number = 0;
   if (settings().is_flood && !settings().fits_links()) return reset_scene();
   outcome_.picks.clear();
-  outcome_.results.other_style.reset();
   measurements_.forget_trials();
   update_theory();
   if (outcome_.is_running()) {
@@ -351,7 +328,8 @@ void GossipProtocolSpread::apply_settings() {
     outcome_.spread.set_loss(settings().loss());
     if (!outcome_.spread.complete()) {
       const bool waits_for_first_round = outcome_.spread.round() == 0 && !outcome_.is_ticking();
-      outcome_.run_fanout = waits_for_first_round && is_comparable() ? settings().fanout : 0;
+      outcome_.run_fanout =
+          waits_for_first_round && outcome_.run_fanout != 0 ? settings().fanout : 0;
       if (!outcome_.is_readers_turn()) outcome_.tried_fanout = settings().fanout;
       outcome_.tried_loss_percent = settings().loss_percent;
     }

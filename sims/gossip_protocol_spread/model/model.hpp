@@ -59,11 +59,9 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare_scene_controls();
 
   Control& unless_goal_sets(Control& setting);
-  void keep_other_style();
   void clear_run();
   /// A random node notices the crash. A chosen one also waits for its peers to be picked.
   void start(std::optional<std::uint32_t> source = {});
-  bool is_comparable() const;
   void start_or_resume();
   void step();
   void send_broadcast();
@@ -113,8 +111,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   distributed::Generator rng_;
   Measurements measurements_;
   std::uint32_t recorded_ = 0;  // the number of informed nodes according to the history
-  Exchange run_exchange_ = Exchange::push;
-  std::optional<OtherStyle> style_to_keep_;  // through the reset that follows a change of style
 };
 
 }  // namespace microsims::gossip_sim

@@ -49,24 +49,12 @@ bool Outcome::is_running() const {
   return !spread.complete() || (!arrivals.empty() && passes_on);
 }
 
-Ending Outcome::ending() const {
-  if (!is_over()) return Ending::none;
-  return uninformed() == 0 ? Ending::converged : Ending::died_out;
-}
-
 std::optional<std::uint32_t> Outcome::converged_in() const {
   if (shown_informed() < spread.live()) return std::nullopt;
   // Before the last crash, as many informed nodes weren't all of them.
   std::uint32_t round = crashes.empty() ? 0 : crashes.back().round;
   while (spread.history()[round] != spread.live()) ++round;
   return round;
-}
-
-bool Outcome::converged_despite_loss() const {
-  std::uint64_t losses = spread.losses();
-  for (const GossipRun::Contact& contact : spread.contacts())
-    losses -= contact.lost && is_past_convergence();
-  return run_fanout != 0 && settings.loss_percent > 0 && losses > 0;
 }
 
 std::size_t Outcome::peak() const {
@@ -177,7 +165,7 @@ Reach Outcome::gossip_reach() const {
   Reach reach{.informed = shown_informed(),
               .messages = total,
               .most_sent = std::min<std::uint64_t>(most_sent, total)};
-  if (converged_in() || ending() == Ending::died_out) reach.missed = spread.live() - reach.informed;
+  if (converged_in() || has_died_out()) reach.missed = spread.live() - reach.informed;
   return reach;
 }
 
@@ -302,7 +290,6 @@ std::optional<std::uint32_t> Outcome::fanout_to_compare_with(std::uint32_t fanou
     return other != 0 && other != fanout && !results.with_fanout(other).empty();
   };
   if (has_started && qualifies(run_fanout)) return run_fanout;
-  if (results.earlier && qualifies(results.earlier->fanout)) return results.earlier->fanout;
   for (std::uint32_t other = 1; other <= results.by_fanout.size(); ++other) {
     if (qualifies(other)) return other;
   }

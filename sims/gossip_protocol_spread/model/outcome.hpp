@@ -144,22 +144,9 @@ struct RoundCost {
   Exchange exchange = Exchange::push;
 };
 
-/// The previous run.
-struct Earlier {
-  History history;
-  std::uint32_t fanout;  // 0 if it varied, or if the loss rate has changed since
-};
-
-/// The last run before the gossip style changed.
-struct OtherStyle {
-  History history;
-  Exchange exchange;
-};
-
 /// Earlier runs, kept for comparison for as long as the other settings hold.
 struct Results {
-  std::optional<Earlier> earlier;
-  std::optional<OtherStyle> other_style;
+  std::optional<History> earlier;  // the previous run
   /// For each fanout, the latest run that converged.
   std::array<History, highest_fanout> by_fanout;
   std::array<std::size_t, highest_fanout> peak_by_fanout{};  // their Outcome::peak()
@@ -180,13 +167,6 @@ struct Crash {
 
 /// What came of the reader's crashes.
 enum class Verdict { none, stopped, survived };
-
-/// How a run ended.
-enum class Ending {
-  none,  ///< it hasn't, or its last round is still playing out
-  converged,
-  died_out  ///< some live nodes never heard
-};
 
 struct Outcome {
   Settings settings;
@@ -219,7 +199,8 @@ struct Outcome {
   bool is_ticking() const { return settings.is_automatic && !is_paused && is_running(); }
   /// Whether the last round has played out.
   bool is_over() const { return has_started && !is_running() && is_between_rounds(); }
-  Ending ending() const;
+  /// Whether it is over, and some live nodes never heard.
+  bool has_died_out() const { return is_over() && uninformed() > 0; }
   bool has_flood_ended() const { return settings.is_flood && is_over(); }
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;
@@ -227,8 +208,6 @@ struct Outcome {
   bool is_past_convergence() const {
     return converged_in().value_or(spread.round()) < spread.round();
   }
-  /// Whether it converged under one loss rate, which cost it some messages.
-  bool converged_despite_loss() const;
   /// The messages in the busiest round. This is what a higher fanout costs, since the total until
   /// convergence depends more on luck.
   std::size_t peak() const;
@@ -349,7 +328,7 @@ struct Outcome {
 
   /// Whether the fanout or the loss rate has changed since the run converged, was stopped or began to wait for crashes.
   bool has_untried_settings() const;
-  /// A fanout other than this one that has a finished run, preferably the latest.
+  /// A fanout other than this one that has a finished run: that of the run on screen, or else the lowest.
   std::optional<std::uint32_t> fanout_to_compare_with(std::uint32_t fanout) const;
 };
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "gossip_protocol_spread/model/curves.hpp"
 #include "gossip_protocol_spread/narrator/summary.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -28,15 +27,12 @@ enum class Situation {
   // A run. An automatic one keeps one sentence, because its rounds are too short to read another.
   automatic_run,
   messages_held,
-  stepped_flood,
   pinging,
   failure_detected,
   round_in_flight,
-  round_with_replies,
   round_ended,
   crowded_round_ended,
   all_know,
-  all_know_after_crowded_round,
 
   // The reader tries to stop it.
   head_start,
@@ -51,7 +47,6 @@ enum class Situation {
   flood_missed_nodes,
   higher_fanout_faster,
   fanouts_compared,
-  converged_with_loss,
   converged,
 };
 
@@ -94,21 +89,18 @@ std::optional<FanoutPair> compared_fanouts(const Outcome& outcome) {
 }
 
 Situation situation_after_run(const Outcome& outcome) {
-  if (outcome.verdict() == Verdict::stopped) return Situation::stopped;
-  if (outcome.verdict() == Verdict::survived) return Situation::survived;
   if (!outcome.crashes.empty()) return Situation::round_in_flight;
-  if (outcome.ending() == Ending::died_out) return Situation::flood_missed_nodes;
+  if (outcome.has_died_out()) return Situation::flood_missed_nodes;
   if (const auto pair = compared_fanouts(outcome)) {
     const Results& results = outcome.results;
     const bool is_faster = results.rounds_with(pair->higher) < results.rounds_with(pair->lower);
     const bool is_busier = results.peak_with(pair->higher) > results.peak_with(pair->lower);
     return is_faster && is_busier ? Situation::higher_fanout_faster : Situation::fanouts_compared;
   }
-  return outcome.converged_despite_loss() ? Situation::converged_with_loss : Situation::converged;
+  return Situation::converged;
 }
 
 std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
-  if (outcome.verdict() == Verdict::survived) return Situation::survived;
   if (outcome.is_ticking() && !outcome.crashes.empty()) return Situation::gossip_goes_on;
   if (outcome.converged_in()) return std::nullopt;
   if (outcome.is_ticking() && outcome.is_in_head_start()) return Situation::head_start;
@@ -125,17 +117,13 @@ Situation situation_in_run(const Outcome& outcome) {
   if (outcome.is_waiting()) return Situation::messages_held;
   if (const auto situation = situation_of_crashes(outcome)) return *situation;
   if (outcome.is_ticking()) return Situation::automatic_run;
-  if (outcome.settings.is_flood) return Situation::stepped_flood;
-  if (!outcome.is_running()) return Situation::round_in_flight;
+  if (outcome.settings.is_flood || !outcome.is_running()) return Situation::round_in_flight;
   if (!outcome.has_noticed()) return Situation::pinging;
-  const bool pushes = outcome.settings.exchange == Exchange::push;
-  const bool is_crowded = outcome.is_round_crowded();
-  if (outcome.converged_in())
-    return is_crowded && pushes ? Situation::all_know_after_crowded_round : Situation::all_know;
+  if (outcome.converged_in()) return Situation::all_know;
   if (outcome.spread.round() == 0) return Situation::failure_detected;
-  if (!outcome.is_between_rounds()) return Situation::round_in_flight;
-  if (!pushes) return Situation::round_with_replies;
-  return is_crowded ? Situation::crowded_round_ended : Situation::round_ended;
+  const bool pushes = outcome.settings.exchange == Exchange::push;
+  if (!outcome.is_between_rounds() || !pushes) return Situation::round_in_flight;
+  return outcome.is_round_crowded() ? Situation::crowded_round_ended : Situation::round_ended;
 }
 
 Situation situation_before_run(const Outcome& outcome, LastMove move) {
@@ -159,6 +147,8 @@ Situation situation_in(const Outcome& outcome, LastMove move) {
                               (outcome.is_paused && settings.is_automatic);
   if (outcome.has_untried_settings() && can_start_anew)
     return has_other_fanout ? Situation::fanout_to_try : Situation::settings_to_try;
+  if (outcome.verdict() == Verdict::stopped) return Situation::stopped;
+  if (outcome.verdict() == Verdict::survived) return Situation::survived;
   return outcome.is_over() ? situation_after_run(outcome) : situation_in_run(outcome);
 }
 
@@ -286,9 +276,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return {.status = {gossip_rule(settings)}, .spoken = cluster_and_rule(outcome)};
     case Situation::messages_held:
       return plain(with_count(texts::messages_wait, outcome.drops_left()));
-    case Situation::stepped_flood:
     case Situation::round_in_flight:
-    case Situation::round_with_replies:
       return stepped(gossip_rule(settings), outcome);
     case Situation::pinging:
       return stepped(source_status(texts::no_answer, outcome), outcome);
@@ -301,8 +289,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return round_news(texts::crowded_round, outcome);
     case Situation::all_know:
       return round_news(texts::newest_tell, outcome);
-    case Situation::all_know_after_crowded_round:
-      return round_news(texts::crowded_last_round, outcome);
 
     case Situation::head_start:
       return plain(
@@ -328,11 +314,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return fanouts_result(texts::faster_but_busier, outcome);
     case Situation::fanouts_compared:
       return fanouts_result(texts::compared_by_chance, outcome);
-    case Situation::converged_with_loss:
-      // The line has no room for the note on replies, but the summary has it.
-      return run_result(about_cost(outcome), outcome);
     case Situation::converged:
-      return run_result(with_note_on_replies(about_cost(outcome), outcome), outcome);
+      return run_result(about_cost(outcome), outcome);
   }
   return {};
 }

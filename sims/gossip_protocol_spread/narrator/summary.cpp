@@ -32,6 +32,13 @@ SummaryTable table_of(const std::vector<Curve>& curves) {
   return table;
 }
 
+// An exchange counts as one message, but the scene also shows the reply to each pull.
+std::string with_note_on_replies(std::string message_count, const Outcome& outcome) {
+  if (outcome.settings.exchange != Exchange::push)
+    append(message_count, {" ", texts::replies_uncounted});
+  return message_count;
+}
+
 std::string counter_at(std::uint32_t informed, const GossipRun& spread) {
   return fill(texts::counter,
               {{"round", spread.round()}, {"informed", informed}, {"live", spread.live()}});
@@ -48,8 +55,7 @@ std::vector<std::string> about_run(const Outcome& outcome) {
     items.push_back(about_informed(outcome));
   if (!outcome.is_past_convergence()) items.push_back(counter_at(informed, outcome.spread));
   if (outcome.converged_in()) {
-    items.push_back(
-        joined(with_note_on_replies(about_cost(outcome), outcome), about_curve(outcome)));
+    items.push_back(joined(about_cost(outcome), about_curve(outcome)));
   } else {
     const auto [messages, wasted] = outcome.is_waiting() ? outcome.shown_calls() : outcome.calls();
     items.push_back(with_note_on_replies(
@@ -147,11 +153,10 @@ std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
 }
 
 std::string about_cost(const Outcome& outcome) {
-  return fill(outcome.converged_despite_loss() ? texts::despite_loss : texts::converged,
-              {{"loss", outcome.settings.loss_percent},
-               {"live", outcome.spread.live()},
-               {"rounds", *outcome.converged_in()},
-               {"peak", outcome.peak()}});
+  const std::string cost = fill(texts::converged, {{"live", outcome.spread.live()},
+                                                   {"rounds", *outcome.converged_in()},
+                                                   {"peak", outcome.peak()}});
+  return with_note_on_replies(cost, outcome);
 }
 
 // The summary's table has the values of a curve that is too long to read out.
@@ -168,12 +173,6 @@ std::string about_curve(const Outcome& outcome) {
   if (!bend) return fill(texts::curve_values, {{"values", list_of_numbers(values)}});
   return fill(texts::curve_values_and_bend,
               {{"values", list_of_numbers(values)}, {"round", *bend}});
-}
-
-std::string with_note_on_replies(std::string message_count, const Outcome& outcome) {
-  if (outcome.settings.exchange != Exchange::push)
-    append(message_count, {" ", texts::replies_uncounted});
-  return message_count;
 }
 
 }  // namespace microsims::gossip_sim

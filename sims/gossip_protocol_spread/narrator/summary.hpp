@@ -27,7 +27,5 @@ std::string about_trace(const Outcome& outcome, std::size_t most_hops_named);
 std::string about_cost(const Outcome& outcome);
 /// The shape of the run's curve. Empty until it has converged, and if the reader crashed nodes.
 std::string about_curve(const Outcome& outcome);
-/// An exchange counts as one message, but the scene also shows the reply to each pull.
-std::string with_note_on_replies(std::string message_count, const Outcome& outcome);
 
 }  // namespace microsims::gossip_sim

@@ -259,8 +259,6 @@ void draw_labels(const Drawing& drawing, Room& room) {
     pin(drawing, room, peer, texts::picked, Color::write);
   if (outcome.settings.is_flood) {
     if (outcome.is_over()) label_outcome(drawing, room);
-  } else if (outcome.verdict() == Verdict::survived) {
-    pin(drawing, room, outcome.first_survivor(), texts::survivor_label, Color::bad);
   } else if (outcome.spread.round() == 0 || board.shows(Part::ping)) {
     if (outcome.knows(outcome.source))
       pin(drawing, room, outcome.source, texts::got_no_reply, Color::read);

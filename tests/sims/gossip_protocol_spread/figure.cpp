@@ -165,8 +165,6 @@ class GossipReader {
             {{"round", tally_.round}, {"senders", tally_.senders}, {"count", gain}});
     if_said(texts::crowded_round,
             {{"senders", tally_.senders}, {"messages", tally_.messages}, {"count", gain}});
-    if_said(texts::crowded_last_round,
-            {{"count", gain}, {"messages", tally_.messages}, {"live", tally_.count()}});
     if_said(texts::your_turn, {{"count", tally_.count()}});
     for (const Text turn : {texts::crashed_informed, texts::crashed_uninformed}) {
       if_said(turn, {{"left", 4 - tally_.crashed.size()}});

@@ -321,8 +321,7 @@ TEST_CASE("The previous run is kept for comparison", "[gossip-protocol-spread]")
   set(sim, "fanout", "4");
   press(sim, "start");
   REQUIRE(sim.outcome().results.earlier);
-  CHECK(sim.outcome().results.earlier->history == history);
-  CHECK(sim.outcome().results.earlier->fanout == 2);
+  CHECK(sim.outcome().results.earlier == history);
 }
 
 TEST_CASE("The callers are the informed nodes for push, the rest for pull, and all for push-pull",

@@ -1,7 +1,6 @@
 // The status line and screen reader text.
 
 #include <catch2/catch_test_macros.hpp>
-#include <set>
 
 #include "../figure_play.hpp"
 #include "../listener.hpp"
@@ -42,7 +41,7 @@ TEST_CASE("The status line gives nothing away before it can be seen", "[gossip-p
   CHECK(play::narrated(sim).status_line().news == fill(texts::tell, {{"count", 2}}));
   sim.advance(2);
   CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(texts::crowded_last_round, {{"live", 11}}));
+             HasSentence(texts::newest_tell, {{"live", 11}}));
 }
 
 TEST_CASE("The status line compares runs that differ only in their fanout",
@@ -59,8 +58,7 @@ TEST_CASE("The status line compares runs that differ only in their fanout",
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press_and_wait(sim, "start", 60);
-  CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(texts::despite_loss, {{"loss", 50}, {"live", 11}}));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::converged, {{"live", 11}}));
 }
 
 TEST_CASE("Time to read the status line never delays a round", "[gossip-protocol-spread]") {
@@ -176,27 +174,4 @@ TEST_CASE("A broadcast counts only the messages that have arrived", "[gossip-pro
   figure.settle();
   CHECK_THAT(figure.said(), HasSentence(texts::broadcast_result, {{"reached", 11}}));
   CHECK(figure.shows(fill(texts::broadcast_counter, {{"informed", 11}, {"live", 11}})));
-}
-
-TEST_CASE("A result mentions loss only if that one rate lost messages before all knew",
-          "[gossip-protocol-spread]") {
-  std::set<bool> seen;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-    Gossip sim{seed};
-    set(sim, "loss", "5");
-    start_by_hand(sim);
-    while (!sim.outcome().spread.complete()) press(sim, "next-round");
-    const bool has_lost = sim.outcome().spread.losses() > 0;
-    press_and_wait(sim, "next-round", 2);
-    CHECK(HasSentence(texts::despite_loss).match(play::narrated(sim).status_line().news) ==
-          has_lost);
-    seen.insert(has_lost);
-  }
-  CHECK(seen.size() == 2);
-
-  Gossip changed{1};
-  press_and_wait(changed, "start", 2);
-  set(changed, "loss", "60");
-  changed.advance(120);
-  CHECK_THAT(play::narrated(changed).status_line().news, HasSentence(texts::converged));
 }
