@@ -126,10 +126,8 @@ TEST_CASE(
       CHECK(moved_from().empty());
       ++chips;
     }
-    // Nothing hangs on the nodes of Gossip or Topology.
-    CHECK((is_listed(sim->id, "gossip-protocol-spread,replication-topology-comparison")
-               ? chips == 0
-               : chips >= 2));
+    // Nothing hangs on Topology's nodes.
+    CHECK((sim->id == "replication-topology-comparison" ? chips == 0 : chips >= 2));
   }
 }
 

@@ -18,7 +18,7 @@ constexpr std::pair<std::string_view, std::string_view> bring_numbers[] = {
     {"consistent-hash-ring", "busiest_fell,busiest_rose"},
     {"sharding-strategies", "join_travels"},
     {"cap-theorem", "written,forgot,lost"},
-    {"gossip-protocol-spread", "crowded_round,crowded_last_round"},
+    {"gossip-protocol-spread", "crowded_round"},
     {"two-phase-commit", "wants_to_pay,wants_to_pay_each"},
 };
 

@@ -284,7 +284,7 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
   const convergedIn = ({ history }: GossipState) => history.indexOf(11);
   let earlier: GossipState | undefined;
   const sim = await openSpecified<GossipState>(page, 'gossip-protocol-spread', (state) => {
-    const { round, informed, fanout, running, history, messages } = state;
+    const { round, informed, fanout, running, history } = state;
     const senders = history[round - 1] ?? 0;
     const rounds = convergedIn(state);
     const isOver = informed === 11 && !running;
@@ -294,10 +294,8 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       round > 0 && sentence(gossip.round_summary, { round, senders, count: informed - senders }),
       round > 0 && sentence(gossip.crowded_round, { round, senders, messages: fanout * senders, count: informed - senders }),
       earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
-      informed === 11 && sentence(gossip.crowded_last_round, { count: 11 - senders, messages: fanout * senders, live: 11 }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
-      isOver && sentence(gossip.converged, { live: 11, rounds, messages: messages - 11 * fanout }),
-      isOver && (earlier ? sentence(gossip.dare, { count: 3 }) : sentence(gossip.try_other_fanout)),
+      isOver && sentence(gossip.converged, { live: 11, rounds, peak: 11 * fanout }),
       isOver && earlier && (fanout - earlier.fanout) * (convergedIn(earlier) - rounds) > 0 && sentence(gossip.faster_but_busier, {
         higher: Math.max(fanout, earlier.fanout),
         more: 11 * Math.max(fanout, earlier.fanout),
