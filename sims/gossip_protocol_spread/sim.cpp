@@ -1,6 +1,7 @@
 // Gossip Protocol Spread: how many rounds does it take for every node to hear that one has crashed?
 
 #include "gossip_protocol_spread/experiments.hpp"
+#include "gossip_protocol_spread/goals.hpp"
 #include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/story.hpp"
@@ -55,6 +56,7 @@ const Sim gossip_protocol_spread = sim_of<GossipProtocolSpread, GossipProtocolSp
      .default_seed = 183,
      .has_board = true,
      .shows = show(Layout::simulation, Part::details),
-     .is_specified = true});
+     .is_specified = true,
+     .goals = goals});
 
 }  // namespace microsims

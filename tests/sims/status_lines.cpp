@@ -126,11 +126,10 @@ TEST_CASE(
       CHECK(moved_from().empty());
       ++chips;
     }
-    // Nothing hangs on the nodes of Gossip, Topology or Split-Brain.
-    CHECK((is_listed(sim->id,
-                     "gossip-protocol-spread,replication-topology-comparison,split-brain-scenario")
-               ? chips == 0
-               : chips >= 2));
+    // Nothing hangs on the nodes of Topology or Split-Brain.
+    const bool has_chips =
+        !is_listed(sim->id, "replication-topology-comparison,split-brain-scenario");
+    CHECK((has_chips ? chips >= 2 : chips == 0));
   }
 }
 

@@ -49,11 +49,6 @@ bool Outcome::is_running() const {
   return !spread.complete() || (!arrivals.empty() && passes_on);
 }
 
-Ending Outcome::ending() const {
-  if (!is_over()) return Ending::none;
-  return uninformed() == 0 ? Ending::converged : Ending::died_out;
-}
-
 std::optional<std::uint32_t> Outcome::converged_in() const {
   if (shown_informed() < spread.live()) return std::nullopt;
   // Before the last crash, as many informed nodes weren't all of them.
@@ -62,15 +57,13 @@ std::optional<std::uint32_t> Outcome::converged_in() const {
   return round;
 }
 
-bool Outcome::converged_despite_loss() const {
-  std::uint64_t losses = spread.losses();
-  for (const GossipRun::Contact& contact : spread.contacts())
-    losses -= contact.lost && is_past_convergence();
-  return run_fanout != 0 && settings.loss_percent > 0 && losses > 0;
-}
-
-std::uint64_t Outcome::messages_to_converge() const {
-  return spread.exchanges() - (is_past_convergence() ? spread.contacts().size() : 0);
+std::size_t Outcome::peak() const {
+  // One more round follows convergence, in which every node sends. It counts even if it is skipped.
+  const bool ends_with_all_sending =
+      settings.exchange != Exchange::pull && !settings.stops_at_convergence && !settings.is_flood;
+  if (run_fanout != 0 && converged_in() && ends_with_all_sending)
+    return std::size_t{run_fanout} * spread.live();
+  return costliest.messages;
 }
 
 // --- The latest round
@@ -172,7 +165,7 @@ Reach Outcome::gossip_reach() const {
   Reach reach{.informed = shown_informed(),
               .messages = total,
               .most_sent = std::min<std::uint64_t>(most_sent, total)};
-  if (converged_in() || ending() == Ending::died_out) reach.missed = spread.live() - reach.informed;
+  if (converged_in() || has_died_out()) reach.missed = spread.live() - reach.informed;
   return reach;
 }
 
@@ -258,15 +251,22 @@ std::uint32_t Outcome::crashed_with_news() const {
 }
 
 bool Outcome::is_in_head_start() const {
-  if (!dare.head_start || spread.round() > *dare.head_start) return false;
-  return spread.round() < *dare.head_start || !is_between_rounds();
+  if (goal != Goal::stop || converged_in()) return false;
+  return spread.round() < head_start || (spread.round() == head_start && !is_between_rounds());
+}
+
+std::uint32_t Outcome::informed_in_head_start() const {
+  std::uint32_t count = spread.history()[head_start];
+  for (const Crash& crash : crashes) count += crash.round == head_start && crash.had_news;
+  return count;
 }
 
 Verdict Outcome::verdict() const {
-  if (!is_over() || (crashes.empty() && !dare.head_start)) return Verdict::none;
+  if (crashes.empty()) return Verdict::none;
+  if (converged_in()) return Verdict::survived;
   // A delayed message can still bring the news back.
-  if (spread.informed() == 0) return in_flight.empty() ? Verdict::stopped : Verdict::none;
-  return too_late ? Verdict::too_late : Verdict::survivor;
+  const bool is_gone = is_over() && spread.informed() == 0 && in_flight.empty();
+  return is_gone ? Verdict::stopped : Verdict::none;
 }
 
 std::uint32_t Outcome::first_survivor() const {
@@ -278,15 +278,10 @@ std::uint32_t Outcome::first_survivor() const {
   return first;
 }
 
-bool Outcome::offers_dare() const {
-  return is_over() && in_flight.empty() && !dare.is_settled && settings.is_playable() &&
-         settings.exchange == Exchange::push && !has_untried_settings() && !traced();
-}
-
 // --- Comparisons
 
 bool Outcome::has_untried_settings() const {
-  return (converged_in() || verdict() == Verdict::stopped) &&
+  return (converged_in() || verdict() == Verdict::stopped || is_readers_turn()) &&
          (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
 }
 
@@ -295,16 +290,10 @@ std::optional<std::uint32_t> Outcome::fanout_to_compare_with(std::uint32_t fanou
     return other != 0 && other != fanout && !results.with_fanout(other).empty();
   };
   if (has_started && qualifies(run_fanout)) return run_fanout;
-  if (results.earlier && qualifies(results.earlier->fanout)) return results.earlier->fanout;
   for (std::uint32_t other = 1; other <= results.by_fanout.size(); ++other) {
     if (qualifies(other)) return other;
   }
   return std::nullopt;
-}
-
-std::uint32_t Outcome::peak_messages(std::uint32_t live, std::uint32_t fanout) const {
-  // The source never has to ask.
-  return fanout * (settings.exchange == Exchange::pull ? live - 1 : live);
 }
 
 }  // namespace microsims::gossip_sim

@@ -32,15 +32,16 @@ SummaryTable table_of(const std::vector<Curve>& curves) {
   return table;
 }
 
+// An exchange counts as one message, but the scene also shows the reply to each pull.
+std::string with_note_on_replies(std::string message_count, const Outcome& outcome) {
+  if (outcome.settings.exchange != Exchange::push)
+    append(message_count, {" ", texts::replies_uncounted});
+  return message_count;
+}
+
 std::string counter_at(std::uint32_t informed, const GossipRun& spread) {
   return fill(texts::counter,
               {{"round", spread.round()}, {"informed", informed}, {"live", spread.live()}});
-}
-
-std::string about_crashes(const Outcome& outcome) {
-  std::vector<int> nodes;
-  for (const Crash& crash : outcome.crashes) nodes.push_back(static_cast<int>(crash.node));
-  return fill(texts::you_crashed, {{"nodes", node_names(nodes)}});
 }
 
 std::vector<std::string> about_run(const Outcome& outcome) {
@@ -54,8 +55,7 @@ std::vector<std::string> about_run(const Outcome& outcome) {
     items.push_back(about_informed(outcome));
   if (!outcome.is_past_convergence()) items.push_back(counter_at(informed, outcome.spread));
   if (outcome.converged_in()) {
-    items.push_back(
-        joined(with_note_on_replies(about_cost(outcome), outcome), about_curve(outcome)));
+    items.push_back(joined(about_cost(outcome), about_curve(outcome)));
   } else {
     const auto [messages, wasted] = outcome.is_waiting() ? outcome.shown_calls() : outcome.calls();
     items.push_back(with_note_on_replies(
@@ -68,14 +68,12 @@ std::vector<std::string> about_run(const Outcome& outcome) {
 std::vector<std::string> summary_items(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.has_started) items = about_run(outcome);
-  if (comparison_in(outcome) != Comparison::none) {
-    for (const Curve& curve : curves_of(outcome)) {
-      if (!curve.converged_in || curve.fanout == 0) continue;
-      items.push_back(fill(outcome.settings.exchange == Exchange::pull ? texts::compared_run_pull
-                                                                       : texts::compared_run,
-                           {{"run", curve.name},
-                            {"rounds", *curve.converged_in},
-                            {"peak", outcome.peak_messages(curve.live, curve.fanout)}}));
+  if (compares_traffic(outcome)) {
+    for (const Curve& curve : curves_by_fanout(outcome)) {
+      if (!curve.converged_in) continue;
+      items.push_back(
+          fill(texts::compared_run,
+               {{"run", curve.name}, {"rounds", *curve.converged_in}, {"peak", curve.peak}}));
     }
   }
   items.push_back(about_cluster(outcome));
@@ -115,6 +113,12 @@ std::string about_broadcast(const Outcome& outcome) {
       {{"sent", reach.messages}, {"reached", reach.informed}, {"live", outcome.spread.live()}});
 }
 
+std::string about_crashes(const Outcome& outcome) {
+  std::vector<int> nodes;
+  for (const Crash& crash : outcome.crashes) nodes.push_back(static_cast<int>(crash.node));
+  return fill(texts::you_crashed, {{"nodes", node_names(nodes)}});
+}
+
 std::string about_informed(const Outcome& outcome) {
   std::vector<int> nodes;
   for (std::uint32_t node = 0; node < outcome.nodes.size(); ++node) {
@@ -149,11 +153,10 @@ std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
 }
 
 std::string about_cost(const Outcome& outcome) {
-  return fill(outcome.converged_despite_loss() ? texts::despite_loss : texts::converged,
-              {{"loss", outcome.settings.loss_percent},
-               {"live", outcome.spread.live()},
-               {"rounds", *outcome.converged_in()},
-               {"messages", outcome.messages_to_converge()}});
+  const std::string cost = fill(texts::converged, {{"live", outcome.spread.live()},
+                                                   {"rounds", *outcome.converged_in()},
+                                                   {"peak", outcome.peak()}});
+  return with_note_on_replies(cost, outcome);
 }
 
 // The summary's table has the values of a curve that is too long to read out.
@@ -170,12 +173,6 @@ std::string about_curve(const Outcome& outcome) {
   if (!bend) return fill(texts::curve_values, {{"values", list_of_numbers(values)}});
   return fill(texts::curve_values_and_bend,
               {{"values", list_of_numbers(values)}, {"round", *bend}});
-}
-
-std::string with_note_on_replies(std::string message_count, const Outcome& outcome) {
-  if (outcome.settings.exchange != Exchange::push)
-    append(message_count, {" ", texts::replies_uncounted});
-  return message_count;
 }
 
 }  // namespace microsims::gossip_sim

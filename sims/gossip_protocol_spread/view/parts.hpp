@@ -21,7 +21,7 @@ cast::Color color_of(NodeStatus status);
 /// Whether the node is marked as the one that noticed the crash.
 bool is_marked_first(const Drawing& drawing, std::uint32_t node);
 
-/// Whether touching a node starts the news there or crashes it.
+/// Whether the reader can start the news at a node, or crash it.
 bool offers_moves(const Drawing& drawing);
 /// A small cluster's nodes and messages, and labels that say why, which stay within `area`.
 void draw_cluster(const Drawing& drawing, const Box& area);
@@ -30,6 +30,7 @@ void draw_cluster(const Drawing& drawing, const Box& area);
 void draw_message_arrow(cast::Board& board, const cast::Route& route, bool brings_news);
 /// A green arrow for a message that brought news in an earlier round.
 void draw_branch(cast::Board& board, const cast::Route& route);
+void draw_gray_envelope(cast::Board& board, cast::Point at, float width);
 bool shows_gray_arrows(const Drawing& drawing);
 /// Draws the wires, then calls `draw_nodes`, then draws the envelopes. The room must have the nodes in it.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes);
@@ -45,10 +46,11 @@ bool is_on_traced_path(const Outcome& outcome, std::uint32_t node);
 void draw_tree(const Drawing& drawing);
 /// Lets the user select a node of a small cluster that has no moves, or touch the ground to select none.
 void offer_traces(const Drawing& drawing, const Box& ground);
-/// The path to the selected dot of the crowd in `box`, or else to the last one that heard.
+/// The dot of a crowd whose path is drawn: the selected one, or else the last one that heard.
+std::optional<std::uint32_t> path_end(const Outcome& outcome);
 void draw_crowd_trace(const Drawing& drawing, const Box& box);
 
-/// A bar for each run that is compared. The bars are also the chart's legend.
+/// A bar for the peak traffic of each run that is compared. The bars are also the chart's legend.
 void draw_comparison(cast::Board& board, Box box, const Outcome& outcome);
 /// The line chart of informed nodes by round.
 void draw_growth_chart(cast::Board& board, Box box, const Outcome& outcome);

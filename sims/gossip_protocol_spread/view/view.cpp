@@ -44,7 +44,7 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
   }
   const bool can_trace = drawing.board.shows(Part::details) && drawing.outcome.has_started;
   {
-    const bool has_path = can_trace && (drawing.outcome.is_over() || drawing.outcome.traced());
+    const bool has_path = can_trace && path_end(drawing.outcome);
     const Pen::Scope behind = drawing.board.fade(0.45f * drawing.board.phase("path", has_path));
     draw_dots(drawing, ground, [&](std::uint32_t node) {
       return is_marked_first(drawing, node) ? Color::read : color_of(drawing.outcome.shown(node));
@@ -55,17 +55,13 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
 
 std::string counter_text(const Outcome& outcome) {
   // The question was how many rounds the news takes, so the counter ends on the answer.
-  if (outcome.is_past_convergence()) {
-    return fill(texts::final_counter,
-                {{"live", outcome.spread.live()}, {"rounds", *outcome.converged_in()}});
-  }
+  const std::uint32_t round = outcome.converged_in().value_or(outcome.spread.round());
   const Broadcast* sent = outcome.active_broadcast();
   std::uint32_t informed = outcome.shown_informed();
   for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
     informed += outcome.knows(node);
-  return fill(
-      sent ? texts::broadcast_counter : texts::counter,
-      {{"round", outcome.spread.round()}, {"informed", informed}, {"live", outcome.spread.live()}});
+  return fill(sent ? texts::broadcast_counter : texts::counter,
+              {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
 }
 
 void draw_counter(const Drawing& drawing, const Box& line) {
@@ -94,16 +90,21 @@ void draw_drop_controls(const Drawing& drawing, const Box& line) {
 
 // --- The figure
 
-// Returns whether the run has a verdict.
-bool draw_verdict(const Drawing& drawing, const Box& line) {
-  constexpr Text stamps[] = {
-      {}, texts::stopped_stamp, texts::too_late_stamp, texts::survivor_stamp};
-  const Verdict verdict = drawing.outcome.verdict();
-  if (verdict == Verdict::none) return false;
+// What came of the reader's crashes, or how many are left. Returns whether there is either to show.
+bool draw_crash_result(const Drawing& drawing, const Box& line) {
+  const auto& [board, plan, grid, outcome] = drawing;
   // The stamp is taller than the line, and on a phone the counter is right below it.
-  const Point at = Point{line.center()} - Point{0, 0.25f * drawing.board.em()};
-  draw_stamp(drawing.board, at, stamps[static_cast<std::size_t>(verdict)],
-             verdict == Verdict::stopped ? Color::good : Color::bad);
+  const Point at = Point{line.center()} - Point{0, 0.25f * board.em()};
+  if (outcome.verdict() == Verdict::stopped) {
+    draw_stamp(board, at, texts::stopped_stamp, Color::good);
+  } else if (outcome.verdict() == Verdict::survived) {
+    draw_stamp(board, at, texts::survivor_stamp);
+  } else if (outcome.goal == Goal::stop && !outcome.is_in_head_start() && outcome.is_spreading()) {
+    draw_text(board, line.center(), with_count(texts::crashes_left, outcome.crashes_left()),
+              Color::bad);
+  } else {
+    return false;
+  }
   return true;
 }
 
@@ -113,6 +114,7 @@ void draw_key(const Drawing& drawing, Box line) {
   const Outcome& outcome = drawing.outcome;
   const float em = board.em();
   const bool is_small = outcome.settings.is_small();
+  const bool has_path = is_small ? outcome.is_over() : path_end(outcome).has_value();
   // Writes an entry's words, and returns the place for its sign.
   const auto add_entry = [&](Text words, float sign_width) -> std::optional<Box> {
     const Box sign = cut_left(line, sign_width * em);
@@ -125,10 +127,10 @@ void draw_key(const Drawing& drawing, Box line) {
     if (!sign) return;
     draw_badge(board, icon, sign->center(), 0.6f * em, color);
     // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && (is_small || outcome.is_over()))
+    if (icon == Icon::none && (is_small || has_path))
       board.disc(sign->center(), 0.32f * em, {board.theme().region});
   };
-  if (!outcome.is_over() || outcome.settings.is_flood) {
+  if (!has_path || outcome.settings.is_flood) {
     draw_entry(Icon::alert, Color::write, texts::key_fresh);
     const bool only_pulls = outcome.settings.exchange == Exchange::pull;
     draw_entry(Icon::check, Color::good, only_pulls ? texts::key_earlier : texts::key_spread);
@@ -139,29 +141,26 @@ void draw_key(const Drawing& drawing, Box line) {
   const bool has_envelopes =
       is_small && !outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over();
   if (!has_envelopes) return draw_entry(Icon::none, Color::read, texts::key_first);
-  if (const auto sign = add_entry(texts::key_no_news, 1.6f)) {
-    // An envelope keeps itself on the board, so it can't be centered on the origin.
-    const Point size = envelope_size(board, "");
-    const float scale = 1.3f * em / size.x;
-    const Pen::Scope reduced = board.place(Point{sign->center()} - size * scale, scale);
-    draw_flying_envelope(board, size, "", Color::idle);
-  }
+  if (const auto sign = add_entry(texts::key_no_news, 1.6f))
+    draw_gray_envelope(board, sign->center(), 1.3f * em);
 }
 
 void draw_figure(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
-  draw_nodes(drawing, cut_top(area, board.stretch(plan.figure.ground_height)),
+  // The goal of tuning the fanout is decided in the chart.
+  const float ground_share = outcome.goal == Goal::scale ? 0.7f : 1;
+  draw_nodes(drawing, cut_top(area, ground_share * board.stretch(plan.figure.ground_height)),
              board.stretch(plan.figure.radius));
   const bool has_own_line = plan.figure.key_width == 0;
   Box key = cut_top(area, has_own_line ? 1.5f * board.em() : 0);
   Box line = cut_top(area, 0.9f * plan.counter_height);
   if (!has_own_line) key = cut_right(line, plan.figure.key_width);
-  if (!draw_verdict(drawing, key)) draw_key(drawing, key);
+  if (!draw_crash_result(drawing, key)) draw_key(drawing, key);
   draw_counter(drawing, line);
   if (outcome.settings.holds_messages())
     draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
-  if (comparison_in(outcome) != Comparison::none)
+  if (compares_traffic(outcome))
     draw_comparison(board, cut_right(area, plan.figure.bars_width), outcome);
   draw_growth_chart(board, area, outcome);
 }
