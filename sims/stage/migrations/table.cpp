@@ -154,6 +154,9 @@ void migrate_gossip(StoredLink& link) {
   if (link.has_move("clear")) link.mark_as_differing();
   link.replace_move("clear", "clear-run");
   drop_questions(link, "rumors,anti-entropy");
+  // A crash paused the rounds, and choosing a source after a run began a new one.
+  const bool had_pauses = link.has_move("crash-*") || has_move_after(link, "*", "start-at-*");
+  if (link.has("link-version") && had_pauses) link.mark_as_differing();
 }
 
 void migrate_growth(StoredLink& link) {
