@@ -9,10 +9,7 @@
 //   if (decide_linearizable(history).answer == Verdict::no) show(contradicting(history));
 //
 // The register holds 0 at first. One operation comes before another only if it was answered
-// strictly before the other was called.
-//
-// Source: the search of J. Wing and C. Gong, "Testing and Verifying Concurrent Objects", JPDC 17,
-// 1993, with the visited states of G. Lowe, "Testing for Linearizability", CCPE 29(4), 2017.
+// strictly before the other was called. The search is that of search.hpp.
 
 #include <cstddef>
 #include <cstdint>
@@ -43,7 +40,7 @@ struct CasOperation {
 using CasHistory = std::vector<CasOperation>;
 
 /// The default limit on the states that a search visits. Reaching it takes a fraction of a second,
-/// and 30 MB for a history of a thousand operations.
+/// and about 15 MB.
 constexpr std::size_t most_cas_states = 200'000;
 
 /// Whether the history is linearizable. Answers `undecided` after visiting `limit` states. Throws

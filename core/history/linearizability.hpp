@@ -12,13 +12,11 @@
 // register is checked by itself. This requires timestamps that show the order of each client's
 // operations. If a client called an operation on another register at the instant of its last
 // answer, or read several registers at once, all registers are checked together. Either way, the
-// check searches for an order (serial_order.hpp).
+// check searches for an order (search.hpp). For objects other than registers, see checker.hpp.
 //
 // Sources: M. P. Herlihy and J. M. Wing, "Linearizability: A Correctness Condition for Concurrent
-// Objects", ACM TOPLAS 12(3), 1990; J. M. Wing and C. Gong, "Testing and Verifying Concurrent
-// Objects", JPDC 17, 1993, for the search; G. Lowe, "Testing for linearizability", Concurrency and
-// Computation 29(4), 2017, for what it remembers; W. Golab, X. Li and M. A. Shah, "Analyzing
-// Consistency Properties for Fun and Profit", PODC 2011, for staleness.
+// Objects", ACM TOPLAS 12(3), 1990; W. Golab, X. Li and M. A. Shah, "Analyzing Consistency
+// Properties for Fun and Profit", PODC 2011, for staleness.
 
 #include <optional>
 

@@ -1,251 +1,55 @@
 #include "history/serial_order.hpp"
 
-#include <array>
-#include <set>
+#include <optional>
+#include <span>
+#include <utility>
 
-#include "hash/mix.hpp"
 #include "history/visited.hpp"
+#include "internal/history/registers.hpp"
 #include "order/stable_sort.hpp"
 
 namespace distributed::history {
 namespace {
 
-// No step scans all lines or registers. Each operation counts its unmet dependencies and becomes
-// ready at 0. Every change is pushed onto a trail, so that backtracking can undo it.
-class Search {
- public:
-  Search(const History& history, const Lines& lines, bool timed, std::vector<std::size_t>& order)
-      : order_(order), timed_(timed) {
-    Visited keys(1), values(2);
-    items_.reserve(history.size());
-    trail_.reserve(8 * history.size());
-    for (const auto& line : lines) {
-      const std::size_t line_end = items_.size() + line.size();
-      for (const std::size_t place : line) {
-        const Operation& operation = history[place];
-        const std::size_t key = keys.number({operation.key});
-        if (key == held_.size()) held_.push_back(values.number({key, 0}));
-        items_.push_back({&operation, place, line_end, key, values.number({key, operation.value})});
-        // An item waits for its call time and, unless it is first in its line, for its predecessor.
-        items_.back().waits = place == line[0] ? 1 : 2;
-        unplaced_ += operation.answered();
-      }
-    }
-    values_ = std::vector<Value>(items_.size() + held_.size());
-    for (const Item& item : items_) ++values_[item.value].left[item.operation->kind];
-    by_call_ = sorted_by(&Operation::call);
-    for (std::size_t i = 0; i < items_.size(); ++i) items_[item_at(i)].turn = i;
-    if (!timed) return;
-    by_answer_ = sorted_by(&Operation::answer);
-    tie_writes_to_clients();
-  }
-
-  Verdict run(std::size_t most) {
-    for (const Item& item : items_) {
-      const bool written = values_[item.value].left[Operation::write] > 0;
-      if (!written && item.operation->value != 0) return {Verdict::no, 0};
-    }
-    const std::size_t begin = order_.size();
-    Visited visited(hash_.size());
-    std::vector<Choice> choices;
-    Verdict verdict{Verdict::no, 0};
-    pass_time();
-    do {
-      take_reads();
-      if (unplaced_ == 0) return {Verdict::yes, verdict.states};
-      if (!visited.insert(hash_)) continue;
-      if (verdict.states == most) {
-        verdict.answer = Verdict::undecided;
-        break;
-      }
-      ++verdict.states;
-      choices.push_back({trail_.size(), order_.size(), hash_});
-    } while (take_next_write(choices));
-    order_.resize(begin);
-    return verdict;
-  }
-
- private:
-  static constexpr std::size_t none = SIZE_MAX;
-  using Hash = std::array<std::size_t, 16 / sizeof(std::size_t)>;
-
-  // An operation in the search. Items are numbered consecutively, one line after another. `key` and
-  // `value` are renumbered from 0.
-  struct Item {
-    const Operation* operation;
-    std::size_t place, line_end, key, value;
-    std::size_t turn = 0;           // writes are tried in this order
-    std::size_t next_write = none;  // the next write by the same client
-    std::size_t waits = 0, taken = 0;
-    std::size_t next_reader = none;  // the next read that is waiting for the same value
-  };
-  struct Value {
-    std::size_t left[2] = {};   // how many writes and reads of this value are unplaced
-    std::size_t reader = none;  // first in the list of ready reads waiting for this value
-  };
-  struct Change {
-    std::size_t* cell;  // if null, `old` is a turn that was added to or removed from writes_
-    std::size_t old;
-  };
-  // A state to backtrack to, and the turn of the next write to try there.
-  struct Choice {
-    std::size_t changes, ordered;
-    Hash hash;
-    std::size_t turn = 0;
-  };
-
-  std::vector<std::size_t> sorted_by(std::int64_t Operation::*time) const {
-    return sorted_places(items_.size(), [&](std::size_t a, std::size_t b) {
-      return items_[a].operation->*time < items_[b].operation->*time;
-    });
-  }
-
-  // Even when real time does not constrain the order, call order is the best heuristic.
-  std::size_t item_at(std::size_t turn) const { return timed_ ? turn : by_call_[turn]; }
-
-  // A write comes after all of its client's earlier operations, even reads that may be reordered.
-  void tie_writes_to_clients() {
-    const auto backwards = [&](std::size_t a, std::size_t b) {
-      const std::uint32_t one = items_[a].operation->client, other = items_[b].operation->client;
-      return one != other ? one < other : items_[a].place > items_[b].place;
-    };
-    std::size_t write = none;
-    for (const std::size_t i : sorted_places(items_.size(), backwards)) {
-      if (write != none && items_[write].operation->client == items_[i].operation->client) {
-        items_[i].next_write = write;
-        ++items_[write].waits;
-      }
-      if (items_[i].operation->kind == Operation::write) write = i;
-    }
-  }
-
-  void set(std::size_t& cell, std::size_t value) {
-    trail_.push_back({&cell, cell});
-    cell = value;
-  }
-  void count_down(std::size_t& cell) { set(cell, cell - 1); }
-  void toggle_write(std::size_t turn) {
-    if (writes_.erase(turn) == 0) writes_.insert(turn);
-  }
-  void toggle_in_hash(std::uint64_t fact) {
-    for (std::size_t& word : hash_) {
-      fact = mix_64(fact + 0x9e3779b97f4a7c15);
-      word ^= static_cast<std::size_t>(fact);
-    }
-  }
-
-  void release(std::size_t i) {
-    count_down(items_[i].waits);
-    if (items_[i].waits > 0) return;
-    if (items_[i].operation->kind == Operation::read) {
-      reads_.insert(i);
-    } else {
-      toggle_write(items_[i].turn);
-      trail_.push_back({nullptr, items_[i].turn});
-    }
-  }
-
-  // Releases the operations that began no later than the earliest answer that is still to come.
-  void pass_time() {
-    while (ended_ < by_answer_.size() && items_[by_answer_[ended_]].taken) set(ended_, ended_ + 1);
-    const std::int64_t now =
-        ended_ < by_answer_.size() ? items_[by_answer_[ended_]].operation->answer : Operation::none;
-    for (; begun_ < items_.size() && items_[by_call_[begun_]].operation->call <= now;
-         set(begun_, begun_ + 1)) {
-      release(by_call_[begun_]);
-    }
-  }
-
-  void take(std::size_t i) {
-    Item& item = items_[i];
-    order_.push_back(item.place);
-    set(item.taken, 1);
-    toggle_in_hash(values_.size() + i);
-    count_down(values_[item.value].left[item.operation->kind]);
-    if (item.operation->answered()) count_down(unplaced_);
-    if (i + 1 < item.line_end) release(i + 1);
-    if (item.next_write != none) release(item.next_write);
-    pass_time();
-  }
-
-  // Takes a read, with all its parts if it reads several registers, or lets it wait for a value.
-  void try_read(std::size_t read) {
-    Item& first = items_[read];
-    std::size_t end = read;
-    do {
-      const Item& part = items_[end];
-      if (held_[part.key] == part.value) continue;
-      set(first.next_reader, values_[part.value].reader);
-      return set(values_[part.value].reader, read);
-    } while (++end < first.line_end && items_[end].operation->together_with(*first.operation));
-    for (std::size_t i = read; i < end; ++i) {
-      reads_.erase(i);
-      take(i);
-    }
-  }
-
-  // Visits the lines round robin.
-  void take_reads() {
-    for (std::size_t from = 0; !reads_.empty();) {
-      const auto next = reads_.lower_bound(from);
-      const std::size_t read = next == reads_.end() ? *reads_.begin() : *next;
-      reads_.erase(read);
-      from = items_[read].line_end;
-      try_read(read);
-    }
-  }
-
-  // Takes a write, unless it would overwrite a value that is still to be read.
-  bool try_write(std::size_t write) {
-    const Item& item = items_[write];
-    std::size_t& held = held_[item.key];
-    const auto& left = values_[held].left;
-    if (left[Operation::read] > 0 && left[Operation::write] == 0) return false;
-    toggle_write(item.turn);
-    trail_.push_back({nullptr, item.turn});
-    toggle_in_hash(held);
-    toggle_in_hash(item.value);
-    set(held, item.value);
-    for (std::size_t& reader = values_[held].reader; reader != none;
-         set(reader, items_[reader].next_reader)) {
-      reads_.insert(reader);
-    }
-    take(write);
-    return true;
-  }
-
-  // Backtracks to the last choice that has an untried write, and takes that write.
-  bool take_next_write(std::vector<Choice>& choices) {
-    for (; !choices.empty(); choices.pop_back()) {
-      Choice& choice = choices.back();
-      for (; trail_.size() > choice.changes; trail_.pop_back()) {
-        const auto [cell, old] = trail_.back();
-        if (cell) *cell = old;
-        if (!cell) toggle_write(old);
-      }
-      order_.resize(choice.ordered);
-      hash_ = choice.hash;
-      for (auto turn = writes_.lower_bound(choice.turn); turn != writes_.end(); ++turn) {
-        choice.turn = *turn + 1;
-        if (try_write(item_at(*turn))) return true;
-      }
-    }
-    return false;
-  }
-
-  std::vector<std::size_t>& order_;
-  bool timed_;
-  std::vector<Item> items_;
-  std::vector<Value> values_;
-  std::vector<std::size_t> held_;  // the value of each register
-  std::vector<std::size_t> by_call_, by_answer_;
-  std::size_t begun_ = 0, ended_ = 0;  // pass_time()'s positions in by_call_ and by_answer_
-  // Operations still to place. Unanswered ones don't count, because they may be left out.
-  std::size_t unplaced_ = 0;
-  std::set<std::size_t> reads_, writes_;  // the ready reads (by item) and writes (by turn)
-  Hash hash_{};                           // hash of the items taken and the values held
-  std::vector<Change> trail_;
+// What the search places at once: a write, a read, or the parts of a read of several registers.
+struct Unit {
+  std::span<const std::size_t> places;
+  bool starts_line;
 };
+
+// The units of all lines, one line after another.
+std::vector<Unit> units_of(const History& history, const Lines& lines) {
+  std::vector<Unit> units;
+  for (const auto& line : lines) {
+    for (std::size_t begin = 0; begin < line.size();) {
+      std::size_t end = begin + 1;
+      while (end < line.size() && history[line[end]].together_with(history[line[begin]])) ++end;
+      units.push_back({{line.data() + begin, end - begin}, begin == 0});
+      begin = end;
+    }
+  }
+  return units;
+}
+
+// A write comes after all of its client's earlier operations, even reads that may be reordered.
+void tie_writes_to_clients(const History& history, const std::vector<Unit>& units,
+                           const std::vector<std::size_t>& entry_of, SearchProblem& problem) {
+  const auto operation_of = [&](std::size_t unit) -> const Operation& {
+    return history[units[unit].places[0]];
+  };
+  const auto backwards = [&](std::size_t a, std::size_t b) {
+    const std::uint32_t one = operation_of(a).client;
+    const std::uint32_t other = operation_of(b).client;
+    return one != other ? one < other : units[a].places[0] > units[b].places[0];
+  };
+  std::optional<std::size_t> write;
+  for (const std::size_t unit : sorted_places(units.size(), backwards)) {
+    if (write && operation_of(*write).client == operation_of(unit).client) {
+      problem.dependencies.push_back({entry_of[unit], entry_of[*write]});
+    }
+    if (operation_of(unit).kind == Operation::write) write = unit;
+  }
+}
 
 // An unanswered read says nothing. An unanswered write whose value nobody read can be assumed to have
 // never happened, and trying it anyway would double the states to search.
@@ -295,12 +99,38 @@ Lines lines_of(const History& history, std::uint32_t key, bool wander) {
 
 Verdict seek_order(const History& history, const Lines& lines, bool timed,
                    std::vector<std::size_t>& order, std::size_t most) {
-  return Search{history, lines, timed, order}.run(most);
-}
+  const std::vector<Unit> units = units_of(history, lines);
+  // Even when real time does not constrain the order, call order is the best heuristic.
+  const std::vector<std::size_t> by_call =
+      sorted_places(units.size(), [&](std::size_t a, std::size_t b) {
+        return history[units[a].places[0]].call < history[units[b].places[0]].call;
+      });
+  SearchProblem problem;
+  std::vector<Access> accesses;
+  std::vector<std::size_t> entry_of(units.size());
+  for (const std::size_t unit : by_call) {
+    entry_of[unit] = problem.entries.size();
+    const Operation& first = history[units[unit].places[0]];
+    SearchProblem::Entry entry{timed ? first.call : 0, first.answer, !first.answered()};
+    if (!timed && first.answered()) entry.answer = 0;
+    problem.entries.push_back(entry);
+    const auto kind = first.kind == Operation::write ? CasOperation::write : CasOperation::read;
+    for (const std::size_t place : units[unit].places) {
+      accesses.push_back({entry_of[unit], kind, history[place].key, 0, history[place].value});
+    }
+  }
+  for (std::size_t unit = 0; unit < units.size(); ++unit) {
+    if (units[unit].starts_line) continue;
+    problem.dependencies.push_back({entry_of[unit - 1], entry_of[unit]});
+  }
+  if (timed) tie_writes_to_clients(history, units, entry_of, problem);
 
-bool serial_order(const History& history, const Lines& lines, bool timed,
-                  std::vector<std::size_t>& order) {
-  return seek_order(history, lines, timed, order).is_yes();
+  std::vector<std::size_t> placed;
+  const Verdict verdict = search_registers(std::move(problem), accesses, most, &placed);
+  for (const std::size_t entry : placed) {
+    for (const std::size_t place : units[by_call[entry]].places) order.push_back(place);
+  }
+  return verdict;
 }
 
 }  // namespace distributed::history

@@ -2,9 +2,7 @@
 // Searches for one order of operations in which every read sees the last write before it. Several
 // levels of consistency demand such an order; they differ in what the order must preserve:
 //
-//   // Is register 0 linearizable?
-//   serial_order(history, lines_of(history, 0), true, order);
-//   // The same question, but undecided after 1000 states.
+//   // Is register 0 linearizable? Undecided after 1000 states.
 //   seek_order(history, lines_of(history, 0), true, order, 1000);
 //
 //   level                real time     a read's place among the operations of its client
@@ -13,14 +11,7 @@
 //   sequential           no            yes
 //   consistent prefix    no            no
 //
-// The search places a read as soon as it fits, because a read changes nothing. Then it tries each
-// write in turn, skipping any that would overwrite a value that is still to be read. It never
-// visits a state twice, and there are up to (operations per client + 1)^clients states. It is quick
-// for histories of real stores, but may take exponential time in the number of clients: the problem
-// is NP-complete (Gibbons and Korach 1997).
-//
-// Preparing n operations takes n log n steps, and so does a search that never backtracks, with any
-// number of clients and registers. States are compared by a hash of 128 bits.
+// This header states those demands for the search in search.hpp.
 
 #include "operation.hpp"
 #include "verdict.hpp"
@@ -43,10 +34,5 @@ Lines lines_of(const History& history, std::uint32_t key = every_key, bool wande
 /// `undecided` after `most` states.
 Verdict seek_order(const History& history, const Lines& lines, bool timed,
                    std::vector<std::size_t>& order, std::size_t most = most_states);
-
-/// Like seek_order(), but returns whether there is an order. Throws std::runtime_error if that is
-/// undecided after `most_states` states.
-bool serial_order(const History& history, const Lines& lines, bool timed,
-                  std::vector<std::size_t>& order);
 
 }  // namespace distributed::history

@@ -22,6 +22,7 @@ class Visited {
   std::size_t number(std::initializer_list<std::size_t> words);
 
  private:
+  std::size_t number_of(std::span<const std::size_t> words);
   std::uint32_t& slot_of(std::span<const std::size_t> words);
   std::span<const std::size_t> at(std::uint32_t number) const {
     return {words_.data() + std::size_t{number} * width_, width_};

@@ -1,0 +1,327 @@
+#include "history/checker.hpp"
+
+#include <algorithm>
+#include <catch2/catch_template_test_macros.hpp>
+#include <catch2/catch_test_macros.hpp>
+#include <map>
+#include <stdexcept>
+#include <unordered_set>
+
+#include "histories.hpp"
+#include "history/models.hpp"
+#include "history/recorder.hpp"
+
+namespace checker_test {
+
+using namespace distributed;
+using namespace distributed::history;
+
+// A model as a user would write it: no search() of its own.
+template <typename Model>
+struct Plain {
+  using State = typename Model::State;
+  using Input = typename Model::Input;
+  using Output = typename Model::Output;
+  static bool step(State& state, const Input& input, const Output* output) {
+    return Model::step(state, input, output);
+  }
+  static std::string key(const Input& input) {
+    if constexpr (requires { input.key; }) return input.key;
+    return "";
+  }
+};
+
+template <typename Model>
+Calls<Plain<Model>> plain(const Calls<Model>& history) {
+  Calls<Plain<Model>> copy;
+  for (const auto& call : history)
+    copy.push_back({call.input, call.output, call.call, call.answer});
+  return copy;
+}
+
+// The real objects, written without the models. `value` is for the operation to store.
+template <typename Model>
+struct Real;
+
+template <>
+struct Real<RegisterModel> {
+  std::int64_t held = 0;
+  static RegisterModel::Input any_input(Generator& rng, std::int64_t value) {
+    return {static_cast<RegisterModel::Kind>(uniform_below(rng, 3)), value, uniform_below(rng, 3)};
+  }
+  std::int64_t perform(const RegisterModel::Input& input) {
+    if (input.kind == RegisterModel::read) return held;
+    if (input.kind == RegisterModel::cas && held != input.from) return 0;
+    held = input.value;
+    return 1;
+  }
+};
+
+template <>
+struct Real<KeyValueModel> {
+  std::map<std::string, std::string> held;
+  static KeyValueModel::Input any_input(Generator& rng, std::int64_t value) {
+    constexpr KeyValueModel::Kind kinds[] = {KeyValueModel::get, KeyValueModel::get,
+                                             KeyValueModel::put, KeyValueModel::append,
+                                             KeyValueModel::append};
+    // Small values are prefixes and repetitions of each other.
+    const std::string texts[] = {"a", "aa", "", "ab"};
+    return {kinds[uniform_below(rng, 5)], bernoulli(rng, 0.85) ? "x" : "y",
+            value < 4 ? texts[value] : std::to_string(value) + ","};
+  }
+  std::string perform(const KeyValueModel::Input& input) {
+    if (input.kind == KeyValueModel::get) return held[input.key];
+    held[input.key] =
+        input.kind == KeyValueModel::put ? input.value : held[input.key] + input.value;
+    return "";
+  }
+};
+
+template <>
+struct Real<QueueModel> {
+  std::vector<std::int64_t> held;
+  static QueueModel::Input any_input(Generator& rng, std::int64_t value) {
+    if (bernoulli(rng, 0.5)) return {QueueModel::enqueue, value};
+    return {QueueModel::dequeue};
+  }
+  QueueModel::Output perform(const QueueModel::Input& input) {
+    if (input.kind == QueueModel::enqueue) held.push_back(input.value);
+    if (input.kind == QueueModel::enqueue || held.empty()) return std::nullopt;
+    const std::int64_t head = held[0];
+    held.erase(held.begin());
+    return head;
+  }
+};
+
+// The definition: tries every order, with and without each operation that timed out.
+template <typename Model>
+bool some_order_fits(const Calls<Model>& history, const Real<Model>& object = {},
+                     std::uint32_t done = 0) {
+  std::int64_t deadline = unanswered;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if ((done >> i & 1) == 0) deadline = std::min(deadline, history[i].answer);
+  }
+  if (deadline == unanswered) return true;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if ((done >> i & 1) != 0 || history[i].call > deadline) continue;
+    Real<Model> next = object;
+    const auto output = next.perform(history[i].input);
+    if (history[i].result() && output != history[i].output) continue;
+    if (some_order_fits(history, next, done | 1U << i)) return true;
+  }
+  return false;
+}
+
+struct Shape {
+  std::int64_t operations;
+  std::uint32_t overlap;
+  double timeouts;
+  std::uint32_t values = 0;  // 0 for distinct values
+};
+
+// What clients see of a real object. An operation that timed out took effect half of the time.
+template <typename Model>
+Calls<Model> real_history(Generator& rng, const Shape& shape) {
+  Real<Model> object;
+  Calls<Model> history;
+  for (std::int64_t now = 1; now <= shape.operations; ++now) {
+    const std::int64_t value = shape.values > 0 ? uniform_below(rng, shape.values) : now;
+    Call<Model> call{.input = Real<Model>::any_input(rng, value),
+                     .call = now - uniform_below(rng, shape.overlap)};
+    if (!bernoulli(rng, shape.timeouts)) call.answer = now + uniform_below(rng, shape.overlap);
+    if (call.result() || bernoulli(rng, 0.5)) call.output = object.perform(call.input);
+    history.push_back(call);
+  }
+  return history;
+}
+
+// A real history in which some operations are moved to other times.
+template <typename Model>
+Calls<Model> any_history(Generator& rng) {
+  Calls<Model> history = real_history<Model>(
+      rng, {2 + uniform_below(rng, 7), 1 + uniform_below(rng, 3), 0.2, uniform_below(rng, 5)});
+  for (Call<Model>& call : history) {
+    if (bernoulli(rng, 0.4)) continue;
+    call.call = uniform_below(rng, 10);
+    if (call.result()) call.answer = call.call + uniform_below(rng, 3);
+  }
+  return history;
+}
+
+TEMPLATE_TEST_CASE("The checker agrees with trying every order", "[history][checker]",
+                   RegisterModel, KeyValueModel, QueueModel) {
+  constexpr int rounds = 64'000 / histories::share;
+  Generator rng{31};
+  int yes = 0;
+  for (int round = 0; round < rounds; ++round) {
+    const Calls<TestType> history = any_history<TestType>(rng);
+    const bool expected = some_order_fits(history);
+    yes += expected;
+    if (decide_linearizable(TestType{}, history).is_yes() != expected) FAIL("history " << round);
+    if (decide_linearizable(Plain<TestType>{}, plain(history)).is_yes() != expected) {
+      FAIL("step() of history " << round);
+    }
+  }
+  CHECK(yes > rounds / 5);
+  CHECK(rounds - yes > rounds / 5);
+}
+
+TEMPLATE_TEST_CASE("The first violation is the first answer that no order explains",
+                   "[history][checker]", RegisterModel, KeyValueModel, QueueModel) {
+  Generator rng{32};
+  for (int round = 0; round < 16'000 / histories::share; ++round) {
+    const Calls<TestType> history = any_history<TestType>(rng);
+    const std::optional<std::size_t> index = first_violation(TestType{}, history);
+    REQUIRE(index.has_value() != some_order_fits(history));
+    if (!index) continue;
+    const auto fits_until = [&](std::int64_t time) {
+      Calls<TestType> so_far = history;
+      for (Call<TestType>& call : so_far) {
+        if (call.answer > time) call.answer = unanswered;
+      }
+      return some_order_fits(so_far);
+    };
+    REQUIRE(fits_until(history[*index].answer - 1));
+    REQUIRE_FALSE(fits_until(history[*index].answer));
+  }
+}
+
+TEMPLATE_TEST_CASE("Long histories with timeouts take a few states for each operation",
+                   "[history][checker]", RegisterModel, KeyValueModel, QueueModel) {
+  Generator rng{33};
+  for (const std::uint32_t overlap : {1, 3, 6}) {
+    INFO("overlap " << overlap);
+    const Calls<TestType> history = real_history<TestType>(rng, {1000, overlap, 0.04});
+    CHECK(decide_linearizable(TestType{}, history, 50'000).text() == "yes");
+  }
+}
+
+// Adds an operation after all others.
+template <typename Model>
+void then(Calls<Model>& history, typename Model::Input input, typename Model::Output output) {
+  const auto now = static_cast<std::int64_t>(10 * history.size());
+  history.push_back({std::move(input), std::move(output), now, now + 1});
+}
+
+TEST_CASE("Twenty writes that timed out don't defeat the checker", "[history][checker]") {
+  constexpr std::size_t limit = 10'000;
+  Calls<RegisterModel> writes;
+  Calls<KeyValueModel> appends;
+  Calls<QueueModel> enqueues;
+  for (std::int64_t value = 1; value <= 20; ++value) {
+    writes.push_back({.input = {RegisterModel::write, value}});
+    appends.push_back({.input = {KeyValueModel::append, "x", std::to_string(value) + ","}});
+    enqueues.push_back({.input = {QueueModel::enqueue, value}});
+  }
+  // None, some or all of them are seen, in an order other than that of their calls.
+  for (const std::int64_t seen : {0, 10, 20}) {
+    INFO(seen << " are seen");
+    auto one = writes;
+    auto store = appends;
+    auto queue = enqueues;
+    std::string text;
+    for (std::int64_t i = 0; i < seen; ++i) {
+      const std::int64_t value = 1 + 7 * i % 20;
+      text += std::to_string(value) + ",";
+      then(one, {RegisterModel::read}, value);
+      then(queue, {QueueModel::dequeue}, value);
+    }
+    then(store, {KeyValueModel::get, "x"}, text);
+    const auto verdicts = [&] {
+      return std::vector{decide_linearizable(RegisterModel{}, one, limit).text(),
+                         decide_linearizable(Plain<RegisterModel>{}, plain(one), limit).text(),
+                         decide_linearizable(KeyValueModel{}, store, limit).text(),
+                         decide_linearizable(QueueModel{}, queue, limit).text()};
+    };
+    CHECK(verdicts() == std::vector<std::string>(4, "yes"));
+    then(one, {RegisterModel::write, 50}, 0);
+    then(one, {RegisterModel::read}, 0);
+    then(store, {KeyValueModel::append, "x", "50,"}, "");
+    then(store, {KeyValueModel::get, "x"}, text);
+    then(queue, {QueueModel::enqueue, 50}, {});
+    then(queue, {QueueModel::dequeue}, std::nullopt);
+    CHECK(verdicts() == std::vector<std::string>(4, "no"));
+  }
+}
+
+struct Counter {
+  using State = int;
+  using Input = int;
+  using Output = int;
+  int start = 0;
+  State initial() const { return start; }
+  bool step(State& total, const Input& amount, const Output* output) const {
+    total += amount;
+    return !output || *output == total;
+  }
+};
+
+TEST_CASE("Equal operations that timed out are tried in one order", "[history][checker]") {
+  Calls<Counter> history(200, {.input = 2});
+  then(history, 0, 301);
+  CHECK(decide_linearizable(Counter{}, history, 300).text() == "no");
+  CHECK(decide_linearizable(Counter{.start = 1}, history, 300).text() == "yes");
+}
+
+struct Set {
+  using State = std::unordered_set<int>;
+  using Input = int;
+  using Output = bool;  // whether it was new
+  bool step(State& state, const Input& item, const Output* output) const {
+    const bool is_new = state.insert(item).second;
+    return !output || *output == is_new;
+  }
+};
+
+TEST_CASE("Bad, huge and hard histories get an error or no verdict", "[history][checker]") {
+  CHECK(decide_linearizable(QueueModel{}, {}).is_yes());
+  CHECK(decide_linearizable(KeyValueModel{}, {}).is_yes());
+  CHECK(decide_linearizable(Counter{}, {{1, 1, INT64_MIN, INT64_MAX - 1}}).is_yes());
+  CHECK_THROWS_AS(decide_linearizable(Counter{}, {{.call = 5, .answer = 4}}),
+                  std::invalid_argument);
+
+  Calls<Set> concurrent;
+  Calls<Set> growing;
+  for (int item = 0; item < 5000; ++item) {
+    concurrent.push_back({item, item % 2 == 0, 0, 1});
+    then(growing, item, true);
+  }
+  CHECK(decide_linearizable(Set{}, concurrent, 100).text() == "undecided after 100 states");
+  CHECK_THROWS_AS(first_violation(Set{}, concurrent, 100), std::runtime_error);
+  // One state for each operation is within the limit, but keeping a copy of each is not.
+  CHECK(decide_linearizable(Set{}, growing, 5000).answer == Verdict::undecided);
+  growing.resize(100);
+  CHECK(decide_linearizable(Set{}, growing, 5000).answer == Verdict::yes);
+}
+
+TEST_CASE("A hard key doesn't hide a violation on another", "[history][checker]") {
+  using Store = Plain<KeyValueModel>;
+  Calls<Store> history;
+  for (int i = 0; i < 15; ++i) {
+    history.push_back({{KeyValueModel::append, "hard", std::to_string(i)}, "", 0, 1});
+  }
+  then(history, {KeyValueModel::get, "hard"}, "?");
+  CHECK(decide_linearizable(Store{}, history, 3000).text() == "undecided after 3000 states");
+  then(history, {KeyValueModel::put, "plain", "a"}, "");
+  then(history, {KeyValueModel::get, "plain"}, "");
+  CHECK(decide_linearizable(Store{}, history, 3000).text() == "no");
+}
+
+TEST_CASE("A recorder explains a violation with the calls on its key", "[history][checker]") {
+  Recorder<KeyValueModel> history;
+  history.answer(history.call({KeyValueModel::put, "x", "a"}), "");
+  history.call({KeyValueModel::append, "x", "b"});
+  history.answer(history.call({KeyValueModel::get, "y"}), "");
+  const std::size_t get = history.call({KeyValueModel::get, "x"});
+  CHECK_FALSE(history.violation());
+  history.answer(get, "b");
+  history.answer(get, "ab");
+  CHECK(history.violation().value() ==
+        "no order of the operations explains get(\"x\") = \"b\":\n"
+        "    put(\"x\", \"a\"), called at 1 and answered at 2\n"
+        "    append(\"x\", \"b\"), called at 3 and never answered\n"
+        "    get(\"x\") = \"b\", called at 6 and answered at 7");
+  CHECK_THROWS_AS(history.answer(get + 1, ""), std::out_of_range);
+}
+
+}  // namespace checker_test
