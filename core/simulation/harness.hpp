@@ -1,6 +1,6 @@
 #pragma once
 // Deterministic simulation testing: random options, requests and faults for any protocol that has
-// the interface of simulation/cluster.hpp.
+// the interface of simulation/cluster.hpp. A new protocol gets it from protocol_base.hpp.
 //
 //   Harness harness{[](Draw& draw) {
 //     return SingleLeader{{.nodes = draw.number("nodes", 1u, 5u)}, draw.rng()};
@@ -9,7 +9,7 @@
 //   harness.invalid_call("crash node 99", [](auto& db, Draw&) { db.crash(99); });
 //   harness.always("no follower is ahead", [](const auto& db) { return ...; });
 //   harness.at_rest("every write has ended", [](const auto& db) { return ...; });
-//   if (const auto failure = harness.search(10'000)) std::cout << failure->text();
+//   std::cout << harness.search(10'000).text();   // the failure, or the faults that passed
 //
 // A seed decides a whole run:
 //
@@ -95,14 +95,11 @@ class Harness {
   }
 
   /// Runs one seed. The same seed gives the same result, as long as the test is unchanged.
-  std::optional<Failure> run(std::uint64_t seed) const { return run_seed(test_, seed); }
+  std::optional<Failure> run(std::uint64_t seed) const { return search(1, seed).failure; }
 
   /// Runs `seeds` consecutive seeds, and stops at the first failure.
-  std::optional<Failure> search(std::uint64_t seeds, std::uint64_t first_seed = 1) const {
-    for (std::uint64_t done = 0; done < seeds; ++done) {
-      if (auto failure = run(first_seed + done)) return failure;
-    }
-    return std::nullopt;
+  SearchResult search(std::uint64_t seeds, std::uint64_t first_seed = 1) const {
+    return run_seeds(test_, seeds, first_seed);
   }
 
  private:

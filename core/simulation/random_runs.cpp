@@ -7,15 +7,18 @@
 namespace distributed::simulation {
 namespace {
 
-std::optional<std::string> broken_property(const ProtocolTest& test, const Plan& plan) {
-  const Played played = play(test, plan, Transcribe::no);
+std::optional<std::string> broken_property(const ProtocolTest& test, const Plan& plan,
+                                           Coverage& coverage) {
+  const Played played = play(test, plan, Transcribe::no, coverage);
   if (played.broken) return played.broken;
 
   // A rejected call may leave a trace that shows only later, so compare with a run without them.
   Plan valid = plan;
   const auto is_invalid = [](const Step& step) { return step.kind == Step::Kind::invalid_call; };
   if (std::erase_if(valid.steps, is_invalid) == 0) return std::nullopt;
-  if (play(test, valid, Transcribe::no).fingerprint == played.fingerprint) return std::nullopt;
+  Coverage ignored;
+  if (play(test, valid, Transcribe::no, ignored).fingerprint == played.fingerprint)
+    return std::nullopt;
   return rejection_changes_nothing;
 }
 
@@ -29,6 +32,18 @@ std::string without_middle(const std::string& transcript) {
   return transcript.substr(0, head_end) + "...\n" + transcript.substr(tail_start);
 }
 
+std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed, Coverage& coverage) {
+  Plan plan = plan_run(test, seed);
+  const std::optional<std::string> broken = broken_property(test, plan, coverage);
+  if (!broken) return std::nullopt;
+  Coverage ignored;
+  shrink(plan.steps, [&](const std::vector<Step>& fewer) {
+    return broken_property(test, {plan.options_seed, plan.repair_seed, fewer}, ignored) == broken;
+  });
+  const std::string transcript = play(test, plan, Transcribe::yes, ignored).transcript;
+  return Failure{seed, *broken, plan.steps.size(), without_middle(transcript)};
+}
+
 }  // namespace
 
 std::string Failure::text() const {
@@ -36,7 +51,19 @@ std::string Failure::text() const {
                  steps == 1 ? " step" : " steps", ":\n", transcript});
 }
 
-std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed) {
+std::string SearchResult::text() const {
+  if (failure) return failure->text();
+  constexpr const char* names[fault_kinds] = {
+      "crashes", "power losses", "partitions", "one-way cuts", "losses", "delays", "duplicates"};
+  std::string text =
+      phrase({"Passed. Seeds: ", coverage.seeds, ", operations: ", coverage.operations});
+  for (std::size_t kind = 0; kind < fault_kinds; ++kind) {
+    append(text, {", ", names[kind], ": ", coverage.faults[kind]});
+  }
+  return text + "\n";
+}
+
+SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint64_t first_seed) {
   constexpr Time longest = seconds(1e9);  // so that no wait overflows the clock
   const HarnessOptions& options = test.options;
   if (options.pace <= 0 || options.pace > longest / 1000) {
@@ -46,14 +73,11 @@ std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed) {
     throw_invalid_argument("Harness: the time to settle must be 0 to 10^9 seconds");
   }
 
-  Plan plan = plan_run(test, seed);
-  const std::optional<std::string> broken = broken_property(test, plan);
-  if (!broken) return std::nullopt;
-  shrink(plan.steps, [&](const std::vector<Step>& fewer) {
-    return broken_property(test, {plan.options_seed, plan.repair_seed, fewer}) == broken;
-  });
-  const std::string transcript = play(test, plan, Transcribe::yes).transcript;
-  return Failure{seed, *broken, plan.steps.size(), without_middle(transcript)};
+  SearchResult result;
+  for (; result.coverage.seeds < seeds && !result.failure; ++result.coverage.seeds) {
+    result.failure = run_seed(test, first_seed + result.coverage.seeds, result.coverage);
+  }
+  return result;
 }
 
 }  // namespace distributed::simulation

@@ -2,6 +2,7 @@
 // The options and results of simulation/harness.hpp, and the part of it that doesn't depend on the
 // protocol's type.
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -25,6 +26,8 @@ enum class Fault : std::uint8_t {
   duplicate,    ///< a message arrives twice
 };
 
+constexpr std::size_t fault_kinds = static_cast<std::size_t>(Fault::duplicate) + 1;
+
 struct HarnessOptions {
   /// Most waits are about this long or shorter; a few are up to 100 times as long. Choose about
   /// one round trip.
@@ -41,9 +44,12 @@ struct HarnessOptions {
   bool settles_unrepaired = false;
 };
 
-/// What a property returns: true, false, or Check::broken("node 2 has an older value").
+/// What a property returns: true, false, Check::broken("node 2 has an older value"), or an optional
+/// string that says what is wrong, if anything.
 struct Check {
   Check(bool result) : holds(result) {}
+  Check(const std::optional<std::string>& problem)
+      : holds(!problem), detail(problem.value_or("")) {}
   Check(const char*) = delete;  // it would count as true
   static Check broken(std::string what_is_wrong) {
     Check check{false};
@@ -62,6 +68,24 @@ struct Failure {
   std::string transcript;  ///< the options, the shrunk run and the final state
 
   /// All of the above, for printing.
+  std::string text() const;
+};
+
+/// What a search has tried, leaving out the runs that shrink a failure.
+struct Coverage {
+  std::uint64_t seeds = 0;
+  std::uint64_t operations = 0;
+  /// By Fault. A fault counts only if it had a target, such as a message in flight.
+  std::array<std::uint64_t, fault_kinds> faults{};
+
+  std::uint64_t count(Fault fault) const { return faults[static_cast<std::size_t>(fault)]; }
+};
+
+struct SearchResult {
+  std::optional<Failure> failure;
+  Coverage coverage;
+
+  /// The failure, or else how many seeds, operations and faults of each kind passed.
   std::string text() const;
 };
 
@@ -113,7 +137,7 @@ struct ProtocolTest {
   std::function<std::string(TestedCluster&)> state;
 };
 
-/// Plans the seed's run, plays it, and shrinks it if it fails.
-std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed);
+/// Plans and plays each seed's run, and shrinks the first that fails.
+SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint64_t first_seed);
 
 }  // namespace distributed::simulation

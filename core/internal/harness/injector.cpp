@@ -33,7 +33,7 @@ Time random_wait(Generator& rng, Time pace) {
 Injector::Injector(TestedCluster& cluster, Transcript& transcript, const HarnessOptions& options)
     : cluster_(cluster), transcript_(transcript), options_(options) {}
 
-void Injector::inject(Fault fault, Generator& rng) {
+bool Injector::inject(Fault fault, Generator& rng) {
   switch (fault) {
     case Fault::crash:
     case Fault::power_loss:
@@ -48,20 +48,23 @@ void Injector::inject(Fault fault, Generator& rng) {
     case Fault::duplicate:
       return disturb_message(fault, rng);
   }
+  return false;
 }
 
-void Injector::crash(Fault fault, Generator& rng) {
+bool Injector::crash(Fault fault, Generator& rng) {
   const NodeId node = uniform_below(rng, static_cast<std::uint32_t>(cluster_.servers()));
+  const bool was_up = std::find(crashed_.begin(), crashed_.end(), node) == crashed_.end();
   say(phrase({"* node ", node, fault == Fault::power_loss ? " loses power" : " crashes"}));
   if (fault == Fault::power_loss) {
     for (const Flight& flight : cluster_.in_flight()) {
       if (flight.from == node) cluster_.drop(flight.id);
     }
   }
-  if (!cluster_.crash(node)) return;
-  if (std::find(crashed_.begin(), crashed_.end(), node) == crashed_.end()) crashed_.push_back(node);
+  if (!cluster_.crash(node)) return false;
+  if (was_up) crashed_.push_back(node);
   // A restart that the others don't notice tests what the node keeps on disk.
   if (bernoulli(rng, 0.25)) restart(node);
+  return was_up;
 }
 
 void Injector::restart(NodeId node) {
@@ -81,19 +84,21 @@ std::uint32_t Injector::linked_nodes() const {
   return static_cast<std::uint32_t>(nodes);
 }
 
-void Injector::partition(Generator& rng) {
+bool Injector::partition(Generator& rng) {
   const std::uint32_t nodes = linked_nodes();
-  if (nodes < 2) return;
+  if (nodes < 2) return false;
   const std::uint32_t sides = bernoulli(rng, 0.25) ? 3 : 2;
   std::vector<std::vector<NodeId>> groups(sides);
   for (NodeId node = 0; node < nodes; ++node) groups[uniform_below(rng, sides)].push_back(node);
   say(phrase({"* the network is partitioned:", groups_text(groups)}));
   cluster_.network()->partition(groups, nodes);
+  return std::none_of(groups.begin(), groups.end(),
+                      [&](const auto& group) { return group.size() == nodes; });
 }
 
-void Injector::spoil_link(Fault fault, Generator& rng) {
+bool Injector::spoil_link(Fault fault, Generator& rng) {
   const std::uint32_t nodes = linked_nodes();
-  if (nodes < 2) return;
+  if (nodes < 2) return false;
   const std::vector<std::uint32_t> ends = sample(rng, nodes, 2);
   const std::string link = phrase({"* the link from node ", ends[0], " to node ", ends[1]});
   Network& network = *cluster_.network();
@@ -105,17 +110,19 @@ void Injector::spoil_link(Fault fault, Generator& rng) {
     lossy_links_.push_back({ends[0], ends[1], network.loss(ends[0], ends[1])});
     network.set_loss(ends[0], ends[1], 0.5);
   }
+  return true;
 }
 
 // The engine adds these to the transcript.
-void Injector::disturb_message(Fault fault, Generator& rng) {
+bool Injector::disturb_message(Fault fault, Generator& rng) {
   const std::vector<Flight> flights = cluster_.in_flight();
-  if (flights.empty()) return;
+  if (flights.empty()) return false;
   const MessageId message = any_of(flights, rng).id;
   const Time later = random_wait(rng, options_.pace);
   if (fault == Fault::loss) cluster_.drop(message);
   if (fault == Fault::delay) cluster_.delay(message, later);
   if (fault == Fault::duplicate) cluster_.duplicate(message, bernoulli(rng, 0.25) ? 0 : later);
+  return true;
 }
 
 void Injector::heal() {

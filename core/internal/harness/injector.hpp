@@ -14,7 +14,8 @@ class Injector {
  public:
   Injector(TestedCluster& cluster, Transcript& transcript, const HarnessOptions& options);
 
-  void inject(Fault fault, Generator& rng);
+  /// False if the fault had no target.
+  bool inject(Fault fault, Generator& rng);
   /// Restarts one of the servers that it crashed.
   void restart_one(Generator& rng);
   /// Restores every link, and its original loss.
@@ -28,11 +29,11 @@ class Injector {
     double original_loss;
   };
 
-  void crash(Fault fault, Generator& rng);
+  bool crash(Fault fault, Generator& rng);
   void restart(NodeId node);
-  void partition(Generator& rng);
-  void spoil_link(Fault fault, Generator& rng);
-  void disturb_message(Fault fault, Generator& rng);
+  bool partition(Generator& rng);
+  bool spoil_link(Fault fault, Generator& rng);
+  bool disturb_message(Fault fault, Generator& rng);
   std::uint32_t linked_nodes() const;
   void say(const std::string& line) { transcript_.add(cluster_.now(), line); }
 

@@ -37,10 +37,12 @@ std::optional<Thrown> thrown_by(Call call) {
 
 class Player {
  public:
-  Player(const ProtocolTest& test, TestedCluster& cluster, Transcript& transcript)
+  Player(const ProtocolTest& test, TestedCluster& cluster, Transcript& transcript,
+         Coverage& coverage)
       : test_(test),
         cluster_(cluster),
         transcript_(transcript),
+        coverage_(coverage),
         injector_(cluster, transcript, test.options) {}
 
   Played play(const Plan& plan) {
@@ -66,13 +68,14 @@ class Player {
         wait(rng);
         break;
       case Step::Kind::operation:
+        ++coverage_.operations;
         call(test_.operations[step.which], step);
         break;
       case Step::Kind::invalid_call:
         expect_rejection(test_.invalid_calls[step.which], step);
         break;
       case Step::Kind::fault:
-        injector_.inject(static_cast<Fault>(step.which), rng);
+        if (injector_.inject(static_cast<Fault>(step.which), rng)) ++coverage_.faults[step.which];
         break;
       case Step::Kind::restart:
         injector_.restart_one(rng);
@@ -204,6 +207,7 @@ class Player {
   const ProtocolTest& test_;
   TestedCluster& cluster_;
   Transcript& transcript_;
+  Coverage& coverage_;
   Injector injector_;
   std::optional<std::string> broken_;
   std::uint64_t fingerprint_ = 0;
@@ -212,7 +216,7 @@ class Player {
 
 }  // namespace
 
-Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe) {
+Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe, Coverage& coverage) {
   Draw draw{plan.options_seed};
   std::unique_ptr<TestedCluster> cluster;
   const std::optional<Thrown> thrown = thrown_by([&] { cluster = test.make(draw); });
@@ -222,7 +226,7 @@ Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe) {
   Transcript own_transcript;
   Transcript& transcript = cluster->transcript() ? *cluster->transcript() : own_transcript;
   if (transcribe == Transcribe::yes) transcript.start();
-  Played played = Player{test, *cluster, transcript}.play(plan);
+  Played played = Player{test, *cluster, transcript, coverage}.play(plan);
   played.transcript.insert(0, options);
   return played;
 }

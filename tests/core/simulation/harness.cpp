@@ -7,6 +7,7 @@
 
 #include "seeds.hpp"
 #include "simulation/cluster.hpp"
+#include "simulation/protocol_base.hpp"
 #include "simulation/shrink.hpp"
 
 namespace harness_test {
@@ -112,7 +113,7 @@ TEST_CASE("The harness finds each planted bug, names the property and shrinks th
       {Bug::throws_when_down, "valid calls don't throw", 2},
   }));
   const Harness<Mirror> harness = harness_for(bug);
-  const std::optional<Failure> failure = harness.search(500);
+  const std::optional<Failure> failure = harness.search(500).failure;
   REQUIRE(failure);
   INFO(failure->text());
   CHECK(failure->property == property);
@@ -124,7 +125,7 @@ TEST_CASE("A failure shows the options, operations, faults, messages, timers and
   const HarnessOptions only_losses{.without = {Fault::crash, Fault::power_loss, Fault::partition,
                                                Fault::one_way_cut, Fault::delay, Fault::duplicate}};
   Harness<Mirror> lossy = harness_for(Bug::counts_duplicates, only_losses);
-  const std::string text = lossy.search(500).value().text();
+  const std::string text = lossy.search(500).failure.value().text();
   for (const char* part : {"Options: latency ", "> write: value ",
                            "node 0 sends m1 to node 1: value ", "node 1 receives m1 from node 0",
                            " is lost (", "node 0's timer fires (token 7)", "State: copy "}) {
@@ -135,32 +136,38 @@ TEST_CASE("A failure shows the options, operations, faults, messages, timers and
 
 TEST_CASE("The harness leaves out the faults and promises that a protocol doesn't claim") {
   CHECK_FALSE(harness_for(Bug::forgets_retries, {.without = {Fault::crash, Fault::power_loss}})
-                  .search(200));
+                  .search(200)
+                  .failure);
 
   Harness<Mirror> restless = harness_for(Bug::forgets_retries);
   restless.settles_if([](const Mirror&) { return false; });
-  CHECK_FALSE(restless.search(200));
+  CHECK_FALSE(restless.search(200).failure);
 
   Harness<Mirror> diverging = harness_for(Bug::takes_older_value);
   diverging.agrees_if([](const Mirror&) { return false; });
-  CHECK_FALSE(diverging.search(200));
+  CHECK_FALSE(diverging.search(200).failure);
 }
 
 TEST_CASE("The harness restarts a node that an operation crashed") {
   Harness<Mirror> harness = harness_for(Bug::none);
   harness.operation("crash the copy", [](Mirror& mirror, Draw&) { mirror.crash(1); });
-  CHECK_FALSE(harness.search(200));
+  CHECK_FALSE(harness.search(200).failure);
 }
 
 TEST_CASE("The harness can demand that a cluster settle before its repairs") {
-  CHECK(harness_for(Bug::none, {.settles_unrepaired = true}).search(200).value().property ==
+  CHECK(harness_for(Bug::none, {.settles_unrepaired = true}).search(200).failure.value().property ==
         "the cluster settles without repairs");
 }
 
+struct Spinner : ProtocolBase<Spinner, Update> {
+  Spinner() : ProtocolBase(1, 0, Latency::constant(1), Generator{1}) { set_timer(0, 0, 0); }
+  void receive(NodeId, NodeId, const Update&) {}
+  void timer(NodeId node, std::uint64_t token) { set_timer(node, 0, token); }
+};
+
 TEST_CASE("The harness reports timers that keep the clock from moving") {
-  Harness<Mirror> harness = harness_for(Bug::none, {.steps = 3});
-  harness.operation("retry at once", [](Mirror& mirror, Draw&) { mirror.timeout = 0; });
-  CHECK_THAT(harness.search(200).value().text(), ContainsSubstring("the clock stands still"));
+  const Harness harness{[](Draw&) { return Spinner{}; }, {.steps = 0}};
+  CHECK_THAT(harness.search(1).text(), ContainsSubstring("the clock stands still"));
 }
 
 TEST_CASE("A property can say what is wrong") {
@@ -169,7 +176,40 @@ TEST_CASE("A property can say what is wrong") {
     if (mirror.values[1] != 0) return Check::broken("node 1 has a value");
     return true;
   });
-  CHECK_THAT(harness.search(200).value().text(), ContainsSubstring("! node 1 has a value"));
+  CHECK_THAT(harness.search(200).failure.value().text(), ContainsSubstring("! node 1 has a value"));
+}
+
+// Sends nothing unless it is asked to, and counts what happens to it.
+struct Idle : ProtocolBase<Idle, Update> {
+  explicit Idle(std::uint64_t& restarts)
+      : ProtocolBase(2, 1, Latency::constant(milliseconds(5)), Generator{1}),
+        restarted(&restarts) {}
+  void ping() { send(2, 0, {}); }
+  void receive(NodeId, NodeId, const Update&) {}
+  void on_restart(NodeId) { ++*restarted; }
+  std::uint64_t* restarted;
+};
+
+TEST_CASE("A passing search counts the operations and the faults that had a target") {
+  std::uint64_t restarts = 0;
+  std::uint64_t pings = 0;
+  Harness harness{[&](Draw&) { return Idle{restarts}; }, {.without = {Fault::one_way_cut}}};
+  const Coverage quiet = harness.search(100).coverage;
+  CHECK(quiet.seeds == 100);
+  CHECK(quiet.count(Fault::crash) + quiet.count(Fault::power_loss) == restarts);
+  CHECK(quiet.count(Fault::partition) > 0);
+  CHECK(quiet.count(Fault::delay) + quiet.count(Fault::duplicate) == 0);
+
+  harness.operation("ping", [&](Idle& idle, Draw&) {
+    ++pings;
+    idle.ping();
+  });
+  const SearchResult result = harness.search(100);
+  CHECK(result.coverage.operations == pings);
+  CHECK(result.coverage.count(Fault::duplicate) > 0);
+  CHECK_THAT(result.text(),
+             ContainsSubstring("Passed. Seeds: 100, operations: " + std::to_string(pings)));
+  CHECK_THAT(result.text(), ContainsSubstring("one-way cuts: 0, "));
 }
 
 TEST_CASE("A draw covers any range of whole numbers") {

@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cstdint>
 #include <cstdlib>
+#include <iostream>
 
 #include "simulation/harness.hpp"
 
@@ -15,8 +16,9 @@ inline std::uint64_t number_in_environment(const char* name, std::uint64_t other
 template <typename Protocol>
 void check_seeds(const distributed::simulation::Harness<Protocol>& harness,
                  std::uint64_t seeds = 300) {
-  const auto failure =
+  const auto result =
       harness.search(number_in_environment("SEEDS", seeds), number_in_environment("FIRST_SEED", 1));
-  INFO((failure ? failure->text() : ""));
-  CHECK_FALSE(failure.has_value());
+  INFO(result.text());
+  CHECK_FALSE(result.failure.has_value());
+  if (std::getenv("SEEDS") && !result.failure) std::cout << result.text();
 }

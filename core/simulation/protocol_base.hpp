@@ -1,0 +1,65 @@
+#pragma once
+// A base class that gives a new protocol everything that simulation/harness.hpp needs, so that only
+// its message handlers are left to write. examples/primary_backup is a complete program.
+//
+//   struct Echo : ProtocolBase<Echo, Message> {
+//     Echo(const Latency& latency, Generator rng) : ProtocolBase(3, 1, latency, rng) {}
+//     void receive(NodeId from, NodeId to, const Message& message) { send(to, from, message); }
+//   };
+//
+// A Message has an enum `Kind` and a member `kind`. Give it a function describe(message) that
+// returns a std::string, and transcripts show its payload.
+//
+// A crash cancels the node's timers but keeps your members, as if they were on disk. Clear the
+// volatile ones in on_restart().
+
+#include <cstddef>
+#include <cstdint>
+#include <utility>
+
+#include "cluster.hpp"
+
+namespace distributed::simulation {
+
+template <typename Self, typename Message>
+class ProtocolBase : public Cluster<Message> {
+ public:
+  /// The number of servers.
+  std::size_t size() const { return servers_; }
+
+  void advance_to(Time time) { this->simulation_.advance_to(time, static_cast<Self&>(*this)); }
+  void crash(NodeId node) { this->network().crash(node); }
+  void restart(NodeId node) {
+    if (this->up(node)) return;
+    this->network().restart(node);
+    static_cast<Self&>(*this).on_restart(node);
+  }
+
+  // Defaults that a protocol replaces by declaring a public member with the same name.
+
+  void timer(NodeId /*node*/, std::uint64_t /*token*/) {}
+  void on_restart(NodeId /*node*/) {}
+  /// A protocol whose timers never stop, such as one with heartbeats, must replace this.
+  bool settled() const { return this->next_event() == never; }
+
+ protected:
+  /// The servers are numbered from 0, and the clients after them.
+  ProtocolBase(std::size_t servers, std::size_t clients, const Latency& latency, Generator rng)
+      : Cluster<Message>(Network(servers + clients, latency), rng), servers_(servers) {}
+
+  void send(NodeId from, NodeId to, Message message) {
+    this->simulation_.send(from, to, std::move(message));
+  }
+  /// Calls timer(node, token) after `delay`, unless the node crashes first.
+  void set_timer(NodeId node, Time delay, std::uint64_t token) {
+    this->simulation_.set_timer(node, delay, token);
+  }
+  void cancel_timer(NodeId node, std::uint64_t token) {
+    this->simulation_.cancel_timer(node, token);
+  }
+
+ private:
+  std::size_t servers_;
+};
+
+}  // namespace distributed::simulation

@@ -1,0 +1,18 @@
+#include <distributed/simulation/harness.hpp>
+#include <iostream>
+
+#include "primary_backup.hpp"
+
+int main(int argc, char** argv) {
+  const bool is_fixed = argc > 1 && std::string{argv[1]} == "--fixed";
+  Harness harness{[&](Draw& draw) {
+    const Reads reads = is_fixed ? Reads::confirmed : Reads::local;
+    return PrimaryBackup{reads, draw.latency("latency", milliseconds(10)), draw.rng()};
+  }};
+  harness.operation("write", [](auto& db, Draw& draw) { db.write(2, draw.unique()); });
+  harness.operation("read", [](auto& db, Draw& draw) { db.read(draw.number("at", 2U, 3U)); });
+  harness.at_rest("linearizable", [](auto& db) { return db.history.violation(); });
+  const SearchResult result = harness.search(2000);
+  std::cout << result.text();
+  return result.failure ? 1 : 0;
+}
