@@ -88,8 +88,7 @@ Verdict decide_linearizable(const Model& model, const Calls<Model>& history,
     if constexpr (requires { model.search(calls, most); }) {
       verdict = model.search(calls, most);
     } else {
-      ModelMachine<Model> machine{model, calls};
-      verdict = search_order(problem_of(model, calls), machine, most);
+      verdict = search_steps(model, calls, most);
     }
     states += verdict.states;
     return verdict.answer;

@@ -165,4 +165,10 @@ class ModelMachine final : public StateMachine {
   std::vector<const typename Numbers::value_type*> path_;
 };
 
+template <typename Model>
+Verdict search_steps(const Model& model, CallList<Model> calls, std::size_t limit) {
+  ModelMachine<Model> machine{model, calls};
+  return search_order(problem_of(model, calls), machine, limit);
+}
+
 }  // namespace distributed::history

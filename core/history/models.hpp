@@ -58,7 +58,7 @@ struct KeyValueModel final {
   static Verdict search(CallList<KeyValueModel> calls, std::size_t limit);
 };
 
-/// A first-in, first-out queue that is empty at first. It is quickest if the values are distinct.
+/// A first-in, first-out queue that is empty at first. Use distinct values for long histories.
 struct QueueModel final {
   enum Kind : std::uint8_t { enqueue, dequeue };
   struct Input {

@@ -1,144 +1,133 @@
 #include <algorithm>
 #include <map>
+#include <set>
+#include <utility>
 
 #include "history/models.hpp"
 
 namespace distributed::history {
 namespace {
 
-// A queue that knows when each value leaves it, and so which values must enter it first.
+constexpr std::size_t unpaired = SearchProblem::none;
+
+// For each call, the enqueue whose value it returned or the dequeue that returned its value, if
+// any. None if a value that was returned was also enqueued twice, so that the pairs are ambiguous.
+std::optional<std::vector<std::size_t>> pair_by_value(CallList<QueueModel> calls) {
+  std::map<std::int64_t, std::size_t> dequeues;
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    const Call<QueueModel>& call = *calls[i];
+    if (call.input.kind == QueueModel::dequeue && call.result() && call.output) {
+      dequeues.emplace(*call.output, i);
+    }
+  }
+  std::vector<std::size_t> partners(calls.size(), unpaired);
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    if (calls[i]->input.kind != QueueModel::enqueue) continue;
+    const auto found = dequeues.find(calls[i]->input.value);
+    if (found == dequeues.end()) continue;
+    if (partners[found->second] != unpaired) return std::nullopt;
+    partners[found->second] = i;
+    partners[i] = found->second;
+  }
+  return partners;
+}
+
+// A queue that doesn't choose an order for concurrent enqueues. An item may leave unless another
+// item's enqueue was answered before its own was called. With distinct values, that is enough
+// (T. Henzinger et al., "Aspect-Oriented Linearizability Proofs", CONCUR 2013).
 class QueueMachine final : public StateMachine {
  public:
-  QueueMachine(CallList<QueueModel> calls, SearchProblem& problem)
-      : calls_(calls), value_of_(calls.size(), unseen) {
-    number_values();
-    for (std::size_t number = unseen + 1; number < values_.size(); ++number) {
-      Value& value = values_[number];
-      if (value.enqueues != 1) continue;
-      // The only enqueue of a value that was seen did take effect, and before that answer.
-      SearchProblem::Entry& enqueue = problem.entries[value.last_enqueue];
-      enqueue.is_optional = false;
-      enqueue.answer = std::clamp(value.gone_by, enqueue.call, enqueue.answer);
-      by_exit_.push_back(number);
+  QueueMachine(CallList<QueueModel> calls, std::vector<std::size_t> partners)
+      : calls_(calls), partners_(std::move(partners)) {}
+
+  SearchProblem problem() const {
+    SearchProblem problem = problem_of(QueueModel{}, calls_);
+    for (std::size_t i = 0; i < calls_.size(); ++i) {
+      SearchProblem::Entry& entry = problem.entries[i];
+      // Like a read, an answered dequeue can go as soon as it fits. on_status() removes its item.
+      entry.is_read_only = !is_enqueue(i) && calls_[i]->result();
+      if (!is_enqueue(i)) continue;
+      // An item can only be in the way, so it enters at its answer or when its dequeue is called.
+      if (partners_[i] != unpaired) {
+        entry.is_optional = false;
+        entry.answer = std::clamp(calls_[partners_[i]]->call, entry.call, entry.answer);
+        problem.dependencies.push_back({i, partners_[i]});
+      }
+      if (!entry.is_optional) entry.call = entry.answer;
     }
-    stable_sort(by_exit_, [&](std::size_t a, std::size_t b) {
-      return values_[a].gone_by < values_[b].gone_by;
-    });
-    for (std::size_t turn = 0; turn < by_exit_.size(); ++turn) values_[by_exit_[turn]].turn = turn;
+    return problem;
   }
 
-  bool returns_more_than_it_got() const {
-    return std::any_of(values_.begin(), values_.end(),
-                       [](const Value& value) { return value.spare < 0; });
+  bool fits(std::size_t dequeue) override {
+    if (!calls_[dequeue]->output) return items_.empty();
+    return partners_[dequeue] != unpaired && may_leave(partners_[dequeue]);
   }
-
-  bool fits(std::size_t /*operation*/) override { return head_ == items_.size(); }
 
   bool apply(std::size_t operation) override {
     if (is_enqueue(operation)) {
-      items_.push_back(value_of_[operation]);
-      toggle(items_.size() - 1);
+      add(operation);
       return true;
     }
-    if (head_ == items_.size()) return false;
-    if (calls_[operation]->result()) {
-      if (items_[head_] != value_of_[operation]) return false;
-    } else {
-      int& spare = values_[items_[head_]].spare;
-      if (spare == 0) return false;
-      --spare;
+    // A dequeue that timed out does best to take the item that holds up the most others.
+    for (const Item& item : unclaimed_) {
+      ++effort;
+      const std::size_t enqueue = item.second;
+      if (!may_leave(enqueue)) continue;
+      taken_.push_back(enqueue);
+      remove(enqueue);
+      return true;
     }
-    toggle(head_++);
-    return true;
+    return false;
   }
 
   void undo(std::size_t operation) override {
-    if (is_enqueue(operation)) {
-      toggle(items_.size() - 1);
-      items_.pop_back();
-      return;
-    }
-    toggle(--head_);
-    if (!calls_[operation]->result()) ++values_[items_[head_]].spare;
+    if (is_enqueue(operation)) return remove(operation);
+    add(taken_.back());
+    taken_.pop_back();
   }
 
   Fingerprint state() const override { return state_; }
 
-  void on_status(std::size_t operation, Status /*from*/, Status to) override {
-    if (!is_enqueue(operation)) return;
-    Value& value = values_[value_of_[operation]];
-    value.has_entered = to == Status::done;
-    next_exit_ = std::min(next_exit_, value.turn);
-    for (; next_exit_ < by_exit_.size() && values_[by_exit_[next_exit_]].has_entered;
-         ++next_exit_) {
-      ++effort;
-    }
+  void on_status(std::size_t operation, Status from, Status to) override {
+    if (is_enqueue(operation) || partners_[operation] == unpaired) return;
+    if (to == Status::done) remove(partners_[operation]);
+    if (from == Status::done) add(partners_[operation]);
   }
 
-  bool is_awaited(std::size_t operation) override {
-    return !is_enqueue(operation) || value_of_[operation] != unseen;
-  }
-
-  // A value can't enter ahead of one that is gone before it could leave.
-  bool is_dead_end(std::size_t operation) override {
-    if (!is_enqueue(operation) || next_exit_ == by_exit_.size()) return false;
-    return values_[by_exit_[next_exit_]].gone_by < values_[value_of_[operation]].stays_until;
-  }
+  // An enqueue is optional only if nobody saw its value.
+  bool is_awaited(std::size_t operation) override { return !is_enqueue(operation); }
 
  private:
-  static constexpr std::size_t unseen = 0;  // stands for all values that no dequeue returns
-
-  struct Value {
-    int enqueues = 0;
-    int spare = 0;  // how many copies are left for dequeues that timed out
-    std::size_t last_enqueue = 0;
-    std::int64_t stays_until = unanswered;   // the first call of a dequeue that may take it
-    std::int64_t gone_by = unanswered;       // the first answer of a dequeue that returns it
-    std::size_t turn = SearchProblem::none;  // in by_exit_
-    bool has_entered = false;
-  };
+  using Item = std::pair<std::int64_t, std::size_t>;  // an enqueue's answer and index
+  static constexpr std::uint64_t effort_per_change = 8;
 
   bool is_enqueue(std::size_t operation) const {
     return calls_[operation]->input.kind == QueueModel::enqueue;
   }
 
-  void toggle(std::size_t position) {
-    state_.toggle(std::uint64_t{position} * values_.size() + items_[position]);
+  bool may_leave(std::size_t enqueue) const {
+    return calls_[enqueue]->call <= items_.begin()->first;
   }
 
-  void number_values() {
-    std::map<std::int64_t, std::size_t> numbers;
-    std::int64_t first_timeout = unanswered;
-    for (std::size_t i = 0; i < calls_.size(); ++i) {
-      const Call<QueueModel>& call = *calls_[i];
-      if (is_enqueue(i)) continue;
-      if (!call.result()) first_timeout = std::min(first_timeout, call.call);
-      if (!call.result() || !call.output) continue;
-      value_of_[i] = numbers.try_emplace(*call.output, values_.size()).first->second;
-      if (value_of_[i] == values_.size()) values_.emplace_back();
-      Value& value = values_[value_of_[i]];
-      --value.spare;
-      value.stays_until = std::min(value.stays_until, call.call);
-      value.gone_by = std::min(value.gone_by, call.answer);
-    }
-    for (std::size_t i = 0; i < calls_.size(); ++i) {
-      if (!is_enqueue(i)) continue;
-      const auto found = numbers.find(calls_[i]->input.value);
-      if (found != numbers.end()) value_of_[i] = found->second;
-      Value& value = values_[value_of_[i]];
-      ++value.enqueues;
-      value.last_enqueue = i;
-      if (++value.spare > 0) value.stays_until = std::min(value.stays_until, first_timeout);
-    }
+  void add(std::size_t enqueue) {
+    effort += effort_per_change;
+    items_.emplace(calls_[enqueue]->answer, enqueue);
+    if (partners_[enqueue] == unpaired) unclaimed_.emplace(calls_[enqueue]->answer, enqueue);
+    state_.toggle(enqueue);
+  }
+
+  void remove(std::size_t enqueue) {
+    effort += effort_per_change;
+    items_.erase({calls_[enqueue]->answer, enqueue});
+    unclaimed_.erase({calls_[enqueue]->answer, enqueue});
+    state_.toggle(enqueue);
   }
 
   CallList<QueueModel> calls_;
-  std::vector<std::size_t> value_of_;  // by operation
-  std::vector<Value> values_ = std::vector<Value>(1);
-  std::vector<std::size_t> by_exit_;  // the values that are seen and enqueued once, by `gone_by`
-  std::size_t next_exit_ = 0;         // the first of them that hasn't entered
-  std::vector<std::size_t> items_;    // all that have entered; the queue starts at head_
-  std::size_t head_ = 0;
+  std::vector<std::size_t> partners_;
+  std::set<Item> items_;
+  std::set<Item> unclaimed_;        // the items that no dequeue returns
+  std::vector<std::size_t> taken_;  // by dequeues that timed out
   Fingerprint state_;
 };
 
@@ -162,10 +151,11 @@ std::string QueueModel::describe(const Input& input, const Output* output) {
 }
 
 Verdict QueueModel::search(CallList<QueueModel> calls, std::size_t limit) {
-  SearchProblem problem = problem_of(QueueModel{}, calls);
-  QueueMachine machine{calls, problem};
-  if (machine.returns_more_than_it_got()) return {Verdict::no, 0};
-  return search_order(problem, machine, limit);
+  if (std::optional<std::vector<std::size_t>> partners = pair_by_value(calls)) {
+    QueueMachine machine{calls, std::move(*partners)};
+    return search_order(machine.problem(), machine, limit);
+  }
+  return search_steps(QueueModel{}, calls, limit);
 }
 
 }  // namespace distributed::history

@@ -149,7 +149,7 @@ class Search {
     Node& node = nodes_[rank];
     if (--node.waits > 0) return;
     ready_like(node).insert(rank);
-    if (node.is_read_only) untried_reads_.push_back(rank);
+    if (node.is_read_only) waiting_reads_.push_back(rank);
   }
 
   void block(std::size_t rank) {
@@ -223,18 +223,29 @@ class Search {
   bool is_exhausted() const { return machine_.effort > most_effort_; }
 
   void take_reads() {
-    untried_reads_.clear();
+    waiting_reads_.clear();
     for (std::size_t rank = reads_.next(0); rank != none; rank = reads_.next(rank + 1)) {
-      untried_reads_.push_back(rank);
+      waiting_reads_.push_back(rank);
     }
-    // Placing a read may add others to the list.
-    for (std::size_t i = 0; i < untried_reads_.size() && !is_exhausted(); ++i) {
-      ++machine_.effort;
-      const std::size_t rank = untried_reads_[i];
-      if (!machine_.fits(nodes_[rank].operation)) continue;
-      machine_.on_status(nodes_[rank].operation, Status::open, Status::done);
-      record(Move::read, rank);
-    }
+    // Placing one may add others to the list, or let one fit that didn't.
+    std::size_t moves_before = 0;
+    do {
+      moves_before = moves_.size();
+      std::size_t left = 0;
+      for (std::size_t i = 0; i < waiting_reads_.size() && !is_exhausted(); ++i) {
+        const std::size_t rank = waiting_reads_[i];
+        if (!try_read(rank)) waiting_reads_[left++] = rank;
+      }
+      waiting_reads_.resize(left);
+    } while (moves_.size() > moves_before);
+  }
+
+  bool try_read(std::size_t rank) {
+    ++machine_.effort;
+    if (!machine_.fits(nodes_[rank].operation)) return false;
+    machine_.on_status(nodes_[rank].operation, Status::open, Status::done);
+    record(Move::read, rank);
+    return true;
   }
 
   // The state to which the write would lead if the last move, an optional write, were left out.
@@ -243,7 +254,7 @@ class Search {
     if (moves_.empty() || moves_.back().kind != Move::write) return std::nullopt;
     const Node& last = nodes_[moves_.back().rank];
     if (!last.is_optional) return std::nullopt;
-    machine_.effort += 2;
+    machine_.effort += 4;
     machine_.undo(last.operation);
     std::optional<Fingerprint> state;
     if (machine_.apply(write)) {
@@ -261,6 +272,7 @@ class Search {
     if (node.is_optional && rank != first_open_ && !machine_.is_awaited(node.operation)) {
       return false;
     }
+    machine_.effort += 3;
     const std::optional<Fingerprint> shortcut = state_without_last_move(node.operation);
     const Fingerprint before = machine_.state();
     if (!machine_.apply(node.operation)) return false;
@@ -318,7 +330,7 @@ class Search {
   std::size_t required_ = 0;    // how many operations must still be placed
   std::uint64_t used_ = 0;      // the operations that are done and have a bit
   Fingerprint done_;            // the others that are done
-  std::vector<std::size_t> untried_reads_;
+  std::vector<std::size_t> waiting_reads_;
   std::vector<Move> moves_;
   std::vector<Choice> choices_;
   Explored explored_;

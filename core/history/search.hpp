@@ -40,7 +40,7 @@ struct SearchProblem {
     std::int64_t call = 0;
     std::int64_t answer = unanswered;
     bool is_optional = false;   ///< it may be left out
-    bool is_read_only = false;  ///< it changes no state in which it is legal
+    bool is_read_only = false;  ///< it can go as soon as it is legal
     /// Unanswered, optional operations with the same number here are interchangeable.
     std::size_t twins = none;
     std::size_t group = none;  ///< see Dependency; below `groups`

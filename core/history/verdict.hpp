@@ -13,14 +13,14 @@
 namespace distributed::history {
 
 /// The default limit on the states that a search visits. Reaching it takes a few seconds and about
-/// 100 MB of memory.
+/// 100 MB of memory. A search whose states are unusually costly gives up after fewer.
 constexpr std::size_t most_states = 2'000'000;
 
 struct Verdict {
   enum Answer : std::uint8_t { no, yes, undecided };
 
   Answer answer = undecided;
-  std::size_t states = 0;  ///< how many states the search visited
+  std::size_t states = 0;  ///< how many states the search visited; its limit if it gave up
 
   /// Whether the answer is yes. Throws std::runtime_error with text() if it is undecided.
   bool is_yes() const;

@@ -14,9 +14,10 @@ class Explored {
   Explored() { entries_.reserve(table_.size() / 2); }
 
   /// False if the state was explored with a subset of the bits in `used`, which leaves at least as
-  /// many ways to go on. Adds the number of comparisons to `effort`.
+  /// many ways to go on. Adds its work to `effort`.
   bool insert(Fingerprint state, std::uint64_t used, std::uint64_t& effort) {
     if (2 * entries_.size() >= table_.size()) grow();
+    effort += 8;  // a likely cache miss
     std::uint32_t& last = slot_of(state);
     for (std::uint32_t number = last; number != 0; number = entries_[number - 1].previous) {
       ++effort;

@@ -49,6 +49,9 @@ struct Real<RegisterModel> {
   static RegisterModel::Input any_input(Generator& rng, std::int64_t value) {
     return {static_cast<RegisterModel::Kind>(uniform_below(rng, 3)), value, uniform_below(rng, 3)};
   }
+  static bool is_query(const RegisterModel::Input& input) {
+    return input.kind == RegisterModel::read;
+  }
   std::int64_t perform(const RegisterModel::Input& input) {
     if (input.kind == RegisterModel::read) return held;
     if (input.kind == RegisterModel::cas && held != input.from) return 0;
@@ -69,6 +72,9 @@ struct Real<KeyValueModel> {
     return {kinds[uniform_below(rng, 5)], bernoulli(rng, 0.85) ? "x" : "y",
             value < 4 ? texts[value] : std::to_string(value) + ","};
   }
+  static bool is_query(const KeyValueModel::Input& input) {
+    return input.kind == KeyValueModel::get;
+  }
   std::string perform(const KeyValueModel::Input& input) {
     if (input.kind == KeyValueModel::get) return held[input.key];
     held[input.key] =
@@ -84,6 +90,7 @@ struct Real<QueueModel> {
     if (bernoulli(rng, 0.5)) return {QueueModel::enqueue, value};
     return {QueueModel::dequeue};
   }
+  static bool is_query(const QueueModel::Input& input) { return input.kind == QueueModel::dequeue; }
   QueueModel::Output perform(const QueueModel::Input& input) {
     if (input.kind == QueueModel::enqueue) held.push_back(input.value);
     if (input.kind == QueueModel::enqueue || held.empty()) return std::nullopt;
@@ -191,8 +198,17 @@ TEMPLATE_TEST_CASE("Long histories with timeouts take a few states for each oper
   Generator rng{33};
   for (const std::uint32_t overlap : {1, 3, 6}) {
     INFO("overlap " << overlap);
-    const Calls<TestType> history = real_history<TestType>(rng, {1000, overlap, 0.04});
+    Calls<TestType> history = real_history<TestType>(rng, {1000, overlap, 0.04});
     CHECK(decide_linearizable(TestType{}, history, 50'000).text() == "yes");
+    // A value is returned long after it was current.
+    Call<TestType>& late =
+        *std::find_if(history.begin() + 800, history.end(), [](const auto& call) {
+          return call.result() && Real<TestType>::is_query(call.input) &&
+                 call.output != typename TestType::Output{};
+        });
+    late.call += 100;
+    late.answer += 100;
+    CHECK(decide_linearizable(TestType{}, history, 50'000).text() == "no");
   }
 }
 
