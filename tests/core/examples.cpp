@@ -45,6 +45,7 @@
 #include "hash/murmur3.hpp"
 #include "history/contradiction.hpp"
 #include "history/linearizability.hpp"
+#include "history/models.hpp"
 #include "history/precedence.hpp"
 #include "history/visited.hpp"
 #include "internal/retries/checkout.hpp"
@@ -425,6 +426,32 @@ void examples_of_hash() {
   Example example("hash/murmur3.hpp");
   LINE(std::int64_t token = cassandra_token("123"));
   CHECK(token == -7468325962851647638);
+}
+
+void examples_of_models() {
+  using distributed::history::Calls, distributed::history::KeyValueModel;
+  {
+    Example example("history/checker.hpp");
+    struct Counter {
+      using State = int;
+      using Input = int;
+      using Output = int;
+      bool step(State& total, const Input& amount, const Output* output) const {
+        total += amount;
+        return !output || *output == total;
+      }
+    };
+    const Calls<Counter> history{{.input = 2, .output = 2, .call = 0, .answer = 10},
+                                 {.input = 3, .output = 3, .call = 20, .answer = 30}};
+    FIGURE(decide_linearizable(Counter{}, history).text());
+    FIGURE(*first_violation(Counter{}, history));
+  }
+  Example example("history/models.hpp");
+  const Calls<KeyValueModel> history{
+      {.input = {KeyValueModel::put, "x", "a"}, .call = 0, .answer = 10},
+      {.input = {KeyValueModel::append, "x", "b"}, .call = 20},
+      {.input = {KeyValueModel::get, "x"}, .output = "ab", .call = 30, .answer = 40}};
+  FIGURE(decide_linearizable(KeyValueModel{}, history).text());
 }
 
 void examples_of_history() {
@@ -852,6 +879,7 @@ TEST_CASE("Examples in headers compile, and give the results stated there", "[ex
   examples_of_growth();
   examples_of_hash();
   examples_of_history();
+  examples_of_models();
   examples_of_lag_and_order();
   examples_of_partition();
   examples_of_queueing();

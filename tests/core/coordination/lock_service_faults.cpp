@@ -93,7 +93,7 @@ TEST_CASE("Random faults make a stalled worker overwrite a newer write, or get r
       const LockService::Write& write = service.writes().back();
       return write.token == service.largest_token() || write.accepted != is_accepted;
     });
-    CHECK(harness.search(2000).value().property == "no write comes too late");
+    CHECK(harness.search(2000).failure.value().property == "no write comes too late");
   }
 }
 

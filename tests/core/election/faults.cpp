@@ -67,7 +67,7 @@ TEST_CASE("Raft holds under random faults", "[harness]") {
 
 TEST_CASE("The harness finds each rule that is left out of Raft") {
   for (const RaftRule rule : {RaftRule::log_in_votes, RaftRule::log_in_appends}) {
-    CHECK(raft_harness(rule).search(2000));
+    CHECK(raft_harness(rule).search(2000).failure);
   }
 }
 

@@ -47,7 +47,7 @@ TEST_CASE("Paxos holds under random faults", "[harness]") {
 }
 
 TEST_CASE("The harness finds two chosen values if proposers don't adopt") {
-  CHECK(harness_with(paxos::Adoption::off).search(100).value().property ==
+  CHECK(harness_with(paxos::Adoption::off).search(100).failure.value().property ==
         "at most one value is chosen");
 }
 
