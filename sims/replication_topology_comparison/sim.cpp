@@ -2,6 +2,7 @@
 // database from core. model/model.hpp shows how the parts fit together.
 
 #include "replication_topology_comparison/experiments.hpp"
+#include "replication_topology_comparison/goals.hpp"
 #include "replication_topology_comparison/narrator/narrator.hpp"
 #include "replication_topology_comparison/story.hpp"
 #include "replication_topology_comparison/view/staging.hpp"
@@ -48,6 +49,7 @@ const Sim replication_topology_comparison = sim_of<ReplicationTopologyComparison
      .moments = moments,
      .has_board = true,
      .shows = show(topology_scene::Layout::compared),
-     .is_specified = true});
+     .is_specified = true,
+     .goals = goals});
 
 }  // namespace microsims

@@ -18,7 +18,8 @@ using tasks::Status;
 constexpr int outlive_crashes = 2;
 
 bool was_reset(const Attempt& attempt) {
-  return attempt.count("replication,conflicts,w,r,write-to-all,hold-copies,regions,test*,dare") > 0;
+  return attempt.count("replication,conflicts,w,r,write-to-all,hold-copies,regions,test*,goal-*") >
+         0;
 }
 
 // What to say instead of judging a step that is about one bank, if anything.

@@ -13,12 +13,14 @@ constexpr Named topologies[] = {{"single-leader", topology_single_leader},
 constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {"peer", role_peer}};
 constexpr Named modes[] = {{"asynchronous", mode_asynchronous},
                            {"semi-synchronous", mode_semi_synchronous},
+                           {"majority", mode_majority},
                            {"synchronous", mode_synchronous}};
 constexpr Named policies[] = {
     {"last-write-wins", policy_last_write_wins}, {"merge", policy_merge}, {"ask", policy_ask}};
 constexpr Text descriptions[] = {idle_single, idle_multi, idle_leaderless};
 constexpr Text flows[] = {flow_single, flow_multi, flow_leaderless};
-constexpr Text waited_for_replicas[] = {waited_for_none, waited_for_one, waited_for_all};
+constexpr Named read_guarantees[] = {{"own-writes", switch_own}, {"stale", switch_stale}};
+constexpr Named cities[] = {{"tokyo", tokyo}, {"new-york", new_york}};
 /// These two follow the order of Clusters::Rejection, without `none`.
 constexpr Named rejection_marks[] = {
     {"cut-off", mark_cut_off}, {"no-response", mark_no_response}, {"not-leader", mark_not_leader}};
@@ -61,26 +63,21 @@ constexpr Text trial_tasks[] = {testing_latency, testing_reads, testing_conflict
                                 testing_geography};
 /// What each rating assumes, for a run that contradicts it. Indexed by TrialKind, and then by Topology.
 constexpr Text rating_conditions[][3] = {
-    {assumes_live_leader, assumes_leaders_wait, assumes_slower_quorum},
+    {assumes_nearest_leader, assumes_leaders_wait, assumes_slower_quorum},
     {assumes_leader_reads, assumes_shared_reads, assumes_shared_reads},
     {{}, assumes_two_writers, assumes_merge},
-    {assumes_far_leader, assumes_near_leader, assumes_near_quorum}};
+    {assumes_far_leader, assumes_local_nodes, assumes_local_nodes}};
 
-/// The id of a row's test, and its switch. Indexed by TrialKind.
+/// The ids of a row's test and of the choice that its switch sets. Indexed by TrialKind.
 struct RowSwitch {
   const char* test;
   const char* id;
-  Text label;
-  Named positions[2];
+  std::size_t positions;  // any further options are only in Settings
 };
-inline constexpr RowSwitch row_switches[] = {
-    {"latency", "leader-waits", switch_latency, {{"no", switch_no_wait}, {"yes", switch_wait}}},
-    {"reads", "reads-see", switch_reads, {{"own-writes", switch_own}, {"stale", switch_stale}}},
-    {"conflicts",
-     "on-conflict",
-     switch_conflicts,
-     {{"last-write-wins", policy_last_write_wins}, {"merge", switch_merge}}},
-    {"geography", "ben-in", switch_geography, {{"tokyo", tokyo}, {"new-york", new_york}}}};
+inline constexpr RowSwitch row_switches[] = {{"latency", "replication", 4},
+                                             {"reads", "reads-see", 2},
+                                             {"conflicts", "conflicts", 2},
+                                             {"geography", "ben-in", 2}};
 constexpr const RowSwitch& switch_of(TrialKind kind) {
   return row_switches[static_cast<std::size_t>(kind)];
 }

@@ -81,7 +81,7 @@ test('the arrows pulse on first view, and then rest without having written anyth
 test('concurrent writes conflict everywhere but in Single-Leader', async ({ page }) => {
   await open(page, '?paused=1');
   await pressBy(page, 'mouse', 'test-conflicts');
-  await expect(target(page, 'on-conflict=merge')).toBeVisible();
+  await expect(target(page, 'conflicts=merge')).toBeVisible();
   await advance(page, 30);
   const { panels } = await state(page);
   expect(ALL.map((id) => panels[id].nodes[0]?.value)).toEqual(['300', '200', '200']);
@@ -162,15 +162,25 @@ test('by keyboard alone: a row and its switch each run the test', async ({ page 
   }
 });
 
-test('the dare waits for a crash, and the failover loses the write', async ({ page }) => {
+test('a crash loses the acknowledged write, and a majority survives two', async ({ page }) => {
   await open(page, '?paused=1');
-  await pressBy(page, 'mouse', 'test-latency');
-  await advance(page, 30);
-  await page.getByText(texts.dare, { exact: true }).click();
+  const won = page.locator('.goals[data-state=won]');
+  await page.evaluate(() => microsim.press('goal-lose'));
   await advance(page, 30);
   await target(page, 'node-1').click();
+  await expect.poll(async () => (await state(page)).panels.leaderless.nodes[0]?.up).toBe(false);
   await advance(page, 60);
   expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-2', lostConfirmed: 1 } });
+  await expect(won).toContainText(texts.goal_lost_alone);
+
+  await page.evaluate(() => microsim.press('goal-survive'));
+  await target(page, 'replication=majority').click();
+  await expect(target(page, 'replication=majority')).toHaveAccessibleName(sentence(texts.switch_selected));
+  await advance(page, 30);
+  await button(page, texts.crash_two).click();
+  await advance(page, 60);
+  expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-3', lostConfirmed: 0 } });
+  await expect(won).toBeVisible();
 });
 
 test.describe('on a phone', () => {

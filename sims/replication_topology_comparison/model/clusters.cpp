@@ -33,15 +33,20 @@ void set_latencies(Database& database, const World& world, Topology topology) {
   }
 }
 
-SingleLeaderOptions single_leader_options(const Rules& rules) {
-  SingleLeaderOptions options{.mode = rules.mode,
-                              .failover_after = milliseconds(Clusters::failover_ms),
+std::size_t replicas_awaited(const Rules& rules) {
+  if (rules.replication == Replication::synchronous) return World::nodes - 1;
+  return static_cast<std::size_t>(rules.replication);
+}
+
+SingleLeaderOptions single_leader_options(const Rules& rules, NodeId leader) {
+  SingleLeaderOptions options{.failover_after = milliseconds(Clusters::failover_ms),
                               .failover_quorum = Clusters::majority,
                               .clients_retry = true,
-                              .clients = 2};
-  if (rules.leaders_wait) {
+                              .clients = 2,
+                              .leader = leader};
+  if (rules.replication != Replication::asynchronous) {
     options.mode = ReplicationMode::semi_synchronous;
-    options.acks = Clusters::majority - 1;
+    options.acks = replicas_awaited(rules);
   }
   return options;
 }
@@ -59,13 +64,13 @@ void crash(Database& database, NodeId node) {
 
 }  // namespace
 
-Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds)
+Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds, NodeId single_leader)
     : world_(world),
       rules_(rules),
-      single_(single_leader_options(rules), Generator{seeds[0]}),
+      single_(single_leader_options(rules, single_leader), Generator{seeds[0]}),
       multi_({.leaders = {leaders[0], leaders[1]},
               .policy = rules.policy,
-              .acks = rules.leaders_wait ? majority - 1 : 0,
+              .acks = replicas_awaited(rules),
               .redirect_after = milliseconds(redirect_ms),
               .clients = 2},
              Generator{seeds[1]}),
@@ -86,10 +91,12 @@ Clusters::Clusters(const World& world, const Rules& rules, const Seeds& seeds)
 }
 
 std::size_t Clusters::copies_needed(Topology topology) const {
-  if (topology == Topology::leaderless) return rules_.w;
-  if (rules_.leaders_wait) return majority;
-  if (topology == Topology::multi_leader || rules_.mode == ReplicationMode::asynchronous) return 1;
-  return rules_.mode == ReplicationMode::synchronous ? World::nodes : 2;
+  return topology == Topology::leaderless ? rules_.w : 1 + replicas_awaited(rules_);
+}
+
+bool Clusters::can_acknowledge(Topology topology) const {
+  if (single_.live() < copies_needed(topology)) return false;
+  return topology == Topology::leaderless || has_live_leader(topology);
 }
 
 bool Clusters::has_live_leader(Topology topology) const {
@@ -357,8 +364,6 @@ void Clusters::set_up(NodeId node, bool up) {
   for (const Topology topology : all_topologies) {
     up ? of(topology).restart(node) : crash(of(topology), node);
   }
-  for (const Topology topology : all_topologies)
-    up ? send_due_reads(topology) : abandon_reads_to(topology, node);
   close_idle_links();
 }
 

@@ -35,18 +35,18 @@ enum class Topology : std::uint8_t { single_leader, multi_leader, leaderless };
 inline constexpr std::array all_topologies{Topology::single_leader, Topology::multi_leader,
                                            Topology::leaderless};
 
+/// How many nodes a leader waits for, counting itself: 1, 2, 3 or all 5.
+enum class Replication : std::uint8_t { asynchronous, semi_synchronous, majority, synchronous };
+
 /// The databases' settings.
 struct Rules {
-  distributed::replication::ReplicationMode mode =
-      distributed::replication::ReplicationMode::asynchronous;
+  Replication replication = Replication::asynchronous;
   distributed::replication::ConflictPolicy policy =
       distributed::replication::ConflictPolicy::last_write_wins;
-  std::size_t w = 3, r = 3;   // the leaderless quorums
-  bool write_to_all = false;  // whether a leaderless write goes to all nodes instead of W
-  bool holds_copies = false;  // whether nodes update each other only on request
-  // Only a trial's switches set these two.
-  bool leaders_wait = false;  // for three copies, counting their own
-  bool allows_stale_reads = false;
+  std::size_t w = 3, r = 3;         // the leaderless quorums
+  bool write_to_all = false;        // whether a leaderless write goes to all nodes instead of W
+  bool holds_copies = false;        // whether nodes update each other only on request
+  bool allows_stale_reads = false;  // only in the read test
 
   bool do_quorums_overlap() const { return w + r > World::nodes; }
   bool operator==(const Rules&) const = default;
@@ -104,7 +104,7 @@ class Clusters {
   static constexpr NodeId client = World::nodes;  // clients are numbered after the nodes
   static constexpr NodeId leaders[] = {0, 2};     // in the multi-leader database
 
-  Clusters(const World& world, const Rules& rules, const Seeds& seeds);
+  Clusters(const World& world, const Rules& rules, const Seeds& seeds, NodeId single_leader = 0);
 
   const Database& of(Topology topology) const;
   Database& of(Topology topology) {
@@ -119,6 +119,8 @@ class Clusters {
   /// How many nodes must have a write before it is acknowledged.
   std::size_t copies_needed(Topology topology) const;
   bool has_live_leader(Topology topology) const;
+  /// Whether the nodes that a write needs are up.
+  bool can_acknowledge(Topology topology) const;
   Time now() const { return single_.now(); }
   bool up(NodeId node) const { return single_.up(node); }
   /// One for each of the database's writes.
@@ -200,6 +202,10 @@ class Clusters {
   void deliver(Topology topology, NodeId node);
   /// Lets all nodes bring each other up to date.
   void sync(Topology topology);
+  /// Stops holding the copies that node 1 needs before it can acknowledge a write.
+  void release_awaited_copies();
+  /// Stops holding copies for good.
+  void release_copies();
 
   /// Whether nodes 1 and 2 are partitioned from the others. Ann is on their side, and Ben isn't.
   bool is_cable_cut() const { return is_cable_cut_; }
@@ -242,9 +248,8 @@ class Clusters {
   using Packet = distributed::simulation::Pulse<distributed::replication::DatabaseMessageKind>;
 
   struct ReadRequest {
-    Time due;                  // when it is to be sent, or was
+    Time due;                  // when it is to be sent
     std::uint32_t number = 0;  // 0 until then
-    std::vector<NodeId> asked{};
   };
   struct ReadLoad {
     std::vector<ReadRequest> requests;
@@ -277,7 +282,6 @@ class Clusters {
   }
   std::vector<NodeId> take_readers(Topology topology, std::size_t user);
   void send_due_reads(Topology topology);
-  void abandon_reads_to(Topology topology, NodeId node);
   Time next_read(Topology topology) const;
 
   World world_;

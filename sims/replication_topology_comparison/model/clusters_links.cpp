@@ -11,8 +11,8 @@ bool Clusters::is_across_cut(NodeId a, NodeId b) const {
 bool Clusters::copies_to(Topology topology, NodeId from, NodeId to) const {
   if (from == to || of(topology).role(from) != distributed::replication::Role::leader) return false;
   // A leader that waits for copies sends them to every node itself.
-  if (topology == Topology::multi_leader && rules_.leaders_wait && !multi_.takers().empty() &&
-      from == multi_.takers().back())
+  if (topology == Topology::multi_leader && copies_needed(topology) > 1 &&
+      !multi_.takers().empty() && from == multi_.takers().back())
     return true;
   return topology == Topology::single_leader || multi_.leader_of(to) == from ||
          multi_.leader_of(to) == to;
@@ -93,6 +93,17 @@ void Clusters::deliver(Topology topology, NodeId node) {
 void Clusters::sync(Topology topology) {
   set_links(topology, true);
   resume_replication(topology);
+}
+
+void Clusters::release_awaited_copies() {
+  for (const Topology topology : {Topology::single_leader, Topology::multi_leader}) {
+    for (NodeId node = 1; node < copies_needed(topology); ++node) set_link(topology, 0, node, true);
+  }
+}
+
+void Clusters::release_copies() {
+  rules_.holds_copies = false;
+  for (const Topology topology : all_topologies) sync(topology);
 }
 
 void Clusters::set_cable_cut(bool is_cut) {

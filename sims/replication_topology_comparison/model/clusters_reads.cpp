@@ -37,22 +37,12 @@ void Clusters::send_due_reads(Topology topology) {
   for (std::size_t i = 0; i < requests.size(); ++i) {
     ReadRequest& request = requests[i];
     if (request.number > 0 || request.due > now()) continue;
-    request.asked = take_readers(topology, i % 2);
-    if (request.asked.empty()) continue;
-    request.due = now();
-    if (topology == Topology::single_leader) request.number = single_.read(request.asked[0]);
-    if (topology == Topology::multi_leader) request.number = multi_.read(request.asked[0]);
+    const std::vector<NodeId> asked = take_readers(topology, i % 2);
+    if (asked.empty()) continue;
+    if (topology == Topology::single_leader) request.number = single_.read(asked[0]);
+    if (topology == Topology::multi_leader) request.number = multi_.read(asked[0]);
     if (topology == Topology::leaderless)
-      request.number = leaderless_.read({.quorum = request.asked.size(), .targets = request.asked});
-  }
-}
-
-// A read that has yet to reach the crashed node is sent again.
-void Clusters::abandon_reads_to(Topology topology, NodeId node) {
-  for (ReadRequest& request : load_of(topology).requests) {
-    const bool is_asked = std::count(request.asked.begin(), request.asked.end(), node) > 0;
-    if (is_asked && request.due + world_.from_client(node) > now())
-      request = {.due = now() + milliseconds(redirect_ms)};
+      request.number = leaderless_.read({.quorum = asked.size(), .targets = asked});
   }
 }
 

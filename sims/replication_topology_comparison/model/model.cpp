@@ -35,26 +35,30 @@ ReplicationTopologyComparison::ReplicationTopologyComparison(const World& world,
 
 // Old measurements would be misleading under new settings, so any change resets all three databases.
 void ReplicationTopologyComparison::reset_scene() {
+  if (trial_) return start_trial(trial_->kind, health());
   // URL parameters come in any order, so a node that is down before the run starts stays down.
   const bool has_started = !record_.marks().empty();
   const bool was_cut = protocol_.is_cable_cut();
-  results_ = {};
-  use_clusters(world_, rules_, has_started ? 0 : down_nodes());
+  use_clusters(world_, rules_, has_started ? Health{} : health());
   if (!has_started && was_cut) protocol_.set_cable_cut(true);
 }
 
+Clusters ReplicationTopologyComparison::clusters_for(const World& world, const Rules& rules,
+                                                     const Health& health,
+                                                     distributed::Generator& rng) {
+  Clusters clusters{world, rules, {rng(), rng(), rng()}, health.leader};
+  for (const NodeId node : World::all) clusters.set_up(node, !health.down[node]);
+  return clusters;
+}
+
 void ReplicationTopologyComparison::use_clusters(const World& world, const Rules& rules,
-                                                 std::bitset<World::nodes> down) {
-  // A trial that is cut short has no result.
-  if (trial_) {
-    std::optional<TrialResults>& results = results_[static_cast<std::size_t>(trial_->kind)];
-    if (results && !are_decided(*results)) results.reset();
-  }
-  Clusters fresh{world, rules, {rng_(), rng_(), rng_()}};
-  for (const NodeId node : World::all) fresh.set_up(node, !down[node]);
-  replace(std::move(fresh));
-  logged_ = {};
+                                                 const Health& health) {
+  // A trial that is cut short is finished out of sight.
+  if (trial_ && !trial_->is_drill()) tested_rows_.set(static_cast<std::size_t>(trial_->kind));
   trial_.reset();
+  replace(clusters_for(world, rules, health, rng_));
+  logged_ = {.leader = health.leader};
+  measure_tested_rows();
 }
 
 void ReplicationTopologyComparison::act_on_clusters(Callback<void()> action) {
@@ -73,6 +77,7 @@ void ReplicationTopologyComparison::declare() {
         .toggle(
             node_id(node), node_name(node), [this, node] { return is_up(node); },
             [this, node](bool on) { set_up(node, on); })
+        .when([this] { return !is_drill_starting(); }, texts::wait_for_ack)
         .in_scene(MarkKind::heal, MarkKind::cut);
   }
   declare_hands_on();
@@ -88,9 +93,14 @@ Control& ReplicationTopologyComparison::write_button(
 
 void ReplicationTopologyComparison::declare_writes() {
   using Self = ReplicationTopologyComparison;
-  write_button("simulate-write", texts::simulate_write, [](Self& self) {
-    self.protocol_.write(self.topology_);
-  }).shown(Shown::main);
+  const auto write = [this] {
+    if (has_drill_goal()) return start_trial(TrialKind::latency, {});
+    written_.set(static_cast<std::size_t>(topology_));
+    act_on_clusters([this] { protocol_.write(topology_); });
+  };
+  controls_.button("simulate-write", texts::simulate_write, MarkKind::write, write)
+      .when([this] { return !full(); }, full_run)
+      .shown(Shown::main);
   write_button("write-all", texts::write_all, [](Self& self) {
     for (const Topology topology : all_topologies) self.protocol_.write(topology);
   });
@@ -149,7 +159,10 @@ void ReplicationTopologyComparison::declare_hands_on() {
   controls_
       .toggle(
           "cable-cut", texts::cable_cut, [this] { return protocol_.is_cable_cut(); },
-          [this](bool is_cut) { act_on_clusters([&] { protocol_.set_cable_cut(is_cut); }); })
+          [this](bool is_cut) {
+            act_on_clusters([&] { protocol_.set_cable_cut(is_cut); });
+            measure_tested_rows();
+          })
       .in_scene(MarkKind::cut, MarkKind::heal);
   for (const MergeRule rule : {MergeRule::larger, MergeRule::sum, MergeRule::per_writer}) {
     const auto& [id, label] = texts::merge_rules[static_cast<int>(rule)];
@@ -211,8 +224,8 @@ void ReplicationTopologyComparison::declare_settings() {
   const auto setting = [](Control& control) -> Control& {
     return control.effect(Effect::resets_scene);
   };
-  controls_.group(texts::topology_single_leader);
-  setting(controls_.choice("replication", texts::replication, rules_.mode, texts::modes));
+  controls_.group(texts::leaders_group);
+  setting(controls_.choice("replication", texts::replication, rules_.replication, texts::modes));
 
   controls_.group(texts::conflicts_group);
   setting(controls_.choice("conflicts", texts::conflicts, rules_.policy, texts::policies));
@@ -243,30 +256,36 @@ void ReplicationTopologyComparison::declare_settings() {
 double ReplicationTopologyComparison::time_scale() const {
   using Kind = distributed::replication::DatabaseMessageKind;
   if (!moving()) return 1;
-  const bool is_race = trial_ && trial_->kind == TrialKind::conflicts;
   const Milliseconds short_hop{(trial_ ? 20 : World::beside_ms) * slow_motion};
   double scale = protocol_.moving(Topology::leaderless) ? 2 : 3;
-  if (protocol_.is_failover_pending()) scale = 10;
+  // With nothing to watch, the network runs in real time.
+  if (trial_ || protocol_.is_failover_pending()) scale = slow_motion;
   for (const Message& message : record_.messages()) {
-    if (!message.is_in_flight()) continue;
+    if (!message.is_in_flight() || is_hidden(message)) continue;
     const Kind kind{message.kind};
-    const bool is_between_nodes =
-        message.from % Clusters::lanes_each != 0 && message.to % Clusters::lanes_each != 0;
-    const bool is_unawaited_ack =
-        trial_ && kind == Kind::ack && is_between_nodes && !protocol_.rules().leaders_wait;
-    if (is_race) {
-      scale = 0.2;
-    } else if (kind == Kind::anti_entropy || is_unawaited_ack) {
+    if (kind == Kind::anti_entropy) {
       scale = std::min(scale, 1.0);
     } else if (kind == Kind::read || kind == Kind::reply) {
       scale = std::min(scale, 0.5);
     } else if (message.due - message.sent <= short_hop) {
-      scale = std::min(scale, 0.2);
+      scale = std::min(scale, trial_ ? 0.4 : 0.2);
+    } else if (trial_) {
+      scale = std::min(scale, 3.0);
     } else {
-      scale = std::min(scale, rules_.holds_copies || trial_ ? 1 : 0.6);
+      scale = std::min(scale, rules_.holds_copies ? 1 : 0.6);
     }
   }
   return scale;
+}
+
+bool ReplicationTopologyComparison::is_hidden(const Message& message) const {
+  using Kind = distributed::replication::DatabaseMessageKind;
+  if (!trial_ || message.from % Clusters::lanes_each == 0) return false;
+  const Kind kind{message.kind};
+  if (!trial_->is_timed()) return kind != Kind::data && kind != Kind::anti_entropy;
+  if (kind != Kind::ack || message.to % Clusters::lanes_each == 0)
+    return kind == Kind::anti_entropy;
+  return rules_.replication == Replication::asynchronous;
 }
 
 std::vector<Lane> ReplicationTopologyComparison::lanes() const {
@@ -341,6 +360,7 @@ void ReplicationTopologyComparison::log_failover(Milliseconds at) {
   const auto& failover = protocol_.failover();
   if (!failover || failover->new_leader == logged_.leader) return;
   logged_.leader = failover->new_leader;
+  measure_tested_rows();
   const int lane = Clusters::lane(Topology::single_leader, logged_.leader);
   record_.mark(at, MarkKind::elected, "elected",
                fill(texts::elected, {{"node", node_name(logged_.leader)}}), lane);

@@ -32,6 +32,11 @@ constexpr Text title_of(Topology topology) {
   return replication_topology_comparison_texts::topologies[static_cast<int>(topology)].label;
 }
 
+/// "Semi-sync".
+constexpr Text replication_label(const Rules& rules) {
+  return replication_topology_comparison_texts::modes[static_cast<int>(rules.replication)].label;
+}
+
 /// "Ann" or "Ben".
 constexpr Text name_of_client(std::size_t client) {
   return client == 0 ? replication_topology_comparison_texts::ann
@@ -41,6 +46,8 @@ constexpr Text name_of_client(std::size_t client) {
 std::string carry_id(std::size_t client, NodeId node);
 /// The button that a row of the scorecard is: "test-latency".
 std::string trial_button(TrialKind kind);
+
+enum class TopologyGoal { none, compare, lose, survive };
 
 /// The textbook's ratings of a topology.
 std::vector<Metric> scorecard_of(Topology topology);
@@ -53,17 +60,22 @@ class ReplicationTopologyComparison
   /// The highlighted topology.
   Topology topology() const { return topology_; }
   const World& world() const { return world_; }
-  /// The settings. A trial runs under clusters().rules(), which its switch can change.
+  /// The settings. A trial runs under clusters().rules().
   const Rules& rules() const { return rules_; }
   const Clusters& clusters() const { return protocol_; }
   /// The trial that the clusters are running, if any.
   const std::optional<Trial>& trial() const { return trial_; }
-  /// A row's latest results, until a crash or a setting makes them out of date.
+  /// The results of the trial on screen, or what a row that was tested earlier measures now.
   const std::optional<TrialResults>& results(TrialKind row) const {
     return results_[static_cast<std::size_t>(row)];
   }
-  bool has_tested(TrialKind row) const { return tested_rows_[static_cast<std::size_t>(row)]; }
-  bool has_dared() const { return has_dared_; }
+  bool has_tested(TrialKind row) const;
+  /// Whether Simulate Write has been used on it.
+  bool has_written(Topology topology) const { return written_[static_cast<std::size_t>(topology)]; }
+  TopologyGoal goal() const { return static_cast<TopologyGoal>(goal_number()); }
+  Drill drill() const { return trial_ ? trial_->drill : Drill::none; }
+  /// Whether the third goal has yet to crash this node.
+  bool is_doomed(NodeId node) const;
   bool is_up(NodeId node) const { return protocol_.up(node); }
   /// Whether all nodes are up and can reach each other.
   bool is_healthy() const;
@@ -72,6 +84,8 @@ class ReplicationTopologyComparison
   Ledger ledger(Topology topology) const { return {protocol_, topology}; }
   TopologyOutcome outcome(Topology topology) const { return outcome_of(protocol_, topology); }
   Clusters::Payload payload(const Message& message) const;
+  /// A trial shows only the messages that decide its result.
+  bool is_hidden(const Message& message) const;
   /// Why this node of the highlighted topology turned down a deposit, if that was the last event.
   Clusters::Rejection rejection_by(NodeId node) const;
   /// Whether a write would go to this node, from either client if none is given. For Leaderless, that
@@ -100,9 +114,16 @@ class ReplicationTopologyComparison
  protected:
   void reset_scene() override;
   void declare() override;
+  void enter_goal() override;
   void record_new_events(Milliseconds at) override;
 
  private:
+  /// What a test takes over from the clusters before it.
+  struct Health {
+    std::bitset<World::nodes> down{};
+    NodeId leader = 0;  // in the single-leader database
+  };
+
   explicit ReplicationTopologyComparison(distributed::Generator rng);
   ReplicationTopologyComparison(const World& world, distributed::Generator rng);
   bool are_both_leaders_up() const;
@@ -111,22 +132,27 @@ class ReplicationTopologyComparison
   Control& write_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
   void declare_writes();
   void declare_settings();
-  void use_clusters(const World& world, const Rules& rules, std::bitset<World::nodes> down);
+  void use_clusters(const World& world, const Rules& rules, const Health& health);
   void act_on_clusters(Callback<void()> action);
   void log_writes(Topology topology, Milliseconds at);
   void log_conflicts(Topology topology, Milliseconds at);
   void log_failover(Milliseconds at);
 
   void declare_trials();
-  std::bitset<World::nodes> down_nodes() const;
+  Health health() const;
+  static Clusters clusters_for(const World& world, const Rules& rules, const Health& health,
+                               distributed::Generator& rng);
+  bool has_drill_goal() const { return goal() >= TopologyGoal::lose; }
+  bool is_drill_starting() const;
   void set_up(NodeId node, bool up);
-  void start_trial(const Trial& trial);
-  void start_trial(TrialKind kind);
+  void advance_drill(NodeId toggled);
+  void start_trial(TrialKind kind, Health health);
   void leave_trial();
+  void measure_tested_rows();
 
   /// What has already been logged about the current clusters.
   struct Logged {
-    std::vector<std::uint8_t> writes[3];  // for each topology, a set of bits per write
+    std::vector<std::uint8_t> writes[3]{};  // for each topology, a set of bits per write
     std::size_t conflicts[3]{};
     bool undecided = false;
     NodeId leader = 0;  // in the single-leader database
@@ -141,7 +167,7 @@ class ReplicationTopologyComparison
   std::array<SwitchPosition, all_trials.size()> switches_{};
   std::bitset<all_trials.size()> tested_rows_;
   std::array<std::optional<TrialResults>, all_trials.size()> results_;
-  bool has_dared_ = false;
+  std::bitset<all_topologies.size()> written_;
 };
 
 }  // namespace microsims

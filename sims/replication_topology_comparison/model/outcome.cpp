@@ -67,10 +67,12 @@ std::string balances_text(const Clusters& clusters, Topology topology) {
   const Ledger ledger{clusters, topology};
   std::vector<std::int64_t> balances;
   for (const NodeId node : World::all) {
+    if (!clusters.up(node)) continue;
     balances.push_back(ledger.balance(node));
     for (const BalanceVersion& version : clusters.siblings(topology, node))
       balances.push_back(ledger.balance_after(version.write));
   }
+  if (balances.empty()) return {};
   const auto [least, most] = std::minmax_element(balances.begin(), balances.end());
   return fill(*least == *most ? texts::all_hold : texts::balance_range,
               {{"least", dollars_text(*least)}, {"most", dollars_text(*most)}});

@@ -51,7 +51,7 @@ TopologyOutcome outcome_of(const Clusters& clusters, Topology topology);
 std::string dollars_text(std::int64_t dollars);
 /// Names a write for use in a sentence: "the $100 deposit".
 std::string write_text(const Clusters& clusters, Topology topology, std::size_t write);
-/// The range of the nodes' balances: "$100 to $300".
+/// The range of the live nodes' balances: "$100 to $300".
 std::string balances_text(const Clusters& clusters, Topology topology);
 /// How many live nodes have the database's latest write.
 int live_copies(const Clusters& clusters, Topology topology);

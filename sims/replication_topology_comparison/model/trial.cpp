@@ -28,12 +28,13 @@ bool have_deposits_spread(const Clusters& clusters, Topology topology) {
 
 TrialResult::Ending ending_of_writes(const Trial& trial, const Clusters& clusters,
                                      Topology topology, const Ledger& ledger) {
+  const bool has_lost = ledger.total(DepositFate::lost) > 0;
+  if (has_lost && topology == Topology::single_leader) return TrialResult::lost;
   for (const WriteRecord& write : clusters.of(topology).writes()) {
     if (write.acknowledged_at == never) return ending_without_answer(clusters, topology);
   }
   if (!trial.is_timed() && !have_deposits_spread(clusters, topology)) return TrialResult::pending;
-  if (ledger.total(DepositFate::lost) > 0)
-    return topology == Topology::single_leader ? TrialResult::lost : TrialResult::overwritten;
+  if (has_lost) return TrialResult::overwritten;
   if (ledger.total(DepositFate::stranded) > 0) return TrialResult::stranded;
   if (trial.is_timed()) return TrialResult::answered;
   if (clusters.conflicts(topology).empty()) return TrialResult::ordered;
@@ -57,19 +58,17 @@ TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology top
   result.ending = ending_of_writes(trial, clusters, topology, ledger);
   result.balance = ledger.total(DepositFate::kept);
   result.missing = ledger.total() - result.balance;
-  if (!trial.is_timed() || !result.is_answered()) return result;
-  result.latency = clusters.of(topology).writes().front().latency();
+  if (!trial.is_timed()) return result;
+  const std::vector<WriteRecord>& writes = clusters.of(topology).writes();
+  result.is_after_crash = trial.is_drill() && clusters.has_had_crash();
+  result.wait = clusters.now() - writes.back().sent_at;
+  if (writes.front().acknowledged_at == never) return result;
+  result.latency = writes.front().latency();
+  if (result.is_answered()) result.wait = result.latency;
   std::vector<NodeId> needed = clusters.receivers(topology, 1);
   if (topology == Topology::leaderless) {
     needed = clusters.leaderless().acknowledged_by(1);
     needed.resize(clusters.rules().w);
-    Time slowest_round_trip = 0;
-    for (const NodeId node : needed) {
-      const std::size_t client = clusters.deposits(topology).front().client;
-      slowest_round_trip =
-          std::max(slowest_round_trip, 2 * clusters.world().from_client(node, client));
-    }
-    result.has_retried = result.latency > slowest_round_trip;
   }
   for (const NodeId node : needed) result.has_crossed_ocean |= clusters.world().is_overseas(node);
   return result;
@@ -92,7 +91,7 @@ bool contradicts_rating(const Trial& trial, const TrialResults& results, Topolog
   const TrialResult& result = results[static_cast<std::size_t>(topology)];
   const bool is_single = topology == Topology::single_leader;
   // Without an answer, there is no measurement to compare.
-  if (!result.is_answered()) return false;
+  if (!result.is_answered() || result.is_after_crash) return false;
   switch (trial.kind) {
     case TrialKind::latency:
       return contradicts_latency_rating(results, topology);
@@ -121,14 +120,13 @@ World world_for(const Trial& trial, World world) {
 }
 
 Rules rules_for(const Trial& trial, Rules rules) {
-  rules.leaders_wait = trial.is_switched(TrialKind::latency);
   rules.allows_stale_reads = trial.is_switched(TrialKind::reads);
-  if (trial.is_switched(TrialKind::conflicts)) rules.policy = ConflictPolicy::crdt;
-  rules.holds_copies = trial.is_dare;
+  rules.holds_copies = trial.is_drill();
   return rules;
 }
 
 void send_requests(const Trial& trial, Clusters& clusters) {
+  if (trial.drill == Drill::held) clusters.release_awaited_copies();
   for (const Topology topology : all_topologies) {
     if (trial.kind == TrialKind::reads) clusters.start_reads(topology);
     if (trial.kind == TrialKind::conflicts) clusters.write_concurrently(topology);
@@ -151,6 +149,14 @@ TrialResults results_of(const Trial& trial, const Clusters& clusters) {
         contradicts_rating(trial, results, topology);
   }
   return results;
+}
+
+TrialResults measure(const Trial& trial, Clusters clusters) {
+  clusters.record(true);
+  send_requests(trial, clusters);
+  while (clusters.next_event() != never) clusters.advance_to(clusters.next_event());
+  clusters.take_trace();  // counts the reads that each node has served
+  return results_of(trial, clusters);
 }
 
 }  // namespace microsims

@@ -2,8 +2,7 @@
 // A trial is the test behind one row of the scorecard. It gives the three databases the same requests,
 // the same links and an empty account, and its result is read from what they did.
 //
-// Nodes that are down have crashed just as the trial starts, so a failover counts. The reader can crash
-// more while it runs.
+// A crash or a new setting starts it again. A leader that is down has just crashed, so its failover counts.
 
 #include <array>
 
@@ -16,15 +15,23 @@ enum class TrialKind : std::uint8_t { latency, reads, conflicts, geography };
 inline constexpr std::array all_trials{TrialKind::latency, TrialKind::reads, TrialKind::conflicts,
                                        TrialKind::geography};
 
-/// Each row has a switch. Its second position overrides a setting.
+/// The switch of the read test or the geography test.
 enum class SwitchPosition : std::uint8_t { first, second };
+
+/// A crash drill is the latency test with a slow network. The reader's crashes act on its write.
+enum class Drill : std::uint8_t {
+  none,
+  held,       // only the copies that the acknowledgment needed have arrived
+  continued,  // nodes 1 and 2 have crashed, and a second write has followed
+  over        // other moves have let the copies go, or changed the nodes since then
+};
 
 struct Trial {
   TrialKind kind = TrialKind::latency;
   SwitchPosition position = SwitchPosition::first;
-  /// The dare holds the leaders' copies back, so that the reader has time to crash one.
-  bool is_dare = false;
+  Drill drill = Drill::none;
 
+  bool is_drill() const { return drill != Drill::none; }
   bool is_switched(TrialKind row) const {
     return kind == row && position == SwitchPosition::second;
   }
@@ -49,12 +56,13 @@ struct TrialResult {
     merged,
     two_versions
   } ending = pending;
-  Time latency = 0;          // of a timed write, once it is acknowledged
+  Time latency = 0;          // of the first timed write, once it is acknowledged
+  Time wait = 0;             // the same, or how long a pending write has taken so far
   int busiest = 0;           // how many reads the busiest node has served
   std::int64_t balance = 0;  // of the deposits that were kept
   std::int64_t missing = 0;  // the others
   bool has_waited_for_failover = false;
-  bool has_retried = false;        // whether a leaderless client timed out on a node that crashed
+  bool is_after_crash = false;     // in a drill, so the latency is of an earlier cluster
   bool has_crossed_ocean = false;  // whether the client needed a node overseas
   bool contradicts_rating = false;
 
@@ -67,5 +75,7 @@ using TrialResults = std::array<TrialResult, 3>;
 
 TrialResults results_of(const Trial& trial, const Clusters& clusters);
 bool are_decided(const TrialResults& results);
+/// Runs a whole trial out of sight.
+TrialResults measure(const Trial& trial, Clusters clusters);
 
 }  // namespace microsims

@@ -25,12 +25,12 @@ const TrialResult& result_in(const Comparison& model, Topology topology) {
 
 // A node crashes in all three panels, so this covers them all, whichever is highlighted.
 std::string news_of_crashes(const Clusters& clusters) {
-  const int leaders = clusters.up(Clusters::leaders[0]) + clusters.up(Clusters::leaders[1]);
-  const std::size_t live = clusters.leaderless().live();
-  const std::size_t w = clusters.rules().w;
-  return joined(
-      fill(texts::leaders_up, {{"node", clusters.single().leader() + 1}, {"count", leaders}}),
-      fill(live < w ? texts::quorum_lost : texts::quorum_left, {{"w", w}, {"count", live}}));
+  std::vector<std::string> names;
+  for (const Topology topology : all_topologies) {
+    if (!clusters.can_acknowledge(topology)) names.push_back(title_of(topology));
+  }
+  return fill(names.empty() ? texts::all_can_write : texts::some_cannot_write,
+              {{"count", clusters.single().live()}, {"names", list_of(names)}});
 }
 
 std::string news_of_blocked(const Comparison& model) {
@@ -86,6 +86,11 @@ Text news_of_stall(const Comparison& model) {
   return had_no_conflict ? texts::found_stalled_ordered : texts::found_stalled_alone;
 }
 
+Text news_of_drill_ack(const Rules& rules) {
+  if (rules.replication == Replication::asynchronous) return texts::drill_alone;
+  return rules.replication == Replication::synchronous ? texts::drill_all : texts::drill_some;
+}
+
 std::string news_of(Situation situation, const Comparison& model) {
   const Clusters& clusters = model.clusters();
   const auto topology = static_cast<std::size_t>(model.topology());
@@ -95,6 +100,8 @@ std::string news_of(Situation situation, const Comparison& model) {
                            {"description", texts::descriptions[topology]},
                            {"node", clusters.single().leader() + 1},
                            {"w", model.rules().w},
+                           {"mode", replication_label(model.rules())},
+                           {"copies", clusters.copies_needed(Topology::single_leader)},
                            {"count", clusters.leaderless().targets().size()},
                            {"acks", writes == 0 ? 0 : clusters.acknowledgments(writes)}});
   };
@@ -114,14 +121,16 @@ std::string news_of(Situation situation, const Comparison& model) {
       return conditions_of_ratings(model);
     case Situation::trial_confirms_ratings:
       return confirmation_of_ratings(model);
-    case Situation::trial_survived_crash:
-      return fill(texts::found_survived, {{"node", *last_toggled_node(model) + 1}});
-    case Situation::trial_node_restarted:
-      return fill(texts::found_restarted, {{"node", *last_toggled_node(model) + 1}});
     case Situation::trial_running:
       return texts::trial_tasks[static_cast<int>(model.trial()->kind)];
     case Situation::single_leader_answered:
-      return texts::waited_for_replicas[static_cast<std::size_t>(model.rules().mode)];
+      return texts::waited_for_none;
+    case Situation::answered_after_copies:
+      sentence = texts::waited_for_copies;
+      break;
+    case Situation::failed_over:
+      sentence = texts::took_over;
+      break;
     case Situation::write_flowing:
       sentence = texts::flows[topology];
       break;
@@ -215,23 +224,8 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::conflict_resolved:
       sentence = texts::conflict_kept;
       break;
-    case Situation::trial_found_conflict:
-      sentence = texts::testing_found_conflict;
-      break;
-    case Situation::trial_failing_over:
-      sentence = texts::testing_failover;
-      break;
-    case Situation::trial_lost_write:
-      sentence = model.is_healthy() ? texts::found_lost_for_good : texts::found_lost;
-      break;
-    case Situation::trial_stranded_write:
-      sentence = texts::found_stranded;
-      break;
-    case Situation::trial_stranded_on_leader:
-      sentence = texts::found_stranded_multi;
-      break;
-    case Situation::trial_stranded_on_replica:
-      sentence = texts::found_stranded_on_replica;
+    case Situation::trial_repeating:
+      sentence = texts::testing_again;
       break;
     case Situation::trial_without_leaders:
       sentence = texts::found_no_leaders;
@@ -239,47 +233,26 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::trial_stalled:
       sentence = news_of_stall(model);
       break;
-    case Situation::trial_quorum_retried:
-      sentence = texts::found_retried;
+    case Situation::drill_starting:
+      sentence = texts::drill_starting;
       break;
-    case Situation::trial_failed_over_late:
-      sentence = texts::found_late_failover;
-      if (model.trial()->is_timed() && clusters.copies_needed(Topology::single_leader) > 1)
-        sentence = texts::found_kept_by_waiting;
+    case Situation::drill_acknowledged:
+      sentence = news_of_drill_ack(model.rules());
       break;
-    case Situation::trial_overwritten_despite_crash:
-      sentence = texts::found_overwritten;
+    case Situation::drill_leader_up:
+      sentence = texts::drill_leader_up;
       break;
-    case Situation::dare_open:
-      sentence = texts::dare_open;
+    case Situation::drill_lost:
+      sentence = model.is_up(0) ? texts::found_lost_for_good : texts::found_lost;
       break;
-    case Situation::dare_won:
-      sentence = texts::dare_won;
+    case Situation::drill_survived:
+      sentence = texts::drill_survived;
       break;
-    case Situation::dare_missed:
-      sentence = texts::dare_missed;
+    case Situation::drill_continued:
+      sentence = texts::drill_continued;
       break;
   }
   return with_values(sentence);
-}
-
-// The row that hasn't been tested yet, or else the switch of the row on screen.
-void suggest_next_test(const Comparison& model, Narration& narration) {
-  StatusLine& status = narration.status;
-  const Trial& trial = *model.trial();
-  std::string suggestion;
-  for (const TrialKind kind : all_trials) {
-    if (!status.control.empty() || model.has_tested(kind)) continue;
-    status.control = trial_button(kind);
-    suggestion = fill(texts::spoken_next, {{"row", texts::scores[static_cast<int>(kind)].label}});
-  }
-  if (status.control.empty() && trial.position == SwitchPosition::first) {
-    const texts::RowSwitch& row = texts::switch_of(trial.kind);
-    status.control = row.id;
-    status.value = std::string{row.positions[1].id};
-    suggestion = fill(texts::spoken_switch, {{"position", row.positions[1].label}});
-  }
-  if (status.idea.label.empty()) narration.spoken = joined(*narration.spoken, suggestion);
 }
 
 std::string spoken_results(const Comparison& model) {
@@ -287,6 +260,7 @@ std::string spoken_results(const Comparison& model) {
   const auto value = [&](std::size_t i) {
     const TrialResult& result = current_results(model)[i];
     if (kind == TrialKind::reads && result.is_answered()) return number_text(result.busiest);
+    if (result.is_after_crash) return result_words(model, all_topologies[i]).headline.in_full;
     return cell_text(kind, result).in_full;
   };
   return fill(kind == TrialKind::reads ? texts::spoken_reads : texts::spoken_results,
@@ -323,47 +297,12 @@ std::string spoken_receivers(const Comparison& model) {
   return fill(texts::spoken_receivers, {{"nodes", node_names(nodes, true)}});
 }
 
-Narration narrate_trial(Situation situation, const Comparison& model, const std::string& news) {
-  Narration narration{.status = {.news = news}};
-  if (model.moving()) {
-    narration.spoken = spoken_setup(model);
-    return narration;
-  }
-  if (model.record().last_command_id() == "topology") {
-    narration.spoken = as_sentence(texts::descriptions[static_cast<std::size_t>(model.topology())]);
-    return narration;
-  }
-  narration.spoken = joined(spoken_promotion(model.record()), news);
-  StatusLine& status = narration.status;
-  switch (situation) {
-    case Situation::dare_open:
-    case Situation::dare_missed:
-      status.words = texts::invite_crash.view();
-      status.invitation = Command{node_id(0), false};
-      return narration;
-    case Situation::trial_failed_over_late:
-      narration.spoken = news;
-      [[fallthrough]];
-    case Situation::trial_survived_crash:
-    case Situation::trial_node_restarted:
-    case Situation::trial_overwritten_despite_crash:
-      status.idea = {texts::test_again, trial_button(model.trial()->kind)};
-      return narration;
-    case Situation::trial_contradicts_rating:
-      if (model.trial()->kind == TrialKind::latency && !model.has_dared() &&
-          model.controls().find("dare")->is_enabled())
-        status.idea = {texts::dare, "dare"};
-      [[fallthrough]];
-    case Situation::trial_confirms_ratings:
-    case Situation::trial_quorum_retried:
-    case Situation::trial_stalled:
-      narration.spoken = joined(spoken_results(model), *narration.spoken);
-      break;
-    default:
-      return narration;
-  }
-  if (situation != Situation::trial_stalled) suggest_next_test(model, narration);
-  return narration;
+std::string spoken_trial(const Comparison& model, const std::string& news) {
+  if (model.moving()) return spoken_setup(model);
+  if (model.record().last_command_id() == "topology")
+    return as_sentence(texts::descriptions[static_cast<std::size_t>(model.topology())]);
+  if (model.trial()->is_drill()) return joined(news, spoken_results(model));
+  return joined(spoken_results(model), joined(spoken_promotion(model.record()), news));
 }
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
@@ -374,19 +313,11 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
 
   Narration narrate(Situation situation, const Comparison& model) const override {
     std::string news = news_of(situation, model);
-    if (model.trial()) return narrate_trial(situation, model, news);
+    if (model.trial()) return {{.news = news}, spoken_trial(model, news)};
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     if (model.moving()) return narration;
     narration.spoken =
         joined(joined(news, spoken_receivers(model)), spoken_promotion(model.record()));
-    const bool is_plain_write = situation == Situation::multi_leader_answered ||
-                                situation == Situation::quorum_answered_and_synced ||
-                                (situation == Situation::single_leader_answered &&
-                                 model.clusters().copies_needed(Topology::single_leader) == 1);
-    if (is_plain_write && !model.has_tested(TrialKind::latency)) {
-      narration.status.words = texts::invite_test.view();
-      narration.status.invitation = Command{trial_button(TrialKind::latency), {}};
-    }
     return narration;
   }
 

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "stage/model/words.hpp"
-
 namespace microsims::topology_sim {
 namespace {
 
@@ -67,6 +65,7 @@ Situation situation_with_ack(const Comparison& model) {
   if (is_multi && has_orphaned_replica(clusters)) return Situation::answered_with_orphans;
   if (clusters.deposits(model.topology()).back().has_waited_for_failover)
     return Situation::answered_after_failover;
+  if (clusters.copies_needed(model.topology()) > 1) return Situation::answered_after_copies;
   if (!model.is_healthy()) return Situation::answered_with_nodes_down;
   return is_multi ? Situation::multi_leader_answered : Situation::single_leader_answered;
 }
@@ -79,11 +78,9 @@ Situation situation_without_ack(const Comparison& model) {
                                                           : Situation::too_few_acks;
   }
   const std::vector<Deposit>& deposits = clusters.deposits(topology);
-  const bool is_single = topology == Topology::single_leader;
   if (model.ledger(topology).fate(deposits.size()) == DepositFate::failed)
     return Situation::reached_no_leader;
-  if (is_single && !model.is_healthy() && clusters.has_live_leader(topology) &&
-      !clusters.single().writes().back().confirmed)
+  if (clusters.has_live_leader(topology) && !clusters.can_acknowledge(topology))
     return Situation::waiting_for_crashed_replica;
   return Situation::unanswered;
 }
@@ -134,56 +131,42 @@ Situation situation_with_nodes_down(const Comparison& model) {
         deposits.back().has_waited_for_failover && clusters.single().live() + 1 == World::nodes;
     if (!follows_crash || !is_unaffected || has_stalled) return situation_of_write(model);
   }
+  const std::vector<Mark>& marks = model.record().marks();
+  if (!marks.empty() && marks.back().id == "elected") return Situation::failed_over;
   if (clusters.has_live_leader(Topology::single_leader)) return Situation::nodes_down;
   return clusters.is_failover_pending() ? Situation::failing_over
                                         : Situation::failover_lacks_majority;
 }
 
-bool has_replica_with_stranded_write(const Clusters& clusters) {
-  const Ledger ledger{clusters, Topology::multi_leader};
-  for (const auto& write : clusters.multi().writes()) {
-    if (ledger.fate(write.number) != DepositFate::stranded) continue;
-    for (const NodeId node : World::all) {
-      if (clusters.up(node) && write.had(node)) return true;
-    }
-  }
-  return false;
+Situation situation_of_drill(const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  const TrialResults& results = *model.results(TrialKind::latency);
+  const TrialResult& single = results.front();
+  if (!clusters.has_had_crash())
+    return are_decided(results) ? Situation::drill_acknowledged : Situation::drill_starting;
+  if (clusters.is_failover_pending()) return Situation::failing_over;
+  if (!clusters.has_live_leader(Topology::single_leader)) return Situation::failover_lacks_majority;
+  if (single.ending == TrialResult::lost) return Situation::drill_lost;
+  if (single.ending == TrialResult::pending) return Situation::failed_over;
+  if (single.is_blocked()) return Situation::trial_blocked;
+  if (model.drill() == Drill::continued) return Situation::drill_continued;
+  return clusters.failover() ? Situation::drill_survived : Situation::drill_leader_up;
 }
 
 Situation situation_of_trial(const Comparison& model) {
-  const Clusters& clusters = model.clusters();
   const TrialResults& results = *model.results(model.trial()->kind);
   const auto& [single, multi, leaderless] = results;
-  if (clusters.is_failover_pending() && clusters.single().in_flight().empty())
-    return Situation::trial_failing_over;
+  if (model.clusters().is_failover_pending()) return Situation::failing_over;
   if (!are_decided(results)) {
-    return clusters.conflicts(Topology::multi_leader).empty() ? Situation::trial_running
-                                                              : Situation::trial_found_conflict;
+    if (model.clusters().failover()) return Situation::failed_over;
+    return is_node_toggle(model.record().last_command()) ? Situation::trial_repeating
+                                                         : Situation::trial_running;
   }
-  if (single.ending == TrialResult::lost)
-    return model.trial()->is_dare ? Situation::dare_won : Situation::trial_lost_write;
-  if (model.trial()->is_dare && clusters.up(0) && !clusters.failover())
-    return model.is_healthy() ? Situation::dare_open : Situation::dare_missed;
   if (multi.ending == TrialResult::no_leader && single.is_answered())
     return Situation::trial_without_leaders;
   if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
     return Situation::trial_blocked;
-  if (single.ending == TrialResult::stranded || leaderless.ending == TrialResult::stranded)
-    return Situation::trial_stranded_write;
-  if (multi.ending == TrialResult::stranded) {
-    return has_replica_with_stranded_write(clusters) ? Situation::trial_stranded_on_replica
-                                                     : Situation::trial_stranded_on_leader;
-  }
   if (single.has_waited_for_failover) return Situation::trial_stalled;
-  if (leaderless.has_retried) return Situation::trial_quorum_retried;
-  if (const std::optional<NodeId> node = last_toggled_node(model)) {
-    const bool is_down = !clusters.up(*node);
-    if (is_down && clusters.failover() && clusters.failover()->old_leader == *node)
-      return Situation::trial_failed_over_late;
-    if (multi.ending == TrialResult::overwritten || leaderless.ending == TrialResult::overwritten)
-      return Situation::trial_overwritten_despite_crash;
-    return is_down ? Situation::trial_survived_crash : Situation::trial_node_restarted;
-  }
   return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating
              ? Situation::trial_contradicts_rating
              : Situation::trial_confirms_ratings;
@@ -191,21 +174,15 @@ Situation situation_of_trial(const Comparison& model) {
 
 }  // namespace
 
-std::optional<NodeId> last_toggled_node(const Comparison& model) {
-  const Mark* command = model.record().last_command(acts_on_run);
-  for (const NodeId node : World::all) {
-    if (command && command->id == node_id(static_cast<int>(node))) return node;
-  }
-  return std::nullopt;
-}
-
 Situation situation_of(const Comparison& model) {
   const Clusters& clusters = model.clusters();
   if (clusters.single().live() == 0) return Situation::all_down;
+  if (model.drill() != Drill::none) return situation_of_drill(model);
   if (model.trial()) return situation_of_trial(model);
   if (model.full()) return Situation::run_full;
-  if (model.record().marks().empty() && !model.moving() && model.is_healthy())
-    return Situation::opening;
+  const Mark* command = model.record().last_command();
+  const bool is_fresh = !command || is_listed(command->id, "goal-compare,leave-goal");
+  if (is_fresh && model.write_count() == 0 && model.is_healthy()) return Situation::opening;
   for (const NodeId node : World::all) {
     if (model.rejection_by(node) != Clusters::Rejection::none) return Situation::deposit_rejected;
   }
@@ -213,11 +190,11 @@ Situation situation_of(const Comparison& model) {
     return Situation::failing_over;
   if (clusters.is_cable_cut()) return Situation::cable_cut;
 
-  const Mark* command = model.record().last_command();
   const Control* control = command ? model.controls().find(command->id) : nullptr;
   if (control && control->declared_effect == Effect::resets_scene && model.write_count() == 0)
     return Situation::started_over;
   if (!model.is_healthy()) return situation_with_nodes_down(model);
+  if (is_node_toggle(command) && model.write_count() == 0) return Situation::nodes_down;
   // A leader that restarts may bring back a write that conflicts.
   if (is_node_toggle(command) && have_leaders_overlapped(model))
     return Situation::leaders_overlapped;

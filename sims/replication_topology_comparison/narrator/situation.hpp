@@ -13,6 +13,7 @@ enum class Situation {
   all_down,
   cable_cut,
   failing_over,
+  failed_over,
   failover_lacks_majority,
   nodes_down,
   no_write_yet,
@@ -23,6 +24,7 @@ enum class Situation {
   copies_held,
   // A write that was acknowledged
   single_leader_answered,
+  answered_after_copies,
   multi_leader_answered,
   quorum_answered,
   quorum_answered_and_synced,
@@ -49,29 +51,20 @@ enum class Situation {
   conflict_resolved,
   // A trial
   trial_running,
-  trial_found_conflict,
-  trial_failing_over,
-  trial_lost_write,
-  trial_stranded_write,
-  trial_stranded_on_leader,
-  trial_stranded_on_replica,
+  trial_repeating,
   trial_without_leaders,
   trial_blocked,
   trial_stalled,
-  trial_quorum_retried,
-  trial_failed_over_late,
-  trial_survived_crash,
-  trial_node_restarted,
-  trial_overwritten_despite_crash,
   trial_contradicts_rating,
   trial_confirms_ratings,
-  dare_open,
-  dare_won,
-  dare_missed,
+  // A crash drill
+  drill_starting,
+  drill_acknowledged,
+  drill_leader_up,
+  drill_lost,
+  drill_survived,
+  drill_continued,
 };
-
-/// The node that the last move crashed or restarted, not counting a choice of topology.
-std::optional<NodeId> last_toggled_node(const ReplicationTopologyComparison& model);
 
 Situation situation_of(const ReplicationTopologyComparison& model);
 

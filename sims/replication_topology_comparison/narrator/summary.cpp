@@ -71,7 +71,7 @@ std::string crashes_in_words(const ReplicationTopologyComparison& model) {
 
 SceneSummary scene_summary(const ReplicationTopologyComparison& model) {
   SceneSummary summary{.table = scorecard_table(model)};
-  if (model.trial())
+  if (model.trial() && !model.trial()->is_drill())
     summary.items.push_back(texts::trial_tasks[static_cast<int>(model.trial()->kind)]);
   const std::string crashes = crashes_in_words(model);
   if (!crashes.empty()) summary.items.push_back(crashes);

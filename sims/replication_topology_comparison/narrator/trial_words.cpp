@@ -15,10 +15,8 @@ struct TwoTexts {
 TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topology topology,
                            const TrialResult& result) {
   const bool is_leaderless = topology == Topology::leaderless;
+  if (result.is_after_crash) return {texts::why_survived};
   if (result.has_waited_for_failover) return {texts::why_failover, texts::why_failover_short};
-  if (result.has_retried) return {texts::why_retried};
-  if (trial.is_dare && clusters.has_had_crash())
-    return {texts::why_survived, texts::why_survived_short};
   if (trial.kind == TrialKind::reads) {
     if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
     if (is_leaderless)
@@ -35,7 +33,7 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
     if (result.has_crossed_ocean) return {texts::why_far_leader, texts::why_far_leader_short};
     return {texts::why_near_leader, texts::why_near_leader_short};
   }
-  if (topology == Topology::multi_leader && clusters.receivers(topology, 1).front() != 0)
+  if (topology == Topology::multi_leader && trial.kind == TrialKind::latency && !clusters.up(0))
     return {texts::why_other_leader, texts::why_other_leader_short};
   if (!is_leaderless && clusters.copies_needed(topology) == 1)
     return {texts::why_alone, texts::why_alone_short};
@@ -50,21 +48,23 @@ TwoTexts reason_for(const Trial& trial, const Clusters& clusters, Topology topol
       if (topology != Topology::single_leader || !clusters.is_failover_pending()) return {};
       return {texts::why_failing_over};
     case TrialResult::no_leader:
-      return {is_multi ? texts::why_both_leaders_down : texts::why_no_failover};
+      if (is_multi) return {texts::why_both_leaders_down, texts::why_both_leaders_down_short};
+      return {texts::why_no_failover, texts::why_no_failover_short};
     case TrialResult::too_few_nodes:
-      return {texts::why_too_few_up};
+      return {texts::why_too_few_up, texts::why_copies_short};
     case TrialResult::lost:
       return {texts::why_lost};
     case TrialResult::stranded:
       return {is_multi ? texts::why_no_leader_has_it : texts::why_no_node_has_it};
     case TrialResult::ordered:
-      return {texts::why_ordered};
+      return {texts::why_ordered, texts::why_ordered_short};
     case TrialResult::overwritten:
-      return {texts::why_overwritten, texts::why_overwritten_short};
+      return {is_multi ? texts::why_leaders_added : texts::why_clients_added,
+              texts::why_added_short};
     case TrialResult::merged:
-      return {texts::why_merged};
+      return {texts::why_merged, texts::why_merged_short};
     case TrialResult::two_versions:
-      return {texts::why_two_versions};
+      return {texts::why_two_versions, texts::why_two_versions_short};
     case TrialResult::answered:
       break;
   }
@@ -80,7 +80,7 @@ TwoTexts headline_for(const Trial& trial, const TrialResult& result) {
     case TrialResult::no_leader:
       return {texts::result_no_leader};
     case TrialResult::too_few_nodes:
-      return {texts::result_no_quorum};
+      return {texts::result_blocked};
     case TrialResult::lost:
     case TrialResult::overwritten:
       return {texts::fate_lost};
@@ -92,6 +92,7 @@ TwoTexts headline_for(const Trial& trial, const TrialResult& result) {
     case TrialResult::two_versions:
       return {texts::fate_conflict};
     case TrialResult::answered:
+      if (result.is_after_crash) return {texts::result_survived};
       if (trial.is_timed()) return {texts::result_acknowledged, texts::result_acknowledged_short};
   }
   return {texts::result_busiest, texts::result_busiest_short};
@@ -106,9 +107,11 @@ std::string duration_text(Time time) {
 }
 
 TwoWordings cell_text(TrialKind row, const TrialResult& result) {
+  std::string text = duration_text(result.latency);
+  if (result.is_after_crash)
+    return {fill(texts::cell_earlier, {{"result", text}}), phrase({"(", text, ")"})};
   if (result.ending == TrialResult::pending) return {};
   if (result.is_blocked()) return {texts::label_no_response, "–"};
-  std::string text = duration_text(result.latency);
   if (row == TrialKind::reads) {
     return {fill(texts::cell_reads, {{"count", result.busiest}}),
             fill(texts::times_read, {{"count", result.busiest}})};
@@ -116,25 +119,27 @@ TwoWordings cell_text(TrialKind row, const TrialResult& result) {
   if (row != TrialKind::conflicts) return {text, text};
   if (result.ending == TrialResult::two_versions) return {texts::fate_conflict, "?"};
   if (result.missing == 0) return {texts::no_loss, dollars_text(result.balance)};
-  const Text loss =
-      result.ending == TrialResult::stranded ? texts::sum_stranded_short : texts::fate_lost;
   text = dollars_text(result.missing);
-  return {fill(loss, {{"amount", text}}), phrase({"−", text})};
+  return {fill(texts::fate_lost, {{"amount", text}}), phrase({"−", text})};
 }
 
 ResultWords result_words(const ReplicationTopologyComparison& model, Topology topology) {
   const Trial& trial = *model.trial();
   const Clusters& clusters = model.clusters();
   const TrialResult& result = (*model.results(trial.kind))[static_cast<std::size_t>(topology)];
-  std::string value = duration_text(result.is_answered() ? result.latency : clusters.now());
+  std::string value = duration_text(result.wait);
   if (trial.kind == TrialKind::reads) value = number_text(result.busiest);
   if (trial.kind == TrialKind::conflicts) value = dollars_text(result.balance);
   const std::size_t count =
       trial.kind == TrialKind::reads ? clusters.rules().r : clusters.copies_needed(topology);
+  const int copies = result.is_after_crash ? live_copies(clusters, topology) : 0;
   const auto filled = [&](Text text) -> std::string {
     if (text.empty()) return {};
-    return fill(text,
-                {{"value", value}, {"count", count}, {"amount", dollars_text(result.missing)}});
+    return fill(text, {{"value", value},
+                       {"count", count},
+                       {"amount", dollars_text(result.missing)},
+                       {"balance", dollars_text(result.balance)},
+                       {"copies", copies}});
   };
   const TwoTexts headline = headline_for(trial, result);
   const TwoTexts reason = reason_for(trial, clusters, topology, result);
@@ -145,6 +150,7 @@ ResultWords result_words(const ReplicationTopologyComparison& model, Topology to
     words.tone = Tone::plain;
   if (result.ending == TrialResult::ordered || result.ending == TrialResult::merged)
     words.tone = Tone::good;
+  if (result.ending == TrialResult::answered && result.is_after_crash) words.tone = Tone::good;
   return words;
 }
 

@@ -133,7 +133,9 @@ void Diagram::draw_held_copies(bool can_deliver) const {
 }
 
 std::optional<Flight> Diagram::flight_of(const Message& message) const {
-  if (message.from / Clusters::lanes_each != static_cast<int>(topology_)) return {};
+  if (message.from / Clusters::lanes_each != static_cast<int>(topology_) ||
+      model_.is_hidden(message))
+    return {};
   const int client_lane = Clusters::lane(topology_, Clusters::client);
   const auto node_at = [&](int lane) { return static_cast<NodeId>(lane - client_lane - 1); };
   const auto label = [&](const std::string& words) { return style_.is_large ? words : ""; };
@@ -144,12 +146,6 @@ std::optional<Flight> Diagram::flight_of(const Message& message) const {
   if (message.from == client_lane)
     return Flight{client_route(client, node_at(message.to)), label(deposit_text(dollars)),
                   color_of(client)};
-  // A trial shows only the messages that decide its result.
-  if (const auto& trial = model_.trial()) {
-    const bool is_copy = kind == DatabaseMessageKind::data;
-    const bool is_sync = kind == DatabaseMessageKind::anti_entropy;
-    if (trial->is_timed() ? is_sync : !is_copy && !is_sync) return {};
-  }
   const NodeId from = node_at(message.from);
   if (message.to == client_lane)
     return Flight{client_route(client, from).reversed(), label(texts::message_ack), Color::good};

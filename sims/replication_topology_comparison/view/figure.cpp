@@ -24,8 +24,8 @@ constexpr PanelPlan wide_figure{.gap = 14,
 constexpr PanelPlan narrow_figure{.gap = 4,
                                   .margin = 5,
                                   .radius = 19,
-                                  .radii = 8.6f,
-                                  .least_radius = 18,
+                                  .radii = 9.4f,
+                                  .least_radius = 15,
                                   .shoulder = 0.74f,
                                   .neck = 0.26f,
                                   .title = Size::label};
@@ -79,7 +79,7 @@ class ComparedPanel : FigurePanel {
     draw_write_wires();
     if (pulse > 0 && pulse < 1 && model_.record().marks().empty()) draw_pulse(pulse);
     for (const NodeId node : World::all) {
-      draw_node(node, server_with_room(node));
+      draw_node(node, server_for(node));
       if (!database_.writes().empty()) draw_progress_badge(node);
     }
     if (is_race) {
@@ -91,7 +91,9 @@ class ComparedPanel : FigurePanel {
     if (database_.writes().empty() && !clusters_.is_cable_cut()) {
       draw_description();
     } else {
-      draw_foot(foot().center(), is_highlighted);
+      Box rest = foot();
+      if (has_small_tokens()) draw_balances(cut_top(rest, 1.4f * em_).center(), Align::center);
+      draw_foot(rest.center(), is_highlighted);
     }
     if (!is_highlighted) return;
     // The client is a supply of deposits to move.
@@ -121,13 +123,6 @@ class ComparedPanel : FigurePanel {
           draw_pulse_along(node_route(from, to), phase - 1);
       }
     }
-  }
-
-  // Held copies would cover the balance on a small token.
-  Server server_with_room(NodeId node) const {
-    Server server = server_for(node);
-    if (radius_ < 1.5f * em_ && model_.rules().holds_copies) server.value.clear();
-    return server;
   }
 
   void draw_progress_badge(NodeId node) const {

@@ -1,7 +1,5 @@
 #include "replication_topology_comparison/view/figure_panel.hpp"
 
-#include <cmath>
-
 #include "stage/model/words.hpp"
 
 namespace microsims::topology_scene {
@@ -71,32 +69,24 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
   if (canvas.is_figure && !canvas.hides_chips && board_.offers(crash.command))
     board_.disc(seats_[node], 1.24f * radius_,
                 {board_.theme().region, board_.theme().text, 0.12f * em_});
-  if (radius_ >= 1.5f * em_ || !is_up || server.value.empty()) {
-    draw_server(board_, server);
-    return;
-  }
-  // A small token has room for only a few digits, so it shows its value.
-  const std::string number = server.number;
-  server.group += number;  // keeps the nodes' animations apart
-  std::string digits = server.value;
-  std::erase_if(digits, [](char letter) { return letter < '0' || letter > '9'; });
-  server.number = board_.fitting({server.value, digits}, 2.12f * plan_.least_radius);
+  if (model_.is_doomed(node))
+    board_.disc(seats_[node] + Point{0, 0.1f * radius_}, 1.24f * radius_,
+                {0, board_.hue(Color::bad).fill, 0.16f * em_});
   draw_server(board_, server);
-  if (!leads(node) || seats_[node].y > seats_[0].y) return;
-  // Only the leaders in the top row have room for their numbers too, on the rim.
-  const float inward = box_.center().x - seats_[node].x;
-  const Point place = inward == 0 ? Point{0, 1} : Point{std::copysign(0.95f, inward), 0.75f};
-  const Box rim = Box::around(seats_[node] + place * radius_, 1.1f * em_, 1.05f * em_);
-  const Pen::Scope piece = board_.piece(rim, server.color);
-  board_.box(rim, rim.height / 2, {board_.theme().region, board_.hue(server.color).edge, 1.2f});
-  board_.text(rim.center(), number, {.is_bold = false});
 }
 
-// On the upper corner that faces away from the arrows that end at this node.
-void FigurePanel::draw_node_badge(NodeId node, Icon icon, Color color) const {
+void FigurePanel::draw_balances(Point at, Align align) const {
+  const std::string words = balances_text(clusters_, topology_);
+  board_.text(at, board_.fitting({words, ""}, foot().width), {.align = align});
+}
+
+float FigurePanel::outer_side(NodeId node) const {
   const float source = topology_ == Topology::single_leader ? box_.center().x : seats_[2].x;
-  const float side = seats_[node].x < source ? -0.76f : 0.76f;
-  draw_badge(board_, icon, seats_[node] + Point{side, -0.76f} * radius_,
+  return seats_[node].x < source ? -1.f : 1.f;
+}
+
+void FigurePanel::draw_node_badge(NodeId node, Icon icon, Color color) const {
+  draw_badge(board_, icon, seats_[node] + Point{outer_side(node), -1} * (0.76f * radius_),
              std::max(0.45f * em_, 0.33f * radius_), color);
 }
 

@@ -18,7 +18,12 @@ class FigurePanel : protected Panel {
   Box draw_lone_client(const Box& title, std::string_view name, std::string_view quorum);
   /// A token that crashes or restarts when it is tapped.
   void draw_node(NodeId node, cast::Server server) const;
+  /// -1 or 1, for the side of a token that faces away from the arrows that end at it.
+  float outer_side(NodeId node) const;
   void draw_node_badge(NodeId node, cast::Icon icon, Color color) const;
+  /// Such tokens have room for only their numbers, so one line gives their balances.
+  bool has_small_tokens() const { return radius_ < 1.5f * em_; }
+  void draw_balances(Point at, Align align) const;
   /// Who accepts writes, for a panel that has no result to show.
   void draw_description() const;
 

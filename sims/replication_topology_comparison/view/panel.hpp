@@ -69,7 +69,7 @@ class Panel : protected Diagram {
       const Point low = is_flat ? Point{2.6f * radius_, 0.95f} : Point{inner, 0.6f};
       seats_ = {at(-outer, 0), at(-low.x, low.y), at(0, 1), at(low.x, low.y), at(outer, 0)};
     } else {
-      const float low = std::max(1.12f * radius_, 0.42f * outer);
+      const float low = std::max(1.12f * radius_, 0.47f * outer);
       seats_ = {at(0, 0), at(-outer, 0.46f), at(-low, 1), at(low, 1), at(outer, 0.46f)};
     }
   }

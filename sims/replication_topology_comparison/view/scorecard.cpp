@@ -30,85 +30,97 @@ struct RowLines {
 constexpr RowLines plain_row{.both = 2.1f, .ratings = 1.1f, .leading = 0};
 constexpr RowLines chosen_row{.both = 2.7f, .ratings = 1.15f, .leading = 0.2f};
 
-// A switch's first position stands for the setting, which a URL may have changed.
-Text position_label(const Trial& trial, const Rules& rules, std::size_t position) {
-  if (position == 0 && trial.kind == TrialKind::conflicts)
-    return texts::policies[static_cast<int>(rules.policy)].label;
-  if (position == 0 && trial.kind == TrialKind::latency &&
-      rules.mode != distributed::replication::ReplicationMode::asynchronous)
-    return texts::modes[static_cast<int>(rules.mode)].label;
-  return texts::switch_of(trial.kind).positions[position].label;
+const Control& switch_of(const Model& model, TrialKind row) {
+  return *model.controls().find(texts::switch_of(row).id);
 }
 
-// Draws it at the right end of the heading's line, and returns its left edge. Its two targets are as
-// tall as the row.
-float draw_row_switch(Board& board, const ReplicationTopologyComparison& model, const Box& row,
-                      Box line) {
-  const Trial& trial = *model.trial();
-  const texts::RowSwitch& control = texts::switch_of(trial.kind);
+std::size_t position_of(const Control& control) {
+  std::size_t position = 0;
+  while (control.options[position].id != control.chosen()) ++position;
+  return position;
+}
+
+// Draws it at the right end of the heading's line, and returns its left edge. Its targets are as tall
+// as the row.
+float draw_row_switch(Board& board, TrialKind kind, const Box& row, Box line) {
+  const Control& control = switch_of(board.model(), kind);
+  const std::size_t chosen = position_of(control);
+  const std::size_t count = std::max(texts::switch_of(kind).positions, chosen + 1);
   const Theme& theme = board.theme();
   const auto width_of = [&](std::size_t i) {
-    return board.measure(position_label(trial, model.rules(), i)).x +
-           board.pick(1.4f, 1.f) * board.em();
+    return board.measure(control.options[i].label).x + board.pick(1.4f, 1.f) * board.em();
   };
-  Box track = cut_right(line, width_of(0) + width_of(1));
+  float width = 0;
+  for (std::size_t i = 0; i < count; ++i) width += width_of(i);
+  Box track = cut_right(line, width);
   board.box(track, track.height, {theme.region, theme.text, 1.5f});
-  for (const std::size_t i : {0U, 1U}) {
-    const char* id = control.positions[i].id;
-    const Text label = position_label(trial, model.rules(), i);
-    const Box half = cut_left(track, width_of(i));
-    const bool is_on = i == static_cast<std::size_t>(trial.position);
+  for (std::size_t i = 0; i < count; ++i) {
+    const auto& [id, label] = control.options[i];
+    const Box part = cut_left(track, width_of(i));
+    const bool is_on = i == chosen;
     std::string name = labeled(control.label, label);
     if (is_on) name = fill(texts::switch_selected, {{"name", name}});
     const touch::Feedback feedback = touch::tap(
-        board.canvas(), board.model(), board.to_canvas(Box{half.x, row.y, half.width, row.height}),
+        board.canvas(), board.model(), board.to_canvas(Box{part.x, row.y, part.width, row.height}),
         {{control.id, Value{id}}, name});
     if (is_on || feedback.is_hovered)
-      board.box(half.inset_by(1), half.height, {is_on ? theme.text : theme.board});
-    board.text(half.center(), label, {.color = is_on ? theme.region : theme.text});
+      board.box(part.inset_by(1), part.height, {is_on ? theme.text : theme.board});
+    board.text(part.center(), label, {.color = is_on ? theme.region : theme.text});
   }
   return line.right();
 }
 
-void draw_test_cue(Board& board, const Command& test, Text label, const Anchor& at) {
-  const Box word = draw_text(board, at, label, Color::read);
-  board.invite(test, word);
-  const Pen::Scope placed = board.place(word.left_middle(), board.em() / 20);
-  board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
+// A row that has no switch on screen names its position, which its results depend on.
+std::string heading_of(const ReplicationTopologyComparison& model, TrialKind kind) {
+  const Text label = texts::scores[static_cast<std::size_t>(kind)].label;
+  const Control& control = switch_of(model, kind);
+  const std::size_t position = position_of(control);
+  if (position == 0 && !model.has_tested(kind)) return label;
+  return labeled(label, control.options[position].label);
 }
 
-// A rating that the run contradicts is in doubt, whether the result is better or worse.
-std::string rating_text(const ReplicationTopologyComparison& model, TrialKind kind, std::size_t i) {
-  const Text rating = texts::scores[static_cast<std::size_t>(kind)].ratings[i];
-  if (!model.results(kind) || !(*model.results(kind))[i].contradicts_rating) return rating;
-  return fill(texts::rating_in_doubt, {{"rating", rating}});
+// Returns its left edge.
+float draw_test_cue(Board& board, const Anchor& at) {
+  const Box word = draw_text(board, at, texts::test, Color::read);
+  const Pen::Scope placed = board.place(word.left_middle(), board.em() / 20);
+  board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
+  return word.x - board.em();
+}
+
+// Marks a result that contradicts its rating, whether it is better or worse.
+topology_sim::TwoWordings marked_text(TrialKind kind, const TrialResult& result) {
+  const topology_sim::TwoWordings words = topology_sim::cell_text(kind, result);
+  if (!result.contradicts_rating) return words;
+  return {fill(texts::cell_but, {{"result", words.in_full}}), phrase({"≠ ", words.in_short})};
 }
 
 // Red is for a result that is itself the damage.
 void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const TrialResult& result) {
-  const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
-  const bool is_bad =
-      kind == TrialKind::conflicts ? result.missing > 0 : result.has_waited_for_failover;
-  const ImU32 color =
-      is_bad || result.is_blocked() ? board.hue(Color::bad).text : board.theme().text;
-  const bool says_here = result.contradicts_rating && kind != TrialKind::conflicts;
-  const std::string longest = says_here ? fill(texts::cell_here, {{"result", in_full}}) : in_full;
-  const Type type{.color = color, .align = Align::left, .is_bold = false};
-  board.text(cell.left_middle(), board.fitting({longest, in_full, in_short, ""}, cell.width, type),
-             type);
+  auto [in_full, in_short] = marked_text(kind, result);
+  // Only some of a narrow row's cells would have room for the longer mark.
+  const bool is_marked = result.contradicts_rating || result.is_after_crash;
+  if (is_marked && kind != TrialKind::conflicts) in_full = board.pick(in_full, in_short);
+  const bool is_stalled = result.has_waited_for_failover && kind != TrialKind::reads;
+  const bool is_bad = kind == TrialKind::conflicts ? result.missing > 0 : is_stalled;
+  Type type{.color = board.theme().text, .align = Align::left, .is_bold = false};
+  if (is_bad || result.is_blocked()) type.color = board.hue(Color::bad).text;
+  if (result.is_after_crash) type.color = board.theme().text_soft;
+  const std::string words = board.fitting({in_full, in_short, ""}, cell.width, type);
+  board.text(cell.left_middle(), words, type);
 }
 
 void draw_cells(Board& board, const ReplicationTopologyComparison& model, const PanelPlan& panels,
                 TrialKind kind, const Box& row, const Box& ratings, float result_line) {
   const std::optional<TrialResults>& results = model.results(kind);
+  const auto& rating_words = texts::scores[static_cast<std::size_t>(kind)].ratings;
   const float gap = board.pick(0.4f, 0.2f) * board.em();
   const float spacing = board.em() / 4;
   std::array<float, 3> widths{};  // the least that each cell needs on the ratings' line
   float needed = 0;               // by the cells that have yet to be drawn
   for (std::size_t i = 0; i < widths.size(); ++i) {
-    widths[i] = board.measure(rating_text(model, kind, i)).x + spacing;
+    widths[i] = board.measure(rating_words[i]).x + spacing;
     if (results && result_line == 0) {
-      const std::string shortest = topology_sim::cell_text(kind, (*results)[i]).in_short;
+      const std::string shortest = marked_text(kind, (*results)[i]).in_short;
       widths[i] += gap + board.measure(shortest, {.is_bold = false}).x;
     }
     needed += widths[i];
@@ -121,12 +133,12 @@ void draw_cells(Board& board, const ReplicationTopologyComparison& model, const 
     const float start =
         std::max(free_from, std::min(column.x + panels.margin, row.right() - needed));
     const Box rating = board.text(right_of(box_around({start, ratings.center().y}), 0),
-                                  rating_text(model, kind, i), {.align = Align::left});
+                                  rating_words[i], {.align = Align::left});
     free_from = start + widths[i];
     needed -= widths[i];
     if (!results) continue;
     const float x = result_line > 0 ? rating.x : rating.right() + gap;
-    const float column_end = column.right() + panels.gap + 0.5f * panels.margin;
+    const float column_end = column.right();
     const float end = std::min(std::max(column_end, free_from), row.right() - needed) - 1;
     draw_cell_result(board, {x, ratings.y + result_line, end - x, ratings.height}, kind,
                      (*results)[i]);
@@ -152,20 +164,19 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model,
   Box button = row;
   if (is_chosen) {
     board.box(row, corner, {mixed(theme.region, accent, 0.1f), accent, 0.12f * em});
-    button.width = draw_row_switch(board, model, row, line.inset_by(0.05f * em)) - row.x;
+    button.width = draw_row_switch(board, kind, row, line.inset_by(0.05f * em)) - row.x;
   }
   const bool is_hovered =
       touch::tap(board.canvas(), board.model(), board.to_canvas(button), test).is_hovered;
+  float heading_end = button.right();
   if (!is_chosen) {
     board.box(row, corner, {is_hovered ? theme.board : 0, is_hovered ? accent : theme.rail, 1.2f});
-    const bool is_out_of_date = model.has_tested(kind) && !model.results(kind);
-    if (board.offers(test.command)) {
-      draw_test_cue(board, test.command, is_out_of_date ? texts::test_again : texts::test,
-                    inside(line, Side::right, 0));
-    }
+    if (board.offers(test.command))
+      heading_end = draw_test_cue(board, inside(line, Side::right, 0));
   }
+  const std::string heading = is_chosen ? std::string{score.label} : heading_of(model, kind);
   draw_note(board, line.left_middle(),
-            board.fitting({score.label, ""}, button.right() - line.x, {.is_bold = false}),
+            board.fitting({heading, score.label, ""}, heading_end - line.x, {.is_bold = false}),
             Align::left);
   draw_cells(board, model, panels, kind, row, ratings, result_line);
 }
@@ -178,10 +189,13 @@ void draw_scorecard(Board& board, const ReplicationTopologyComparison& model,
   const float pitch = board.stretch(plan.row_pitch);
   constexpr auto rows = static_cast<float>(all_trials.size());
   const auto& trial = model.trial();
-  Box rest = cut_bottom(area, rows * pitch + plan.switch_room + plan.result_line);
+  const bool has_long_row =
+      model.has_tested(TrialKind::conflicts) || model.results(TrialKind::conflicts);
+  const float long_row_line = has_long_row ? plan.result_line : 0;
+  Box rest = cut_bottom(area, rows * pitch + plan.switch_room + long_row_line);
   for (const TrialKind kind : all_trials) {
     const bool is_chosen = trial && trial->kind == kind;
-    const float result_line = kind == TrialKind::conflicts ? plan.result_line : 0;
+    const float result_line = kind == TrialKind::conflicts ? long_row_line : 0;
     float height = pitch + result_line;
     if (is_chosen) height += plan.switch_room;
     if (!trial) height += plan.switch_room / rows;

@@ -2,6 +2,7 @@
 
 #include "replication_topology_comparison/narrator/trial_words.hpp"
 #include "replication_topology_comparison/view/figure_panel.hpp"
+#include "stage/model/words.hpp"
 
 namespace microsims::topology_scene {
 
@@ -91,20 +92,44 @@ class TrialPanel : FigurePanel {
 
   void draw_tested_node(NodeId node) const {
     Server server = server_for(node);
-    if (trial_.is_timed()) server.value.clear();
+    // A tick says who has the write. After a second write, it takes balances.
+    const bool shows_ticks = trial_.is_timed() && database_.writes().size() == 1;
+    if (shows_ticks) server.value.clear();
     if (trial_.kind == TrialKind::reads)
       server.value = fill(texts::times_read, {{"count", clusters_.reads_served(topology_, node)}});
     draw_node(node, server);
-    if (trial_.is_timed() && clusters_.up(node) && database_.version(node) > 0)
-      draw_node_badge(node, Icon::check, Color::write);
+    if (trial_.kind == TrialKind::reads && has_small_tokens()) draw_read_count(node);
+    if (shows_ticks && has_first_write(node)) draw_node_badge(node, Icon::check, Color::write);
   }
 
-  // In the dare, they stay where they are until their leader crashes.
+  void draw_read_count(NodeId node) const {
+    const int count = clusters_.reads_served(topology_, node);
+    if (count == 0) return;
+    const std::string digits = number_text(count);
+    const float width = board_.measure(digits).x + 0.45f * em_;
+    const Point at =
+        seats_[node] + Point{outer_side(node) * (0.45f * radius_ + width / 2), 0.7f * radius_};
+    const Box badge = Box::around(at, width, 1.05f * em_);
+    const Pen::Scope piece = board_.piece(badge, Color::read);
+    board_.box(badge, badge.height, {board_.hue(Color::read).fill, board_.theme().region, 1.2f});
+    board_.text(at, digits, {.color = board_.hue(Color::read).ink});
+  }
+
+  // Anti-entropy isn't drawn, so the peers that it updates get no tick.
+  bool has_first_write(NodeId node) const {
+    if (topology_ == Topology::leaderless && !database_.acked(node)) return false;
+    return clusters_.up(node) && database_.version(node) > 0;
+  }
+
+  // In a drill, they stay where they are until their leader crashes.
   void draw_waiting_copies() const {
     for (const NodeId node : World::all) {
       const std::optional<NodeId> source = clusters_.copy_waits_at(topology_, node);
-      if (source && database_.version(*source) > 0)
-        draw_flying_envelope(board_, node_route(*source, node).at(0.45f), "", Color::write);
+      if (!source || database_.version(*source) == 0) continue;
+      constexpr float scale = 0.7f;  // so that four fit under one leader
+      const Point at = node_route(*source, node).at(0.55f);
+      const Pen::Scope smaller = board_.place(at * (1 - scale), scale);
+      draw_flying_envelope(board_, at, "", Color::write);
     }
   }
 
@@ -120,10 +145,6 @@ class TrialPanel : FigurePanel {
     }
   }
 
-  Time wait_of(const TrialResult& result) const {
-    return result.ending == TrialResult::pending ? clusters_.now() : result.latency;
-  }
-
   // The client's wait, on a scale that all three panels share, or the busiest node's part of the reads.
   void draw_bar(const Box& track) const {
     const TrialResults& results = *model_.results(trial_.kind);
@@ -132,8 +153,8 @@ class TrialPanel : FigurePanel {
     Color color = Color::read;
     if (trial_.is_timed()) {
       Time longest = has_regions_ ? usual_remote_write : usual_local_write;
-      for (const TrialResult& each : results) longest = std::max(longest, wait_of(each));
-      share = static_cast<float>(wait_of(result)) / static_cast<float>(longest);
+      for (const TrialResult& each : results) longest = std::max(longest, each.wait);
+      share = static_cast<float>(result.wait) / static_cast<float>(longest);
       color = result.has_waited_for_failover ? Color::bad : Color::write;
     }
     board_.box(track, track.height, {board_.theme().region});
@@ -143,8 +164,10 @@ class TrialPanel : FigurePanel {
 
   void draw_result() const {
     const topology_sim::ResultWords words = topology_sim::result_words(model_, topology_);
-    if (words.headline.in_full.empty()) return;
     Box rest = foot();
+    const bool shows_balances = trial_.kind == TrialKind::conflicts && has_small_tokens();
+    if (shows_balances) draw_balances(cut_top(rest, 1.25f * em_).left_middle(), Align::left);
+    if (words.headline.in_full.empty()) return;
     const Box headline = cut_top(rest, 1.2f * em_);
     const Box strip = cut_top(rest, 0.65f * em_);
     if (words.tone == Tone::plain) {

@@ -9,10 +9,9 @@ using namespace microsims;
 namespace play {
 namespace {
 
-// Idle replicas agree when all are up, the status is true, and a synchronous leader never loses an
-// acknowledged write.
+// Idle replicas agree when all are up, the status is true, and a leader that waits for a majority never
+// loses an acknowledged write.
 std::string broken(const ReplicationTopologyComparison& sim) {
-  using distributed::replication::ReplicationMode;
   for (const Topology topology :
        {Topology::single_leader, Topology::multi_leader, Topology::leaderless}) {
     const auto& cluster = sim.clusters().of(topology);
@@ -46,9 +45,9 @@ std::string broken(const ReplicationTopologyComparison& sim) {
   if (three && (holders(Topology::multi_leader) > 0 || holders(Topology::leaderless) < 2)) {
     return "the three outcomes are not the ones described";
   }
-  if (sim.rules().mode != ReplicationMode::synchronous) return {};
+  if (sim.rules().replication < Replication::majority) return {};
   for (const auto& write : sim.clusters().single().writes()) {
-    if (write.confirmed && write.lost) return "a synchronous leader has lost an acknowledged write";
+    if (write.confirmed && write.lost) return "a write that a majority had is lost";
   }
   return {};
 }

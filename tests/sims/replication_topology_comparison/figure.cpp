@@ -23,7 +23,8 @@ namespace texts = replication_topology_comparison_texts;
 using PerPanel = std::array<int, 3>;
 
 struct SeenPanel {
-  std::vector<int> balances;  // of the live nodes
+  std::vector<int> balances;  // of the live nodes, or their least and most
+  bool has_only_range = false;
   std::vector<int> leaders;
   std::optional<int> stated_total;
   int stated_loss = 0;
@@ -87,7 +88,16 @@ class AuditedFigure : public play::Figure {
       has_had_fault_ = true;
     }
     if (is_listed(id, "drop,delay,duplicate")) has_had_fault_ = true;
-    if (is_listed(id, "reset,clear-run,conflicts,replication,w,write-to-all")) {
+    const bool starts_afresh = id.starts_with("goal-") || (id == "leave-goal" && was_in_drill_);
+    const bool is_setting = is_listed(id, "conflicts,replication,w,write-to-all");
+    const auto& model = play::model_of<ReplicationTopologyComparison>(session());
+    was_in_drill_ = model.drill() != Drill::none;
+    if (is_in_trial()) {
+      down_.clear();
+      for (const NodeId node : World::all) {
+        if (!model.is_up(node)) down_.push_back(static_cast<int>(node) + 1);
+      }
+    } else if (starts_afresh || is_setting || is_listed(id, "reset,clear-run")) {
       deposited_ = {};
       down_.clear();
       has_had_fault_ = false;
@@ -120,7 +130,7 @@ class AuditedFigure : public play::Figure {
                        [&](ImVec2 at) { return color_at(at) == piece_fill(cast::Color::lead); });
   }
 
-  // Tokens are drawn in order. A small one shows only its balance, without the sign if that is long.
+  // Tokens are drawn in order. A small one shows only its number.
   void read_token(const Canvas::OccupiedArea& text, SeenPanel& panel) {
     const std::vector<int> numbers = play::whole_numbers_in(text.words);
     if (numbers.empty()) {
@@ -140,8 +150,17 @@ class AuditedFigure : public play::Figure {
     panel.says_no_ack |= text.words == texts::fate_unanswered.view();
     panel.says_diverged |=
         text.words == texts::sum_differs.view() || text.words == texts::sum_differs_short.view();
+    panel.has_two_versions |= text.words == texts::fate_conflict.view();
     std::vector<int> amounts = play::whole_numbers_in(text.words);
     if (text.words.find('$') == std::string::npos) return;
+    if (play::HasSentence(texts::all_hold).match(text.words) ||
+        play::HasSentence(texts::balance_range).match(text.words)) {
+      panel.balances = amounts;
+      panel.has_only_range = true;
+      return;
+    }
+    // A bare amount is a chip that keeps one of two versions.
+    panel.has_two_versions |= text.words == dollars_text(amounts[0]);
     if (is_written_on(text.box, cast::Color::bad)) {
       panel.stated_loss = amounts[0];
       amounts.erase(amounts.begin());
@@ -169,7 +188,7 @@ class AuditedFigure : public play::Figure {
     if (panel.has_two_versions) return;
     REQUIRE(panel.stated_total.value_or(deposited) == deposited);
     if (session().model().moving() || deposited == 0) return;
-    REQUIRE(panel.balances.size() == 5 - down_.size());
+    if (!panel.has_only_range) REQUIRE(panel.balances.size() == 5 - down_.size());
     if (panel.says_no_ack) REQUIRE(panel.ticks == 0);
     if (panel.says_diverged) {
       REQUIRE(std::ranges::min(panel.balances) < std::ranges::max(panel.balances));
@@ -178,6 +197,11 @@ class AuditedFigure : public play::Figure {
     // A Multi-Leader replica falls behind while its leader is down.
     if (&panel == &panels_[1] && panel.leaders.size() < 2) {
       if (panel.leaders.empty()) return;
+      if (panel.has_only_range) {
+        REQUIRE(panel.balances.front() <= deposited - panel.stated_loss);
+        REQUIRE(panel.balances.back() >= deposited - panel.stated_loss);
+        return;
+      }
       const int leaders_balance = panel.leaders[0] == 1 ? panel.balances[0] : panel.balances.back();
       REQUIRE(leaders_balance == deposited - panel.stated_loss);
       return;
@@ -214,6 +238,7 @@ class AuditedFigure : public play::Figure {
   PerPanel deposited_{};
   std::vector<int> down_;
   bool has_had_fault_ = false;
+  bool was_in_drill_ = false;
 };
 
 }  // namespace

@@ -321,11 +321,14 @@ TEST_CASE("The Simulation view shows all that is specified, whichever panel is h
     check_labels(session, texts::client, 3);
   }
   play::moves(session, "write-all ...");
-  for (const ImVec2 size : {ImVec2{688, 490}, ImVec2{358, 455}, ImVec2{960, 540}}) {
-    const auto areas = taken_in_scene(session, size);
-    CHECK(std::count_if(areas.begin(), areas.end(),
-                        [](const auto& area) { return area.words == dollars_text(100); }) == 15);
-  }
+  const auto count = [&](ImVec2 size, const std::string& words) {
+    return std::ranges::count(taken_in_scene(session, size), words, &Canvas::OccupiedArea::words);
+  };
+  CHECK(count({688, 490}, dollars_text(100)) == 15);
+  CHECK(count({960, 540}, dollars_text(100)) == 15);
+  // A phone's tokens keep their numbers, which the status line uses.
+  CHECK(count({358, 455}, fill(texts::all_hold, {{"most", dollars_text(100)}})) == 3);
+  CHECK(count({358, 455}, "5") == 3);
 }
 
 TEST_CASE("The status line follows writes and crashes in each topology",
@@ -342,16 +345,16 @@ TEST_CASE("The status line follows writes and crashes in each topology",
   status_after("...", texts::waited_for_none);
   status_after("topology=multi-leader simulate-write ...", texts::waited_locally);
   status_after("topology=leaderless simulate-write ...", texts::quorum_then_synced, {{"w", 3}});
-  status_after("node-1=false ...", texts::quorum_left);
+  status_after("node-1=false ...", texts::took_over);
 
   session.reset();
   status_after("topology=single-leader node-1=false", texts::leader_missing);
-  status_after("...", texts::leaders_up, {{"node", 2}});
+  status_after("...", texts::took_over, {{"node", 2}});
   status_after("simulate-write ...", texts::one_answered);
-  status_after("topology=multi-leader", texts::leaders_up, {{"count", 1}});
-  status_after("node-3=false", texts::leaders_up, {{"count", 0}});
-  status_after("topology=leaderless", texts::quorum_left);
-  status_after("topology=single-leader node-4=false", texts::quorum_lost, {{"w", 3}, {"count", 2}});
+  status_after("topology=multi-leader", texts::all_can_write, {{"count", 4}});
+  status_after("node-3=false", texts::some_cannot_write, {{"names", texts::topology_multi_leader}});
+  status_after("topology=single-leader node-4=false", texts::some_cannot_write,
+               {{"count", 2}, {"names", "Multi-Leader and Leaderless"}});
   status_after("node-2=false node-5=false", texts::all_down);
 }
 

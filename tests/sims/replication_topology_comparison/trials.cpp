@@ -1,5 +1,5 @@
 // Every result of the scorecard: four rows, two switch positions and 32 sets of nodes, which crash before
-// the test or at one of three moments in it. The tally works each result out by arithmetic, with no
+// the test or at one of three moments in it, which starts it again. The tally works each result out by arithmetic, with no
 // messages.
 
 #include <algorithm>
@@ -12,6 +12,7 @@
 #include "replication_topology_comparison/model/model.hpp"
 #include "replication_topology_comparison/narrator/trial_words.hpp"
 #include "stage/model/words.hpp"
+#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 
@@ -31,11 +32,8 @@ struct Conditions {
   TrialKind row;
   bool is_switched;
   std::vector<int> live;
-  int crash_at = 0;
 
   bool is_up(int node) const { return std::count(live.begin(), live.end(), node) > 0; }
-  /// Whether the node is still up at this time.
-  bool lasts(int node, int until) const { return is_up(node) || until < crash_at; }
   int count() const { return static_cast<int>(live.size()); }
   bool waits() const { return row == TrialKind::latency && is_switched; }
   bool is_in_tokyo() const { return row == TrialKind::geography && !is_switched; }
@@ -47,16 +45,19 @@ struct Conditions {
     if (row != TrialKind::geography) return one_city[node - 1];
     return is_switched ? new_york[node - 1] : tokyo[node - 1];
   }
-  int apart(int a, int b) const {
-    if (a == b) return 0;
-    return row == TrialKind::geography && (a < 3) != (b < 3) ? 94 : 14;
-  }
   /// When a leader has a write that was sent at 0, and enough acknowledgments.
   int answers_at(int leader) const { return from_client(leader) + (waits() ? 28 : 0); }
 
+  const char* position() const {
+    constexpr const char* positions[][2] = {{"asynchronous", "majority"},
+                                            {"own-writes", "stale"},
+                                            {"last-write-wins", "merge"},
+                                            {"tokyo", "new-york"}};
+    return positions[static_cast<int>(row)][is_switched];
+  }
   std::string query() const {
     const texts::RowSwitch& control = texts::switch_of(row);
-    std::string text = phrase({"?", control.id, "=", control.positions[is_switched].id});
+    std::string text = phrase({"?", control.id, "=", position()});
     for (int node = 1; node <= 5; ++node) {
       if (!is_up(node)) append(text, {"&node-", node, "=false"});
     }
@@ -64,11 +65,11 @@ struct Conditions {
   }
 };
 
-std::vector<Conditions> all_conditions(int crash_at) {
+std::vector<Conditions> all_conditions() {
   std::vector<Conditions> all;
   for (const TrialKind row : all_trials) {
     for (int bits = 0; bits < 64; ++bits) {
-      all.push_back({row, bits % 2 == 1, {}, crash_at});
+      all.push_back({row, bits % 2 == 1, {}});
       for (int node = 1; node <= 5; ++node) {
         if ((bits >> node) % 2 == 0) all.back().live.push_back(node);
       }
@@ -84,63 +85,29 @@ struct Tally {
 };
 
 Tally tally_single_write(const Conditions& given) {
-  const int sent = given.answers_at(1);
-  if (!given.lasts(1, sent)) {
-    if (given.count() < 3) return {TrialResult::no_leader};
-    const int heir = given.live.front();
-    return {.latency = given.crash_at + 2000 + given.answers_at(heir) + given.from_client(heir)};
-  }
-  if (given.waits() && given.count() < 3 && given.crash_at < sent)
-    return {TrialResult::too_few_nodes};
-  Tally tally{given.count() < 3 ? TrialResult::stranded : TrialResult::lost,
-              sent + given.from_client(1)};
-  for (const int node : given.live) {
-    if (given.lasts(1, given.from_client(1) + given.apart(1, node)))
-      tally.ending = TrialResult::answered;
-  }
-  return tally;
+  if (!given.is_up(1) && given.count() < 3) return {TrialResult::no_leader};
+  if (given.waits() && given.count() < 3) return {TrialResult::too_few_nodes};
+  const int leader = given.live.front();
+  const int failover = given.is_up(1) ? 0 : 2000;
+  return {.latency = failover + given.answers_at(leader) + given.from_client(leader)};
 }
 
 Tally tally_multi_write(const Conditions& given) {
   const int home = given.is_in_tokyo() ? 3 : 1;
-  const int other = 4 - home;
-  const bool is_redirected = !given.lasts(home, given.answers_at(home));
-  if (is_redirected && !given.is_up(other)) return {TrialResult::no_leader};
-  if (given.waits() && given.count() < 3 && given.crash_at < given.answers_at(home))
-    return {TrialResult::too_few_nodes};
-  const int taker = is_redirected ? other : home;
-  const int start = is_redirected && given.crash_at > 0 ? given.crash_at + 50 : 0;
-  Tally tally{.latency = start + given.answers_at(taker) + given.from_client(taker)};
-  if (given.is_up(taker)) return tally;
-  // It spreads only if a live leader has it. Without one, any live copy is as good as it gets.
-  bool is_safe = false;
-  for (const int node : given.live) {
-    const int via = node < 3 ? 1 : 3;
-    const int copied = given.from_client(home) + given.apart(home, via) + given.apart(via, node);
-    is_safe |= copied < given.crash_at && (node == other || !given.is_up(other));
-  }
-  if (!is_safe) tally.ending = TrialResult::stranded;
-  return tally;
+  const int taker = given.is_up(home) ? home : 4 - home;
+  if (!given.is_up(taker)) return {TrialResult::no_leader};
+  if (given.waits() && given.count() < 3) return {TrialResult::too_few_nodes};
+  return {.latency = given.answers_at(taker) + given.from_client(taker)};
 }
 
 Tally tally_quorum_write(const Conditions& given) {
-  std::vector<int> nearest{1, 2, 3, 4, 5};
-  if (given.is_in_tokyo()) nearest = {3, 4, 5, 1, 2};
-  std::vector<int> acks;
-  bool has_live_copy = false;
-  for (std::size_t i = 0; i < nearest.size() && acks.size() < 3; ++i) {
-    const int node = nearest[i];
-    const bool is_stand_in = i >= 3 && given.crash_at > 0;
-    if (is_stand_in ? !given.is_up(node) : !given.lasts(node, given.from_client(node))) continue;
-    acks.push_back((is_stand_in ? given.crash_at + 50 : 0) + 2 * given.from_client(node));
-    has_live_copy |= given.is_up(node);
-  }
-  if (acks.size() < 3) return {TrialResult::too_few_nodes};
-  return {has_live_copy ? TrialResult::answered : TrialResult::stranded,
-          *std::max_element(acks.begin(), acks.end())};
+  if (given.count() < 3) return {TrialResult::too_few_nodes};
+  std::vector<int> round_trips;
+  for (const int node : given.live) round_trips.push_back(2 * given.from_client(node));
+  std::ranges::sort(round_trips);
+  return {.latency = round_trips[2]};
 }
 
-// For crashes that come before any request has arrived.
 Tally tally_availability(const Conditions& given, Topology topology) {
   if (given.row == TrialKind::reads && given.is_switched && given.count() > 0) return {};
   if (topology == Topology::leaderless && given.count() < 3) return {TrialResult::too_few_nodes};
@@ -163,26 +130,26 @@ int tally_busiest(const Conditions& given, Topology topology) {
   return topology == Topology::multi_leader && given.is_up(1) && given.is_up(3) ? 5 : 10;
 }
 
-void run_trial(ReplicationTopologyComparison& sim, const Conditions& given) {
-  const texts::RowSwitch& control = texts::switch_of(given.row);
-  play::set(sim, control.id, control.positions[given.is_switched].id);
-  if (given.crash_at > 0) play::press(sim, trial_button(given.row));
-  sim.wait(Milliseconds{given.crash_at * slow_motion});
+void run_trial(ReplicationTopologyComparison& sim, const Conditions& given, int crash_at) {
+  play::set(sim, texts::switch_of(given.row).id, given.position());
+  if (crash_at > 0) play::press(sim, trial_button(given.row));
+  sim.wait(Milliseconds{crash_at * slow_motion});
   for (int node = 1; node <= 5; ++node) {
     if (!given.is_up(node)) play::set(sim, node_id(node - 1), "false");
   }
-  if (given.crash_at == 0) play::press(sim, trial_button(given.row));
+  if (crash_at == 0) play::press(sim, trial_button(given.row));
   sim.advance(play::long_enough);
 }
 
-// However late the crashes come, a result must match the messages and what the live nodes hold.
+// A result must match the messages and what the live nodes hold.
 void check_against_run(const ReplicationTopologyComparison& sim, const Conditions& given,
                        Topology topology, const TrialResult& result) {
   int busiest = 0;
   for (const NodeId node : World::all) {
     const auto& messages = sim.record().messages();
     const auto reads = std::count_if(messages.begin(), messages.end(), [&](const Message& each) {
-      return each.to == Clusters::lane(topology, node) && each.fate == Delivery::arrived;
+      return each.number > sim.record().last_hidden_message() &&
+             each.to == Clusters::lane(topology, node) && each.fate == Delivery::arrived;
     });
     if (given.row == TrialKind::reads && given.is_up(1))
       busiest = std::max(busiest, static_cast<int>(reads));
@@ -204,32 +171,17 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
   };
   const bool is_blocked = has(TrialResult::no_leader) || has(TrialResult::too_few_nodes);
   const bool has_stalled = !given.is_up(1) && given.count() >= 3;
-  const bool has_replica_got_all =
-      std::ranges::all_of(sim.clusters().multi().writes(), [&](const auto& write) {
-        return std::ranges::any_of(World::all,
-                                   [&](NodeId node) { return sim.is_up(node) && write.had(node); });
-      });
   const std::pair<Text, bool> claims[] = {
       {texts::all_down, given.live.empty()},
-      {texts::found_lost, !given.is_up(1) && single.missing > 0},
       {texts::found_no_leaders, !given.is_up(1) && !given.is_up(3)},
       {texts::found_blocked, is_blocked},
       {texts::found_only_multi_reads,
        single.is_blocked() && peers.is_blocked() && !given.is_up(1) && !given.is_switched},
       {texts::found_no_quorum, given.count() < 3 && !given.waits() && !single.is_blocked()},
-      {texts::found_stranded, has(TrialResult::stranded)},
-      {texts::found_stranded_multi, multi.ending == TrialResult::stranded && !has_replica_got_all},
-      {texts::found_stranded_on_replica,
-       multi.ending == TrialResult::stranded && has_replica_got_all},
       {texts::found_stalled, has_stalled && given.row == TrialKind::latency},
       {texts::found_stalled_reads, has_stalled && given.row == TrialKind::reads},
       {texts::found_stalled_ordered, has_stalled && multi.balance == 300 && given.is_up(3)},
       {texts::found_stalled_alone, has_stalled && multi.is_answered() && peers.is_answered()},
-      {texts::found_retried, given.count() < 5 && peers.latency > 50000},
-      {texts::found_late_failover, !given.is_up(1) && single.latency < 1000000},
-      {texts::found_kept_by_waiting, given.waits() && !given.is_up(1) && single.missing == 0},
-      {texts::found_survived, !is_blocked && given.count() < 5},
-      {texts::found_overwritten, has(TrialResult::overwritten) && single.missing == 0},
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
       {texts::assumes_leaders_wait, single.latency == multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
@@ -237,8 +189,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::assumes_two_writers, multi.balance == 300 && !(given.is_up(1) && given.is_up(3))},
       {texts::assumes_merge, peers.balance == 200 && multi.balance == 200},
       {texts::assumes_far_leader, single.latency < 80000},
-      {texts::assumes_near_leader, multi.has_crossed_ocean},
-      {texts::assumes_near_quorum, peers.has_crossed_ocean},
+      {texts::assumes_local_nodes, multi.has_crossed_ocean || peers.has_crossed_ocean},
       {texts::found_own_writes, single.busiest == 10 && multi.busiest < 10},
       {texts::found_merged, peers.balance == 300},
       {texts::found_tokyo, single.has_crossed_ocean && !peers.has_crossed_ocean}};
@@ -272,10 +223,10 @@ std::string heard_from(const play::Figure& figure) {
 TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metrics and the words",
           "[replication-topology-comparison][trials]") {
   for (const int crash_at : crash_times) {
-    for (const Conditions& given : all_conditions(crash_at)) {
+    for (const Conditions& given : all_conditions()) {
       INFO(given.query() << ", crashing at " << crash_at << " ms");
       ReplicationTopologyComparison sim{1};
-      run_trial(sim, given);
+      run_trial(sim, given, crash_at);
       REQUIRE_FALSE(sim.moving());
       const bool is_timed = sim.trial()->is_timed();
       const Tally writes[] = {tally_single_write(given), tally_multi_write(given),
@@ -288,17 +239,14 @@ TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metr
         const TrialResult& result = (*sim.results(given.row))[index];
         check_against_run(sim, given, topology, result);
         if (result.ending == TrialResult::overwritten) ++losses;
-        if (result.ending == TrialResult::lost) losses += result.missing == 300 ? 2 : 1;
         state.erase(0, state.find("\"result\":") + 1);
         CHECK(state.starts_with(phrase({"result\":\"", texts::endings[result.ending]})));
-        if (!is_timed && crash_at > 5) continue;
 
         const Tally tally = is_timed ? writes[index] : tally_availability(given, topology);
         CHECK(std::string{texts::endings[result.ending]} == texts::endings[tally.ending]);
         if (!result.is_answered()) continue;
         if (given.row == TrialKind::conflicts) CHECK(result.missing == tally.missing);
-        if (given.row == TrialKind::reads && crash_at == 0)
-          CHECK(result.busiest == tally_busiest(given, topology));
+        if (given.row == TrialKind::reads) CHECK(result.busiest == tally_busiest(given, topology));
         if (!is_timed) continue;
         CHECK(result.latency == distributed::simulation::milliseconds(tally.latency));
         CHECK(find_metric(sim.measured(topology), "clientLatencyMs").value == tally.latency);
@@ -314,7 +262,7 @@ TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metr
 
 TEST_CASE("The smallest and largest boards show each result and reason, and each cell's result",
           "[replication-topology-comparison][trials]") {
-  for (const Conditions& given : all_conditions(0)) {
+  for (const Conditions& given : all_conditions()) {
     if (given.count() < 5 && given.live != std::vector{3, 5} &&
         given.live != std::vector{2, 3, 4, 5})
       continue;
@@ -323,8 +271,9 @@ TEST_CASE("The smallest and largest boards show each result and reason, and each
       figure.wait(play::long_enough);
       INFO(given.query() << " at " << size.x);
       CHECK(figure.shows(texts::scores[static_cast<int>(given.row)].label));
-      for (const Named& position : texts::switch_of(given.row).positions)
-        CHECK(figure.shows(position.label));
+      const texts::RowSwitch& control = texts::switch_of(given.row);
+      for (std::size_t i = 0; i < control.positions; ++i)
+        CHECK(figure.shows(figure.session().find(control.id)->options[i].label));
       for (const Topology topology : all_topologies) {
         const auto& model = comparison_in(figure);
         const topology_sim::ResultWords words = topology_sim::result_words(model, topology);
@@ -337,8 +286,9 @@ TEST_CASE("The smallest and largest boards show each result and reason, and each
         const auto cell = topology_sim::cell_text(given.row, result);
         INFO(cell.in_short);
         CHECK(std::ranges::any_of(figure.labels(), [&](const std::string& label) {
-          return label == cell.in_full || label == cell.in_short ||
-                 label == fill(texts::cell_here, {{"result", cell.in_full}});
+          if (!result.contradicts_rating) return label == cell.in_full || label == cell.in_short;
+          return label == fill(texts::cell_but, {{"result", cell.in_full}}) ||
+                 label == "≠ " + cell.in_short;
         }));
       }
     }
@@ -352,60 +302,65 @@ TEST_CASE("A cell is marked where the run contradicts its rating, and the status
   for (const auto& [moves, row, marks, sentence] :
        {std::tuple{"test-latency", TrialKind::latency, Marks{false, true, false},
                    texts::assumes_leaders_wait},
-        {"leader-waits=yes", TrialKind::latency, Marks{true, false, false},
+        {"replication=majority", TrialKind::latency, Marks{true, false, false},
          texts::assumes_no_waiting},
-        {"test-reads", TrialKind::reads, Marks{false, false, false}, texts::found_own_writes},
+        {"replication=asynchronous,test-reads", TrialKind::reads, Marks{false, false, false},
+         texts::found_own_writes},
         {"reads-see=stale", TrialKind::reads, Marks{true, false, false},
          texts::assumes_leader_reads},
         {"test-conflicts", TrialKind::conflicts, Marks{false, false, true}, texts::assumes_merge},
-        {"on-conflict=merge", TrialKind::conflicts, Marks{false, false, true}, texts::found_merged},
+        {"conflicts=merge", TrialKind::conflicts, Marks{false, false, true}, texts::found_merged},
         {"test-geography", TrialKind::geography, Marks{false, false, false}, texts::found_tokyo},
         {"ben-in=new-york", TrialKind::geography, Marks{true, false, true},
-         texts::assumes_near_quorum}}) {
+         texts::assumes_local_nodes}}) {
     INFO(moves);
     figure.use(moves);
     figure.settle();
     CHECK(marks_in(figure, row) == marks);
-    for (std::size_t i = 0; i < marks.size(); ++i) {
-      const Text rating = texts::scores[static_cast<int>(row)].ratings[i];
-      if (marks[i]) CHECK(figure.shows(fill(texts::rating_in_doubt, {{"rating", rating}})));
-    }
     CHECK_THAT(figure.said(), play::HasSentence(sentence));
   }
   for (const TrialKind row : all_trials) CHECK(comparison_in(figure).results(row));
-  figure.use("node-5=false");
-  CHECK_FALSE(comparison_in(figure).results(TrialKind::latency));
-  CHECK(figure.shows(texts::test_again));
 }
 
-TEST_CASE("A crash after a test takes a failover, which the next run counts",
+TEST_CASE("A crash repeats the test on screen, and its failover happens only once",
           "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  figure.use("test-latency");
+  play::Figure figure{scorecard_sim, "?test=latency"};
+  const auto latency_in = [&](Topology topology) {
+    const TrialResults& results = *comparison_in(figure).results(TrialKind::latency);
+    return results[static_cast<std::size_t>(topology)].latency / 1000;
+  };
   figure.settle();
   figure.tap("node-1");
   figure.wait(1);
-  CHECK(comparison_in(figure).clusters().single().leader() == 0);
-  CHECK(figure.said() == texts::testing_failover.view());
-  figure.settle();
-  CHECK_THAT(heard_from(figure), play::HasSentence(texts::found_late_failover, {{"node", 2}}));
-  figure.follow_link();
+  CHECK(figure.said() == texts::leader_missing.view());
   figure.settle();
   CHECK(figure.said() == texts::found_stalled.view());
-  CHECK(figure.shows(texts::why_other_leader));
-  CHECK(marks_in(figure, TrialKind::latency) == std::vector{true, false, false});
+  CHECK(latency_in(Topology::single_leader) == 2024);
   CHECK_THAT(heard_from(figure), play::HasSentence(texts::elected, {{"node", "Node 2"}}));
+  for (const auto& [move, latency] : {std::pair{"test-reads", 24},
+                                      {"replication=majority", 52},
+                                      {"test-latency", 52},
+                                      {"node-1=true", 52}}) {
+    figure.use(move);
+    CHECK(comparison_in(figure).clusters().single().leader() == 1);
+    figure.settle();
+    CHECK(latency_in(Topology::single_leader) == latency);
+  }
+  figure.use("test-reads,node-1=false,node-3=false,node-4=false");
+  for (const TrialResult& result : *comparison_in(figure).results(TrialKind::latency))
+    CHECK(result.is_blocked());
 }
 
-TEST_CASE("After a test, the status line answers a replica's crash and its restart",
+TEST_CASE("A row's switch also applies to Simulate Write, and stays named",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim, "?test=latency"};
+  figure.tap("replication=majority");
+  figure.use("simulate-write");
+  figure.wait(0.3);
+  figure.tap("node-1");
   figure.settle();
-  for (const Text sentence : {texts::found_survived, texts::found_restarted}) {
-    figure.tap("node-5");
-    figure.settle();
-    CHECK_THAT(figure.said(), play::HasSentence(sentence, {{"node", 5}}));
-  }
+  CHECK(figure.shows(labeled(texts::score_write_latency, texts::mode_majority)));
+  CHECK(comparison_in(figure).ledger(Topology::single_leader).balance(1) == 100);
 }
 
 TEST_CASE("Leaderless doesn't claim to show users their own writes unless its quorums overlap",
@@ -414,46 +369,6 @@ TEST_CASE("Leaderless doesn't claim to show users their own writes unless its qu
   figure.settle();
   CHECK(figure.said() == texts::found_no_overlap.view());
   CHECK(figure.shows(texts::why_changed_leader));
-}
-
-TEST_CASE("A leader that waits for replicas keeps the write that the dare loses",
-          "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  for (const char* move : {"dare", "leader-waits=yes", "node-1=false"}) {
-    figure.use(move);
-    figure.settle();
-  }
-  CHECK_THAT(figure.said(), play::HasSentence(texts::found_kept_by_waiting, {{"node", 2}}));
-}
-
-TEST_CASE("The dare waits for a crash, and only the leader's loses the write",
-          "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  figure.use("test-latency");
-  figure.settle();
-  figure.follow_link();
-  figure.wait(play::long_enough);
-  CHECK_THAT(figure.said(), play::HasSentence(texts::dare_open));
-  figure.tap("node-5");
-  figure.settle();
-  CHECK_THAT(figure.said(), play::HasSentence(texts::dare_missed));
-  figure.accept_invitation();
-  CHECK(figure.said() == texts::dare_won.view());
-  const auto& [single, multi, peers] = *comparison_in(figure).results(TrialKind::latency);
-  CHECK(single.ending == TrialResult::lost);
-  CHECK(multi.ending == TrialResult::stranded);
-  CHECK(peers.ending == TrialResult::answered);
-  CHECK(find_metric(comparison_in(figure).metrics(), "lostWrites").value == 1.);
-  CHECK(figure.shows(fill(texts::why_survived, {{"count", 3}})));
-  CHECK(live_copies(comparison_in(figure).clusters(), Topology::leaderless) == 3);
-
-  figure.tap("node-1");
-  figure.tap("node-5");
-  figure.settle();
-  CHECK(figure.said() == texts::found_lost_for_good.view());
-  const TrialResults& after = *comparison_in(figure).results(TrialKind::latency);
-  CHECK(after[0].ending == TrialResult::lost);
-  CHECK(after[1].ending == TrialResult::answered);
 }
 
 TEST_CASE("A crash acts on Simulate Write's run, and starts no test",
@@ -492,16 +407,6 @@ TEST_CASE("The tests and Simulate Write follow the same settings",
   CHECK(siblings.shows(fill(texts::why_copies, {{"count", 5}})));
 }
 
-TEST_CASE("The conflict test is slow enough to follow",
-          "[replication-topology-comparison][trials]") {
-  ReplicationTopologyComparison sim{1};
-  play::press(sim, "test-conflicts");
-  double seconds = 0;
-  for (; sim.moving(); sim.run(5ms)) seconds += 0.005 / sim.time_scale();
-  CHECK(seconds > 6);
-  CHECK(seconds < 15);
-}
-
 TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the table has its results",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim};
@@ -513,18 +418,4 @@ TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the table
   REQUIRE(table.rows.size() == 4);
   CHECK(table.rows[2][1] == "None needed; measured: No loss");
   CHECK(table.rows[2][3] == "Quorum-based, but measured: $100 lost");
-}
-
-TEST_CASE("After the last row, a listener is offered its switch once",
-          "[replication-topology-comparison][trials]") {
-  play::Figure figure{scorecard_sim};
-  const auto response_to = [&](const char* command) {
-    figure.use(command);
-    figure.wait(play::long_enough);
-    return heard_from(figure);
-  };
-  const play::HasSentence offer{texts::spoken_switch, {{"position", "New York"}}};
-  for (const char* row : {"test-latency", "test-conflicts", "test-reads"}) response_to(row);
-  CHECK(offer.match(response_to("test-geography")));
-  CHECK_FALSE(offer.match(response_to("ben-in=new-york")));
 }
