@@ -313,7 +313,11 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
 
   Narration narrate(Situation situation, const Comparison& model) const override {
     std::string news = news_of(situation, model);
-    if (model.trial()) return {{.news = news}, spoken_trial(model, news)};
+    // Playback needn't slow down again for the end of a failover.
+    const bool is_failover =
+        situation == Situation::failing_over || situation == Situation::failed_over;
+    if (model.trial())
+      return {{.news = news, .id = is_failover ? "failover" : ""}, spoken_trial(model, news)};
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     if (model.moving()) return narration;
     narration.spoken =
