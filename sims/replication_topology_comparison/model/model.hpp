@@ -96,8 +96,6 @@ class ReplicationTopologyComparison
   /// Whether all three have had those two, and have finished with them.
   bool has_finished_race() const;
 
-  /// The panel's `note` in state(), which refers to writes by number. Empty if nothing is unusual.
-  std::string note(Topology topology) const;
   /// The last write's latency, replication time and share of stale reads, with their expected
   /// values.
   std::vector<Metric> measured(Topology topology) const;

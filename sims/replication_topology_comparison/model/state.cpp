@@ -1,17 +1,12 @@
 // The model as data: its metrics and its state.
 
-#include <algorithm>
-
 #include "replication_topology_comparison/model/model.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
 
-using distributed::replication::ConflictPolicy;
 using distributed::replication::Database;
-using distributed::replication::DatabaseMessageKind;
 using distributed::replication::Figures;
-using distributed::simulation::never;
 
 namespace texts = replication_topology_comparison_texts;
 
@@ -49,42 +44,6 @@ std::vector<Metric> ReplicationTopologyComparison::metrics() const {
   return metrics;
 }
 
-std::string ReplicationTopologyComparison::note(Topology topology) const {
-  const auto& writes = protocol_.of(topology).writes();
-  const bool is_moving = protocol_.moving(topology);
-  const bool waits = !writes.empty() && writes.back().acknowledged_at == never;
-  if (!protocol_.undecided(topology).empty()) return texts::conflict_open;
-  if (const auto* conflict = protocol_.last_conflict(topology)) {
-    const ConflictPolicy policy = protocol_.rules().policy;
-    if (policy == ConflictPolicy::crdt) return texts::conflict_merged;
-    if (policy == ConflictPolicy::application) return texts::conflict_settled;
-    return fill(texts::state_conflict_one_lost, {{"write", conflict->loser()}});
-  }
-  if (topology == Topology::leaderless) {
-    const auto packets = protocol_.leaderless().in_flight();
-    const bool may_succeed = std::any_of(packets.begin(), packets.end(), [](const auto& packet) {
-      return packet.kind == DatabaseMessageKind::write || packet.kind == DatabaseMessageKind::ack;
-    });
-    if (waits && !may_succeed) return fill(texts::no_quorum, {{"w", rules_.w}});
-    return is_moving && !waits ? texts::spreading : Text{};
-  }
-  const Text unanswered = waits && !is_moving ? texts::no_answer_to_last : Text{};
-  if (topology == Topology::multi_leader) return unanswered;
-  if (protocol_.is_failover_pending()) return texts::failover_comes;
-  const auto& failover = protocol_.failover();
-  if (!failover || !protocol_.up(failover->new_leader)) return unanswered;
-  const NodeId leader = failover->new_leader + 1;
-  const auto& lost = failover->lost_confirmed;
-  if (!lost.empty()) {
-    return fill(texts::state_now_leads_lost,
-                {{"node", leader},
-                 {"count", lost.size()},
-                 {"numbers", list_of_numbers({lost.begin(), lost.end()})}});
-  }
-  if (!unanswered.empty()) return unanswered;
-  return fill(texts::now_leads_nothing_lost, {{"node", leader}});
-}
-
 void ReplicationTopologyComparison::state(Json& json) const {
   json.member("topology", id_of(topology_));
   if (trial_) json.member("test", texts::switch_of(trial_->kind).test);
@@ -109,7 +68,6 @@ void ReplicationTopologyComparison::state(Json& json) const {
         json.key("law").object([&] {
           for (const Metric& metric : metrics) json.member(metric.id, metric.expected);
         });
-        json.member("note", note(topology));
         if (!trial_) return;
         const TrialResult& result = (*results(trial_->kind))[static_cast<std::size_t>(topology)];
         json.member("result", texts::endings[result.ending]);

@@ -17,15 +17,6 @@ TrialResult::Ending ending_without_answer(const Clusters& clusters, Topology top
   return lacks_leader ? TrialResult::no_leader : TrialResult::too_few_nodes;
 }
 
-bool have_deposits_spread(const Clusters& clusters, Topology topology) {
-  for (const WriteRecord& write : clusters.of(topology).writes()) {
-    for (const NodeId node : World::all) {
-      if (clusters.up(node) && !write.had(node)) return !clusters.moving(topology);
-    }
-  }
-  return true;
-}
-
 TrialResult::Ending ending_of_writes(const Trial& trial, const Clusters& clusters,
                                      Topology topology, const Ledger& ledger) {
   const bool has_lost = ledger.total(DepositFate::lost) > 0;
@@ -33,7 +24,7 @@ TrialResult::Ending ending_of_writes(const Trial& trial, const Clusters& cluster
   for (const WriteRecord& write : clusters.of(topology).writes()) {
     if (write.acknowledged_at == never) return ending_without_answer(clusters, topology);
   }
-  if (!trial.is_timed() && !have_deposits_spread(clusters, topology)) return TrialResult::pending;
+  if (!trial.is_timed() && clusters.moving(topology)) return TrialResult::pending;
   if (has_lost) return TrialResult::overwritten;
   if (ledger.total(DepositFate::stranded) > 0) return TrialResult::stranded;
   if (trial.is_timed()) return TrialResult::answered;
@@ -65,12 +56,6 @@ TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology top
   if (writes.front().acknowledged_at == never) return result;
   result.latency = writes.front().latency();
   if (result.is_answered()) result.wait = result.latency;
-  std::vector<NodeId> needed = clusters.receivers(topology, 1);
-  if (topology == Topology::leaderless) {
-    needed = clusters.leaderless().acknowledged_by(1);
-    needed.resize(clusters.rules().w);
-  }
-  for (const NodeId node : needed) result.has_crossed_ocean |= clusters.world().is_overseas(node);
   return result;
 }
 
@@ -106,7 +91,7 @@ bool contradicts_rating(const Trial& trial, const TrialResults& results, Topolog
       break;
   }
   // "Excellent" promises a wait that is shorter than a round trip across the ocean.
-  return (result.latency < 2 * World::ocean) == is_single;
+  return result.has_crossed_ocean() != is_single;
 }
 
 }  // namespace

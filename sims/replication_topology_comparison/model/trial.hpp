@@ -62,11 +62,11 @@ struct TrialResult {
   std::int64_t balance = 0;  // of the deposits that were kept
   std::int64_t missing = 0;  // the others
   bool has_waited_for_failover = false;
-  bool is_after_crash = false;     // in a drill, so the latency is of an earlier cluster
-  bool has_crossed_ocean = false;  // whether the client needed a node overseas
+  bool is_after_crash = false;  // in a drill, so the latency is of an earlier cluster
   bool contradicts_rating = false;
 
   bool is_answered() const { return ending >= answered; }
+  bool has_crossed_ocean() const { return latency >= 2 * World::ocean; }
   bool is_blocked() const { return ending == no_leader || ending == too_few_nodes; }
 };
 

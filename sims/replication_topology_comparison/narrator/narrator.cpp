@@ -38,15 +38,8 @@ std::string news_of_blocked(const Comparison& model) {
   for (const Topology topology : all_topologies) {
     if (result_in(model, topology).is_blocked()) names.push_back(title_of(topology));
   }
-  const Clusters& clusters = model.clusters();
-  if (names.size() == 1 && result_in(model, Topology::leaderless).is_blocked() &&
-      model.trial()->is_timed() && clusters.copies_needed(Topology::single_leader) == 1)
-    return fill(texts::found_no_quorum, {{"w", clusters.rules().w}});
-  if (names.size() == 2 && result_in(model, Topology::multi_leader).is_answered() &&
-      model.trial()->kind == TrialKind::reads && !clusters.rules().allows_stale_reads)
-    return texts::found_only_multi_reads;
   return fill(texts::found_blocked,
-              {{"count", clusters.single().live()}, {"names", list_of(names)}});
+              {{"count", model.clusters().single().live()}, {"names", list_of(names)}});
 }
 
 // What the first contradicted rating assumes. Only geography's sentences are short enough for two.
@@ -76,19 +69,10 @@ Text confirmation_of_ratings(const Comparison& model) {
   return texts::found_as_rated;
 }
 
-// Only the latency rating is about a stall. The other rows have something else to explain.
-Text news_of_stall(const Comparison& model) {
-  const TrialKind kind = model.trial()->kind;
-  if (kind == TrialKind::latency) return texts::found_stalled;
-  if (kind == TrialKind::reads) return texts::found_stalled_reads;
-  const bool had_no_conflict =
-      result_in(model, Topology::multi_leader).ending == TrialResult::ordered;
-  return had_no_conflict ? texts::found_stalled_ordered : texts::found_stalled_alone;
-}
-
 Text news_of_drill_ack(const Rules& rules) {
   if (rules.replication == Replication::asynchronous) return texts::drill_alone;
-  return rules.replication == Replication::synchronous ? texts::drill_all : texts::drill_some;
+  return rules.replication == Replication::synchronous ? texts::waited_for_copies
+                                                       : texts::drill_some;
 }
 
 std::string news_of(Situation situation, const Comparison& model) {
@@ -105,7 +89,6 @@ std::string news_of(Situation situation, const Comparison& model) {
                            {"count", clusters.leaderless().targets().size()},
                            {"acks", writes == 0 ? 0 : clusters.acknowledgments(writes)}});
   };
-  Text sentence;
   switch (situation) {
     case Situation::opening:
       return texts::opening;
@@ -126,133 +109,87 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::single_leader_answered:
       return texts::waited_for_none;
     case Situation::answered_after_copies:
-      sentence = texts::waited_for_copies;
-      break;
+      return with_values(texts::waited_for_copies);
     case Situation::failed_over:
-      sentence = texts::took_over;
-      break;
+      return with_values(texts::took_over);
     case Situation::write_flowing:
-      sentence = texts::flows[topology];
-      break;
+      return with_values(texts::flows[topology]);
     case Situation::started_over:
-      sentence = texts::started_over;
-      break;
+      return with_values(texts::started_over);
     case Situation::all_down:
-      sentence = texts::all_down;
-      break;
+      return with_values(texts::all_down);
     case Situation::cable_cut:
-      sentence = texts::cable_is_cut;
-      break;
+      return with_values(texts::cable_is_cut);
     case Situation::failing_over:
-      sentence = texts::leader_missing;
-      break;
+      return with_values(texts::leader_missing);
     case Situation::failover_lacks_majority:
-      sentence = texts::no_failover;
-      break;
+      return with_values(texts::no_failover);
     case Situation::no_write_yet:
-      sentence = texts::status_idle;
-      break;
+      return with_values(texts::status_idle);
     case Situation::messages_in_flight:
-      sentence = texts::write_goes;
-      break;
+      return with_values(texts::write_goes);
     case Situation::anti_entropy_running:
-      sentence = texts::quorum_is_spreading;
-      break;
+      return with_values(texts::quorum_is_spreading);
     case Situation::copies_held:
-      sentence = texts::copies_wait;
-      break;
+      return with_values(texts::copies_wait);
     case Situation::multi_leader_answered:
-      sentence = texts::waited_locally;
-      break;
+      return with_values(texts::waited_locally);
     case Situation::quorum_answered:
-      sentence = texts::waited_for_w;
-      break;
-    case Situation::quorum_answered_and_synced:
-      sentence = texts::quorum_then_synced;
-      break;
+      return with_values(texts::quorum_then_synced);
     case Situation::answered_with_nodes_down:
-      sentence = texts::one_answered;
-      break;
+      return with_values(texts::one_answered);
     case Situation::answered_with_orphans:
-      sentence = texts::answered_with_orphans;
-      break;
+      return with_values(texts::answered_with_orphans);
     case Situation::answered_after_failover:
-      sentence = texts::answered_after_failover;
-      break;
+      return with_values(texts::answered_after_failover);
     case Situation::too_few_nodes_up:
-      sentence = texts::too_few_up;
-      break;
+      return with_values(texts::too_few_up);
     case Situation::too_few_acks:
-      sentence = texts::too_few_acks;
-      break;
+      return with_values(texts::too_few_acks);
     case Situation::reached_no_leader:
-      sentence = texts::reached_no_leader;
-      break;
+      return with_values(texts::reached_no_leader);
     case Situation::waiting_for_crashed_replica:
-      sentence = texts::waits_for_crashed;
-      break;
+      return with_values(texts::waits_for_crashed);
     case Situation::unanswered:
-      sentence = texts::client_gets_no_answer;
-      break;
+      return with_values(texts::client_gets_no_answer);
     case Situation::write_stranded:
-      sentence = texts::write_is_stranded;
-      break;
+      return with_values(texts::write_is_stranded);
     case Situation::lost_in_failover:
-      sentence = texts::lost_for_good;
-      break;
+      return with_values(texts::lost_for_good);
     case Situation::lost_unacknowledged:
-      sentence = texts::lost_unacknowledged;
-      break;
-    case Situation::three_fates:
-      sentence = texts::three_fates;
-      break;
+      return with_values(texts::lost_unacknowledged);
     case Situation::applied_in_turn:
-      sentence = texts::added_in_turn;
-      break;
+      return with_values(texts::added_in_turn);
     case Situation::conflict_open:
-      sentence = texts::decide;
-      break;
+      return with_values(texts::decide);
     case Situation::conflict_overwritten:
-      sentence = texts::conflict_lost;
-      break;
+      return with_values(texts::conflict_lost);
     case Situation::leaders_overlapped:
-      sentence = texts::leaders_overlapped;
-      break;
+      return with_values(texts::leaders_overlapped);
     case Situation::conflict_merged:
-      sentence = texts::conflict_merged_news;
-      break;
+      return with_values(texts::conflict_merged_news);
     case Situation::conflict_resolved:
-      sentence = texts::conflict_kept;
-      break;
+      return with_values(texts::conflict_kept);
     case Situation::trial_repeating:
-      sentence = texts::testing_again;
-      break;
+      return with_values(texts::testing_again);
     case Situation::trial_without_leaders:
-      sentence = texts::found_no_leaders;
-      break;
+      return with_values(texts::found_no_leaders);
     case Situation::trial_stalled:
-      sentence = news_of_stall(model);
-      break;
+      return with_values(texts::found_stalled);
     case Situation::drill_starting:
-      sentence = texts::drill_starting;
-      break;
+      return with_values(texts::drill_starting);
     case Situation::drill_acknowledged:
-      sentence = news_of_drill_ack(model.rules());
-      break;
+      return with_values(news_of_drill_ack(model.rules()));
     case Situation::drill_leader_up:
-      sentence = texts::drill_leader_up;
-      break;
+      return with_values(texts::drill_leader_up);
     case Situation::drill_lost:
-      sentence = model.is_up(0) ? texts::found_lost_for_good : texts::found_lost;
-      break;
+      return with_values(model.is_up(0) ? texts::found_lost_for_good : texts::found_lost);
     case Situation::drill_survived:
-      sentence = texts::drill_survived;
-      break;
+      return with_values(texts::drill_survived);
     case Situation::drill_continued:
-      sentence = texts::drill_continued;
-      break;
+      return with_values(texts::drill_continued);
   }
-  return with_values(sentence);
+  return {};
 }
 
 std::string spoken_results(const Comparison& model) {

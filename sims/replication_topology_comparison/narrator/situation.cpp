@@ -46,21 +46,12 @@ Situation situation_after_loss(const Comparison& model) {
   if (topology == Topology::multi_leader && have_leaders_overlapped(model))
     return Situation::leaders_overlapped;
   if (topology != Topology::single_leader) return Situation::conflict_overwritten;
-  if (model.outcome(Topology::multi_leader).kind == TopologyOutcome::stranded &&
-      model.outcome(Topology::leaderless).kind == TopologyOutcome::replicated)
-    return Situation::three_fates;
   return Situation::lost_in_failover;
 }
 
 Situation situation_with_ack(const Comparison& model) {
   const Clusters& clusters = model.clusters();
-  if (model.topology() == Topology::leaderless) {
-    for (const NodeId node : World::all) {
-      if (model.is_healthy() && clusters.updated_by(node))
-        return Situation::quorum_answered_and_synced;
-    }
-    return Situation::quorum_answered;
-  }
+  if (model.topology() == Topology::leaderless) return Situation::quorum_answered;
   const bool is_multi = model.topology() == Topology::multi_leader;
   if (is_multi && has_orphaned_replica(clusters)) return Situation::answered_with_orphans;
   if (clusters.deposits(model.topology()).back().has_waited_for_failover)
@@ -166,7 +157,7 @@ Situation situation_of_trial(const Comparison& model) {
     return Situation::trial_without_leaders;
   if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
     return Situation::trial_blocked;
-  if (single.has_waited_for_failover) return Situation::trial_stalled;
+  if (single.has_waited_for_failover && model.trial()->is_timed()) return Situation::trial_stalled;
   return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating
              ? Situation::trial_contradicts_rating
              : Situation::trial_confirms_ratings;

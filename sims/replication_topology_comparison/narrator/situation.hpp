@@ -27,7 +27,6 @@ enum class Situation {
   answered_after_copies,
   multi_leader_answered,
   quorum_answered,
-  quorum_answered_and_synced,
   answered_with_nodes_down,
   answered_with_orphans,
   answered_after_failover,
@@ -41,7 +40,6 @@ enum class Situation {
   write_stranded,
   lost_in_failover,
   lost_unacknowledged,
-  three_fates,
   // Concurrent writes
   applied_in_turn,
   conflict_open,

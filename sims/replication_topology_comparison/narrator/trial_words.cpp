@@ -25,14 +25,12 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
     if (result.busiest < Clusters::reads) return {texts::why_two_readers};
     return {topology == Topology::multi_leader ? texts::why_changed_leader : texts::why_one_reader};
   }
-  if (trial.kind == TrialKind::geography && is_leaderless) {
-    if (result.has_crossed_ocean) return {texts::why_far_quorum, texts::why_far_quorum_short};
-    return {texts::why_near_quorum, texts::why_near_quorum_short};
-  }
-  if (trial.kind == TrialKind::geography && clusters.copies_needed(topology) == 1) {
-    if (result.has_crossed_ocean) return {texts::why_far_leader, texts::why_far_leader_short};
-    return {texts::why_near_leader, texts::why_near_leader_short};
-  }
+  if (trial.kind == TrialKind::geography && is_leaderless)
+    return {result.has_crossed_ocean() ? texts::why_far_quorum_short
+                                       : texts::why_near_quorum_short};
+  if (trial.kind == TrialKind::geography && clusters.copies_needed(topology) == 1)
+    return {result.has_crossed_ocean() ? texts::why_far_leader_short
+                                       : texts::why_near_leader_short};
   if (topology == Topology::multi_leader && trial.kind == TrialKind::latency && !clusters.up(0))
     return {texts::why_other_leader, texts::why_other_leader_short};
   if (!is_leaderless && clusters.copies_needed(topology) == 1)

@@ -47,8 +47,6 @@ BottomLine shortfall_line(const Ledger& ledger, std::int64_t missing) {
     return {texts::sum_lost, texts::fate_lost, Color::bad};
   if (missing == ledger.total(DepositFate::stranded))
     return {texts::sum_stranded, texts::sum_stranded_short, Color::bad};
-  if (missing == ledger.total(DepositFate::failed))
-    return {texts::sum_failed, texts::sum_failed_short, Color::bad};
   // Without a cause, the amount reads as what each node lacks.
   if (ledger.has_diverged()) return {texts::sum_differs, texts::sum_differs_short, Color::bad};
   return {texts::sum_missing, texts::sum_missing_short, Color::bad};
@@ -89,7 +87,8 @@ class ComparedPanel : FigurePanel {
     draw_messages();
     draw_held_copies(is_highlighted);
     if (database_.writes().empty() && !clusters_.is_cable_cut()) {
-      draw_description();
+      draw_note(board_, foot().center(), texts::descriptions[static_cast<std::size_t>(topology_)],
+                Align::center, foot().width);
     } else {
       Box rest = foot();
       if (has_small_tokens()) draw_balances(cut_top(rest, 1.4f * em_).center(), Align::center);

@@ -90,11 +90,6 @@ void FigurePanel::draw_node_badge(NodeId node, Icon icon, Color color) const {
              std::max(0.45f * em_, 0.33f * radius_), color);
 }
 
-void FigurePanel::draw_description() const {
-  draw_note(board_, foot().center(), texts::descriptions[static_cast<std::size_t>(topology_)],
-            Align::center, foot().width);
-}
-
 Box FigurePanel::foot() const {
   Box rest = box_.middle(box_.width, plan_.margin);
   return cut_bottom(rest,

@@ -24,8 +24,6 @@ class FigurePanel : protected Panel {
   /// Such tokens have room for only their numbers, so one line gives their balances.
   bool has_small_tokens() const { return radius_ < 1.5f * em_; }
   void draw_balances(Point at, Align align) const;
-  /// Who accepts writes, for a panel that has no result to show.
-  void draw_description() const;
 
   /// Where the nodes may start and end.
   float ceiling_under(const Box& title) const { return title.bottom() + 2.1f * em_; }

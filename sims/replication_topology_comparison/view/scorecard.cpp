@@ -138,8 +138,7 @@ void draw_cells(Board& board, const ReplicationTopologyComparison& model, const 
     needed -= widths[i];
     if (!results) continue;
     const float x = result_line > 0 ? rating.x : rating.right() + gap;
-    const float column_end = column.right();
-    const float end = std::min(std::max(column_end, free_from), row.right() - needed) - 1;
+    const float end = std::min(std::max(column.right(), free_from), row.right() - needed) - 1;
     draw_cell_result(board, {x, ratings.y + result_line, end - x, ratings.height}, kind,
                      (*results)[i]);
   }

@@ -27,23 +27,11 @@ std::string broken(const ReplicationTopologyComparison& sim) {
   }
   namespace key = replication_topology_comparison_texts;
   const std::string news = play::narrated(sim).status_line().news;
-  const auto holders = [&](Topology topology) {
-    const auto& cluster = sim.clusters().of(topology);
-    int count = 0;
-    for (const NodeId node : World::all) {
-      // A replica's copy is stranded along with its leader.
-      if (topology == Topology::multi_leader && sim.clusters().multi().leader_of(node) != node)
-        continue;
-      count += cluster.up(node) && cluster.version(node) == cluster.writes().size();
-    }
-    return count;
-  };
-  const bool three = says(news, key::three_fates);
-  if ((three || says(news, key::lost_for_good)) && holders(Topology::single_leader) > 0) {
-    return "a live node has the write that is said to be lost";
-  }
-  if (three && (holders(Topology::multi_leader) > 0 || holders(Topology::leaderless) < 2)) {
-    return "the three outcomes are not the ones described";
+  const auto& single = sim.clusters().single();
+  for (const NodeId node : World::all) {
+    const bool has_last_write = single.up(node) && single.version(node) == single.writes().size();
+    if (has_last_write && says(news, key::lost_for_good))
+      return "a live node has the write that is said to be lost";
   }
   if (sim.rules().replication < Replication::majority) return {};
   for (const auto& write : sim.clusters().single().writes()) {

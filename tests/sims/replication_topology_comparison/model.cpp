@@ -279,8 +279,7 @@ TEST_CASE("An asynchronous leader that dies before a replica has an acknowledged
   CHECK(sim.clusters().of(single_leader).role(0) == Role::replica);
   CHECK(sim.clusters().of(single_leader).role(sim.clusters().failover()->new_leader) ==
         Role::leader);
-  CHECK_THAT(sim.note(single_leader),
-             HasSentence(texts::state_now_leads_lost, {{"count", 1}, {"numbers", 1}}));
+  CHECK(sim.outcome(single_leader).kind == TopologyOutcome::lost);
   press(sim, "simulate-write");
   set(sim, "node-1", "true");
   sim.advance(long_enough);
@@ -312,14 +311,14 @@ TEST_CASE("Two concurrent writes at both leaders are a conflict, found by their 
   CHECK(sim.clusters().of(multi_leader).writes()[0].confirmed);
   CHECK(sim.clusters().of(multi_leader).writes()[0].lost);
   check_values(sim, "200");
-  CHECK(sim.note(multi_leader) == fill(texts::state_conflict_one_lost, {{"write", 1}}));
+  CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::overwritten);
 }
 
 TEST_CASE("Merging counts both concurrent writes", "[replication-topology-comparison]") {
   auto sim = model_with<Comparison>("conflicts", "merge", 8);
   press_and_wait(sim, "concurrent-all", long_enough);
   check_values(sim, "300");
-  CHECK(sim.note(multi_leader) == texts::conflict_merged.view());
+  CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::merged);
 }
 
 TEST_CASE("Asking the application keeps both values until it has chosen one",
@@ -334,7 +333,7 @@ TEST_CASE("Asking the application keeps both values until it has chosen one",
     CHECK(sim.clusters().undecided(multi_leader).empty());
     check_values(sim, value);
     CHECK(all_have(sim, multi_leader, 3));
-    CHECK(sim.note(multi_leader) == texts::conflict_settled.view());
+    CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::resolved);
   }
 }
 
@@ -345,7 +344,7 @@ TEST_CASE("A crashed replica blocks synchronous writes until it is back",
   press_and_wait(sim, "simulate-write", long_enough);
   CHECK_FALSE(sim.moving());
   CHECK_FALSE(sim.clusters().of(single_leader).figures()->latency_ms);
-  CHECK_THAT(sim.note(single_leader), HasSentence(texts::no_answer_to_last));
+  CHECK(sim.outcome(single_leader).kind == TopologyOutcome::unanswered);
   set(sim, "node-4", "true");
   sim.advance(long_enough);
   CHECK(sim.clusters().of(single_leader).figures()->latency_ms);
@@ -416,12 +415,12 @@ TEST_CASE("Only Single-Leader fails over", "[replication-topology-comparison]") 
   CHECK_FALSE(sim.clusters().moving(leaderless));
 }
 
-TEST_CASE("A leaderless write has no note while it is in flight",
+TEST_CASE("A leaderless write has no outcome while it is in flight",
           "[replication-topology-comparison]") {
   Comparison sim{1};
   choose(sim, Topology::leaderless);
   press(sim, "simulate-write");
-  CHECK(sim.note(Topology::leaderless).empty());
+  CHECK(sim.outcome(leaderless).kind == TopologyOutcome::none);
 }
 
 TEST_CASE("The reasons for the latency ratings hold", "[replication-topology-comparison]") {
@@ -538,7 +537,9 @@ TEST_CASE("One crash has three outcomes", "[replication-topology-comparison]") {
     press_and_wait(sim, "write-all", 0.18);
     set(sim, "node-1", "false");
     sim.advance(long_enough);
-    CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::three_fates));
+    CHECK(sim.outcome(single_leader).kind == TopologyOutcome::lost);
+    CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::stranded);
+    CHECK(sim.outcome(leaderless).kind == TopologyOutcome::replicated);
     set(sim, "node-1", "true");
     sim.advance(long_enough);
     CHECK(live_copies(sim.clusters(), multi_leader) == 5);

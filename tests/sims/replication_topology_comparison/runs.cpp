@@ -5,12 +5,11 @@
 #include "played.hpp"
 
 using namespace microsims;
-namespace texts = replication_topology_comparison_texts;
 
 namespace {
 
-std::string note(const Session& session, Topology topology) {
-  return play::model_of<ReplicationTopologyComparison>(session).note(topology);
+TopologyOutcome::Kind fate(const Session& session, Topology topology) {
+  return play::model_of<ReplicationTopologyComparison>(session).outcome(topology).kind;
 }
 
 }  // namespace
@@ -19,10 +18,9 @@ TEST_CASE("A failover loses an acknowledged write, unless the leader waited for 
           "[replication-topology-comparison]") {
   const std::string crash = "&seed=7&do=simulate-write@0,node-1=false@0.3&at=33";
   const auto async = play::open(played_comparison, "?topology=single-leader" + crash);
-  CHECK(note(*async, Topology::single_leader) ==
-        fill(texts::state_now_leads_lost, {{"node", 2}, {"count", 1}, {"numbers", 1}}));
+  CHECK(fate(*async, Topology::single_leader) == TopologyOutcome::lost);
   const auto semi = play::open(played_comparison, "?replication=semi-synchronous" + crash);
-  CHECK(note(*semi, Topology::single_leader) == fill(texts::now_leads_nothing_lost, {{"node", 2}}));
+  CHECK(fate(*semi, Topology::single_leader) == TopologyOutcome::replicated);
 }
 
 TEST_CASE("A slow replica serves stale reads without delaying the client",
@@ -39,12 +37,11 @@ TEST_CASE("The last write wins, and two acknowledgments are not a quorum",
           "[replication-topology-comparison]") {
   const auto conflict =
       play::open(played_comparison, "?topology=multi-leader&seed=8&do=ann-to-1@0,ben-to-3@0&at=3");
-  CHECK(note(*conflict, Topology::multi_leader) ==
-        fill(texts::state_conflict_one_lost, {{"write", 1}}));
+  CHECK(fate(*conflict, Topology::multi_leader) == TopologyOutcome::overwritten);
   const auto hangs = play::open(played_comparison,
                                 "?topology=leaderless&seed=7&do=node-2=false@0,node-4=false@0,node-"
                                 "5=false@0,simulate-write@0.5&at=6");
-  CHECK(note(*hangs, Topology::leaderless) == fill(texts::no_quorum, {{"w", 3}}));
+  CHECK(fate(*hangs, Topology::leaderless) == TopologyOutcome::unanswered);
   CHECK_FALSE(hangs->model().moving());
   CHECK(find_metric(hangs->model().metrics(), "everywhereMs").value.has_value());
 }

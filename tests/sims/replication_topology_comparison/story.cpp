@@ -370,14 +370,6 @@ TEST_CASE("A client whose leader is down pays for the round trip to the other re
   CHECK(play::figure(session.model(), "clientLatencyMs") == round_trip);
 }
 
-TEST_CASE("Anti-entropy isn't said to have updated a node that is down",
-          "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.navigator().play_freely();
-  play::moves(session, "node-5=false topology=leaderless simulate-write ...");
-  CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(texts::waited_for_w));
-}
-
 TEST_CASE("The status line explains a write during an outage, and a reset by a setting",
           "[replication-topology-comparison]") {
   for (const auto& [moves, sentence] :

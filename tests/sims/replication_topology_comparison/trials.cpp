@@ -175,13 +175,7 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::all_down, given.live.empty()},
       {texts::found_no_leaders, !given.is_up(1) && !given.is_up(3)},
       {texts::found_blocked, is_blocked},
-      {texts::found_only_multi_reads,
-       single.is_blocked() && peers.is_blocked() && !given.is_up(1) && !given.is_switched},
-      {texts::found_no_quorum, given.count() < 3 && !given.waits() && !single.is_blocked()},
-      {texts::found_stalled, has_stalled && given.row == TrialKind::latency},
-      {texts::found_stalled_reads, has_stalled && given.row == TrialKind::reads},
-      {texts::found_stalled_ordered, has_stalled && multi.balance == 300 && given.is_up(3)},
-      {texts::found_stalled_alone, has_stalled && multi.is_answered() && peers.is_answered()},
+      {texts::found_stalled, has_stalled && single.latency > 2000000},
       {texts::assumes_no_waiting, given.waits() && single.latency > peers.latency},
       {texts::assumes_leaders_wait, single.latency == multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
@@ -189,10 +183,10 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::assumes_two_writers, multi.balance == 300 && !(given.is_up(1) && given.is_up(3))},
       {texts::assumes_merge, peers.balance == 200 && multi.balance == 200},
       {texts::assumes_far_leader, single.latency < 80000},
-      {texts::assumes_local_nodes, multi.has_crossed_ocean || peers.has_crossed_ocean},
+      {texts::assumes_local_nodes, multi.has_crossed_ocean() || peers.has_crossed_ocean()},
       {texts::found_own_writes, single.busiest == 10 && multi.busiest < 10},
       {texts::found_merged, peers.balance == 300},
-      {texts::found_tokyo, single.has_crossed_ocean && !peers.has_crossed_ocean}};
+      {texts::found_tokyo, single.has_crossed_ocean() && !peers.has_crossed_ocean()}};
   int made = 0;
   for (const auto& [sentence, is_true] : claims) {
     if (!play::HasSentence(sentence).match(news)) continue;
