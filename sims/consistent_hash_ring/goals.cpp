@@ -43,7 +43,7 @@ Status balance_goal(const Attempt&, const ConsistentHashRing& model) {
   return model.is_within_goal() ? note(texts::goal_balance_even) : Status{};
 }
 
-Status survive_goal(const Attempt&, const ConsistentHashRing& model) {
+Status any_loss_goal(const Attempt&, const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
   const int vnodes = model.settings().vnodes;
   if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
@@ -67,7 +67,7 @@ const tasks::Goals& goals() {
        {.task = texts::goal_balance_aim,
         .judge = goal<balance_goal>,
         .first_move = [](const ConsistentHashRing&) { return std::string{"place-6=300"}; }},
-       {.task = texts::goal_survive_aim, .judge = goal<survive_goal>}}};
+       {.task = texts::goal_survive_aim, .judge = goal<any_loss_goal>}}};
   return all;
 }
 

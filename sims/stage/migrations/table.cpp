@@ -54,6 +54,15 @@ bool fix_setting(StoredLink& link, std::string_view setting) {
   return had_other_value;
 }
 
+bool has_move_after(const StoredLink& link, std::string_view earlier, std::string_view later) {
+  bool has_seen_earlier = false;
+  for (const Move& move : link.moves()) {
+    if (has_seen_earlier && move.is(later)) return true;
+    has_seen_earlier |= move.is(earlier);
+  }
+  return false;
+}
+
 // Whether Share wrote this link, with all of its settings.
 bool is_spelled_out(const StoredLink& link, std::string_view obscure_setting) {
   // The oldest links to settings have a speed, but no link-version.
@@ -334,15 +343,6 @@ void migrate_sharding(StoredLink& link) {
   if (fix_setting(link, "zipf=1")) link.mark_as_differing();
   link.retire("remove-shard,move-logical,restore-table");
   drop_questions(link, "compare");
-}
-
-bool has_move_after(const StoredLink& link, std::string_view earlier, std::string_view later) {
-  bool has_seen_earlier = false;
-  for (const Move& move : link.moves()) {
-    if (has_seen_earlier && move.is(later)) return true;
-    has_seen_earlier |= move.is(earlier);
-  }
-  return false;
 }
 
 // Partition Network played a script of its own, and switches chose among several kinds of run.
