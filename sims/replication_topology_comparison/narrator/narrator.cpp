@@ -257,8 +257,9 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
       return {{.news = news, .id = is_failover ? "failover" : ""}, spoken_trial(model, news)};
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     if (model.moving()) return narration;
-    narration.spoken =
-        joined(joined(news, spoken_receivers(model)), spoken_promotion(model.record()));
+    narration.spoken = joined(news, spoken_receivers(model));
+    if (!is_failover)
+      narration.spoken = joined(*narration.spoken, spoken_promotion(model.record()));
     return narration;
   }
 

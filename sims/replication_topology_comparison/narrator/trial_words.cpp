@@ -116,7 +116,7 @@ TwoWordings cell_text(TrialKind row, const TrialResult& result) {
   }
   if (row != TrialKind::conflicts) return {text, text};
   if (result.ending == TrialResult::two_versions) return {texts::fate_conflict, "?"};
-  if (result.missing == 0) return {texts::no_loss, dollars_text(result.balance)};
+  if (result.missing == 0) return {texts::cell_no_loss, dollars_text(result.balance)};
   text = dollars_text(result.missing);
   return {fill(texts::fate_lost, {{"amount", text}}), phrase({"−", text})};
 }

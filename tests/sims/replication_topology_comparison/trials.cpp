@@ -410,6 +410,6 @@ TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the table
   figure.settle();
   const SummaryTable table = play::narrated(figure.session()).summary().table;
   REQUIRE(table.rows.size() == 4);
-  CHECK(table.rows[2][1] == "None needed; measured: No loss");
+  CHECK(table.rows[2][1] == "None needed; measured: no loss");
   CHECK(table.rows[2][3] == "Quorum-based, but measured: $100 lost");
 }
