@@ -21,6 +21,8 @@ simulation::Network network_of(const SingleLeaderOptions& options) {
   if (options.retry_interval <= 0) {
     throw_invalid_argument("SingleLeader: the retry interval must be above 0");
   }
+  if (options.leader >= options.nodes)
+    throw_invalid_argument("SingleLeader: the leader must be one of the nodes");
   check_acks(options.nodes, options.acks, options.ack_timeout);
   if (options.failover_after < 0 || options.failover_quorum < 1 ||
       options.failover_quorum >= options.nodes || options.clients < 1) {
@@ -55,6 +57,7 @@ SingleLeader::SingleLeader(const SingleLeaderOptions& options, Generator rng)
       // A separate random stream, so that apply times do not affect the network's draws.
       apply_rng_(rng.split()) {
   clients_ = options.clients;
+  leader_ = options.leader;
   simulation_.watch_links();
 }
 

@@ -62,7 +62,7 @@ namespace distributed::replication {
 enum class ReplicationMode : std::uint8_t { asynchronous, semi_synchronous, synchronous };
 
 struct SingleLeaderOptions {
-  std::size_t nodes = 5;  ///< node 0 leads at first
+  std::size_t nodes = 5;
   ReplicationMode mode = ReplicationMode::asynchronous;
   simulation::Latency client_link = simulation::Latency::constant(simulation::milliseconds(5));
   simulation::Latency link = simulation::Latency::constant(simulation::milliseconds(40));
@@ -80,6 +80,7 @@ struct SingleLeaderOptions {
   /// Whether clients resend their writes until a leader has answered. None is applied twice.
   bool clients_retry = false;
   std::size_t clients = 1;
+  NodeId leader = 0;  ///< the node that leads at first
 };
 
 /// MySQL's default for ack_timeout.
@@ -128,8 +129,8 @@ struct Dropped {
 class SingleLeader : public Cluster<SingleLeaderMessage> {
  public:
   /// Throws std::invalid_argument unless nodes >= 2, 0 <= loss <= 1, retry_interval > 0,
-  /// 1 <= acks < nodes, ack_timeout > 0, failover_after >= 0, 1 <= failover_quorum < nodes and
-  /// clients >= 1.
+  /// 1 <= acks < nodes, ack_timeout > 0, failover_after >= 0, 1 <= failover_quorum < nodes,
+  /// clients >= 1 and leader < nodes.
   SingleLeader(const SingleLeaderOptions& options, Generator rng);
 
   /// The client sends a write to the leader now; returns its number. A leader that is down never

@@ -262,9 +262,11 @@ TEST_CASE("The tests of Topology's scorecard fit both boards", "[all-sims][board
     if (sim.id != "replication-topology-comparison") return;
     Session session{sim, 1};
     session.navigator().play_freely();
-    for (const char* moves : {"test-latency", "leader-waits=yes", "test-reads", "reads-see=stale",
-                              "test-conflicts", "on-conflict=merge", "test-geography",
-                              "ben-in=new-york", "node-1=false", "node-2=false,node-3=false"}) {
+    for (const char* moves :
+         {"test-latency", "replication=majority", "test-reads", "reads-see=stale", "test-conflicts",
+          "conflicts=merge", "test-geography", "ben-in=new-york", "node-1=false",
+          "node-2=false,node-3=false", "goal-lose", "node-1=false", "goal-survive",
+          "replication=majority", "crash-two"}) {
       play::perform(session, moves);
       REQUIRE_FALSE(session.advance(30));
       check.observe(session);

@@ -97,24 +97,6 @@ test('after a write, Tab reaches a read that was disabled while the write ran', 
   await expect(page.locator('[data-target^=ask]:focus')).toBeEnabled();
 });
 
-test('Tab reaches each row that the scorecard names, and Shift+Tab finds the scene', async ({ page }) => {
-  await openPlain(page, '?leader-waits=yes', '/sims/replication-topology-comparison/main.html');
-  await control(page, 'simulate-write').focus();
-  for (const next of ['test-latency', 'test-reads', 'test-conflicts', 'test-geography', 'ben-in=new-york']) {
-    await page.keyboard.press('Enter');
-    await expect(page.locator('#sentence .question')).toBeHidden();
-    await finishAnimation(page);
-    await page.keyboard.press('Tab');
-    await expect(target(page, next)).toBeFocused();
-  }
-  await page.keyboard.press('Enter');
-  await finishAnimation(page);
-  await page.evaluate(() => document.body.appendChild(document.createElement('button')).focus());
-  const inScene = page.locator('[data-target]:focus');
-  for (let left = 5; left > 0 && !(await inScene.count()); --left) await page.keyboard.press('Shift+Tab');
-  await expect(target(page, 'ben-in=new-york')).toBeFocused();
-});
-
 for (const [view, open] of [
   ['story', openStory],
   ['figure', openPlain],

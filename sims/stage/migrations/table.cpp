@@ -256,6 +256,35 @@ void migrate_lag(StoredLink& link) {
   drop_questions(link, "waits");
 }
 
+// Two rows had switches that applied only to their own tests, and a crash acted on the test's run.
+void migrate_scorecard(StoredLink& link) {
+  const bool tests_latency = link.uses("test=latency,test-latency,dare");
+  const bool tests_conflicts = link.uses("test=conflicts,test-conflicts");
+  const bool has_test = tests_latency || tests_conflicts ||
+                        link.uses("test=reads,test-reads,test=geography,test-geography");
+  const bool has_changes = link.has_move(
+      "node-*,replication,conflicts,w,r,write-to-all,hold-copies,regions,leader-waits,on-conflict");
+  const bool had_other_test =
+      has_test && (has_changes || link.has("leader-waits=yes,on-conflict=merge"));
+  // Multi-Leader waited for no replica.
+  const bool had_quicker_writes =
+      link.uses("replication=s*") && link.uses("write-all,concurrent-all,topology=multi-leader");
+  if (link.has("link-version") && link.has_run() && (had_other_test || had_quicker_writes))
+    link.mark_as_differing();
+  if (tests_latency) {
+    if (link.has("leader-waits=yes")) link.set("replication", "majority");
+    link.replace_move("leader-waits=yes", "replication=majority");
+    link.replace_move("leader-waits=no", "replication=asynchronous");
+  }
+  if (tests_conflicts) {
+    if (link.has("on-conflict=merge")) link.set("conflicts", "merge");
+    link.replace_move("on-conflict=merge", "conflicts=merge");
+    link.replace_move("on-conflict=last-write-wins", "conflicts=last-write-wins");
+  }
+  forget(link, "leader-waits,on-conflict");
+  link.replace_move("dare", "goal-lose");
+}
+
 void migrate_topology(StoredLink& link) {
   const bool has_crash = link.uses("node-*=false");
   const bool skipped_no_nodes = fix_switch(link, "skip-down-nodes", "write-to-all");
@@ -284,6 +313,7 @@ void migrate_topology(StoredLink& link) {
     return move.command;
   });
   drop_questions(link, "leader,conflicts,distance");
+  migrate_scorecard(link);
 }
 
 void migrate_retries(StoredLink& link) {

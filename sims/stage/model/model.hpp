@@ -85,7 +85,7 @@ class Model {
   /// isn't part of the run. The situation must last at least 20 ms.
   virtual std::string_view moment() const { return {}; }
 
-  /// The playback speed multiplier right now: up to 10 during a wait, and down to 0.2 while
+  /// The playback speed multiplier right now: up to 15 during a wait, and down to 0.2 while
   /// something important happens. This changes only how fast the run is shown, not its results.
   virtual double time_scale() const { return 1; }
 

@@ -41,6 +41,16 @@ TEST_CASE("The client waits for no replica, one replica or all of them", "[repli
   CHECK(latency(ReplicationMode::synchronous) == milliseconds(5 + 90 + 40 + 5));
 }
 
+TEST_CASE("Any node can be the first leader", "[replication]") {
+  SingleLeader cluster({.leader = 3}, Generator{1});
+  cluster.write(500);
+  cluster.advance_to(simulation::seconds(1));
+  CHECK(cluster.role(3) == Role::leader);
+  CHECK(cluster.writes()[0].had_at[3] < cluster.writes()[0].had_at[0]);
+  CHECK(cluster.value(0) == 500);
+  CHECK_THROWS_AS(SingleLeader({.leader = 5}, Generator{1}), std::invalid_argument);
+}
+
 TEST_CASE("With one leader a write costs what the law says", "[replication]") {
   for (const ReplicationMode mode :
        {ReplicationMode::asynchronous, ReplicationMode::semi_synchronous,
