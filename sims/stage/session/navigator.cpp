@@ -151,10 +151,15 @@ bool Navigator::restore_progress(std::string_view text, bool moves) {
   return true;
 }
 
+void Navigator::note_move() {
+  has_own_move_ = !is_playing_link_;
+  check_goal();
+}
+
 void Navigator::check_goal() {
   if (is_playing_link_) return;
   tasks_.check();
-  if (simulation_.is_on_screen()) tick_met_goal(run_.sim(), run_.model(), record_);
+  if (has_own_move_ && simulation_.is_on_screen()) tick_met_goal(run_.sim(), run_.model(), record_);
 }
 
 void Navigator::retranslate_saved_runs() {

@@ -58,6 +58,8 @@ class Navigator {
   bool restore_progress(std::string_view text, bool moves);
   /// Checks the goal of the task or the figure on screen, unless a link's commands are running.
   void check_goal();
+  /// Call this after each move. It checks the goal too.
+  void note_move();
   /// Replays the runs that aren't on screen in the new language.
   void retranslate_saved_runs();
 
@@ -110,6 +112,7 @@ class Navigator {
   std::string loaded_task_;  // the task in the URL
   bool is_story_pinned_ = false;
   bool is_playing_link_ = false;
+  bool has_own_move_ = false;  // the last move was the reader's, so it can tick a figure's goal
 };
 
 }  // namespace microsims

@@ -75,7 +75,7 @@ std::optional<Error> Session::execute(Command command) {
     if (auto error = validate_command(model(), command)) return error;
   }
   playback().execute(std::move(command), kind, continues_gesture);
-  navigator_.check_goal();
+  navigator_.note_move();
   return std::nullopt;
 }
 

@@ -48,6 +48,8 @@ GoalCard goal_card(const Sim& sim, const Model& model, const StoryRecord& record
     const auto index = static_cast<std::size_t>(model.goal_number() - 1);
     card.started = index;
     describe_started_goal(card, sim.goals()[index], model);
+    // A link's win shows too, although it earns no lasting tick.
+    if (card.status.kind == tasks::Status::Kind::won) card.goals[index].is_done = true;
   }
   card.next = next_goal(card);
   return card;

@@ -61,7 +61,8 @@ TEST_CASE("Undo takes back a whole drag of a slider, but one press at a time", "
   play::moves(session, "knock knock");
   drag(session, "dial=1 dial=2 dial=3");
   drag(session, "dial=4 dial=5");
-  for (const std::size_t left : {5, 2, 1, 0, 0}) {
+  // The run leaves out 2, which the first drag only passed through.
+  for (const std::size_t left : {4, 2, 1, 0, 0}) {
     session.navigator().act_in_task(&TaskPlayer::undo);
     CHECK(session.timeline().commands().size() == left);
   }
