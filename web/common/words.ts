@@ -6,6 +6,7 @@
 //   say('of', { up: 1, all: 5 });
 
 import { fill } from './fill.mjs';
+import { inlinedFile } from './inlined';
 import { fallbacks, locale, ownWording } from './language';
 import { missingFile } from './missing-file';
 
@@ -78,12 +79,15 @@ export const fetchTable = (name: string): Promise<Table | undefined> =>
 export const fetchGeneratedTable = (name: string): Promise<Table | undefined> =>
   fetchLanguageFile(name, (response) => response.json());
 
+/** The offline page contains all of its tables. */
+let inlinedTables: Promise<Record<string, Table>> | undefined;
+
 async function fetchLanguageFile(
   name: string,
   read: (response: Response, report: (problem: string) => void) => Promise<Table>,
 ): Promise<Table | undefined> {
-  const inlinedTables = document.getElementById('languages')?.textContent; // offline.html contains its tables
-  if (inlinedTables) return JSON.parse(inlinedTables)[name];
+  inlinedTables ??= inlinedFile('languages')?.json();
+  if (inlinedTables) return (await inlinedTables)[name];
   const report = (problem: string) => void cache().problems.push(`shared/languages/${name}.json: ${problem}`);
   const { href } = new URL(`../shared/languages/${name}.json`, document.baseURI);
   try {

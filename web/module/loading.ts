@@ -1,5 +1,6 @@
 // Loads the WebAssembly module.
 
+import { inlinedFile } from '../common/inlined';
 import { missingFile } from '../common/missing-file';
 import { LoadingError } from './diagnosis';
 import type { Engine } from './engine';
@@ -62,7 +63,7 @@ export async function loadEngine(
   if (typeof createMicroSims !== 'function')
     throw missingFile(document.querySelector<HTMLScriptElement>('[src*="shared/microsims."]')!.src);
   const [first, moves, rest] = stagesOf(sim);
-  if (!embeddedModule()) void prefetchInStages(first, moves, rest, loadScript);
+  if (!hasInlinedModule()) void prefetchInStages(first, moves, rest, loadScript);
   const [firstPart, simPart] = await Promise.all([compilePart(FIRST_PART), compilePart(sim)]);
   if (createMicroSims.build !== BUILD) throw new LoadingError('other_build');
   let engine: Engine | undefined;
@@ -92,7 +93,7 @@ export async function loadEngine(
     missing.forEach((part, i) => parts.add(part, modules[i]!));
   };
   const loadOtherSim = (sim: string) => {
-    if (!embeddedModule()) for (const part of stagesOf(sim, false).flat()) parts.load(part);
+    if (!hasInlinedModule()) for (const part of stagesOf(sim, false).flat()) parts.load(part);
   };
   return {
     engine,
@@ -120,18 +121,14 @@ async function prefetchInStages(first: string[], moves: string[], rest: string[]
   await untilOneArrives(rest);
 }
 
-/** The whole module, gzipped and in base64. Only the offline page embeds it. */
-const embeddedModule = () => document.getElementById('microsims.wasm')?.textContent;
-
-function decompressBase64(base64: string): Promise<ArrayBuffer> {
-  const gzipped = new Response(Uint8Array.from(atob(base64.trim()), (c) => c.charCodeAt(0)));
-  return new Response(gzipped.body!.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
-}
+/** The offline page has the whole module under this id. */
+const INLINED_MODULE = 'microsims.wasm';
+const hasInlinedModule = () => !!document.getElementById(INLINED_MODULE);
 
 /** Compiles a part of the module, fetching it unless this is the offline page. */
 async function compilePart(part: string): Promise<WebAssembly.Module> {
-  const embedded = embeddedModule();
-  if (embedded) return WebAssembly.compile(part === FIRST_PART ? await decompressBase64(embedded) : EMPTY_MODULE);
+  if (hasInlinedModule())
+    return WebAssembly.compile(part === FIRST_PART ? await inlinedFile(INLINED_MODULE)!.arrayBuffer() : EMPTY_MODULE);
   const url = partUrl(part);
   const isCurrent = (module?: WebAssembly.Module) =>
     module && new TextDecoder().decode(WebAssembly.Module.customSections(module, 'build')[0]) === BUILD;

@@ -89,15 +89,16 @@ export async function writeOfflinePages({ buildFolder, dist, minify }, { files, 
     ownModule: workbench.inlineModule,
     script: await bundlePageScript(workbench.define),
   };
-  const pack = (wasm, level) => gzipSync(wasm, { level }).toString('base64');
+  const pack = (contents, level) => gzipSync(contents, { level }).toString('base64');
   const partOf = ({ id }) => module.parts[`${offlinePartOf(id)}.wasm`];
   const unsplit = sims.every(partOf) ? undefined : pack(module.wasm, 6);
   for (const sim of withProgress('Writing the offline pages', sims)) {
+    const tables = { ...offlineTables(sim.id), [`en/lessons/${sim.id}`]: englishScenarios(sim.id) };
     const html = fill('offline.html', {
       ...commonValues(sim),
       ...(sim.id === WRITE_A_NODE ? withEditor : withoutEditor),
       page: sim.page(false),
-      languages: inlineJson({ ...offlineTables(sim.id), [`en/lessons/${sim.id}`]: englishScenarios(sim.id) }),
+      languages: pack(JSON.stringify(tables), 9),
       wasm: unsplit ?? pack(partOf(sim), 9),
       engine: inlineScript(module.script),
     });
