@@ -81,9 +81,10 @@ test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ p
   await expect(card(page).getByRole('heading')).toBeFocused();
   await expect(page.locator('#news')).toContainText(quorum.goal_read_back_aim);
   for (const id of ['simulate-write', 'simulate-read']) {
-    await widget(page, id).press('Enter');
+    await widget(page, id).getByRole('button').press('Enter');
     await finish(page);
   }
+  await expect(card(page)).toHaveAttribute('data-state', 'won');
   await expect(page.locator('#news')).toContainText((await page.locator('.goal-note').textContent())!);
   await page.keyboard.press('Tab');
   await expect(cardButton(page, texts.goal_next)).toBeFocused();
