@@ -37,7 +37,7 @@ Status old_price_goal(const Attempt&, const QuorumCalculator& model) {
   const Outcome outcome = model.outcome();
   const auto& [n, w, r] = outcome.quorum;
   if (has_current_read(outcome) && outcome.sale->is_stale)
-    return won_by_quorums(texts::goal_stale, outcome);
+    return won_by_quorums(w + r > n ? texts::goal_stale_earlier : texts::goal_stale, outcome);
   if (outcome.write == Progress::waiting) return {};
   const bool can_miss = outcome.lagging >= r;
   const int left_out = outcome.up - w;  // by the next write
@@ -55,8 +55,8 @@ Status old_price_goal(const Attempt&, const QuorumCalculator& model) {
 Status survive_two_goal(const Attempt&, const QuorumCalculator& model) {
   const Outcome outcome = model.outcome();
   const auto& [n, w, r] = outcome.quorum;
-  if (outcome.down < goal_crashes) return {};
   const auto& write = outcome.last_write;
+  if (outcome.down < goal_crashes) return write ? note(texts::goal_crash_first) : Status{};
   const bool has_tried_write = write && write->over && !write->is_earlier && write->needed == w;
   const bool blocks_write = has_tried_write && outcome.up < w;
   const bool blocks_read = outcome.read != Progress::none && outcome.up < r;

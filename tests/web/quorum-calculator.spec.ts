@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from './shared-tab';
 import {
-  advance, commands, controls, described, middleOf, openPlain, paint, pressAndAdvance, simPage, target, widget,
+  advance, commands, controls, described, middleOf, openPlain, paint, pressAndAdvance, simPage, tabTo, target, widget,
   type Part, type QuorumState,
 } from './sim';
 import { sentence } from '../sentence.mjs';
@@ -134,5 +134,39 @@ test('the second and third goals are won with taps on the replicas', async ({ pa
   await pressAndAdvance(page, 'simulate-write', 10);
   await expect(card).toContainText(texts.goal_now_read);
   await pressAndAdvance(page, 'simulate-read', 10);
+  await expect(card).toHaveAttribute('data-state', 'won');
+});
+
+test('the second and third goals are won by keyboard', async ({ page }) => {
+  await openPlain(page, '?paused=1');
+  const card = page.locator('.goals');
+  const activate = async (...ids: string[]) => {
+    for (const id of ids) {
+      const before = await commands(page);
+      await tabTo(page, page.locator('[data-target][tabindex="0"]'));
+      for (let presses = 0; presses < 20 && (await page.locator(':focus').getAttribute('data-target')) !== id; ++presses) {
+        await page.keyboard.press('ArrowRight');
+      }
+      await expect(target(page, id)).toBeFocused();
+      await page.keyboard.press('Enter');
+      await expect.poll(() => commands(page)).toBe(before + 1);
+    }
+    await advance(page, 10);
+  };
+  await page.evaluate(() => microsim.press('goal-old-price'));
+  await page.getByRole('slider', { name: texts.r, exact: true }).press('ArrowLeft');
+  await activate('ask-3', 'ask-5');
+  await expect(card).toHaveAttribute('data-state', 'won');
+
+  await page.evaluate(() => microsim.press('goal-survive'));
+  await activate('node-1-down', 'node-2-down');
+  for (const name of [texts.n, texts.r]) await page.getByRole('slider', { name, exact: true }).press('ArrowRight');
+  expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3 });
+  for (const name of [texts.simulate_write, texts.simulate_read]) {
+    const before = await commands(page);
+    await page.getByRole('button', { name, exact: true }).press('Enter');
+    await expect.poll(() => commands(page)).toBe(before + 1);
+    await advance(page, 10);
+  }
   await expect(card).toHaveAttribute('data-state', 'won');
 });

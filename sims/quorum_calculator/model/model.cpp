@@ -178,8 +178,9 @@ void QuorumCalculator::reset_scene() {
   catch_up();
   journal_.has_discarded_state |= store_.latest() > 1 || std::ssize(store_.live()) < store_.size();
   store_.start_over(quorum().n);
-  // Nodes that a URL parameter takes down before the run starts stay down.
-  for (int node = 0; node < most_replicas && has_begun(); ++node) store_.set_up(node, true);
+  // Crashes that a URL parameter sets before the run starts stay, and so do those that a goal asks for.
+  const int first = goal() == Goal::survive ? quorum().n : 0;
+  for (int node = first; node < most_replicas && has_begun(); ++node) store_.set_up(node, true);
   note_store({.origin = -ahead_});
   record_.end_all(Delivery::lost, now());
 }
@@ -192,6 +193,7 @@ void QuorumCalculator::enter_goal() {
   }
   if (goal() == Goal::old_price) settings_.quorum = {5, 3, 3};
   if (goal() == Goal::survive) settings_.quorum = {4, 3, 2};
+  for (int node = 0; node < most_replicas; ++node) store_.set_up(node, true);
   reset_scene();
   if (goal() == Goal::old_price) {
     write(quorum().w);

@@ -257,7 +257,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::opening:
       return cluster_news(texts::opening, outcome);
     case Situation::cluster_reset:
-      return cluster_news(texts::new_store, outcome);
+      return cluster_news(outcome.down > 0 ? texts::price_reset : texts::new_store, outcome);
 
     case Situation::goal_started:
       return start_of_goal(outcome);

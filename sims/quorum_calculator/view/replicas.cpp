@@ -244,7 +244,7 @@ struct Replicas {
 
   // The narrow board's tokens are too small for a third line, so the version goes on the rim.
   void draw_version_on_rim(int node, std::string_view version) const {
-    const Point size = board.measure(version) + Point{0.6f * board.em(), 0};
+    const Point size = board.measure(version) + Point{0.9f * board.em(), 0};
     const Box box = Box::around(seats[node] + Point{0, radius + 1}, size.x, size.y);
     const Pen::Scope piece = board.piece(box, color_of(node));
     board.box(box, box.height / 2, {board.theme().region, board.hue(color_of(node)).edge, 1.5f});

@@ -48,20 +48,16 @@ void draw_sum(Board& board, const Outcome& outcome, const Box& row) {
 
 // The verdict's condition.
 struct Condition {
-  Text words, in_short;
+  Text words;
   bool is_unmet = false;  // by the write in the picture, which then seems to contradict the verdict
 };
 
 Condition condition_of(const Outcome& outcome) {
-  const bool is_consistent = outcome.quorum.consistent();
-  if (outcome.awaits_next_write) {
-    const Text words = is_consistent ? texts::condition_current_w : texts::condition_next_write;
-    return {words, texts::remark_next_write, true};
-  }
-  if (!is_consistent) return {texts::condition_can_miss, texts::remark_can_miss};
+  if (!outcome.quorum.consistent()) return {texts::condition_can_miss};
+  if (outcome.awaits_next_write) return {texts::condition_current_w, true};
   if (outcome.write == Progress::failed || (outcome.sale && outcome.write == Progress::waiting))
-    return {texts::condition_unacknowledged, texts::remark_acknowledged, true};
-  return {texts::condition_acknowledged, texts::remark_acknowledged};
+    return {texts::condition_unacknowledged, true};
+  return {texts::condition_acknowledged};
 }
 
 // The two fault tolerances, the verdict and its condition. A phone has the condition only while it is unmet.
@@ -90,8 +86,7 @@ void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome&
   if (!has_condition) return;
   Type note{.color = board.theme().text_soft, .is_bold = false};
   if (condition.is_unmet) note = {.color = board.hue(Color::write).text};
-  draw_readout(board, box, board.fitting({condition.words, condition.in_short}, box.width, note),
-               note);
+  draw_readout(board, box, board.fitting({condition.words, ""}, box.width, note), note);
 }
 
 // A note that is left out if it would take more than two lines.

@@ -64,6 +64,7 @@ TEST_CASE("The second goal takes a stale read, and says what prevents one", "[qu
   using Kind = tasks::Status::Kind;
   check_routes("goal-old-price",
                {{"r=2,ask-3,ask-5", goal_words::goal_stale, Kind::won},
+                {"w=5,r=1,ask-3", goal_words::goal_stale_earlier, Kind::won},
                 {"r=1,simulate-stale-read", goal_words::goal_stale, Kind::won},
                 {"w=2,simulate-write,simulate-worst-read", goal_words::goal_stale, Kind::won},
                 {"simulate-worst-read", goal_words::goal_cannot_miss, Kind::miss},
@@ -98,7 +99,11 @@ TEST_CASE("The third goal is won by exactly the quorums that overlap and spare t
 TEST_CASE("The third goal counts only requests that met the crashes", "[quorum-calculator]") {
   using Kind = tasks::Status::Kind;
   check_routes("goal-survive",
-               {{"n=5,r=3,simulate-write,simulate-read,node-1-down=true,node-2-down=true",
+               {{"node-1-down=true,node-2-down=true,n=5,r=3,simulate-write,simulate-read",
+                 goal_words::goal_survived, Kind::won},
+                {"node-1-down=true,node-4-down=true,n=3,n=5,simulate-write",
+                 goal_words::goal_crash_first, Kind::note},
+                {"n=5,r=3,simulate-write,simulate-read,node-1-down=true,node-2-down=true",
                  goal_words::goal_now_write, Kind::note},
                 {"n=5,r=3,node-1-down=true,node-2-down=true,node-3-down=true,simulate-write",
                  goal_words::goal_two_are_enough, Kind::miss}});

@@ -75,13 +75,16 @@ class QuorumTally {
     has_delivered_ |= command.id.starts_with("deliver-");
     if (command.id == "w") w_ = number();
     if (command.id == "r") r_ = number();
+    if (command.id.find("goal") != std::string::npos) keeps_crashes_ = command.id == "goal-survive";
     if (command.id.starts_with("goal-")) start_goal(command.id);
     if (command.id == "n") {
       n_ = number();
       w_ = std::min(w_, n_);
       r_ = std::min(r_, n_);
       version_ = 1;
-      down_.clear();
+      std::erase_if(down_, [this](const std::string& id) {
+        return !keeps_crashes_ || play::whole_numbers_in(id).at(0) > n_;
+      });
     }
     if (command.id.ends_with("-down")) {
       down_.erase(command.id);
@@ -209,6 +212,7 @@ class QuorumTally {
   int r_ = 3;
   int version_ = 1;
   int written_w_ = 0;
+  bool keeps_crashes_ = false;  // when N changes
   bool has_delivered_ = false;  // by hand, which can take a write beyond its quorum
   std::set<std::string> down_;
   int reads_checked_ = 0;

@@ -284,5 +284,6 @@ TEST_CASE("A raised W guarantees nothing until its first write is acknowledged",
 TEST_CASE("A lowered W takes nothing from the write before it", "[quorum-calculator]") {
   const auto session =
       play::open(*find_sim("quorum-calculator"), "?do=simulate-write@0,w=2@5&at=6");
-  CHECK(play::scene_shows(*session, texts::condition_next_write));
+  CHECK_THAT(play::narrated(*session).prompt(), HasSentence(texts::next_write, {{"earlier", 3}}));
+  CHECK(play::model_of<QuorumCalculator>(*session).outcome().must_overlap);
 }
