@@ -2,7 +2,6 @@
 
 #include "replication_topology_comparison/model/model.hpp"
 #include "replication_topology_comparison/narrator/narrator.hpp"
-#include "stage/diagrams/metrics.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
@@ -28,8 +27,6 @@ void explain_ratings(const Canvas& canvas, const Box&, const ReplicationTopology
 
 void explain_quorums(const Canvas& canvas, const Box&, const ReplicationTopologyComparison& model) {
   canvas.answer().lines = {explanation_of_quorums(model.rules())};
-  canvas.answer().table =
-      table_of({title_of(Topology::leaderless), model.measured(Topology::leaderless)});
 }
 
 }  // namespace microsims::topology_sim

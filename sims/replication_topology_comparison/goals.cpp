@@ -50,7 +50,8 @@ Status survive_goal(const Attempt&, const ReplicationTopologyComparison& model) 
   const TrialResult& result = single_leader_result(model);
   if (result.ending == TrialResult::lost)
     return tasks::miss(texts::goal_too_few_copies, {{"mode", replication_label(model.rules())}});
-  if (model.drill() == Drill::held) return {};
+  if (model.drill() == Drill::held)
+    return model.clusters().has_had_crash() ? tasks::note(texts::goal_too_many_crashes) : Status{};
   if (result.ending == TrialResult::pending) return tasks::note(texts::goal_next_write);
   if (result.ending == TrialResult::no_leader) return tasks::lost(texts::goal_too_many_crashes);
   if (result.is_blocked()) return tasks::miss(texts::goal_blocked);

@@ -162,22 +162,31 @@ test('by keyboard alone: a row and its switch each run the test', async ({ page 
   }
 });
 
-test('a crash loses the acknowledged write, and a majority survives two', async ({ page }) => {
+test('by keyboard alone: a crash loses the acknowledged write, and a majority survives two', async ({ page }) => {
   await open(page, '?paused=1');
   const won = page.locator('.goals[data-state=won]');
+  const pressByKey = async (element: ReturnType<typeof target>) => {
+    await tabTo(page, element);
+    await page.keyboard.press('Enter');
+  };
+  const pressInScene = async (id: string) => {
+    await tabTo(page, page.locator('.targets [tabindex="0"]'));
+    await expect(target(page, id)).toBeVisible();
+    while (!(await target(page, id).evaluate((each) => each.matches(':focus')))) await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Enter');
+  };
   await page.evaluate(() => microsim.press('goal-lose'));
   await advance(page, 30);
-  await target(page, 'node-1').click();
+  await pressInScene('node-1');
   await expect.poll(async () => (await state(page)).panels.leaderless.nodes[0]?.up).toBe(false);
   await advance(page, 60);
   expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-2', lostConfirmed: 1 } });
   await expect(won).toContainText(texts.goal_lost_alone);
 
   await page.evaluate(() => microsim.press('goal-survive'));
-  await target(page, 'replication=majority').click();
+  await pressInScene('replication=majority');
   await expect(target(page, 'replication=majority')).toHaveAccessibleName(sentence(texts.switch_selected));
-  await advance(page, 30);
-  await button(page, texts.crash_two).click();
+  await pressByKey(button(page, texts.crash_two));
   await advance(page, 60);
   expect(await state(page)).toMatchObject({ failover: { newLeader: 'node-3', lostConfirmed: 0 } });
   await expect(won).toBeVisible();

@@ -263,7 +263,7 @@ double ReplicationTopologyComparison::time_scale() const {
   for (const Message& message : record_.messages()) {
     if (!message.is_in_flight() || is_hidden(message)) continue;
     const Kind kind{message.kind};
-    if (kind == Kind::anti_entropy) {
+    if (kind == Kind::anti_entropy || drill() == Drill::continued) {
       scale = std::min(scale, 1.0);
     } else if (kind == Kind::read || kind == Kind::reply) {
       scale = std::min(scale, 0.5);
@@ -374,6 +374,7 @@ void ReplicationTopologyComparison::log_failover(Milliseconds at) {
 }
 
 void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
+  crash_if_due();
   for (const Topology topology : all_topologies) log_writes(topology, at);
   for (const Topology topology : all_topologies) log_conflicts(topology, at);
   const bool undecided = protocol_.has_undecided();

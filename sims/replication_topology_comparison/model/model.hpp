@@ -70,6 +70,7 @@ class ReplicationTopologyComparison
     return results_[static_cast<std::size_t>(row)];
   }
   bool has_tested(TrialKind row) const;
+  bool contradicts_rating(TrialKind row) const;
   /// Whether Simulate Write has been used on it.
   bool has_written(Topology topology) const { return written_[static_cast<std::size_t>(topology)]; }
   TopologyGoal goal() const { return static_cast<TopologyGoal>(goal_number()); }
@@ -143,6 +144,7 @@ class ReplicationTopologyComparison
   bool has_drill_goal() const { return goal() >= TopologyGoal::lose; }
   bool is_drill_starting() const;
   void set_up(NodeId node, bool up);
+  void crash_if_due();
   void advance_drill(NodeId toggled);
   void start_trial(TrialKind kind, Health health);
   void leave_trial();

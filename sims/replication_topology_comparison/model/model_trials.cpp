@@ -37,13 +37,10 @@ void ReplicationTopologyComparison::declare_trials() {
   declare_goals({{{"goal-compare", texts::goal_compare},
                   {"goal-lose", texts::goal_lose},
                   {"goal-survive", texts::goal_survive}}});
-  const auto crash_two = [this] {
-    for (const NodeId node : World::all) {
-      if (is_doomed(node)) set_up(node, false);
-    }
-  };
-  controls_.button("crash-two", texts::crash_two, MarkKind::cut, crash_two)
-      .when([this] { return (is_doomed(0) || is_doomed(1)) && !is_drill_starting(); },
+  controls_
+      .button("crash-two", texts::crash_two, MarkKind::cut,
+              [this] { act([this] { trial_->is_crash_due = true; }); })
+      .when([this] { return (is_doomed(0) || is_doomed(1)) && !trial_->is_crash_due; },
             texts::wait_for_ack)
       .shown(Shown::never);
 
@@ -86,6 +83,11 @@ bool ReplicationTopologyComparison::has_tested(TrialKind row) const {
   return trial_ && trial_->kind == row && !trial_->is_drill() && are_decided(*results(row));
 }
 
+bool ReplicationTopologyComparison::contradicts_rating(TrialKind row) const {
+  const auto [single, multi, leaderless] = results(row).value_or(TrialResults{});
+  return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating;
+}
+
 bool ReplicationTopologyComparison::is_doomed(NodeId node) const {
   return goal() == TopologyGoal::survive && drill() == Drill::held && node < 2 && is_up(node);
 }
@@ -106,6 +108,15 @@ void ReplicationTopologyComparison::set_up(NodeId node, bool up) {
     if (trial_) advance_drill(node);
     measure_tested_rows();
   });
+}
+
+void ReplicationTopologyComparison::crash_if_due() {
+  if (!trial_ || !trial_->is_crash_due || is_drill_starting()) return;
+  trial_->is_crash_due = false;
+  for (const NodeId node : World::all) {
+    if (is_doomed(node)) set_up(node, false);
+  }
+  record_messages();
 }
 
 void ReplicationTopologyComparison::advance_drill(NodeId toggled) {
@@ -136,9 +147,10 @@ void ReplicationTopologyComparison::leave_trial() {
   act([] {});
 }
 
-// No test has a cut cable, and a pending failover is about to change every result.
+// No test has a cut cable, a failover is about to change every result, and a drill's crash is its own.
 void ReplicationTopologyComparison::measure_tested_rows() {
-  const bool is_measurable = !protocol_.is_cable_cut() && !protocol_.is_failover_pending();
+  const bool is_measurable =
+      !protocol_.is_cable_cut() && !protocol_.is_failover_pending() && drill() == Drill::none;
   for (const TrialKind kind : all_trials) {
     if (trial_ && trial_->kind == kind) continue;
     const auto row = static_cast<std::size_t>(kind);

@@ -62,8 +62,7 @@ TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology top
 // "Low" promises that nothing is faster, and "Medium" that Single-Leader is.
 bool contradicts_latency_rating(const TrialResults& results, Topology topology) {
   const auto wait_in = [&](Topology each) {
-    const TrialResult& result = results[static_cast<std::size_t>(each)];
-    return result.is_answered() ? result.latency : never;
+    return results[static_cast<std::size_t>(each)].latency;
   };
   const Time single = wait_in(Topology::single_leader);
   const bool is_single_beaten =
@@ -75,8 +74,6 @@ bool contradicts_latency_rating(const TrialResults& results, Topology topology) 
 bool contradicts_rating(const Trial& trial, const TrialResults& results, Topology topology) {
   const TrialResult& result = results[static_cast<std::size_t>(topology)];
   const bool is_single = topology == Topology::single_leader;
-  // Without an answer, there is no measurement to compare.
-  if (!result.is_answered() || result.is_after_crash) return false;
   switch (trial.kind) {
     case TrialKind::latency:
       return contradicts_latency_rating(results, topology);
@@ -128,7 +125,10 @@ TrialResults results_of(const Trial& trial, const Clusters& clusters) {
   TrialResults results;
   for (const Topology topology : all_topologies)
     results[static_cast<std::size_t>(topology)] = result_of(trial, clusters, topology);
-  if (!are_decided(results)) return results;
+  // The ratings compare three answers, and a drill isn't about them.
+  for (const TrialResult& each : results) {
+    if (!each.is_answered() || trial.is_drill()) return results;
+  }
   for (const Topology topology : all_topologies) {
     results[static_cast<std::size_t>(topology)].contradicts_rating =
         contradicts_rating(trial, results, topology);

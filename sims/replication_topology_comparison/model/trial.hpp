@@ -30,6 +30,7 @@ struct Trial {
   TrialKind kind = TrialKind::latency;
   SwitchPosition position = SwitchPosition::first;
   Drill drill = Drill::none;
+  bool is_crash_due = false;  // nodes 1 and 2 crash as soon as the write is acknowledged
 
   bool is_drill() const { return drill != Drill::none; }
   bool is_switched(TrialKind row) const {

@@ -18,7 +18,8 @@ using distributed::simulation::Time;
 
 /// Each pair of nodes has a constant latency, drawn once from the seed. That makes the topologies
 /// comparable and the expected values exact. A trial has fixed latencies instead: a client's nearest
-/// node is 10 ms away and each further one 2 ms more, nodes are 14 ms apart, and the ocean adds 80 ms.
+/// node is 10 ms away and each further one 2 ms more, neighbors are 14 ms apart and each further
+/// node 2 ms more, and the ocean adds 80 ms.
 class World {
  public:
   static constexpr NodeId nodes = 5;
@@ -53,7 +54,8 @@ class World {
   /// The one-way latency between two nodes, in whole milliseconds.
   Time link(NodeId a, NodeId b) const {
     if (site != Site::no_trial)
-      return distributed::simulation::milliseconds(14) + (is_overseas(a) != is_overseas(b)) * ocean;
+      return distributed::simulation::milliseconds(12 + 2 * (std::max(a, b) - std::min(a, b))) +
+             (is_overseas(a) != is_overseas(b)) * ocean;
     const int mean = regions && is_in_region_b(a) != is_in_region_b(b) ? between_ms : link_ms;
     return distributed::simulation::milliseconds(std::max(1., std::round(mean * stretch_[a][b])));
   }

@@ -69,12 +69,6 @@ Text confirmation_of_ratings(const Comparison& model) {
   return texts::found_as_rated;
 }
 
-Text news_of_drill_ack(const Rules& rules) {
-  if (rules.replication == Replication::asynchronous) return texts::drill_alone;
-  return rules.replication == Replication::synchronous ? texts::waited_for_copies
-                                                       : texts::drill_some;
-}
-
 std::string news_of(Situation situation, const Comparison& model) {
   const Clusters& clusters = model.clusters();
   const auto topology = static_cast<std::size_t>(model.topology());
@@ -179,7 +173,8 @@ std::string news_of(Situation situation, const Comparison& model) {
     case Situation::drill_starting:
       return with_values(texts::drill_starting);
     case Situation::drill_acknowledged:
-      return with_values(news_of_drill_ack(model.rules()));
+      return with_values(clusters.copies_needed(Topology::single_leader) == 1 ? texts::drill_alone
+                                                                              : texts::drill_some);
     case Situation::drill_leader_up:
       return with_values(texts::drill_leader_up);
     case Situation::drill_lost:
@@ -253,8 +248,12 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
     // Playback needn't slow down again for the end of a failover.
     const bool is_failover =
         situation == Situation::failing_over || situation == Situation::failed_over;
-    if (model.trial())
-      return {{.news = news, .id = is_failover ? "failover" : ""}, spoken_trial(model, news)};
+    if (model.trial()) {
+      // The line is the footnote to a cell's asterisk.
+      const char* mark = model.contradicts_rating(model.trial()->kind) ? "* " : "";
+      return {{.news = mark + news, .id = is_failover ? "failover" : ""},
+              spoken_trial(model, news)};
+    }
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     if (model.moving()) return narration;
     narration.spoken = joined(news, spoken_receivers(model));

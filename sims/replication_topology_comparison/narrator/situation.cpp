@@ -158,9 +158,8 @@ Situation situation_of_trial(const Comparison& model) {
   if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
     return Situation::trial_blocked;
   if (single.has_waited_for_failover && model.trial()->is_timed()) return Situation::trial_stalled;
-  return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating
-             ? Situation::trial_contradicts_rating
-             : Situation::trial_confirms_ratings;
+  return model.contradicts_rating(model.trial()->kind) ? Situation::trial_contradicts_rating
+                                                       : Situation::trial_confirms_ratings;
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
                            const TrialResult& result) {
   const bool is_leaderless = topology == Topology::leaderless;
   if (result.is_after_crash) return {texts::why_survived};
-  if (result.has_waited_for_failover) return {texts::why_failover, texts::why_failover_short};
+  if (result.has_waited_for_failover) return {texts::why_failover};
   if (trial.kind == TrialKind::reads) {
     if (clusters.rules().allows_stale_reads) return {texts::why_any_node};
     if (is_leaderless)
@@ -32,10 +32,9 @@ TwoTexts reason_for_answer(const Trial& trial, const Clusters& clusters, Topolog
     return {result.has_crossed_ocean() ? texts::why_far_leader_short
                                        : texts::why_near_leader_short};
   if (topology == Topology::multi_leader && trial.kind == TrialKind::latency && !clusters.up(0))
-    return {texts::why_other_leader, texts::why_other_leader_short};
-  if (!is_leaderless && clusters.copies_needed(topology) == 1)
-    return {texts::why_alone, texts::why_alone_short};
-  return {texts::why_copies, texts::why_copies_short};
+    return {texts::why_other_leader_short};
+  if (!is_leaderless && clusters.copies_needed(topology) == 1) return {texts::why_alone_short};
+  return {is_leaderless ? texts::why_direct : texts::why_copies};
 }
 
 TwoTexts reason_for(const Trial& trial, const Clusters& clusters, Topology topology,
@@ -46,10 +45,9 @@ TwoTexts reason_for(const Trial& trial, const Clusters& clusters, Topology topol
       if (topology != Topology::single_leader || !clusters.is_failover_pending()) return {};
       return {texts::why_failing_over};
     case TrialResult::no_leader:
-      if (is_multi) return {texts::why_both_leaders_down, texts::why_both_leaders_down_short};
-      return {texts::why_no_failover, texts::why_no_failover_short};
+      return {is_multi ? texts::why_both_leaders_down_short : texts::why_no_failover_short};
     case TrialResult::too_few_nodes:
-      return {texts::why_too_few_up, texts::why_copies_short};
+      return {texts::why_copies_short};
     case TrialResult::lost:
       return {texts::why_lost};
     case TrialResult::stranded:
@@ -60,9 +58,9 @@ TwoTexts reason_for(const Trial& trial, const Clusters& clusters, Topology topol
       return {is_multi ? texts::why_leaders_added : texts::why_clients_added,
               texts::why_added_short};
     case TrialResult::merged:
-      return {texts::why_merged, texts::why_merged_short};
+      return {texts::why_merged_short};
     case TrialResult::two_versions:
-      return {texts::why_two_versions, texts::why_two_versions_short};
+      return {texts::why_two_versions_short};
     case TrialResult::answered:
       break;
   }
@@ -109,7 +107,7 @@ TwoWordings cell_text(TrialKind row, const TrialResult& result) {
   if (result.is_after_crash)
     return {fill(texts::cell_earlier, {{"result", text}}), phrase({"(", text, ")"})};
   if (result.ending == TrialResult::pending) return {};
-  if (result.is_blocked()) return {texts::label_no_response, "–"};
+  if (result.is_blocked()) return {texts::cell_blocked, texts::cell_blocked};
   if (row == TrialKind::reads) {
     return {fill(texts::cell_reads, {{"count", result.busiest}}),
             fill(texts::times_read, {{"count", result.busiest}})};

@@ -49,7 +49,7 @@ BottomLine shortfall_line(const Ledger& ledger, std::int64_t missing) {
     return {texts::sum_stranded, texts::sum_stranded_short, Color::bad};
   // Without a cause, the amount reads as what each node lacks.
   if (ledger.has_diverged()) return {texts::sum_differs, texts::sum_differs_short, Color::bad};
-  return {texts::sum_missing, texts::sum_missing_short, Color::bad};
+  return {texts::sum_missing_short, texts::sum_missing_short, Color::bad};
 }
 
 class ComparedPanel : FigurePanel {

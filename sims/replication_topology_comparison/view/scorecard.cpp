@@ -80,32 +80,23 @@ std::string heading_of(const ReplicationTopologyComparison& model, TrialKind kin
 }
 
 // Returns its left edge.
-float draw_test_cue(Board& board, const Anchor& at) {
-  const Box word = draw_text(board, at, texts::test, Color::read);
+float draw_test_cue(Board& board, const Anchor& at, Text label) {
+  const Box word = draw_text(board, at, label, Color::read);
   const Pen::Scope placed = board.place(word.left_middle(), board.em() / 20);
   board.polygon({{-17, -6}, {-6, 0}, {-17, 6}}, {board.hue(Color::read).text});
   return word.x - board.em();
 }
 
-// Marks a result that contradicts its rating, whether it is better or worse.
-topology_sim::TwoWordings marked_text(TrialKind kind, const TrialResult& result) {
-  const topology_sim::TwoWordings words = topology_sim::cell_text(kind, result);
-  if (!result.contradicts_rating) return words;
-  return {fill(texts::cell_but, {{"result", words.in_full}}), phrase({"≠ ", words.in_short})};
-}
-
 // Red is for a result that is itself the damage.
 void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const TrialResult& result) {
-  auto [in_full, in_short] = marked_text(kind, result);
-  // Only some of a narrow row's cells would have room for the longer mark.
-  const bool is_marked = result.contradicts_rating || result.is_after_crash;
-  if (is_marked && kind != TrialKind::conflicts) in_full = board.pick(in_full, in_short);
+  const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
   const bool is_stalled = result.has_waited_for_failover && kind != TrialKind::reads;
   const bool is_bad = kind == TrialKind::conflicts ? result.missing > 0 : is_stalled;
   Type type{.color = board.theme().text, .align = Align::left, .is_bold = false};
   if (is_bad || result.is_blocked()) type.color = board.hue(Color::bad).text;
   if (result.is_after_crash) type.color = board.theme().text_soft;
-  const std::string words = board.fitting({in_full, in_short, ""}, cell.width, type);
+  const char* mark = result.contradicts_rating ? "*" : "";
+  const std::string words = board.fitting({in_full + mark, in_short + mark, ""}, cell.width, type);
   board.text(cell.left_middle(), words, type);
 }
 
@@ -120,7 +111,7 @@ void draw_cells(Board& board, const ReplicationTopologyComparison& model, const 
   for (std::size_t i = 0; i < widths.size(); ++i) {
     widths[i] = board.measure(rating_words[i]).x + spacing;
     if (results && result_line == 0) {
-      const std::string shortest = marked_text(kind, (*results)[i]).in_short;
+      const std::string shortest = topology_sim::cell_text(kind, (*results)[i]).in_short + "*";
       widths[i] += gap + board.measure(shortest, {.is_bold = false}).x;
     }
     needed += widths[i];
@@ -171,7 +162,8 @@ void draw_score_row(Board& board, const ReplicationTopologyComparison& model,
   if (!is_chosen) {
     board.box(row, corner, {is_hovered ? theme.board : 0, is_hovered ? accent : theme.rail, 1.2f});
     if (board.offers(test.command))
-      heading_end = draw_test_cue(board, inside(line, Side::right, 0));
+      heading_end = draw_test_cue(board, inside(line, Side::right, 0),
+                                  model.contradicts_rating(kind) ? texts::test_why : texts::test);
   }
   const std::string heading = is_chosen ? std::string{score.label} : heading_of(model, kind);
   draw_note(board, line.left_middle(),

@@ -40,7 +40,10 @@ class TrialPanel : FigurePanel {
     const Rules& rules = clusters_.rules();
     switch (trial_.kind) {
       case TrialKind::latency:
-        draw_lone_client(title, texts::client.view(), fill(texts::badge_w, {{"w", rules.w}}));
+        draw_lone_client(
+            title,
+            trial_.is_drill() ? deposit_text(Clusters::amounts[0]) : std::string{texts::client},
+            fill(texts::badge_w, {{"w", rules.w}}));
         break;
       case TrialKind::reads:
         draw_lone_client(title, fill(texts::read_count, {{"count", Clusters::reads}}),

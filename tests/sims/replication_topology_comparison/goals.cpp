@@ -127,6 +127,8 @@ TEST_CASE("Only a majority keeps a write through two crashes and accepts the nex
   check_routes(
       3,
       {{"replication=majority crash-two", texts::goal_survived},
+       {"replication=majority,crash-two", texts::goal_survived},
+       {"replication=semi-synchronous,crash-two", texts::goal_too_few_copies},
        {"crash-two replication=majority node-1=false node-2=false", texts::goal_survived},
        {"crash-two", texts::goal_too_few_copies},
        {"replication=semi-synchronous node-1=false node-2=false", texts::goal_too_few_copies},
@@ -141,8 +143,19 @@ TEST_CASE("The price in the last verdict is the latency that the scorecard marks
   GoalFigure figure;
   figure.play("goal-survive replication=majority crash-two");
   CHECK_THAT(figure.verdict(), play::HasSentence(texts::goal_survived,
-                                                 {{"time", ms_text(48)}, {"least", ms_text(20)}}));
-  CHECK(figure.shows(fill(texts::cell_earlier, {{"result", ms_text(48)}})));
+                                                 {{"time", ms_text(52)}, {"least", ms_text(20)}}));
+  CHECK(figure.shows(fill(texts::cell_earlier, {{"result", ms_text(52)}})));
+}
+
+TEST_CASE("Each replica that a leader waits for adds to its latency",
+          "[replication-topology-comparison][goals]") {
+  GoalFigure figure;
+  figure.play("goal-survive");
+  for (const auto& [mode, latency] :
+       {std::pair{"semi-synchronous", 48}, {"majority", 52}, {"synchronous", 60}}) {
+    figure.play(phrase({"replication=", mode}));
+    CHECK(play::figure(figure.model(), "clientLatencyMs") == latency);
+  }
 }
 
 TEST_CASE("No result or verdict outlives its conditions, whatever is pressed",

@@ -46,7 +46,13 @@ struct Conditions {
     return is_switched ? new_york[node - 1] : tokyo[node - 1];
   }
   /// When a leader has a write that was sent at 0, and enough acknowledgments.
-  int answers_at(int leader) const { return from_client(leader) + (waits() ? 28 : 0); }
+  int answers_at(int leader) const {
+    if (!waits()) return from_client(leader);
+    std::vector<int> hops;
+    for (const int node : live) hops.push_back(std::abs(node - leader));
+    std::ranges::sort(hops);
+    return from_client(leader) + 2 * (12 + 2 * hops[2]);
+  }
 
   const char* position() const {
     constexpr const char* positions[][2] = {{"asynchronous", "majority"},
@@ -280,9 +286,8 @@ TEST_CASE("The smallest and largest boards show each result and reason, and each
         const auto cell = topology_sim::cell_text(given.row, result);
         INFO(cell.in_short);
         CHECK(std::ranges::any_of(figure.labels(), [&](const std::string& label) {
-          if (!result.contradicts_rating) return label == cell.in_full || label == cell.in_short;
-          return label == fill(texts::cell_but, {{"result", cell.in_full}}) ||
-                 label == "≠ " + cell.in_short;
+          const char* mark = result.contradicts_rating ? "*" : "";
+          return label == cell.in_full + mark || label == cell.in_short + mark;
         }));
       }
     }
@@ -328,12 +333,12 @@ TEST_CASE("A crash repeats the test on screen, and its failover happens only onc
   figure.wait(1);
   CHECK(figure.said() == texts::leader_missing.view());
   figure.settle();
-  CHECK(figure.said() == texts::found_stalled.view());
+  CHECK(figure.said() == phrase({"* ", texts::found_stalled}));
   CHECK(latency_in(Topology::single_leader) == 2024);
   CHECK_THAT(heard_from(figure), play::HasSentence(texts::elected, {{"node", "Node 2"}}));
   for (const auto& [move, latency] : {std::pair{"test-reads", 24},
-                                      {"replication=majority", 52},
-                                      {"test-latency", 52},
+                                      {"replication=majority", 56},
+                                      {"test-latency", 56},
                                       {"node-1=true", 52}}) {
     figure.use(move);
     CHECK(comparison_in(figure).clusters().single().leader() == 1);
@@ -395,7 +400,7 @@ TEST_CASE("The tests and Simulate Write follow the same settings",
 
   play::Figure siblings{scorecard_sim, "?conflicts=ask&replication=synchronous&test=conflicts"};
   siblings.settle();
-  CHECK(siblings.shows(texts::why_two_versions));
+  CHECK(siblings.shows(texts::why_two_versions_short));
   siblings.use("test-latency");
   siblings.settle();
   CHECK(siblings.shows(fill(texts::why_copies, {{"count", 5}})));
