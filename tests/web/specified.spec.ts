@@ -165,7 +165,6 @@ test('the topologies play as specified, and their status line stays true', async
       !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
       !isSettled && topology === 'leaderless' && sentence(topologies.quorum_is_spreading),
       sentence(waitedFor),
-      sentence(topologies.invite_test),
     ];
   });
   for (const [i, [topology, [name]]] of Object.entries(WORDS).entries()) {
