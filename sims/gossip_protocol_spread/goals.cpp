@@ -30,15 +30,15 @@ Status judge_scale(const Attempt&, const GossipProtocolSpread& model) {
 
 Status judge_stop(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
-  if (outcome.has_untried_settings()) return {};
+  if (outcome.is_in_head_start() || outcome.has_untried_settings()) return {};
   if (outcome.verdict() == Verdict::stopped) return won(texts::goal_stop_met);
-  const bool is_out_of_crashes = outcome.crashes_left() == 0 && outcome.shown_informed() > 0;
-  if (!is_out_of_crashes && !outcome.converged_in()) return {};
   const std::uint32_t knew = outcome.informed_in_head_start();
   if (knew > most_crashes) {
     return lost(texts::goal_stop_outnumbered,
                 {{"round", head_start}, {"count", knew}, {"crashes", most_crashes}});
   }
+  const bool is_out_of_crashes = outcome.crashes_left() == 0 && outcome.shown_informed() > 0;
+  if (!is_out_of_crashes && !outcome.converged_in()) return {};
   return lost(texts::goal_stop_survivor, {{"node", name_of(outcome.first_survivor())}});
 }
 

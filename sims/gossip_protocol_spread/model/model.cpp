@@ -268,7 +268,8 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
                        settings().exchange};
   if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
-  if (cost.messages > outcome_.costliest.messages) outcome_.costliest = cost;
+  if (cost.messages > outcome_.costliest.messages && !outcome_.is_past_convergence())
+    outcome_.costliest = cost;
   for (const Contact& contact : outcome_.spread.contacts()) {
     outcome_.most_sent = std::max(outcome_.most_sent, ++outcome_.nodes[contact.from].sent);
   }

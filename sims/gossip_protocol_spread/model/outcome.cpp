@@ -57,13 +57,14 @@ std::optional<std::uint32_t> Outcome::converged_in() const {
   return round;
 }
 
+bool Outcome::has_cost_ceiling() const {
+  return run_fanout != 0 && !settings.stops_at_convergence && !settings.is_flood;
+}
+
 std::size_t Outcome::peak() const {
-  // One more round follows convergence, in which every node sends. It counts even if it is skipped.
-  const bool ends_with_all_sending =
-      settings.exchange != Exchange::pull && !settings.stops_at_convergence && !settings.is_flood;
-  if (run_fanout != 0 && converged_in() && ends_with_all_sending)
-    return std::size_t{run_fanout} * spread.live();
-  return costliest.messages;
+  if (!has_cost_ceiling()) return costliest.messages;
+  // The source never has to ask.
+  return std::size_t{run_fanout} * (spread.live() - (settings.exchange == Exchange::pull ? 1 : 0));
 }
 
 // --- The latest round

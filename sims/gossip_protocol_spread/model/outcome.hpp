@@ -208,8 +208,9 @@ struct Outcome {
   bool is_past_convergence() const {
     return converged_in().value_or(spread.round()) < spread.round();
   }
-  /// The messages in the busiest round. This is what a higher fanout costs, since the total until
-  /// convergence depends more on luck.
+  /// Whether its cost is that of a round with every node sending, which doesn't depend on luck.
+  bool has_cost_ceiling() const;
+  /// That many messages, or else those of the busiest round until convergence.
   std::size_t peak() const;
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }

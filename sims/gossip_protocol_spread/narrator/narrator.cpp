@@ -16,7 +16,6 @@ enum class Situation {
   opening,
   started_over,
   goal_begun,
-  attempt_ready,
   broadcast_sent,
   fanout_to_try,
   settings_to_try,
@@ -129,10 +128,7 @@ Situation situation_in_run(const Outcome& outcome) {
 Situation situation_before_run(const Outcome& outcome, LastMove move) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
   if (outcome.fanout_to_compare_with(outcome.settings.fanout)) return Situation::fanout_to_try;
-  if (outcome.has_goal_settings()) {
-    const bool is_new = move == LastMove::chose_goal && !outcome.results.earlier;
-    return is_new ? Situation::goal_begun : Situation::attempt_ready;
-  }
+  if (outcome.has_goal_settings()) return Situation::goal_begun;
   const bool has_left_goal = move == LastMove::chose_goal && outcome.goal == Goal::none;
   return move == LastMove::changed_cluster || has_left_goal ? Situation::started_over
                                                             : Situation::opening;
@@ -260,8 +256,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
           fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
     case Situation::goal_begun:
       return plain(fill(texts::goal_begun, {{"nodes", settings.nodes}}));
-    case Situation::attempt_ready:
-      return plain(fill(texts::attempt_ready, {{"fanout", settings.fanout}}));
     case Situation::broadcast_sent:
       return plain(about_broadcast(outcome));
     case Situation::fanout_to_try:
@@ -281,8 +275,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::pinging:
       return stepped(source_status(texts::no_answer, outcome), outcome);
     case Situation::failure_detected:
-      return stepped(source_status(texts::found_out, outcome) + " " + gossip_rule(settings),
-                     outcome);
+      return stepped(source_status(texts::found_out, outcome), outcome);
     case Situation::round_ended:
       return round_news(texts::round_summary, outcome);
     case Situation::crowded_round_ended:
@@ -328,8 +321,7 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
   if (has_cleared && !outcome.has_started) return cluster_and_rule(outcome);
   if (move == LastMove::chose_source && situation == Situation::automatic_run)
     return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
-  if (situation == Situation::tracing || situation == Situation::messages_held ||
-      situation == Situation::attempt_ready)
+  if (situation == Situation::tracing || situation == Situation::messages_held)
     return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);
@@ -362,6 +354,7 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
     Narration narration = words_for(situation, outcome);
     if (!outcome.is_ticking())
       narration.status.control = outcome.is_running() ? "next-round" : "start";
+    narration.status.id = "gossip";  // time to read a new sentence must not hold up a round
     narration.spoken = response_to(last_move_in(model), situation, narration, outcome);
     return narration;
   }

@@ -153,9 +153,12 @@ std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
 }
 
 std::string about_cost(const Outcome& outcome) {
-  const std::string cost = fill(texts::converged, {{"live", outcome.spread.live()},
-                                                   {"rounds", *outcome.converged_in()},
-                                                   {"peak", outcome.peak()}});
+  const std::string cost =
+      fill(outcome.has_cost_ceiling() ? texts::converged : texts::converged_peak,
+           {{"fanout", outcome.run_fanout},
+            {"live", outcome.spread.live()},
+            {"rounds", *outcome.converged_in()},
+            {"peak", outcome.peak()}});
   return with_note_on_replies(cost, outcome);
 }
 

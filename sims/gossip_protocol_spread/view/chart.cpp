@@ -179,8 +179,8 @@ void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
 void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em();
   std::vector<Curve> curves = curves_of(outcome);
-  std::erase_if(curves, [](const Curve& curve) { return curve.fanout == 0 && !curve.is_current; });
   const bool has_limit = outcome.goal == Goal::scale;
+  std::erase_if(curves, [&](const Curve& curve) { return curve.fanout == 0 && !has_limit; });
   std::size_t most = has_limit ? highest_fanout * many_nodes : 1;
   float name_width = 0;
   for (const Curve& curve : curves) {

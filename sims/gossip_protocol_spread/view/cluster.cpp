@@ -89,7 +89,8 @@ touch::Action crash_action(const Outcome& outcome, std::uint32_t node) {
 Chips move_chips(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   if (outcome.goal == Goal::stop || outcome.shown(node) == NodeStatus::down) return {};
-  Chip chip{texts::start_chip, board.action_for({start_at_id(node), {}}), Color::read};
+  Chip chip{
+      texts::probe, {{start_at_id(node), {}}, about_node(texts::touch_notice, node)}, Color::read};
   if (outcome.is_running() && !outcome.converged_in())
     chip = {stage_texts::crash_chip, crash_action(outcome, node), Color::bad};
   return {{chip}, Side::below, -0.84f * grid.radius() - 0.5f * board.em()};

@@ -181,10 +181,6 @@ void draw_tree(const Drawing& drawing) {
         draw_message_arrow(board, route, true);
       } else {
         const Pen::Scope faint = board.fade(recedes ? 0.6f : 0);
-        // A casing shows which arrow goes where at a crossing.
-        if (!recedes && route.length() > 4 * board.em())
-          board.line(route.trimmed(1.5f * board.em(), 1.5f * board.em()), board.theme().board,
-                     1.1f * wire_width(board));
         draw_branch(board, route);
       }
     }

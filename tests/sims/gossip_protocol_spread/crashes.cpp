@@ -65,7 +65,7 @@ TEST_CASE("In free play, a tap only shows a node's chip, and a crash doesn't pau
       Tapper reader{size};
       CHECK_FALSE(reader.tap_node(3));
       CHECK_FALSE(reader.tap_node(source));
-      REQUIRE(reader.tap(texts::start_chip));
+      REQUIRE(reader.tap(texts::probe));
       CHECK(reader.outcome().source == source);
       reader.wait(2.8);
       CHECK_FALSE(reader.tap_node(source));

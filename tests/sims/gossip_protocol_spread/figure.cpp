@@ -60,8 +60,8 @@ struct PencilTally {
     for (const gossip_sim::GossipRun::Contact& contact : contacts) {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
     }
-    peak = std::max(peak, messages);
     if (final_round > 0) return;
+    peak = std::max(peak, messages);
     fanouts_used.insert(fanout);
     if (count() < live) return;
     final_round = round;
@@ -176,6 +176,8 @@ class GossipReader {
                               {"live", tally_.count()},
                               {"round", tally_.final_round}});
     if_said(texts::converged,
+            {{"rounds", tally_.final_round}, {"peak", tally_.fanout * tally_.live}});
+    if_said(texts::converged_peak,
             {{"live", tally_.count()}, {"rounds", tally_.final_round}, {"peak", tally_.peak}});
     for (const Text comparison : {texts::faster_but_busier, texts::compared_by_chance}) {
       if (HasSentence(comparison).match(said)) CHECK(weighs_two_real_runs(comparison, said));
@@ -205,7 +207,7 @@ class GossipReader {
     if (comparison == texts::faster_but_busier) {
       const std::vector<int> numbers = play::whole_numbers_in(said);
       for (const auto& [fanout, peak] :
-           {std::pair{numbers[0], numbers[4]}, {numbers[1], numbers[5]}})
+           {std::pair{numbers[0], numbers[5]}, {numbers[1], numbers[4]}})
         CHECK(figure_.shows(phrase({fill(texts::with_fanout, {{"fanout", fanout}}), " ", peak})));
     }
     for (const auto& [other, results] : tally_.rounds_by_fanout) {

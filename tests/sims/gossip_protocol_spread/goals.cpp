@@ -62,7 +62,7 @@ TEST_CASE("On 1,000 nodes, fanout 2 is too slow, 4 sends too much, and 3 meets t
     const std::string verdict = run_with(figure, 4);
     const std::size_t peak = 4 * std::size_t{outcome_in(figure).informed_before()};
     CHECK_THAT(verdict, HasSentence(texts::goal_scale_busy, {{"peak", peak}}));
-    CHECK_THAT(figure.said(), HasSentence(texts::converged, {{"peak", peak}}));
+    CHECK_THAT(figure.said(), HasSentence(texts::converged_peak, {{"peak", peak}}));
     CHECK(figure.shows(phrase({fill(texts::with_fanout, {{"fanout", 4}}), " ", peak})));
     run_with(figure, 3);
     CHECK(figure.has_won());
@@ -90,7 +90,6 @@ TEST_CASE("With fanout 1 the news can always be stopped, and with 4 never",
     figure.start_goal(3);
     run_with(figure, 4);
     const std::uint32_t knew = outcome_in(figure).shown_informed();
-    crash_informed_nodes(figure);
     CHECK_THAT(figure.goals().status.sentence,
                HasSentence(texts::goal_stop_outnumbered, {{"count", knew}}));
 

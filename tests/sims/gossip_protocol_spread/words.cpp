@@ -31,8 +31,7 @@ TEST_CASE("The status line gives nothing away before it can be seen", "[gossip-p
   start_by_hand(sim);
   CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::no_answer, {{"down", 4}}));
   sim.advance(2);
-  CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(texts::found_out) && HasSentence(texts::tell));
+  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::found_out));
   CHECK(play::narrated(sim).status_line().control == "next-round");
   press_and_wait(sim, "next-round", 2);
   CHECK(play::narrated(sim).status_line().news ==
