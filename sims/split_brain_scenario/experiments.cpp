@@ -16,7 +16,7 @@ Text acknowledged_writes(const PolicyResult& result) {
 
 void compare_policies(const Canvas& canvas, const Box&, const SplitBrainScenario& model) {
   if (!model.settings().sides().splits()) {
-    canvas.answer().lines = {texts::all_together};
+    canvas.answer().lines = {texts::all_beside_node_1};
     return;
   }
   Table table{{{texts::column_policy},

@@ -22,7 +22,8 @@ Status judge_split(const Attempt&, const SplitBrainScenario& model) {
     return has_winner ? won(texts::goal_split_dropped) : miss(texts::goal_split_miscounted);
   }
   if (outcome.in_conflict()) return note(texts::goal_split_decide);
-  if (outcome.awaits_writes || !outcome.is_split) return {};
+  if (outcome.awaits_writes) return outcome.is_electing() ? note(texts::goal_split_wait) : Status{};
+  if (!outcome.is_split) return {};
   if (outcome.has_diverged) return note(texts::goal_split_heal);
   return outcome.leaders.size() > 1 ? note(texts::goal_split_write) : Status{};
 }
@@ -30,8 +31,9 @@ Status judge_split(const Attempt&, const SplitBrainScenario& model) {
 Status judge_prevention(const Attempt&, const SplitBrainScenario& model) {
   const Outcome outcome = model.outcome();
   const Journal& journal = outcome.journal;
-  if (outcome.is_fresh && !outcome.has_policy(Promotion::timeout_only))
-    return note(texts::goal_prevent_try);
+  if (outcome.is_fresh && outcome.has_policy(Promotion::majority)) return note(texts::try_majority);
+  if (outcome.is_fresh && outcome.has_policy(Promotion::bully)) return note(texts::try_bully);
+  if (outcome.is_fresh && outcome.has_policy(Promotion::fencing)) return note(texts::try_fencing);
   if (allows_two_leaders(outcome)) {
     if (journal.most_leaders == 1) return {};
     const bool is_bully = outcome.has_policy(Promotion::bully);
@@ -40,8 +42,9 @@ Status judge_prevention(const Attempt&, const SplitBrainScenario& model) {
   const bool has_failed_over = journal.has_ousted && journal.elected && outcome.leaders.size() == 1;
   if (!has_failed_over || outcome.awaits_writes) return {};
   if (journal.has_fenced_majority) return miss(texts::goal_prevent_backfired);
-  const bool is_fencing = outcome.has_policy(Promotion::fencing);
-  return won(is_fencing ? texts::goal_prevent_fenced : texts::goal_prevent_voted);
+  if (outcome.has_policy(Promotion::majority)) return won(texts::goal_prevent_voted);
+  const bool has_lost_write = outcome.stored_balance != outcome.correct_balance;
+  return won(has_lost_write ? texts::goal_prevent_lossy : texts::goal_prevent_fenced);
 }
 
 // The reader has made the case once they have moved the crown, and both nodes reach a majority.

@@ -31,9 +31,11 @@ NodeId SplitBrainScenario::recipient_of(int client) const {
   return protocol_.leader_of(home).value_or(home);
 }
 
-// A write takes effect after every entry that its node has logged, committed or not.
+// A leader applies a write after every entry that it has logged, committed or not.
 std::int64_t SplitBrainScenario::next_balance(int client) const {
-  const LogCluster::Log& log = protocol_.log(recipient_of(client));
+  const NodeId node = recipient_of(client);
+  if (protocol_.role(node) != Role::leader) return protocol_.value(node) + change_by(client);
+  const LogCluster::Log& log = protocol_.log(node);
   return (log.empty() ? initial_balance : log.back().value) + change_by(client);
 }
 
@@ -61,9 +63,10 @@ Text SplitBrainScenario::why_not_write(int client) const {
   // Each write sets a balance that is computed from the last, so a node takes them one at a time.
   const NodeId node = recipient_of(client);
   for (std::size_t index = run_.journal.first_write; index < run_.requests.size(); ++index) {
-    const bool is_in_the_way =
-        protocol_.writes()[index].at == node || run_.requests[index].client == client;
-    if (is_in_the_way && fate_of(index) == Fate::under_way) return texts::wait_for_answers;
+    const LogCluster::Write& write = protocol_.writes()[index];
+    const bool is_own = run_.requests[index].client == client;
+    if (is_own && fate_of(index) == Fate::under_way) return texts::wait_for_answers;
+    if (!is_own && write.at == node && protocol_.pending(write)) return texts::wait_for_answers;
   }
   return next_balance(client) < 0 ? texts::account_is_empty : Text{};
 }
@@ -77,13 +80,14 @@ void SplitBrainScenario::schedule_writes(Time first) {
   run_.writes_due = {first, first + pause_between_writes};
 }
 
-// A client skips its turn if the reader has already had a write of its accepted.
+// A client skips its turn if the reader has already had a write of its logged.
 void SplitBrainScenario::send_due_writes() {
   for (const int client : {0, 1}) {
     if (protocol_.now() < run_.writes_due[client]) continue;
     run_.writes_due[client] = never;
     const auto last = latest_write_of(client);
-    const bool is_served = last && fate_of(*last) == Fate::confirmed;
+    const bool is_served =
+        last && protocol_.writes()[*last].arrived && fate_of(*last) != Fate::refused;
     if (!is_served && why_not_write(client).empty()) write(client, Cause::partition);
   }
 }

@@ -99,7 +99,7 @@ void SplitBrainScenario::declare_writes() {
 
 Text SplitBrainScenario::why_not_partition() const {
   if (run_.has_rivals) return texts::fixed_by_goal;
-  if (!settings_.sides().splits()) return texts::all_together;
+  if (!settings_.sides().splits()) return texts::all_beside_node_1;
   if (protocol_.split()) return texts::is_cut;
   return in_conflict() ? texts::decide_first : Text{};
 }

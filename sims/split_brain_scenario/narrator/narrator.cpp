@@ -30,7 +30,6 @@ enum class Situation {
   many_leaders,
   two_leaders,
   partly_healed,
-  bully_elected,
   bully_deferred,
   sole_leader,
   stale_leader,
@@ -126,9 +125,7 @@ NodeId oldest_leader(const Outcome& outcome) {
 
 Situation situation_of_two_leaders(const Outcome& outcome) {
   if (outcome.are_linked(outcome.leaders[0], outcome.leaders[1])) return Situation::partly_healed;
-  const bool has_bullied_node_1 =
-      outcome.has_policy(Promotion::bully) && oldest_leader(outcome) == 0;
-  return has_bullied_node_1 ? Situation::bully_elected : Situation::two_leaders;
+  return Situation::two_leaders;
 }
 
 Situation situation_of_leaders(const Outcome& outcome) {
@@ -209,9 +206,9 @@ Narration new_run(Text sentence, const Outcome& outcome) {
 
 // A listener who didn't choose the links also hears where the network is cut.
 Narration countdown(const Outcome& outcome) {
-  const std::string status =
-      fill(texts::no_longer_hears, {{"first", node_name(outcome.timed_node)}});
+  std::string status = fill(texts::no_longer_hears, {{"first", node_name(outcome.timed_node)}});
   if (!outcome.awaits_writes) return plain(status);
+  if (outcome.writes.empty()) status = joined(status, texts::writes_follow);
   return {.status = {status}, .spoken = joined(about_network(outcome), status)};
 }
 
@@ -335,8 +332,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return new_leader_news(texts::two_lead, outcome);
     case Situation::partly_healed:
       return plain(fill(texts::still_cut, {{"count", outcome.cuts.size()}}));
-    case Situation::bully_elected:
-      return new_leader_news(texts::bully_elected, outcome);
     case Situation::bully_deferred:
       return deferral_news(outcome);
     case Situation::sole_leader:
@@ -468,7 +463,7 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
   }
 
   std::string experiment_results_of(const SplitBrainScenario& model) const override {
-    if (!model.settings().sides().splits()) return texts::all_together;
+    if (!model.settings().sides().splits()) return texts::all_beside_node_1;
     return summarize(model.comparison());
   }
 };

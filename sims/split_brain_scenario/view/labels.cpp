@@ -35,7 +35,7 @@ Reason reason_for_leader(NodeId node, const Outcome& outcome, Wording wording) {
   if (outcome.has_policy(Promotion::fencing)) return {};  // the fenced nodes name it
   if (wording == Wording::story && outcome.nodes[node].term > 1) return {texts::why_took_over};
   if (outcome.leaders.size() != 2) return {};
-  return {is_bully ? texts::why_missed_election : texts::why_still_leads};
+  return {texts::why_still_leads};
 }
 
 Reason reason_while_split(NodeId node, const Outcome& outcome, Wording wording) {

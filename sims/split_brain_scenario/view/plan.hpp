@@ -135,7 +135,7 @@ constexpr Plans narrow_plans{
                .timer = {300, {24, 40}}, .timer_width = 110, .legend = {12, {386, 532}}},
     .merging = {.node_1 = {132, {184, 218}}, .node_3 = {258, {354, 486}}, .radius = {37, 40},
                 .label_x = 110, .label_width = 210, .low_label_width = 150, .lowest_label = Side::left,
-                .legend = {16, {388, 532}}, .banner = {195, {107, 128}}, .prompt = {98, {241, 350}},
+                .legend = {16, {388, 532}}, .banner = {195, {91, 112}}, .prompt = {88, {241, 350}},
                 .receipt = {90, {240, 350}}, .choose_again = {326, {270, 356}},
                 .log = {127, {6, 14}}, .log_width = 128,
                 .client = narrow_clients, .logs_replace_writes = true},

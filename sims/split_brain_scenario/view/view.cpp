@@ -327,16 +327,14 @@ struct Picture {
     return {std::max(board.bounds().width - place.x - 4.4f * em, 1.4f * em), place.y};
   }
 
-  // Once it has run out, it gives way to the story's people, a longer log, and a lower node's label and wire.
+  // Once it has run out, it gives way to the story's people and to the figure's writes.
   bool shows_countdown() const {
     if (has_rivals && outcome.nodes[outcome.timed_node].lacks_majority) return false;  // can't win
     if (outcome.is_electing()) return true;
     if (!outcome.is_split || outcome.election == Election::held || !outcome.is_timer_full())
       return false;
     if (is_bare) return !has_rivals;
-    const bool is_ben_at_timer = outcome.clients[1].target == 1 && outcome.timed_node == 1;
-    return is_figure && !five && !plan.has_low_logs && is_ben_at_timer &&
-           outcome.nodes[1].log.size() < 2 && reason_for(2, outcome, wording).words.empty();
+    return is_figure && !five && !plan.has_low_logs && outcome.writes.empty();
   }
 
   void draw_countdown() const {
@@ -380,10 +378,8 @@ struct Picture {
             .width = plan.log_width,
             .title = fill(texts::log_of, {{"node", node_name(node)}}),
             .entries = {{brief_entry(texts::start, initial_balance)}}};
-    // The banner or the timer needs the third entry's room.
-    const bool is_crowded =
-        (plan.logs_replace_writes && outcome.in_conflict()) || shows_countdown();
-    std::size_t most = is_crowded ? 2 : plan.log_entries;
+    std::size_t most = shows_countdown() ? 2 : plan.log_entries;
+    if (plan.logs_replace_writes && outcome.in_conflict()) most = 1;             // for the banner
     if (plan.has_low_logs && client == 1 && outcome.nodes[2].leads()) most = 1;  // for its crown
     for (const LogEntry& entry : outcome.nodes[node].log) {
       log.entries.push_back(
@@ -489,8 +485,6 @@ struct Picture {
       if (client == 1 || !outcome.clients[0].is_lost || outcome.clients[1].is_lost) return {};
       return fill(texts::ann_gains, {{"amount", money(outcome.surplus)}});
     }
-    if (outcome.clients[client].has_retried() && fate == Fate::confirmed)
-      return client == 0 || !outcome.clients[0].has_retried() ? texts::retry_worked : Text{};
     if (outcome.first_victim != client) return {};
     if (fate == Fate::unanswered) return texts::wonders;
     if (fate == Fate::refused) return complaints[client];
@@ -635,8 +629,8 @@ struct Picture {
     const Route route = link_route(from, node_of_lane(message.to));
     // Two syncs cross, so each keeps to its own side of the link.
     const Point aside = (route.at(1) - route.at(0)).unit().normal() * (1.25f * em);
-    // The leaders compare their logs only once every link is healed.
-    if (kind == Kind::sync && outcome.is_split) return {};
+    // The leaders compare their logs only once every link is healed, and a conflict has its own envelope.
+    if (kind == Kind::sync && (outcome.is_split || outcome.in_conflict())) return {};
     if (kind == Kind::sync)
       return Flight{{route.at(0) + aside, route.at(1) + aside}, label, Color::read};
     if (kind == Kind::request_vote && !five)

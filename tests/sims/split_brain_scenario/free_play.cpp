@@ -178,6 +178,11 @@ TEST_CASE("An uncommitted write is in the log, but not in the balance", "[split-
   CHECK(balances_of(sim) == Balances{600, 600, 600});
   CHECK(figure.shows(fill(texts::uncommitted_entry, {{"balance", money(500)}})));
   CHECK_THAT(figure.said(), HasSentence(texts::not_committed));
+  // She doesn't write again by herself, and another write starts from the committed balance.
+  figure.settle();
+  CHECK(sim.outcome().clients[0].write->cause == Cause::reader);
+  figure.tap("write-a");
+  CHECK(sim.outcome().clients[0].write->balance == 500);
 }
 
 TEST_CASE("A rejection leaves the picture once its client could write again",
@@ -190,6 +195,20 @@ TEST_CASE("A rejection leaves the picture once its client could write again",
   }
   figure.use("heal-1-2");
   CHECK_FALSE(figure.shows(texts::screen_refused));
+}
+
+TEST_CASE("A node takes no write while it owes the other client a reply",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  play::set(sim, "promotion", "majority");
+  play::set(sim, "nodes", "5");
+  make_moves(sim, {"partition"});
+  for (const char* move : {"cut-2-3", "cut-2-4", "write-b"}) play::press(sim, move);
+  sim.advance(2);
+  REQUIRE((sim.cluster().writes().back().at == 1 &&
+           sim.cluster().pending(sim.cluster().writes().back())));
+  play::press(sim, "heal-1-2");
+  CHECK_FALSE(sim.controls().find("write-a")->is_enabled());
 }
 
 TEST_CASE("With three leaders, state() reports the conflict between the two clients' balances",

@@ -97,11 +97,13 @@ TEST_CASE("The second goal takes a majority quorum or fencing", "[split-brain-sc
   wins(2, {"promotion=majority,partition"}, texts::goal_prevent_voted);
   wins(2, {"promotion=majority,cut-1-2,cut-1-3"}, texts::goal_prevent_voted);
   wins(2, {"promotion=fencing,partition", "heal"}, texts::goal_prevent_fenced);
+  wins(2, {"promotion=fencing,partition,write-a"}, texts::goal_prevent_lossy);
+  wins(2, {"promotion=fencing,partition,write-a", "write-a", "heal"}, texts::goal_prevent_lossy);
   falls_short(2, {"partition"}, texts::goal_prevent_timeout);
   falls_short(2, {"promotion=bully,partition"}, texts::goal_prevent_bully);
   falls_short(2, {"promotion=fencing,cut-1-3,cut-2-3"}, texts::goal_prevent_backfired);
   falls_short(2, {"promotion=majority,partition,heal"}, {});
-  falls_short(2, {"promotion=majority,partition", "promotion=bully"}, texts::goal_prevent_try);
+  falls_short(2, {"promotion=majority,partition", "promotion=bully"}, texts::try_bully);
 }
 
 TEST_CASE("The last goal ends once the crown has moved and the sides overlap",
