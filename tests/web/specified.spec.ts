@@ -236,6 +236,7 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
     return [
       !split && leaders.join() === 'node-1' && sentence(splitBrain.one_account, { balance: `$${nodes[0]!.balance}` }),
       split && !hasTwoLeaders && sentence(splitBrain.no_longer_hears, { first: 'Node 2' }),
+      split && writes.length === 0 && sentence(splitBrain.writes_follow),
       hasTwoLeaders && sentence(splitBrain.two_lead, { leader: 'Node 2' }),
       hasTwoLeaders && writes.filter(({ fate }) => fate === 'confirmed').length === 2 && sentence(splitBrain.both_confirmed),
       hasTwoLeaders && !split && !isSettled && sentence(splitBrain.leaders_sync),
