@@ -47,6 +47,7 @@ Status any_loss_goal(const Attempt&, const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
   const int vnodes = model.settings().vnodes;
   if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
+  if (vnodes > vnode_budget) return miss(texts::goal_survive_costly);
   if (has_lost_one(model))
     return change.was_within_goal ? won(texts::goal_survive_held) : lost(texts::goal_survive_early);
   if (model.nodes().size() != goal_nodes) return wrong_size(model);

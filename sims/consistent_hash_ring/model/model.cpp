@@ -377,8 +377,12 @@ std::vector<Key> ConsistentHashRing::placed_keys(const Ring& ring, double bound,
   keys.reserve(count);
   for (const std::string& name : names) {
     const Hash point = ring.scheme().of_key(name);
-    const NodeId owner = bounded ? bounded->owner(name) : ring.owner_of_hash(point);
-    keys.push_back({point, ring.table().points()[ring.next_of(owner, point)], owner, owner});
+    auto [token, owner] = ring.next(point);
+    if (bounded) {
+      owner = bounded->owner(name);
+      token = ring.table().points()[ring.next_of(owner, point)];
+    }
+    keys.push_back({point, token, owner, owner});
   }
   return keys;
 }
@@ -444,9 +448,9 @@ void ConsistentHashRing::simulate(Milliseconds time) {
   note_landings(before);
 }
 
-// A long migration plays faster, so that nobody waits more than three seconds for its result.
+// A long migration plays faster, so that nobody waits more than two seconds for its result.
 double ConsistentHashRing::time_scale() const {
-  constexpr double longest_wait = 2.8;
+  constexpr double longest_wait = 2;
   return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / longest_wait) : 1;
 }
 
@@ -545,7 +549,8 @@ Probe ConsistentHashRing::probe(int found) const {
 }
 
 bool ConsistentHashRing::compares_evenness() const {
-  return outcome_.change.kind == Kind::vnodes && counts_sample() && !settings_.has_limit();
+  return outcome_.change.kind == Kind::vnodes && settings_.vnodes > 1 && counts_sample() &&
+         !settings_.has_limit();
 }
 
 bool ConsistentHashRing::has_moved_slider() const {

@@ -37,6 +37,7 @@ enum class Goal { none, join, balance, survive };
 constexpr NodeId goal_nodes = 6;
 constexpr int balanced_load = 2000;
 constexpr int survivable_load = 2800;
+constexpr int vnode_budget = 30;  // for each node, in the last goal
 
 inline bool is_fixed(NodeId node) {
   return node <= fixed_nodes;

@@ -17,14 +17,13 @@ namespace {
 enum class Situation {
   // The ring hasn't changed.
   opening,
-  sample_put_away,
+  goal_left,
 
   // The last change was to a setting.
   load_limited,
   limit_removed,
   arcs_each,
-  sample_with_one_arc_each,
-  sample_with_several_arcs_each,
+  load_evened,
 
   // A node is joining, leaving or moving.
   joining,
@@ -53,12 +52,6 @@ enum class Situation {
   worst_loss,
 };
 
-Situation situation_after_slider(const ConsistentHashRing& model) {
-  if (!model.compares_evenness()) return Situation::arcs_each;
-  return model.settings().vnodes == 1 ? Situation::sample_with_one_arc_each
-                                      : Situation::sample_with_several_arcs_each;
-}
-
 Situation situation_during_migration(const Change& change, const Settings& settings) {
   const bool has_joined = change.kind == Kind::joined;
   if (change.kind == Kind::placed) return Situation::moving;
@@ -83,11 +76,6 @@ Situation situation_after_migration(const ConsistentHashRing& model) {
   return change.already_leaving > 0 ? Situation::left_during_migration : Situation::left_no_keys;
 }
 
-Situation situation_before_change(const ConsistentHashRing& model) {
-  return model.record().last_command_id() == Model::leave_goal ? Situation::sample_put_away
-                                                               : Situation::opening;
-}
-
 Situation situation_in(const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
   const Settings& settings = model.settings();
@@ -99,10 +87,12 @@ Situation situation_in(const ConsistentHashRing& model) {
   if (is_about_goal && model.sample().outlines == Sample::Outlines::worst_loss)
     return Situation::worst_loss;
   if (is_about_goal && settings.vnodes == 1) return Situation::load_to_balance;
-  if (change.kind == Kind::none) return situation_before_change(model);
+  if (model.record().last_command_id() == Model::leave_goal) return Situation::goal_left;
+  if (change.kind == Kind::none) return Situation::opening;
   if (change.kind == Kind::bound) return Situation::limit_removed;
   if (outcome.is_migrating()) return situation_during_migration(change, settings);
-  if (change.kind == Kind::vnodes) return situation_after_slider(model);
+  if (model.compares_evenness()) return Situation::load_evened;
+  if (change.kind == Kind::vnodes) return Situation::arcs_each;
   return situation_after_migration(model);
 }
 
@@ -168,17 +158,13 @@ std::string about_busiest_arc(const ConsistentHashRing& model) {
   return fill(texts::heard_arc, {{"before", node_label(before)}, {"node", node_label(busiest)}});
 }
 
-std::string about_hash_mod(const Outcome& outcome) {
-  return fill(texts::versus_hash_mod, {{"count", outcome.change.by_hash_mod},
-                                       {"moved", outcome.change.moved},
-                                       {"all", outcome.keys.size()}});
-}
-
 // What the last move has done, ahead of how the goal stands.
 std::string about_move_in_goal(const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
-  if (change.kind == Kind::placed)
-    return as_sentence(fill(texts::node_moved, {{"node", node_label(change.node)}}));
+  if (change.kind == Kind::placed && model.settings().vnodes == 1) {
+    const std::string angle = degrees_text(model.home_of(model.nodes().at(change.node)));
+    return fill(texts::node_is_at, {{"node", node_label(change.node)}, {"angle", angle}});
+  }
   if (change.kind == Kind::vnodes)
     return fill(texts::vnodes_now, {{"count", model.settings().vnodes}});
   // If the start has turned options off, the line needs the room to say so.
@@ -204,7 +190,7 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
   switch (situation) {
     case Situation::opening:
       return explained(joined(ownership_rule(settings), texts::opening));
-    case Situation::sample_put_away:
+    case Situation::goal_left:
       return explained(fill(texts::goal_left, {{"count", outcome.keys.size()}}));
 
     case Situation::load_limited:
@@ -214,9 +200,7 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
     case Situation::arcs_each:
       return explained(fill(texts::arc_per_vnode, {{"count", settings.vnodes}}),
                        ownership_rule(settings));
-    case Situation::sample_with_one_arc_each:
-      return explained(describe_evenness(model), about_busiest_arc(model));
-    case Situation::sample_with_several_arcs_each:
+    case Situation::load_evened:
       return explained(describe_evenness(model), joined(texts::heard_sample, texts::why_even));
 
     case Situation::joining:
@@ -249,7 +233,10 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
     case Situation::keys_moved_within_limit:
       return explained(about_change(texts::moved_in_limits, model));
     case Situation::compared_with_hash_mod:
-      return explained(about_hash_mod(outcome), texts::why_remainders);
+      return explained(fill(texts::versus_hash_mod, {{"count", outcome.change.by_hash_mod},
+                                                     {"moved", outcome.change.moved},
+                                                     {"all", outcome.keys.size()}}),
+                       texts::why_remainders);
 
     case Situation::node_placed:
       return {.status = {.news = with_bars(describe_placement(model), model)},
@@ -266,11 +253,12 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
   return {};
 }
 
-// What the last move has done to the controls.
+// What the reader may not expect of a control.
 Text side_effect(const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
   if (model.moving() || outcome.is_comparing()) return {};
   if (outcome.change.kind == Kind::left && !model.can_remove()) return texts::at_minimum;
+  if (model.record().last_command_id() == "remove-node") return texts::picks_at_random;
   const bool has_just_started = model.goal() != Goal::none && model.marks_in_goal().empty();
   return has_just_started && outcome.has_dropped_options ? texts::options_off : Text{};
 }
@@ -288,8 +276,6 @@ void respond_to(std::string_view command, Narration& narration, const Consistent
     narration.status.news = *narration.spoken;
   } else if (command == "histogram" && (model.counts_sample() || !model.has_moved_slider())) {
     narration.spoken = describe_range(model);
-  } else if (command == "show-ring") {
-    narration.spoken = joined(texts::heard_ring, narration.status.news);
   }
 }
 

@@ -143,16 +143,7 @@ std::string describe_scene(const ConsistentHashRing& model) {
 }
 
 std::string describe_findings(const ConsistentHashRing& model) {
-  std::string text;
-  if (model.outcome().change.is_membership()) {
-    text = phrase({fill(texts::ring_moved, {{"count", model.outcome().change.moved},
-                                            {"all", model.outcome().keys.size()}}),
-                   " ",
-                   fill(texts::hash_mod_moved, {{"count", model.outcome().change.by_hash_mod},
-                                                {"all", model.outcome().keys.size()}}),
-                   " "});
-  }
-  text += describe_methods(model);
+  std::string text = describe_methods(model);
   std::size_t index = 0;
   for (const auto& method : model.methods()) {
     append(text, {" ", fill(texts::told_method,
@@ -256,7 +247,6 @@ std::string describe_worst_loss(const ConsistentHashRing& model) {
 std::string describe_evenness(const ConsistentHashRing& model) {
   const Sample& sample = model.sample();
   const int vnodes = model.settings().vnodes;
-  if (vnodes == 1) return fill(texts::busiest_is, {{"node", node_label(sample.busiest)}});
   Text sentence = texts::busiest_has;
   if (sample.most < sample.tallest_outline) sentence = texts::busiest_fell;
   // Virtual nodes help on average, but a small ring can be unlucky.

@@ -140,7 +140,8 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
   TokenDrag drag{.at = at - Point{0, lift},
                  .is_lifted = move.is_lifted,
                  .is_dragged = move.is_dragged,
-                 .degrees = {}};
+                 .degrees = {},
+                 .spots = spots};
   if (move.spot) drag.degrees = spots[*move.spot];
   if (move.is_dragged) drag.degrees = degrees_at(at);
   return drag;

@@ -10,6 +10,7 @@ struct TokenDrag {
   bool is_lifted = false;  // it is being dragged, or waits for a spot
   bool is_dragged = false;
   std::optional<int> degrees;  // where it would land
+  std::vector<int> spots;      // where a tap can put it, in degrees
 };
 
 /// Makes one of a node's tokens movable from `home`, and circles its spots while it is lifted. The

@@ -126,7 +126,7 @@ struct Histogram {
     if (model.shows_sample()) {
       const double clear_of_line = std::max<double>(before, model.goal_load());
       const Color color = before > model.goal_load() ? Color::bad : Color::good;
-      draw_if_free(board, above(span(x, 0, clear_of_line), 0.1f),
+      draw_if_free(board, above(span(x, 0, clear_of_line), 0.25f),
                    fill(texts::worst, {{"count", count}}), {.color = board.hue(color).text});
       return;
     }
@@ -313,7 +313,7 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
   if (has_headroom && !has_blocks) top = std::max(top, 0.47 * total);
   // A goal's line holds still while a drag changes the bars, unless one outgrows the chart.
   if (model.shows_sample()) top = std::max(top, 0.35 * total);
-  if (model.shows_sample() && has_outlines) cut_top(plot, 1.2f * em);  // for the tallest's count
+  if (model.shows_sample() && has_outlines) cut_top(plot, 1.35f * em);  // for the tallest's count
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
                             .model = model,

@@ -80,11 +80,11 @@ bool invites_comparison(const ConsistentHashRing& model) {
 
 // The chip goes below the counter, or into the board's corner if a key is in the way.
 void offer_comparison(Board& board, const Box& counter) {
-  const Point size = chip_size(board, texts::compare_short);
-  Box place = board.box_at(below(counter, 0.15f), size);
+  const Point size = chip_size(board, texts::compare_hash_mod);
+  Box place = board.box_at(below(counter, 0.3f), size);
   if (!board.is_free(place.inset_by(2)))
     place = board.box_at(inside(board.bounds(), Side::above, 0.2f, Flush::start), size);
-  draw_chip(board, place.center(), {texts::compare_short, {{"compare-hash-mod", {}}}});
+  draw_chip(board, place.center(), {texts::compare_hash_mod, {{"compare-hash-mod", {}}}});
 }
 
 }  // namespace
@@ -132,13 +132,18 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   const Dial& dial = picture.dial();
   const float keys = (picture.shows_sample() ? 4.5f : 8.2f) * board.em();  // on both sides
   const float width = 2 * dial.radius - keys;
-  const Box box = write_counter(board, shown, dial.center, width);
-  if (!picture.preview() && invites_comparison(model)) offer_comparison(board, box);
+  const Box box = write_counter(board, shown, dial.center - Point{0, 0.5f * board.em()}, width);
+  if (const NodeId node = picture.waiting()) {
+    draw_note(board, below(box, 0.2f), fill(texts::pick_spot, {{"node", node_label(node)}}),
+              Align::center, width - board.em());
+  } else if (!picture.preview() && invites_comparison(model)) {
+    offer_comparison(board, box);
+  }
   if (const auto key = model.settings().followed()) {
     const std::string hash = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
                                      degrees_text(model.outcome().keys[*key].point)});
     draw_note(board, above(box, 0.2f), hash, Align::center, width);
-  } else {
+  } else if (!picture.shows_sample()) {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");

@@ -108,6 +108,7 @@ void RingPicture::offer_drag(Token& token) {
   token.is_lifted = drag.is_lifted;
   token.is_dragged = drag.is_dragged;
   if (drag.is_lifted) lifted_ = token.node;
+  if (drag.is_lifted && !drag.is_dragged) spots_ = drag.spots;
   if (drag.degrees) preview_ = &model_.preview(token.node, token.index, *drag.degrees);
 }
 
@@ -370,6 +371,11 @@ void RingPicture::draw_moving_things() const {
     draw_flying_envelope(board_,
                          flight_position(key, key_angles_[i], (home - dial_.center).length()),
                          key_label(i), Color::write);
+  }
+  // The band hides most of the circles that the cast draws around the spots.
+  for (const int degrees : spots_) {
+    board_.disc(dial_.at(static_cast<float>(degrees) * full_turn / 360, dial_.radius),
+                0.45f * dial_.token, {white, board_.hue(Color::write).text, 0.15f * board_.em()});
   }
   for (const Token& token : tokens_) {
     if (token.is_lifted) draw_node(token);

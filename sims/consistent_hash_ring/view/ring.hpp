@@ -38,6 +38,8 @@ class RingPicture {
   /// Includes the node that was removed last. Empty if there are too many to draw.
   const std::vector<Token>& tokens() const { return tokens_; }
   const Token* token_of(NodeId node) const;
+  /// The node that was tapped and waits for a spot, or 0.
+  NodeId waiting() const { return spots_.empty() ? 0 : lifted_; }
   bool has_spare() const { return spare_.has_value(); }
   /// The model as it would be if the lifted node were put down now, if it can be.
   const ConsistentHashRing* preview() const { return preview_; }
@@ -79,6 +81,7 @@ class RingPicture {
   bool shows_sample_, labels_keys_;
   bool marks_reassigned_;  // a setting has given keys new owners, and the counter counts them
   NodeId lifted_ = 0;
+  std::vector<int> spots_;  // of a node that was tapped, in degrees
   std::vector<Token> tokens_;
   std::vector<float> key_angles_;  // the probe's is last
   std::optional<Token> spare_;

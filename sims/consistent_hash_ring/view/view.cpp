@@ -284,7 +284,7 @@ struct RingScene {
                    fill(texts::first_clockwise, {{"node", node}}));
     } else if (const auto arc = picture.handover()) {
       draw_caption(angle_of(arc->start + (arc->end - arc->start) / 2),
-                   fill(plan.margin > 0 ? texts::this_arc_was : texts::orange_arc_was,
+                   fill(plan.margin > 0 && !is_figure ? texts::this_arc_was : texts::orange_arc_was,
                         {{"node", node_label(arc->from)}}),
                    is_figure ? "" : fill(texts::now_next, {{"node", node_label(arc->to)}}),
                    is_figure ? board.hue(Color::write).text : 0);

@@ -220,10 +220,9 @@ TEST_CASE("The experiments are described for screen readers", "[consistent-hash-
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(sentence::told_laws,
                          {{"share", percent_text(1.0 / 6)}, {"hash_mod", percent_text(5.0 / 6)}}));
-  CHECK_THAT(play::narrated(sim).describe_experiments(), !HasSentence(sentence::ring_moved));
-  press(sim, "add-node");
-  CHECK_THAT(play::narrated(sim).describe_experiments(), HasSentence(sentence::ring_moved));
-  CHECK_THAT(play::narrated(sim).describe_experiments(), HasSentence(sentence::hash_mod_moved));
+  press(sim, "remove-node");
+  CHECK_THAT(play::narrated(sim).describe_experiments(),
+             HasSentence(sentence::told_methods, {{"before", 5}, {"after", 4}}));
 }
 
 TEST_CASE("Setting and removing a load limit are both described", "[consistent-hash-ring]") {

@@ -56,7 +56,10 @@ TEST_CASE("The ring's second goal takes a balance by hand, and then a removal",
 
 TEST_CASE("The ring's third goal takes many virtual nodes, or two that are well placed",
           "[consistent-hash-ring]") {
-  expect_verdict(3, "vnodes=50", GoalState::won, goal_words::goal_survive_won);
+  expect_verdict(3, "vnodes=30", GoalState::won, goal_words::goal_survive_won);
+  expect_verdict(3, "vnodes=31", GoalState::miss, goal_words::goal_survive_costly);
+  expect_verdict(3, "vnodes=50,remove-node", GoalState::miss, goal_words::goal_survive_costly);
+  expect_verdict(3, "vnodes=4", GoalState::note, goal_words::goal_survive_uneven);
   expect_verdict(3, "vnodes=25,remove-node-2", GoalState::won, goal_words::goal_survive_held);
   expect_verdict(3,
                  "vnodes=2,place-4b=60,place-5b=120,place-6b=180,place-1b=240,place-2b=300,"
@@ -67,7 +70,7 @@ TEST_CASE("The ring's third goal takes many virtual nodes, or two that are well 
   expect_verdict(
       3, "place-1=20,place-2=60,place-3=110,place-4=190,place-5=250,place-6=320,remove-node-2",
       GoalState::lost, goal_words::goal_survive_early);
-  expect_verdict(3, "add-node,vnodes=50", GoalState::note, goal_words::goal_needs_six);
+  expect_verdict(3, "add-node,vnodes=25", GoalState::note, goal_words::goal_needs_six);
 }
 
 TEST_CASE("From the default ring, more virtual nodes never lose the third goal again",
@@ -88,7 +91,7 @@ TEST_CASE("The slider alone can meet the ring's third goal with other seeds",
     INFO(seed);
     ConsistentHashRing ring{seed};
     play::press(ring, "goal-survive");
-    for (int vnodes = max_vnodes; vnodes > 1 && !ring.is_within_goal(); --vnodes)
+    for (int vnodes = vnode_budget; vnodes > 1 && !ring.is_within_goal(); --vnodes)
       play::set(ring, "vnodes", std::to_string(vnodes));
     CHECK(ring.is_within_goal());
   }
@@ -100,6 +103,14 @@ TEST_CASE("A goal of the ring says so if it turns options off", "[consistent-has
   CHECK_THAT(figure.said(), play::HasSentence(goal_words::options_off));
   figure.start_goal(2);
   CHECK_THAT(figure.said(), !play::HasSentence(goal_words::options_off));
+}
+
+TEST_CASE("The status line says that Remove Node chose the node", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.use("goal-balance,remove-node");
+  CHECK_THAT(figure.said(), play::HasSentence(goal_words::picks_at_random));
+  figure.use("goal-balance,remove-node-5");
+  CHECK_THAT(figure.said(), !play::HasSentence(goal_words::picks_at_random));
 }
 
 TEST_CASE("In a stored link, Add Node brings a removed node back", "[consistent-hash-ring]") {

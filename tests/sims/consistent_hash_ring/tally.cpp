@@ -170,7 +170,8 @@ class RingTally {
              differences(before_.on_ring, now_.on_ring) > 0;
     const bool has_lost_one = before == 6 && now == 5;
     if (goal_ == "goal-survive")
-      return (now == 6 && now_.worst <= 2800) || (has_lost_one && before_.worst <= 2800);
+      return vnodes_ <= 30 &&
+             ((now == 6 && now_.worst <= 2800) || (has_lost_one && before_.worst <= 2800));
     const auto is_light = [&](char node) { return held(before_.on_ring, node) <= 2000; };
     return goal_ == "goal-balance" && has_lost_one && vnodes_ == 1 &&
            std::ranges::all_of(before_.nodes, is_light);
