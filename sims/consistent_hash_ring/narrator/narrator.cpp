@@ -172,12 +172,6 @@ std::string about_move_in_goal(const ConsistentHashRing& model) {
   return fill(texts::goal_ring, {{"count", model.nodes().size()}});
 }
 
-std::string about_balance(const ConsistentHashRing& model) {
-  const Sample& sample = model.sample();
-  return fill(texts::most_keys,
-              {{"node", node_label(sample.busiest)}, {"most", number_text(sample.most, 0)}});
-}
-
 // A load limit makes exceptions to the rule.
 Text ownership_rule(const Settings& settings) {
   if (settings.has_limit()) return {};
@@ -245,8 +239,11 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
                          ownership_rule(settings))};
 
     case Situation::load_to_balance:
-      return explained(joined(about_move_in_goal(model), about_balance(model)),
-                       about_busiest_arc(model));
+      return explained(
+          joined(about_move_in_goal(model),
+                 fill(texts::most_keys, {{"node", node_label(model.sample().busiest)},
+                                         {"most", number_text(model.sample().most, 0)}})),
+          about_busiest_arc(model));
     case Situation::worst_loss:
       return explained(joined(about_move_in_goal(model), describe_worst_loss(model)));
   }
@@ -257,8 +254,11 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
 Text side_effect(const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
   if (model.moving() || outcome.is_comparing()) return {};
-  if (outcome.change.kind == Kind::left && !model.can_remove()) return texts::at_minimum;
-  if (model.record().last_command_id() == "remove-node") return texts::picks_at_random;
+  // A line that goes on about the bars has no room for more.
+  if (outcome.change.kind == Kind::left && with_bars({}, model).empty()) {
+    if (!model.can_remove()) return texts::at_minimum;
+    if (model.record().last_command_id() == "remove-node") return texts::picks_at_random;
+  }
   const bool has_just_started = model.goal() != Goal::none && model.marks_in_goal().empty();
   return has_just_started && outcome.has_dropped_options ? texts::options_off : Text{};
 }
@@ -292,9 +292,8 @@ class RingNarrator final : public NarratorOf<ConsistentHashRing, Situation> {
     narration.spoken = joined(narration.spoken.value_or(""), side_effect(model));
     if (model.outcome().is_migrating()) {
       narration.spoken = "";
-    } else if (const std::string_view command = model.record().last_command_id();
-               !command.empty()) {
-      respond_to(command, narration, model);
+    } else {
+      respond_to(model.record().last_command_id(), narration, model);
     }
     return narration;
   }

@@ -81,7 +81,7 @@ bool invites_comparison(const ConsistentHashRing& model) {
 // The chip goes below the counter, or into the board's corner if a key is in the way.
 void offer_comparison(Board& board, const Box& counter) {
   const Point size = chip_size(board, texts::compare_hash_mod);
-  Box place = board.box_at(below(counter, 0.3f), size);
+  Box place = board.box_at(below(counter, 0.25f), size);
   if (!board.is_free(place.inset_by(2)))
     place = board.box_at(inside(board.bounds(), Side::above, 0.2f, Flush::start), size);
   draw_chip(board, place.center(), {texts::compare_hash_mod, {{"compare-hash-mod", {}}}});
@@ -132,7 +132,7 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   const Dial& dial = picture.dial();
   const float keys = (picture.shows_sample() ? 4.5f : 8.2f) * board.em();  // on both sides
   const float width = 2 * dial.radius - keys;
-  const Box box = write_counter(board, shown, dial.center - Point{0, 0.5f * board.em()}, width);
+  const Box box = write_counter(board, shown, dial.center - Point{0, 0.2f * board.em()}, width);
   if (const NodeId node = picture.waiting()) {
     draw_note(board, below(box, 0.2f), fill(texts::pick_spot, {{"node", node_label(node)}}),
               Align::center, width - board.em());

@@ -261,18 +261,21 @@ struct RingScene {
       align = side > 0 ? Align::left : Align::right;
       flush = side > 0 ? Flush::start : Flush::end;
     }
-    const Box top = board.text(inside(box, Side::above, 0, flush), headline,
-                               {.color = color, .align = align, .width = box.width});
-    // A strip of one line has no room for a reason that would wrap.
-    if (plan.margin > 0 || box.height > 3 * em ||
-        (top.height < 2 * em && board.fits(reason, box.width)))
-      draw_note(board, below(top, 0, flush), reason, align, box.width);
+    const Anchor at = inside(box, Side::above, 0, flush);
+    const Type type{.color = color, .align = align, .width = box.width};
+    const Box top = board.box_at(at, board.measure(headline, type));
     const Point end = nearest_in(top.inset_by(-0.3f * em), spot);
     const Point along[] = {between(spot, end, 0.1f), between(spot, end, 0.25f),
                            between(spot, end, 0.5f), between(spot, end, 0.75f)};
     const bool leads_outward = (along[0] - dial.center).length() > (spot - dial.center).length();
-    if (plan.margin > 0 && leads_outward && outskirts.is_clear(along))
-      board.line({spot, end}, color ? color : board.theme().text, 2);
+    const bool has_line = plan.margin > 0 && leads_outward && outskirts.is_clear(along);
+    if (is_figure && !has_line) return;  // the words alone wouldn't say which arc they mean
+    if (has_line) board.line({spot, end}, color ? color : board.theme().text, 2);
+    board.text(at, headline, type);
+    // A strip of one line has no room for a reason that would wrap.
+    if (plan.margin > 0 || box.height > 3 * em ||
+        (top.height < 2 * em && board.fits(reason, box.width)))
+      draw_note(board, below(top, 0, flush), reason, align, box.width);
   }
 
   void explain() const {
@@ -284,7 +287,7 @@ struct RingScene {
                    fill(texts::first_clockwise, {{"node", node}}));
     } else if (const auto arc = picture.handover()) {
       draw_caption(angle_of(arc->start + (arc->end - arc->start) / 2),
-                   fill(plan.margin > 0 && !is_figure ? texts::this_arc_was : texts::orange_arc_was,
+                   fill(plan.margin > 0 ? texts::this_arc_was : texts::orange_arc_was,
                         {{"node", node_label(arc->from)}}),
                    is_figure ? "" : fill(texts::now_next, {{"node", node_label(arc->to)}}),
                    is_figure ? board.hue(Color::write).text : 0);
