@@ -2,8 +2,6 @@
 
 #include "consistent_hash_ring/narrator/narrator.hpp"
 
-#include <algorithm>
-
 #include "consistent_hash_ring/narrator/summary.hpp"
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/text/sentences.hpp"

@@ -375,7 +375,8 @@ void RingPicture::draw_moving_things() const {
   // The band hides most of the circles that the cast draws around the spots.
   for (const int degrees : spots_) {
     board_.disc(dial_.at(static_cast<float>(degrees) * full_turn / 360, dial_.radius),
-                0.45f * dial_.token, {white, board_.hue(Color::write).text, 0.15f * board_.em()});
+                0.45f * dial_.token + 0.3f * board_.em(),
+                {0, board_.hue(Color::write).text, 0.25f * board_.em()});
   }
   for (const Token& token : tokens_) {
     if (token.is_lifted) draw_node(token);
