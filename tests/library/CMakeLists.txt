@@ -14,7 +14,6 @@ endif()
 
 if(WAY STREQUAL "installed")
   find_package(distributed-data 0.1 REQUIRED)
-  add_subdirectory(../../examples/primary_backup example)
 elseif(WAY STREQUAL "exported")  # uses the library that the way "folder" installs
   find_package(distributed-data REQUIRED)
   include("${SOURCE}/lib/storage.cmake")
