@@ -15,8 +15,8 @@ namespace texts = replication_topology_comparison_texts;
 using namespace topology_sim;
 
 constexpr Question questions[] = {
-    {.id = "quorum", .words = texts::ask_quorum, .answer = draw_with_model<explain_quorums>},
-    {.id = "scorecard", .words = texts::ask_scorecard, .answer = draw_with_model<explain_ratings>}};
+    {.id = "scorecard", .words = texts::ask_scorecard, .answer = draw_with_model<explain_ratings>},
+    {.id = "quorum", .words = texts::ask_quorum, .answer = draw_with_model<explain_quorums>}};
 
 constexpr Named moments[] = {{"elected", texts::moment_failover},
                              {"conflict", texts::moment_conflict},

@@ -1,7 +1,7 @@
 // Where the focus goes, and what is spoken on the way. tests/golden/announcements has each figure's exact words.
 
 import { expect, test, type Page } from './shared-tab';
-import { advance, button, commands, openPlain, openStory, settle, storyAction, target } from './sim';
+import { advance, commands, openPlain, openStory, settle, storyAction, target } from './sim';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import controls from '../../web/controls/texts.json';
@@ -132,7 +132,11 @@ test('the arrow keys visit only a node that was picked up and the places where i
 
 test("Shift+Tab retraces the way through a goal's verdict", async ({ page }) => {
   await openPlain(page, '', RING);
-  const [add, link, remove] = [control(page, 'add-node'), page.locator('.goal-actions .plain'), control(page, 'remove-node')];
+  const [add, link, remove] = [
+    control(page, 'add-node'),
+    page.locator('.goal-actions .plain'),
+    control(page, 'remove-node'),
+  ];
   await page.locator('.goals button:visible').first().press('Enter');
   await add.press('Enter');
   await finishAnimation(page);

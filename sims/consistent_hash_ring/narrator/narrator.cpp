@@ -94,6 +94,12 @@ Situation situation_in(const ConsistentHashRing& model) {
   return situation_after_migration(model);
 }
 
+std::string spread_and_theory(const ConsistentHashRing& model) {
+  return fill(texts::spread_and_theory,
+              {{"measured", percent_text(model.variation(), 0)},
+               {"expected", percent_text(model.expected_variation(), 0)}});
+}
+
 // A screen reader adds the reason that the picture shows.
 Narration explained(const std::string& news, std::string_view reason = {}) {
   return {.status = {.news = news}, .spoken = joined(news, reason)};
@@ -193,7 +199,8 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
       return explained(fill(texts::arc_per_vnode, {{"count", settings.vnodes}}),
                        ownership_rule(settings));
     case Situation::load_evened:
-      return explained(describe_evenness(model), joined(texts::heard_sample, texts::why_even));
+      return explained(joined(describe_evenness(model), spread_and_theory(model)),
+                       joined(texts::heard_sample, texts::why_even));
 
     case Situation::joining:
       return pending(about_change(texts::joins, model));

@@ -69,6 +69,8 @@ class ReplicationTopologyComparison
   const std::optional<TrialResults>& results(TrialKind row) const {
     return results_[static_cast<std::size_t>(row)];
   }
+  /// The results that stand beside a row's ratings. A drill doesn't test them, so it has none.
+  std::optional<TrialResults> scores(TrialKind row) const;
   bool has_tested(TrialKind row) const;
   bool contradicts_rating(TrialKind row) const;
   /// Whether Simulate Write has been used on it.

@@ -83,6 +83,11 @@ bool ReplicationTopologyComparison::has_tested(TrialKind row) const {
   return trial_ && trial_->kind == row && !trial_->is_drill() && are_decided(*results(row));
 }
 
+std::optional<TrialResults> ReplicationTopologyComparison::scores(TrialKind row) const {
+  if (trial_ && trial_->kind == row && trial_->is_drill()) return std::nullopt;
+  return results(row);
+}
+
 bool ReplicationTopologyComparison::contradicts_rating(TrialKind row) const {
   const auto [single, multi, leaderless] = results(row).value_or(TrialResults{});
   return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating;

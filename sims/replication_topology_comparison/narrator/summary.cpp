@@ -48,7 +48,7 @@ SummaryTable scorecard_table(const ReplicationTopologyComparison& model) {
     auto& row = table.rows.emplace_back();
     row.push_back(score.label);
     for (std::size_t i = 0; i < all_topologies.size(); ++i) {
-      const TrialResult result = model.results(kind).value_or(TrialResults{})[i];
+      const TrialResult result = model.scores(kind).value_or(TrialResults{})[i];
       row.push_back(score.ratings[i]);
       if (result.ending == TrialResult::pending) continue;
       row.back() =

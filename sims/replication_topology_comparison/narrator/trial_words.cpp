@@ -104,13 +104,11 @@ std::string duration_text(Time time) {
 
 TwoWordings cell_text(TrialKind row, const TrialResult& result) {
   std::string text = duration_text(result.latency);
-  if (result.is_after_crash)
-    return {fill(texts::cell_earlier, {{"result", text}}), phrase({"(", text, ")"})};
   if (result.ending == TrialResult::pending) return {};
   if (result.is_blocked()) return {texts::cell_blocked, texts::cell_blocked};
   if (row == TrialKind::reads) {
     return {fill(texts::cell_reads, {{"count", result.busiest}}),
-            fill(texts::times_read, {{"count", result.busiest}})};
+            fill(texts::cell_reads_short, {{"count", result.busiest}})};
   }
   if (row != TrialKind::conflicts) return {text, text};
   if (result.ending == TrialResult::two_versions) return {texts::fate_conflict, "?"};

@@ -94,7 +94,6 @@ void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const Trial
   const bool is_bad = kind == TrialKind::conflicts ? result.missing > 0 : is_stalled;
   Type type{.color = board.theme().text, .align = Align::left, .is_bold = false};
   if (is_bad || result.is_blocked()) type.color = board.hue(Color::bad).text;
-  if (result.is_after_crash) type.color = board.theme().text_soft;
   const char* mark = result.contradicts_rating ? "*" : "";
   const std::string words = board.fitting({in_full + mark, in_short + mark, ""}, cell.width, type);
   board.text(cell.left_middle(), words, type);
@@ -102,7 +101,7 @@ void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const Trial
 
 void draw_cells(Board& board, const ReplicationTopologyComparison& model, const PanelPlan& panels,
                 TrialKind kind, const Box& row, const Box& ratings, float result_line) {
-  const std::optional<TrialResults>& results = model.results(kind);
+  const std::optional<TrialResults> results = model.scores(kind);
   const auto& rating_words = texts::scores[static_cast<std::size_t>(kind)].ratings;
   const float gap = board.pick(0.4f, 0.2f) * board.em();
   const float spacing = board.em() / 4;

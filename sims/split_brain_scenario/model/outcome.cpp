@@ -283,4 +283,17 @@ Outcome SplitBrainScenario::outcome() const {
   return outcome;
 }
 
+bool Outcome::is_disputed(std::size_t entry) const {
+  if (!in_conflict()) return false;
+  const std::vector<LogEntry>& first = nodes[conflicting.front()].log;
+  for (const NodeId node : conflicting) {
+    const std::vector<LogEntry>& log = nodes[node].log;
+    if (entry >= log.size() || entry >= first.size()) return true;
+    for (std::size_t i = 0; i <= entry; ++i) {
+      if (log[i].client != first[i].client || log[i].balance != first[i].balance) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace microsims::split_brain

@@ -232,6 +232,8 @@ struct Outcome {
 
   bool has_policy(Promotion policy) const { return settings.promotion == policy; }
   bool in_conflict() const { return phase == Phase::conflict; }
+  /// Whether the conflicting logs differ at this index or before it.
+  bool is_disputed(std::size_t entry) const;
   bool is_resolved() const { return journal.resolution != Resolution::none; }
   bool is_electing() const {
     return election == Election::counting || election == Election::voting;

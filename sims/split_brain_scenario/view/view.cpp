@@ -365,8 +365,8 @@ struct Picture {
     return brief_entry(texts::people[*entry.client], entry.balance);
   }
 
-  Color color_of(const LogEntry& entry) const {
-    if (entry.is_lost || outcome.in_conflict()) return Color::bad;
+  Color color_of(const LogEntry& entry, std::size_t index) const {
+    if (entry.is_lost || outcome.is_disputed(index)) return Color::bad;
     return entry.is_committed ? Color::write : Color::idle;
   }
 
@@ -381,9 +381,10 @@ struct Picture {
     std::size_t most = shows_countdown() ? 2 : plan.log_entries;
     if (plan.logs_replace_writes && outcome.in_conflict()) most = 1;             // for the banner
     if (plan.has_low_logs && client == 1 && outcome.nodes[2].leads()) most = 1;  // for its crown
+    std::size_t index = 0;
     for (const LogEntry& entry : outcome.nodes[node].log) {
-      log.entries.push_back(
-          {logged_write(entry), color_of(entry), entry.is_lost ? Icon::cross : Icon::none});
+      log.entries.push_back({logged_write(entry), color_of(entry, index++),
+                             entry.is_lost ? Icon::cross : Icon::none});
       if (log.entries.size() > most) log.entries.erase(log.entries.begin());
     }
     draw_log(board, log);

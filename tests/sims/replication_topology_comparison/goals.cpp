@@ -138,13 +138,16 @@ TEST_CASE("Only a majority keeps a write through two crashes and accepts the nex
       texts::goal_survived);
 }
 
-TEST_CASE("The price in the last verdict is the latency that the scorecard marks as earlier",
+TEST_CASE("The price in the last verdict is the panel's latency, which no rating stands beside",
           "[replication-topology-comparison][goals]") {
   GoalFigure figure;
-  figure.play("goal-survive replication=majority crash-two");
+  figure.play("goal-survive replication=majority");
+  CHECK(figure.shows(ms_text(52)));
+  CHECK_FALSE(std::ranges::count(figure.labels(), ms_text(52)));  // a cell's whole label
+  figure.play("crash-two");
   CHECK_THAT(figure.verdict(), play::HasSentence(texts::goal_survived,
                                                  {{"time", ms_text(52)}, {"least", ms_text(20)}}));
-  CHECK(figure.shows(fill(texts::cell_earlier, {{"result", ms_text(52)}})));
+  CHECK_FALSE(figure.shows(ms_text(52)));
 }
 
 TEST_CASE("Each replica that a leader waits for adds to its latency",

@@ -218,3 +218,13 @@ TEST_CASE("With three leaders, state() reports the conflict between the two clie
   REQUIRE(sim.outcome().conflicting.size() == 3);
   CHECK(play::state(sim).find(R"("conflict":{"a":500,"b":750})") != std::string::npos);
 }
+
+TEST_CASE("A conflict leaves out the writes that both logs had agreed on",
+          "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  make_moves(sim, {"write-a", "cut-1-2", "cut-1-3", "write-a", "write-b", "heal"});
+  const Outcome outcome = sim.outcome();
+  REQUIRE(outcome.in_conflict());
+  CHECK_FALSE(outcome.is_disputed(0));
+  CHECK(outcome.is_disputed(1));
+}
