@@ -94,6 +94,13 @@ Situation situation_in(const ConsistentHashRing& model) {
   return situation_after_migration(model);
 }
 
+// In a goal, the counter shows thousands of keys moving, which needs a word.
+std::string about_arcs(const ConsistentHashRing& model) {
+  std::string arcs = fill(texts::arc_per_vnode, {{"count", model.settings().vnodes}});
+  if (!model.shows_sample() || model.sample().moved == 0) return arcs;
+  return joined(arcs, texts::vnodes_reshuffle);
+}
+
 std::string spread_and_theory(const ConsistentHashRing& model) {
   return fill(texts::spread_and_theory,
               {{"measured", percent_text(model.variation(), 0)},
@@ -196,8 +203,7 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
     case Situation::limit_removed:
       return explained(texts::unlimited);
     case Situation::arcs_each:
-      return explained(fill(texts::arc_per_vnode, {{"count", settings.vnodes}}),
-                       ownership_rule(settings));
+      return explained(about_arcs(model), ownership_rule(settings));
     case Situation::load_evened:
       return explained(joined(describe_evenness(model), spread_and_theory(model)),
                        joined(texts::heard_sample, texts::why_even));

@@ -123,7 +123,7 @@ struct Histogram {
     const std::string count = number_text(before, 0);
     const Type type{.color = board.theme().text_soft, .is_bold = false};
     if (emptied.height <= 0 || !has_room_for_counts()) return;
-    if (model.shows_sample()) {
+    if (outlines == Outlines::worst_loss) {
       const double clear_of_line = std::max<double>(before, model.goal_load());
       const Color color = before > model.goal_load() ? Color::bad : Color::good;
       draw_if_free(board, above(span(x, 0, clear_of_line), 0.25f),

@@ -30,17 +30,14 @@ struct QuorumRow {
   Color color;
   Side starts_at;
   int needed;
-  int met;   // the story's write can fall short of its quorum
-  int down;  // these are counted from the other end
+  int met;  // the story's write can fall short of its quorum
 };
 
 void draw_quorum(Board& board, const Box& row, int n, const QuorumRow& quorum) {
   for (int i = 0; i < n; ++i) {
     const Box cell = cell_of(row, n, quorum.starts_at == Side::left ? i : n - 1 - i);
     const bool is_needed = i < quorum.needed;
-    if (i >= n - quorum.down) {
-      draw_cell(board, cell, is_needed ? Color::bad : Color::down, Icon::cross);
-    } else if (i < quorum.met) {
+    if (i < quorum.met) {
       draw_cell(board, cell, quorum.color);
     } else {
       const ImU32 outline = is_needed ? board.hue(quorum.color).fill : board.theme().board_edge;
@@ -71,9 +68,8 @@ void draw_quorums(Board& board, const Outcome& outcome, Box box, bool has_bars) 
   // The figure's cells explain the verdict beside them, so they too follow from the settings alone.
   const bool is_figure = board.has_layout(Layout::calculator);
   const int written = is_figure ? w : outcome.write_quorum_met;
-  const int down = is_figure ? outcome.down : 0;
-  draw_quorum(board, writes, n, {Color::write, Side::left, w, written, down});
-  draw_quorum(board, reads, n, {Color::read, Side::right, r, r, down});
+  draw_quorum(board, writes, n, {Color::write, Side::left, w, written});
+  draw_quorum(board, reads, n, {Color::read, Side::right, r, r});
   for (int i = 0; i < n; ++i) {
     const Color color = i < written && i >= n - r ? Color::good : Color::idle;
     draw_cell(board, cell_of(replicas, n, i), color, verdict_icon(color));

@@ -96,9 +96,7 @@ void draw_short_note(Board& board, const Anchor& at, std::string_view words, Ali
     draw_note(board, at, words, align, width);
 }
 
-std::string caption_of_cells(const Outcome& outcome) {
-  const distributed::Quorum& quorum = outcome.quorum;
-  if (outcome.down > 0) return fill(texts::count_down, {{"down", outcome.down}, {"n", quorum.n}});
+std::string caption_of_cells(const distributed::Quorum& quorum) {
   if (!quorum.consistent()) return texts::worst_miss;
   return fill(texts::worst_overlap, {{"count", least_overlap(quorum)}});
 }
@@ -113,13 +111,13 @@ void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outc
     draw_quorums(board, outcome, cut_left(top, plan.bars_width), true);
     cut_left(top, 0.7f * board.em());
     draw_sum(board, outcome, cut_top(top, 0.42f * top.height));
-    draw_short_note(board, inside(top, Side::left, 0), caption_of_cells(outcome), Align::left,
-                    top.width);
+    draw_short_note(board, inside(top, Side::left, 0), caption_of_cells(outcome.quorum),
+                    Align::left, top.width);
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
     draw_quorums(board, outcome, bars, true);
-    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_cells(outcome));
+    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_cells(outcome.quorum));
     cut_left(box, 1.3f * board.em());
     draw_sum(board, outcome, cut_top(box, 0.26f * box.height));
   }

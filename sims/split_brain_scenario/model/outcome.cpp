@@ -284,7 +284,7 @@ Outcome SplitBrainScenario::outcome() const {
 }
 
 bool Outcome::is_disputed(std::size_t entry) const {
-  if (!in_conflict()) return false;
+  if (!in_conflict() || conflicting.empty()) return false;
   const std::vector<LogEntry>& first = nodes[conflicting.front()].log;
   for (const NodeId node : conflicting) {
     const std::vector<LogEntry>& log = nodes[node].log;

@@ -316,7 +316,8 @@ TEST_CASE("A write that reached no replica has nothing to roll back", "[quorum-c
   CHECK(figure.said() == quorum_words::write_reached_nobody.view());
 }
 
-TEST_CASE("The cells count the quorums, their overlap and the crashes", "[quorum-calculator]") {
+TEST_CASE("The cells count the quorums and their least overlap, whatever is down",
+          "[quorum-calculator]") {
   for (const auto& [w, r] : {std::pair{2, 2}, {3, 3}, {4, 3}, {5, 1}}) {
     for (const int down : {0, 1}) {
       CAPTURE(w, r, down);
@@ -330,10 +331,10 @@ TEST_CASE("The cells count the quorums, their overlap and the crashes", "[quorum
         };
         return std::count_if(figure.drawn().begin(), figure.drawn().end(), is_cell);
       };
-      CHECK(cells(cast::Color::write) == std::min(w, 5 - down));
+      CHECK(cells(cast::Color::write) == w);
       CHECK(cells(cast::Color::read) == r);
       CHECK(cells(cast::Color::good) == std::max(0, w + r - 5));
-      CHECK(cells(cast::Color::bad) == std::max(0, w + down - 5));
+      CHECK(cells(cast::Color::bad) == 0);
     }
   }
 }
