@@ -26,7 +26,7 @@ std::string deposit() {
 // It knows only the reader's moves, and never looks at the model.
 struct BankTally {
   std::string policy = "timeout";
-  std::set<std::string> cuts;  // "1-2"
+  std::set<std::string> cuts{};  // "1-2"
   int partitions = 0;          // of this cluster
   bool is_specified = true;    // it has had no writes but the two of its first partition
   bool has_rivals = false;
