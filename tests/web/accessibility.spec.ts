@@ -223,7 +223,7 @@ test('the keyboard can stop the nodes that a mouse can stop', async ({ page }) =
 });
 
 test('the keyboard can show the tooltips that a mouse can show', async ({ page }) => {
-  await openSim(page, '', GOSSIP);
+  await openSim(page, '?nodes=16', GOSSIP);
   await settle(page);
   const unaware = (number: number) => fill(gossip.tip_unknown, { node: `Node ${number}` });
   const details = page.getByRole('slider', { name: controlTexts.picture_details });
@@ -254,7 +254,7 @@ test('the details slider describes the scene as it is now', async ({ page }) => 
   await expect(details).not.toHaveAttribute('aria-valuetext', first);
   const last = (await details.getAttribute('aria-valuetext'))!;
   await details.blur();
-  await page.evaluate(() => microsim.set('nodes', 12));
+  await page.evaluate(() => microsim.set('nodes', 16));
   await settle(page);
   await details.focus();
   await expect(details).not.toHaveAttribute('aria-valuetext', last);

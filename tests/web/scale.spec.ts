@@ -138,7 +138,7 @@ test('if the scene grows without changing its layout, the buttons over it follow
 for (const [change, width, height] of [['scale', 600, 200], ['layout', 640, 360]] as const) {
   test(`if a resize changes the scene's ${change}, the focus ring of its details follows`, async ({ page }) => {
     await page.setViewportSize({ width: 1000, height: 1200 });
-    await openSim(page, '', WITH_TOOLTIPS);
+    await openSim(page, '?nodes=16', WITH_TOOLTIPS);
     const details = page.getByRole('slider', { name: controlTexts.picture_details });
     await resizeCanvas(page, 300, 100);
     await details.focus();
@@ -167,7 +167,7 @@ test('if a chart is resized, the focus ring of its details follows', async ({ pa
 });
 
 test('a tooltip that was dismissed with Escape stays closed when the scene is resized', async ({ page }) => {
-  await openSim(page, '', WITH_TOOLTIPS);
+  await openSim(page, '?nodes=16', WITH_TOOLTIPS);
   await settle(page);
   await page.getByRole('slider', { name: controlTexts.picture_details }).focus();
   await expect(page.getByRole('tooltip')).toBeVisible();

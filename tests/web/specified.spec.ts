@@ -129,6 +129,7 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
       sentence(ring.opening),
       vnodes === 1 && sentence(ring.arc_per_vnode, { count: 1 }),
       largestShare(state) < largestShare(earlier) && sentence(ring.busiest_fell),
+      vnodes > 1 && sentence(ring.spread_and_theory),
     ];
   });
   expect([sim.opening.nodes.length, sim.opening.keys.length]).toEqual([5, 10]);
@@ -242,7 +243,7 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
       !!conflict && sentence(splitBrain.ben_wrote_last, { client: splitBrain.ben }),
       writes[0]?.lost && sentence(splitBrain.one_is_gone, { client: splitBrain.ann }),
       !!resolution && sentence(splitBrain.bank_is_out, { amount: `$${nodes[0]!.balance - 650}` }),
-      nodes.every(({ balance }) => balance === 650) && sentence(splitBrain.added_by_hand),
+      resolution === 'manual' && sentence(splitBrain.added_by_hand, { balance: '$650' }),
     ];
   });
   for (const [choices, balance] of [[['resolve-lww'], 750], [['manual-balance+', 'resolve-manual'], 650]] as const) {

@@ -155,9 +155,7 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
   Canvas& canvas = board.canvas();
   // A tooltip would cover the selected node's path, or the nodes that the reader is about to tap.
-  const bool is_busy =
-      is_traced || (is_sign_covered && canvas.hides_chips) || drawing.outcome.goal == Goal::stop;
-  if (board.shows(Part::details) && !is_busy &&
+  if (board.shows(Part::details) && !is_traced && !has_moves &&
       canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
     canvas.tooltip(tooltip_of(drawing.outcome, node));
 }
