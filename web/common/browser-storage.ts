@@ -6,6 +6,7 @@ import { ERASED_KEY, type LocalKey, TAB, type TabKey } from './stored';
 declare global {
   /** The latest erasure when this page opened. It is global because separately bundled scripts share it. */
   var microsimErasure: string | undefined;
+  var microsimMissedErasure: boolean | undefined;
 }
 
 function attempt<Result>(use: () => Result): Result | undefined {
@@ -43,15 +44,16 @@ const emptyTab = (): void => TAB.flatMap(tabKeys).forEach(removeFromTab);
 
 /**
  * Only a tab itself can reach its storage, and it may have been closed or on another site during an erasure. Returns
- * whether it missed one.
+ * whether it missed one, even if an earlier call has already caught up.
  */
 export function catchUpWithErasure(): boolean {
-  return !!attempt(() => {
-    if ((sessionStorage.getItem(ERASED_KEY) ?? '') === lastErasure()) return false;
+  attempt(() => {
+    if ((sessionStorage.getItem(ERASED_KEY) ?? '') === lastErasure()) return;
     emptyTab();
     sessionStorage.setItem(ERASED_KEY, lastErasure());
-    return true;
+    globalThis.microsimMissedErasure = true;
   });
+  return !!globalThis.microsimMissedErasure;
 }
 
 /** The value that writeToTab() stored, if any. Callers must validate it, because another release may have written it. */

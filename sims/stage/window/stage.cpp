@@ -163,7 +163,11 @@ void Stage::draw(Pane pane) {
   if (height_of(session_, pane) == 0) return;
   const auto [size, pixel_ratio] = screen_->size(pane);
   if (size.x <= 0 || size.y <= 0) return;
-  if (pane == scene_pane) scene_size_ = size;
+  if (pane == scene_pane) {
+    scene_size_ = size;
+    // Letters are measured in whole pixels, so a new ratio changes the widths of chips.
+    if (std::exchange(scene_pixel_ratio_, pixel_ratio) != pixel_ratio) notified_scene_size_ = {};
+  }
   options_.size = size;
   DrawContext& context = context_of(pane);
   context.set_pixel_ratio(pixel_ratio);
