@@ -163,14 +163,12 @@ void Stage::draw(Pane pane) {
   if (height_of(session_, pane) == 0) return;
   const auto [size, pixel_ratio] = screen_->size(pane);
   if (size.x <= 0 || size.y <= 0) return;
-  if (pane == scene_pane) {
-    scene_size_ = size;
-    // Letters are measured in whole pixels, so a new ratio changes the widths of chips.
-    if (std::exchange(scene_pixel_ratio_, pixel_ratio) != pixel_ratio) notified_scene_size_ = {};
-  }
+  if (pane == scene_pane) scene_size_ = size;
   options_.size = size;
   DrawContext& context = context_of(pane);
-  context.set_pixel_ratio(pixel_ratio);
+  const bool has_new_font = context.set_pixel_ratio(pixel_ratio);
+  // Letters are measured in whole pixels, so a new font changes the widths of chips.
+  if (has_new_font && pane == scene_pane) notified_scene_size_ = {};
   context.begin(size);
   const std::vector<Command> commands =
       scene_.draw(pane, {0, 0, size.x, size.y}, options_, context);

@@ -118,7 +118,6 @@ class Stage {
   bool was_animating_ = false;     // Scene::moving() as of the last frame
   // The scene's size now and at the last notification.
   ImVec2 scene_size_{0, 0}, notified_scene_size_{0, 0};
-  float scene_pixel_ratio_ = 0;
   // The controls' positions at the time of the page's last command. The next frame compares them
   // with the new ones and clears this.
   std::optional<std::vector<float>> positions_before_command_;
