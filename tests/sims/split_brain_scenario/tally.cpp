@@ -27,8 +27,8 @@ std::string deposit() {
 struct BankTally {
   std::string policy = "timeout";
   std::set<std::string> cuts{};  // "1-2"
-  int partitions = 0;          // of this cluster
-  bool is_specified = true;    // it has had no writes but the two of its first partition
+  int partitions = 0;            // of this cluster
+  bool is_specified = true;      // it has had no writes but the two of its first partition
   bool has_rivals = false;
   int stepper = 625;
   int chosen = 0;  // the balance that resolved the conflict, if any
