@@ -20,11 +20,11 @@ FixedRamp texel_ramp(int from, int to, float from_texel, float to_texel, int fir
           last_pixel > first_pixel ? to_fixed(texels_per_subpixel * subpixels) : 0};
 }
 
-// Calls fill() with each nonempty intersection of the primitive and a clip rectangle.
+// Calls fill() with each nonempty intersection of the box and a clip rectangle.
 template <typename Fill>
-void for_each_clip(const Primitive& primitive, std::span<const PixelBox> clips, Fill fill) {
+void for_each_clip(const PixelBox& box, std::span<const PixelBox> clips, Fill fill) {
   for (const PixelBox& clip : clips) {
-    const PixelBox clipped = intersect_boxes(clip, primitive.box());
+    const PixelBox clipped = intersect_boxes(clip, box);
     if (!clipped.empty()) fill(clipped);
   }
 }
@@ -45,7 +45,7 @@ void fill_textured_rect(const DrawContext& context, const Primitive& primitive, 
   const FixedRamp row_ramp =
       texel_ramp(in_subpixels(from.pos.y), in_subpixels(to.pos.y), from.uv.y * atlas_height,
                  to.uv.y * atlas_height, primitive.top, primitive.bottom - 1);
-  for_each_clip(primitive, clips, [&](const PixelBox& clipped) {
+  for_each_clip(primitive.box(), clips, [&](const PixelBox& clipped) {
     for (int y = clipped.top; y < clipped.bottom; ++y) {
       blend_textured_row(picture.row(y) + clipped.left, clipped.right - clipped.left, from.col,
                          atlas, column_ramp.after(clipped.left - primitive.left),
@@ -81,9 +81,8 @@ class TriangleEdge {
   double slope_;  // pixels of x per subpixel of y
 };
 
-void fill_triangle(const DrawContext& context, const Primitive& primitive, Bitmap& picture,
-                   std::span<const PixelBox> clips) {
-  const ImDrawIdx* index = &context.draw_list().IdxBuffer[static_cast<int>(primitive.payload)];
+void fill_triangle(const DrawContext& context, const ImDrawIdx* index, const PixelBox& bounds,
+                   Bitmap& picture, std::span<const PixelBox> clips) {
   const auto vertex = [&](int i) -> const ImDrawVert& {
     return context.draw_list().VtxBuffer[static_cast<int>(index[i])];
   };
@@ -102,6 +101,12 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, Bitma
   if (middle.y > lower.y) std::swap(middle, lower);
   if (upper.y > middle.y) std::swap(upper, middle);
 
+  const PixelBox box = intersect_boxes(
+      bounds,
+      {first_pixel_at(std::min(std::min(upper.x, middle.x), lower.x)), first_pixel_at(upper.y),
+       first_pixel_at(std::max(std::max(upper.x, middle.x), lower.x)), first_pixel_at(lower.y)});
+  if (box.empty()) return;
+
   // Work out how `value` changes per subpixel in x and y, to interpolate it between the corners.
   const double x1 = middle.x - upper.x, y1 = middle.y - upper.y, v1 = middle.value - upper.value;
   const double x2 = lower.x - upper.x, y2 = lower.y - upper.y, v2 = lower.value - upper.value;
@@ -113,14 +118,14 @@ void fill_triangle(const DrawContext& context, const Primitive& primitive, Bitma
   const TriangleEdge long_edge{upper, lower}, upper_edge{upper, middle}, lower_edge{middle, lower};
   const ImU32 color = vertex(0).col;
   const bool is_opaque = !textured && upper.value == 255 && v1 == 0 && v2 == 0;
-  for_each_clip(primitive, clips, [&](const PixelBox& clipped) {
+  for_each_clip(box, clips, [&](const PixelBox& clipped) {
     for (int y = clipped.top; y < clipped.bottom; ++y) {
       const int subpixel_y = center_of(y);
       int left = long_edge.crossing_column(subpixel_y);
       int right = (subpixel_y < middle.y ? upper_edge : lower_edge).crossing_column(subpixel_y);
       if (left > right) std::swap(left, right);
-      left = std::max<int>(left, primitive.left);
-      right = std::min<int>(right, primitive.right);
+      left = std::max(left, box.left);
+      right = std::min(right, box.right);
       const int begin = std::max(left, clipped.left),
                 count = std::min(right, clipped.right) - begin;
       if (count <= 0) continue;
@@ -148,13 +153,15 @@ void paint(const DrawContext& context, const Primitive& primitive, Bitmap& pictu
            std::span<const PixelBox> clips) {
   switch (primitive.kind) {
     case Primitive::Kind::plain:
-      return for_each_clip(primitive, clips, [&](const PixelBox& clipped) {
+      return for_each_clip(primitive.box(), clips, [&](const PixelBox& clipped) {
         fill_box(picture, clipped, primitive.payload);
       });
     case Primitive::Kind::textured:
       return fill_textured_rect(context, primitive, picture, clips);
-    case Primitive::Kind::triangle:
-      return fill_triangle(context, primitive, picture, clips);
+    case Primitive::Kind::triangles:
+      const ImDrawIdx* index = &context.draw_list().IdxBuffer[static_cast<int>(primitive.payload)];
+      for (int i = 0; i < primitive.triangle_count; ++i, index += 3)
+        fill_triangle(context, index, primitive.box(), picture, clips);
   }
 }
 

@@ -1,5 +1,6 @@
 #include "stage/raster/pieces.hpp"
 
+#include <cfloat>
 #include <cstring>
 
 namespace microsims {
@@ -11,15 +12,18 @@ std::uint64_t bits_of(const ImVec2& point) {
   return bits;
 }
 
-// A vertex, reduced to what its primitives' hashes and bounding boxes need.
-struct PlacedVertex {
-  std::uint64_t hash;
-  int x, y;  // the first pixel whose center is at or after the vertex
-};
+// The hash and the bounding box of some vertices.
+struct Extent {
+  std::uint64_t hash = 0;
+  ImVec2 least{FLT_MAX, FLT_MAX}, most{-FLT_MAX, -FLT_MAX};
 
-PixelBox box_between(const PlacedVertex& a, const PlacedVertex& b) {
-  return {std::min(a.x, b.x), std::min(a.y, b.y), std::max(a.x, b.x), std::max(a.y, b.y)};
-}
+  void add(const ImDrawVert& vertex) {
+    hash = hash_combine(hash, bits_of(vertex.pos) ^ bits_of(vertex.uv) * 0xff51afd7ed558ccdu ^
+                                  std::uint64_t{vertex.col} * 0xc4ceb9fe1a85ec53u);
+    least = {std::min(least.x, vertex.pos.x), std::min(least.y, vertex.pos.y)};
+    most = {std::max(most.x, vertex.pos.x), std::max(most.y, vertex.pos.y)};
+  }
+};
 
 bool is_same_point(ImVec2 a, ImVec2 b) {
   return a.x == b.x && a.y == b.y;
@@ -45,17 +49,7 @@ class PrimitiveSplitter {
         vertices_(draw_list_.VtxBuffer.Data),
         white_uv_(context.draw_list()._Data->TexUvWhitePixel),
         pixel_ratio_(context.pixel_ratio()),
-        corners_(static_cast<std::size_t>(draw_list_.VtxBuffer.Size)),
-        primitives_(primitives) {
-    // Up to six triangles share a vertex, so each is converted only once.
-    const ImDrawVert* vertex = vertices_;
-    for (PlacedVertex& corner : corners_) {
-      corner = {bits_of(vertex->pos) ^ bits_of(vertex->uv) * 0xff51afd7ed558ccdu ^
-                    std::uint64_t{vertex->col} * 0xc4ceb9fe1a85ec53u,
-                pixel_at(vertex->pos.x), pixel_at(vertex->pos.y)};
-      ++vertex;
-    }
-  }
+        primitives_(primitives) {}
 
   void split_command(const ImDrawCmd& command, const PixelBox& picture) {
     const ImVec4& clip = command.ClipRect;
@@ -65,51 +59,78 @@ class PrimitiveSplitter {
     if (command.UserCallback) {
       ImU32 color = 0;
       std::memcpy(&color, &command.UserCallbackData, sizeof color);
-      return add(clip_, Primitive::Kind::plain, color, color);
+      return add(clip_, {.hash = color, .payload = color, .kind = Primitive::Kind::plain});
     }
     const ImDrawIdx* index = draw_list_.IdxBuffer.Data + command.IdxOffset;
     const ImDrawIdx* const end = index + command.ElemCount;
     while (index < end) {
       const bool is_box = end - index >= 6 && is_rectangle(index, vertices_);
-      is_box ? add_box(*index) : add_triangle(index);
-      index += is_box ? 6 : 3;
+      index = is_box ? add_box(index) : add_triangles(index, end);
     }
   }
 
  private:
   int pixel_at(float length) const { return first_pixel_at(to_subpixels(length, pixel_ratio_)); }
 
-  void add_box(ImDrawIdx first) {
-    const PlacedVertex &from = corners_[first], &to = corners_[first + 2];
-    const bool is_plain = is_same_point(vertices_[first].uv, white_uv_) &&
-                          is_same_point(vertices_[first + 2].uv, white_uv_);
-    add(box_between(from, to), is_plain ? Primitive::Kind::plain : Primitive::Kind::textured,
-        is_plain ? vertices_[first].col : first, hash_combine(hash_combine(1, from.hash), to.hash));
+  PixelBox box_of(const Extent& extent) const {
+    return {pixel_at(extent.least.x), pixel_at(extent.least.y), pixel_at(extent.most.x),
+            pixel_at(extent.most.y)};
   }
 
-  void add_triangle(const ImDrawIdx* index) {
-    const PlacedVertex &a = corners_[index[0]], &b = corners_[index[1]], &c = corners_[index[2]];
-    const PixelBox ab = box_between(a, b);
-    add({std::min(ab.left, c.x), std::min(ab.top, c.y), std::max(ab.right, c.x),
-         std::max(ab.bottom, c.y)},
-        Primitive::Kind::triangle, static_cast<std::uint32_t>(index - draw_list_.IdxBuffer.Data),
-        hash_combine(hash_combine(hash_combine(2, a.hash), b.hash), c.hash));
+  // These two return the first index that they didn't use.
+  const ImDrawIdx* add_box(const ImDrawIdx* index) {
+    const ImDrawVert &from = vertices_[index[0]], &to = vertices_[index[2]];
+    Extent extent;
+    extent.add(from);
+    extent.add(to);
+    const bool is_plain = is_same_point(from.uv, white_uv_) && is_same_point(to.uv, white_uv_);
+    add(box_of(extent), {.hash = extent.hash,
+                         .payload = is_plain ? from.col : index[0],
+                         .kind = is_plain ? Primitive::Kind::plain : Primitive::Kind::textured});
+    return index + 6;
   }
 
-  void add(PixelBox box, Primitive::Kind kind, std::uint32_t payload, std::uint64_t hash) {
+  // Most triangles are slivers along an outline, which share their vertices. Taking a stretch of
+  // them together costs a fraction of taking each, and keeps a change to a long outline local.
+  const ImDrawIdx* add_triangles(const ImDrawIdx* const begin, const ImDrawIdx* const end) {
+    constexpr unsigned most_vertices = 16;
+    const auto lowest = [](const ImDrawIdx* at) { return std::min(std::min(at[0], at[1]), at[2]); };
+    const auto highest = [](const ImDrawIdx* at) {
+      return std::max(std::max(at[0], at[1]), at[2]);
+    };
+    const unsigned first = lowest(begin);
+    unsigned last = highest(begin);
+    const ImDrawIdx* index = begin + 3;
+    Extent extent;
+    if (last - first < most_vertices) {
+      for (; index < end; index += 3) {
+        const bool is_adjacent = lowest(index) >= first && lowest(index) <= last;
+        if (!is_adjacent || highest(index) - first >= most_vertices) break;
+        last = std::max(last, highest(index));
+      }
+      for (unsigned i = first; i <= last; ++i) extent.add(vertices_[i]);
+      for (const ImDrawIdx* at = begin; at < index; ++at)
+        extent.hash = extent.hash * 31 + *at - first;
+    } else {
+      for (const ImDrawIdx* at = begin; at < index; ++at) extent.add(vertices_[*at]);
+    }
+    add(box_of(extent), {.hash = extent.hash,
+                         .payload = static_cast<std::uint32_t>(begin - draw_list_.IdxBuffer.Data),
+                         .kind = Primitive::Kind::triangles,
+                         .triangle_count = static_cast<std::uint16_t>((index - begin) / 3)});
+    return index;
+  }
+
+  void add(PixelBox box, Primitive primitive) {
     box = intersect_boxes(box, clip_);
     if (box.empty()) return;
-    const auto to_int16 = [](int pixel) { return static_cast<std::int16_t>(pixel); };
-    Primitive primitive{hash,
-                        to_int16(box.left),
-                        to_int16(box.top),
-                        to_int16(box.right),
-                        to_int16(box.bottom),
-                        payload,
-                        kind};
+    primitive.left = static_cast<std::int16_t>(box.left);
+    primitive.top = static_cast<std::int16_t>(box.top);
+    primitive.right = static_cast<std::int16_t>(box.right);
+    primitive.bottom = static_cast<std::int16_t>(box.bottom);
     std::uint64_t packed_box = 0;
     std::memcpy(&packed_box, &primitive.left, sizeof packed_box);
-    primitive.hash = hash_combine(hash, packed_box);
+    primitive.hash = hash_combine(primitive.hash, packed_box);
     primitives_.push_back(primitive);
   }
 
@@ -117,7 +138,6 @@ class PrimitiveSplitter {
   const ImDrawVert* vertices_;
   ImVec2 white_uv_;  // the texture coordinates that ImGui uses for solid fills
   float pixel_ratio_;
-  std::vector<PlacedVertex> corners_;  // one per vertex
   PixelBox clip_;
   std::vector<Primitive>& primitives_;
 };

@@ -11,15 +11,16 @@ namespace microsims {
 
 /// One shape for the rasterizer to paint.
 struct Primitive {
-  /// A solid rectangle, a rectangle textured from the font atlas, or a triangle.
-  enum class Kind : std::uint8_t { plain, textured, triangle };
+  /// A solid rectangle, a rectangle textured from the font atlas, or a few adjacent triangles.
+  enum class Kind : std::uint8_t { plain, textured, triangles };
 
-  std::uint64_t hash;                     // equal hashes mean identical pixels
-  std::int16_t left, top, right, bottom;  // the bounding box in pixels
+  std::uint64_t hash;                                     // equal hashes mean identical pixels
+  std::int16_t left = 0, top = 0, right = 0, bottom = 0;  // the bounding box in pixels
   /// Depends on `kind`: the color (plain), the offset of the first corner in the draw list's vertex
-  /// buffer (textured), or the triangle's offset in its index buffer (triangle).
+  /// buffer (textured), or the first triangle's offset in its index buffer (triangles).
   std::uint32_t payload;
   Kind kind;
+  std::uint16_t triangle_count = 0;
 
   PixelBox box() const { return {left, top, right, bottom}; }
 };

@@ -160,6 +160,23 @@ TEST_CASE("Only what has changed is drawn again", "[rasterizer]") {
                               {4 * tile, tile, 5 * tile, 2 * tile}});
 }
 
+TEST_CASE("Moving the end of a long line redraws only that end", "[rasterizer]") {
+  Sheet kept{1, {400, 80}}, fresh{1, {400, 80}};
+  const auto line_ending_at = [](float y) {
+    return [y](ImDrawList& draw_list) {
+      for (int x = 5; x < 390; x += 5) draw_list.PathLineTo({static_cast<float>(x), 40});
+      draw_list.PathLineTo({390, y});
+      draw_list.PathStroke(red, 0, 3);
+    };
+  };
+  kept.draw(line_ending_at(38));
+  const std::vector<PixelBox> changed = kept.draw(line_ending_at(43));
+  REQUIRE_FALSE(changed.empty());
+  for (const PixelBox& box : changed) CHECK(box.left >= 320);
+  fresh.draw(line_ending_at(43));
+  CHECK(kept.rasterizer.picture().pixels == fresh.rasterizer.picture().pixels);
+}
+
 TEST_CASE("A picture brought up to date is the picture drawn anew", "[rasterizer]") {
   Sheet kept{1.5f};
   distributed::Generator random{11};
