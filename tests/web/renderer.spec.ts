@@ -1,7 +1,7 @@
 // The module draws every pixel itself.
 
 import { expect, test } from '@playwright/test';
-import { openSim, picture, settle } from './sim';
+import { frames, openPlain, openSim, picture, settle } from './sim';
 
 test('renderer=webgl is accepted and changes nothing', async ({ page }) => {
   const drawnWith = async (query: string) => {
@@ -38,4 +38,23 @@ test.describe('a large window', () => {
     await page.evaluate(() => microsim.advance(60));
     await expect.poll(isSharp).toBe(true);
   });
+});
+
+test('a picture that holds still gets few frames and loses no time, and motion gets every frame', async ({ page }) => {
+  await page.clock.install();
+  await openPlain(page, '', '/sims/consistent-hash-ring/main.html');
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await page.clock.runFor(3000);
+  const framesDuring = async (ms: number) => {
+    const before = await frames(page);
+    await page.clock.runFor(ms);
+    return (await frames(page)) - before;
+  };
+  // The new node appears, the keys wait until a second has passed, and then they move.
+  await page.evaluate(() => microsim.press('add-node'));
+  await page.clock.runFor(250);
+  expect(await framesDuring(500)).toBeLessThanOrEqual(10);
+  await page.clock.runFor(750);
+  expect(await framesDuring(500)).toBeGreaterThanOrEqual(30);
+  expect(await page.evaluate(() => microsim.now)).toBeGreaterThanOrEqual(2 - 1 / 60);
 });

@@ -24,14 +24,15 @@ class TextureScreen : public Screen {
             ImGui::GetIO().DisplayFramebufferScale.x};
   }
 
-  void show(Pane pane, DrawContext& context, const RenderOptions& options) override {
+  bool show(Pane pane, DrawContext& context, const RenderOptions& options) override {
     auto& [rasterizer, texture, was_hovered] = panes_[pane];
-    if (rasterizer.draw(context, options).empty()) return;
+    if (rasterizer.draw(context, options).empty()) return false;
     const Bitmap& picture = rasterizer.picture();
     if (texture) SDL_DestroyTexture(texture);
     texture = SDL_CreateTexture(renderer_, SDL_PIXELFORMAT_RGBA32, SDL_TEXTUREACCESS_STATIC,
                                 picture.width, picture.height);
     SDL_UpdateTexture(texture, nullptr, picture.pixels.data(), 4 * picture.width);
+    return true;
   }
 
   // Shows the pane, and queues the mouse input over it as SDL events for the stage's next frame.

@@ -1,3 +1,4 @@
+#include <emscripten/eventloop.h>
 #include <emscripten/html5.h>
 
 #include "stage/window/loop.hpp"
@@ -7,10 +8,22 @@ namespace {
 
 Stage* active_stage = nullptr;
 bool asleep = true;
+long doze_timer = 0;
+
+// While time passes in a still picture, the loop sleeps this long between frames. That is too short
+// to see when a motion starts, and shorter than the time that one frame can account for.
+constexpr double doze_ms = 50;
+
+void wake_loop();
 
 EM_BOOL on_animation_frame(double, void*) {
   if (active_stage) active_stage->frame();
-  asleep = !active_stage || !active_stage->wants_frame();
+  const bool wants_frame = active_stage && active_stage->wants_frame();
+  asleep = !wants_frame || active_stage->is_still();
+  if (asleep && wants_frame) {
+    emscripten_clear_timeout(doze_timer);
+    doze_timer = emscripten_set_timeout([](void*) { wake_loop(); }, doze_ms, nullptr);
+  }
   return !asleep;
 }
 

@@ -17,8 +17,9 @@ class Screen {
   };
   virtual Size size(Pane pane) const = 0;
 
-  /// Displays the triangles in `context`, which were drawn with these options.
-  virtual void show(Pane pane, DrawContext& context, const RenderOptions& options) = 0;
+  /// Displays the triangles in `context`, which were drawn with these options. Returns whether
+  /// any pixel changed.
+  virtual bool show(Pane pane, DrawContext& context, const RenderOptions& options) = 0;
 };
 
 /// The page's canvases, drawn by our own rasterizer.

@@ -40,13 +40,14 @@ class PageCanvases : public Screen {
     return size;
   }
 
-  void show(Pane pane, DrawContext& context, const RenderOptions& options) override {
+  bool show(Pane pane, DrawContext& context, const RenderOptions& options) override {
     while (rasterizers_.size() <= pane) rasterizers_.push_back(std::make_unique<Rasterizer>());
     const std::vector<PixelBox>& changed = rasterizers_[pane]->draw(context, options);
-    if (changed.empty()) return;
+    if (changed.empty()) return false;
     const Bitmap& picture = rasterizers_[pane]->picture();
     paint(pane, picture.pixels.data(), picture.width, picture.height, changed.data(),
           static_cast<int>(changed.size()));
+    return true;
   }
 
  private:

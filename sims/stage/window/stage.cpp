@@ -39,6 +39,7 @@ void Stage::frame() {
   if (frames_to_draw_ > 0) --frames_to_draw_;
   drawn_changes_ = session_.run().counters().changes;
   drawn_chips_ = scene_.shows_chips ? "all" : scene_.pointer(scene_pane).gestures.reached;
+  ++unchanged_frames_;
   for (Pane pane = 0; pane < scene_.panes(); ++pane) draw(pane);
   // A tween needs one frame with the old value to start from.
   scene_.has_been_seen = has_been_seen_;
@@ -56,6 +57,12 @@ bool Stage::wants_frame() const {
   if (!visible_) return false;
   return frames_to_draw_ > 0 || scene_.pending() || (session_.running() && !is_held()) ||
          scene_.moving();
+}
+
+bool Stage::is_still() const {
+  // Slow motion can leave a frame or two unchanged.
+  constexpr std::uint64_t enough_frames = 3;
+  return unchanged_frames_ >= enough_frames && frames_to_draw_ == 0 && !scene_.pending();
 }
 
 void Stage::wake() {
@@ -172,7 +179,7 @@ void Stage::draw(Pane pane) {
   context.begin(size);
   const std::vector<Command> commands =
       scene_.draw(pane, {0, 0, size.x, size.y}, options_, context);
-  screen_->show(pane, context, options_);
+  if (screen_->show(pane, context, options_)) unchanged_frames_ = 0;
   if (commands.empty()) return;
   // The scene has checked each command. Any other error means that an earlier command of the same
   // stroke has made this one pointless.

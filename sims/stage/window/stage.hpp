@@ -33,8 +33,10 @@ class Stage {
   /// issued after them can't overtake them. A hidden stage keeps them for later.
   void handle_queued_input();
 
-  /// Whether the next frame would differ from the last.
+  /// Whether the next frame could differ from the last.
   bool wants_frame() const;
+  /// Whether the picture has stopped changing, although time may be passing, as between two rounds.
+  bool is_still() const;
 
   /// Requests a redraw, for a change that doesn't arrive as an SDL event.
   void wake();
@@ -109,6 +111,7 @@ class Stage {
   // click's effect only shows in the frame after it is handled.
   int frames_to_draw_ = 3;
   std::uint64_t frame_count_ = 0;
+  std::uint64_t unchanged_frames_ = 0;  // since the last one that changed a pixel
   std::uint64_t last_tick_ms_ = 0, last_notified_ms_ = 0;
   // The session's change counter as of the last frame and the last notification.
   std::uint64_t drawn_changes_ = 0, notified_changes_ = 0;

@@ -31,15 +31,19 @@ const PHASES = {
       /** @type {Round} */
       const round = {};
       const frameRates = [];
+      const changeRates = [];
       for (const [id, { title }] of Object.entries(PLAYS)) {
-        const { cpu, frames } = await measurePlay(tab, site.url, id, seconds);
+        const { cpu, frames, changes } = await measurePlay(tab, site.url, id, seconds);
         round[`CPU, ${title}, ms/s`] = cpu;
         frameRates.push(frames);
+        changeRates.push(changes);
       }
       return {
         ...round,
         'CPU, geometric mean, ms/s': geometricMean(Object.values(round)),
         'Frames/s, geometric mean': geometricMean(frameRates),
+        // The ports repaint everything in every frame.
+        ...(site.isP5 ? {} : { 'Frames/s that change a pixel, geometric mean': geometricMean(changeRates) }),
       };
     }),
   async dragging(site, seconds) {

@@ -25,11 +25,18 @@ export const PLAYS = {
 };
 
 /**
- * Runs in the page, and returns the number of frames drawn. Our pages throw if a button is disabled.
+ * Runs in the page, and returns the number of frames drawn, and of those that changed one of our canvases. Our pages
+ * throw if a button is disabled.
  * @param {Play & { seconds: number }} play
  */
 async function perform({ settings = {}, buttons, every, seconds }) {
   const { frames } = microsim;
+  const changedFrames = new Set();
+  const { putImageData } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.putImageData = function (/** @type {unknown[]} */ ...args) {
+    changedFrames.add(microsim.frames);
+    Reflect.apply(putImageData, this, args);
+  };
   for (let press = 0, elapsed = 0; elapsed < seconds; ++press) {
     const button = buttons[press % buttons.length];
     for (const [id, value] of Object.entries(settings)) microsim.set(id, value);
@@ -38,12 +45,12 @@ async function perform({ settings = {}, buttons, every, seconds }) {
     await new Promise((done) => setTimeout(done, 1000 * Math.min(every, seconds - elapsed)));
     elapsed += every;
   }
-  return microsim.frames - frames;
+  return { frames: microsim.frames - frames, changes: changedFrames.size };
 }
 
 /**
- * Returns the milliseconds of CPU time and the frames, both per second.
- * @type {(tab: import('@playwright/test').Page, url: string, id: string, seconds: number) => Promise<{ cpu: number, frames: number }>}
+ * Returns the milliseconds of CPU time and both counts of frames, all per second.
+ * @type {(tab: import('@playwright/test').Page, url: string, id: string, seconds: number) => Promise<{ cpu: number, frames: number, changes: number }>}
  */
 export async function measurePlay(tab, url, id, seconds) {
   const browser = /** @type {import('@playwright/test').Browser} */ (tab.context().browser());
@@ -56,8 +63,8 @@ export async function measurePlay(tab, url, id, seconds) {
 
   const before = new Map((await processes()).map(({ id, cpuTime }) => [id, cpuTime]));
   const began = performance.now();
-  const frames = await tab.evaluate(perform, { ...PLAYS[id], seconds });
+  const { frames, changes } = await tab.evaluate(perform, { ...PLAYS[id], seconds });
   const elapsed = (performance.now() - began) / 1000;
   const cpuSeconds = (await processes()).reduce((sum, { id, cpuTime }) => sum + cpuTime - (before.get(id) ?? 0), 0);
-  return { cpu: (1000 * cpuSeconds) / elapsed, frames: frames / elapsed };
+  return { cpu: (1000 * cpuSeconds) / elapsed, frames: frames / elapsed, changes: changes / elapsed };
 }
