@@ -41,6 +41,12 @@ export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './pri
 export { loadTypeface } from './typeface';
 export { showWarnings } from './api/warnings';
 
+const TIME_CONTROL = /\{"id":"time",[^}]*/;
+
+/** Compares two results of Engine.page() as text, which is much faster than comparing their objects. */
+const differOnlyInTime = (a: string, b: string) =>
+  a !== b && a.replace(TIME_CONTROL, '') === b.replace(TIME_CONTROL, '');
+
 export class PageUi {
   readonly column: Column;
   /** The guide or the scenario that has taken the place of the story, if any. */
@@ -55,6 +61,7 @@ export class PageUi {
   private readonly reader: ScreenReaderView;
   private readonly nextDecision = new NextDecision();
   private page: Page | undefined;
+  private json = '';
   /** Why the HTML is out of date, if it is: 'commanded' after a command, or 'changed' after any other change. */
   private staleReason: 'changed' | 'commanded' | undefined;
   private inCommand = false;
@@ -66,7 +73,7 @@ export class PageUi {
   constructor(
     private readonly sim: MicroSimApi,
     private readonly engine: Engine,
-    screen: Screen,
+    private readonly screen: Screen,
     private readonly parameters: Parameters,
     summary: Promise<string>,
     onCommand: () => void,
@@ -176,10 +183,18 @@ export class PageUi {
 
   /** Rebuilds the HTML from the engine's page JSON. */
   show(): void {
-    const byCommand = this.staleReason === 'commanded';
+    const reason = this.staleReason;
     this.staleReason = undefined;
-    const page = JSON.parse(this.engine.page()) as Page;
+    const [previousJson, json] = [this.json, this.engine.page()];
+    const page = JSON.parse(json) as Page;
+    this.json = json;
     this.page = page;
+    // While a run plays, most updates bring nothing new but the time.
+    if (reason === 'changed' && this.showsOnlyPage(page) && differOnlyInTime(previousJson, json)) {
+      this.layout.timeline.show(page);
+      this.reader.changed(false);
+      return;
+    }
     if (!this.isNarratorLoading) {
       const narration = this.narrate(page);
       this.column.show(narration);
@@ -192,8 +207,13 @@ export class PageUi {
     this.viewSwitch.show(page.view, page.hasSwitch && !this.parameters.isFigure, isBorrowed);
     this.goals?.show(isBorrowed || classList.contains('in-experiment') ? undefined : page);
     this.layout.show(page, isBorrowed || !!document.querySelector('.status-only, .has-editor'));
-    this.reader.changed(byCommand);
+    this.reader.changed(reason === 'commanded');
     this.column.finishShowing();
+  }
+
+  /** Whether the HTML depends on nothing else in the engine, such as a story, a list of messages or an experiment. */
+  private showsOnlyPage(page: Page): boolean {
+    return page.view === 'simulation' && !this.narrator && !this.screen.unavailable && !this.screen.isSceneCovered;
   }
 
   private narrate(page: Page): Narration {

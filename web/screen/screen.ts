@@ -118,7 +118,7 @@ export class Screen implements Surface {
     // A microtask runs as soon as the module has finished this frame.
     if (drawnAs !== target.drawnAs) queueMicrotask(() => target.canvas.dispatchEvent(new Event(RESIZED)));
     target.drawnAs = drawnAs;
-    const ratio = devicePixelRatio * this.viewportScaleOf(pane);
+    const ratio = devicePixelRatio * scale * target.zoom;
     return [target.width / scale, target.height / scale, this.isLowRes ? Math.max(1, ratio / 2) : ratio];
   }
 
