@@ -23,7 +23,7 @@ class Dice {
     return one_of(choices) * millisecond;
   }
   Time around(Time typical) {
-    return std::max(millisecond, time_between(rng_, typical / 2, 3 * typical / 2));
+    return (std::max)(millisecond, time_between(rng_, typical / 2, 3 * typical / 2));
   }
   NodeId any_node() { return uniform_below(rng_, nodes_); }
   NodeId other_than(NodeId node) { return (node + 1 + uniform_below(rng_, nodes_ - 1)) % nodes_; }
