@@ -4,7 +4,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { copy, HELP as COPY_HELP, readRequest } from './copy/command.mjs';
 import { readContents } from './copy/select.mjs';
 import { VERSION } from './copy/version.mjs';
 import { HELP as JUDGE_HELP, judge } from './judge/command.mjs';
@@ -12,6 +11,11 @@ import { HELP as JUDGE_HELP, judge } from './judge/command.mjs';
 const packageRoot = fileURLToPath(new URL('../../../', import.meta.url));
 const source = join(packageRoot, 'dist/sims');
 const [command, ...args] = process.argv.slice(2);
+
+if (!existsSync(source))
+  fail('this package has no sims yet: npm did not run "prepare", which builds them from the sources');
+// Such a package also lacks the bundled libraries that this imports.
+const { copy, HELP: COPY_HELP, readRequest } = await import('./copy/command.mjs');
 
 if (command === undefined || ['--help', '-h', 'help'].includes(command)) {
   console.log(`${COPY_HELP}\n\n${JUDGE_HELP}`);
@@ -23,8 +27,6 @@ if (command === undefined || ['--help', '-h', 'help'].includes(command)) {
   fail(`there is no command "${command}"; the commands are copy and judge`);
 } else if (args.includes('--help') || args.includes('-h')) {
   console.log(COPY_HELP);
-} else if (!existsSync(source)) {
-  fail('this package has no sims yet: npm did not run "prepare", which builds them from the sources');
 } else {
   try {
     const { sims, languages } = readContents(source);
