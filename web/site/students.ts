@@ -40,7 +40,7 @@ addEventListener('pagehide', () => {
   if (simLocation) saveBookmark(bookmarkKey, repairedQuery(simLocation));
 });
 
-const refusal = (most: string) => requireElement('.tasks').dataset.tooLong!.replace('{most}', most);
+const refusal = (most: string) => say('page.results_too_long', { most });
 for (const box of document.querySelectorAll('textarea')) {
   const load = keepAnswer(box, { sim: outline.id, id: box.dataset.answer!, question: box.dataset.question! }, refusal);
   watchProgress(load);

@@ -117,9 +117,11 @@ export class Locale {
   /**
    * A JSON script element with the sentences that a page's script looks up through web/site/say.ts.
    * @param {string} page
+   * @param {string[]} sharedKeys  the sentences that it also needs from the sims' own table
    */
-  scriptStrings(page) {
+  scriptStrings(page, sharedKeys = []) {
     const entries = Object.entries(this.words).filter(([key]) => key.startsWith(`${page}.script.`));
+    entries.push(...sharedKeys.map((key) => [key, this.shared[key]]));
     return `<script type="application/json" id="words">${JSON.stringify(Object.fromEntries(entries)).replaceAll('<', '\\u003c')}</script>`;
   }
 

@@ -52,7 +52,6 @@ export function studentsHtml(sim, about, locale) {
     explained: about.explanation?.puzzle ?? '',
     tasks: tasks.map(taskHtml).join('\n'),
     unsaved: locale.shared['page.results_unsaved'],
-    tooLong: locale.shared['page.results_too_long'],
     embedded: locale.shared['page.results_embedded'],
     handIn: locale.html('students.hand_in_text', {}, { sheet: 'sheet.html' }),
     results: RESULTS_URL,
@@ -60,7 +59,7 @@ export function studentsHtml(sim, about, locale) {
     howToUse: toHtml(numbered(about.howToUse.map((step) => locale.prose(step)))),
     neighbors: neighborLinks(sim, 'students.html', locale),
     outlines: outlinesScript([sim]),
-    words: locale.scriptStrings('lesson'),
+    words: locale.scriptStrings('lesson', ['page.results_too_long']),
   });
 }
 
