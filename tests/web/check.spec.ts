@@ -139,6 +139,25 @@ test('the worker can judge every sim', async ({ page }) => {
   await expect(page.locator('#checked .solved')).toHaveCount(text.match(/http/g)!.length);
 });
 
+test('a replay that several students hand in is judged once, and each gets its verdict', async ({ page }) => {
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (job: unknown) {
+      document.body.dataset.jobs = String(Number(document.body.dataset.jobs ?? 0) + 1);
+      postMessage.call(this, job);
+    };
+  });
+  const ada = recorded('en');
+  const bob = ada.replace('Ada Lovelace', 'Bob');
+  const cyWithoutMoves = ada.replace('Ada Lovelace', 'Cy').replace(/&do=[^&]*/, '');
+  await check(page, [ada, bob, cyWithoutMoves].join('\n'));
+  const allSolved = ['solved', 'solved', 'solved'];
+  const listed = (await statuses(page)).filter((status) => status !== 'unsolved');
+  expect(listed).toEqual([...allSolved, ...allSolved, 'by_hand', 'solved', 'solved']);
+  await expect(page.locator('body')).toHaveAttribute('data-jobs', '4');
+  await expect(page.locator('#check progress')).toHaveJSProperty('position', 1);
+});
+
 test('a program is solved if it passes Find a Bug', { tag: '@thorough' }, async ({ page }) => {
   test.slow();
   await check(page, recorded('program'));

@@ -23,12 +23,16 @@ const { writeCode, START, VERSION, END } = await import(`data:text/javascript,${
 const [readable, code] = text('tests/site/hand-in-code-01.txt').split(START + VERSION);
 const contents = gunzipSync(base32nopad.decode(code.replace(/\s/g, '').replace(END, ''))).toString();
 
-/** @param {string} name */
-const handInOf = (name) =>
-  readable.replace('Ada Lovelace', name) + writeCode(JSON.parse(contents.replaceAll('Ada Lovelace', name)));
+/** The checker judges equal replays only once, so each student's get a parameter of their own. @param {number} student */
+function handInOf(student) {
+  /** @param {string} original */
+  const asOwn = (original) =>
+    original.replaceAll('Ada Lovelace', `Student ${student}`).replaceAll('&task=', `&student=${student}&task=`);
+  return asOwn(readable) + writeCode(JSON.parse(asOwn(contents)));
+}
 
 /** @param {number} size */
-const classOf = (size) => Array.from({ length: size }, (_, i) => handInOf(`Student ${i}`)).join('\n');
+const classOf = (size) => Array.from({ length: size }, (_, i) => handInOf(i)).join('\n');
 
 /** @type {(browser: import('@playwright/test').Browser, size: number) => Promise<number>} in milliseconds */
 async function timeToCheck(browser, size) {

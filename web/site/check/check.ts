@@ -3,13 +3,14 @@
 //   mail.ts ──► pair.ts ─┬─► codes.ts ─────────────────────────┬─► compare.ts ──► repeats.ts ──► judge.ts ──► view.ts
 //                        └─► cut.ts ──► parse.ts ──► audit.ts ─┘
 //
-// read.ts runs the steps up to repeats.ts, and judge.ts runs in a worker.
+// read.ts runs the steps up to repeats.ts. judge.ts runs in a worker, once for each replay that distinct.ts tells apart.
 
 import type PostalMime from 'postal-mime';
 import { element, requireElement } from '../../common/element';
 import { meta } from '../../module/meta';
 import { say } from '../say';
 import type { Lesson, Puzzle, Replay } from './compare';
+import { groupByReplay } from './distinct';
 import { LIMITS, LimitError } from './limits';
 import { statusOf } from './outcome';
 import type { Phrases } from './phrases';
@@ -118,12 +119,16 @@ interface Job {
 const jobsOf = (view: WorkView): Job[] =>
   view.work.puzzles.flatMap((puzzle) => (puzzle.replay ? { view, puzzle, replay: puzzle.replay } : []));
 
-async function replayAll(queue: Job[]): Promise<void> {
+async function replayAll(jobs: Job[]): Promise<void> {
+  const queue = groupByReplay(jobs);
   const workThroughQueue = async (replayer: Replayer) => {
     for (let next = queue.shift(); next; next = queue.shift()) {
-      next.puzzle.outcome = await replayer.check(next.replay);
-      next.view.showOutcome(next.puzzle);
-      progress.value++;
+      const outcome = await replayer.check(next.replay);
+      for (const { view, puzzle } of next.jobs) {
+        puzzle.outcome = outcome;
+        view.showOutcome(puzzle);
+      }
+      progress.value += next.jobs.length;
     }
     replayer.stop();
   };
