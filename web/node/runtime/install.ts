@@ -10,10 +10,10 @@ export { displayText } from './output';
 
 export type InterpreterFile = 'quickjs.wasm';
 
-/** `load` returns the contents of a file. */
+/** `load` returns the contents of a file, which it may have compiled. */
 export async function install(
   engine: Engine,
-  load: (file: InterpreterFile) => BufferSource | Promise<BufferSource>,
+  load: (file: InterpreterFile) => BufferSource | WebAssembly.Module | Promise<BufferSource>,
   translator: Say = inEnglish,
 ): Promise<void> {
   setTranslator(translator);

@@ -58,8 +58,8 @@ export class QuickJs {
   private limitReached: Resource = '';
   private isReading = false;
 
-  static async open(wasm: BufferSource): Promise<QuickJs> {
-    const compiled = await WebAssembly.compile(wasm);
+  static async open(wasm: BufferSource | WebAssembly.Module): Promise<QuickJs> {
+    const compiled = wasm instanceof WebAssembly.Module ? wasm : await WebAssembly.compile(wasm);
     let js: QuickJs | undefined;
     const unsupported = () => {
       throw new Error('QuickJS made a system call');

@@ -119,12 +119,23 @@ function integerOption(name, text, min, max) {
 }
 
 /**
+ * All threads share these, because compiling and optimizing them again would take longer than many a search.
+ * @returns {Promise<Record<string, WebAssembly.Module>>} by file name
+ */
+async function compileModules() {
+  /** @param {string} name */
+  const compile = async (name) => [name, await WebAssembly.compile(readFileSync(new URL(name, RUNTIME)))];
+  return Object.fromEntries(await Promise.all(['microsims.wasm', 'quickjs.wasm'].map(compile)));
+}
+
+/**
  * Judges the submissions in parallel, prints the results in their order, and returns the exit status.
  * @param {{ submissions: Submission[], skipped: string[], jobs: number, format: import('./report.mjs').Format, settings: Settings, extras: Extras }} request
  */
 async function judgeAll({ submissions, skipped, jobs, format, settings, extras }) {
   /** @type {Result[]} */
   const results = [];
+  const modules = await compileModules();
   const progress = new Progress(submissions.length);
   const interruption = watchForInterruption();
   let [started, printed] = [0, 0];
@@ -135,7 +146,7 @@ async function judgeAll({ submissions, skipped, jobs, format, settings, extras }
       const onProgress = (runs) => progress.update(index, file, runs);
       const outcome = problem
         ? { status: 'error', message: problem }
-        : await judgeInWorker({ file, ...settings, ...extras }, onProgress, interruption);
+        : await judgeInWorker({ file, modules, ...settings, ...extras }, onProgress, interruption);
       results[index] = {
         file,
         submission,

@@ -31,23 +31,22 @@ const PROGRESS_INTERVAL_MS = 200;
 /** As in sims/write_a_node/model/workspace.hpp. */
 const MAX_PROGRAM_BYTES = 20_000;
 
-const builtFile = (name) => readFileSync(new URL(`../../../../build/judge/${name}`, import.meta.url));
+const SCRIPT = new URL('../../../../build/judge/microsims.js', import.meta.url);
 
 /** @returns {Promise<import('../../../module/engine').Engine>} */
 async function loadEngine() {
   // A debug build refuses to run if it sees Node's `process`.
-  const create = new Function('window', 'document', 'process', `${builtFile('microsims.js')}; return createMicroSims;`)(
+  const create = new Function('window', 'document', 'process', `${readFileSync(SCRIPT)}; return createMicroSims;`)(
     {},
     {},
   );
-  const module = await WebAssembly.compile(builtFile('microsims.wasm'));
   const engine = await create({
     instantiateWasm: (imports, done) => {
-      WebAssembly.instantiate(module, imports).then(done);
+      WebAssembly.instantiate(modules['microsims.wasm'], imports).then(done);
       return {};
     },
   });
-  await install(engine, builtFile);
+  await install(engine, (name) => modules[name]);
   return engine;
 }
 
@@ -94,7 +93,7 @@ function passedMessage({ runs, cutShort }) {
   return `${message} Another ${cutShort} hit a resource limit with no failure up to that point.`;
 }
 
-const { file, challenge, seed, seeds, choosesSeeds, page, wantsTrace } = workerData;
+const { file, challenge, seed, seeds, choosesSeeds, page, wantsTrace, modules } = workerData;
 const program = readProgram();
 const engine = await loadEngine();
 const chosenSeeds = choosesSeeds ? `&seed=${seed}&seeds=${seeds}` : '';
