@@ -250,3 +250,14 @@ test('in a clone, it checks its arguments before it builds', () => {
   assert.deepEqual([status, stdout], [1, '']);
   assert.match(stderr, /no sim "raft"; choose from .*leader-election/);
 });
+
+test('a sim offers its lab only in a copy that has it, and still leads to the next sim', () => {
+  const site = newSite();
+  const nextSimAfter = (option) => {
+    site.copy('--sims=leader-election,paxos', option);
+    return /<template id="next-sim".*?>/.exec(site.read('leader-election/main.html'))[0];
+  };
+  const withLab = nextSimAfter('--lessons');
+  assert.match(withLab, / data-id="paxos" .* data-lab>/);
+  assert.equal(nextSimAfter('--remove=lessons'), withLab.replace(' data-lab', ''));
+});

@@ -175,7 +175,8 @@ function adaptPage(page, folder, paths, omitted) {
       .replace(/(?<=<template id="next-sim") data-id="(.*?)"/, (attribute, id) =>
         has(id ? `../${id}/main.html` : '../shared/results.html') ? attribute : '',
       )
-      .replace(/(?<=<template id="next-sim"[^>]*) data-lab/, has('lab.html') ? '$&' : '')
+      // A lookbehind here would scan back from every character, which is quadratic in a page's long scripts.
+      .replace(/(<template id="next-sim"[^>]*) data-lab/, has('lab.html') ? '$&' : '$1')
       // A lesson's link home and its language menu, and the sims on the results page.
       .replace(/(?<=<nav class="top"[^>]*>)<a href="([^"]*)">.*?<\/a>/, unlessDead('<span></span>'))
       .replace(/<li><a href="([^"]*)" hreflang=.*?<\/li>/g, unlessDead(''))
