@@ -13,18 +13,19 @@ namespace texts = replication_topology_comparison_texts;
 using tasks::Attempt;
 using tasks::Status;
 
+// The tests send writes through every topology, so they are enough.
 Status compare_goal(const Attempt&, const ReplicationTopologyComparison& model) {
-  std::vector<std::string> unwritten;
-  for (const Topology topology : all_topologies) {
-    if (!model.has_written(topology)) unwritten.push_back(title_of(topology));
-  }
   std::size_t untested = 0;
   for (const TrialKind row : all_trials) untested += !model.has_tested(row);
-  if (unwritten.size() == all_topologies.size() && untested > 0) return {};
-  if (!unwritten.empty())
-    return tasks::note(texts::goal_unwritten, {{"names", list_of(unwritten)}});
-  if (untested > 0) return tasks::note(texts::goal_untested, {{"count", untested}});
-  return tasks::won(texts::goal_compared);
+  if (untested == 0) return tasks::won(texts::goal_compared);
+  std::vector<std::string> unwritten;
+  for (const Topology topology : all_topologies) {
+    if (model.clusters().deposits(topology).empty()) unwritten.push_back(title_of(topology));
+  }
+  if (untested < all_trials.size() || unwritten.empty())
+    return tasks::note(texts::goal_untested, {{"count", untested}});
+  if (unwritten.size() == all_topologies.size()) return {};
+  return tasks::note(texts::goal_unwritten, {{"names", list_of(unwritten)}});
 }
 
 const TrialResult& single_leader_result(const ReplicationTopologyComparison& model) {

@@ -52,6 +52,7 @@ class Ledger {
   bool has_diverged() const;
   /// Whether the last write is unacknowledged, although the database has nothing left to do.
   bool is_unanswered() const;
+  bool has_unanswered(NodeId node) const { return has_latest(node) && is_unanswered(); }
   /// Whether the last write's own messages brought it to this node, and it isn't unanswered.
   bool has_tick(NodeId node) const;
 

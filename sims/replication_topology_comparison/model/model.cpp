@@ -95,7 +95,6 @@ void ReplicationTopologyComparison::declare_writes() {
   using Self = ReplicationTopologyComparison;
   const auto write = [this] {
     if (has_drill_goal()) return start_trial(TrialKind::latency, {});
-    written_.set(static_cast<std::size_t>(topology_));
     act_on_clusters([this] { protocol_.write(topology_); });
   };
   controls_.button("simulate-write", texts::simulate_write, MarkKind::write, write)
@@ -108,17 +107,14 @@ void ReplicationTopologyComparison::declare_writes() {
     for (const Topology topology : all_topologies) self.protocol_.write_concurrently(topology);
   };
   write_button("concurrent-all", texts::concurrent_all, race)
-      .when([this] { return are_both_leaders_up() && !full(); },
-            [this] { return full() ? full_run : texts::leader_is_down; })
+      .when(
+          [this] { return is_up(Clusters::leaders[0]) && is_up(Clusters::leaders[1]) && !full(); },
+          [this] { return full() ? full_run : texts::leader_is_down; })
       .shown(Shown::in_scene);
 }
 
 bool ReplicationTopologyComparison::is_healthy() const {
   return protocol_.single().live() == World::nodes && !protocol_.is_cable_cut();
-}
-
-bool ReplicationTopologyComparison::are_both_leaders_up() const {
-  return is_up(Clusters::leaders[0]) && is_up(Clusters::leaders[1]);
 }
 
 std::size_t ReplicationTopologyComparison::write_count() const {
@@ -269,10 +265,8 @@ double ReplicationTopologyComparison::time_scale() const {
       scale = std::min(scale, 0.5);
     } else if (message.due - message.sent <= short_hop) {
       scale = std::min(scale, trial_ ? 0.4 : 0.2);
-    } else if (trial_) {
-      scale = std::min(scale, 3.0);
     } else {
-      scale = std::min(scale, rules_.holds_copies ? 1 : 0.6);
+      scale = std::min(scale, trial_ ? 3 : 1.2);
     }
   }
   return scale;

@@ -69,12 +69,10 @@ class ReplicationTopologyComparison
   const std::optional<TrialResults>& results(TrialKind row) const {
     return results_[static_cast<std::size_t>(row)];
   }
-  /// The results that stand beside a row's ratings. A drill doesn't test them, so it has none.
-  std::optional<TrialResults> scores(TrialKind row) const;
+  /// A drill doesn't test its row's ratings, so its results take their place.
+  bool is_in_drill(TrialKind row) const { return drill() != Drill::none && trial_->kind == row; }
   bool has_tested(TrialKind row) const;
   bool contradicts_rating(TrialKind row) const;
-  /// Whether Simulate Write has been used on it.
-  bool has_written(Topology topology) const { return written_[static_cast<std::size_t>(topology)]; }
   TopologyGoal goal() const { return static_cast<TopologyGoal>(goal_number()); }
   Drill drill() const { return trial_ ? trial_->drill : Drill::none; }
   /// Whether the third goal has yet to crash this node.
@@ -127,7 +125,6 @@ class ReplicationTopologyComparison
 
   explicit ReplicationTopologyComparison(distributed::Generator rng);
   ReplicationTopologyComparison(const World& world, distributed::Generator rng);
-  bool are_both_leaders_up() const;
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
   Control& write_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
@@ -169,7 +166,6 @@ class ReplicationTopologyComparison
   std::array<SwitchPosition, all_trials.size()> switches_{};
   std::bitset<all_trials.size()> tested_rows_;
   std::array<std::optional<TrialResults>, all_trials.size()> results_;
-  std::bitset<all_topologies.size()> written_;
 };
 
 }  // namespace microsims

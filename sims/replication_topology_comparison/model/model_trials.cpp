@@ -65,7 +65,6 @@ void ReplicationTopologyComparison::enter_goal() {
   if (goal() == TopologyGoal::compare) {
     trial_.reset();
     tested_rows_.reset();
-    written_.reset();
   } else if (drill() == Drill::none) {
     return;
   }
@@ -81,11 +80,6 @@ ReplicationTopologyComparison::Health ReplicationTopologyComparison::health() co
 bool ReplicationTopologyComparison::has_tested(TrialKind row) const {
   if (tested_rows_[static_cast<std::size_t>(row)]) return true;
   return trial_ && trial_->kind == row && !trial_->is_drill() && are_decided(*results(row));
-}
-
-std::optional<TrialResults> ReplicationTopologyComparison::scores(TrialKind row) const {
-  if (trial_ && trial_->kind == row && trial_->is_drill()) return std::nullopt;
-  return results(row);
 }
 
 bool ReplicationTopologyComparison::contradicts_rating(TrialKind row) const {

@@ -19,10 +19,6 @@ const TrialResults& current_results(const Comparison& model) {
   return *model.results(model.trial()->kind);
 }
 
-const TrialResult& result_in(const Comparison& model, Topology topology) {
-  return current_results(model)[static_cast<std::size_t>(topology)];
-}
-
 // A node crashes in all three panels, so this covers them all, whichever is highlighted.
 std::string news_of_crashes(const Clusters& clusters) {
   std::vector<std::string> names;
@@ -35,8 +31,8 @@ std::string news_of_crashes(const Clusters& clusters) {
 
 std::string news_of_blocked(const Comparison& model) {
   std::vector<std::string> names;
-  for (const Topology topology : all_topologies) {
-    if (result_in(model, topology).is_blocked()) names.push_back(title_of(topology));
+  for (std::size_t i = 0; i < all_topologies.size(); ++i) {
+    if (current_results(model)[i].is_blocked()) names.push_back(title_of(all_topologies[i]));
   }
   return fill(texts::found_blocked,
               {{"count", model.clusters().single().live()}, {"names", list_of(names)}});
@@ -255,7 +251,12 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
               spoken_trial(model, news)};
     }
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
-    if (model.moving()) return narration;
+    // A quorum's answer is the result, so a listener needn't wait for anti-entropy.
+    if (situation == Situation::anti_entropy_running) {
+      news = news_of(Situation::quorum_answered, model);
+    } else if (model.moving()) {
+      return narration;
+    }
     narration.spoken = joined(news, spoken_receivers(model));
     if (!is_failover)
       narration.spoken = joined(*narration.spoken, spoken_promotion(model.record()));

@@ -48,12 +48,12 @@ SummaryTable scorecard_table(const ReplicationTopologyComparison& model) {
     auto& row = table.rows.emplace_back();
     row.push_back(score.label);
     for (std::size_t i = 0; i < all_topologies.size(); ++i) {
-      const TrialResult result = model.scores(kind).value_or(TrialResults{})[i];
-      row.push_back(score.ratings[i]);
-      if (result.ending == TrialResult::pending) continue;
-      row.back() =
-          fill(result.contradicts_rating ? texts::table_differs : texts::table_agrees,
-               {{"rating", score.ratings[i]}, {"result", cell_text(kind, result).in_full}});
+      const TrialResult result = model.results(kind).value_or(TrialResults{})[i];
+      const std::string measured = cell_text(kind, result).in_full;
+      row.push_back(model.is_in_drill(kind) ? measured : std::string{score.ratings[i]});
+      if (measured.empty() || model.is_in_drill(kind)) continue;
+      row.back() = fill(result.contradicts_rating ? texts::table_differs : texts::table_agrees,
+                        {{"rating", score.ratings[i]}, {"result", measured}});
     }
   }
   return table;

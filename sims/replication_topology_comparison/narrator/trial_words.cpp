@@ -110,6 +110,7 @@ TwoWordings cell_text(TrialKind row, const TrialResult& result) {
     return {fill(texts::cell_reads, {{"count", result.busiest}}),
             fill(texts::cell_reads_short, {{"count", result.busiest}})};
   }
+  if (result.is_after_crash) text = fill(texts::cell_earlier, {{"time", text}});
   if (row != TrialKind::conflicts) return {text, text};
   if (result.ending == TrialResult::two_versions) return {texts::fate_conflict, "?"};
   if (result.missing == 0) return {texts::cell_no_loss, dollars_text(result.balance)};

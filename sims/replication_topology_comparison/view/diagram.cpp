@@ -52,6 +52,8 @@ Server Diagram::server_for(NodeId node) const {
     server.value = texts::unknown_balance;
   } else if (style_.shows_whose || !database_.writes().empty()) {
     server.value = dollars_text(ledger_.balance(node));
+    if (!style_.is_large && ledger_.has_unanswered(node))
+      server.value += texts::unknown_balance.view();
   }
   if (role != Role::peer) server.detail = texts::roles[static_cast<int>(role)].label;
   return server;

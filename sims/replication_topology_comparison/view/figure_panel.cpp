@@ -73,10 +73,13 @@ void FigurePanel::draw_node(NodeId node, Server server) const {
     board_.disc(seats_[node] + Point{0, 0.1f * radius_}, 1.24f * radius_,
                 {0, board_.hue(Color::bad).fill, 0.16f * em_});
   draw_server(board_, server);
+  if (ledger_.has_unanswered(node)) draw_node_badge(node, Icon::wait, Color::down);
 }
 
 void FigurePanel::draw_balances(Point at, Align align) const {
-  const std::string words = balances_text(clusters_, topology_);
+  std::string words = balances_text(clusters_, topology_);
+  if (ledger_.is_unanswered() && ledger_.fate(database_.writes().size()) == DepositFate::kept)
+    words += texts::unknown_balance.view();
   board_.text(at, board_.fitting({words, ""}, foot().width), {.align = align});
 }
 

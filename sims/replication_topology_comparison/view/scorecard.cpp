@@ -90,7 +90,8 @@ float draw_test_cue(Board& board, const Anchor& at, Text label) {
 // Red is for a result that is itself the damage.
 void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const TrialResult& result) {
   const auto [in_full, in_short] = topology_sim::cell_text(kind, result);
-  const bool is_stalled = result.has_waited_for_failover && kind != TrialKind::reads;
+  const bool is_stalled =
+      result.has_waited_for_failover && kind != TrialKind::reads && !result.is_after_crash;
   const bool is_bad = kind == TrialKind::conflicts ? result.missing > 0 : is_stalled;
   Type type{.color = board.theme().text, .align = Align::left, .is_bold = false};
   if (is_bad || result.is_blocked()) type.color = board.hue(Color::bad).text;
@@ -101,7 +102,7 @@ void draw_cell_result(Board& board, const Box& cell, TrialKind kind, const Trial
 
 void draw_cells(Board& board, const ReplicationTopologyComparison& model, const PanelPlan& panels,
                 TrialKind kind, const Box& row, const Box& ratings, float result_line) {
-  const std::optional<TrialResults> results = model.scores(kind);
+  const std::optional<TrialResults>& results = model.results(kind);
   const auto& rating_words = texts::scores[static_cast<std::size_t>(kind)].ratings;
   const float gap = board.pick(0.4f, 0.2f) * board.em();
   const float spacing = board.em() / 4;
@@ -120,6 +121,11 @@ void draw_cells(Board& board, const ReplicationTopologyComparison& model, const 
   for (const Topology topology : all_topologies) {
     const auto i = static_cast<std::size_t>(topology);
     const Box column = third_of(row, topology, panels.gap);
+    if (model.is_in_drill(kind)) {
+      const Box cell{column.x + panels.margin, ratings.y, column.width, ratings.height};
+      draw_cell_result(board, cell, kind, (*results)[i]);
+      continue;
+    }
     const float start =
         std::max(free_from, std::min(column.x + panels.margin, row.right() - needed));
     const Box rating = board.text(right_of(box_around({start, ratings.center().y}), 0),

@@ -121,7 +121,7 @@ class TrialPanel : FigurePanel {
   // Anti-entropy isn't drawn, so the peers that it updates get no tick.
   bool has_first_write(NodeId node) const {
     if (topology_ == Topology::leaderless && !database_.acked(node)) return false;
-    return clusters_.up(node) && database_.version(node) > 0;
+    return clusters_.up(node) && database_.version(node) > 0 && !ledger_.is_unanswered();
   }
 
   // In a drill, they stay where they are until their leader crashes.

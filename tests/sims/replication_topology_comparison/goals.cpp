@@ -90,19 +90,20 @@ void check_verdict_against_clusters(const GoalFigure& figure) {
 
 }  // namespace
 
-TEST_CASE("The first goal takes three writes and four tests, in any order",
+TEST_CASE("The first goal takes four tests, whose writes count",
           "[replication-topology-comparison][goals]") {
   const std::string writes =
       "topology=single-leader,simulate-write topology=multi-leader,simulate-write "
       "topology=leaderless,simulate-write";
   const std::string tests = "test-latency,test-reads,test-conflicts,test-geography";
   const std::string writes_first = writes + " " + tests;
-  const std::string tests_first = tests + " " + writes;
   check_routes(1,
                {{writes_first.c_str(), texts::goal_compared},
-                {tests_first.c_str(), texts::goal_compared},
+                {tests.c_str(), texts::goal_compared},
                 {writes.c_str(), texts::goal_untested},
-                {tests.c_str(), texts::goal_unwritten}},
+                {"simulate-write test-latency", texts::goal_untested},
+                {"test-conflicts simulate-write", texts::goal_untested},
+                {"simulate-write", texts::goal_unwritten}},
                texts::goal_compared);
 }
 
@@ -142,12 +143,52 @@ TEST_CASE("The price in the last verdict is the panel's latency, which no rating
           "[replication-topology-comparison][goals]") {
   GoalFigure figure;
   figure.play("goal-survive replication=majority");
-  CHECK(figure.shows(ms_text(52)));
-  CHECK_FALSE(std::ranges::count(figure.labels(), ms_text(52)));  // a cell's whole label
+  CHECK(std::ranges::count(figure.labels(), ms_text(52)) == 2);  // the leaders' cells
+  CHECK_FALSE(figure.shows(texts::score_single_latency));
   figure.play("crash-two");
   CHECK_THAT(figure.verdict(), play::HasSentence(texts::goal_survived,
                                                  {{"time", ms_text(52)}, {"least", ms_text(20)}}));
-  CHECK_FALSE(figure.shows(ms_text(52)));
+  CHECK_FALSE(std::ranges::count(figure.labels(), ms_text(52)));
+  CHECK(figure.shows(fill(texts::cell_earlier, {{"time", ms_text(52)}})));
+  figure.play("leave-goal");
+  CHECK(figure.shows(texts::score_single_latency));
+}
+
+TEST_CASE("A balance that includes a blocked write has a question mark",
+          "[replication-topology-comparison][goals]") {
+  GoalFigure figure;
+  figure.play("goal-survive replication=synchronous crash-two");
+  CHECK(std::ranges::count(figure.labels(), "$200?") == 6);
+  CHECK(std::ranges::count(figure.labels(), "$200") == 3);  // Leaderless has its quorum
+  CHECK(std::ranges::count(figure.labels(), texts::cell_blocked.view()) == 2);
+  figure.play("leave-goal node-5=false simulate-write");
+  CHECK(std::ranges::count(figure.labels(), "$100?") == 4);
+  figure.play("node-5=true");
+  CHECK(std::ranges::count(figure.labels(), "$100") == 5);
+}
+
+TEST_CASE("Simulate Write has a spoken result within three seconds",
+          "[replication-topology-comparison][goals]") {
+  for (const Topology topology : all_topologies) {
+    for (const auto& mode : texts::modes) {
+      for (const int seed : {1, 2, 3}) {
+        const std::string query =
+            phrase({"?topology=", id_of(topology), "&replication=", mode.id, "&seed=", seed});
+        const auto session = play::open(*find_sim("replication-topology-comparison"), query);
+        // The two leaders take turns.
+        for (const int write : {1, 2}) {
+          INFO(query << ", write " << write);
+          play::perform(*session, "simulate-write");
+          int frames = 0;
+          for (; frames < 500 && session->narrator().response(session->model()) == ""; ++frames)
+            session->tick(0.02);
+          CHECK((frames > 50));
+          CHECK(frames <= 150);
+          REQUIRE_FALSE(session->advance(play::long_enough));
+        }
+      }
+    }
+  }
 }
 
 TEST_CASE("Each replica that a leader waits for adds to its latency",
