@@ -22,8 +22,9 @@ Status judge_split(const Attempt&, const SplitBrainScenario& model) {
     return has_winner ? won(texts::goal_split_dropped) : miss(texts::goal_split_miscounted);
   }
   if (outcome.in_conflict()) return note(texts::goal_split_decide);
-  if (outcome.awaits_writes) return outcome.is_electing() ? note(texts::goal_split_wait) : Status{};
-  if (!outcome.is_split) return {};
+  if (outcome.awaits_writes && outcome.is_electing() && outcome.writes.size() < 2)
+    return note(texts::goal_split_wait);
+  if (outcome.awaits_writes || !outcome.is_split) return {};
   if (outcome.has_diverged) return note(texts::goal_split_heal);
   return outcome.leaders.size() > 1 ? note(texts::goal_split_write) : Status{};
 }

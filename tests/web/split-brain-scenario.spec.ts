@@ -89,10 +89,12 @@ test('the board asks "Which write wins?", and both logs show the chosen balance'
   await expect(page.locator('.prompt')).toBeHidden();
   await expect(target(page, 'manual-balance+')).toHaveCount(0);
   await target(page, 'resolve-manual').click();
-  await expect(target(page, 'resolve-manual')).toHaveAccessibleName(fill(texts.save_balance, { balance: '$625' }));
+  await expect(target(page, 'resolve-manual')).toHaveAccessibleName(fill(texts.save_balance, { balance: '$600' }));
   expect(await commands(page)).toBe(2);
-  await target(page, 'manual-balance+').click();
-  await expect.poll(() => commands(page)).toBe(3);
+  for (const count of [3, 4]) {
+    await target(page, 'manual-balance+').click();
+    await expect.poll(() => commands(page)).toBe(count);
+  }
   await target(page, 'resolve-manual').press('Enter');
   await expect.poll(async () => (await state(page)).resolution).toBe('manual');
   for (const { log } of (await state(page)).nodes.slice(0, 2)) expect(log.at(-1)).toBe(logEntry(texts.manual_resolution, 650));
@@ -103,7 +105,7 @@ test('the board asks "Which write wins?", and both logs show the chosen balance'
 const SOLUTIONS = {
   split: ['cut-1-2', 'cut-1-3'],
   diverge: ['write-a', 'write-b'],
-  resolve: ['heal', 'resolve-manual', 'manual-balance+', 'resolve-manual'],
+  resolve: ['heal', 'resolve-manual', 'manual-balance+', 'manual-balance+', 'resolve-manual'],
   majority: ['cut-1-2', 'cut-1-3', 'write-a', 'write-b'],
   fence: ['cut-1-2', 'cut-1-3', 'write-a'],
   depose: ['cut-1-2', 'cut-1-3', 'cut-1-4', 'start-timeout'],
@@ -121,7 +123,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
         if (task === 'majority' || task === 'fence') await button(page, texts[`${task}_answer_2`]).press('Enter');
         for (const [i, id] of moves.entries()) {
           const before = await commands(page);
-          const onlyAsks = moves[i + 1] === 'manual-balance+';
+          const onlyAsks = id === 'resolve-manual' && moves[i + 1] === 'manual-balance+';
           await (way === 'keyboard' ? target(page, id).press('Enter') : way === 'touch' ? target(page, id).tap() : target(page, id).click());
           if (onlyAsks) await expect(target(page, 'manual-balance+')).toHaveCount(1);
           await expect.poll(() => commands(page), `${task}: ${id}`).toBe(onlyAsks ? before : before + 1);

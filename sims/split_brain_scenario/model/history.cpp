@@ -14,7 +14,6 @@ void SplitBrainScenario::record_new_events(Milliseconds) {
   if (countdown && !countdown->has_expired && protocol_.now() >= countdown->timeout.due_at) {
     countdown->has_expired = true;
     run_.journal.has_timed_out = true;
-    has_waited_ = has_waited_ || is_specified_scene();
     age_writes();
     mark_node(MarkKind::act, "timeout", texts::heard_no_heartbeat, countdown->node);
   }

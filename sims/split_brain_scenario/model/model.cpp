@@ -37,7 +37,12 @@ void SplitBrainScenario::declare() {
   declare_goals({{{"goal-split", texts::goal_split},
                   {"goal-prevent", texts::goal_prevent},
                   {"goal-rivals", texts::goal_rivals}}});
-  controls_.button("clear-run", texts::clear_run, [this] { clear_run(); })
+  // Reset keeps the model, so that the ten seconds pass in real time only once.
+  const auto clear_run = [this] {
+    settings_.manual_balance = initial_balance;
+    reset_scene();
+  };
+  controls_.button("clear-run", texts::clear_run, clear_run)
       .shown(Shown::never)
       .when([this] { return !run_.is_fresh; }, texts::nothing_to_clear);
 }
@@ -78,12 +83,6 @@ Text SplitBrainScenario::why_not_change_sides(NodeId node) const {
 void SplitBrainScenario::forget_results() {
   past_results_ = {};
   comparison_.reset();
-}
-
-// Reset keeps the model, so that the ten seconds pass in real time only once.
-void SplitBrainScenario::clear_run() {
-  settings_.manual_balance = default_manual_balance;
-  reset_scene();
 }
 
 // Free play continues from a goal's scene, unless that lacks Ann, Ben and some of the links.

@@ -111,7 +111,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_settings();
   Text why_not_change_sides(NodeId node) const;
   void forget_results();
-  void clear_run();
   static LogCluster cluster_of(const Settings& settings, distributed::Generator rng);
   void start_over(distributed::Generator rng);
   bool is_timer_held() const;
@@ -125,6 +124,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_writes();
   Text why_not_partition() const;
   Text why_not_heal() const;
+  Text why_healing_waits() const;
   Text why_not_cut(NodePair link) const;
   Text why_not_restore(NodePair link) const;
   Range balance_range() const;
@@ -190,7 +190,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   distributed::Generator rng_;
   Settings settings_;
   Run run_;
-  bool has_waited_ = false;  // the reader has seen the specified ten seconds go by
+  int specified_partitions_ = 0;                   // only the first counts down in real time
   std::shared_ptr<const Conflict> last_conflict_;  // shared, because checkpoints copy the model
   PastResults past_results_;
   mutable std::optional<Comparison> comparison_;  // a cache

@@ -20,9 +20,8 @@ void SplitBrainScenario::declare_decision() {
   controls_.group(texts::which_wins);
   const auto undecided = [this] { return in_conflict(); };
   const auto prompt = [this] { return in_conflict() ? texts::which_wins : Text{}; };
-  const auto keep_last = [this] { resolve(); };
   const auto keep_balance = [this] { resolve(settings_.manual_balance); };
-  controls_.button("resolve-lww", texts::last_write_wins, keep_last)
+  controls_.button("resolve-lww", texts::last_write_wins, [this] { resolve(); })
       .shown(Shown::main)
       .when(undecided, texts::no_conflict)
       .prompt = prompt;
@@ -30,9 +29,8 @@ void SplitBrainScenario::declare_decision() {
   manual.shown(Shown::main).when(undecided, texts::no_conflict).prompt = prompt;
   // The default balance is a valid answer, so the button asks instead of refusing it.
   manual.warning = [this] {
-    return in_conflict() && settings_.manual_balance == default_manual_balance
-               ? texts::balance_not_chosen
-               : Text{};
+    return in_conflict() && settings_.manual_balance == initial_balance ? texts::balance_not_chosen
+                                                                        : Text{};
   };
   // Also enabled before the partition, so that a URL parameter can set it.
   Control& balance = controls_.slider("manual-balance", texts::manual_balance,
@@ -104,10 +102,13 @@ Text SplitBrainScenario::why_not_partition() const {
   return in_conflict() ? texts::decide_first : Text{};
 }
 
-// A press between the timeout and the two writes waits for them, or the reader would miss the conflict.
 Text SplitBrainScenario::why_not_heal() const {
   if (run_.has_rivals) return texts::fixed_by_goal;
-  if (!protocol_.split()) return texts::is_whole;
+  return protocol_.split() ? why_healing_waits() : texts::is_whole;
+}
+
+// A heal between the timeout and the two writes waits for them, or the reader would miss the conflict.
+Text SplitBrainScenario::why_healing_waits() const {
   const bool must_wait = run_.journal.has_timed_out && has_specified_write_to_come();
   return must_wait ? texts::wait_for_answers : Text{};
 }
@@ -120,7 +121,7 @@ Text SplitBrainScenario::why_not_cut(NodePair link) const {
 
 Text SplitBrainScenario::why_not_restore(NodePair link) const {
   if (run_.has_rivals && !is_contested(link)) return texts::fixed_by_goal;
-  return is_cut(link) ? Text{} : texts::link_is_whole;
+  return is_cut(link) ? why_healing_waits() : texts::link_is_whole;
 }
 
 // More writes can lead to a right balance that lies outside the two specified ones.
@@ -148,6 +149,7 @@ void SplitBrainScenario::partition() {
     if (!settings_.by_hand)
       schedule_writes(protocol_.now() + longest_election + pause_after_election);
   });
+  if (is_specified_scene()) ++specified_partitions_;
 }
 
 void SplitBrainScenario::cut_link(NodePair link) {

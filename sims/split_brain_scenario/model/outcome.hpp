@@ -26,7 +26,6 @@ constexpr std::int64_t balance_a = 500;
 constexpr std::int64_t balance_b = 750;
 /// The correct balance after both the withdrawal and the deposit.
 constexpr std::int64_t balance_of_both = balance_a + balance_b - initial_balance;
-constexpr std::int64_t default_manual_balance = (balance_a + balance_b) / 2;
 constexpr double heartbeat_timeout = 10;  // seconds
 constexpr double not_yet = std::numeric_limits<double>::infinity();
 
@@ -60,7 +59,7 @@ struct Settings {
   Promotion promotion = Promotion::timeout_only;
   Size size = Size::three;
   std::array<bool, max_nodes> beside = Sides{}.beside;
-  std::int64_t manual_balance = default_manual_balance;
+  std::int64_t manual_balance = initial_balance;
   /// After the reader cuts a link, its timeout waits until they start the timer. During a partition, each client
   /// writes only when asked, and only once. The puzzles and one step of the story are played this way.
   bool by_hand = false;

@@ -11,7 +11,7 @@ bool SplitBrainScenario::is_specified_scene() const {
 
 double SplitBrainScenario::time_scale() const {
   if (is_syncing()) return 0.4;
-  if (is_specified_scene() && !has_waited_) return 1;
+  if (is_specified_scene() && specified_partitions_ == 1 && !run_.journal.has_timed_out) return 1;
   const bool is_new_leader =
       protocol_.elected() && protocol_.now() <= protocol_.elected_at() + pause_after_election;
   const bool is_only_waiting =

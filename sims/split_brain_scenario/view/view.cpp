@@ -18,7 +18,7 @@ using Kind = LogClusterMessage::Kind;
 
 // What one press of the stepper adds to the manual balance.
 constexpr std::int64_t balance_step = 25;
-static_assert((balance_of_both - default_manual_balance) % balance_step == 0);
+static_assert((balance_of_both - initial_balance) % balance_step == 0);
 // How long a new leader flashes. The clients write only after that.
 constexpr double flash_seconds = 1.4;
 

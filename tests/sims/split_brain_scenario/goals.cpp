@@ -164,6 +164,54 @@ TEST_CASE("A goal's card is true of the cluster, whatever the reader does",
   }
 }
 
+TEST_CASE("The ten seconds pass in real time once, even if they were cut short",
+          "[split-brain-scenario]") {
+  for (const char* start : {"partition", "goal-split,partition", "goal-prevent,partition"}) {
+    for (const double waited : {8, 30}) {
+      for (const char* again :
+           {"clear-run", "heal,clear-run", "goal-split", "goal-prevent,clear-run",
+            "promotion=bully,promotion=timeout", "nodes=5", "goal-rivals,clear-run,goal-split",
+            "goal-split,leave-goal"}) {
+        INFO(start << ", " << waited << " s, " << again);
+        const auto session = play::open(*find_sim("split-brain-scenario"), "");
+        play::perform(*session, start);
+        CHECK(session->model().time_scale() == 1);
+        REQUIRE_FALSE(session->advance(waited));
+        play::perform(*session, again);
+        play::perform(*session, "partition");
+        for (int frame = 0; frame < 150; ++frame) session->tick(0.02);
+        CHECK(play::model_of<SplitBrainScenario>(*session).outcome().journal.has_timed_out);
+      }
+    }
+  }
+}
+
+TEST_CASE("Healing link by link waits for the two writes, as Heal Partition does",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.use("partition");
+  figure.wait(10.5);
+  figure.tap("heal-1-2");
+  figure.tap("heal-1-3");
+  figure.settle();
+  CHECK(figure.shows(texts::conflict_detected));
+}
+
+TEST_CASE("The first goal stops suggesting early writes once both are sent",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.use("goal-split,partition,write-a");
+  CHECK(figure.goals().status.key.view() == texts::goal_split_wait.view());
+  figure.use("write-b");
+  CHECK(figure.goals().status.sentence.empty());
+}
+
+TEST_CASE("An old link that saved the default balance still saves $625", "[split-brain-scenario]") {
+  const auto session = play::open(*find_sim("split-brain-scenario"),
+                                  "?link-version=2&do=partition@0,heal@16,resolve-manual@20&at=25");
+  CHECK(play::model_of<SplitBrainScenario>(*session).outcome().stored_balance == 625);
+}
+
 TEST_CASE("After the specified ten seconds, no goal goes three seconds without an event",
           "[split-brain-scenario]") {
   const auto session = play::open(*find_sim("split-brain-scenario"), "");

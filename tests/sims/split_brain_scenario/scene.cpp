@@ -116,7 +116,8 @@ TEST_CASE("Manual Resolution asks for the balance before it stores one", "[split
     CHECK_FALSE(scene.has_target("manual-balance+"));
     scene.activate("resolve-manual", 0);
     CHECK((scene.model().outcome().in_conflict() && scene.has_target("resolve-lww")));
-    scene.activate("manual-balance+");
+    CHECK(scene.model().settings().manual_balance == initial_balance);
+    for (int press = 0; press < 2; ++press) scene.activate("manual-balance+");
     scene.activate("resolve-manual");
     CHECK(scene.model().outcome().stored_balance == balance_of_both);
   }
@@ -153,7 +154,7 @@ TEST_CASE("Nothing gives away the right balance before the conflict is resolved"
 TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain-scenario]") {
   SceneAfter scene{"resolve", "heal ..."};
   scene.activate("resolve-manual", 0);
-  for (int press = 0; press < 5; ++press) scene.activate("manual-balance-");
+  for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
   CHECK(scene.model().settings().manual_balance == balance_a);
   for (int press = 0; press < 10; ++press) scene.activate("manual-balance+");
   CHECK(scene.model().settings().manual_balance == balance_b);

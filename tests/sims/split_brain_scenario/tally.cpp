@@ -30,7 +30,7 @@ struct BankTally {
   int partitions = 0;            // of this cluster
   bool is_specified = true;      // it has had no writes but the two of its first partition
   bool has_rivals = false;
-  int stepper = 625;
+  int stepper = 600;
   int chosen = 0;  // the balance that resolved the conflict, if any
 
   void count(const Command& command) {

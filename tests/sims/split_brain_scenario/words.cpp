@@ -28,7 +28,7 @@ TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
   const Control& manual = *sim.controls().find("resolve-manual");
-  CHECK(manual.warning().view().find(money(default_manual_balance)) != std::string_view::npos);
+  CHECK(manual.warning().view().find(money(initial_balance)) != std::string_view::npos);
   play::set(sim, "manual-balance", "650");
   CHECK(manual.warning().empty());
   press(sim, "resolve-manual");
