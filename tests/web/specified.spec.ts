@@ -163,7 +163,7 @@ test('the topologies play as specified, and their status line stays true', async
     const [name, description, flow, waitedFor] = WORDS[topology];
     if (writes === 0) return [sentence(topologies.opening), sentence(topologies.status_idle, { topology: name, description })];
     return [
-      !isSettled && sentence(flow, topology === 'leaderless' ? { w: 3, count: 3 } : {}),
+      !isSettled && sentence(flow, topology === 'leaderless' ? { count: 3 } : {}),
       !isSettled && topology === 'leaderless' && sentence(topologies.quorum_is_spreading),
       sentence(waitedFor),
     ];
@@ -246,7 +246,7 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
       resolution === 'manual' && sentence(splitBrain.added_by_hand, { balance: '$650' }),
     ];
   });
-  for (const [choices, balance] of [[['resolve-lww'], 750], [['manual-balance+', 'resolve-manual'], 650]] as const) {
+  for (const [choices, balance] of [[['resolve-lww'], 750], [['manual-balance+', 'manual-balance+', 'resolve-manual'], 650]] as const) {
     await sim.click('partition');
     const moments = await sim.watch(20);
     for (const { timer, leaders } of moments) if (timer < 10) expect(leaders).toEqual(['node-1']);

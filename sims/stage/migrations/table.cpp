@@ -358,6 +358,12 @@ void migrate_split_brain(StoredLink& link) {
   forget(link, switches);
   forget(link, "compare-rules");
   if (link.has("question=promises")) link.set("question", "rules");
+  // The manual balance started at $625, which a task would now take for a changed setting.
+  if (link.has("task")) {
+    link.drop("manual-balance=625");
+  } else if (link.has_move("resolve-manual") && !link.has("manual-balance")) {
+    link.set("manual-balance", "625");
+  }
 
   const bool has_cuts = link.has_move("cut-*,heal-*");
   const bool started_over =
