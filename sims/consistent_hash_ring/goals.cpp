@@ -1,4 +1,4 @@
-// The figure's goals: add a node, balance the load by hand, and make the balance survive a loss.
+// The figure's goals: add a node, balance the load by hand, and survive a loss with the fewest virtual nodes.
 
 #include "consistent_hash_ring/goals.hpp"
 
@@ -47,13 +47,14 @@ Status any_loss_goal(const Attempt&, const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
   const int vnodes = model.settings().vnodes;
   if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
-  if (vnodes > vnode_budget) return miss(texts::goal_survive_costly);
-  if (has_lost_one(model))
-    return change.was_within_goal ? won(texts::goal_survive_held) : lost(texts::goal_survive_early);
+  if (has_lost_one(model)) {
+    if (!change.was_within_goal) return lost(texts::goal_survive_early);
+    if (change.had_spare_vnodes) return lost(texts::goal_survive_costly);
+    return won(vnodes > 2 ? texts::goal_survive_won : texts::goal_survive_won_with_two);
+  }
   if (model.nodes().size() != goal_nodes) return wrong_size(model);
   if (model.is_within_goal())
-    return won(vnodes > 2 ? texts::goal_survive_won : texts::goal_survive_won_with_two);
-  if (vnodes > 2) return note(texts::goal_survive_uneven);
+    return note(texts::goal_survive_safe, {{"count", model.ring().table().size()}});
   const bool has_only_dragged = vnodes == 1 && change.kind == Kind::placed;
   return has_only_dragged ? miss(texts::goal_survive_one_arc) : Status{};
 }

@@ -157,8 +157,10 @@ test('the three goals can be met with the keyboard', async ({ page }) => {
   await start(texts.goal_survive);
   await expect(card).toContainText(texts.goal_survive_aim);
   await page.getByRole('slider', { name: texts.vnodes, exact: true }).press('End');
-  await expect(card).toContainText(texts.goal_survive_costly);
-  for (let vnodes = 50; vnodes > 30; vnodes--) await page.keyboard.press('ArrowLeft');
+  await expect(card).toContainText(sentence(texts.goal_survive_safe, { count: 300 }));
+  for (let vnodes = 50; vnodes > 22; vnodes--) await page.keyboard.press('ArrowLeft');
+  await expect(card).toContainText(sentence(texts.goal_survive_safe, { count: 132 }));
+  await button(page, texts.remove_node).press('Enter');
   await expect(card).toContainText(texts.goal_survive_won);
 });
 

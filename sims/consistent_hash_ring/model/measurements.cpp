@@ -85,6 +85,16 @@ void ConsistentHashRing::outline_worst_losses(Sample& sample, const std::vector<
   }
 }
 
+// Tries every smaller number, because a ring can be luckier with 5 than with 15.
+bool ConsistentHashRing::is_within_goal_with_fewer_vnodes() const {
+  ConsistentHashRing trial{*this};
+  while (--trial.settings_.vnodes > 1) {
+    trial.rebuild_ring(Kind::vnodes);
+    if (trial.is_within_goal()) return true;
+  }
+  return false;
+}
+
 double ConsistentHashRing::share_of_ring(NodeId node) const {
   if (!nodes().contains(node)) return 0;
   return distributed::arc_balance(ring_).shares[nodes().index(node)].share;

@@ -267,9 +267,11 @@ void ConsistentHashRing::remove_node() {
 
 void ConsistentHashRing::remove(NodeId node) {
   const bool was_within_goal = is_within_goal();
+  const bool had_spare_vnodes = was_within_goal && is_within_goal_with_fewer_vnodes();
   has_left_[node] = true;
   change_nodes(Kind::left, node);
   outcome_.change.was_within_goal = was_within_goal;
+  outcome_.change.had_spare_vnodes = had_spare_vnodes;
 }
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {

@@ -202,6 +202,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // measurements.cpp
   Sample measure_sample() const;
+  bool is_within_goal_with_fewer_vnodes() const;
   void outline_without_vnodes(Sample& sample) const;
   void outline_worst_losses(Sample& sample, const std::vector<Key>& keys) const;
 

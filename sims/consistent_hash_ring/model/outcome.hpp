@@ -37,7 +37,6 @@ enum class Goal { none, join, balance, survive };
 constexpr NodeId goal_nodes = 6;
 constexpr int balanced_load = 2000;
 constexpr int survivable_load = 2800;
-constexpr int vnode_budget = 30;  // for each node, in the last goal
 
 inline bool is_fixed(NodeId node) {
   return node <= fixed_nodes;
@@ -78,10 +77,11 @@ struct Change {
   NodeId neighbor = 0;
 
   // If it joined or left.
-  std::size_t neighbors = 0;     // how many nodes gave up or inherited its arcs
-  int by_hash_mod = 0;           // how many of the same keys hash % N would have moved
-  int already_leaving = 0;       // keys that were in flight from the node when it was removed
-  bool was_within_goal = false;  // just before the node left
+  std::size_t neighbors = 0;      // how many nodes gave up or inherited its arcs
+  int by_hash_mod = 0;            // how many of the same keys hash % N would have moved
+  int already_leaving = 0;        // keys that were in flight from the node when it was removed
+  bool was_within_goal = false;   // just before the node left
+  bool had_spare_vnodes = false;  // the goal would have been met with fewer
 
   // If the ring was rebuilt.
   int reassigned = 0;  // keys that got a new owner, relative to vnodes_before

@@ -84,7 +84,8 @@ Situation situation_in(const ConsistentHashRing& model) {
       model.shows_sample() && !change.is_membership() && !settings.has_limit();
   if (is_about_goal && model.sample().outlines == Sample::Outlines::worst_loss)
     return Situation::worst_loss;
-  if (is_about_goal && settings.vnodes == 1) return Situation::load_to_balance;
+  if (is_about_goal && (settings.vnodes == 1 || change.kind == Kind::vnodes))
+    return Situation::load_to_balance;
   if (model.record().last_command_id() == Model::leave_goal) return Situation::goal_left;
   if (change.kind == Kind::none) return Situation::opening;
   if (change.kind == Kind::bound) return Situation::limit_removed;
@@ -92,13 +93,6 @@ Situation situation_in(const ConsistentHashRing& model) {
   if (model.compares_evenness()) return Situation::load_evened;
   if (change.kind == Kind::vnodes) return Situation::arcs_each;
   return situation_after_migration(model);
-}
-
-// In a goal, the counter shows thousands of keys moving, which needs a word.
-std::string about_arcs(const ConsistentHashRing& model) {
-  std::string arcs = fill(texts::arc_per_vnode, {{"count", model.settings().vnodes}});
-  if (!model.shows_sample() || model.sample().moved == 0) return arcs;
-  return joined(arcs, texts::vnodes_reshuffle);
 }
 
 std::string spread_and_theory(const ConsistentHashRing& model) {
@@ -164,6 +158,7 @@ Narration handed_over(Text status, Text spoken, const ConsistentHashRing& model)
 }
 
 std::string about_busiest_arc(const ConsistentHashRing& model) {
+  if (model.settings().vnodes > 1) return {};
   const NodeId busiest = model.sample().busiest;
   const NodeId before = model.ring().next(arc_of(model.ring(), busiest).start).owner;
   return fill(texts::heard_arc, {{"before", node_label(before)}, {"node", node_label(busiest)}});
@@ -177,7 +172,7 @@ std::string about_move_in_goal(const ConsistentHashRing& model) {
     return fill(texts::node_is_at, {{"node", node_label(change.node)}, {"angle", angle}});
   }
   if (change.kind == Kind::vnodes)
-    return fill(texts::vnodes_now, {{"count", model.settings().vnodes}});
+    return fill(texts::vnodes_migrated, {{"count", model.turnover().moved}});
   // If the start has turned options off, the line needs the room to say so.
   if (change.kind != Kind::none || model.outcome().has_dropped_options) return {};
   return fill(texts::goal_ring, {{"count", model.nodes().size()}});
@@ -203,7 +198,8 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
     case Situation::limit_removed:
       return explained(texts::unlimited);
     case Situation::arcs_each:
-      return explained(about_arcs(model), ownership_rule(settings));
+      return explained(fill(texts::arc_per_vnode, {{"count", settings.vnodes}}),
+                       ownership_rule(settings));
     case Situation::load_evened:
       return explained(joined(describe_evenness(model), spread_and_theory(model)),
                        joined(texts::heard_sample, texts::why_even));

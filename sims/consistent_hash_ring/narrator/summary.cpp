@@ -243,17 +243,9 @@ std::string describe_worst_loss(const ConsistentHashRing& model) {
                                   {"most", number_text(sample.tallest_outline, 0)}});
 }
 
-// Quotes only numbers that the slider and the histogram show.
 std::string describe_evenness(const ConsistentHashRing& model) {
-  const Sample& sample = model.sample();
-  const int vnodes = model.settings().vnodes;
-  Text sentence = texts::busiest_has;
-  if (sample.most < sample.tallest_outline) sentence = texts::busiest_fell;
-  // Virtual nodes help on average, but a small ring can be unlucky.
-  if (sample.most > sample.tallest_outline) sentence = texts::busiest_rose;
-  return fill(sentence, {{"count", vnodes},
-                         {"most", number_text(sample.most, 0)},
-                         {"before", number_text(sample.tallest_outline, 0)}});
+  return fill(texts::peak_load, {{"most", number_text(model.sample().most, 0)},
+                                 {"before", number_text(model.sample().tallest_outline, 0)}});
 }
 
 std::string describe_methods(const ConsistentHashRing& model) {

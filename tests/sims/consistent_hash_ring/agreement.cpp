@@ -19,8 +19,7 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
     const StatusLine status = play::narrated(sim).status_line();
     double largest = 0;
     for (const auto& node : sim.nodes()) largest = std::max(largest, sim.sample().keys[node.id]);
-    for (const Text even : {key::busiest_has, key::busiest_fell, key::busiest_rose}) {
-      if (!play::says(status.news, even)) continue;
+    if (play::says(status.news, key::peak_load)) {
       ++evened;
       CHECK(status.news.find(number_text(largest, 0)) != status.news.npos);
     }

@@ -198,7 +198,11 @@ TEST_CASE("The hint admits it when virtual nodes happen to make things worse",
   }
   set(sim, "vnodes", "50");
   REQUIRE(sim.spread_with(50).max_over_mean() > sim.spread_with(1).max_over_mean());
-  CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(sentence::busiest_rose));
+  CHECK_THAT(play::narrated(sim).status_line().news,
+             HasSentence(
+                 sentence::peak_load,
+                 {{"most", number_text(sim.sample().most, 0)},
+                  {"before", number_text(max_keys / 4. * sim.spread_with(1).max_over_mean(), 0)}}));
 }
 
 TEST_CASE("The load limit's label says that replicas don't count", "[consistent-hash-ring]") {

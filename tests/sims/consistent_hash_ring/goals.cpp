@@ -54,16 +54,15 @@ TEST_CASE("The ring's second goal takes a balance by hand, and then a removal",
   expect_verdict(2, "add-node,add-node", GoalState::note, goal_words::goal_needs_six);
 }
 
-TEST_CASE("The ring's third goal takes many virtual nodes, or two that are well placed",
+TEST_CASE("The ring's third goal takes the fewest virtual nodes that survive, and then a removal",
           "[consistent-hash-ring]") {
-  expect_verdict(3, "vnodes=30", GoalState::won, goal_words::goal_survive_won);
-  expect_verdict(3, "vnodes=31", GoalState::miss, goal_words::goal_survive_costly);
-  expect_verdict(3, "vnodes=50,remove-node", GoalState::miss, goal_words::goal_survive_costly);
-  expect_verdict(3, "vnodes=4", GoalState::note, goal_words::goal_survive_uneven);
-  expect_verdict(3, "vnodes=25,remove-node-2", GoalState::won, goal_words::goal_survive_held);
+  expect_verdict(3, "vnodes=22,remove-node", GoalState::won, goal_words::goal_survive_won);
+  expect_verdict(3, "vnodes=50", GoalState::note, goal_words::goal_survive_safe);
+  expect_verdict(3, "vnodes=23,remove-node-2", GoalState::lost, goal_words::goal_survive_costly);
+  expect_verdict(3, "vnodes=21,remove-node", GoalState::lost, goal_words::goal_survive_early);
   expect_verdict(3,
                  "vnodes=2,place-4b=60,place-5b=120,place-6b=180,place-1b=240,place-2b=300,"
-                 "place-3b=360",
+                 "place-3b=360,remove-node",
                  GoalState::won, goal_words::goal_survive_won_with_two);
   expect_verdict(3, "place-1=40", GoalState::miss, goal_words::goal_survive_one_arc);
   expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_early);
@@ -71,6 +70,16 @@ TEST_CASE("The ring's third goal takes many virtual nodes, or two that are well 
       3, "place-1=20,place-2=60,place-3=110,place-4=190,place-5=250,place-6=320,remove-node-2",
       GoalState::lost, goal_words::goal_survive_early);
   expect_verdict(3, "add-node,vnodes=25", GoalState::note, goal_words::goal_needs_six);
+}
+
+TEST_CASE("Sliding through every number of virtual nodes earns no tick", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  figure.start_goal(3);
+  for (int vnodes = 2; vnodes <= max_vnodes; ++vnodes) figure.use(phrase({"vnodes=", vnodes}));
+  CHECK_THAT(figure.goals().status.sentence,
+             play::HasSentence(goal_words::goal_survive_safe, {{"count", 300}}));
+  figure.use("remove-node");
+  CHECK_FALSE(figure.goals().goals[2].is_done);
 }
 
 TEST_CASE("From the default ring, more virtual nodes never lose the third goal again",
@@ -85,16 +94,36 @@ TEST_CASE("From the default ring, more virtual nodes never lose the third goal a
   CHECK(ring.is_within_goal());
 }
 
-TEST_CASE("The slider alone can meet the ring's third goal with other seeds",
+TEST_CASE("With other seeds, the first safe number of virtual nodes wins, and the next doesn't",
           "[consistent-hash-ring]") {
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {
     INFO(seed);
     ConsistentHashRing ring{seed};
     play::press(ring, "goal-survive");
-    for (int vnodes = vnode_budget; vnodes > 1 && !ring.is_within_goal(); --vnodes)
+    std::vector<bool> had_spare;
+    for (int vnodes = 2; vnodes <= max_vnodes && had_spare.size() < 2; ++vnodes) {
       play::set(ring, "vnodes", std::to_string(vnodes));
-    CHECK(ring.is_within_goal());
+      if (!ring.is_within_goal()) continue;
+      play::press(ring, "remove-node");
+      had_spare.push_back(ring.outcome().change.had_spare_vnodes);
+      play::press(ring, "goal-survive");
+    }
+    CHECK(had_spare == std::vector{false, true});
   }
+}
+
+TEST_CASE("After Reset, Add Node repeats its position, so that two runs can be compared",
+          "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring"};
+  const auto position = [&] {
+    return play::model_of<ConsistentHashRing>(figure.session()).ring().points_of(6);
+  };
+  figure.use("add-node");
+  const auto first = position();
+  figure.use("remove-node-6,add-node");
+  CHECK(position() != first);
+  figure.use("clear-run,add-node");
+  CHECK(position() == first);
 }
 
 TEST_CASE("A goal of the ring says so if it turns options off", "[consistent-hash-ring]") {

@@ -39,7 +39,8 @@ class RingTally {
     std::string nodes;
     Owners on_ring;
     Owners by_remainder;
-    int worst = 0;  // the heaviest load after any one loss, if the goal is about that
+    int worst = 0;           // the heaviest load after any one loss, if the goal is about that
+    bool has_spare = false;  // fewer virtual nodes would meet that goal too
   };
   enum class Screen { ring, slider, remainders };
 
@@ -68,13 +69,22 @@ class RingTally {
     for (const std::string& key : key_names(shown))
       now_.by_remainder += now_.nodes[distributed::xxh64(key) % now_.nodes.size()];
     if (goal_ != "goal-survive") return;
+    now_.worst = worst_with(vnodes_);
+    if (now_.worst > 2800) return;
+    for (unsigned fewer = vnodes_ - 1; fewer > 0 && !now_.has_spare; --fewer)
+      now_.has_spare = worst_with(fewer) <= 2800;
+  }
+
+  int worst_with(unsigned vnodes) const {
+    int worst = 0;
     for (const auto& gone : model().nodes()) {
       distributed::Nodes rest;
       for (const auto& node : model().nodes()) {
         if (node.id != gone.id) rest.add(node);
       }
-      now_.worst = std::max(now_.worst, busiest(owners_with(vnodes_, rest)));
+      worst = std::max(worst, busiest(owners_with(vnodes, rest)));
     }
+    return worst;
   }
 
   void note(const Command& command) {
@@ -169,12 +179,30 @@ class RingTally {
       return now > before && !model().outcome().is_migrating() &&
              differences(before_.on_ring, now_.on_ring) > 0;
     const bool has_lost_one = before == 6 && now == 5;
-    if (goal_ == "goal-survive")
-      return vnodes_ <= 30 &&
-             ((now == 6 && now_.worst <= 2800) || (has_lost_one && before_.worst <= 2800));
+    if (goal_ == "goal-survive") return has_lost_one && before_.worst <= 2800 && !before_.has_spare;
     const auto is_light = [&](char node) { return held(before_.on_ring, node) <= 2000; };
     return goal_ == "goal-balance" && has_lost_one && vnodes_ == 1 &&
            std::ranges::all_of(before_.nodes, is_light);
+  }
+
+  // Whatever the last goal's card says has to be true of this run.
+  void check_survival_card() const {
+    const std::string card = figure_.goals().status.sentence;
+    const std::size_t nodes = now_.nodes.size();
+    const bool has_lost_one = before_.nodes.size() == 6 && nodes == 5;
+    const bool has_survived = has_lost_one && before_.worst <= 2800;
+    const std::pair<std::string, bool> claims[] = {
+        {fill(ring_words::goal_survive_safe, {{"count", 6 * vnodes_}}),
+         nodes == 6 && now_.worst <= 2800},
+        {fill(ring_words::goal_needs_six, {{"count", nodes}}), nodes != 6},
+        {std::string{ring_words::goal_survive_one_arc}, vnodes_ == 1 && now_.worst > 2800},
+        {std::string{ring_words::goal_survive_early}, has_lost_one && !has_survived},
+        {std::string{ring_words::goal_survive_costly}, has_survived && before_.has_spare},
+        {std::string{ring_words::goal_survive_won}, has_survived && !before_.has_spare},
+        {std::string{ring_words::goal_survive_won_with_two}, has_survived && vnodes_ == 2},
+        {"", nodes == 6 && now_.worst > 2800}};
+    INFO(card);
+    CHECK(std::ranges::count(claims, std::pair{card, true}) == 1);
   }
 
   void check_dots() const {
@@ -185,7 +213,13 @@ class RingTally {
       CHECK_THAT(said, play::HasSentence(ring_words::most_keys, {{"node", busiest_node()},
                                                                  {"most", busiest(now_.on_ring)}}));
     }
-    if (goal_ != "goal-survive" || now_.nodes.size() != 6) return;
+    if (screen_ == Screen::slider) {
+      const int moved = differences(before_.on_ring, now_.on_ring, sampled);
+      CHECK_THAT(said, play::HasSentence(ring_words::vnodes_migrated, {{"count", moved}}));
+    }
+    if (goal_ != "goal-survive") return;
+    check_survival_card();
+    if (now_.nodes.size() != 6) return;
     CHECK(figure_.shows(number_text(now_.worst, 0)));
     if (before_.nodes.size() == 6) CHECK(said.find(number_text(now_.worst, 0)) != said.npos);
   }
@@ -207,12 +241,9 @@ class RingTally {
     if (vnodes_ == 1 || model().record().last_command_id() == "follow-key") return;
     const int most = busiest(now_.on_ring);
     const int before = busiest(owners_with(1, model().nodes()));
-    Text expected = ring_words::busiest_has;
-    if (most < before) expected = ring_words::busiest_fell;
-    if (most > before) expected = ring_words::busiest_rose;
-    CHECK(figure_.said().starts_with(fill(
-        expected,
-        {{"count", vnodes_}, {"most", number_text(most, 0)}, {"before", number_text(before, 0)}})));
+    CHECK(figure_.said().starts_with(
+        fill(ring_words::peak_load,
+             {{"most", number_text(most, 0)}, {"before", number_text(before, 0)}})));
     if (most < before) CHECK(figure_.shows(number_text(before, 0)));
   }
 
@@ -277,6 +308,7 @@ TEST_CASE(
       if (goal > 0) figure.start_goal(goal);
       // Chance seldom balances the load.
       if (goal == 2 && seed % 2 == 0) figure.use("place-2=320,place-5=140,remove-node");
+      if (goal == 3 && seed % 4 == 0) figure.use("vnodes=50,remove-node,goal-survive");
       figure.play_at_random(4 * seed + static_cast<std::uint32_t>(goal), 6);
       figure.use("vnodes=2,vnodes=1");
     }

@@ -26,11 +26,13 @@ std::string untrue(const ConsistentHashRing& sim) {
     for (const auto& key : sim.outcome().keys) others += before.next(key.point).owner != key.owner;
     if (others != change.reassigned) return "reassigned keys are miscounted";
   }
-  const bool worse =
-      sim.spread_with(sim.settings().vnodes).max_over_mean() > sim.spread_with(1).max_over_mean();
   const std::string news = play::narrated(sim).status_line().news;
-  if (says(news, worse ? key::busiest_fell : key::busiest_rose)) {
-    return "the hint is wrong about whether virtual nodes helped";
+  if (says(news, key::peak_load)) {
+    const double mean = max_keys / static_cast<double>(sim.nodes().size());
+    for (const int vnodes : {1, sim.settings().vnodes}) {
+      const std::string peak = number_text(mean * sim.spread_with(vnodes).max_over_mean(), 0);
+      if (news.find(peak) == news.npos) return "the status line misquotes a peak load";
+    }
   }
   for (const auto& moved : sim.outcome().keys) {
     const auto giver = sim.compared_change().before.next(moved.token).owner;
