@@ -154,6 +154,7 @@ test('the three goals can be met with the keyboard', async ({ page }) => {
   await target(page, 'remove-node-3').press('Enter');
   await expect(card).toContainText(sentence(texts.goal_balance_won, { node: 'E' }));
 
+  await open(page, '?seed=30689'); // the default seed, which needs 22 virtual nodes
   await start(texts.goal_survive);
   await expect(card).toContainText(texts.goal_survive_aim);
   await page.getByRole('slider', { name: texts.vnodes, exact: true }).press('End');
