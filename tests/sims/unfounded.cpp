@@ -15,7 +15,7 @@ namespace {
 
 // These sentences work out a number that nothing else shows, such as the amount of a payment.
 constexpr std::pair<std::string_view, std::string_view> bring_numbers[] = {
-    {"consistent-hash-ring", "busiest_fell,busiest_rose"},
+    {"consistent-hash-ring", "peak_load"},
     {"sharding-strategies", "join_travels"},
     {"cap-theorem", "written,forgot,lost"},
     {"gossip-protocol-spread", "crowded_round"},

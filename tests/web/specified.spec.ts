@@ -128,7 +128,7 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
       sentence(ring.why_owner),
       sentence(ring.opening),
       vnodes === 1 && sentence(ring.arc_per_vnode, { count: 1 }),
-      largestShare(state) < largestShare(earlier) && sentence(ring.busiest_fell),
+      vnodes > 1 && sentence(ring.peak_load),
       vnodes > 1 && sentence(ring.spread_and_theory),
     ];
   });
