@@ -129,21 +129,21 @@ void LogCluster::restart(NodeId node) {
   notice_links();
 }
 
-std::size_t LogCluster::write(NodeId node, std::int64_t value) {
+std::uint32_t LogCluster::write(NodeId node, std::int64_t value) {
   check(node);
   notice_links();
-  const std::size_t index = writes_.size();
-  writes_.push_back({.at = node, .value = value});
+  const auto number = static_cast<std::uint32_t>(writes_.size() + 1);
+  writes_.push_back({.number = number, .at = node, .value = value});
   trails_.emplace_back();
-  if (!up(client())) return index;
-  simulation_.send(client(), node, {.kind = Kind::write, .number = index, .value = value});
+  if (!up(client())) return number;
+  simulation_.send(client(), node, {.kind = Kind::write, .number = number, .value = value});
   trails_.back().messages.push_back(messages_sent());
-  return index;
+  return number;
 }
 
 bool LogCluster::pending(const Write& write) const {
+  const Trail& trail = trails_.at(write.number - 1);
   if (write.confirmed || write.refused) return false;
-  const Trail& trail = trails_[static_cast<std::size_t>(&write - writes_.data())];
   if (write.arrived) return role(write.at) == Role::leader && epoch(write.at) == trail.epoch;
   const auto flying = in_flight();
   return std::any_of(flying.begin(), flying.end(), [&](const auto& pulse) {
@@ -168,7 +168,7 @@ std::vector<NodeId> LogCluster::leaders() const {
 std::int64_t LogCluster::value(NodeId node) const {
   const Log& entries = log(node);
   const auto last = std::find_if(entries.rbegin(), entries.rend(), [this](const auto& entry) {
-    return !entry.write || writes_[*entry.write].committed;
+    return entry.write == 0 || writes_[entry.write - 1].committed;
   });
   return last == entries.rend() ? options_.initial_value : last->value;
 }

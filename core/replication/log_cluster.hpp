@@ -71,8 +71,7 @@ using simulation::Time;
 enum class Promotion : std::uint8_t { timeout_only, majority, bully, fencing };
 
 struct LogClusterEntry {
-  /// The index in LogCluster::writes(). An entry that resolves a conflict has none.
-  std::optional<std::size_t> write{};
+  std::uint32_t write = 0;  ///< the write's number; 0 for an entry that resolves a conflict
   std::int64_t value = 0;
   NodeId node = 0;          ///< the leader that logged it
   Time written_at = 0;      ///< when that leader logged it
@@ -97,7 +96,7 @@ struct LogClusterMessage {
   Kind kind = Kind::write;
   /// The sender's epoch or, in a vote, its request and a rejected append's ack, its ballot's term.
   std::uint32_t epoch = 0;
-  /// In write, done and refused: the write's index. In append: the position of the first entry. In
+  /// In write, done and refused: the write's number. In append: the position of the first entry. In
   /// append_ack: how many entries the node holds. In election and answer: the round.
   std::size_t number = 0;
   std::int64_t value = 0;              ///< in write
@@ -140,6 +139,7 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
 
   /// What became of a client's write. Only `lost` can turn false again.
   struct Write {
+    std::uint32_t number = 0;
     NodeId at = 0;
     std::int64_t value = 0;
     bool arrived = false;  ///< the node received it, and either logged or refused it
@@ -202,11 +202,12 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
   void crash(NodeId node);
   void restart(NodeId node);
 
-  /// A client sends a value to a node, once. Returns the index of its record in writes().
-  std::size_t write(NodeId node, std::int64_t value);
+  /// A client sends a value to a node, once. Returns the write's number; its record is
+  /// writes()[number - 1].
+  std::uint32_t write(NodeId node, std::int64_t value);
   const std::vector<Write>& writes() const { return writes_; }
-  /// Whether a write may yet be confirmed or refused. Once this is false, it stays false. `write`
-  /// must be an element of writes() (not checked).
+  /// Whether a write may yet be confirmed or refused. Once this is false, it stays false. Throws
+  /// std::out_of_range if write() didn't return its number.
   bool pending(const Write& write) const;
 
   /// The leaders whose logs conflict after the partition has healed, in ascending order. They
@@ -366,7 +367,7 @@ class LogCluster : public simulation::Cluster<LogClusterMessage> {
   void commit(NodeId leader);
   void append(NodeId node, const LogClusterEntry& entry);
   void replace_log(NodeId node, const Log& log);
-  void update_lost(std::size_t write);
+  void update_lost(std::size_t index);
   void compare_leaders();
   Reign next_reign() const;
   void unite_leaders(const Log& log);

@@ -61,18 +61,20 @@ void LogCluster::repeat(NodeId leader) {
 
 void LogCluster::take_write(NodeId node, const LogClusterMessage& message) {
   Node& self = nodes_[node];
-  const std::size_t index = message.number;
+  const auto number = static_cast<std::uint32_t>(message.number);
+  const std::size_t index = number - 1;
   if (self.has_seen.size() <= index) self.has_seen.resize(index + 1);
   if (self.has_seen[index]) return;
   self.has_seen[index] = true;
   writes_[index].arrived = true;
   if (!self.leads || !contradiction_.empty()) {
     writes_[index].refused = true;
-    simulation_.send(node, client(), {.kind = Kind::refused, .epoch = self.epoch, .number = index});
+    simulation_.send(node, client(),
+                     {.kind = Kind::refused, .epoch = self.epoch, .number = number});
     return;
   }
   trails_[index].epoch = self.epoch;
-  append(node, {index, message.value, node, now(), self.epoch});
+  append(node, {number, message.value, node, now(), self.epoch});
   replicate(node);
   commit(node);
 }
@@ -122,37 +124,38 @@ void LogCluster::commit(NodeId leader) {
     for (const Progress& progress : self.progress) copies += progress.held > self.committed;
     if (needs_majority() && copies < election::majority_of(size())) return;
     const LogClusterEntry& entry = self.log[self.committed];
-    if (!entry.write) continue;
-    writes_[*entry.write].committed = true;
+    if (entry.write == 0) continue;
+    Write& write = writes_[entry.write - 1];
+    write.committed = true;
     // The client of an inherited entry was talking to an earlier leader.
     if (Reign{entry.epoch, entry.node} != self.reign()) continue;
-    writes_[*entry.write].confirmed = true;
+    write.confirmed = true;
     simulation_.send(leader, client(),
-                     {.kind = Kind::done, .epoch = self.epoch, .number = *entry.write});
+                     {.kind = Kind::done, .epoch = self.epoch, .number = write.number});
   }
 }
 
 void LogCluster::append(NodeId node, const LogClusterEntry& entry) {
   nodes_[node].log.push_back(entry);
-  if (!entry.write) return;
-  ++trails_[*entry.write].copies;
-  update_lost(*entry.write);
+  if (entry.write == 0) return;
+  ++trails_[entry.write - 1].copies;
+  update_lost(entry.write - 1);
 }
 
 void LogCluster::replace_log(NodeId node, const Log& log) {
   Log& own = nodes_[node].log;
   const std::size_t common = common_length(own, log);
   for (; own.size() > common; own.pop_back()) {
-    const std::optional<std::size_t> write = own.back().write;
-    if (!write) continue;
-    --trails_[*write].copies;
-    update_lost(*write);
+    const std::uint32_t write = own.back().write;
+    if (write == 0) continue;
+    --trails_[write - 1].copies;
+    update_lost(write - 1);
   }
   for (std::size_t next = common; next < log.size(); ++next) append(node, log[next]);
 }
 
-void LogCluster::update_lost(std::size_t write) {
-  writes_[write].lost = trails_[write].copies == 0 || trails_[write].is_overruled;
+void LogCluster::update_lost(std::size_t index) {
+  writes_[index].lost = trails_[index].copies == 0 || trails_[index].is_overruled;
 }
 
 void LogCluster::compare_leaders() {
@@ -215,16 +218,16 @@ void LogCluster::decide(std::optional<NodeId> winner, std::int64_t survivor) {
   });
   std::vector<bool> survives(writes_.size());
   for (std::size_t index = 0; winner && index < log(*winner).size(); ++index) {
-    if (const auto write = log(*winner)[index].write) survives[*write] = true;
+    if (const std::uint32_t write = log(*winner)[index].write) survives[write - 1] = true;
   }
   for (std::size_t index = common_length(logs); index < all.size(); ++index) {
-    const std::optional<std::size_t> write = all[index].write;
-    if (!write || survives[*write]) continue;
-    trails_[*write].is_overruled = true;
-    update_lost(*write);
+    const std::uint32_t write = all[index].write;
+    if (write == 0 || survives[write - 1]) continue;
+    trails_[write - 1].is_overruled = true;
+    update_lost(write - 1);
   }
   const Reign reign = next_reign();
-  all.push_back({std::nullopt, survivor, reign.second, now(), reign.first});
+  all.push_back({0, survivor, reign.second, now(), reign.first});
   unite_leaders(all);
   react();
 }

@@ -126,7 +126,7 @@ std::vector<NodePair> SplitBrainScenario::cuts() const {
 bool SplitBrainScenario::holds(NodeId node, std::size_t write) const {
   const LogCluster::Log& log = protocol_.log(node);
   return std::any_of(log.rbegin(), log.rend(),
-                     [write](const LogClusterEntry& entry) { return entry.write == write; });
+                     [write](const LogClusterEntry& entry) { return entry.write == write + 1; });
 }
 
 Text SplitBrainScenario::name_of(std::size_t write) const {
@@ -179,7 +179,7 @@ LogEntry SplitBrainScenario::entry_of(const LogClusterEntry& entry,
     const bool is_manual = std::count(manual.begin(), manual.end(), entry.written_at) > 0;
     return {{}, {}, entry.value, is_manual ? Resolution::manual : Resolution::last_write_wins};
   }
-  const std::size_t index = *entry.write;
+  const std::size_t index = entry.write - 1;
   const std::size_t first = run_.journal.first_write;
   return {.client = run_.requests[index].client,
           .name = name_of(index),
@@ -252,7 +252,7 @@ void SplitBrainScenario::add_recovery(Outcome& outcome) const {
     const LogClusterEntry& entry = protocol_.log(leader).back();
     if (!entry.write || entry.written_at < latest) continue;
     latest = entry.written_at;
-    outcome.last_writer = run_.requests[*entry.write].client;
+    outcome.last_writer = run_.requests[entry.write - 1].client;
   }
   if (outcome.latest_writer && outcome.writes.back().cause == Cause::retry)
     outcome.retrier = outcome.latest_writer;

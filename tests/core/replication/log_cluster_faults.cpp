@@ -19,13 +19,13 @@ struct Watched : LogCluster {
   Watched(const LogClusterOptions& options, Generator rng)
       : LogCluster(options, rng), promotion(options.promotion) {}
 
-  bool holds(NodeId node, std::size_t write) const {
+  bool holds(NodeId node, std::size_t index) const {
     return std::any_of(log(node).begin(), log(node).end(),
-                       [write](const LogClusterEntry& entry) { return entry.write == write; });
+                       [index](const LogClusterEntry& entry) { return entry.write == index + 1; });
   }
-  std::size_t copies_of(std::size_t write) const {
+  std::size_t copies_of(std::size_t index) const {
     std::size_t copies = 0;
-    for (NodeId node = 0; node < size(); ++node) copies += holds(node, write);
+    for (NodeId node = 0; node < size(); ++node) copies += holds(node, index);
     return copies;
   }
 
@@ -84,7 +84,7 @@ bool logs_each_write_once(const Watched& cluster) {
   for (NodeId node = 0; node < cluster.size(); ++node) {
     std::set<std::size_t> seen;
     for (const LogClusterEntry& entry : cluster.log(node)) {
-      if (entry.write && !seen.insert(*entry.write).second) return false;
+      if (entry.write && !seen.insert(entry.write).second) return false;
     }
   }
   return true;

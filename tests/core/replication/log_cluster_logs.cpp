@@ -123,19 +123,32 @@ TEST_CASE("A run is settled once the first node, too, has the leader's log", "[r
   CHECK(story.settled());
 }
 
+TEST_CASE("LogCluster numbers its writes from 1, as the databases do", "[replication]") {
+  LogCluster story = cluster(Promotion::majority);
+  for (const std::uint32_t number : {1u, 2u}) {
+    CHECK(story.write(0, 500) == number);
+    const LogCluster::Write copy = story.writes().at(number - 1);
+    CHECK(copy.number == number);
+    CHECK(story.pending(copy));
+    story.advance_to(story.now() + seconds(60));
+    CHECK(story.log(1).back().write == number);
+  }
+  CHECK_THROWS_AS(story.pending({}), std::out_of_range);
+}
+
 TEST_CASE("A lost write isn't pending again when its node is reelected", "[replication]") {
   LogCluster story = cluster(Promotion::majority);
   const auto wait = [&] { story.advance_to(story.now() + seconds(60)); };
   story.partition({{0}, {1, 2}});
-  const std::size_t write = story.write(0, 100);
+  const std::uint32_t write = story.write(0, 100);
   wait();
   story.heal();
   wait();
   story.partition({{0, 2}, {1}});
   wait();
   REQUIRE(story.leaders() == std::vector<NodeId>{0});
-  CHECK(story.writes()[write].lost);
-  CHECK_FALSE(story.pending(story.writes()[write]));
+  CHECK(story.writes()[write - 1].lost);
+  CHECK_FALSE(story.pending(story.writes()[write - 1]));
 }
 
 TEST_CASE("Replication resumes when a link is restored through network()", "[replication]") {
