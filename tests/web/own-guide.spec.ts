@@ -96,6 +96,37 @@ test('a step that waits for null in vain says so', async ({ page, site }) => {
   await expect(frame.locator('.notice')).toContainText(/Step 1 .*lastRead\.stale.* the value is true/);
 });
 
+test('a step that doesn’t end can be skipped, and still counts as finished', async ({ page, site }) => {
+  site.files['/my-steps.json'] = EXAMPLE.replace('lastRead.stale', 'lastRead.never');
+  await site.open(`${SCRIPT}${SIM}<script>
+    told = [];
+    document.querySelector('micro-sim').addEventListener('guide', ({ detail }) => told.push(detail));
+  </script>`);
+  const frame = await simWith(page);
+  const skip = frame.getByRole('button', { name: 'Skip', exact: true });
+  await frame.getByRole('button', { name: 'Do it for me' }).press('Enter');
+  await frame.evaluate(() => microsim.advance(20));
+  await expect(skip).toHaveCount(0);
+  await frame.getByRole('button', { name: 'Do it for me' }).press('Enter');
+  await skip.click();
+  await expect.poll(() => page.evaluate('told')).toMatchObject([{ step: 1, steps: 2 }]);
+  await frame.getByRole('button', { name: 'Next step' }).click();
+  await expect(frame.locator('.story')).toContainText('Step 2 of 2');
+  await expect(skip).toHaveCount(0);
+});
+
+test('a step that waits for something that is gone says so, and can be skipped at once', async ({ page, site }) => {
+  const [step] = JSON.parse(EXAMPLE).steps;
+  const until = [{ path: 'guess.measured', atLeast: 0 }];
+  site.files['/my-steps.json'] = JSON.stringify([{ ...step, play: [['press', 'compare-guess']], until }]);
+  await site.open(`${SCRIPT}<micro-sim name="read-replica-load" guide="my-steps.json"></micro-sim>`);
+  const frame = await simWith(page, { underLoad: false });
+  await expect(frame.locator('.notice')).toContainText('step 1, until 1: this release no longer has "guess.measured"');
+  await frame.getByRole('button', { name: 'Skip', exact: true }).click();
+  await expect(frame.locator('.story')).toContainText(step.then);
+  await expect(frame.getByRole('button', { name: 'Finish' })).toBeVisible();
+});
+
 test('an error names the step and what is allowed', async ({ page }) => {
   await openSim(page);
   const [all, now] = [await controls(page), await state(page)];

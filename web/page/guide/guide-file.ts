@@ -5,7 +5,7 @@ import { parseJson, repeatedKeys } from '../../common/json.mjs';
 import { checkFileSize } from '../../common/limits';
 import { lintNulls, lintStep } from './lint';
 import type { Control, MicroSim, OwnGuide } from '../../microsim';
-import type { MigratePlay } from './migrate';
+import type { MigrateSteps } from './migrate';
 import type { Step } from './step';
 
 /** The keys of the guide's labels and messages (guide.texts.json). An author's file can override each one. */
@@ -15,6 +15,7 @@ export const WORDS = [
   'step',
   'doIt',
   'doneAlready',
+  'skip',
   'next',
   'finish',
   'end',
@@ -38,13 +39,13 @@ type Validator = (value: unknown, location: string) => void;
 
 /**
  * Reads an author's guide. Throws an Error that names the file, the step and what is allowed there. `warn` gets the
- * problems that don't keep the guide from opening. `migrate` updates the commands of a guide for an earlier release.
+ * problems that don't keep the guide from opening. `migrate` updates the steps of a guide for an earlier release.
  */
 export function readGuide(
   { file, bytes, text, error }: Pick<OwnGuide, 'file' | 'bytes' | 'text' | 'error'>,
   sim: Sim,
   warn: (warning: string) => void = console.warn,
-  migrate: MigratePlay = (play) => ({ play, retired: [] }),
+  migrate: MigrateSteps = (steps) => steps,
 ): GuideFile {
   try {
     checkFileSize((bytes ?? new TextEncoder().encode(text)).length);
@@ -57,17 +58,20 @@ export function readGuide(
     const words = object({}, Object.fromEntries(WORDS.map((key) => [key, nonEmptyString])));
     object({ steps: list(stepValidator, 1, 'step') }, { lang: nonEmptyString, words })(guide, 'the file');
     const [state, controls] = [sim.state(), sim.controls()];
+    const outdated: string[] = [];
+    const steps = migrate(guide.steps, (problem) => outdated.push(problem));
+    for (const [i, step] of steps.entries()) checkControls(guide.steps[i]!, step, controls, `step ${i + 1}, play`);
     const problems = [
-      ...guide.steps.flatMap((step, i) => updateCommands(step, controls, migrate, `step ${i + 1}, play`)),
+      ...outdated,
       ...(source.problem ? [`the file ${source.problem}; save it as UTF-8`] : []),
       ...repeatedKeys(source.text).map(
         ({ key, line }) => `"${key}" appears again on line ${line}; only the last one counts`,
       ),
-      ...guide.steps.flatMap((step, i) => lintStep(step, state, `step ${i + 1}`)),
-      ...guide.steps.flatMap((step, i) => lintNulls(step, state, controls, `step ${i + 1}`)),
+      ...steps.flatMap((step, i) => lintStep(step, state, `step ${i + 1}`)),
+      ...steps.flatMap((step, i) => lintNulls(step, state, controls, `step ${i + 1}`)),
     ];
     for (const problem of problems) warn(`In the guide ${file}, ${problem}.`);
-    return guide;
+    return { ...guide, steps };
   } catch (cause) {
     const { message } = cause as Error;
     throw new Error(
@@ -109,12 +113,12 @@ const commandValidator: Validator = (command, location) => {
   );
 };
 
-/** Migrates a step's commands, and checks them against the controls. Returns a problem for each control that is gone. */
-function updateCommands(step: Step, controls: Control[], migrate: MigratePlay, location: string): string[] {
-  const { play, retired } = migrate(step.play);
-  step.play = play;
-  for (const [i, [verb, id, value]] of play.entries()) {
-    if (verb === 'advance' || retired.includes(id)) continue;
+/** Checks the commands that an author wrote against the controls, except those that a migration has replaced. */
+function checkControls(written: Step, migrated: Step, controls: Control[], location: string): void {
+  const kept = new Set(migrated.play);
+  for (const [i, command] of written.play.entries()) {
+    const [verb, id, value] = command;
+    if (verb === 'advance' || !kept.has(command)) continue;
     const candidates = controls.filter(({ kind }) => (kind === 'button') === (verb === 'press'));
     const control = candidates.find((each) => each.id === id);
     ensure(control, id, `${location} ${i + 1}, the control`, `one of ${candidates.map((each) => each.id).join(', ')}`);
@@ -122,7 +126,6 @@ function updateCommands(step: Step, controls: Control[], migrate: MigratePlay, l
     const type = typeof control!.value;
     ensure(typeof value === type, value, `${location} ${i + 1}, the value`, `a ${type}`);
   }
-  return retired.map((id) => `${location}: this release no longer has the control "${id}"`);
 }
 
 const condition: Validator = (value, location) => {

@@ -8,7 +8,7 @@ import type { Engine } from '../../module/engine';
 import { fill, formatNumber } from '../../common/fill.mjs';
 import { isCloseEnough, parseNumber } from './guess';
 import { readGuide, type GuideFile, type Word } from './guide-file';
-import { playMigrator } from './migrate';
+import { stepMigrator } from './migrate';
 import type { Prediction, Step } from './step';
 import { addStyles } from '../styles';
 import { createTable } from '../../reader/history';
@@ -19,7 +19,7 @@ import { reportScore, restoreProgress, saveProgress } from './progress';
 import type { Column } from '../story/column';
 import { onlyBold, richText } from '../story/markup';
 import { createElement } from '../../controls/kit/dom';
-import type { Narration, Narrator } from '../story/narration';
+import type { Action, Narration, Narrator } from '../story/narration';
 import { twinSuffix } from '../../common/twins';
 import { locale, createTranslator } from '../../common/words';
 
@@ -69,7 +69,7 @@ export async function openGuide(
   const warnings: string[] = [];
   let content: GuideFile;
   try {
-    content = readGuide(guideMessage, sim, (warning) => warnings.push(warning), playMigrator(engine));
+    content = readGuide(guideMessage, sim, (warning) => warnings.push(warning), stepMigrator(engine, sim.id));
   } catch (error) {
     noticeText.lang = 'en'; // messages for authors are always in English
     console.error((noticeText.textContent = (error as Error).message));
@@ -96,6 +96,10 @@ class Guide implements Narrator {
   private detail: HTMLElement | undefined;
   /** Says why the step's button did nothing. */
   private readonly status = element('p', { className: 'guide-status', ...LIVE });
+  /** Whether "Do it for me" has been pressed in this step. */
+  private hasTried = false;
+  /** Whether "Do it for me" has failed or been pressed again. A step that worked in an earlier release may never end. */
+  private seemsStuck = false;
   private isClosed = false;
 
   constructor(
@@ -139,12 +143,15 @@ class Guide implements Narrator {
     const next = { label: sayWord(at + 1 < steps.length ? 'next' : 'finish'), run: () => this.beginStep(at + 1) };
     const doIt = { label: sayWord('doIt'), run: () => this.runStepCommands(step!) };
     const close = { label: sayWord('close'), run: () => this.close() };
+    const actions: Action[] = [{ ...(step ? (done ? next : doIt) : close), kind: 'primary' }];
+    if (step && !done && (step.isOutdated || this.seemsStuck))
+      actions.push({ label: sayWord('skip'), kind: 'key', run: () => this.skipStep(step) });
     return {
       kind: 'guide',
       eyebrow: sayWord('title'),
       title: step ? sayWord('step', { step: at + 1, steps: steps.length }) : sayWord('end'),
       sentence: onlyBold(step?.[done ? 'then' : 'text'] ?? sayWord('farewell')),
-      actions: [{ ...(step ? (done ? next : doIt) : close), kind: 'primary' }],
+      actions,
       ...(step && { dismiss: close }),
       lang: this.lang,
       isAnnounced: true,
@@ -165,6 +172,8 @@ class Guide implements Narrator {
     this.progress = { ...this.progress, at, done: false, before: this.commandHistory() };
     this.detail = undefined;
     this.status.textContent = '';
+    this.hasTried = false;
+    this.seemsStuck = false;
     this.column.refresh();
   }
 
@@ -176,6 +185,8 @@ class Guide implements Narrator {
 
   private runStepCommands({ play, until }: Step): void {
     if (this.progress.done) return;
+    if (this.hasTried) this.offerSkip();
+    this.hasTried = true;
     if (this.hasRunCommands(play)) {
       this.sim.resume();
       this.status.textContent = this.sayWord('doneAlready');
@@ -190,10 +201,23 @@ class Guide implements Narrator {
       }
     } catch (error) {
       this.status.textContent = (error as Error).message;
+      this.offerSkip();
     }
   }
 
-  /** Tells the author which conditions keep the step from ending, although its commands have run. */
+  private offerSkip(): void {
+    this.seemsStuck = true;
+    this.column.refresh();
+  }
+
+  private skipStep(step: Step): void {
+    if (this.progress.done) return;
+    this.explainWait(step.until);
+    this.endStep(step, this.sim.state());
+    this.column.refresh();
+  }
+
+  /** Tells the author which conditions keep the step from ending. */
   private explainWait(until: Step['until']): void {
     const state = this.sim.state();
     for (const condition of until.filter((each) => !isSatisfied(state, each))) {
@@ -248,12 +272,16 @@ class Guide implements Narrator {
   }
 
   private checkStep(): void {
-    const { at, done, answers } = this.progress;
+    const { at, done } = this.progress;
     const step = this.steps[at];
     if (!step || done) return;
     this.commandsInStep(); // notices a reset
     const state = this.sim.state();
-    if (!step.until.every((condition) => isSatisfied(state, condition))) return;
+    if (step.until.every((condition) => isSatisfied(state, condition))) this.endStep(step, state);
+  }
+
+  private endStep(step: Step, state: object): void {
+    const { at, answers } = this.progress;
     if (step.predict) answers[at] = this.gradePrediction(step.predict, state);
     this.progress.done = true;
     this.detail = undefined;
@@ -268,7 +296,9 @@ class Guide implements Narrator {
   private gradePrediction({ question, answers, outcome }: Prediction, state: object): Answer {
     const value = read(state, outcome);
     const number = Math.round(Number(value) * 100) / 100;
-    const happened = answers?.find(({ is }) => equals(value, is))?.label ?? formatNumber(number, locale());
+    // A skipped step may have no outcome.
+    const asNumber = Number.isNaN(number) ? '–' : formatNumber(number, locale());
+    const happened = answers?.find(({ is }) => equals(value, is))?.label ?? asNumber;
     const given = this.detail?.querySelector<HTMLInputElement>('#guess, :checked')?.value.trim();
     if (!given) return { question, guess: '–', happened, right: false };
     const chosen = answers?.[Number(given)];

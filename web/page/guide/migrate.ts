@@ -1,40 +1,57 @@
-// Takes a guide's commands through the migrations of links (sims/stage/migrations), since a guide outlives its release.
+// Updates a guide that was written for an earlier release, since a guide outlives its release.
 
-import type { Control, Value } from '../../microsim';
-import type { Engine, MigratedLink } from '../../module/engine';
-import type { Step } from './step';
+import { type MigratedCommand, type MigratingEngine, migratePlay } from './migrate-play';
+import { findRetiredState, migrateCondition, migrateValue } from './migrate-state';
+import type { Prediction, Step } from './step';
 
-type Play = Step['play'];
+/** Returns today's steps. `report` tells the author about whatever has no equivalent. */
+export type MigrateSteps = (steps: Step[], report: (problem: string) => void) => Step[];
 
-/** `retired` has the ids of the commands whose controls are gone. They stay in `play`. */
-export type MigratePlay = (play: Play) => { play: Play; retired: string[] };
-
-export function playMigrator(engine: Pick<Engine, 'controls' | 'migrate'>): MigratePlay {
-  const controls = JSON.parse(engine.controls()) as Control[];
-  // What a command meant can depend on the settings.
-  const settings = controls.flatMap(({ id, value }) => (value === undefined ? [] : `&${id}=${encode(value)}`)).join('');
-  return (play) => {
-    const retired = new Set<string>();
-    const migrated = play.flatMap((command): Play => {
-      if (command[0] === 'advance') return [command];
-      const stored = `do=${command.slice(1).map(encode).join('=')}@0`;
-      const { query, retiredMoves } = JSON.parse(engine.migrate(stored + settings)) as MigratedLink;
-      for (const id of retiredMoves) retired.add(id);
-      const moves = /^do=([^&]*)/.exec(query)![1]!;
-      if (`do=${moves}` === stored) return [command];
-      return moves ? moves.split(',').map((move) => commandOf(move, controls)) : [];
+export const stepMigrator =
+  (engine: MigratingEngine, simId: string): MigrateSteps =>
+  (steps, report) => {
+    const commands = migratePlay(
+      engine,
+      steps.flatMap(({ play }) => play),
+    );
+    let end = 0;
+    return steps.map((step, i) => {
+      end += step.play.length;
+      const play = commands.slice(end - step.play.length, end);
+      return migrateStep(simId, step, play, (problem) => report(`step ${i + 1}, ${problem}`));
     });
-    return { play: migrated, retired: [...retired] };
   };
+
+function migrateStep(
+  simId: string,
+  { predict, ...step }: Step,
+  migrated: MigratedCommand[],
+  report: (problem: string) => void,
+): Step {
+  const play = migrated.flatMap(({ commands }) => commands);
+  const result: Step = { ...step, play, until: step.until.map((condition) => migrateCondition(simId, condition)) };
+  const markOutdated = (location: string, missing: string) => {
+    result.isOutdated = true;
+    report(`${location}: this release no longer has ${missing}, so the step can be skipped`);
+  };
+  for (const [i, command] of step.play.entries()) {
+    // A command that had no effect on the run is simply dropped, unless that leaves nothing to do.
+    if (migrated[i]!.isRetired || !play.length) markOutdated(`play ${i + 1}`, `the command ${JSON.stringify(command)}`);
+  }
+  for (const [i, condition] of step.until.entries()) {
+    const missing = findRetiredState(simId, condition);
+    if (missing) markOutdated(`until ${i + 1}`, missing);
+  }
+  if (!predict) return result;
+  const missing = findRetiredState(simId, predict.outcome);
+  // No answer could be right, so the question would cost every learner a point.
+  if (missing) report(`predict, outcome: this release no longer has ${missing}, so the question is left out`);
+  else result.predict = migratePrediction(simId, predict);
+  return result;
 }
 
-const encode = (part: Value): string => encodeURIComponent(`${part}`);
-
-/** Reads a move such as "w=2@0". */
-function commandOf(move: string, controls: Control[]): Play[number] {
-  const [id, text] = move.replace(/@0$/, '').split('=').map(decodeURIComponent) as [string, string?];
-  if (text === undefined) return ['press', id];
-  const type = typeof controls.find((control) => control.id === id)?.value;
-  if (type === 'number') return ['set', id, Number(text)];
-  return ['set', id, type === 'boolean' ? text === 'true' : text];
+function migratePrediction(simId: string, prediction: Prediction): Prediction {
+  const { outcome } = prediction;
+  const answers = prediction.answers?.map(({ label, is }) => ({ label, is: migrateValue(simId, outcome.path, is) }));
+  return { ...prediction, outcome: migrateCondition(simId, outcome), ...(answers && { answers }) };
 }

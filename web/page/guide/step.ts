@@ -3,6 +3,8 @@
 import type { Value } from '../../microsim';
 import type { Condition, Selector } from './conditions';
 
+export type Command = ['press', string] | ['set', string, Value] | ['advance', number];
+
 /** In `text`, `do` and `then`, control names are marked as `**bold**`. */
 export interface Step {
   /** Introduces the step. */
@@ -11,11 +13,13 @@ export interface Step {
   /** Tells the learner what to do. */
   do: string;
   /** The commands that "Do it for me" runs. */
-  play: (['press', string] | ['set', string, Value] | ['advance', number])[];
+  play: Command[];
   /** The step ends when all of these conditions hold. */
   until: Condition[];
   /** Explains the outcome once the step has ended. */
   then: string;
+  /** Whether the step relies on something that is gone, so that it may never end. Only migrate.ts sets this. */
+  isOutdated?: boolean;
 }
 
 export interface Prediction {
