@@ -20,7 +20,7 @@
 // null if the operation timed out, and step() must then allow whatever it might have been. A State
 // needs ==. If an Input has == too, equal operations that timed out are cheaper to check.
 //
-// A model may also have any of these const members:
+// A model may also have any of these const members. A wrong signature is a compile error.
 //
 //   initial()                     the first state, if that isn't State{}
 //   key(input)                    operations with different keys are independent, so each key is
@@ -47,6 +47,7 @@
 
 #include "../order/stable_sort.hpp"
 #include "../text/phrase.hpp"
+#include "model_members.hpp"
 #include "model_search.hpp"
 
 namespace distributed::history {
@@ -79,6 +80,7 @@ std::vector<std::vector<const Call<Model>*>> split_by_key(const Model& model,
 template <typename Model>
 Verdict decide_linearizable(const Model& model, const Calls<Model>& history,
                             std::size_t limit = most_states) {
+  model_members::check<Model>();
   for (std::size_t i = 0; i < history.size(); ++i) {
     check_times(i, history[i].call, history[i].answer);
   }
@@ -143,21 +145,24 @@ std::optional<std::size_t> first_violation(const Model& model, const Calls<Model
   return by_answer[last];
 }
 
-/// first_violation() in words, followed by the last calls on its key, one on each line.
+/// The model's description of an operation, or else its index in the history.
 template <typename Model>
-std::optional<std::string> explain_violation(const Model& model, const Calls<Model>& history,
-                                             std::size_t limit = most_states) {
-  const std::optional<std::size_t> index = first_violation(model, history, limit);
-  if (!index) return std::nullopt;
-  const Call<Model>* const culprit = &history[*index];
-  const auto name = [&](const Call<Model>* call) -> std::string {
-    if constexpr (requires { model.describe(call->input, call->result()); }) {
-      return model.describe(call->input, call->result());
-    } else {
-      return phrase({"operation ", call - history.data()});
-    }
-  };
+std::string operation_text(const Model& model, std::size_t index,
+                           const typename Model::Input& input,
+                           const typename Model::Output* output) {
+  if constexpr (model_members::has_describe<const Model>) {
+    return model.describe(input, output);
+  } else {
+    return phrase({"operation ", index});
+  }
+}
 
+/// Says that no order explains the operation at `index`, and lists the last calls on its key. Each
+/// is shown as name(its index), and each of their times as time(that time).
+template <typename Model, typename NameText, typename TimeText>
+std::string violation_text(const Model& model, const Calls<Model>& history, std::size_t index,
+                           NameText name, TimeText time) {
+  const Call<Model>* const culprit = &history[index];
   std::vector<const Call<Model>*> shown;
   for (auto& calls : split_by_key(model, history)) {
     if (std::find(calls.begin(), calls.end(), culprit) != calls.end()) shown = std::move(calls);
@@ -167,15 +172,29 @@ std::optional<std::string> explain_violation(const Model& model, const Calls<Mod
 
   constexpr std::size_t most_shown = 20;
   const std::size_t hidden = shown.size() - (std::min)(shown.size(), most_shown);
-  std::string text = phrase({"no order of the operations explains ", name(culprit), ":"});
+  std::string text = phrase({"no order of the operations explains ", name(index), ":"});
   if (hidden > 0) text += "\n    ...";
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Call<Model>* const call = shown[i];
     if (i < hidden && call != culprit) continue;
-    append(text, {"\n    ", name(call), ", called at ", call->call});
-    text += call->result() ? phrase({" and answered at ", call->answer}) : " and never answered";
+    const auto place = static_cast<std::size_t>(call - history.data());
+    append(text, {"\n    ", name(place), ", called at ", time(call->call)});
+    text += call->result() ? " and answered at " + time(call->answer) : " and never answered";
   }
   return text;
+}
+
+/// first_violation() in words, followed by the last calls on its key, one on each line.
+template <typename Model>
+std::optional<std::string> explain_violation(const Model& model, const Calls<Model>& history,
+                                             std::size_t limit = most_states) {
+  const std::optional<std::size_t> index = first_violation(model, history, limit);
+  if (!index) return std::nullopt;
+  const auto name = [&](std::size_t place) {
+    return operation_text(model, place, history[place].input, history[place].result());
+  };
+  const auto time = [](std::int64_t at) { return phrase({at}); };
+  return violation_text(model, history, *index, name, time);
 }
 
 }  // namespace distributed::history

@@ -21,7 +21,8 @@
 //
 // An invalid call must throw std::logic_error, and the run must go on exactly as it would have
 // without that call. Any other exception is a failure. A failing run is shrunk until no step can be
-// removed, and is reported with its transcript.
+// removed, and is reported with its transcript. A search also fails if it checks nothing: if it has
+// no property, if nothing happens, or if no recorded call is ever answered.
 //
 // The cluster needs now(), next_event(), advance_to() and settled(). The harness uses the rest of
 // the interface where it exists. If the cluster has size(), the nodes from that number on are
@@ -36,10 +37,12 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
 #include "draw.hpp"
+#include "protocol_members.hpp"
 #include "random_runs.hpp"
 
 namespace distributed::simulation {
@@ -53,11 +56,12 @@ class Harness {
 
   /// `make` builds a cluster from options that it draws.
   explicit Harness(std::function<Protocol(Draw&)> make, HarnessOptions options = {}) {
+    protocol_members::check<Protocol>();
     test_.options = std::move(options);
     test_.make = [build = std::move(make)](Draw& draw) -> std::unique_ptr<TestedCluster> {
       return std::make_unique<Adapter>(build, draw);
     };
-    if constexpr (requires(const Protocol& protocol) { protocol.agrees(); }) {
+    if constexpr (protocol_members::has_agrees<Protocol>) {
       test_.agrees = [](TestedCluster& cluster) { return unwrap(cluster).agrees(); };
     }
   }
@@ -103,20 +107,17 @@ class Harness {
   }
 
  private:
-  // The object that has the messages.
-  static auto& engine_of(auto& protocol) {
-    if constexpr (requires { protocol.cluster().in_flight(); }) {
-      return protocol.cluster();
-    } else {
-      return protocol;
-    }
-  }
+  using Engine = protocol_members::EngineOf<Protocol>;
+  static constexpr bool can_crash = protocol_members::can_crash<Protocol>;
+  static constexpr bool has_messages = protocol_members::has_messages<Engine>;
 
   struct Adapter final : TestedCluster {
+    Engine& engine() const { return protocol_members::engine_of(protocol); }
+
     Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw) : protocol(make(draw)) {
       constexpr std::uint32_t most_events = 20'000;
-      if constexpr (requires { engine_of(protocol).limit_events_per_instant(most_events); }) {
-        engine_of(protocol).limit_events_per_instant(most_events);
+      if constexpr (requires { engine().limit_events_per_instant(most_events); }) {
+        engine().limit_events_per_instant(most_events);
       }
     }
 
@@ -126,56 +127,77 @@ class Harness {
     bool settled() const override { return protocol.settled(); }
 
     std::size_t servers() const override {
-      if constexpr (requires { protocol.size(); }) {
+      if constexpr (protocol_members::has_size<Protocol>) {
         return static_cast<std::size_t>(protocol.size());
+      } else if constexpr (protocol_members::has_constant_size<Protocol>) {
+        return Protocol::size;
       } else {
         return protocol.network().size();
       }
     }
     Network* network() override {
-      if constexpr (requires { protocol.network().heal(); }) return &protocol.network();
+      if constexpr (protocol_members::has_network<Protocol>) return &protocol.network();
       return nullptr;
     }
     Transcript* transcript() override {
-      if constexpr (requires { engine_of(protocol).transcript(); }) {
-        return &engine_of(protocol).transcript();
+      if constexpr (protocol_members::has_transcript<Engine>) {
+        return &engine().transcript();
       }
       return nullptr;
     }
     bool crash([[maybe_unused]] NodeId node) override {
-      constexpr bool can_crash = requires {
-        protocol.crash(node), protocol.restart(node);
-      };
       if constexpr (can_crash) protocol.crash(node);
       return can_crash;
     }
     void restart([[maybe_unused]] NodeId node) override {
-      if constexpr (requires { protocol.restart(node); }) protocol.restart(node);
+      if constexpr (can_crash) protocol.restart(node);
     }
 
-    static constexpr bool has_messages = requires(Protocol & cluster) {
-      engine_of(cluster).drop(MessageId{});
-    };
+    std::uint64_t messages_sent() const override {
+      if constexpr (requires { engine().messages_sent(); }) {
+        return engine().messages_sent();
+      }
+      return 0;
+    }
+    std::uint64_t events_handled() const override {
+      if constexpr (requires { protocol.events_handled(); }) return protocol.events_handled();
+      return 0;
+    }
     std::vector<Flight> in_flight() const override {
       std::vector<Flight> flights;
       if constexpr (has_messages) {
-        for (const Flight& flight : engine_of(protocol).in_flight()) {
+        for (const Flight& flight : engine().in_flight()) {
           if (!flight.lost()) flights.push_back(flight);
         }
       }
       return flights;
     }
     void drop([[maybe_unused]] MessageId message) override {
-      if constexpr (has_messages) engine_of(protocol).drop(message);
+      if constexpr (has_messages) engine().drop(message);
     }
     void delay([[maybe_unused]] MessageId message, [[maybe_unused]] Time by) override {
-      if constexpr (has_messages) engine_of(protocol).delay(message, by);
+      if constexpr (has_messages) engine().delay(message, by);
     }
     void duplicate([[maybe_unused]] MessageId message, [[maybe_unused]] Time behind) override {
-      if constexpr (has_messages) engine_of(protocol).duplicate(message, behind);
+      if constexpr (has_messages) engine().duplicate(message, behind);
     }
 
-    Protocol protocol;
+    std::optional<bool> has_answers() const override {
+      if constexpr (protocol_members::has_recorder<Protocol>) return protocol.history.has_answers();
+      return std::nullopt;
+    }
+    std::vector<std::string> history_after([[maybe_unused]] std::size_t events) const override {
+      std::vector<std::string> lines;
+      if constexpr (protocol_members::has_recorder<Protocol>) {
+        for (auto last = static_cast<std::int64_t>(events); last < protocol.history.clock();
+             ++last) {
+          lines.push_back(protocol.history.event_text(last + 1));
+        }
+      }
+      return lines;
+    }
+
+    mutable Protocol protocol;  // so that its queries work even if they aren't const
   };
 
   static Protocol& unwrap(TestedCluster& cluster) {

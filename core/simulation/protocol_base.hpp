@@ -15,17 +15,33 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <utility>
 
 #include "cluster.hpp"
 
 namespace distributed::simulation {
 
+/// Whether a describe() seems to be meant for transcripts, which can't use it.
+// clang-format off
+template <typename Protocol, typename Message>
+concept misdeclares_describe =
+    !requires(const Message& message) { std::string{describe(message)}; } &&
+    (requires(Message& message) { describe(message); } ||
+     requires(Message& message) { describe(&message); } ||
+     requires(Message& message) { describe(std::move(message)); } ||
+     requires(Message& message) { message.describe(); } ||
+     requires(Protocol& protocol, Message& message) { protocol.describe(message); });
+// clang-format on
+
 template <typename Self, typename Message>
 class ProtocolBase : public Cluster<Message> {
  public:
   /// The number of servers.
   std::size_t size() const { return servers_; }
+
+  /// How many messages and timers have been handled.
+  std::uint64_t events_handled() const { return this->simulation_.handled(); }
 
   void advance_to(Time time) { this->simulation_.advance_to(time, static_cast<Self&>(*this)); }
   void crash(NodeId node) { this->network().crash(node); }
@@ -45,7 +61,11 @@ class ProtocolBase : public Cluster<Message> {
  protected:
   /// The servers are numbered from 0, and the clients after them.
   ProtocolBase(std::size_t servers, std::size_t clients, const Latency& latency, Generator rng)
-      : Cluster<Message>(Network(servers + clients, latency), rng), servers_(servers) {}
+      : Cluster<Message>(Network(servers + clients, latency), rng), servers_(servers) {
+    static_assert(!misdeclares_describe<Self, Message>,
+                  "A message's `describe` must be a function `std::string describe(const "
+                  "Message&)` in the message's namespace, not a member");
+  }
 
   void send(NodeId from, NodeId to, Message message) {
     this->simulation_.send(from, to, std::move(message));

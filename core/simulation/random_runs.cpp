@@ -7,46 +7,88 @@
 namespace distributed::simulation {
 namespace {
 
-std::optional<std::string> broken_property(const ProtocolTest& test, const Plan& plan,
-                                           Coverage& coverage) {
-  const Played played = play(test, plan, Transcribe::no, coverage);
-  if (played.broken) return played.broken;
+// Plays the plan, and also checks that its rejected calls change nothing.
+Played judge(const ProtocolTest& test, const Plan& plan, Transcribe transcribe,
+             Coverage& coverage) {
+  Played played = play(test, plan, transcribe, coverage);
+  if (played.broken) return played;
 
   // A rejected call may leave a trace that shows only later, so compare with a run without them.
   Plan valid = plan;
   const auto is_invalid = [](const Step& step) { return step.kind == Step::Kind::invalid_call; };
-  if (std::erase_if(valid.steps, is_invalid) == 0) return std::nullopt;
+  if (std::erase_if(valid.steps, is_invalid) == 0) return played;
   Coverage ignored;
-  if (play(test, valid, Transcribe::no, ignored).fingerprint == played.fingerprint)
-    return std::nullopt;
-  return rejection_changes_nothing;
-}
-
-// Of a run that never settles, the start and the end show what is wrong.
-std::string without_middle(const std::string& transcript) {
-  constexpr std::size_t head = 12'000;
-  constexpr std::size_t tail = 4'000;
-  if (transcript.size() <= 2 * (head + tail)) return transcript;
-  const std::size_t head_end = transcript.rfind('\n', head) + 1;
-  const std::size_t tail_start = transcript.rfind('\n', transcript.size() - tail) + 1;
-  return transcript.substr(0, head_end) + "...\n" + transcript.substr(tail_start);
+  if (play(test, valid, Transcribe::no, ignored).fingerprint != played.fingerprint) {
+    played.broken = rejection_changes_nothing;
+  }
+  return played;
 }
 
 std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed, Coverage& coverage) {
   Plan plan = plan_run(test, seed);
-  const std::optional<std::string> broken = broken_property(test, plan, coverage);
+  const std::optional<std::string> broken = judge(test, plan, Transcribe::no, coverage).broken;
   if (!broken) return std::nullopt;
-  Coverage ignored;
-  shrink(plan.steps, [&](const std::vector<Step>& fewer) {
-    return broken_property(test, {plan.options_seed, plan.repair_seed, fewer}, ignored) == broken;
-  });
-  const std::string transcript = play(test, plan, Transcribe::yes, ignored).transcript;
-  return Failure{seed, *broken, plan.steps.size(), without_middle(transcript)};
+
+  const auto replay = [&](const std::vector<Step>& steps, Transcribe transcribe) {
+    Coverage ignored;
+    return judge(test, {plan.options_seed, plan.repair_seed, steps}, transcribe, ignored);
+  };
+  const auto fails = [&](const std::vector<Step>& steps) {
+    return replay(steps, Transcribe::no).broken == broken;
+  };
+  const Failure flaky{.seed = seed, .property = *broken, .kind = Failure::Kind::not_reproducible};
+  if (!fails(plan.steps)) return flaky;
+  shrink(plan.steps, fails);
+
+  const Played shown = replay(plan.steps, Transcribe::yes);
+  if (shown.broken != broken) return flaky;
+  // A failure that comes and goes can get this far by luck.
+  for (int again = 0; again < 4; ++again) {
+    const Played played = replay(plan.steps, Transcribe::no);
+    if (played.broken != broken) return flaky;
+    // This property compares two runs, so it breaks whenever runs differ for any reason.
+    if (broken == rejection_changes_nothing && played.fingerprint != shown.fingerprint)
+      return flaky;
+  }
+  return Failure{seed, *broken, plan.steps.size(), shown.transcript};
+}
+
+// Why a search without a failure proves nothing, or null.
+const char* why_empty(const ProtocolTest& test, const Coverage& coverage) {
+  if (coverage.seeds == 0) return "it ran no seeds";
+  if (test.always.empty() && test.at_rest.empty() && !test.agrees) {
+    return "the test has no properties. Add one with always() or at_rest(), or give the protocol "
+           "an agrees()";
+  }
+  // A protocol such as an election needs no operations, because its timers drive it.
+  const bool is_idle = coverage.operations == 0 && coverage.instants == 0;
+  if (is_idle && test.operations.empty()) {
+    return "the test has no operations, and the cluster does nothing by itself. Add one with "
+           "operation()";
+  }
+  if (coverage.seeds == 1) return nullptr;  // a replay, which may be empty by chance
+  if (is_idle) return "no run had an operation or an event";
+  if (coverage.checks == 0) return "settles_if() or agrees_if() ruled out every check";
+  if (!coverage.has_answers.value_or(true)) {
+    return "no call was answered in any run. Make sure that the protocol calls its Recorder's "
+           "call() and answer()";
+  }
+  return nullptr;
 }
 
 }  // namespace
 
 std::string Failure::text() const {
+  if (kind == Kind::nothing_checked) {
+    return phrase({"The search checked nothing, because ", property, ".\n"});
+  }
+  if (kind == Kind::not_reproducible) {
+    return phrase({"Seed ", seed, " broke the property \"", property,
+                   "\", but the failure doesn't reproduce.\n"
+                   "The protocol or a property depends on more than the seed. The usual cause is a "
+                   "static or captured\nvariable that outlives a run, rand(), the real clock or "
+                   "uninitialized memory.\n"});
+  }
   return phrase({"Seed ", seed, " breaks the property \"", property, "\". Shrunk to ", steps,
                  steps == 1 ? " step" : " steps", ":\n", transcript});
 }
@@ -76,6 +118,10 @@ SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint6
   SearchResult result;
   for (; result.coverage.seeds < seeds && !result.failure; ++result.coverage.seeds) {
     result.failure = run_seed(test, first_seed + result.coverage.seeds, result.coverage);
+  }
+  if (result.failure) return result;
+  if (const char* reason = why_empty(test, result.coverage)) {
+    result.failure = Failure{.property = reason, .kind = Failure::Kind::nothing_checked};
   }
   return result;
 }

@@ -34,14 +34,17 @@ struct HarnessOptions {
   Time pace = milliseconds(20);
   /// How long the cluster may take to settle after the repairs.
   Time time_to_settle = seconds(120);
-  /// The most steps in one run.
-  std::uint32_t steps = 60;
+  /// The most steps in one run. By default, that is 60 up to seed 500, because short runs are quick
+  /// and find most bugs, and 300 for later seeds.
+  std::optional<std::uint32_t> steps{};
   /// Faults that the protocol doesn't claim to tolerate.
   std::vector<Fault> without{};
   /// Whether the links between clients and servers fail too.
   bool cuts_client_links = true;
   /// Whether the cluster must also settle before the repairs, with links still cut and nodes down.
   bool settles_unrepaired = false;
+  /// More messages in flight than this are reported as a message storm.
+  std::size_t most_in_flight = 10'000;
 };
 
 /// What a property returns: true, false, Check::broken("node 2 has an older value"), or an optional
@@ -50,6 +53,12 @@ struct Check {
   Check(bool result) : holds(result) {}
   Check(const std::optional<std::string>& problem)
       : holds(!problem), detail(problem.value_or("")) {}
+  /// From Recorder::violation().
+  template <typename Violation, typename = decltype(Violation::has_answers)>
+  Check(const Violation& violation)
+      : Check(static_cast<const std::optional<std::string>&>(violation)) {
+    has_answers = violation.has_answers;
+  }
   Check(const char*) = delete;  // it would count as true
   static Check broken(std::string what_is_wrong) {
     Check check{false};
@@ -59,13 +68,21 @@ struct Check {
 
   bool holds;
   std::string detail;
+  std::optional<bool> has_answers;  ///< if the property checked a history
 };
 
 struct Failure {
-  std::uint64_t seed = 0;  ///< Harness::run(seed) fails in the same way
-  std::string property;    ///< the name of what should have held
-  std::size_t steps = 0;   ///< how many steps are left after shrinking
-  std::string transcript;  ///< the options, the shrunk run and the final state
+  enum class Kind : std::uint8_t {
+    broken,            ///< Harness::run(seed) fails in the same way
+    not_reproducible,  ///< a replay had another result, so there are no steps and no transcript
+    nothing_checked,   ///< the test is empty; there is only a `property`, which says what it lacks
+  };
+
+  std::uint64_t seed = 0;
+  std::string property;      ///< the name of what should have held
+  std::size_t steps = 0;     ///< how many steps are left after shrinking
+  std::string transcript{};  ///< the options, the shrunk run and the final state
+  Kind kind = Kind::broken;
 
   /// All of the above, for printing.
   std::string text() const;
@@ -75,6 +92,10 @@ struct Failure {
 struct Coverage {
   std::uint64_t seeds = 0;
   std::uint64_t operations = 0;
+  std::uint64_t instants = 0;  ///< at which a cluster handled events
+  std::uint64_t checks = 0;    ///< of the test's properties, and of agrees()
+  /// Whether a Recorder had an answer in any run. None if the harness saw no Recorder.
+  std::optional<bool> has_answers;
   /// By Fault. A fault counts only if it had a target, such as a message in flight.
   std::array<std::uint64_t, fault_kinds> faults{};
 
@@ -105,9 +126,14 @@ class TestedCluster {
   virtual void restart(NodeId node) = 0;
   /// The messages that are going to arrive.
   virtual std::vector<Flight> in_flight() const = 0;
+  virtual std::uint64_t messages_sent() const = 0;
+  virtual std::uint64_t events_handled() const = 0;
   virtual void drop(MessageId message) = 0;
   virtual void delay(MessageId message, Time by) = 0;
   virtual void duplicate(MessageId message, Time behind) = 0;
+  /// These forward to the protocol's Recorder.
+  virtual std::optional<bool> has_answers() const = 0;
+  virtual std::vector<std::string> history_after(std::size_t events) const = 0;
 };
 
 /// What a Harness has been told. Its functions explain the members.

@@ -39,9 +39,11 @@ class PrimaryBackup : public ProtocolBase<PrimaryBackup, Message> {
   PrimaryBackup(Reads reads, const Latency& latency, Generator rng)
       : ProtocolBase(2, 2, latency, rng), reads_(reads) {}
 
-  void read(NodeId client) { request({Kind::read, client, history.call({Register::read})}); }
+  void read(NodeId client) {
+    request({Kind::read, client, history.call({Register::read}, client)});
+  }
   void write(NodeId client, std::int64_t value) {
-    request({Kind::write, client, history.call({Register::write, value}), value});
+    request({Kind::write, client, history.call({Register::write, value}, client), value});
   }
 
   void timer(NodeId client, std::uint64_t /*request*/) { timed_out_.insert(client); }

@@ -45,7 +45,7 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   Generator rng{seed};
   Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
   const std::vector<Step> mix = draw_mix(test, rng);
-  const std::uint32_t most_steps = test.options.steps;
+  const std::uint32_t most_steps = test.options.steps.value_or(seed <= 500 ? 60 : 300);
   const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
   for (std::int64_t serial = 1; serial <= steps; ++serial) {
     Step step = mix[uniform_below(rng, static_cast<std::uint32_t>(mix.size()))];

@@ -6,13 +6,15 @@
 #include "../../hash/xxh64.hpp"
 #include "../../random/distributions.hpp"
 #include "../../text/phrase.hpp"
+#include "abridge.hpp"
 #include "injector.hpp"
 
 namespace distributed::simulation {
 namespace {
 
-// Ends a run whose messages multiply, or whose clock stands still.
+// These end a run whose timers multiply, or whose clock stands still.
 constexpr std::uint64_t most_instants = 200'000;
+constexpr std::uint64_t most_events = 1'000'000;
 
 struct Thrown {
   bool is_rejection;
@@ -47,6 +49,7 @@ class Player {
 
   Played play(const Plan& plan) {
     const std::optional<Thrown> thrown = thrown_by([&] {
+      mark_history();
       check(test_.always);
       for (const Step& step : plan.steps) {
         if (!broken_) take(step);
@@ -54,8 +57,10 @@ class Player {
       if (!broken_) come_to_rest(plan);
     });
     if (thrown) fail_on(*thrown);
+    coverage_.instants += instants_;
+    note_answers(cluster_.has_answers());
     const std::string final_state = thrown ? "" : state();
-    Played played{broken_, xxh64(final_state, fingerprint_), transcript_.text()};
+    Played played{broken_, xxh64(final_state, fingerprint_), abridged(transcript_.text())};
     if (!final_state.empty()) played.transcript += "State: " + final_state + "\n";
     return played;
   }
@@ -84,6 +89,7 @@ class Player {
         injector_.heal();
         break;
     }
+    mark_history();
     check(test_.always);
   }
 
@@ -113,7 +119,8 @@ class Player {
   }
 
   void fail_on(const Thrown& thrown) {
-    say("an exception is thrown: " + thrown.what);
+    mark_history();
+    say("! an exception is thrown: " + thrown.what);
     fail("valid calls don't throw");
   }
 
@@ -132,6 +139,7 @@ class Player {
     if (broken_) return;
     injector_.repair_everything();
     if (test_.repair) call({"repair", test_.repair}, {.seed = plan.repair_seed});
+    mark_history();
     check(test_.always);
     const Time a_while = 100 * test_.options.pace;
     if (test_.promises_rest && !test_.promises_rest(cluster_).holds) {
@@ -155,8 +163,7 @@ class Player {
     if (broken_) return;
     say("the cluster has settled");
     const bool must_agree = !test_.promises_agreement || test_.promises_agreement(cluster_).holds;
-    if (must_agree && test_.agrees && !test_.agrees(cluster_).holds)
-      fail("the replicas agree at rest");
+    if (must_agree && test_.agrees) check("the replicas agree at rest", test_.agrees);
     check(test_.at_rest);
   }
 
@@ -173,18 +180,55 @@ class Player {
     cluster_.advance_to(std::max(next, cluster_.now()));
     fingerprint_ ^= static_cast<std::uint64_t>(next);
     fingerprint_ = split_mix_64(fingerprint_);
-    if (++instants_ > most_instants) fail("a run has a bounded number of events");
+    ++instants_;
+    mark_history();
+    check_for_storm();
     check(test_.always);
     return true;
   }
 
-  void check(const std::vector<ProtocolTest::NamedProperty>& properties) {
-    for (const ProtocolTest::NamedProperty& property : properties) {
-      if (broken_) return;
-      const Check result = property.holds(cluster_);
-      if (!result.detail.empty()) say("! " + result.detail);
-      if (!result.holds) fail(property.name);
+  void check_for_storm() {
+    // Listing the messages in flight is slow, so it is done only now and then.
+    const std::uint64_t activity = instants_ + cluster_.messages_sent();
+    if (activity >= next_count_) {
+      next_count_ = activity + 1000;
+      const std::size_t in_flight = cluster_.in_flight().size();
+      if (in_flight > test_.options.most_in_flight) {
+        say(phrase({"! a message storm: ", in_flight, " messages are in flight, and the option ",
+                    "most_in_flight allows ", test_.options.most_in_flight}));
+        return fail("there is no message storm");
+      }
     }
+    if (instants_ > most_instants || cluster_.events_handled() > most_events) {
+      say("! the run has too many events; timers or messages may be multiplying");
+      fail("a run has a bounded number of events");
+    }
+  }
+
+  // Adds the calls and answers that the protocol has recorded since the last time.
+  void mark_history() {
+    if (!transcript_.is_on()) return;
+    for (const std::string& event : cluster_.history_after(events_marked_)) {
+      say("= " + event);
+      ++events_marked_;
+    }
+  }
+
+  void note_answers(std::optional<bool> has_answers) {
+    if (has_answers) coverage_.has_answers = *has_answers || coverage_.has_answers.value_or(false);
+  }
+
+  void check(const std::vector<ProtocolTest::NamedProperty>& properties) {
+    for (const auto& [name, holds] : properties) check(name, holds);
+  }
+
+  void check(std::string_view name, const ProtocolTest::Property& holds) {
+    if (broken_) return;
+    const Check result = holds(cluster_);
+    ++coverage_.checks;
+    note_answers(result.has_answers);
+    if (!result.detail.empty()) say("! " + result.detail);
+    if (!result.holds) fail(std::string{name});
   }
 
   void fail(const std::string& property) {
@@ -212,6 +256,8 @@ class Player {
   std::optional<std::string> broken_;
   std::uint64_t fingerprint_ = 0;
   std::uint64_t instants_ = 0;
+  std::uint64_t next_count_ = 1000;  // see check_for_storm()
+  std::size_t events_marked_ = 0;
 };
 
 }  // namespace

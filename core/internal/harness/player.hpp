@@ -19,7 +19,7 @@ struct Played {
 
 enum class Transcribe : std::uint8_t { no, yes };
 
-/// Adds the run's operations and faults to `coverage`.
+/// Adds what the run has tried to `coverage`.
 Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe, Coverage& coverage);
 
 }  // namespace distributed::simulation

@@ -328,16 +328,94 @@ TEST_CASE("A recorder explains a violation with the calls on its key", "[history
   history.answer(history.call({KeyValueModel::put, "x", "a"}), "");
   history.call({KeyValueModel::append, "x", "b"});
   history.answer(history.call({KeyValueModel::get, "y"}), "");
-  const std::size_t get = history.call({KeyValueModel::get, "x"});
+  const std::size_t get = history.call({KeyValueModel::get, "x"}, 4);
   CHECK_FALSE(history.violation());
   history.answer(get, "b");
   history.answer(get, "ab");
   CHECK(history.violation().value() ==
-        "no order of the operations explains get(\"x\") = \"b\":\n"
-        "    put(\"x\", \"a\"), called at 1 and answered at 2\n"
-        "    append(\"x\", \"b\"), called at 3 and never answered\n"
-        "    get(\"x\") = \"b\", called at 6 and answered at 7");
+        "no order of the operations explains get(\"x\") = \"b\" by client 4:\n"
+        "    put(\"x\", \"a\"), called at [1] and answered at [2]\n"
+        "    append(\"x\", \"b\"), called at [3] and never answered\n"
+        "    get(\"x\") = \"b\" by client 4, called at [6] and answered at [7]");
+  CHECK(history.event_text(6) == "[6] call: get(\"x\") by client 4");
+  CHECK(history.event_text(7) == "[7] answer to [6]: get(\"x\") = \"b\" by client 4");
+  CHECK_THROWS_AS(history.event_text(8), std::out_of_range);
   CHECK_THROWS_AS(history.answer(get + 1, ""), std::out_of_range);
+}
+
+TEST_CASE("An explanation shows the history's own times", "[history][checker]") {
+  CHECK(explain_violation(Counter{}, {{2, 3, 10, 20}}).value() ==
+        "no order of the operations explains operation 0:\n"
+        "    operation 0, called at 10 and answered at 20");
+}
+
+struct Types {
+  using State = int;
+  using Input = int;
+  using Output = bool;
+};
+struct NotConst : Types {
+  bool step(int&, int, const bool*);
+  int initial();
+  int key(int);
+  bool is_read_only(int, const bool*);
+  std::uint64_t hash(int);
+  std::string describe(int, const bool*);
+  Verdict search(CallList<NotConst>, std::size_t);
+};
+struct WrongParameters : Types {
+  bool step(int, int, const bool*) const;
+  int initial(int) const;
+  int key(int&) const;
+  bool is_read_only(int, bool) const;
+  std::uint64_t hash() const;
+  std::string describe(int, const bool&) const;
+  Verdict search(int) const;
+  Verdict search() const;
+};
+class Private : public Types {
+ public:
+  bool step(int&, int, bool) const;
+
+ private:
+  int initial() const;
+  int key(int) const;
+  bool is_read_only(int, const bool*) const;
+  std::uint64_t hash(int) const;
+  std::string describe(int, const bool*) const;
+  Verdict search(CallList<Private>, std::size_t) const;
+};
+struct FinalTemplates final : Types {
+  bool step(const int&, int, const bool*) const;
+  int initial();
+  int key(const auto&);
+  bool is_read_only(int) const;
+  std::uint64_t hash(const auto&);
+  void describe(int, const bool*) const;
+  Verdict search(const auto&, std::size_t);
+};
+
+TEMPLATE_TEST_CASE("A model's member with the wrong signature is detected", "[history][checker]",
+                   NotConst, WrongParameters, Private, FinalTemplates) {
+  using namespace model_members;
+  STATIC_CHECK(!has_step<const TestType>);
+  STATIC_CHECK(misdeclares_initial<TestType>);
+  STATIC_CHECK(misdeclares_key<TestType>);
+  STATIC_CHECK(misdeclares_is_read_only<TestType>);
+  STATIC_CHECK(misdeclares_hash<TestType>);
+  STATIC_CHECK(misdeclares_describe<TestType>);
+  STATIC_CHECK(misdeclares_search<TestType>);
+}
+
+struct Generic : Types {
+  enum Kind { insert, search };
+  static bool step(auto& state, const auto& input, const auto* output) {
+    return !output || *output == (std::exchange(state, input) == input);
+  }
+};
+
+TEST_CASE("A model may have a generic step, and enumerators of any name", "[history][checker]") {
+  CHECK(decide_linearizable(Generic{}, {{1, false, 0, 1}, {1, true, 2, 3}}).is_yes());
 }
 
 }  // namespace checker_test

@@ -4,7 +4,11 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
+#include <sstream>
 
+#include "history/models.hpp"
+#include "history/recorder.hpp"
+#include "internal/harness/abridge.hpp"
 #include "seeds.hpp"
 #include "simulation/cluster.hpp"
 #include "simulation/protocol_base.hpp"
@@ -194,6 +198,7 @@ TEST_CASE("A passing search counts the operations and the faults that had a targ
   std::uint64_t restarts = 0;
   std::uint64_t pings = 0;
   Harness harness{[&](Draw&) { return Idle{restarts}; }, {.without = {Fault::one_way_cut}}};
+  harness.always("the client is up", [](const Idle& idle) { return idle.up(2); });
   const Coverage quiet = harness.search(100).coverage;
   CHECK(quiet.seeds == 100);
   CHECK(quiet.count(Fault::crash) + quiet.count(Fault::power_loss) == restarts);
@@ -210,6 +215,215 @@ TEST_CASE("A passing search counts the operations and the faults that had a targ
   CHECK_THAT(result.text(),
              ContainsSubstring("Passed. Seeds: 100, operations: " + std::to_string(pings)));
   CHECK_THAT(result.text(), ContainsSubstring("one-way cuts: 0, "));
+}
+
+// A client, node 2, reads from node 0, which always returns `value`.
+struct Reader : ProtocolBase<Reader, Update> {
+  Reader(std::int64_t returned = 0)
+      : ProtocolBase(2, 1, Latency::constant(milliseconds(5)), Generator{1}), value(returned) {}
+  std::size_t record() { return history.call({history::RegisterModel::read}, 2); }
+  void read() { send(2, 0, {Update::Kind::value, static_cast<std::int64_t>(record())}); }
+  void receive(NodeId, NodeId to, const Update& update) {
+    if (to == 0) return send(0, 2, {Update::Kind::ack, update.value});
+    history.answer(static_cast<std::size_t>(update.value), value);
+  }
+  std::int64_t value;
+  history::Recorder<history::RegisterModel> history;
+};
+
+Harness<Reader> reader_harness(std::int64_t value = 0, HarnessOptions options = {}) {
+  Harness harness{[value](Draw&) { return Reader{value}; }, std::move(options)};
+  harness.operation("read", [](Reader& reader, Draw&) { reader.read(); });
+  return harness;
+}
+
+template <typename Protocol>
+void check_linearizable(Harness<Protocol>& harness) {
+  harness.at_rest("linearizable", [](Protocol& reader) { return reader.history.violation(); });
+}
+
+struct Forgiving : Reader {
+  bool agrees() { return false; }
+  bool settled() { return true; }
+  std::size_t size() { return 1; }
+};
+
+TEST_CASE("The harness uses a protocol's members even if they aren't const") {
+  Harness harness{[](Draw&) { return Forgiving{}; }};
+  harness.always("only node 0 crashes", [](Forgiving& nodes) { return nodes.up(1); });
+  CHECK(harness.search(1).failure.value().property == "the replicas agree at rest");
+  harness.agrees_if([](Forgiving&) { return false; });
+  harness.operation("read", [](Forgiving& nodes, Draw&) { nodes.read(); });
+  CHECK_FALSE(harness.search(100).failure);
+}
+
+struct Misdeclared : Reader {
+  struct Note {
+    std::string describe() const;
+  };
+  void crash(NodeId, Time);
+  const Network& network() const;
+  Reader cluster() const;
+  std::string transcript();
+  void drop();
+  void links_restored(NodeId);
+  int size = 0;
+
+ private:
+  bool agrees() const;
+};
+
+TEST_CASE("A protocol's member with the wrong signature is detected") {
+  using namespace protocol_members;
+  using Wrong = Misdeclared;
+  STATIC_CHECK(declares_agrees<Wrong> && !has_agrees<Wrong>);
+  STATIC_CHECK(declares_size<Wrong> && !has_size<Wrong> && !has_constant_size<Wrong>);
+  STATIC_CHECK(declares_crash<Wrong> && !can_crash<Wrong>);
+  STATIC_CHECK(declares_network<Wrong> && !has_network<Wrong>);
+  STATIC_CHECK(declares_cluster<Wrong> && !has_cluster<Wrong>);
+  STATIC_CHECK(declares_transcript<Wrong> && !has_transcript<Wrong>);
+  STATIC_CHECK(declares_drop<Wrong> && !has_messages<Wrong>);
+  STATIC_CHECK(declares_drop<const Reader> && !has_messages<const Reader>);
+  STATIC_CHECK(misdeclares_links_restored<Wrong>);
+  STATIC_CHECK(misdeclares_describe<Reader, Wrong::Note>);
+  STATIC_CHECK(!misdeclares_describe<Reader, Update>);
+}
+
+TEST_CASE("A long transcript keeps its operations and faults, and counts what it leaves out") {
+  const std::vector<std::string> important{"> write: value 1", "* node 1 restarts",
+                                           "= [1] call: read()", "! two lines\n    of findings",
+                                           "the cluster has settled"};
+  Transcript transcript;
+  transcript.start();
+  Flight flight;
+  flight.loss = Loss::dropped;
+  const auto add_traffic = [&] {
+    for (int line = 0; line < 500; ++line) {
+      transcript.add_message(seconds(2000.5), Happening::sent, flight, "it is delayed ");
+    }
+  };
+  for (const std::string& line : important) {
+    add_traffic();
+    transcript.add(seconds(2000.5), line);
+  }
+  for (const Happening fault : {Happening::lost, Happening::delayed, Happening::duplicated}) {
+    transcript.add_message(seconds(2000.5), fault, flight, "disturbed");
+  }
+  add_traffic();
+
+  const std::string text = abridged(transcript.text());
+  CHECK(text.size() < 18'000);
+  for (const std::string& line : important) CHECK_THAT(text, ContainsSubstring(line));
+  std::size_t traffic = 0;
+  std::size_t disturbed = 0;
+  std::istringstream lines{text};
+  for (std::string line; std::getline(lines, line);) {
+    if (line.ends_with(" left out")) traffic += std::stoul(line.substr(line.find("...") + 3));
+    if (line.find(" sends ") != line.npos) ++traffic;
+    if (line.ends_with("disturbed")) ++disturbed;
+  }
+  CHECK(traffic == 6 * 500);
+  CHECK(disturbed == 3);
+}
+
+struct Storm : ProtocolBase<Storm, Update> {
+  explicit Storm(const Latency& latency) : ProtocolBase(2, 0, latency, Generator{1}) {
+    send(0, 1, {});
+  }
+  void receive(NodeId from, NodeId to, const Update&) {
+    send(to, from, {});
+    send(to, from, {});
+  }
+};
+
+TEST_CASE("The harness reports messages that multiply") {
+  for (const Latency& latency : {Latency::constant(5000), Latency::uniform(1000, 9000)}) {
+    const Harness harness{[&](Draw&) { return Storm{latency}; },
+                          {.steps = 0, .most_in_flight = 500}};
+    const Failure failure = harness.run(1).value();
+    CHECK(failure.property == "there is no message storm");
+    CHECK_THAT(failure.text(), ContainsSubstring("lines about messages and timers left out"));
+  }
+}
+
+struct Ticker : ProtocolBase<Ticker, Update> {
+  Ticker() : ProtocolBase(1, 0, Latency::constant(1), Generator{1}) { set_timer(0, 1, 0); }
+  void receive(NodeId, NodeId, const Update&) {}
+  bool agrees() const { return true; }
+};
+
+TEST_CASE("A search that checks nothing fails, and says why") {
+  const auto check_empty = [](const SearchResult& result, const char* reason) {
+    CHECK(result.failure.value().kind == Failure::Kind::nothing_checked);
+    CHECK_THAT(result.text(), ContainsSubstring(reason));
+  };
+  Harness<Reader> reading = reader_harness();
+  check_empty(reading.search(20), "has no properties");
+  check_linearizable(reading);
+  CHECK_FALSE(reading.search(20).failure);
+  check_empty(reading.search(0), "no seeds");
+  reading.settles_if([](Reader&) { return false; });
+  check_empty(reading.search(20), "ruled out every check");
+
+  Harness<Reader> stepless = reader_harness(0, {.steps = 0});
+  check_linearizable(stepless);
+  check_empty(stepless.search(20), "no run had an operation");
+  CHECK_FALSE(stepless.run(1));
+
+  Harness silent{[](Draw&) { return Reader{}; }};
+  silent.at_rest("linearizable", [](Reader& reader) { return !reader.history.violation(); });
+  check_empty(silent.search(20), "has no operations");
+  silent.operation("record", [](Reader& reader, Draw&) { reader.record(); });
+  check_empty(silent.search(20), "no call was answered");
+
+  // Its timer drives it, so it needs no operations.
+  Harness ticking{[](Draw&) { return Ticker{}; }};
+  CHECK_FALSE(ticking.search(20).failure);
+  ticking.at_rest("a recorder elsewhere", [](Ticker&) { return Reader{}.history.violation(); });
+  check_empty(ticking.search(20), "no call was answered");
+}
+
+TEST_CASE("A failure that doesn't reproduce is reported as such") {
+  // The property fails at these checks only: once, on the first replay too, or most of the time.
+  const int last = GENERATE(1, 2, 1000);
+  int checks = 0;
+  Harness<Reader> harness = reader_harness(0, {.steps = 0});
+  harness.at_rest("flaky", [&](Reader&) { return ++checks > last || checks == 5 || checks == 6; });
+  const Failure failure = harness.run(1).value();
+  CHECK(failure.kind == Failure::Kind::not_reproducible);
+  CHECK_THAT(failure.text(), ContainsSubstring("\"flaky\", but the failure doesn't reproduce"));
+}
+
+TEST_CASE("A rejected call isn't blamed for runs that differ anyway") {
+  int runs = 0;
+  Harness<Mirror> harness = harness_for(Bug::none);
+  harness.repair([&](Mirror& mirror, Draw&) { mirror.write(1000 + ++runs); });
+  CHECK(harness.search(200).failure.value().kind == Failure::Kind::not_reproducible);
+}
+
+TEST_CASE("A transcript marks the calls and answers that an explanation refers to") {
+  Harness<Reader> harness = reader_harness(7);
+  check_linearizable(harness);
+  const std::string text = harness.search(20).text();
+  for (const char* part : {" 0 ms  = [1] call: read() by client 2\n",
+                           " 10 ms  = [2] answer to [1]: read() = 7 by client 2\n",
+                           "read() = 7 by client 2, called at [1] and answered at [2]\n"}) {
+    CHECK_THAT(text, ContainsSubstring(part));
+  }
+}
+
+TEST_CASE("Runs get longer after seed 500, unless the options limit them") {
+  const auto finds_long_run = [](HarnessOptions options, std::uint64_t first_seed) {
+    std::int64_t longest = 0;
+    Harness<Reader> harness = reader_harness(0, std::move(options));
+    harness.operation("count",
+                      [&](Reader&, Draw& draw) { longest = std::max(longest, draw.unique()); });
+    harness.search(20, first_seed);
+    return longest > 60;
+  };
+  CHECK_FALSE(finds_long_run({}, 481));
+  CHECK(finds_long_run({}, 501));
+  CHECK_FALSE(finds_long_run({.steps = 60}, 501));
 }
 
 TEST_CASE("A draw covers any range of whole numbers") {
