@@ -153,11 +153,11 @@ class Harness {
       if constexpr (can_crash) protocol.restart(node);
     }
 
-    std::uint64_t messages_sent() const override {
+    std::optional<std::uint64_t> messages_sent() const override {
       if constexpr (requires { engine().messages_sent(); }) {
         return engine().messages_sent();
       }
-      return 0;
+      return std::nullopt;
     }
     std::uint64_t events_handled() const override {
       if constexpr (requires { protocol.events_handled(); }) return protocol.events_handled();

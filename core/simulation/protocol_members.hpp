@@ -31,7 +31,7 @@ template <typename Protocol>
 concept has_size = requires(Protocol& protocol) { static_cast<std::size_t>(protocol.size()); };
 
 template <typename Protocol>
-concept has_constant_size = requires { std::integral_constant<std::size_t, Protocol::size>{}; };
+concept has_constant_size = std::is_integral_v<std::remove_pointer_t<decltype(&Protocol::size)>>;
 
 template <typename Protocol>
 concept can_crash = requires(Protocol& protocol, NodeId node) {

@@ -83,11 +83,11 @@ std::string Failure::text() const {
     return phrase({"The search checked nothing, because ", property, ".\n"});
   }
   if (kind == Kind::not_reproducible) {
+    constexpr const char* cause =
+        "The protocol or a property depends on more than the seed. The usual cause is a static or\n"
+        "captured variable that outlives a run, rand(), the real clock or uninitialized memory.\n";
     return phrase({"Seed ", seed, " broke the property \"", property,
-                   "\", but the failure doesn't reproduce.\n"
-                   "The protocol or a property depends on more than the seed. The usual cause is a "
-                   "static or captured\nvariable that outlives a run, rand(), the real clock or "
-                   "uninitialized memory.\n"});
+                   "\", but the failure doesn't reproduce.\n", cause});
   }
   return phrase({"Seed ", seed, " breaks the property \"", property, "\". Shrunk to ", steps,
                  steps == 1 ? " step" : " steps", ":\n", transcript});

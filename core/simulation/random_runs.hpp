@@ -126,7 +126,7 @@ class TestedCluster {
   virtual void restart(NodeId node) = 0;
   /// The messages that are going to arrive.
   virtual std::vector<Flight> in_flight() const = 0;
-  virtual std::uint64_t messages_sent() const = 0;
+  virtual std::optional<std::uint64_t> messages_sent() const = 0;
   virtual std::uint64_t events_handled() const = 0;
   virtual void drop(MessageId message) = 0;
   virtual void delay(MessageId message, Time by) = 0;

@@ -189,7 +189,7 @@ class Player {
 
   void check_for_storm() {
     // Listing the messages in flight is slow, so it is done only now and then.
-    const std::uint64_t activity = instants_ + cluster_.messages_sent();
+    const std::uint64_t activity = cluster_.messages_sent().value_or(instants_);
     if (activity >= next_count_) {
       next_count_ = activity + 1000;
       const std::size_t in_flight = cluster_.in_flight().size();
