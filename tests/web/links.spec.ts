@@ -21,9 +21,9 @@ for (const id of SIMS) {
     const path = `/sims/${id}/main.html`;
     await openSim(page, '?seed=7&paused=1', path);
     await page.evaluate(() => {
-      const button = () => microsim.controls().find(({ id, kind, enabled, place }) => id !== 'reset' && kind === 'button' && enabled && place === 'panel');
+      const buttonIn = (where: string) => microsim.controls().find(({ id, kind, enabled, place }) => id !== 'reset' && kind === 'button' && enabled && place === where);
       for (let i = 0; i < 3; ++i) {
-        const { id } = button() ?? {};
+        const { id } = buttonIn('panel') ?? buttonIn('picture') ?? {};
         if (id) microsim.press(id);
         microsim.advance(0.317);
       }
