@@ -53,13 +53,13 @@ class PrimitiveSplitter {
 
   void split_command(const ImDrawCmd& command, const PixelBox& picture) {
     const ImVec4& clip = command.ClipRect;
-    clip_ = intersect_boxes(
-        picture, {pixel_at(clip.x), pixel_at(clip.y), pixel_at(clip.z), pixel_at(clip.w)});
+    clip_ = intersect_boxes(picture, box_between({clip.x, clip.y}, {clip.z, clip.w}));
     // The only callback is fill_clip_rect (see draw/canvas.hpp), whose data is the fill color.
     if (command.UserCallback) {
       ImU32 color = 0;
       std::memcpy(&color, &command.UserCallbackData, sizeof color);
-      return add(clip_, {.hash = color, .payload = color, .kind = Primitive::Kind::plain});
+      return add({color, {clip.x, clip.y}, {clip.z, clip.w}},
+                 {.payload = color, .kind = Primitive::Kind::plain});
     }
     const ImDrawIdx* index = draw_list_.IdxBuffer.Data + command.IdxOffset;
     const ImDrawIdx* const end = index + command.ElemCount;
@@ -72,9 +72,8 @@ class PrimitiveSplitter {
  private:
   int pixel_at(float length) const { return first_pixel_at(to_subpixels(length, pixel_ratio_)); }
 
-  PixelBox box_of(const Extent& extent) const {
-    return {pixel_at(extent.least.x), pixel_at(extent.least.y), pixel_at(extent.most.x),
-            pixel_at(extent.most.y)};
+  PixelBox box_between(ImVec2 least, ImVec2 most) const {
+    return {pixel_at(least.x), pixel_at(least.y), pixel_at(most.x), pixel_at(most.y)};
   }
 
   // These two return the first index that they didn't use.
@@ -84,9 +83,8 @@ class PrimitiveSplitter {
     extent.add(from);
     extent.add(to);
     const bool is_plain = is_same_point(from.uv, white_uv_) && is_same_point(to.uv, white_uv_);
-    add(box_of(extent), {.hash = extent.hash,
-                         .payload = is_plain ? from.col : index[0],
-                         .kind = is_plain ? Primitive::Kind::plain : Primitive::Kind::textured});
+    add(extent, {.payload = is_plain ? from.col : index[0],
+                 .kind = is_plain ? Primitive::Kind::plain : Primitive::Kind::textured});
     return index + 6;
   }
 
@@ -114,15 +112,15 @@ class PrimitiveSplitter {
     } else {
       for (const ImDrawIdx* at = begin; at < index; ++at) extent.add(vertices_[*at]);
     }
-    add(box_of(extent), {.hash = extent.hash,
-                         .payload = static_cast<std::uint32_t>(begin - draw_list_.IdxBuffer.Data),
-                         .kind = Primitive::Kind::triangles,
-                         .triangle_count = static_cast<std::uint16_t>((index - begin) / 3)});
+    add(extent, {.payload = static_cast<std::uint32_t>(begin - draw_list_.IdxBuffer.Data),
+                 .kind = Primitive::Kind::triangles,
+                 .triangle_count = static_cast<std::uint16_t>((index - begin) / 3)});
     return index;
   }
 
-  void add(PixelBox box, Primitive primitive) {
-    box = intersect_boxes(box, clip_);
+  // Every page downloads this before its first frame, so it isn't repeated in each caller.
+  [[gnu::noinline]] void add(const Extent& extent, Primitive primitive) {
+    const PixelBox box = intersect_boxes(clip_, box_between(extent.least, extent.most));
     if (box.empty()) return;
     primitive.left = static_cast<std::int16_t>(box.left);
     primitive.top = static_cast<std::int16_t>(box.top);
@@ -130,7 +128,7 @@ class PrimitiveSplitter {
     primitive.bottom = static_cast<std::int16_t>(box.bottom);
     std::uint64_t packed_box = 0;
     std::memcpy(&packed_box, &primitive.left, sizeof packed_box);
-    primitive.hash = hash_combine(primitive.hash, packed_box);
+    primitive.hash = hash_combine(extent.hash, packed_box);
     primitives_.push_back(primitive);
   }
 

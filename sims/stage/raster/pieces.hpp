@@ -14,7 +14,7 @@ struct Primitive {
   /// A solid rectangle, a rectangle textured from the font atlas, or a few adjacent triangles.
   enum class Kind : std::uint8_t { plain, textured, triangles };
 
-  std::uint64_t hash;                                     // equal hashes mean identical pixels
+  std::uint64_t hash = 0;                                 // equal hashes mean identical pixels
   std::int16_t left = 0, top = 0, right = 0, bottom = 0;  // the bounding box in pixels
   /// Depends on `kind`: the color (plain), the offset of the first corner in the draw list's vertex
   /// buffer (textured), or the first triangle's offset in its index buffer (triangles).
