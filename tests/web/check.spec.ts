@@ -2,13 +2,23 @@
 
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { buildSync } from 'esbuild';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import site from '../../shell-html/texts.json';
-import { writeCode } from '../../web/page/results/code';
+import type * as Code from '../../web/page/results/code';
 import { EMAILS } from '../site/mail.mjs';
 import { button } from './sim';
 import { ROOT } from './site';
+
+// Playwright loads a spec with require(), which in Node.js 18 can't load this module's Base32 library.
+const { outputFiles } = buildSync({
+  entryPoints: [join(ROOT, 'web/page/results/code.ts')],
+  bundle: true,
+  globalName: 'code',
+  write: false,
+});
+const { writeCode } = new Function(`${outputFiles[0]!.text}; return code;`)() as typeof Code;
 
 const recorded = (name: string) => readFileSync(join(ROOT, `tests/released/0.8.0/hand-ins/${name}.txt`), 'utf8');
 const statuses = (page: Page) => page.locator('#checked li').evaluateAll((rows) => rows.map((row) => row.className));
