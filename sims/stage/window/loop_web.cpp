@@ -14,7 +14,7 @@ long doze_timer = 0;
 // to see when a motion starts, and shorter than the time that one frame can account for.
 constexpr double doze_ms = 50;
 
-void wake_loop();
+void wake_loop(void* = nullptr);
 
 EM_BOOL on_animation_frame(double, void*) {
   if (active_stage) active_stage->frame();
@@ -22,14 +22,15 @@ EM_BOOL on_animation_frame(double, void*) {
   asleep = !wants_frame || active_stage->is_still();
   if (asleep && wants_frame) {
     emscripten_clear_timeout(doze_timer);
-    doze_timer = emscripten_set_timeout([](void*) { wake_loop(); }, doze_ms, nullptr);
+    doze_timer = emscripten_set_timeout(wake_loop, doze_ms, nullptr);
   }
   return !asleep;
 }
 
 // Restarts the loop if it is asleep and a frame is needed. It doesn't use emscripten_set_main_loop,
-// which would link in audio, image and full-screen support.
-void wake_loop() {
+// which would link in audio, image and full-screen support. The timer calls it directly, because
+// a function that only the timer called could end up in a part of the module that hasn't loaded.
+[[gnu::noinline]] void wake_loop(void*) {
   if (!active_stage || !asleep || !active_stage->wants_frame()) return;
   asleep = false;
   emscripten_request_animation_frame_loop(on_animation_frame, nullptr);
@@ -39,7 +40,7 @@ void wake_loop() {
 
 void run_loop(Stage& stage) {
   active_stage = &stage;
-  stage.on_wake = wake_loop;
+  stage.on_wake = [] { wake_loop(); };
   wake_loop();
 }
 

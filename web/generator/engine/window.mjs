@@ -14,12 +14,15 @@ const ignore = () => {};
  */
 export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
   let frameCallbacks = [];
+  let timers = [];
   let clock = 0;
   const now = () => (clock += 16); // each call advances one frame (16 ms), so runs are deterministic
   const browser = {
     performance: { now },
     Date: { now }, // SDL's clock with Emscripten 4
     requestAnimationFrame: (frame) => frameCallbacks.push(frame),
+    setTimeout: (callback) => timers.push(callback),
+    clearTimeout: () => (timers = []), // the module has only one
     ImageData: class {
       constructor(data, width, height) {
         Object.assign(this, { data, width, height });
@@ -51,8 +54,9 @@ export function windowFactory(script, paint = ignore, onMissingGlyph = ignore) {
       create({ ...options, instantiateWasm }).then(resolve, reject);
     });
     await installInterpreter(engine);
-    /** Runs the pending animation frame callbacks. */
+    /** Runs the pending timers, and then the animation frame callbacks. */
     const runFrame = () => {
+      for (const timer of timers.splice(0)) timer();
       const pending = frameCallbacks;
       frameCallbacks = [];
       for (const frame of pending) frame(clock);
