@@ -84,7 +84,10 @@ export class Monkey {
       if (kind === 'button') this.sim.press(id);
       else this.sim.set(id, value);
     } catch (error) {
-      if (!MAY_REJECT.includes(id)) throw error;
+      // A command first lets a tap that is waiting for its frame take effect, which may change the control.
+      const now = this.sim.controls().find((each) => each.id === id);
+      const hasChanged = JSON.stringify(now) !== JSON.stringify(control);
+      if (!MAY_REJECT.includes(id) && !hasChanged) throw error;
     }
     return kind === 'button' ? label : `${label}: ${value}`;
   }
