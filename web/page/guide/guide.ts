@@ -143,7 +143,8 @@ class Guide implements Narrator {
     const next = { label: sayWord(at + 1 < steps.length ? 'next' : 'finish'), run: () => this.beginStep(at + 1) };
     const doIt = { label: sayWord('doIt'), run: () => this.runStepCommands(step!) };
     const close = { label: sayWord('close'), run: () => this.close() };
-    const actions: Action[] = [{ ...(step ? (done ? next : doIt) : close), kind: 'primary' }];
+    const stepAction = done ? next : doIt;
+    const actions: Action[] = [{ ...(step ? stepAction : close), kind: 'primary' }];
     if (step && !done && (step.isOutdated || this.seemsStuck))
       actions.push({ label: sayWord('skip'), kind: 'key', run: () => this.skipStep(step) });
     return {
