@@ -14,6 +14,7 @@ interface State {
   running: boolean;
   program: string;
   solved: object | null;
+  search: { tried: number } | null;
   verdict: { ok: boolean; kind: string; words: string; seed: number } | null;
 }
 
@@ -278,6 +279,21 @@ test('a search shows its progress, and can be stopped', async ({ page }) => {
   await button(page, 'Stop').click();
   expect(await state(page)).toMatchObject({ running: false, solved: null });
   await expect(button(page, texts.find)).toBeFocused();
+});
+
+test('advance() makes 100 runs of a search for each second, and leaves the rest to the page', async ({ page }) => {
+  await open(page, '?challenge=echo&program=solution&seeds=80');
+  const [first, second] = await page.evaluate(() => {
+    microsim.press('find');
+    return [1, 0.5].map((seconds) => (microsim.advance(seconds), microsim.state() as State));
+  });
+  expect(first).toMatchObject({ running: true, search: { tried: 100 } });
+  expect(second).toMatchObject({ running: true, search: { tried: 150 } });
+  await expect(page.evaluate(() => microsim.advance(-1))).rejects.toThrow(/seconds/);
+  await expect(page.evaluate(() => microsim.advance(Number.POSITIVE_INFINITY))).rejects.toThrow(/seconds/);
+  await expect.poll(async () => (await state(page)).search!.tried, SEARCH).toBeGreaterThan(150);
+  await button(page, 'Stop').click();
+  expect(await state(page)).toMatchObject({ running: false, solved: null });
 });
 
 test('an endless loop ends with a sentence, and the next program runs', async ({ page }) => {

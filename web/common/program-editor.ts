@@ -9,6 +9,11 @@ export interface ProgramEditor {
    * so the editor also reveals the scene and clears its status line.
    */
   submit(forRun?: boolean): void;
+  /**
+   * Continues a search in proportion to the seconds of microsim.advance(), and returns whether it is still running.
+   * The engine's own advance() would finish it, which can block the page for minutes.
+   */
+  advanceSearch(seconds: number): boolean;
   /** Encodes the program in a link's query, so that it survives email and chat. */
   encode(query: string): string;
 }

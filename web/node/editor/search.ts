@@ -6,6 +6,8 @@ import { button } from './markup';
 import { say } from '../words';
 
 const SLICE_MS = 50;
+/** How much of a search one second of microsim.advance() stands for. */
+const RUNS_PER_SECOND = 100;
 
 export class Search {
   /** For screen readers only. The scene draws the visible progress bar. */
@@ -33,6 +35,14 @@ export class Search {
     Object.assign(this.progress, { max: search.of, value: search.tried });
     if (!this.isRunning) setTimeout(() => this.runSlice());
     this.isRunning = true;
+  }
+
+  /** See ProgramEditor.advanceSearch(). */
+  advance(seconds: number): boolean {
+    if (!Number.isFinite(seconds) || seconds < 0) return false; // the engine reports the error
+    let runs = seconds * RUNS_PER_SECOND;
+    while (this.engine.findMore()) if (--runs <= 0) return true;
+    return false;
   }
 
   private runSlice(): void {

@@ -215,6 +215,10 @@ export class Workbench implements ProgramEditor {
     this.showStatus('');
   }
 
+  advanceSearch(seconds: number): boolean {
+    return this.search.advance(seconds);
+  }
+
   encode(query: string): string {
     // The link may be for a change of language, which resumes the most recently saved state. Make sure that it's ours
     // and not another iframe's.

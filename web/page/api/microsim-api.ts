@@ -111,7 +111,7 @@ export class MicroSimApi implements MicroSim {
   }
 
   advance(seconds: number): void {
-    this.runCommand((engine) => engine.advance(seconds));
+    this.runCommand((engine) => (this.editor?.advanceSearch(seconds) ? '' : engine.advance(seconds)));
   }
 
   pause(): void {
