@@ -2,6 +2,7 @@
 
 import { expect, test, type Page } from './shared-tab';
 import { advance, button, commands, frames, openRecap, openSim, openStory, openTask, picture, QUORUM, settle, state, storyAction, switchTo, tab, tabTo, takeTurn, target, untilReady, widget } from './sim';
+import { singleTaps } from './single-taps';
 import { plain } from '../sentence.mjs';
 import quorum from '../../sims/quorum_calculator/texts.json';
 import stage from '../../sims/stage/texts.json';
@@ -29,6 +30,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
     test(`every step and puzzle can be solved by ${way} alone`, { tag: '@thorough' }, async ({ page }) => {
       test.slow();
       await openStory(page);
+      const finger = singleTaps(page);
       const reach = async (element: ReturnType<Page['locator']>) => {
         const isFocused = () => element.evaluate((each) => each === document.activeElement);
         if (await isFocused()) return;
@@ -37,7 +39,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
         for (let presses = 0; presses < 30 && !(await isFocused()); ++presses) await page.keyboard.press('ArrowRight');
       };
       const press = async (element: ReturnType<Page['locator']>) => {
-        if (way !== 'keyboard') return way === 'mouse' ? element.click() : element.tap();
+        if (way !== 'keyboard') return way === 'mouse' ? element.click() : finger.tap(element);
         await reach(element);
         await page.keyboard.press('Enter');
       };
@@ -46,11 +48,8 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
           const [id, value] = move.split(' ') as [string, string?];
           if (id === '...') await advance(page, 60);
           else if (id === 'answer') await press(storyAction(page).nth(Number(value)));
-          else if (id === 'attack') {
-            await press(button(page, texts.story_attack));
-            // Next appears in the same place, and skipping the attack would make the two taps a double tap, which is ignored.
-            await page.waitForTimeout(700);
-          } else {
+          else if (id === 'attack') await press(button(page, texts.story_attack));
+          else {
             await settle(page);
             const before = await commands(page);
             await press(target(page, id));

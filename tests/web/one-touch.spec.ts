@@ -8,12 +8,12 @@ import stage from '../../sims/stage/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 import { centerOf, DEVICES, INTERRUPTIONS, moved, Pointer, type Point } from './pointers';
 import { button, commands, controls, settle, SIMS, slowFor, slideBy, tabTo, target, widget } from './sim';
+import { singleTaps } from './single-taps';
 import { commandsOf, pauseAndSettle, playStory, type Move, type Player } from './solutions';
 
 const BOARDS = SIMS.filter((id) => / has-board\b/.test(readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8')));
 const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 700 };
-const DOUBLE_TAP = { pixels: 100, ms: 700 };
 const DIRECTIONS = [[1, 0], [-1, 0], [0, 1], [0, -1]] as const;
 
 const allOf = (page: Page, kind: string) => page.locator(`[data-kind=${kind}]:not([aria-disabled=true])`);
@@ -185,14 +185,7 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     for (let left = await page.locator('[data-target]').count(); left > 0 && !(await hasFocus(element)); --left)
       await page.keyboard.press('ArrowRight');
   };
-  let lastTap = { x: 0, y: 0, time: 0 };
-  /** Skipping the sim's time could make a double tap of two moves, such as Attack and Next, and the page would ignore it. */
-  const tap = async (x: number, y: number) => {
-    if (Math.hypot(x - lastTap.x, y - lastTap.y) < DOUBLE_TAP.pixels)
-      await page.waitForTimeout(Math.max(0, lastTap.time + DOUBLE_TAP.ms - Date.now()));
-    await page.touchscreen.tap(x, y);
-    lastTap = { x, y, time: Date.now() };
-  };
+  const finger = singleTaps(page);
   const press = async (element: Locator) => {
     if (way === 'keyboard') {
       await focus(element);
@@ -202,7 +195,7 @@ function playerBy(page: Page, way: 'mouse' | 'touch' | 'keyboard'): Player {
     await expect(page.locator('.settling'), 'the page has stopped guarding against a double click').toHaveCount(0);
     await element.scrollIntoViewIfNeeded();
     const { x, y } = await centerOf(element);
-    await (way === 'mouse' ? page.mouse.click(x, y) : tap(x, y));
+    await (way === 'mouse' ? page.mouse.click(x, y) : finger.tapAt(x, y));
   };
   const settingOf = async (id: string) => (await controls(page)).find((control) => control.id === id)?.value;
   const findTarget = async ({ id, value }: Move) => {

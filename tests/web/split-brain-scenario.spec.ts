@@ -2,6 +2,7 @@
 
 import { expect, test } from './shared-tab';
 import { advance, button, commands, paint, pressAndAdvance, settle, simPage, target } from './sim';
+import { singleTaps } from './single-taps';
 import colors from '../../sims/colors.json';
 import { fill } from '../sentence.mjs';
 import texts from '../../sims/split_brain_scenario/texts.json';
@@ -118,13 +119,14 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const) {
     test.use(way === 'touch' ? { hasTouch: true, viewport: { width: 390, height: 664 } } : {});
     test('every step and puzzle can be finished on the board', { tag: '@thorough' }, async ({ page }) => {
       test.slow();
+      const finger = singleTaps(page);
       for (const [task, moves] of Object.entries(SOLUTIONS)) {
         await open(page, `?task=${task}`);
         if (task === 'majority' || task === 'fence') await button(page, texts[`${task}_answer_2`]).press('Enter');
         for (const [i, id] of moves.entries()) {
           const before = await commands(page);
           const onlyAsks = id === 'resolve-manual' && moves[i + 1] === 'manual-balance+';
-          await (way === 'keyboard' ? target(page, id).press('Enter') : way === 'touch' ? target(page, id).tap() : target(page, id).click());
+          await (way === 'keyboard' ? target(page, id).press('Enter') : way === 'touch' ? finger.tap(target(page, id)) : target(page, id).click());
           if (onlyAsks) await expect(target(page, 'manual-balance+')).toHaveCount(1);
           await expect.poll(() => commands(page), `${task}: ${id}`).toBe(onlyAsks ? before : before + 1);
           await advance(page, 30);
