@@ -52,23 +52,21 @@ if(NOT EMSCRIPTEN AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
   endif()
 endif()
 
-add_library(shipped-code INTERFACE)
 if(EMSCRIPTEN)
+  add_compile_options(-mnontrapping-fptoint -msign-ext -mbulk-memory)
+  add_link_options(-mnontrapping-fptoint -msign-ext -mbulk-memory)
   if(CMAKE_BUILD_TYPE STREQUAL "MinSizeRel")
     string(REPLACE "-Os" "-Oz" CMAKE_C_FLAGS_MINSIZEREL "${CMAKE_C_FLAGS_MINSIZEREL}")
     string(REPLACE "-Os" "-Oz" CMAKE_CXX_FLAGS_MINSIZEREL "${CMAKE_CXX_FLAGS_MINSIZEREL}")
-    add_compile_options(-flto -mnontrapping-fptoint -msign-ext -mbulk-memory)
     # At -Oz, older Emscriptens inline nothing, not even the step of an iterator, which makes the code larger. A call
     # costs less in WebAssembly than LLVM assumes, and a page never runs its static destructors.
-    add_compile_options(-finline-hint-functions "SHELL:-mllvm -inline-call-penalty=10"
+    add_compile_options(-flto -finline-hint-functions "SHELL:-mllvm -inline-call-penalty=10"
                         $<$<COMPILE_LANGUAGE:CXX>:-fno-c++-static-destructors>)
-    add_link_options(-Oz -flto -mnontrapping-fptoint -msign-ext -mbulk-memory)
-    # Functions of up to five instructions are inlined, which is up to three times as fast. Longer functions
-    # with a single call stay functions, so that a page can load them later (web/generator/splitter/split.mjs).
-    target_link_options(shipped-code INTERFACE
-      -sBINARYEN_EXTRA_PASSES=low-memory-unused,-aimfs=5,-ocimfs=50,-Oz)  # -Oz again, for the inlined code
-  else()
+    add_link_options(-Oz -flto)
+  elseif(CMAKE_BUILD_TYPE STREQUAL "Debug")
     add_compile_options(-O1)
+  else()
+    add_link_options(-O0 -Wl,--strip-all)  # function names would be most of an unoptimized module
   endif()
   # For the link too: Embind has two variants that do not know each other's types.
   add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fno-rtti>

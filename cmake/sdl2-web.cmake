@@ -12,7 +12,8 @@ target_compile_definitions(SDL2-web
   PRIVATE
     SDL_VIDEO_DISABLED=1 SDL_AUDIO_DISABLED=1 SDL_LOADSO_DISABLED=1 SDL_JOYSTICK_DISABLED=1
     SDL_SENSOR_DISABLED=1 SDL_RENDER_DISABLED=1 SDL_POWER_DISABLED=1 SDL_FILE_DISABLED=1
-    SDL_LOCALE_DISABLED=1)
+    SDL_LOCALE_DISABLED=1
+    SDL_ASSERT_LEVEL=1)  # an unoptimized build would otherwise want a window for its assertions
 target_compile_options(SDL2-web PRIVATE -w)
 # The event queue calls SDL_atoi only to read its logging hints. A constant 0 lets the linker drop the logging code.
 set_source_files_properties("${sdl2_SOURCE_DIR}/src/events/SDL_events.c"

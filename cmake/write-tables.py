@@ -50,16 +50,10 @@ def task_texts(texts: dict) -> list:
         def numbered(part: str, count: int) -> str:
             return "{" + ", ".join(text(f"{part}_{i + 1}") for i in range(count)) + "}"
 
-        def function(members: list) -> str:
-            return f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
-
-        opening = [*map(text, ("title", "setup", "task", "result"))]
-        everything = [*opening, *map(text, ("why_question", "why", "question")), numbered("answer", 3),
-                      numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
-        why_with_term = text("why") if "[[" in texts.get(f"{task}_why", "") else "Text{}"
-        outline = [*opening, "Text{}", why_with_term, text("question"), "{}", "{}", "{}", "Text{}", text("broke")]
-        functions = f"{function(everything)}, {function(outline)}"
-        lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {functions}}}; }}')
+        members = [*map(text, ("title", "setup", "task", "result", "why_question", "why", "question")),
+                   numbered("answer", 3), numbered("explanation", 3), numbered("hint", 2), text("budget"), text("broke")]
+        sentences = f"[] {{ return microsims::tasks::Sentences{{{', '.join(members)}}}; }}"
+        lines.append(f'inline microsims::tasks::Texts {task}() {{ return {{"{task.replace("_", "-")}", {sentences}}}; }}')
     return [*lines, "}"]
 
 
@@ -69,8 +63,7 @@ def write_texts(source: Path, output: Path) -> None:
         if not isinstance(sentence, str) or re.search("[{}]", PLACEHOLDER.sub("", sentence)):
             sys.exit(f'{source}: "{key}" must be a text, with placeholders like {{count}} or {{count|is|are}}')
     prefix = "stage." if name == "stage" else ""
-    # Each sentence is an object of its own: Text finds a translation by its address, and a page loads it
-    # with the first function that uses it (web/generator/splitter/data.mjs looks for the name "english").
+    # Each sentence is an object of its own, because Text finds a translation by its address.
     write(output / name / "texts.hpp", '#pragma once\n#include "stage/text/task_texts.hpp"', f"{name}_texts", [
         "namespace english {", *(f"alignas(1) extern const char {key}[];" for key in texts), "}",
         *(f"inline constexpr Text {key}{{english::{key}}};" for key in texts),
@@ -78,8 +71,8 @@ def write_texts(source: Path, output: Path) -> None:
     write(output / name / "texts.cpp", '#include "texts.hpp"', f"{name}_texts", [
         *(f"alignas(1) const char english::{key}[] = {json.dumps(texts[key], ensure_ascii=False)};" for key in texts),
         "std::vector<KeyedSentence> all_texts() {",
-        "  TextTable table{", *(f'    "{prefix}{key}\\0"' for key in texts), "  };",
-        *(f"  table.add(english::{key});" for key in texts), "  return std::move(table.all);", "}"])
+        "  static constexpr KeyedSentence all[] = {", *(f'    {{"{prefix}{key}", english::{key}}},' for key in texts), "  };",
+        "  return {std::begin(all), std::end(all)};", "}"])
 
 
 def write_colors(source: Path, output: Path) -> None:

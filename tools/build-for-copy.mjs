@@ -13,7 +13,7 @@ import { chosenSims } from '../web/package/npm/copy/select.mjs';
 const DIST = 'build/copy/dist';
 /** Holds the hash of the inputs, but only while DIST is complete. */
 const STAMP = `${DIST}/inputs.txt`;
-/** What the generator reads, apart from the module. */
+/** What the generator reads, apart from the modules. */
 const SOURCES = [
   'LICENSE',
   'labs/transcripts',
@@ -32,29 +32,27 @@ const SOURCES = [
 export function buildForCopy(choices) {
   const ids = chosenSims({ sims: SIM_IDS.map((id) => ({ id })) }, choices).map(({ id }) => id);
   if (!ids.length) throw new Error('a copy needs at least one sim; choose some with --sims');
-  const hasAll = ids.length === SIM_IDS.length;
-  run(join(root, 'tools/build'), [`--module=${hasAll ? 'all' : ids}`]);
+  run(join(root, 'tools/build'), [`--modules=${ids}`]);
 
-  const buildFolder = hasAll ? 'build/web' : 'build/web/chosen';
-  const options = [`--dist=${DIST}`, `--copy=${JSON.stringify(copyPlan(choices))}`];
-  const module = [`${buildFolder}/web/microsims.js`, `${buildFolder}/web/parts`];
-  const inputs = hashOf([...options, publicUrl() ?? '', ...readFiles([...SOURCES, ...module])]);
+  const options = [`--dist=${DIST}`, `--copy=${JSON.stringify(copyPlan(ids, choices))}`];
+  const modules = ids.map((id) => `build/web/modules/${id}`);
+  const inputs = hashOf([...options, publicUrl() ?? '', ...readFiles([...SOURCES, ...modules])]);
   if (!existsSync(join(root, STAMP)) || text(STAMP) !== inputs) {
     console.log('Assembling the pages');
     rmSync(join(root, STAMP), { force: true });
-    run(process.execPath, ['web/generator/assemble.mjs', buildFolder, ...options]);
+    run(process.execPath, ['web/generator/assemble.mjs', 'build/web', ...options]);
     put(STAMP, inputs);
   }
   return join(root, DIST, 'sims');
 }
 
-/** @type {(choices: import('../web/package/npm/copy/select.mjs').Choices) => import('../web/generator/site/pages.mjs').CopyPlan} */
-export function copyPlan({ languages, extras }) {
+/** @type {(ids: string[], choices: import('../web/package/npm/copy/select.mjs').Choices) => import('../web/generator/site/pages.mjs').CopyPlan} */
+export function copyPlan(ids, { languages, extras }) {
   const tags = new Set(['en', ...(languages.includes('all') ? Object.keys(LANGUAGES) : languages)]);
   for (const tag of tags) tags.add(LANGUAGES[tag].fallback ?? 'en');
   const storyboards = extras.includes('answers');
   const hasLessons = storyboards || extras.includes('lessons');
-  return { lessonTags: hasLessons ? [...tags] : ['en'], storyboards, offline: extras.includes('offline') };
+  return { ids, lessonTags: hasLessons ? [...tags] : ['en'], storyboards, offline: extras.includes('offline') };
 }
 
 /** @type {(command: string, args: string[]) => void} */

@@ -41,35 +41,16 @@ $(cat "$folder/configure.log")"
   echo "$choices" >"$record"
 }
 
-# prove_toolchain PRESET TRIAL: builds a trial target of web/CMakeLists.txt, and stops if that fails. If only the Closure
-# Compiler fails, it turns that off in this build folder. Ninja repeats a successful trial only if its options change.
+# prove_toolchain PRESET: says which Emscripten the build uses, and stops if it can't link the trial of web/CMakeLists.txt.
+# Ninja repeats a successful trial only if its options change.
 prove_toolchain() {
-  local folder=build/$1 trial=$2
-  local log=$folder/trial.log retry_log=$folder/trial-without-closure.log
-  if ! link_trial "$folder" "$trial" "$log"; then
-    grep -q -e --closure=1 "$log" || fail_to_link "$log"
-    use_closure "$folder" OFF
-    if ! link_trial "$folder" "$trial" "$retry_log"; then
-      use_closure "$folder" ON
-      fail_to_link "$retry_log"
-    fi
-    mv "$log" "$folder/closure.log"
-  fi
-  [[ $(cached "$folder" MICROSIMS_CLOSURE) == OFF ]] || return 0
-  say 'Building without the Closure Compiler, so the pages are a little larger'
-  [[ ! -e $folder/closure.log ]] || echo "    It couldn't run ($folder/closure.log), and may need Java. To try again, delete $folder."
-}
-
-# link_trial FOLDER TRIAL LOG
-link_trial() { with_progress 'Trying Emscripten' logged "$3" cmake --build "$1" --target "$2"; }
-
-# use_closure FOLDER ON|OFF
-use_closure() { logged "$1/configure.log" cmake -S . -B "$1" "-DMICROSIMS_CLOSURE=$2" || fail "$(cat "$1/configure.log")"; }
-
-# fail_to_link LOG
-fail_to_link() {
-  tail -n 30 "$1" >&2
-  fail "$(type -P em++) can't build a tiny test program, so the sims weren't compiled. The full output is in $1.
+  local folder=build/$1 emscripten
+  local log=$folder/trial.log
+  emscripten="Emscripten $(cached "$folder" MICROSIMS_EMSCRIPTEN_VERSION) in $(cached "$folder" MICROSIMS_EMSCRIPTEN_ROOT)"
+  say "Using $emscripten"
+  with_progress 'Trying Emscripten' logged "$log" cmake --build "$folder" --target trial && return
+  tail -n 30 "$log" >&2
+  fail "$emscripten can't build a tiny test program, so the sims weren't compiled. The full output is in $log.
 Repair that Emscripten, or put another one first on the PATH. See \"Other systems\" in CONTRIBUTING.md."
 }
 

@@ -1,4 +1,4 @@
-// Replaces the quick build while tools/serve shows it. Nobody is waiting for this, so it makes way for other commands.
+// Builds everything else while tools/serve shows the first five sims. It makes way for other commands.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,11 +6,16 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../web/generator/common/files.mjs';
 
-/**
- * English pictures come first, so that the default pages are complete sooner. The quick module would draw them slowly.
- * A step writes the shared files before the pages that name them, so every page gets the files of its own build.
- */
-const STEPS = ['tools/build --unsplit --pictures=english', 'tools/build'];
+/** Each step's folder is complete when it ends. English pictures come first, so that the default pages are complete sooner. */
+const STEPS = [
+  { command: 'tools/build --quick', folder: 'build/web-quick/dist', news: 'All sims work now. Optimizing them' },
+  {
+    command: 'tools/build --pictures=english',
+    folder: 'dist',
+    news: 'The optimized sims and the pictures are in dist/',
+  },
+  { command: 'tools/build', folder: 'dist', news: 'The build is complete' },
+];
 
 /** A command creates this file when it has to wait for the build folders (tools/lock.sh). */
 const WANTED = join(root, 'build/locks/web.wanted');
@@ -18,24 +23,24 @@ const WANTED = join(root, 'build/locks/web.wanted');
 /** @type {import('node:child_process').ChildProcess | undefined} */
 let child;
 
-/** @param {() => void} beforeStep */
-export async function finishBuild(beforeStep) {
-  console.log('The sims work now. Optimizing the module and drawing the pictures in the background');
+/** @param {(folder: string) => void} serveFrom  called after each step */
+export async function finishBuild(serveFrom) {
+  console.log('The five specified sims work now. Building the others in the background');
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.once(signal, () => {
       stopStep();
       process.kill(process.pid, signal);
     });
   }
-  for (const step of STEPS) {
+  for (const { command, folder, news } of STEPS) {
     let outcome;
     do {
-      beforeStep();
-      outcome = await runStep(step);
+      outcome = await runStep(command);
     } while (outcome === 'postponed');
-    if (outcome === 'failed') return console.log(`Finishing the build failed at: ${step}`);
+    if (outcome === 'failed') return console.log(`Finishing the build failed at: ${command}`);
+    serveFrom(folder);
+    console.log(news);
   }
-  console.log('The build is complete; reload to see the pictures');
 }
 
 /** @type {(step: string) => Promise<'done' | 'failed' | 'postponed'>} */

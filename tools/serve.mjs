@@ -1,25 +1,26 @@
-// Serves dist/ as a careful static host would. tools/serve starts it.
+// Serves the pages as a careful static host would. tools/serve starts it.
 //
-//   node tools/serve.mjs [--port 8000] [--bind 127.0.0.1] [--check | --illustrate | --watch SIM]
+//   node tools/serve.mjs [--port 8000] [--bind 127.0.0.1] [--folder dist] [--check | --finish | --watch SIM]
 //
 //   --check        only checks that the server could start, before a build that may take minutes
-//   --illustrate   finishes the build while it serves: optimizes and splits the module, and draws the missing pictures
+//   --finish       builds the rest of the site while it serves, and moves on to each folder as it becomes complete
 //   --watch SIM    serves the development build instead, and rebuilds it on every save
 //
 // Any site may embed the pages, even a cross-origin isolated one. Sim pages get their strict content security policy
 // as a header, so that a violation shows up during development. Browsers cache files with a hash in their names
 // forever, and revalidate all others. A change under languages/ shows after a reload.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { existsSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { extname, join, normalize, sep } from 'node:path';
+import { extname, join, normalize, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import sirv from 'sirv';
 import { root } from '../web/generator/common/files.mjs';
 import { isHashedName } from '../web/generator/common/hashed-names.mjs';
 import { resolveFreshFile } from '../web/generator/i18n/translating.mjs';
 import { finishBuild } from './finish-build.mjs';
+import { waitingPage } from './waiting-page.mjs';
 import { answerReloader, buildAndWatch, WATCHED_DIST, withReloader } from './watch.mjs';
 
 /** The text files for which sirv names no encoding, or the wrong type. */
@@ -34,15 +35,16 @@ const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; " +
   "style-src 'self'; font-src 'self'; img-src 'self' data:; frame-ancestors *";
 
-const { port, bind, check, illustrate, watch } = options();
-const folder = watch ? WATCHED_DIST : join(root, 'dist');
-if (watch) await buildAndWatch();
+const { port, bind, folder, check, finish, watch } = options();
+if (watch) await buildAndWatch(watch);
 /**
- * The files that finishing the build deletes, by path. Pages that are open by then still ask for the hashed ones, and
- * the language tables are missing while they are rewritten.
+ * The folders to look in, newest first. The earlier ones stay, because a page that was opened from one still asks for its
+ * own hashed files.
+ * @type {{ folder: string, send: ReturnType<typeof sirv> }[]}
  */
-const earlierFiles = new Map();
-const sendFile = sirv(folder, { dev: true, etag: true, extensions: [], setHeaders });
+const sources = [];
+serveFrom(watch ? WATCHED_DIST : folder);
+let isBuilding = finish;
 const server = createServer((request, response) => {
   answer(request, response).catch((error) => {
     console.error(`${request.method} ${request.url}: ${error.message}`);
@@ -63,18 +65,17 @@ server.listen(port, bind, () => {
   const host = bind.includes(':') ? `[${bind}]` : bind;
   const path = watch ? `sims/${watch}/main.html` : '';
   console.log(`The MicroSims are at http://${host}:${server.address().port}/${path}  (Ctrl+C stops)`);
-  if (illustrate) finishBuild(keepSharedFiles);
+  if (finish) finishBuild(serveFrom).finally(() => (isBuilding = false));
 });
 
-function keepSharedFiles() {
-  const shared = join(folder, 'sims/shared');
-  try {
-    for (const name of readdirSync(shared, { recursive: true })) {
-      if (isHashedName(name) || name.endsWith('.json')) earlierFiles.set(join(shared, name), readFileSync(join(shared, name)));
-    }
-  } catch (error) {
-    if (error.code !== 'ENOENT') throw error; // another command is already replacing them
-  }
+function serveFrom(path) {
+  const folder = resolve(root, path);
+  sources.unshift({ folder, send: sirv(folder, { dev: true, etag: true, extensions: [], setHeaders }) });
+}
+
+/** The newest folder that has the file or folder at this URL. */
+function sourceOf(url) {
+  return sources.find(({ folder }) => existsSync(filePath(folder, url) ?? ''));
 }
 
 async function answer(request, response) {
@@ -91,11 +92,11 @@ async function answer(request, response) {
     response.writeHead(302, { Location: `/sims/${watch}/main.html` }).end();
     return;
   }
-  const path = filePath(request.url);
-  if (!path) return answerMissing(path, response);
-  const stats = await stat(path).catch(() => undefined);
-  if (stats?.isDirectory()) return answerFolder(request, response);
-  if (watch && stats && path.endsWith(`${sep}main.html`)) {
+  const source = sourceOf(request.url);
+  if (!source) return answerMissing(request, response);
+  const path = filePath(source.folder, request.url);
+  if (statSync(path).isDirectory()) return answerFolder(request, response);
+  if (watch && path.endsWith(`${sep}main.html`)) {
     response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store', 'Content-Security-Policy': POLICY });
     return response.end(withReloader(await readFile(path, 'utf8')));
   }
@@ -104,7 +105,7 @@ async function answer(request, response) {
     const editedTable = await readFile(fresh);
     return response.writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }).end(editedTable);
   }
-  sendFile(request, response, () => answerMissing(path, response));
+  source.send(request, response, () => answerMissing(request, response));
 }
 
 function setHeaders(response, path) {
@@ -115,14 +116,16 @@ function setHeaders(response, path) {
   response.on('pipe', (file) => file.on('error', () => response.destroy()));
 }
 
-function answerMissing(path, response) {
-  if (!earlierFiles.has(path)) return response.writeHead(404, { 'Content-Type': 'text/plain' }).end('There is no such page.\n');
-  const type = TYPES[extname(path)] ?? (path.endsWith('.wasm') ? 'application/wasm' : 'application/octet-stream');
-  response.writeHead(200, { 'Content-Type': type }).end(earlierFiles.get(path));
+function answerMissing(request, response) {
+  const [path] = request.url.split('?');
+  if (!isBuilding || !/(\.html|\/)$/.test(path))
+    return response.writeHead(404, { 'Content-Type': 'text/plain' }).end('There is no such page.\n');
+  response.writeHead(503, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store' });
+  response.end(waitingPage(path, (page) => !!sourceOf(page)));
 }
 
-/** The file that a URL names; undefined if the URL is malformed or leads out of dist/. */
-function filePath(url) {
+/** The file that a URL names; undefined if the URL is malformed or leads out of the folder. */
+function filePath(folder, url) {
   try {
     const path = normalize(join(folder, decodeURIComponent(url.split(/[?#]/)[0])));
     const inside = path === folder || path.startsWith(folder + sep);
@@ -137,7 +140,8 @@ function answerFolder(request, response) {
   const url = new URL(request.url, 'http://here');
   if (!url.pathname.endsWith('/')) return response.writeHead(302, { Location: `${url.pathname}/${url.search}` }).end();
   request.url = `${url.pathname}index.html`;
-  sendFile(request, response, () => response.writeHead(302, { Location: new URL('..', url).pathname }).end());
+  if (isBuilding || url.pathname === '/' || sourceOf(request.url)) return answer(request, response);
+  response.writeHead(302, { Location: new URL('..', url).pathname }).end();
 }
 
 function options() {
@@ -147,7 +151,8 @@ function options() {
         port: { type: 'string', default: '8000' },
         bind: { type: 'string', default: '127.0.0.1' },
         check: { type: 'boolean', default: false },
-        illustrate: { type: 'boolean', default: false },
+        folder: { type: 'string', default: 'dist' },
+        finish: { type: 'boolean', default: false },
         watch: { type: 'string' },
       },
     });

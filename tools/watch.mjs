@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { root } from '../web/generator/common/files.mjs';
 
 const BUILD = 'build/watch';
-export const WATCHED_DIST = join(root, BUILD, 'dist');
+export const WATCHED_DIST = join(root, BUILD, 'preview');
 
 const SOURCES = ['cmake', 'core', 'languages', 'shell-html', 'sims', 'web'];
 /** Ignores the swap and backup files that editors write. */
@@ -66,20 +66,21 @@ async function errorOf(command, ...options) {
   return code === 0 ? '' : output || `${command} failed`;
 }
 
-async function rebuild() {
+/** @param {string} sim */
+async function rebuild(sim) {
   const start = performance.now();
   // The generator runs in a new process each time, because it caches the tables that it reads.
   const error =
-    (await errorOf('cmake', '--build', BUILD, '--target', 'microsims')) ||
-    (await errorOf(process.execPath, 'web/generator/preview.mjs', BUILD));
+    (await errorOf('cmake', '--build', BUILD, '--target', 'modules')) ||
+    (await errorOf(process.execPath, 'web/generator/preview.mjs', BUILD, sim));
   status = { built: error ? status.built : Date.now(), error };
   pages.forEach(notify);
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
   console.log(error ? 'The build failed. Save a file to try again.' : `Built in ${seconds} s`);
 }
 
-/** Resolves after the first build, and keeps watching. */
-export async function buildAndWatch() {
+/** Resolves after the first build, and keeps watching. @param {string} sim */
+export async function buildAndWatch(sim) {
   const watched = new Set();
   let builds = Promise.resolve();
   let queued = false;
@@ -90,7 +91,7 @@ export async function buildAndWatch() {
       await new Promise((resume) => setTimeout(resume, DEBOUNCE_MS));
       queued = false;
       for (const folder of SOURCES) watchFolder(join(root, folder)); // picks up new folders
-      await rebuild();
+      await rebuild(sim);
     });
   };
   // Node's recursive mode loses track of a file once an editor replaces it, so watch each folder instead.

@@ -7,6 +7,8 @@ target_link_libraries(stage-model PUBLIC core PRIVATE own-code)
 include("${PROJECT_SOURCE_DIR}/cmake/glossary.cmake")
 add_glossary(stage-model)
 set_source_files_properties(session/link_format.cpp PROPERTIES COMPILE_OPTIONS "-DMICROSIMS_VERSION=\"${PROJECT_VERSION}\"")
+# A page's module has its own copy, with the rows of one sim (web/module/own_sim.cpp.in).
+set_source_files_properties(migrations/table.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 compile_together(stage-model)
 precompile(stage-model sims)
 target_sources(stage-model PRIVATE "${generated}/stage/texts.cpp")

@@ -8,7 +8,7 @@ import { constants } from '../../web/generator/engine/interpreter.mjs';
 import { englishTable } from '../../web/generator/i18n/tables.mjs';
 import { sentence } from '../sentence.mjs';
 import { eventually } from './wait.mjs';
-import { loadBuiltEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink, readModule } from '../../web/generator/engine/engine.mjs';
 import { hashOfPicture } from '../golden/pictures/hash.mjs';
 
 const SIM = 'quorum-calculator';
@@ -25,7 +25,7 @@ const HASHES = new Map(
 );
 
 // Only JavaScript programs report node state, so the native build can't draw Write a Node's scenarios. Node does instead.
-const engineInNode = await loadBuiltEngine('build/web');
+const engineInNode = await loadEngine('build/web', 'write-a-node');
 const [, nodeScenario] = lines('runs/write-a-node.txt');
 openLink(engineInNode, 'write-a-node', nodeScenario);
 HASHES.set(`write-a-node${nodeScenario}`, hashOfPicture(engineInNode.picture(700, 1, false, false)));
@@ -43,27 +43,34 @@ function pictured(sim) {
 }
 const { link } = pictured(SIM);
 
-/** Calls `look` with the whole module, after each of the runs: loading a page for each would take minutes. */
+/** Calls `look` with the sim's module, after each of the runs: loading a page for each would take minutes. */
 async function afterEach(page, runs, look) {
-  await page.open('write-a-node', '', 'offline'); // for its interpreter; a page has only its own sim's code
-  return page.evaluate(
-    `async (runs) => {
-      ${readFileSync('build/web/web/microsims.js', 'utf8')};
-      ${openLink}
-      ${hashOf}
-      const module = {};
-      (() => { ${await bundle('web/node/runtime/install.ts', { minify: true, format: 'cjs', define: await constants() })} })();
-      const bytesOf = (id) => Uint8Array.from(atob(document.getElementById(id).textContent.trim()), (c) => c.charCodeAt(0));
-      const wasm = atob('${readFileSync('build/web/web/microsims.wasm', 'base64')}');
-      const engine = await createMicroSims({ wasmBinary: Uint8Array.from(wasm, (c) => c.charCodeAt(0)) });
-      await module.exports.install(engine, bytesOf);
-      return runs.map(({ sim, link }) => {
-        openLink(engine, sim, link);
-        return (${look})(engine);
-      });
-    }`,
-    runs.map(({ sim, link }) => ({ sim, link })),
-  );
+  await page.open('write-a-node', '', 'offline'); // for its interpreter
+  const install = await bundle('web/node/runtime/install.ts', { minify: true, format: 'cjs', define: await constants() });
+  const results = [];
+  for (const sim of new Set(runs.map(({ sim }) => sim))) {
+    const { script, wasm } = readModule('build/web', sim);
+    const seen = await page.evaluate(
+      `async (links) => {
+        ${script};
+        ${openLink}
+        ${hashOf}
+        const module = {};
+        (() => { ${install} })();
+        const decode = (base64) => Uint8Array.from(atob(base64.trim()), (c) => c.charCodeAt(0));
+        const compiled = await WebAssembly.compile(decode('${wasm.toString('base64')}'));
+        const engine = await createMicroSims({ instantiateWasm: (imports, done) => (WebAssembly.instantiate(compiled, imports).then(done), {}) });
+        if (engine.setProgram) await module.exports.install(engine, (id) => decode(document.getElementById(id).textContent));
+        return links.map((link) => {
+          openLink(engine, '${sim}', link);
+          return (${look})(engine);
+        });
+      }`,
+      runs.filter((run) => run.sim === sim).map(({ link }) => link),
+    );
+    results.push(...seen); // RUNS is grouped by sim
+  }
+  return results;
 }
 
 export const CHECKS = {

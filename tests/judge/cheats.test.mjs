@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { loadBuiltEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
 
-const engine = await loadBuiltEngine('build/web');
+const engine = await loadEngine('build/web', 'write-a-node');
 const { example } = await importEditorModule('programs');
 
 function search(challenge, program, query = '') {

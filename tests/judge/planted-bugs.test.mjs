@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FAULTY_RAFTS } from '../../tools/benchmarks/raft-bugs.mjs';
-import { loadBuiltEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 
 /** A third of a whole search. */
 const MAX_RUNS = 500;
 
-const engine = await loadBuiltEngine('build/web');
+const engine = await loadEngine('build/web', 'write-a-node');
 
 /** Whether the search finds a failure in time. It doesn't wait for the shrinking. */
 function finds(program, seed) {

@@ -1,4 +1,4 @@
-// tools/copy builds only the chosen sims, yet writes the same pages as the npm package, which has all of them.
+// tools/copy builds only the chosen sims, yet writes the same pages and modules as the npm package, which has all of them.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -13,7 +13,6 @@ const filesIn = (folder) =>
     .filter((path) => statSync(join(folder, path)).isFile())
     .sort();
 const timesIn = (folder) => filesIn(folder).map((path) => [path, statSync(join(folder, path)).mtimeMs]);
-const withoutHashes = (text) => text.replace(/\.[0-9a-f]{8}\./g, '.');
 
 for (const extras of [['--answers', '--languages=es', '--offline'], []]) {
   const options = [`--sims=${SIMS}`, ...extras];
@@ -23,23 +22,14 @@ for (const extras of [['--answers', '--languages=es', '--offline'], []]) {
     run('tools/copy', [ours, ...options]);
     assert.deepEqual(timesIn('dist'), dist);
     assert.deepEqual(readdirSync('build/copy/dist/sims').sort(), [...SIMS, 'shared']);
-    assert.ok(readdirSync('build/web/chosen/web/parts').length > 1, 'the module is split');
 
     run('node', ['web/package/npm/command.mjs', 'copy', theirs, ...options]);
     // The whole site also keeps the gallery's pictures of scenarios there.
-    const names = (folder) =>
-      filesIn(folder)
-        .filter((path) => !path.includes('/runs/') || path.includes('/story-'))
-        .map(withoutHashes)
-        .sort();
+    const names = (folder) => filesIn(folder).filter((path) => !path.includes('/runs/') || path.includes('/story-'));
     assert.deepEqual(names(ours), names(theirs));
-    for (const path of filesIn(ours).filter((path) => /(?<!offline)\.html$/.test(path))) {
-      const [ourPage, theirPage] = [ours, theirs].map((folder) =>
-        withoutHashes(readFileSync(join(folder, path), 'utf8')),
-      );
-      assert.equal(ourPage, theirPage, path);
-    }
+    for (const path of filesIn(ours).filter((path) => /\.(html|wasm)$/.test(path)))
+      assert.ok(readFileSync(join(ours, path)).equals(readFileSync(join(theirs, path))), path);
 
-    assert.doesNotMatch(run('tools/copy', [ours]), /Linking|Splitting|Assembling/);
+    assert.doesNotMatch(run('tools/copy', [ours]), /Linking|Assembling/);
   });
 }

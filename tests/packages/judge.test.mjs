@@ -7,14 +7,14 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { loadBuiltEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
 import { emptyFolder, made, run, version } from './folders.mjs';
 
 const NAME = 'distributed-data-microsims';
 const { example } = await importEditorModule('programs');
 const { unpack } = await importEditorModule('link');
-const engine = await loadBuiltEngine('build/web');
+const engine = await loadEngine('build/web', 'write-a-node');
 
 /** The state that a page reaches with this link. Its program waits until the reader presses Run. @param {string} link */
 function stateAt(link) {

@@ -79,12 +79,7 @@ std::size_t longest_sentence(std::string_view text) {
 }  // namespace
 
 TEST_CASE("Each sim is found by its id, which is that of its folder", "[all-sims]") {
-  const std::vector<std::string_view> ids = sim_ids();
-  REQUIRE(ids.size() == all_sims().size());
-  for (std::size_t i = 0; i < ids.size(); ++i) {
-    CHECK(all_sims()[i]->id == ids[i]);
-    CHECK(find_sim(ids[i]) == all_sims()[i]);
-  }
+  for (const Sim* sim : all_sims()) CHECK(find_sim(sim->id) == sim);
   CHECK(find_sim("") == nullptr);
   CHECK(find_sim("no-sim") == nullptr);
 }

@@ -43,13 +43,12 @@ std::string lengthened(std::string_view sentence) {
 }
 
 StringTable long_strings(const Sim& sim) {
-  StringTable table;
-  const StringTable original{sim.texts()};
-  for (const auto& [key, sentence] : original.english()) {
+  StringTable table{sim.texts()};
+  for (const auto& [key, sentence] : table.english()) {
     // A formula or a price is the same in every language.
     const std::string_view words = sentence;
     const bool has_word = std::any_of(words.begin(), words.end(), ::islower);
-    if (has_word) table.replace(sentence, lengthened(words));
+    if (has_word) REQUIRE_FALSE(table.set(key, lengthened(words)));
   }
   return table;
 }

@@ -3,10 +3,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { load, newEngine } from './play.mjs';
+import { load, newEngines, simIds as ids } from './play.mjs';
 
-const engine = await newEngine();
-const ids = JSON.parse(engine.simIds());
+const engines = await newEngines();
 const plays = Number(process.env.PLAYS ?? 1);
 
 // The parts of a page in a frame that the modules use.
@@ -39,19 +38,18 @@ function chance(seed) {
 const isSentence = (text) => /[.!?]$/.test(text) && !/undefined|NaN|\[object/.test(text.replace(/“.*”/, ''));
 
 test('no address breaks a page', () => {
-  const signs = ['&', '=', '&do=', '&at=', '@', ',', '%', '%2C', '%zz', '-', '.', '1', '0', '7', '1e9', 'true', 'é', '\u0000'];
+  const signs = ['&', '=', '&do=', '&at=', '@', ',', '%', '%2C', '%zz', '%E2', '-', '.', '1', '0', '7', '1e9', 'true', 'é', '\u0000'];
   const own = ['seed', 'theme', 'paused', 'timeline', 'renderer', 'dark', 'reset', 'time', 'drop', 'm1'];
   for (let seed = 0; seed < 500 * plays; ++seed) {
     const below = chance(seed);
     const id = ids[below(ids.length)];
-    engine.start(id, 1);
+    const engine = engines[id];
+    engine.start(1);
     const names = JSON.parse(engine.controls()).flatMap((control) => [control.id, ...(control.options ?? [])]);
     const pieces = [...signs, ...signs, ...own, ...names];
     const query = Array.from({ length: below(40) }, () => pieces[below(pieces.length)]).join('');
     const parameters = new Parameters(`?${query}`);
-    assert.equal(engine.start(id, parameters.seed), '');
-    parameters.beginWith(engine);
-    parameters.play(engine);
+    parameters.openIn(engine);
     for (const warning of parameters.warnings(sayWarning)) assert.ok(isSentence(warning), `${id}?${query}: ${warning}`);
     JSON.parse(engine.state());
   }
@@ -61,7 +59,8 @@ test('whatever a host page sends is answered, refused with a reason or ignored',
   const values = [0, 1, 3, -1, 0.5, NaN, Infinity, 1e300, true, '', '3', 'true', 'nonsense', 'x'.repeat(1e4), null, undefined, {}, [], [1]];
   const ops = ['set', 'press', 'reset', 'advance', 'seek', 'state', 'size', 'theme', 'link', 'history', 'watch', 'jump', 7];
   for (const id of ids) {
-    engine.start(id, 1);
+    const engine = engines[id];
+    engine.start(1);
     const sim = new MicroSimApi(id, (query) => query);
     sim.attach(engine, () => {});
     sim.markReady();

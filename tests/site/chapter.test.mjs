@@ -5,15 +5,15 @@ import { test } from 'node:test';
 import { openLink } from '../../web/generator/engine/engine.mjs';
 import { chapterBlocks, collectPieces } from '../../web/generator/site/chapter-text.mjs';
 import { text } from '../../web/generator/common/files.mjs';
-import { newEngine, sims } from './play.mjs';
+import { newEngines, sims } from './play.mjs';
 
 const blocks = chapterBlocks();
 const prose = collectPieces(blocks).map(({ english }) => english).join(' ').replaceAll('*', '');
-const [engine, open] = await Promise.all([newEngine(), sims()]);
+const [engines, open] = await Promise.all([newEngines(), sims()]);
 
 function storyOf(name) {
-  openLink(engine, name, 'story=1');
-  return JSON.parse(engine.story());
+  openLink(engines[name], name, 'story=1');
+  return JSON.parse(engines[name].story());
 }
 
 for (const { kind, sim } of blocks.filter((block) => block.sim?.task)) {
@@ -66,6 +66,7 @@ const CLAIMS = {
     assert.equal(latency('mode=semi-synchronous&'), 5 * latency(''));
   },
   'with N = 5 and W = 3'() {
+    const engine = engines['quorum-calculator'];
     openLink(engine, 'quorum-calculator', 'story=1');
     engine.loadTask('shrink');
     const { n, w } = JSON.parse(engine.state());

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { DOMParser } from './dom-parser.mjs';
-import { load, newEngine } from './play.mjs';
+import { load, newEngines } from './play.mjs';
 
 // postal-mime itself asks for Node 20, so this takes the script that the page loads.
 Object.assign(globalThis, { DOMParser, self: globalThis });
@@ -12,7 +12,8 @@ export const loadParser = async () => globalThis.PostalMime;
 const { readHandIns } = await load('web/site/check/read.ts');
 const { judge } = await load('web/site/check/judge.ts');
 
-export const engine = await newEngine();
+export const engines = await newEngines();
+export const engine = engines['write-a-node'];
 
 const page = readFileSync('dist/sims/shared/results.html', 'utf8');
 export const [lessons, phrases] = ['outlines', 'phrases'].map((id) =>
@@ -27,7 +28,7 @@ const outcomes = new Map();
 /** @param {object} replay */
 function judgeOnce(replay) {
   const key = JSON.stringify(replay);
-  if (!outcomes.has(key)) outcomes.set(key, judge(engine, replay));
+  if (!outcomes.has(key)) outcomes.set(key, judge(engines[replay.sim], replay));
   return outcomes.get(key);
 }
 

@@ -4,22 +4,25 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bundle } from '../../web/generator/common/bundle.mjs';
 import { text } from '../../web/generator/common/files.mjs';
-import { loadBuiltEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { openLink } from '../../web/generator/engine/engine.mjs';
+import { newEngines } from './play.mjs';
 
 const load = async (name) =>
   import(
     `data:text/javascript,${encodeURIComponent(await bundle(`web/page/guide/${name}.ts`, { minify: false, format: 'esm' }))}`
   );
-const [engine, { readGuide }, { stepMigrator }, { isSatisfied }] = await Promise.all([
-  loadBuiltEngine('build/web'),
+const [engines, { readGuide }, { stepMigrator }, { isSatisfied }] = await Promise.all([
+  newEngines(),
   ...['guide-file', 'migrate', 'conditions'].map(load),
 ]);
 
+let engine; // of the sim that was opened last
 const sim = { controls: () => JSON.parse(engine.controls()), state: () => JSON.parse(engine.state()) };
 const STEP = JSON.parse('{"text": "a", "do": "b", "then": "c", "play": [["advance", 1]]}');
 
 /** Opens a guide. Each step has only the members that matter to its test. */
 function open(id, settings, ...changes) {
+  engine = engines[id];
   openLink(engine, id, `${settings}&story=0`);
   const until = [{ path: Object.keys(sim.state())[0], isNot: null }];
   const file = { file: 'a.json', text: JSON.stringify(changes.map((change) => ({ ...STEP, until, ...change }))) };

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openLink } from '../../web/generator/engine/engine.mjs';
-import { engine, lessons, loadParser, outcomesOf, phrases, read } from './checker.mjs';
+import { engine, engines, lessons, loadParser, outcomesOf, phrases, read } from './checker.mjs';
 import { MANGLERS, quote, recorded, wrap } from './mail.mjs';
 import { load } from './play.mjs';
 
@@ -92,8 +92,9 @@ test('the solution of every puzzle in 0.8.0 is solved, and none is without its m
 
 /** A recorded link, as this release writes the same run. */
 function writtenToday(url) {
-  openLink(engine, 'quorum-calculator', url.split('#')[1]);
-  const query = JSON.parse(engine.link('moment')).query.replace(/(?<=link-version=)[^&]*/, engine.version());
+  const quorum = engines['quorum-calculator'];
+  openLink(quorum, 'quorum-calculator', url.split('#')[1]);
+  const query = JSON.parse(quorum.link('moment')).query.replace(/(?<=link-version=)[^&]*/, engine.version());
   return `${url.split('#')[0]}#play=1&${query}&play=1`;
 }
 
@@ -217,6 +218,7 @@ test('a sim recognizes a replay link that is cut short, and no whole link', () =
   for (const whole of [released, current, 'task=survive', 'play=1&do=simulate-write@0&at=4'])
     assert.ok(!isCutShort(whole), whole);
   for (const { id, puzzles } of lessons) {
+    const engine = engines[id];
     openLink(engine, id, `task=${puzzles[0].id}`);
     for (const what of ['settings', 'moment'])
       assert.ok(!isCutShort(JSON.parse(engine.link(what)).query), engine.link(what));

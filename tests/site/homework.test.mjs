@@ -4,14 +4,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openLink } from '../../web/generator/engine/engine.mjs';
-import { load, newEngine, simIds } from './play.mjs';
+import { load, newEngines, simIds } from './play.mjs';
 import { beginTask, commandsOf, LONG_ENOUGH, solutionsOf, storyOf } from './solutions.mjs';
 
-const engine = await newEngine();
+const engines = await newEngines();
 const { ReplayPlayer } = await load('web/page/guide/replay-player.ts');
 const { TextView } = await load('web/controls/scene/text-view.ts');
 
 for (const sim of simIds) {
+  const engine = engines[sim];
   const solutions = solutionsOf(engine, sim);
 
   test(`${sim}: a replay starts where the puzzle does, shows each move, ends solved and earns nothing`, () => {
@@ -20,7 +21,7 @@ for (const sim of simIds) {
       const [start, setup] = [engine.state(), commandsOf(engine).length];
       openLink(engine, sim, link);
       const end = engine.state();
-      const player = ReplayPlayer.open(engine, sim, Number(new URLSearchParams(link).get('seed')));
+      const player = ReplayPlayer.open(engine, Number(new URLSearchParams(link).get('seed')));
       for (const viewing of [`${task}`, `${task}, watched again`]) {
         player.goTo(0);
         // A program's run starts with the program already in place.
@@ -44,7 +45,7 @@ for (const sim of simIds) {
   if (sim === 'write-a-node') continue; // its moves are made in its editor, which is the same in both views
 
   test(`${sim}: the text-only view has a widget for every move of every solution`, () => {
-    const textView = new TextView(engine, sim);
+    const textView = new TextView(engine);
     for (const { task, moves, canAttack } of solutions) {
       beginTask(engine, sim, task);
       for (const { id, value, wait } of moves) {

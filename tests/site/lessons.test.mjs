@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { loadAbout } from '../../web/generator/common/about.mjs';
 import { readStory } from '../../web/generator/engine/story.mjs';
-import { newEngine, simIds, sims } from './play.mjs';
+import { newEngines, simIds, sims } from './play.mjs';
 import { study } from './student.mjs';
 
 const ids = simIds.filter((id) => (process.env.LESSON ?? id) === id);
@@ -18,7 +18,7 @@ const ABOUT = /average|\bmean\b/i;
 const MOSTLY = /mostly|\bmost\b|usually|often|rarely|chance|nearly always|of ten|in ten/i;
 
 const open = await sims();
-const engine = await newEngine();
+const engines = await newEngines();
 
 test('a wrong claim in a lesson is found', () => {
   const claims = [{ is: true }, { is: true, share: 0.05 }, { is: true, share: 0.9 }, { mean: true, atMost: 0.9 }, { mean: true, atMost: 0.05 }];
@@ -47,7 +47,7 @@ for (const id of ids) {
   const { explanation, activities, assessment, misconceptions, runs } = loadAbout(id);
 
   test(`${id}: the answer key explains a solution that works`, () => {
-    const puzzle = readStory(engine, id).steps.find((step) => step.id === explanation.puzzle);
+    const puzzle = readStory(engines[id], id).steps.find((step) => step.id === explanation.puzzle);
     assert.ok(puzzle, `the story has no puzzle "${explanation.puzzle}"`);
     assertClaim(id, { claim: explanation.answer, begin: puzzle.link, play: explanation.play });
   });

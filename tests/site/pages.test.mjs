@@ -15,7 +15,7 @@ import { LAST_BUILD } from '../../web/generator/i18n/translating.mjs';
 import { conceptData } from '../../web/generator/site/concept-data.mjs';
 import { puzzlesOf } from '../../web/generator/site/homework.mjs';
 import { missingItems } from './author-checklist.mjs';
-import { newEngine, sims } from './play.mjs';
+import { newEngines, sims } from './play.mjs';
 
 const stage = JSON.parse(readFileSync('sims/stage/texts.json', 'utf8'));
 
@@ -127,13 +127,13 @@ test("no page shows a puzzle's solution unasked", () => {
 });
 
 test('each link in a storyboard opens its sim at the result of that step', async () => {
-  const engine = await newEngine();
+  const engines = await newEngines();
   const steps = json(LAST_BUILD).sims.flatMap(({ id, story }) => (story?.steps ?? []).map((step) => ({ sim: id, ...step })));
   assert.ok(steps.length > 0);
   for (const { sim, id, link, result } of steps) {
     assert.ok(`${readIn(sim)('index.html')}`.includes(`main.html${escapeHtml(link)}"`), `${sim}: ${id}`);
-    openLink(engine, sim, link);
-    assert.equal(JSON.parse(engine.story()).sentence, result, `${sim}: ${id}`);
+    openLink(engines[sim], sim, link);
+    assert.equal(JSON.parse(engines[sim].story()).sentence, result, `${sim}: ${id}`);
   }
 });
 

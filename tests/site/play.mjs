@@ -2,15 +2,10 @@
 //
 //   const sim = (await sims())('quorum-calculator', '?w=2');
 //   sim.press('simulate-write'); sim.advance(5); sim.state().latestVersion
-//
-// MODULE names the folder of another module than the one from tools/build.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
 import { bundle } from '../../web/generator/common/bundle.mjs';
-import { openEngine, openLink } from '../../web/generator/engine/engine.mjs';
-
-const folder = process.env.MODULE ?? 'build/web/web';
+import { loadEngine, loadEngines, openLink } from '../../web/generator/engine/engine.mjs';
 
 /** The ids of all sims that have a lesson. */
 export const simIds = readdirSync('sims')
@@ -21,15 +16,18 @@ export const simIds = readdirSync('sims')
 export const load = async (path) =>
   import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
 
-export const newEngine = () =>
-  openEngine(readFileSync(join(folder, 'microsims.js'), 'utf8'), readFileSync(join(folder, 'microsims.wasm')));
+export const newEngine = (id) => loadEngine('build/web', id);
+
+/** An engine for each sim, by its id. */
+export const newEngines = () => loadEngines('build/web', simIds);
 
 export async function sims() {
-  const engine = await newEngine();
+  const engines = await newEngines();
   const act = (refusal) => {
     if (refusal) throw new Error(JSON.parse(refusal).reason);
   };
   return (id, query = '') => {
+    const engine = engines[id];
     openLink(engine, id, query);
     return {
       press: (control) => act(engine.press(control)),

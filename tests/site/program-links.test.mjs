@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { loadBuiltEngine } from '../../web/generator/engine/engine.mjs';
+import { loadEngine } from '../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
 
-const [engine, { unpack }] = await Promise.all([loadBuiltEngine('build/web'), importEditorModule('link')]);
+const [engine, { unpack }] = await Promise.all([loadEngine('build/web', 'write-a-node'), importEditorModule('link')]);
 
 const files = readdirSync('tests/golden/links')
   .map((release) => `tests/golden/links/${release}/programs/write-a-node.txt`)
@@ -24,7 +24,7 @@ for (const file of files) {
     for (const link of readFileSync(file, 'utf8').trim().split('\n')) {
       const stored = new URLSearchParams(link);
       stored.set('program', unpack(stored.get('program')));
-      const warnings = JSON.parse(engine.openLink('write-a-node', stored.toString().replaceAll('+', '%20')));
+      const warnings = JSON.parse(engine.openLink(stored.toString().replaceAll('+', '%20')));
       assert.equal(warnings.length, usedRetiredRules(stored) ? 1 : 0, `${link}: ${warnings}`);
       assert.equal(engine.press('run'), '');
       assert.notEqual(JSON.parse(engine.state()).verdict.kind, 'internal-error', link);

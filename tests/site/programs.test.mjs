@@ -1,16 +1,13 @@
 // Runs Write a Node with the real module and interpreter, and checks the verdicts of examples, pieces and buggy programs.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { openEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../web/generator/engine/interpreter.mjs';
 import { englishTable } from '../../web/generator/i18n/tables.mjs';
 import { sentence } from '../sentence.mjs';
 
-const folder = process.env.MODULE ?? 'build/web/web';
-const engine = await openEngine(readFileSync(join(folder, 'microsims.js'), 'utf8'), readFileSync(join(folder, 'microsims.wasm')));
+const engine = await loadEngine('build/web', 'write-a-node');
 const [{ example }, { applyPiece }, { CHALLENGES }, { HUNTS }, { MAX_LINES }] = await Promise.all(['programs', 'pieces', 'challenges', 'hunts', 'runtime/output'].map(importEditorModule));
 
 const ALL_FAULTS = 'lose=true&cut=true&restart=true';

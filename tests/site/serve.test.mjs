@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
@@ -13,40 +13,48 @@ const copy = emptyFolder();
 for (const path of ['languages', 'package.json', 'sims', 'tools', 'web']) cpSync(path, join(copy, path), { recursive: true, filter: (file) => !file.endsWith('pp') });
 symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
 
-const QUICK = 'sims/shared/help.0123abcd.js';
-const UNSPLIT = 'sims/shared/help.89abcdef.js';
-const TABLE = 'sims/shared/languages/de/first/paxos.json';
+const FIRST = 'build/web-quick/preview';
+const EARLY_SCRIPT = 'sims/shared/help.0123abcd.js';
+const QUORUM = 'sims/quorum-calculator/main.html';
+const PAXOS = 'sims/paxos/main.html';
 for (const [path, content] of Object.entries({
-  [`dist/${QUICK}`]: 'quick',
-  [`dist/${TABLE}`]: 'quick',
-  // Its second run stops halfway, when the old files are gone and the new ones aren't there yet.
+  [`${FIRST}/${EARLY_SCRIPT}`]: 'first',
+  [`${FIRST}/${QUORUM}`]: 'first',
+  [`dist/${PAXOS}`]: 'from an earlier build',
+  // The quick build ends when the test says so, and the optimized one never does.
   'tools/build': `#!/bin/sh
-    if [ "$1" = --unsplit ]; then rm dist/${QUICK}; printf unsplit | tee dist/${UNSPLIT} >dist/${TABLE}; exit; fi
-    rm -r dist/${UNSPLIT} dist/sims/shared/languages
-    sleep 600 &
-    echo Replaced
-    wait`,
+    if [ "$1" != --quick ]; then sleep 600 & wait; fi
+    until [ -e go-on ]; do sleep 0.1; done
+    for page in ${QUORUM} ${PAXOS}; do
+      mkdir -p build/web-quick/dist/$(dirname $page) && printf quick >build/web-quick/dist/$page
+    done`,
 })) {
   mkdirSync(dirname(join(copy, path)), { recursive: true });
   writeFileSync(join(copy, path), content, { mode: 0o755 });
 }
 
-test('an open page still gets the files of its own build, and stopping the server stops the build', { timeout: 60_000 }, async (t) => {
-  const server = spawn(process.execPath, ['tools/serve.mjs', '--illustrate', '--port', '0'], { cwd: copy, stdio: ['ignore', 'pipe', 'inherit'] });
+const startServer = () =>
+  spawn(process.execPath, ['tools/serve.mjs', '--folder', FIRST, '--finish', '--port', '0'], { cwd: copy, stdio: ['ignore', 'pipe', 'inherit'] });
+
+test("a sim that isn't built says so and then appears, and stopping the server stops the build", { timeout: 60_000 }, async (t) => {
+  const server = startServer();
   t.after(() => server.kill());
-  let site;
-  for await (const line of createInterface(server.stdout)) {
-    site ??= /http\S+/.exec(line)?.[0];
-    if (line === 'Replaced') break;
-  }
-  for (const [path, content] of [[QUICK, 'quick'], [UNSPLIT, 'unsplit'], [TABLE, 'unsplit']]) {
-    assert.ok(!existsSync(join(copy, 'dist', path)), path);
-    assert.equal(await (await fetch(site + path)).text(), content, path);
-  }
-  assert.equal((await fetch(site + QUICK.replace('0123', '4567'))).status, 404);
+  const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
+  const site = /http\S+/.exec((await lines.next()).value)[0];
+  const read = async (path) => (await fetch(site + path)).text();
+
+  assert.equal(await read(QUORUM), 'first');
+  assert.equal((await fetch(site + PAXOS)).status, 503);
+  assert.match(await read(PAXOS), /<h1>[^<]*Paxos[^<]* is still being built/);
+  assert.deepEqual((await read('')).match(/(?<=href="\/)[^"]*/g), [QUORUM]);
+
+  writeFileSync(join(copy, 'go-on'), '');
+  while (!/All sims work/.test((await lines.next()).value));
+  assert.deepEqual([await read(QUORUM), await read(PAXOS)], ['quick', 'quick']);
+  assert.equal(await read(EARLY_SCRIPT), 'first', 'an open page still gets the files of its own build');
+  assert.equal((await fetch(site + EARLY_SCRIPT.replace('0123', '4567'))).status, 404);
 
   // Every process of the build holds the output open, so it closes only when all of them have ended.
-  server.stdout.resume();
   server.kill();
   await once(server, 'close');
 });
@@ -54,7 +62,7 @@ test('an open page still gets the files of its own build, and stopping the serve
 test('the background build makes way for another command, and then resumes', { timeout: 60_000 }, async (t) => {
   const locked = '. tools/say.sh; . tools/lock.sh; lock web';
   writeFileSync(join(copy, 'tools/build'), `#!/usr/bin/env bash\n${locked}; [ -e copied ] || { echo Linking; sleep 600; }`);
-  const server = spawn(process.execPath, ['tools/serve.mjs', '--illustrate', '--port', '0'], { cwd: copy, stdio: ['ignore', 'pipe', 'inherit'] });
+  const server = startServer();
   t.after(() => server.kill());
   const lines = [];
   for await (const line of createInterface(server.stdout)) {

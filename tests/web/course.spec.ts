@@ -107,14 +107,14 @@ test('the server serves only its folder, and sends the right headers', async ({ 
     expect((await request.get(path)).status()).toBe(404);
   }
   expect((await request.post('/')).status()).toBe(405);
-  const module = /shared\/microsims\.\w+\.wasm/.exec(await (await request.get(QUORUM)).text())![0];
-  const first = await request.get(`/sims/${module}`);
+  const module = /quorum-calculator\.\w+\.wasm/.exec(await (await request.get(QUORUM)).text())![0];
+  const first = await request.get(`/sims/quorum-calculator/${module}`);
   expect(first.headers()).toMatchObject({
     'content-type': 'application/wasm',
     'access-control-allow-origin': '*',
     'cache-control': expect.stringContaining('immutable'),
   });
-  const again = await request.get(`/sims/${module}`, {
+  const again = await request.get(`/sims/quorum-calculator/${module}`, {
     headers: { 'if-none-match': first.headers().etag! },
   });
   expect(again.status()).toBe(304);

@@ -5,7 +5,6 @@ import { expect, test, type Frame, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { advance, openSim, SIMS, storyAction, target, untilReady } from './sim';
 import { complaints, isDark, ROOT } from './site';
 import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
@@ -18,9 +17,6 @@ import story from '../../web/page/story/story.texts.json';
 
 const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 700 };
-
-/** The sim's parts that load after its first frame. */
-const LATER_FILES = /((moves|more)\.\w+\.wasm|around\.\w+\.js)$/;
 
 /** Opens the front page and waits until its cluster can be played. */
 async function openCluster(page: Page, url = '/'): Promise<Frame> {
@@ -73,22 +69,11 @@ for (const viewport of [PHONE, LAPTOP]) {
     });
   });
 
-  test(`at ${viewport.width} px, the first screen has the cluster and Start, and needs at most 250 KB`, async ({ page }) => {
+  test(`at ${viewport.width} px, the first screen has the cluster and Start`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    // Holding back the later files proves that the first screen doesn't need them.
-    await page.route(LATER_FILES, () => {});
-    const files = new Set<string>();
-    page.on('requestfinished', (request) => request.resourceType() !== 'image' && files.add(new URL(request.url()).pathname));
     await page.goto('/index.html');
     await expect(page.frameLocator('.hero iframe').locator('#canvas')).toHaveAttribute('width');
     if (viewport === LAPTOP) await expect(page.getByRole('searchbox')).toBeInViewport({ ratio: 1 });
-    const images = await page.locator('img').evaluateAll((all: HTMLImageElement[]) =>
-      all.filter((image) => image.checkVisibility() && image.getBoundingClientRect().top < innerHeight).map(({ currentSrc, src }) => new URL(currentSrc || src).pathname),
-    );
-    expect([...files].join()).toContain('.wasm');
-    const sizes = [...files, ...images].map((path) => gzipSync(readFileSync(join(ROOT, 'dist', path))).length);
-    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(250_000);
-
     const start = page.getByRole('link', { name: site['gallery.start'], exact: true });
     await expect(start).toBeInViewport({ ratio: 1 });
     await start.click();

@@ -72,15 +72,7 @@ test('English fetches no table, and Chinese fetches no font of its own', async (
   asked = [];
   await openSim(page, '?lang=zh');
   const more = asked.filter((name) => !english.includes(name) && !name.includes('main.html'));
-  expect(more.filter((name) => !/-language(-more)?\.\w+\.wasm$|^translation-file\.\w+\.js$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
-});
-
-test('the first picture needs neither the tables nor the rest of the module', async ({ page }) => {
-  await page.route(/(moves|more)\.\w+\.wasm$|\/languages\/\w+\/[\w-]+\.json$/, () => {});
-  for (const [i, id] of SIMS.entries()) {
-    await page.goto(`/sims/${id}/main.html?lang=${TRANSLATED_TAGS[i % TRANSLATED_TAGS.length]}`, { waitUntil: 'domcontentloaded' });
-    await expect(page.locator('.loading'), id).toHaveCount(0);
-  }
+  expect(more.filter((name) => !/^translation-file\.\w+\.js$|^languages\/zh\/.*json$/.test(name))).toEqual([]);
 });
 
 test('a changed file shows after a reload, and a mistake in it is named', async ({ page }) => {

@@ -10,7 +10,7 @@ import about from '../../sims/quorum_calculator/about.json';
 import german from '../../languages/de/lessons/quorum-calculator.json';
 import { sentence } from '../sentence.mjs';
 
-const MODULE = /shared\/microsims\.\w+\.wasm/;
+const MODULE = /quorum-calculator\.\w+\.wasm/;
 const SCRIPT = /shared\/microsims\.\w+\.js/;
 const dist = () => resolve(test.info().config.rootDir, '../../dist');
 
@@ -76,13 +76,6 @@ test.describe('a sim that can’t run shows its picture and the cause:', () => {
     expect(await complaint(page)).toContain('“shared”');
   });
 
-  for (const [what, file] of [['the code for the first moves', /shared\/moves\.\w+\.wasm/], ['the rest of the module', /shared\/more\.\w+\.wasm/], ['the script of the controls', /around\.\w+\.js/]] as const) {
-    test(`${what} is missing`, async ({ page }) => {
-      await page.route(file, (route) => route.fulfill({ status: 404 }));
-      expect(await complaint(page)).toContain('“shared”');
-    });
-  }
-
   test('the main script is missing: no button is left', async ({ page }) => {
     await page.route(/page\.\w+\.js/, (route) => route.fulfill({ status: 404 }));
     await page.goto(QUORUM);
@@ -147,33 +140,22 @@ test('the module may come with a wrong type', async ({ page }) => {
   expect(await state(page)).toMatchObject({ n: 5 });
 });
 
-test.describe('files of different builds', () => {
-  const other = (file: string) => readFileSync(join(dist(), 'sims', file)).toString('latin1').replace(/(build(?: = ")?)[0-9a-f]{8}/, '$100000000');
+test('a cache has a damaged module: the page fetches it again, and works', async ({ page }) => {
+  const count = loads(page);
+  let asked = 0;
+  await page.route(MODULE, (route) => (asked++ ? route.continue() : route.fulfill({ contentType: 'application/wasm', body: 'damaged' })));
+  await page.goto(QUORUM);
+  await untilReady(page);
+  expect(await state(page)).toMatchObject({ n: 5 });
+  expect(count()).toBe(1);
+});
 
-  for (const [what, pattern] of [['module', MODULE], ['script', SCRIPT]] as const) {
-    test(`the ${what} is from an older build: the page fetches it again, and works`, async ({ page }) => {
-      const count = loads(page);
-      let asked = 0;
-      await page.route(pattern, async (route) => {
-        // A cache keeps the old file until the page requests it anew.
-        if (asked++) return route.continue();
-        const file = pattern.exec(route.request().url())![0];
-        return route.fulfill({ contentType: what === 'module' ? 'application/wasm' : 'text/javascript', body: Buffer.from(other(file), 'latin1') });
-      });
-      await page.goto(QUORUM);
-      await untilReady(page);
-      expect(await state(page)).toMatchObject({ n: 5 });
-      expect(count()).toBe(what === 'script' ? 2 : 1);
-    });
-  }
-
-  test('if that does not help, the page says so and stops trying', async ({ page }) => {
-    await page.route(MODULE, (route) =>
-      route.fulfill({ contentType: 'application/wasm', body: Buffer.from(other(MODULE.exec(route.request().url())![0]), 'latin1') }),
-    );
-    const count = loads(page);
-    expect(await complaint(page)).toContain('different builds');
-    await page.waitForLoadState('networkidle');
-    expect(count()).toBe(2);
-  });
+test('a cached page names a module that an upgrade has replaced: it reloads, and works', async ({ page }) => {
+  const body = readFileSync(dist() + QUORUM, 'utf8').replace(MODULE, 'quorum-calculator.00000000.wasm');
+  await page.route('**/main.html', (route) => route.fulfill({ contentType: 'text/html', body }), { times: 1 });
+  const count = loads(page);
+  await page.goto(QUORUM);
+  await expect.poll(count).toBe(2);
+  await untilReady(page);
+  expect(await state(page)).toMatchObject({ n: 5 });
 });

@@ -33,15 +33,14 @@ interface Watched {
 
 /** Gives access to the module's memory; call it before the page loads the module. */
 function watchMemory(): void {
-  const Instance = new Proxy(WebAssembly.Instance, {
-    construct(made, given) {
-      const instance = Reflect.construct(made, given) as WebAssembly.Instance;
-      const memoryOfModule = Object.values(instance.exports).find((each) => each instanceof WebAssembly.Memory);
-      if (memoryOfModule) Object.assign(window, { memoryOfModule }); // the other parts of the module use the memory of the first
-      return instance;
-    },
-  });
-  Object.assign(WebAssembly, { Instance });
+  const original = WebAssembly.instantiate;
+  const instantiate = async (module: WebAssembly.Module, imports: WebAssembly.Imports) => {
+    const instance = await original(module, imports);
+    const memory = Object.values(instance.exports ?? {}).find((each) => each instanceof WebAssembly.Memory);
+    (window as unknown as Watched).memoryOfModule ??= memory!; // Write a Node's interpreter comes later
+    return instance;
+  };
+  Object.assign(WebAssembly, { instantiate });
 }
 
 /** The memory of the module and of the scripts in a frame, in MB, after garbage collection. */

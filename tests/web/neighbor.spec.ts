@@ -22,7 +22,7 @@ async function openBookWithWaitingSim(page: Page, first = FRAME.replace(QUORUM, 
   await page.clock.pauseAt(3_600_000);
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/consistent-hash-ring-more.*.wasm', (route) => released.then(() => route.continue()));
+  await page.route('**/consistent-hash-ring.*.wasm', (route) => released.then(() => route.continue()));
   // The host has the sims' own origin, as in a book.
   await page.route('**/book.html', (route) => route.fulfill({ contentType: 'text/html', body: `<!doctype html>${first}${TALL}${FRAME}` }));
   await page.goto('/book.html');
@@ -33,14 +33,12 @@ async function openBookWithWaitingSim(page: Page, first = FRAME.replace(QUORUM, 
 test('a sim below the fold waits for the one in view, and then starts without being scrolled to', async ({ page }) => {
   const { release, lastTimeline, lastPlaceholder } = await openBookWithWaitingSim(page);
   await page.clock.runFor(1000);
-  await expect(page.locator('iframe').first().contentFrame().locator('.loading')).toHaveCount(0);
   await expect(lastPlaceholder).toHaveCount(1);
   release();
   await expect(lastTimeline).toHaveCount(1);
 });
 
-test('from a distant server, a sim below the fold downloads no code of its own while it waits', async ({ page }) => {
-  await page.addInitScript(() => (performance.getEntriesByType = () => [{ requestStart: 1, responseEnd: 200 } as never]));
+test('a sim below the fold downloads no module while it waits', async ({ page }) => {
   const requests: string[] = [];
   page.on('request', (request) => /quorum.*\.wasm/.test(request.url()) && requests.push(request.url()));
   const { release, lastTimeline } = await openBookWithWaitingSim(page);

@@ -3,7 +3,7 @@
 //
 //   tools/build && node_modules/.bin/playwright test --config tests/web
 //
-// CHROMIUM names another browser, PORT another port for the server of the tests.
+// CHROMIUM names another browser, PORT another port for the server of the tests, and DIST another folder of pages.
 
 import { defineConfig } from '@playwright/test';
 import { availableParallelism } from 'node:os';
@@ -20,7 +20,7 @@ export default defineConfig({
   fullyParallel: true,
   reporter: process.stdout.isTTY ? 'list' : 'line', // tools/test reads its progress from the lines
   webServer: {
-    command: `node ../../tools/serve.mjs --port ${port}`,
+    command: `node ../../tools/serve.mjs --port ${port} --folder ${process.env.DIST ?? 'dist'}`,
     url: `http://127.0.0.1:${port}/`,
   },
   use: {

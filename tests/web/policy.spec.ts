@@ -75,25 +75,19 @@ test('the page loads only its own files, and stores nothing', async ({ page, con
   // first frame.
   await expect.poll(() => names().map((name) => name.replace(/\.[0-9a-f]{8}\./, '.HASH.')).sort()).toEqual([
     QUORUM,
-    '/sims/shared/around.HASH.js',
+    '/sims/quorum-calculator/quorum-calculator.HASH.wasm',
     '/sims/shared/begin.HASH.js',
     '/sims/shared/inter-english-400.HASH.woff2',
     '/sims/shared/inter-english-600.HASH.woff2',
     '/sims/shared/microsims.HASH.js',
-    '/sims/shared/microsims.HASH.wasm',
-    '/sims/shared/more.HASH.wasm',
-    '/sims/shared/moves.HASH.wasm',
     '/sims/shared/page.HASH.css',
     '/sims/shared/page.HASH.js',
-    '/sims/shared/quorum-calculator-more.HASH.wasm',
-    '/sims/shared/quorum-calculator-moves.HASH.wasm',
-    '/sims/shared/quorum-calculator.HASH.wasm',
   ]);
   expect(await context.cookies()).toEqual([]);
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });
 
-test('each part of the module is fetched once, even if the script that fetches it first comes late', async ({ page }) => {
+test('the module is fetched once, even if the script that fetches it first comes late', async ({ page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => void (request.url().endsWith('.wasm') && fetched.push(request.url())));
   let come = () => {};

@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import type { Control } from '../../web/microsim';
 
+const BUILT_SIMS = join(__dirname, '../..', process.env.DIST ?? 'dist', 'sims');
+
 /** The ids of all sims of the build. */
-export const SIMS = readdirSync(join(__dirname, '../../dist/sims')).filter((id) => id !== 'shared');
+export const SIMS = readdirSync(BUILT_SIMS).filter((id) => id !== 'shared');
 
 /** The five sims of the course chapter, with the controls that each specification shows on first load. */
 export const SPECIFIED = {
@@ -51,7 +53,7 @@ export async function openPlain(page: Page, query = '', path = QUORUM): Promise<
 }
 
 const htmlIncludes = (path: string, text: string): boolean =>
-  SIMS.some((id) => path.includes(`/${id}/`) && readFileSync(join(__dirname, `../../dist/sims/${id}/main.html`), 'utf8').includes(text));
+  SIMS.some((id) => path.includes(`/${id}/`) && readFileSync(join(BUILT_SIMS, id, 'main.html'), 'utf8').includes(text));
 
 const namesView = (query: string): boolean => /\b(task|guide|score|story|figure)=/.test(query);
 

@@ -54,7 +54,7 @@ async function settleAfter(page: Page, seconds: number): Promise<void> {
 /** The solution of each step and puzzle. It plays them under Node.js, in simulated time. */
 export function solutionsOf(sim: string): Solution[] {
   const script = `import { newEngine } from './tests/site/play.mjs'; import { solutionsOf } from './tests/site/solutions.mjs';
-    console.log(JSON.stringify(solutionsOf(await newEngine(), '${sim}')));`;
+    console.log(JSON.stringify(solutionsOf(await newEngine('${sim}'), '${sim}')));`;
   return JSON.parse(execFileSync('node', ['--input-type=module', '-e', script], { cwd: ROOT, encoding: 'utf8' }));
 }
 

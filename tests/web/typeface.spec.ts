@@ -33,9 +33,9 @@ test('the site, a sim and its offline page have the typeface, with accents, and 
 test('the typeface is requested only once the sim can move', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => FONTS.test(request.url()) && requested.push(request.url()));
-  await page.route(/moves\.\w+\.wasm$/, () => {});
+  await page.route(/\.wasm$/, () => {});
   await page.goto(QUORUM);
-  await expect(page.locator('#canvas')).toHaveAttribute('width');
+  await page.waitForFunction(() => window.microsim);
   expect(requested).toEqual([]);
 });
 

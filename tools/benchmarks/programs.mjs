@@ -3,10 +3,9 @@
 //
 //   tools/build && node tools/benchmarks/programs.mjs
 
-import { readFileSync } from 'node:fs';
-import { openEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 
-const engine = await openEngine(readFileSync('build/web/web/microsims.js', 'utf8'), readFileSync('build/web/web/microsims.wasm'));
+const engine = await loadEngine('build/web', 'write-a-node');
 
 const TREE = `
 const place = node.ids.indexOf(node.id);

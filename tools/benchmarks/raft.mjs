@@ -6,17 +6,15 @@
 // Without names, it searches all the programs of raft-bugs.mjs. It fails if the search breaks a correct one.
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { openEngine, openLink } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { CORRECT_RAFTS, FAULTY_RAFTS } from './raft-bugs.mjs';
 
 const { values, positionals } = parseArgs({
   options: { seeds: { type: 'string', default: '3' }, 'no-shrinking': { type: 'boolean' } },
   allowPositionals: true,
 });
-const folder = process.env.MODULE ?? 'build/web/web';
-const engine = await openEngine(readFileSync(join(folder, 'microsims.js'), 'utf8'), readFileSync(join(folder, 'microsims.wasm')));
+const engine = await loadEngine('build/web', 'write-a-node');
 const programs = { ...CORRECT_RAFTS, ...FAULTY_RAFTS };
 
 /**

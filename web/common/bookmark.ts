@@ -20,9 +20,6 @@ export function saveBookmark(sim: string, progress: unknown): void {
   writeToTab(storageKey(sim), { when: performance.timeOrigin + performance.now(), what: progress });
 }
 
-/** Whether this tab has saved any progress in the sim, under any of its URLs. */
-export const hasBookmark = (sim: string): boolean => tabKeys(storageKey(sim)).length > 0;
-
 /** The saved progress, unless this is a new visit, which may be another learner's. */
 export function loadBookmark(sim: string, isScored = true): unknown {
   const bookmark = readFromTab(storageKey(sim)) as Bookmark | undefined;

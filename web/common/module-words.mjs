@@ -12,7 +12,7 @@ export const moduleEntries = (shared, own) => [
 ];
 
 /**
- * Serializes entries for the engine's `useTexts` and `useFirstTexts`.
+ * Serializes entries for the engine's `useTexts`.
  * @param {string[][]} entries
  */
 export const serializeEntries = (entries) => entries.map(([key, sentence]) => `${key}\0${sentence}\0`).join('');

@@ -4,6 +4,8 @@
 export interface PrintRequest {
   /** The URL of the sim to render. */
   address: string;
-  /** The answer. It stays undefined if this page can't render that sim. */
-  picture?: HTMLElement;
+  /** Receives the picture, at the latest in a microtask. */
+  show(picture: HTMLElement): void;
+  /** Set by a page that can render that sim. */
+  isAnswered?: boolean;
 }

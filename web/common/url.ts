@@ -1,8 +1,9 @@
 // Repairs URLs damaged by email, chat or documents: trailing punctuation, HTML entities, line breaks, double encoding
 // and uppercase names. Links that the sims generate pass through unchanged.
 //
-// The engine interprets the parameters (sims/stage/session/link_format.cpp).
+// The engine interprets the parameters (sims/stage/session/session_builder.hpp).
 
+import { withDecimalPoint } from './decimal';
 import { MAX_LINK_LENGTH } from './limits';
 
 /** Common servers reject URLs much longer than this. */
@@ -43,6 +44,26 @@ export function repairedQuery({ search, hash }: { search: string; hash: string }
     .map((parameter) => withoutTrailingPunctuation(parameter).replace(/^[\w-]+/, (name) => name.toLowerCase()));
   // Drop empty parameters and bare numbers, such as the counter that web/host/frames.ts adds to force a reload.
   return parameters.filter((parameter) => /\D/.test(parameter)).join('&');
+}
+
+const decoded = (text: string): string => new URLSearchParams(`value=${text}`).get('value')!;
+
+/** A repairedQuery() in the form that the engine expects, with plain separators in `do` and valid UTF-8 throughout. */
+export const queryForEngine = (query: string): string =>
+  query
+    .replace(/(?<=^\??do=|&do=)[^&]*/, (commands) => plainCommands(commands).replaceAll('&', '%26'))
+    .replace(/(%[89A-F][\dA-F])+/gi, (bytes) => encodeURIComponent(decoded(bytes)));
+
+/**
+ * In `do`, values are percent-encoded, but the separators (",", "=" and "@") aren't. Some tools encode the whole parameter
+ * a second time, so decode it if that gives more valid commands.
+ */
+function plainCommands(raw: string): string {
+  const countValidCommands = (text: string) =>
+    text.split(',').filter((entry) => /^[\w-]+(=[^=@]*)?@[\d.]+$/.test(entry)).length;
+  const commands = countValidCommands(decoded(raw)) > countValidCommands(raw) ? decoded(raw) : raw;
+  // No command starts with a digit, so the commas in "loss=0,5@1,5" can only be decimal commas.
+  return commands.replace(/(?<=[=@])\d+,\d+(?=[@,]|$)/g, withDecimalPoint);
 }
 
 /**

@@ -4,7 +4,6 @@
 import { element, requireElement, setHidden, setText } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Page } from '../module/engine';
-import { meta } from '../module/meta';
 import { RESIZED, type Screen } from '../screen/screen';
 import type { Popups } from './overlays/popups';
 import { createTooltipNavigator, showTooltipOnFocus } from './scene/details';
@@ -75,7 +74,7 @@ export class ControlLayout {
     this.targets = new Targets(engine, screen);
     scene.append(this.prompt, this.targets.element, this.hotspots.element);
     if (screen.unavailable) {
-      this.textView = new TextView(engine, meta('microsim'));
+      this.textView = new TextView(engine);
       this.envelopes = new InFlightList(
         actions,
         () => {},

@@ -1,22 +1,17 @@
-// Assembles dist/ from the module that CMake has built: the sims, their lessons, the gallery and the chapter.
+// Assembles a site from the modules that CMake has built: the sims, their lessons, the gallery and the chapter.
 //
 //   node web/generator/assemble.mjs build/web [--pictures=all|english|none] [--quick] [--dist=FOLDER] [--copy=PLAN]
 //
 // Rendering the site's images takes most of the time. --pictures says which languages get them now, and illustrate.mjs
 // adds the rest later. Next comes playing every story in every language, for the lessons' storyboards. --quick skips both,
-// and whatever else only makes the pages smaller or checks their sources. --copy writes only what tools/copy needs,
-// as a CopyPlan (site/pages.mjs) in JSON says.
+// the offline pages, and whatever else only makes the pages smaller or checks their sources. --copy writes only what
+// tools/copy needs, as a CopyPlan (site/pages.mjs) in JSON says.
 
 import { parseArgs } from 'node:util';
-import { removeLeftovers } from './common/leftovers.mjs';
 import { publicUrl } from './common/public-url.mjs';
-import { openEngine } from './engine/engine.mjs';
-import { writeLanguages } from './i18n/languages.mjs';
 import { LANGUAGES, SIM_IDS } from './i18n/tables.mjs';
-import { readModule, writeSharedFiles } from './sim-page/shared-files.mjs';
-import { describeSims, writeMainPage, writeOfflinePages } from './sim-page/sim-pages.mjs';
+import { writeOfflinePages, writeSimPages } from './sim-page/sim-pages.mjs';
 import { prepareSite, writeSite } from './site/pages.mjs';
-import { findNeighbors } from './site/path.mjs';
 
 const { values, positionals } = parseArgs({
   options: {
@@ -31,29 +26,12 @@ const { quick, pictures, dist } = values;
 /** @type {import('./site/pages.mjs').CopyPlan | undefined} */
 const copy = values.copy && JSON.parse(values.copy);
 const [buildFolder = 'build/web'] = positionals;
-const cmakeFolder = buildFolder.replace(/\/(quick|chosen)$/, '');
-const target = { buildFolder: cmakeFolder, dist, minify: !buildFolder.endsWith('-debug') };
-const siteUrl = runOrExit(publicUrl);
+const target = { buildFolder, dist, minify: !quick };
 
-const module = readModule(buildFolder);
-const engine = await openEngine(module.script, module.wasm);
-const sims = runOrExit(() => describeSims(engine, { quick }));
-const leftOutIds = SIM_IDS.filter((id) => !sims.some((sim) => sim.id === id));
-removeLeftovers(dist, leftOutIds);
-const shared = await writeSharedFiles(target, module, Object.fromEntries(sims.map(({ id, height }) => [id, height])));
-await writeLanguages(engine, module, target.dist, { quick });
-for (const sim of sims) writeMainPage(target, shared, sim, findNeighbors(sims, sim.id).next);
-if (!copy || copy.offline) await writeOfflinePages(target, shared, module, sims);
-
-const site = await prepareSite(sims, {
-  names: shared.names,
-  minify: target.minify,
-  buildFolder,
-  dist,
-  siteUrl,
-  quick,
-  copy,
-});
+const siteUrl = await runOrExit(publicUrl);
+const { sims, shared } = await runOrExit(() => writeSimPages(target, copy?.ids ?? SIM_IDS, { quick }));
+if (copy?.offline ?? !quick) await writeOfflinePages(target, shared, sims);
+const site = await prepareSite(sims, { ...target, names: shared.names, siteUrl, quick, copy });
 await writeSite(site, languagesToDraw());
 
 function languagesToDraw() {
@@ -63,9 +41,9 @@ function languagesToDraw() {
 }
 
 /** Returns the result of `work`. If it throws, prints the message without a stack trace and exits. */
-function runOrExit(work) {
+async function runOrExit(work) {
   try {
-    return work();
+    return await work();
   } catch (error) {
     console.error(error.message);
     process.exit(1);

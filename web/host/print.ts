@@ -39,17 +39,16 @@ const insertedFigures: HTMLElement[] = [];
  * Renders the sim at `url`, which hasn't loaded yet, by asking a loaded sim on the page to draw it. This only works for
  * same-origin iframes.
  */
-function renderWithLoadedSim(url: string): HTMLElement | undefined {
-  const detail: PrintRequest = { address: url };
+function renderWithLoadedSim(url: string, show: PrintRequest['show']): void {
+  const detail: PrintRequest = { address: url, show };
   for (const frame of sims().map(frameOf)) {
-    if (detail.picture || !connectedFrames.has(frame)) continue;
+    if (detail.isAnswered || !connectedFrames.has(frame)) continue;
     try {
       frame.contentWindow!.dispatchEvent(new CustomEvent('microsim-paper', { detail }));
     } catch {
       // The iframe is cross-origin, so try the next one.
     }
   }
-  return detail.picture;
 }
 
 /** The sim's static image, with a caption saying that it doesn't reflect this page's settings. */
@@ -72,12 +71,8 @@ export function togglePrintImages({ type }: Event): void {
   for (const frame of sims().map(frameOf)) {
     const url = frameUrl(frame);
     if (type === 'afterprint' || !url || frame.hidden || connectedFrames.has(frame)) continue;
-    const rendered = renderWithLoadedSim(url);
-    const figure = element(
-      'figure',
-      { className: 'sim-on-paper' },
-      ...(rendered ? [rendered] : createStaticImage(frame)),
-    );
+    const figure = element('figure', { className: 'sim-on-paper' }, ...createStaticImage(frame));
+    renderWithLoadedSim(url, (picture) => figure.replaceChildren(picture));
     frame.after(figure);
     insertedFigures.push(figure);
   }

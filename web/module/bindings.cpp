@@ -40,23 +40,28 @@ namespace {
 
 // The state of the running sim. There is one per document, because SDL has only one event queue.
 std::unique_ptr<Session> session;
-std::optional<SessionBuilder> builder;
-// The page's own session and its builder, set aside between visit() and end_visit().
+// The page's own session, set aside between begin_visit() and end_visit().
 std::unique_ptr<Session> suspended_session;
-std::optional<SessionBuilder> suspended_builder;
 std::unique_ptr<Stage> stage;
 std::optional<Announcer> announcer;
 std::unique_ptr<StringTable> string_table;
 
 // clang-format off
-// Properties are quoted so the Closure Compiler won't rename them.
-EM_JS(void, notify_page, (), { if (Module["onChanged"]) Module["onChanged"](); });
+EM_JS(emscripten::EM_VAL, run_callback, (const char* name, const char* first, const char* second), {
+  const callback = Module[UTF8ToString(name)];
+  const textOf = (pointer) => pointer ? UTF8ToString(pointer) : undefined;
+  return Emval.toHandle(callback && callback(textOf(first), textOf(second)));
+});
 EM_JS(void, notify_hover, (), { Module["surface"]()["pointed"](); });
 EM_JS(emscripten::EM_VAL, copy_pixels, (const std::uint32_t* pixels, int width, int height), {
   const data = new Uint8ClampedArray(HEAPU8.slice(pixels, pixels + 4 * width * height).buffer);
   return Emval.toHandle({"width": width, "height": height, "data": data});
 });
 // clang-format on
+
+void notify_page() {
+  call_page("onChanged");
+}
 
 // Tells the page about a change: after the next frame if there is a stage, or else right away.
 void notify_change() {
@@ -93,24 +98,14 @@ std::string command_result(const std::optional<Error>& error) {
   return {};
 }
 
-std::string sim_ids_json() {
-  Json json;
-  json.array([&] {
-    for (const std::string_view id : sim_ids()) json.value(id);
-  });
-  return json.text();
-}
-
-std::string start(const std::string& sim_id, double seed) {
-  const Sim* sim = find_sim(sim_id);
-  if (!sim) return "There is no sim " + in_quotes(sim_id) + "; there are: " + sim_ids_json();
+void start(double seed) {
   // Discard the frame loop, the stage and the announcer, which refer to the previous session.
-  stop_loop();
-  stage.reset();
-  announcer.reset();
-  session = std::make_unique<Session>(*sim, static_cast<std::uint32_t>(seed));
-  builder.emplace(*session);
-  return {};
+  if (!suspended_session) {
+    stop_loop();
+    stage.reset();
+    announcer.reset();
+  }
+  session = std::make_unique<Session>(module_sim(), static_cast<std::uint32_t>(seed));
 }
 
 std::string warnings_json(const std::vector<std::string>& warnings) {
@@ -121,18 +116,47 @@ std::string warnings_json(const std::vector<std::string>& warnings) {
   return json.text();
 }
 
-/// Starts a sim and opens a whole query in it. Returns an array of warnings.
-std::string open_query(const std::string& sim_id, const std::string& query) {
-  const std::string error = start(sim_id, SessionBuilder::seed_of(query));
-  if (!error.empty()) return warnings_json({error});
-  std::vector<std::string> warnings;
-  builder->open(query, warnings);
-  return warnings_json(warnings);
+OpenedUrl start_and_open(const std::string& query, UrlOptions options) {
+  start(SessionBuilder::seed_of(query));
+  return SessionBuilder{*session}.open(query, options);
 }
 
-/// Returns the members of a MigratedLink for the current sim.
+/// Returns an array of warnings.
+std::string open_run(const std::string& query) {
+  const OpenedUrl opened = start_and_open(query, {});
+  Json json;
+  json.array([&] {
+    for (const UrlWarning& warning : opened.warnings) json.value(warning.words());
+  });
+  return json.text();
+}
+
+/// Returns the members of an OpenedUrl.
+std::string open_page(const std::string& query, bool trusts_program) {
+  // Indexed by UrlWarning::Kind.
+  constexpr const char* kinds[] = {"general", "ignored", "bad_comma", "bad_progress"};
+  const OpenedUrl opened =
+      start_and_open(query, {.is_page = true, .trusts_program = trusts_program});
+  Json json;
+  json.object([&] {
+    json.member("query", opened.query);
+    json.member("settings", opened.settings);
+    json.key("warnings").array([&] {
+      for (const UrlWarning& warning : opened.warnings) {
+        json.object([&] {
+          json.member("kind", kinds[static_cast<int>(warning.kind)]);
+          json.member("parameter", warning.parameter);
+          json.member("reason", warning.reason);
+        });
+      }
+    });
+  });
+  return json.text();
+}
+
+/// Returns the members of a MigratedLink.
 std::string migrated_link_json(const std::string& query) {
-  const MigratedLink link = migrate(session->sim().id, query);
+  const MigratedLink link = migrate(module_sim().id, query);
   Json json;
   json.object([&] {
     json.member("query", link.query);
@@ -142,46 +166,25 @@ std::string migrated_link_json(const std::string& query) {
   return json.text();
 }
 
-std::string declared_ids() {
-  std::string ids;
-  for (const Control* control : session->run().controls_as_declared())
-    append(ids, {ids.empty() ? "" : ",", control->id});
-  return ids;
-}
-
 void ask_for(const std::string& id) {
   session->page().ask_for(id);
 }
 
-/// Redirects all calls to a temporary session of another sim, until end_visit(). The page uses this
-/// to draw still images of other sims. Returns false if there is no such sim.
-bool visit(const std::string& sim_id, double seed) {
-  const Sim* sim = find_sim(sim_id);
-  if (!sim) return false;
-  suspended_session =
-      std::exchange(session, std::make_unique<Session>(*sim, static_cast<std::uint32_t>(seed)));
-  suspended_builder = std::exchange(builder, SessionBuilder{*session});
-  return true;
+/// Redirects all calls to a temporary session, until end_visit(). The page uses this to print, and to
+/// look ahead in the story, without changing the reader's run.
+void begin_visit(double seed) {
+  suspended_session = std::move(session);
+  start(seed);
 }
 
 void end_visit() {
   session = std::move(suspended_session);
-  builder = suspended_builder;
-}
-
-std::string set_initial(const std::string& id, const std::string& text) {
-  const auto error = builder->set_initial(id, text);
-  return error ? error->reason : std::string{};
-}
-
-void apply_parameter_names(const std::string& names) {
-  builder->choose_defaults(names);
 }
 
 /// Switches to a translation. `table` alternates keys and sentences, each terminated by a zero byte.
 /// An invalid sentence stays in English. Returns the first error.
 std::string use_texts(const std::string& table) {
-  auto new_table = std::make_unique<StringTable>(session->sim().texts());
+  auto new_table = std::make_unique<StringTable>(module_sim().texts());
   std::optional<Error> first_error;
   for (std::string_view rest = table; !rest.empty();) {
     const std::string_view key = take_until(rest, '\0');
@@ -190,40 +193,9 @@ std::string use_texts(const std::string& table) {
   }
   string_table = std::move(new_table);
   set_string_table(string_table.get());
-  session->retranslate();
+  if (session) session->retranslate();
   notify_change();
   return first_error ? error_json(*first_error) : std::string{};
-}
-
-/// Maps each text key to the memory address of its English sentence. The site generator uses this to
-/// write the tables for use_first_texts().
-std::string text_addresses() {
-  const StringTable all{session->sim().texts()};
-  Json json;
-  json.object([&] {
-    for (const auto& [key, english] : all.english()) {
-      json.member(key, static_cast<int>(reinterpret_cast<std::uintptr_t>(english)));
-    }
-  });
-  return json.text();
-}
-
-/// Like use_texts(), but for the first frame, when the part of the module that contains the text
-/// keys hasn't loaded yet. The table identifies sentences by memory address instead.
-void use_first_texts(const std::string& table) {
-  string_table = std::make_unique<StringTable>();
-  for (std::string_view rest = table; !rest.empty();) {
-    const std::string_view key = take_until(rest, '\0'), sentence = take_until(rest, '\0');
-    // Keys such as "@plural" and "@decimal" are language settings, and have no address.
-    if (key.starts_with('@')) {
-      (void)string_table->set(key, sentence);  // use_texts() will report any error
-      continue;
-    }
-    std::uintptr_t pointer = 0;
-    for (const char digit : key) pointer = 10 * pointer + static_cast<std::uintptr_t>(digit - '0');
-    string_table->replace(reinterpret_cast<const char*>(pointer), sentence);
-  }
-  set_string_table(string_table.get());
 }
 
 /// Starts drawing the sim on the page's canvases.
@@ -382,11 +354,7 @@ std::string run_history_json() {
 /// Plays a link's `do` and `at` parameters, where "" means absent. Returns an array of warnings.
 std::string play(const std::string& commands, const std::string& at) {
   const auto target_time = at.empty() ? std::nullopt : std::optional<std::string_view>{at};
-  return warnings_json(builder->play(commands, target_time));
-}
-
-void replay() {
-  session->playback().replay();
+  return warnings_json(SessionBuilder{*session}.play(commands, target_time));
 }
 
 /// Returns {"query": "n=5&seed=1"} or an error.
@@ -510,10 +478,6 @@ std::string run_metrics_json() {
       write_metric_table(json.key("other"), session->timeline().other_run()->metrics());
   });
   return json.text();
-}
-
-void hide_timeline() {
-  builder->hide_timeline();
 }
 
 void reset() {
@@ -654,6 +618,19 @@ void pass_time(double wall_seconds) {
   if (session->tick(wall_seconds)) notify_change();
 }
 
+std::string program() {
+  const EditorState* editor = session->editor();
+  return editor ? editor->program(session->model()) : std::string{};
+}
+
+/// Does one slice of the search for a failing seed. Returns whether there is more to do.
+bool continue_search() {
+  if (!session->run().working()) return false;
+  session->editor()->work(*session);
+  notify_change();
+  return session->run().working();
+}
+
 std::string model_state_json() {
   Json json;
   json.object([&] { session->model().state(json); });
@@ -746,6 +723,11 @@ void redraw_after_resize() {
 
 }  // namespace
 
+std::optional<std::string> call_page(const char* callback, const char* first, const char* second) {
+  const val answer = val::take_ownership(run_callback(callback, first, second));
+  return answer.isString() ? std::optional{answer.as<std::string>()} : std::nullopt;
+}
+
 Session& page_session() {
   return *session;
 }
@@ -758,19 +740,14 @@ std::string report_change(const std::optional<Error>& error) {
 
 EMSCRIPTEN_BINDINGS(microsims) {
   using emscripten::function;
-  function("simIds", &sim_ids_json);
   function("start", &start);
-  function("openLink", &open_query);
+  function("openLink", &open_run);
+  function("openPage", &open_page);
   function("migrate", &migrated_link_json);
-  function("declaredIds", &declared_ids);
   function("askFor", &ask_for);
-  function("visit", &visit);
+  function("visit", &begin_visit);
   function("comeBack", &end_visit);
-  function("beginWith", &set_initial);
-  function("chooseDefaults", &apply_parameter_names);
   function("useTexts", &use_texts);
-  function("useFirstTexts", &use_first_texts);
-  function("textAddresses", &text_addresses);
   function("openWindow", &open_canvas);
   function("point", &queue_pointer_event);
   function("version", &version);
@@ -786,7 +763,6 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("seek", &seek);
   function("history", &run_history_json);
   function("play", &play);
-  function("tell", &replay);
   function("link", &link_query_json);
   function("messages", &in_flight_messages_json);
   function("highlight", &highlight);
@@ -796,7 +772,6 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("speak", &speak);
   function("summary", &scene_summary_json);
   function("facts", &run_metrics_json);
-  function("leaveTimelineOut", &hide_timeline);
   function("reset", &reset);
   function("changeSetting", &change_setting);
   function("clearRun", &clear_run);
@@ -824,6 +799,8 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("addCaption", &add_caption);
   function("pinStory", &pin_story);
   function("passTime", &pass_time);
+  function("program", &program);
+  function("findMore", &continue_search);
   function("state", &model_state_json);
   function("describe", &describe);
   function("explored", &experiment_results);

@@ -2,6 +2,7 @@
 
 import english from './texts.json';
 import { fill } from '../common/fill.mjs';
+import { meta } from './meta';
 
 export type Cause = keyof typeof english;
 
@@ -15,13 +16,13 @@ export class LoadingError extends Error {
   }
 }
 
-/** The name of the main script, whose hash changes whenever any file that it loads does. */
-const mainScript = document.currentScript?.getAttribute('src') ?? '';
+/** Between them, these names have the hash of every file that the page loads. */
+const hashedNames = [document.currentScript?.getAttribute('src') ?? '', meta('microsim-module')];
 
 /** The Content Security Policy directive that last blocked our code. Hosts and extensions add scripts of their own. */
 let directive = '';
 addEventListener('securitypolicyviolation', (event) => {
-  if (event.disposition === 'enforce' && /eval$|\/shared\//.test(event.blockedURI))
+  if (event.disposition === 'enforce' && /eval$|\/shared\/|\.wasm$/.test(event.blockedURI))
     directive = event.effectiveDirective;
 });
 
@@ -35,7 +36,8 @@ async function causeFor(url: string): Promise<Cause> {
   // Our policy blocks a redirect to another origin, which looks like any network error unless it isn't followed.
   const [file, page] = await Promise.all([fetchAgain(url, 'manual'), fetchAgain(location.href)]);
   const html = page?.ok && (await page.text());
-  if (html && !html.includes(mainScript)) return html.includes('microsim-module') ? 'updated' : 'web_page';
+  if (html && !hashedNames.every((name) => html.includes(name)))
+    return html.includes('microsim-module') ? 'updated' : 'web_page';
   if (file?.type === 'opaqueredirect') return 'redirected';
   if (directive) return 'policy';
   if (!file) return origin === 'null' ? 'no_origin' : page ? 'refused' : 'no_network';

@@ -7,44 +7,25 @@ import type { Control, Value } from '../microsim';
  * ...}.
  */
 export interface Engine {
-  /** Returns the ids of all sims as a JSON array. */
-  simIds(): string;
-  /** Starts a sim with the given seed. Returns '' or a plain-text error. */
-  start(simId: string, seed: number): string;
+  /** Starts the sim anew, with the given seed. */
+  start(seed: number): void;
   /**
-   * Starts a sim and opens a whole query in it: its seed, settings, `do`, `at`, `task` and `story`. A "+" isn't a space.
-   * Returns a JSON array with a warning for each invalid part or move, and those of migrate(). A page takes these steps
-   * one at a time instead, because it has parameters of its own to apply in between (page/api/parameters.ts).
+   * Starts the sim anew and opens a query in it: its seed, settings, `do`, `at`, `task` and `story`. A "+" isn't a space.
+   * Returns a JSON array with a warning for each invalid part or move, and those of migrate().
    */
-  openLink(simId: string, query: string): string;
-  /** Rewrites a query that an earlier release may have stored for the current sim. Returns a MigratedLink as JSON. */
+  openLink(query: string): string;
+  /** Like openLink(), with the parameters that arrange a page (UrlOptions in session_builder.hpp). Returns an OpenedUrl as JSON. */
+  openPage(query: string, trustsProgram: boolean): string;
+  /** Rewrites a query that an earlier release may have stored. Returns a MigratedLink as JSON. */
   migrate(query: string): string;
-  /** Returns the comma-separated ids of the controls, in the order in which a URL sets them. */
-  declaredIds(): string;
   /** Gives this control a widget if it has none and isn't in the scene. */
   askFor(id: string): void;
-  /**
-   * Starts a second, offscreen sim and directs all calls to it until comeBack(). Returns false if there is no such sim.
-   */
-  visit(simId: string, seed: number): boolean;
+  /** Starts a second, offscreen session of the sim and directs all calls to it until comeBack(). */
+  visit(seed: number): void;
   /** Ends a visit(), so that calls go to the page's own sim again. */
   comeBack(): void;
-  /** Sets a control's initial value from a URL parameter. Returns '' or a plain-text error. */
-  beginWith(id: string, text: string): string;
-  /**
-   * Chooses the default seed and view. Call it before beginWith() with the names of the URL parameters, such as
-   * "n,seed,at". Some sims open in the Simulation view unless a parameter asks for the story.
-   */
-  chooseDefaults(names: string): void;
   /** Replaces the string table. `table` alternates keys and strings, each NUL-terminated. */
   useTexts(table: string): string;
-  /**
-   * Like useTexts(), but called before start() and keyed by the addresses from textAddresses(). It works as soon as
-   * the code for a translated first frame has loaded (see stagesOf() in module.ts).
-   */
-  useFirstTexts(table: string): void;
-  /** Returns a JSON object with the memory address of each English string, by key. */
-  textAddresses(): string;
   /** Starts rendering to the Surface (see loading.ts). */
   openWindow(): void;
   /** Reports a pointer event, in CSS pixels relative to the pane. */
@@ -81,8 +62,6 @@ export interface Engine {
   history(): string;
   /** Replays a link, given its `do` and `at` parameters. Returns a JSON array of warnings. */
   play(commands: string, at: string): string;
-  /** Replays the run from the start in real time and stops at the current moment. */
-  tell(): void;
   /**
    * Builds the query of a link to the current 'settings' or 'moment'. Returns JSON: {"query": "n=5&seed=1"}, or an
    * error.
@@ -114,8 +93,6 @@ export interface Engine {
   highlight(id: string): void;
   /** Closes a message's menu. Returns false if none was open. */
   closeMenu(): boolean;
-  /** Hides the timeline and moves the Pause control to the Experiments panel. */
-  leaveTimelineOut(): void;
   reset(): void;
   /** Clears the Simulation view's run, and keeps the learner's settings. */
   clearRun(): void;
@@ -208,7 +185,7 @@ export interface Engine {
   program(): string;
   /**
    * Replaces the program, which restarts the run if the source differs. Pass '' for the starter program or 'solution'
-   * for the solution.
+   * for the solution. Only Write a Node's module has this, stopSearch() and trace().
    */
   setProgram(text: unknown): string;
   /**
@@ -237,6 +214,22 @@ export type View = 'story' | 'simulation';
 export interface PaneState {
   /** The height that the pane is designed for, or 0 if it currently has nothing to draw. */
   height: number;
+}
+
+/** The function that Emscripten's script defines. `Callbacks` become members of the engine. */
+export type EngineFactory<Callbacks = unknown> = (
+  options: Callbacks & {
+    instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void): object;
+    onRuntimeInitialized?(this: Engine): void;
+  },
+) => Promise<Engine>;
+
+/** See session_builder.hpp. */
+export interface OpenedUrl {
+  query: string;
+  settings: string[];
+  /** Each kind but 'general' is the key of a sentence in page/api/warnings.texts.json. */
+  warnings: { kind: 'general' | 'ignored' | 'bad_comma' | 'bad_progress'; parameter: string; reason: string }[];
 }
 
 export interface MigratedLink {
@@ -383,7 +376,7 @@ export interface Page {
   terms: Record<string, string>;
   /** The notice shown while the sim has paused itself at a key event. Otherwise empty. */
   waits: string;
-  /** Whether the replay started by Engine.tell() has finished. */
+  /** Whether the replay that `play=1` starts has finished. */
   told: boolean;
   /** Whether the Reset button calls clearRun(), and leaves reset() to Restore Defaults. */
   keepsSettingsOnReset: boolean;

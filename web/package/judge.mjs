@@ -1,5 +1,5 @@
 // Collects what the terminal judge (npm/judge/) needs to run without a browser. tools/build calls this, and the npm
-// package ships the result. The pages' copy of the module won't do, because it's split into parts.
+// package ships the result.
 //
 //   node web/package/judge.mjs BUILD_FOLDER
 
@@ -9,11 +9,11 @@ import { bundle } from '../generator/common/bundle.mjs';
 import { root } from '../generator/common/files.mjs';
 import { constants, interpreterFiles } from '../generator/engine/interpreter.mjs';
 
-const source = resolve(root, process.argv[2] ?? 'build/web', 'web');
+const source = resolve(root, process.argv[2] ?? 'build/web', 'modules/write-a-node');
 const target = join(root, 'build/judge');
 
 mkdirSync(target, { recursive: true });
-for (const name of ['microsims.js', 'microsims.wasm']) copyFileSync(join(source, name), join(target, name));
+for (const name of ['sim.js', 'sim.wasm']) copyFileSync(join(source, name), join(target, name));
 for (const [name, wasm] of Object.entries(interpreterFiles())) writeFileSync(join(target, name), wasm);
 writeFileSync(
   join(target, 'runtime.mjs'),

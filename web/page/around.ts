@@ -1,5 +1,4 @@
-// Makes the HTML around the scene interactive. The first frame doesn't need it, so it is a separate script that loads
-// along with the module's code for the first moves.
+// Makes the HTML around the scene interactive.
 
 import { ControlLayout } from '../controls/layout';
 import { requireElement } from '../common/element';
@@ -32,14 +31,6 @@ import type { Actions } from '../controls/kit/widgets';
 
 /** The content of around.css, inserted by the bundler. */
 declare const AROUND_CSS: string;
-addStyles(AROUND_CSS);
-ignoreStrayRepeats();
-closePopoversOnOutsideTap();
-closeMenusOnClickInHost();
-
-export { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
-export { loadTypeface } from './typeface';
-export { showWarnings } from './api/warnings';
 
 const TIME_CONTROL = /\{"id":"time",[^}]*/;
 
@@ -66,10 +57,7 @@ export class PageUi {
   private staleReason: 'changed' | 'commanded' | undefined;
   private inCommand = false;
 
-  /**
-   * `onCommand` tells the rest of the page about a command that bypassed `sim`. The caller loads the sim's `summary`, so
-   * that this script needs no copy of the code that reads translation files.
-   */
+  /** `onCommand` tells the rest of the page about a command that bypassed `sim`. */
   constructor(
     private readonly sim: MicroSimApi,
     private readonly engine: Engine,
@@ -78,6 +66,10 @@ export class PageUi {
     summary: Promise<string>,
     onCommand: () => void,
   ) {
+    addStyles(AROUND_CSS);
+    ignoreStrayRepeats();
+    closePopoversOnOutsideTap();
+    closeMenusOnClickInHost();
     // Runs a user's command and announces any error. The page can lag slightly behind the sim, so the sim may reject a
     // command even though its control looks enabled.
     const run = (command: () => void) => {
@@ -134,7 +126,6 @@ export class PageUi {
       trackSidewaysPhone();
     }
     if (document.querySelector('.guided')) engine.showChips(true); // an author's steps may name any of them
-    // An opening animation is in the last part of the module.
     const watchScene = () => onFirstView(requireElement('#canvas'), () => engine.markSeen());
     if (!parameters.paused) sim.ready.then(watchScene, () => {});
     sim.rectOf = (control) => this.layout.rectOf(control);

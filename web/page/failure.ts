@@ -51,7 +51,7 @@ export async function showFailure(error: Error & { url?: string }, api: MicroSim
   console.error(error);
   const failure = error instanceof LoadingError ? error : await diagnose(error.url);
   const { key } = failure;
-  const mayBeCached = ['updated', 'other_build', 'no_file', 'web_page', 'bad_file'].includes(key);
+  const mayBeCached = ['updated', 'no_file', 'web_page', 'bad_file'].includes(key);
   if (mayBeCached && retryLoad()) return;
   const [summary] = await Promise.all([simSummary(), loadTable('shared')]);
 

@@ -1,6 +1,6 @@
-// The main script of a sim's page. It starts up in this order:
+// The main script of a sim's page. startSim() is the whole startup:
 //
-//   static HTML ──► load ──► apply the URL ──► first frame ──► load the moves ──► interactive ──► load the rest ──► ready
+//   show the HTML ──► load the module ──► open the URL ──► draw ──► make the HTML interactive ──► ready
 //
 // The engine draws the scene. Everything else is HTML: the title, the first sentence and the controls are in the
 // HTML file, and around.ts builds the rest.
@@ -8,7 +8,6 @@
 import { reloadOnQueryChange, pageQuery } from '../common/url';
 import { MicroSimApi } from './api/microsim-api';
 import { initFirstScreen } from './boot/early';
-import { hasBookmark } from '../common/bookmark';
 import { requireElement } from '../common/element';
 import { locale } from '../common/language';
 import { restartOnErasure } from '../common/restart';
@@ -16,7 +15,7 @@ import type { Engine } from '../module/engine';
 import { reportHeight } from './api/height';
 import { keepLinksOutOfHistory, waitForHostOffer, postToHost } from '../common/host-page';
 import { forwardKeysToHost } from './api/keys';
-import { loadFullTables, applyFirstTable, isTranslated } from './boot/language';
+import { loadTranslations } from './boot/language';
 import { translateStoryOnly } from './boot/story-only';
 import { yieldToVisibleSims } from './boot/neighbors';
 import { loadEngine } from '../module/loading';
@@ -39,11 +38,13 @@ import {
   applyTheme,
 } from '../screen/environment';
 import type { Workbench } from '../node/editor/workbench';
+import { showWarnings } from './api/warnings';
+import { PageUi } from './around';
+import { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
+import { loadTypeface } from './typeface';
 
 /** False in the offline pages of sims without an editor, so that the bundler leaves it out. */
 declare const MAY_EDIT: boolean;
-/** Identifies this build, so that cached files from another one can be detected. */
-declare const BUILD: string;
 
 // When a script or a drag sends many commands, the page updates at most this often.
 const UPDATE_INTERVAL_MS = 100;
@@ -57,16 +58,9 @@ Object.defineProperty(window, 'microsim', { value: api, enumerable: true });
 
 let onSimChanged = () => {};
 let onCommand = () => {};
-const engineLoading = yieldToVisibleSims().then(() =>
-  loadEngine(
-    api.id,
-    () => onSimChanged(),
-    () => screen,
-    () => import('./around'),
-  ),
-);
 initFirstScreen();
 followMinimumFontSize();
+let isVisible = true;
 const screen = new Screen(parameters.renderer, parameters.scale);
 // The <meta> tag holds two heights: on screen, then in print.
 let getPrintHeight = () => Number(meta('microsim-height').split(' ')[1]);
@@ -88,106 +82,99 @@ const readyOrFailed = api.ready.catch(() => {});
 startSim().catch((error) => showFailure(error, api));
 
 async function startSim(): Promise<void> {
-  const { engine, loadMoves, loadRest: loadModule, loadOtherSim, loadLanguage } = await engineLoading;
+  await yieldToVisibleSims();
+  const engineLoading = loadEngine(
+    () => onSimChanged(),
+    () => screen,
+  );
+  const [engine, translate, workbench] = await Promise.all([
+    engineLoading,
+    loadTranslations(),
+    loadWorkbench(engineLoading),
+  ]);
   requireElement('.page').classList.add('started');
-  let workbench: Workbench | undefined;
-  const hasEditor = !!document.querySelector('.workbench');
-  const loadWorkbench = async () => {
-    if (MAY_EDIT && hasEditor) workbench ??= await (await import('../node/editor/workbench')).loadWorkbench(engine);
-  };
-  const loadRest = async () => (await Promise.all([loadFullTables(), loadModule(), loadWorkbench()]))[0];
-  const { codeNeeded } = parameters;
-  // A translation, the editor and a return to a saved place all need the whole module before the first move.
-  const movesSuffice = !isTranslated() && !hasEditor && !hasBookmark(api.id);
-  const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
-  const canDrawEarly =
-    (codeNeeded === 'first' || (codeNeeded === 'moves' && movesSuffice)) &&
-    !screen.unavailable &&
-    !hasEnglishScene &&
-    (await applyFirstTable(engine, BUILD, loadLanguage));
-  const canMoveEarly = canDrawEarly && movesSuffice;
-  const applyTranslations = canDrawEarly ? undefined : await loadRest();
-  if (codeNeeded === 'moves') await loadMoves();
 
-  const startError = engine.start(api.id, parameters.seed);
-  if (startError) throw new Error(startError);
-  let wasTranslationRejected = !hasEnglishScene && applyTranslations?.(engine);
+  const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
   if (hasEnglishScene) await translateStoryOnly(engine);
-  if (!parameters.timeline) engine.leaveTimelineOut();
-  parameters.beginWith(engine, workbench?.parameters);
-  parameters.play(engine);
-  if (!canDrawEarly) parameters.openStory(engine);
+  const wasTranslationRejected = !hasEnglishScene && translate(engine);
+  parameters.openIn(engine, workbench);
   api.attach(engine, () => onCommand());
-  if (parameters.paused) engine.pause();
 
   if (screen.unavailable) startTextOnly(engine, screen.unavailable);
-  else startDrawing(engine);
-  let visible = true;
-  // Load more after the first frame, or right away if the page is hidden, since no frame is drawn then.
-  if (!screen.unavailable) {
-    let isSuspended = false;
-    const syncVisibility = () => engine.setVisible(visible && !isSuspended);
-    await new Promise<void>((resolve) => {
-      onSimChanged = () => {
-        hideLoadingMessage();
-        // Suspend the sim until it can make moves. The queued input runs after that.
-        isSuspended = true;
-        syncVisibility();
-        resolve();
-      };
-      trackVisibility(main, (isVisible) => {
-        visible = isVisible;
-        syncVisibility();
-        if (!isVisible) onSimChanged();
-      });
-    });
-    onSimChanged = () => {};
-    if (canMoveEarly) await loadMoves();
-    else if (canDrawEarly) wasTranslationRejected = (await loadRest())(engine);
-    isSuspended = false;
-    syncVisibility();
-  }
-  const { PageUi, answerPrintRequests, loadTypeface, measurePrintedHeight, printAsPicture, showWarnings } =
-    await import('./around');
-  hideLoadingMessage();
-
+  else await startDrawing(engine);
+  document.querySelector('.loading')?.remove();
   showWarnings(parameters);
-  await showTranslationProblems(engine, !!wasTranslationRejected);
+  await showTranslationProblems(engine, wasTranslationRejected);
+  noticeMissingFiles();
 
   workbench?.open(api, query, () => onCommand());
-  noticeMissingFiles();
   const ui = new PageUi(api, engine, screen, parameters, simSummary(), () => onCommand());
+  closeMenu = () => engine.closeMenu();
+  preparePrinting(engine);
+  const isGuided = root.classList.contains('guided');
   const playsScenario = parameters.playsFromStart && !parameters.guide && !parameters.isScored;
   ui.isNarratorLoading = playsScenario;
-  closeMenu = () => engine.closeMenu();
-  const parseParameters = (search: string) => new Parameters(search);
-  if (!screen.unavailable) printAsPicture(engine, main, parseParameters);
+  if (!isGuided) await ui.keepProgress(query);
+  ui.start();
+  keepUpToDate(engine, ui, workbench);
+  clearRetryState();
+
+  if (isGuided) void startGuide(engine, ui);
+  else if (playsScenario) void startScenario(engine, ui);
+  if (parameters.fuzz) void startMonkey(parameters.fuzz);
+  await readyOrFailed;
+  postToHost({ type: 'microsim-ready', id: api.id });
+}
+
+/** Only Write a Node has one. Its script downloads along with the module. */
+async function loadWorkbench(engine: Promise<Engine>): Promise<Workbench | undefined> {
+  if (MAY_EDIT && document.querySelector('.workbench'))
+    return (await import('../node/editor/workbench')).loadWorkbench(await engine);
+  return undefined;
+}
+
+/** Resolves after the first frame, or once the page turns out to be hidden, since no frame is drawn then. */
+function startDrawing(engine: Engine): Promise<void> {
+  screen.open(engine);
+  trackTheme(engine);
+  trackAccessibilityPreferences(engine);
+  return new Promise((resolve) => {
+    onSimChanged = resolve;
+    trackVisibility(main, (visible) => {
+      isVisible = visible;
+      engine.setVisible(visible);
+      if (!visible) onSimChanged();
+    });
+  });
+}
+
+function preparePrinting(engine: Engine): void {
+  if (!screen.unavailable) printAsPicture(engine, main);
+  answerPrintRequests(engine);
   const collapsedHeight = getPrintHeight();
   getPrintHeight = () =>
     document.querySelector('#messages:not([hidden]), #experiments:not([hidden])')
       ? measurePrintedHeight(engine)
       : collapsedHeight;
-  answerPrintRequests(engine, loadOtherSim, parseParameters);
+}
 
-  let isLoaded = !canMoveEarly;
+/** Updates the HTML after every change, and resolves `microsim.ready` once the page has its final look. */
+function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefined): void {
   let isTypeset = false;
   let isReady = false;
   // The controls and the typeface may resize the scene, whose parts reach their new places only in the next frame.
   const markReadyOnceDrawn = () => {
-    if (visible && screen.awaitsFrame()) return void requestAnimationFrame(markReadyOnceDrawn);
+    if (isVisible && screen.awaitsFrame()) return void requestAnimationFrame(markReadyOnceDrawn);
     isReady = true;
     api.markReady();
   };
   const update = () => {
     ui.update();
     workbench?.show();
-    if (!isLoaded || !isTypeset) return;
-    if (!isReady && (engine.frames() > 0 || !visible || parameters.renderer === 'none')) markReadyOnceDrawn();
+    if (!isTypeset) return;
+    if (!isReady && (engine.frames() > 0 || !isVisible || parameters.renderer === 'none')) markReadyOnceDrawn();
     notifyWatcher(api);
   };
-  const isGuided = root.classList.contains('guided');
-  if (!isGuided) await ui.keepProgress(query);
-  ui.start();
   update();
   // The engine doesn't call onSimChanged for commands that the page sent, so each change triggers either onSimChanged
   // or onCommand, never both.
@@ -204,50 +191,30 @@ async function startSim(): Promise<void> {
     isTypeset = true;
     update();
   });
-  if (!isLoaded) {
-    await loadModule();
-    isLoaded = true;
-    update();
-  }
-  clearRetryState();
-
-  if (isGuided) {
-    void import('./guide/guide').then(async ({ openGuide }) => {
-      ui.narrator = await openGuide(api, engine, ui.column, ownGuide);
-      root.classList.toggle('guided', !!ui.narrator);
-      onCommand();
-    });
-  } else if (playsScenario) {
-    engine.holdAt(0); // until the first caption is on screen
-    void import('./guide/scenario')
-      .then(async ({ narrateScenario }) => {
-        ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.displayQuery);
-      })
-      .finally(() => {
-        engine.holdAt(-1);
-        ui.isNarratorLoading = false;
-        ui.show();
-      });
-  }
-  if (parameters.fuzz) {
-    void import('./monkey').then(({ Monkey }) =>
-      main.append(new Monkey(api, requireElement('#canvas'), parameters.fuzz!).element),
-    );
-  }
-
-  await readyOrFailed;
-  postToHost({ type: 'microsim-ready', id: api.id });
 }
 
-function hideLoadingMessage(): void {
-  document.querySelector('.loading')?.remove();
+async function startGuide(engine: Engine, ui: PageUi): Promise<void> {
+  const { openGuide } = await import('./guide/guide');
+  ui.narrator = await openGuide(api, engine, ui.column, ownGuide);
+  root.classList.toggle('guided', !!ui.narrator);
+  onCommand();
 }
 
-/** Starts drawing, and tracks the window's size, the theme and the accessibility preferences. */
-function startDrawing(engine: Engine): void {
-  screen.open(engine);
-  trackTheme(engine);
-  trackAccessibilityPreferences(engine);
+async function startScenario(engine: Engine, ui: PageUi): Promise<void> {
+  engine.holdAt(0); // until the first caption is on screen
+  try {
+    const { narrateScenario } = await import('./guide/scenario');
+    ui.narrator = await narrateScenario(parameters.query, api, engine, ui.column, parameters.displayQuery);
+  } finally {
+    engine.holdAt(-1);
+    ui.isNarratorLoading = false;
+    ui.show();
+  }
+}
+
+async function startMonkey(seed: string): Promise<void> {
+  const { Monkey } = await import('./monkey');
+  main.append(new Monkey(api, requireElement('#canvas'), seed).element);
 }
 
 /** Runs the sim in the text-only view, with a notice unless the URL asked for that view. */

@@ -4,9 +4,10 @@ import { repairedQuery } from '../common/url';
 import { element, requireElement } from '../common/element';
 import type { PrintRequest } from '../common/print-request';
 import type { Engine, Page } from '../module/engine';
+import { loadOtherEngine } from '../module/loading';
 import { meta } from '../module/meta';
 import { language } from '../common/language';
-import type { Parameters } from './api/parameters';
+import { Parameters } from './api/parameters';
 import { currentScale } from '../screen/scale';
 
 const PAPER_WIDTH = 700; // fits between the margins of A4 and Letter
@@ -22,8 +23,6 @@ const TELLING_PRESSES: Record<string, string[]> = {
 };
 const SECONDS_PER_PRESS = 120; // the sim stops sooner, once it is idle
 
-type ParseParameters = (search: string) => Parameters;
-
 function render(engine: Engine, width: number, dark: boolean): HTMLCanvasElement {
   const picture = engine.printout(width, PIXEL_RATIO, dark);
   const canvas = element('canvas', { width: picture.width, height: picture.height });
@@ -38,11 +37,8 @@ function isUntouchedFigure(engine: Engine): boolean {
 
 /** Renders a sim for paper in a session of its own, which leaves the reader's run alone. */
 function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLCanvasElement {
-  engine.visit(sim, parameters.seed);
-  if (!parameters.timeline) engine.leaveTimelineOut();
-  parameters.beginWith(engine);
-  parameters.play(engine);
-  parameters.openStory(engine);
+  engine.visit(parameters.seed);
+  parameters.openIn(engine);
   if (isUntouchedFigure(engine)) {
     for (const id of TELLING_PRESSES[sim] ?? []) {
       engine.press(id); // does nothing if the author's settings disable the button
@@ -54,21 +50,21 @@ function renderAside(engine: Engine, sim: string, parameters: Parameters): HTMLC
   return picture;
 }
 
-function renderOwnSim(engine: Engine, parseParameters: ParseParameters): HTMLCanvasElement {
+function renderOwnSim(engine: Engine): HTMLCanvasElement {
   if (!isUntouchedFigure(engine)) return render(engine, PAPER_WIDTH, false);
   const { query } = JSON.parse(engine.link('settings')) as { query: string };
-  return renderAside(engine, meta('microsim'), parseParameters(query));
+  return renderAside(engine, meta('microsim'), new Parameters(query));
 }
 
 // Lines break differently at another pixel ratio, so measure at the one that is printed.
 export const measurePrintedHeight = (engine: Engine): number => engine.printedHeight(PAPER_WIDTH, PIXEL_RATIO);
 
 /** Replaces the sim with a picture while the page is being printed (see page.css). */
-export function printAsPicture(engine: Engine, main: HTMLElement, parseParameters: ParseParameters): void {
+export function printAsPicture(engine: Engine, main: HTMLElement): void {
   let printout: HTMLElement | undefined;
   addEventListener('beforeprint', () => {
     printout?.remove();
-    printout = renderOwnSim(engine, parseParameters);
+    printout = renderOwnSim(engine);
     printout.className = 'paper';
     main.append(printout);
   });
@@ -76,22 +72,22 @@ export function printAsPicture(engine: Engine, main: HTMLElement, parseParameter
 }
 
 /** Answers PrintRequests. They are synchronous DOM events, because a page that is printing can't wait for messages. */
-export function answerPrintRequests(
-  engine: Engine,
-  loadSim: (sim: string) => void,
-  parseParameters: ParseParameters,
-): void {
+export function answerPrintRequests(engine: Engine): void {
   addEventListener('microsim-paper', ({ detail }: CustomEventInit<PrintRequest>) => {
-    const url = new URL(detail!.address);
-    const parameters = parseParameters(repairedQuery(url));
+    const request = detail!;
+    const url = new URL(request.address);
+    const parameters = new Parameters(repairedQuery(url));
     const sim = url.pathname.split('/').at(-2)!;
-    // An offline page has only its own sim, and no URL from which to load another.
-    const ids = meta('microsim-module') ? JSON.parse(engine.simIds()) : [meta('microsim')];
-    if (!ids.includes(sim)) return;
     // Render only if both sims are in English, because the other sim's translation isn't loaded.
     if (language() !== 'en' || /&lang=(?!en$)/.test(parameters.displayQuery)) return;
-    loadSim(sim);
-    detail!.picture = renderAside(engine, sim, parameters);
+    const answerWith = (simEngine: Engine) => request.show(renderAside(simEngine, sim, parameters));
+    if (sim === meta('microsim')) {
+      answerWith(engine);
+      request.isAnswered = true;
+    } else if (meta('microsim-module') && url.origin === location.origin) {
+      // An offline page has no module URL, and its policy lets it load nothing.
+      request.isAnswered = loadOtherEngine(url, answerWith);
+    }
   });
 }
 

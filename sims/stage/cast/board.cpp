@@ -233,7 +233,7 @@ void Board::invite(const Command& command, const Box& box) {
   if (!invited_ && canvas_.hand == command) invited_ = box;
 }
 
-[[gnu::noinline]] void Board::draw_hand(const Box& target) {
+void Board::draw_hand(const Box& target) {
   const std::optional<HandPose> pose = find_hand_pose(*this, target);
   if (!pose) return;
   const auto [tip, way, size] = *pose;

@@ -3,7 +3,7 @@
 namespace microsims::cast {
 namespace {
 
-[[gnu::noinline]] void circle_spot(Board& board, const Box& box, Color color, bool is_hovered) {
+void circle_spot(Board& board, const Box& box, Color color, bool is_hovered) {
   const float radius = std::max(box.width, box.height) / 2 + 0.3f * board.em();
   const Route outline = arc(box.center(), radius, 0, full_turn);
   const float width = 0.2f * board.em();

@@ -21,7 +21,7 @@ void draw_token(Board& board, const Hue& hue) {
 }
 
 // `split` goes from 0 to 1 as the halves come apart.
-[[gnu::noinline]] void draw_broken_token(Board& board, float split) {
+void draw_broken_token(Board& board, float split) {
   const Hue& hue = board.hue(Color::down);
   for (const float side : {-1.f, 1.f}) {
     Route half = arc({}, token_radius, -full_turn / 4, (side > 0 ? 0.25f : -0.75f) * full_turn);
@@ -34,20 +34,20 @@ void draw_token(Board& board, const Hue& hue) {
   }
 }
 
-[[gnu::noinline]] void draw_ice(Board& board) {
+void draw_ice(Board& board) {
   Route outline;
   for (const Point corner : ring(6, {0, 6}, 68)) outline.add(corner);
   board.polygon(outline, {rgb(0x8fd3f0, 0x77), rgb(0x58b0d8), 3});
   board.line({{-44, -26}, {-20, -40}}, white, 3.5f);
 }
 
-[[gnu::noinline]] void draw_rays(Board& board) {
+void draw_rays(Board& board) {
   for (const Point start : ring(14, {0, 7}, 63))
     board.line({start, between({0, 7}, start, 1.1f)}, board.hue(Color::bad).text, 4);
 }
 
 // `seated` goes from 0 to 1 as the crown drops into place.
-[[gnu::noinline]] void draw_crown_on(Board& board, float seated) {
+void draw_crown_on(Board& board, float seated) {
   const Hue& gold = board.hue(Color::lead);
   const Pen::Scope fading = board.fade(1 - seated);
   const Pen::Scope placed = board.place({0, -45 - 24 * (1 - seated)}, 0.79f);

@@ -9,7 +9,7 @@ constexpr float idle_width = 0.65f, corner_radius = 1.9f;  // in wire widths
 constexpr float past_fade = 0.6f;
 
 // Two stumps that have sprung apart by `open`, from 0 to 1, and a cross between them.
-[[gnu::noinline]] void draw_cut(Board& board, const Route& route, float share, float open) {
+void draw_cut(Board& board, const Route& route, float share, float open) {
   const float width = wire_width(board), length = route.length(), gap = 3.4f * width * open;
   for (const Route& stump : {route.trimmed(0, (1 - share) * length + gap),
                              route.reversed().trimmed(0, share * length + gap)}) {

@@ -63,8 +63,7 @@ const Area* nearest_line(ImVec2 at, std::span<const Area> areas) {
   return nearest;
 }
 
-// The first frame doesn't need this, so noinline lets the module splitter load it later.
-[[gnu::noinline]] const Area* nearest_area(ImVec2 at, std::span<const Area> areas) {
+const Area* nearest_area(ImVec2 at, std::span<const Area> areas) {
   const Area *line = nearest_line(at, areas), *nearest = nullptr;
   std::tuple<int, float, float> least;
   for (const Area& area : areas) {
@@ -137,7 +136,7 @@ void Pointer::begin_frame() {
       still_over_clicked_ && inside_canvas_ && !pressed_ && clicked_box_.contains(position_);
 }
 
-[[gnu::noinline]] void Pointer::process_events() {
+void Pointer::process_events() {
   auto event = events_.begin();
   for (bool ends_frame = false; event != events_.end() && !ends_frame; ++event) {
     ends_frame = event->kind != Kind::move && event->kind != Kind::leave;

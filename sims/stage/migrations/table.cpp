@@ -6,6 +6,7 @@
 #include "stage/migrations/table.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <cstdlib>
 #include <iterator>
@@ -416,10 +417,23 @@ constexpr Migration all_migrations[] = {
     {"write-a-node", "2", migrate_write_a_node},
 };
 
+#ifdef MICROSIMS_ONLY_SIM
+// Blanking the other sims' rows at compile time leaves their code out of a page's module.
+constexpr auto linked_migrations = [] {
+  auto rows = std::to_array(all_migrations);
+  for (Migration& row : rows) {
+    if (row.sim_id != "*" && row.sim_id != MICROSIMS_ONLY_SIM) row = {};
+  }
+  return rows;
+}();
+#else
+constexpr const auto& linked_migrations = all_migrations;
+#endif
+
 }  // namespace
 
 std::span<const Migration> migrations() {
-  return all_migrations;
+  return linked_migrations;
 }
 
 }  // namespace microsims

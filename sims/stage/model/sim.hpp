@@ -91,11 +91,9 @@ constexpr Sim sim_of(Sim sim) {
   return sim;
 }
 
-/// All sims in this build, in the order listed in sims/CMakeLists.txt.
+/// All sims in this build, in alphabetical order. A page's module has only its own sim, and lacks
+/// this function and the next.
 const std::vector<const Sim*>& all_sims();
-
-/// Their ids, in the same order.
-std::vector<std::string_view> sim_ids();
 
 /// The sim with that id, or null.
 const Sim* find_sim(std::string_view id);

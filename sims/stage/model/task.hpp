@@ -152,7 +152,6 @@ struct Task {
   int depth = 0;
   Milliseconds pace = 60s;
 
-  Sentences outline() const { return texts.outline(); }
   Sentences sentences() const { return texts.sentences(); }
   bool asks() const { return correct > 0; }
   bool uses(std::string_view control) const { return matches_any(control, controls); }

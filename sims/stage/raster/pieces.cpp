@@ -118,8 +118,7 @@ class PrimitiveSplitter {
     return index;
   }
 
-  // Every page downloads this before its first frame, so it isn't repeated in each caller.
-  [[gnu::noinline]] void add(const Extent& extent, Primitive primitive) {
+  void add(const Extent& extent, Primitive primitive) {
     const PixelBox box = intersect_boxes(clip_, box_between(extent.least, extent.most));
     if (box.empty()) return;
     primitive.left = static_cast<std::int16_t>(box.left);

@@ -12,23 +12,20 @@
 namespace microsims {
 namespace {
 
-// The noinline functions in this file aren't needed for the first frame. Keeping them separate lets
-// the module splitter (web/generator/splitter/split.mjs) load them later.
-
 // Adds a glossary entry's explanation to a tooltip, on a line of its own.
-[[gnu::noinline]] void append_definition(std::string& tip, std::size_t entry) {
+void append_definition(std::string& tip, std::size_t entry) {
   append(tip, {tip.empty() ? "" : "\n", explanation_of(entry)});
 }
 
 // Draws the space-time diagram (Messages panel) or a question's chart (Experiments panel).
-[[gnu::noinline]] void draw_panel_pane(Canvas& canvas, const Session& session, Pane pane) {
+void draw_panel_pane(Canvas& canvas, const Session& session, Pane pane) {
   if (pane == messages_pane) return draw_space_time(canvas, session, canvas.region());
   const Question& question = session.page().questions()[pane - first_question_pane];
   if (question.answer) question.answer(canvas, canvas.region().inset_by(12), session.model());
 }
 
 // Closes a message's menu when the message is no longer in flight or the user clicks elsewhere.
-[[gnu::noinline]] void close_menu_if_dismissed(Canvas& canvas, const Session& session) {
+void close_menu_if_dismissed(Canvas& canvas, const Session& session) {
   const Message* message = session.model().record().find(canvas.menu_message());
   if (!message || !message->is_in_flight() ||
       canvas.touch("beside the menu", canvas.region()).clicked) {
@@ -36,7 +33,7 @@ namespace {
   }
 }
 
-[[gnu::noinline]] void stage_task(Canvas& canvas, const Session& session) {
+void stage_task(Canvas& canvas, const Session& session) {
   const TaskPlayer& player = session.tasks();
   const TaskPlayer::Screen screen = player.screen();
   canvas.hand = player.hand();

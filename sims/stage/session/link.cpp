@@ -135,7 +135,8 @@ std::optional<Error> moment_query(const Session& session, std::string& query) {
 std::unique_ptr<Session> open_link(const Sim& sim, std::string_view query,
                                    std::vector<std::string>& warnings) {
   auto session = std::make_unique<Session>(sim, SessionBuilder::seed_of(query));
-  SessionBuilder{*session}.open(query, warnings);
+  const OpenedUrl opened = SessionBuilder{*session}.open(query);
+  for (const UrlWarning& warning : opened.warnings) warnings.push_back(warning.words());
   return session;
 }
 

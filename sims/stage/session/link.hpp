@@ -22,8 +22,8 @@ std::string settings_query(const Session& session);
 /// Writes a query that reproduces the run up to the current position. Fails if the run is too long.
 std::optional<Error> moment_query(const Session& session, std::string& query);
 
-/// Creates a session, and opens a query in it the way a page does. Adds a warning for each invalid
-/// part. See SessionBuilder.
+/// Creates a session, and opens the settings, the run and the task of a query in it. Adds a warning
+/// for each invalid part. See SessionBuilder.
 std::unique_ptr<Session> open_link(const Sim& sim, std::string_view query,
                                    std::vector<std::string>& warnings);
 

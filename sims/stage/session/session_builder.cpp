@@ -12,81 +12,73 @@
 namespace microsims {
 namespace {
 
-// The value of the first parameter with this name, as written.
-std::optional<std::string_view> find_raw_parameter(std::string_view query, std::string_view name) {
-  if (query.starts_with('?')) query.remove_prefix(1);
-  while (!query.empty()) {
-    std::string_view parameter = take_until(query, '&');
-    if (take_until(parameter, '=') == name) return parameter;
-  }
-  return std::nullopt;
-}
-
-std::optional<std::string> find_parameter(std::string_view query, std::string_view name) {
-  const auto text = find_raw_parameter(query, name);
-  if (!text) return std::nullopt;
-  return decoded(*text);
-}
-
-std::string parameter_names_of(std::string_view query) {
-  if (query.starts_with('?')) query.remove_prefix(1);
-  std::string names;
-  while (!query.empty()) {
-    std::string_view parameter = take_until(query, '&');
-    append(names, {take_until(parameter, '='), ","});
-  }
-  return names;
-}
-
-bool asks_for_story(std::string_view parameter_names) {
+bool asks_for_story(const Query& query) {
   for (const char* name : {"story", "task", "figure", "score", "guide", "progress"}) {
-    if (is_listed(name, parameter_names)) return true;
+    if (query.has(name)) return true;
   }
   return false;
 }
 
+bool has_run(const Query& query) {
+  return query.has("do") || query.has("at");
+}
+
+// Buttons have no value, and the time and the faults act on a run.
+bool is_setting(const Control& control) {
+  return control.kind != ControlKind::button && control.id != "time" && !fault_of(control.id);
+}
+
 }  // namespace
 
+std::string UrlWarning::words() const {
+  return reason.empty() ? phrase({in_quotes(parameter), " has an unreadable value"}) : reason;
+}
+
 std::uint32_t SessionBuilder::seed_of(std::string_view query) {
-  const auto seed = find_parameter(query, "seed");
-  return seed ? static_cast<std::uint32_t>(std::strtoul(seed->c_str(), nullptr, 10)) : 1;
+  constexpr std::size_t max_digits = 10;
+  const std::string text = Query{query}.text("seed").value_or("");
+  const bool is_number = !text.empty() && text.find_first_not_of("0123456789") == text.npos;
+  if (!is_number || text.size() > max_digits) return 1;
+  const std::uint64_t seed = std::strtoull(text.c_str(), nullptr, 10);
+  return seed <= UINT32_MAX ? static_cast<std::uint32_t>(seed) : 1;
 }
 
-void SessionBuilder::open(std::string_view stored_query, std::vector<std::string>& warnings) {
-  const MigratedLink link = migrate(session_->sim().id, stored_query);
-  warnings.insert(warnings.end(), link.warnings.begin(), link.warnings.end());
-  const std::string_view query = link.query;
-  choose_defaults(parameter_names_of(query));
-
-  // Copy the ids, because set_initial() may replace the model and its controls.
-  std::vector<std::string> ids;
-  for (const Control* control : session_->run().controls_as_declared()) ids.push_back(control->id);
-  if (session_->editor()) ids.emplace_back("program");
-  for (const std::string& id : ids) {
-    const auto text = find_parameter(query, id);
-    if (!text) continue;
-    if (const auto error = set_initial(id, *text)) warnings.push_back(error->reason);
+OpenedUrl SessionBuilder::open(std::string_view stored_query, UrlOptions options) {
+  migrate_query(stored_query);
+  const Query query{opened_.query};
+  choose_defaults(query);
+  if (options.is_page) choose_controls(query);
+  apply_settings(query);
+  apply_program(query, options.trusts_program);
+  play_run(query);
+  if (options.is_page) {
+    open_story_of_page(query);
+    if (query.flag("paused") == true) session_->playback().pause(Playback::State::paused_by_script);
+  } else {
+    open_story(query);
   }
-
-  const auto commands = find_raw_parameter(query, "do");
-  const auto at = find_parameter(query, "at");
-  if (commands || at) {
-    for (std::string& warning : play(with_plain_separators(commands.value_or("")), at))
-      warnings.push_back(std::move(warning));
-  }
-  if (const auto task = find_parameter(query, "task")) {
-    if (const auto error = session_->navigator().load_task(*task))
-      warnings.push_back(error->reason);
-  }
-  if (find_parameter(query, "story") == "0") session_->navigator().play_freely();
+  return opened_;
 }
 
-void SessionBuilder::choose_defaults(std::string_view parameter_names) {
-  const auto has = [parameter_names](const char* name) { return is_listed(name, parameter_names); };
-  is_generated_link_ = has("link-version");
+void SessionBuilder::migrate_query(std::string_view stored_query) {
+  const Query query{stored_query};
+  // The oldest links to settings have no link-version, but they all have a speed and a seed.
+  const bool may_be_stored =
+      query.has("link-version") || has_run(query) || (query.has("speed") && query.has("seed"));
+  if (!may_be_stored) {
+    opened_.query = stored_query.substr(stored_query.starts_with('?') ? 1 : 0);
+    return;
+  }
+  MigratedLink link = migrate(session_->sim().id, stored_query);
+  opened_.query = std::move(link.query);
+  warn(std::move(link.warnings));
+}
+
+void SessionBuilder::choose_defaults(const Query& query) {
+  is_generated_link_ = query.has("link-version");
   // A run's moves fit only one seed, so a link to one can't follow Sim::default_seed.
-  if (!has("seed") && !is_generated_link_ && !has("do") && !has("at")) use_default_seed();
-  if (session_->sim().is_specified && !asks_for_story(parameter_names))
+  if (!query.has("seed") && !is_generated_link_ && !has_run(query)) use_default_seed();
+  if (session_->sim().is_specified && !asks_for_story(query))
     session_->navigator().leave_story(false);
 }
 
@@ -100,9 +92,106 @@ void SessionBuilder::use_default_seed() {
   session_->navigator().add_opening_settings();
 }
 
-void SessionBuilder::hide_timeline() {
-  session_->page().hide_timeline();
-  declare_builtin_controls(*session_);
+void SessionBuilder::choose_controls(const Query& query) {
+  if (query.flag("timeline") == false) {
+    session_->page().hide_timeline();
+    declare_builtin_controls(*session_);  // Pause moves to Settings
+  }
+  warn_if_rejected("only", session_->offer_only(query.text("only").value_or("")));
+}
+
+// In the order of declaration, because one setting can limit another.
+void SessionBuilder::apply_settings(const Query& query) {
+  // Keep only the ids, because set_initial() may replace the model and its controls.
+  for (const Control* control : session_->run().controls_as_declared()) {
+    if (is_setting(*control)) opened_.settings.push_back(control->id);
+  }
+  for (const std::string& id : opened_.settings) {
+    auto text = query.text(id);
+    if (!text) continue;
+    const ControlKind kind = session_->run().control_set_for(id).find(id)->kind;
+    if (kind == ControlKind::slider) text = read_number(query, id);
+    if (kind == ControlKind::toggle && text == "") text = "true";
+    if (text) warn_if_rejected(id, set_initial(id, *text));
+  }
+}
+
+void SessionBuilder::apply_program(const Query& query, bool is_trusted) {
+  if (!session_->editor()) return;
+  opened_.settings.emplace_back("program");
+  const auto text = query.text("program");
+  if (!text) return;
+  warn_if_rejected("program", is_trusted ? session_->editor()->set_program(*session_, *text, false)
+                                         : set_initial("program", *text));
+}
+
+void SessionBuilder::play_run(const Query& query) {
+  const std::string commands = with_plain_separators(query.raw("do").value_or(""));
+  const auto at = read_number(query, "at");
+  if (!commands.empty() || at) warn(play(commands, at));
+}
+
+void SessionBuilder::open_story(const Query& query) {
+  Navigator& navigator = session_->navigator();
+  if (const auto task = query.text("task")) warn_if_rejected("task", navigator.load_task(*task));
+  if (query.flag("story") == false) navigator.play_freely();
+}
+
+void SessionBuilder::open_story_of_page(const Query& query) {
+  Navigator& navigator = session_->navigator();
+  const TaskPlayer& tasks = session_->tasks();
+  const bool plays_from_start = query.flag("play") == true;
+  // An attempt at a puzzle opens at its end, and the page then steps through it.
+  const auto plays_attempt = [&] {
+    return plays_from_start && has_run(query) && names_puzzle(query);
+  };
+  if (plays_from_start && !plays_attempt()) session_->playback().replay();
+
+  const bool is_scored = query.flag("guide") == true || query.text("score") == "puzzles";
+  const bool needs_task = is_scored || (query.flag("figure") == true && !has_run(query));
+  if (query.text("guide") == "own") {
+    navigator.pin_story(false);  // the host page's steps take its place
+    if (query.flag("story") == false) navigator.play_freely();
+  } else {
+    if (needs_task || query.has("task")) navigator.pin_story(true);  // `only` would hide it
+    if (needs_task && !query.has("task") && tasks.story())
+      warn_if_rejected("task", navigator.load_task((*tasks.story())[0].texts.id));
+    open_story(query);
+  }
+  // The run may turn out not to be an attempt at that puzzle.
+  const bool is_outside_story = tasks.screen() == TaskPlayer::Screen::free;
+  if (plays_attempt() && is_outside_story) session_->playback().replay();
+
+  const std::string progress = query.text("progress").value_or("");
+  if (!progress.empty() && !navigator.restore_progress(progress, true))
+    opened_.warnings.push_back({UrlWarning::Kind::bad_progress, "progress"});
+}
+
+bool SessionBuilder::names_puzzle(const Query& query) const {
+  const tasks::Story* story = session_->tasks().story();
+  const auto id = query.text("task");
+  for (std::size_t i = 0; story && i < story->size(); ++i) {
+    if (id == (*story)[i].texts.id) return story->is_scored(i);
+  }
+  return false;
+}
+
+std::optional<std::string> SessionBuilder::read_number(const Query& query, std::string_view name) {
+  const auto text = query.text(name);
+  if (!text) return std::nullopt;
+  auto number = with_decimal_point(*text);
+  if (!number) opened_.warnings.push_back({UrlWarning::Kind::ambiguous_comma, std::string{name}});
+  return number;
+}
+
+void SessionBuilder::warn_if_rejected(std::string_view name, const std::optional<Error>& error) {
+  if (error)
+    opened_.warnings.push_back({UrlWarning::Kind::rejected, std::string{name}, error->reason});
+}
+
+void SessionBuilder::warn(std::vector<std::string> sentences) {
+  for (std::string& sentence : sentences)
+    opened_.warnings.push_back({.reason = std::move(sentence)});
 }
 
 std::optional<Error> SessionBuilder::set_initial(std::string_view id, std::string_view text) {

@@ -1,13 +1,10 @@
 #pragma once
-// Brings a new session to the state that a URL asks for. open() takes a whole query. A page has
-// parameters of its own to apply in between, so it takes the same steps one at a time:
+// Brings a new session to the state that a URL asks for. Pages, the hand-in checker, the site
+// generator and the native programs all open their URLs here.
 //
-//   Session session{*find_sim("quorum-calculator"), seed};
-//   SessionBuilder builder{session};          // the query has been through migrate()
-//   builder.choose_defaults("n,do,at,task");  // the names of the URL's parameters
-//   builder.set_initial("n", "5");            // each setting, in the order of declaration
-//   builder.play("simulate-write@0", "2");    // `do` and `at`
-//   session.navigator().load_task("shrink");  // Session::reset() repeats this step
+//   const std::string_view query = "n=5&do=simulate-write@0&at=2";
+//   Session session{*find_sim("quorum-calculator"), SessionBuilder::seed_of(query)};
+//   const OpenedUrl opened = SessionBuilder{session}.open(query);
 
 #include <cstdint>
 #include <optional>
@@ -16,24 +13,52 @@
 #include <vector>
 
 #include "stage/session/link_format.hpp"
+#include "stage/session/query.hpp"
 #include "stage/session/session.hpp"
 
 namespace microsims {
+
+struct UrlOptions {
+  /// Also applies the parameters that arrange a page: `only`, `timeline`, `guide`, `score`,
+  /// `figure`, `play`, `paused` and `progress`. Whoever judges a link must leave this off, because
+  /// `progress` can claim a solution that the link's moves don't reach.
+  bool is_page = false;
+  /// The reader wrote the URL's program, so it may run without their review.
+  bool trusts_program = false;
+};
+
+struct UrlWarning {
+  enum class Kind {
+    general,          ///< `reason` is a sentence that stands by itself
+    rejected,         ///< `reason` says why the parameter was ignored
+    ambiguous_comma,  ///< see with_decimal_point()
+    bad_progress
+  };
+  Kind kind = Kind::general;
+  std::string parameter{};
+  std::string reason{};
+
+  /// For programs that show no page. A page words each kind itself, in the reader's language.
+  std::string words() const;
+};
+
+struct OpenedUrl {
+  std::string query;  ///< as this release would write it
+  /// One for each invalid part, and one if the result may differ from the one that was stored.
+  std::vector<UrlWarning> warnings;
+  /// The parameters that set this sim's controls or its program, in the order in which they apply.
+  std::vector<std::string> settings;
+};
 
 class SessionBuilder {
  public:
   explicit SessionBuilder(Session& session) : session_(&session) {}
 
-  /// The seed to create the session with: 1 if the query has none, and 0 if it isn't a number.
+  /// The seed to create the session with. It is 1 unless the query has a valid one.
   static std::uint32_t seed_of(std::string_view query);
-  /// Takes every step for a query such as "n=5&do=simulate-write@0&at=2". Adds a warning for each
-  /// invalid part, and if the result may differ from the one that was stored.
-  void open(std::string_view stored_query, std::vector<std::string>& warnings);
+  /// Call this once, on a new session.
+  OpenedUrl open(std::string_view stored_query, UrlOptions options = {});
 
-  /// Chooses the default seed and view for a URL with these parameter names ("n,seed,at").
-  void choose_defaults(std::string_view parameter_names);
-  /// Takes the timeline's controls off the page, and moves Pause to Settings.
-  void hide_timeline();
   /// Sets a control's initial value, which Session::reset() returns to.
   std::optional<Error> set_initial(std::string_view id, std::string_view text);
   /// Applies a link's `do` parameter (the commands) and `at` parameter (the time to show). Without
@@ -43,7 +68,20 @@ class SessionBuilder {
   std::vector<std::string> play(std::string_view commands, std::optional<std::string_view> at);
 
  private:
+  void migrate_query(std::string_view stored_query);
+  void choose_defaults(const Query& query);
   void use_default_seed();
+  void choose_controls(const Query& query);
+  void apply_settings(const Query& query);
+  void apply_program(const Query& query, bool is_trusted);
+  void play_run(const Query& query);
+  void open_story(const Query& query);
+  void open_story_of_page(const Query& query);
+  bool names_puzzle(const Query& query) const;
+  std::optional<std::string> read_number(const Query& query, std::string_view name);
+  void warn_if_rejected(std::string_view name, const std::optional<Error>& error);
+  void warn(std::vector<std::string> sentences);
+
   std::optional<Error> add_initial(std::string_view id, std::string_view text);
   std::optional<Error> play_entry(const LinkEntry& entry);
   std::optional<Error> play_fault(const LinkEntry& entry);
@@ -51,6 +89,7 @@ class SessionBuilder {
   void stop_at(std::string_view at, std::vector<std::string>& warnings);
 
   Session* session_;
+  OpenedUrl opened_;
   bool is_generated_link_ = false;  // written by a sim, not by an author
 };
 

@@ -21,7 +21,7 @@ void add_terms(Terms& terms, std::string_view sentence) {
 void write_listed(Json& json, const StoryRecord& record, const tasks::Task& task,
                   Terms& all_terms) {
   const char* id = task.texts.id;
-  const tasks::Sentences texts = task.outline();
+  const tasks::Sentences texts = task.sentences();
   using Flag = StoryRecord::Flag;
   Terms terms;
   for (const Text sentence : {texts.setup, texts.question, texts.task, texts.result, texts.why}) {
@@ -59,7 +59,7 @@ std::vector<std::size_t> pictured_tasks(const tasks::Story& story) {
   constexpr std::size_t most = 3;
   std::vector<std::size_t> indices;
   for (std::size_t i = 0; i < story.size() && indices.size() < most; ++i) {
-    if (!story[i].outline().broke.empty()) indices.push_back(i);
+    if (!story[i].sentences().broke.empty()) indices.push_back(i);
   }
   if (!indices.empty()) return indices;
   const std::size_t steps = story.steps.size();
@@ -73,7 +73,7 @@ void write_pictures(Json& json, const TaskPlayer& player) {
   const tasks::Story* story = player.story();
   for (const std::size_t index : pictured_tasks(*story)) {
     const char* id = (*story)[index].texts.id;
-    const tasks::Sentences texts = (*story)[index].outline();
+    const tasks::Sentences texts = (*story)[index].sentences();
     const bool is_done = player.record().has(id, StoryRecord::Flag::done) ||
                          player.record().has(id, StoryRecord::Flag::solved);
     json.object([&] {
@@ -121,7 +121,7 @@ std::string task_action(const TaskPlayer& player) {
     case TaskPlayer::Screen::result:
       if (next == story.size()) return stage_texts::story_see_recap;
       if (next == story.steps.size()) return stage_texts::task_first_puzzle;
-      return fill(stage_texts::story_next, {{"title", story[next].outline().title}});
+      return fill(stage_texts::story_next, {{"title", story[next].sentences().title}});
     case TaskPlayer::Screen::free:
       if (player.index() == story.size()) return stage_texts::story_see_recap;
       return player.index() == 0 ? stage_texts::story_start : stage_texts::story_resume;

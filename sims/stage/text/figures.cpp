@@ -45,8 +45,7 @@ std::string localize_digits(std::string_view number, const Separators& separator
   return text;
 }
 
-[[gnu::noinline]] std::string localize_numbers_in(std::string_view rest,
-                                                  const Separators& separators) {
+std::string localize_numbers_in(std::string_view rest, const Separators& separators) {
   if (!has_only_numbers_and_symbols(rest)) return std::string{rest};
   std::string text;
   for (std::size_t at; (at = rest.find_first_of(all_digits)) != rest.npos;) {

@@ -87,7 +87,7 @@ void find_spelling(std::string spelling, std::size_t entry, std::string_view lin
   }
 }
 
-[[gnu::noinline]] FoundTerm find_translated_term(std::string_view line, std::size_t from) {
+FoundTerm find_translated_term(std::string_view line, std::size_t from) {
   const std::vector<StringTable::Term>& terms = active_string_table()->terms();
   FoundTerm best;
   for (std::size_t entry = 0; entry < terms.size(); ++entry) {

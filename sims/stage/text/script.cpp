@@ -56,7 +56,7 @@ bool continues_word(char32_t character) {
   return is_letter_or_digit(character) && !is_cjk(character);
 }
 
-[[gnu::noinline]] std::size_t unbreakable_length(std::string_view text) {
+std::size_t unbreakable_length(std::string_view text) {
   std::string_view rest = text;
   for (char32_t before = take_character(rest); !rest.empty(); before = take_character(rest)) {
     if (may_break_between(before, first_character(rest))) break;

@@ -27,10 +27,8 @@ struct Sentences {
 
 struct Texts {
   const char* id;  // kebab-case
-  /// A function, so that a page doesn't have to load the whole story before its first frame.
+  /// A function, so that building a story copies one pointer for each task.
   Sentences (*sentences)() = [] { return Sentences{}; };
-  /// Only what the list of tasks and its terms need: no answers, explanations, hints or budget.
-  Sentences (*outline)() = [] { return Sentences{}; };
 };
 
 }  // namespace microsims::tasks

@@ -45,21 +45,11 @@ class Text {
  private:
   static std::string_view look_up(const char* english);
   template <typename Words>
-  [[gnu::noinline]] static Words as(Text text) {
+  static Words as(Text text) {
     return Words{look_up(text.english_)};
   }
 
   const char* english_;
-};
-
-/// Builds the list of keys and strings for a texts.json, with one add() call per string. A static
-/// array would be simpler, but the tool that splits the module into separate downloads
-/// (web/generator/splitter/data.mjs) could mistake an unrelated constant for the array's address.
-/// It would then put every string that the array points to in the wrong download.
-struct TextTable {
-  const char* keys;  // the keys not yet added, back to back and each NUL-terminated
-  std::vector<KeyedSentence> all{};
-  [[gnu::noinline]] void add(const char* english);
 };
 
 /// Substitutes values for placeholders, all of which must be given. "{up|is|are}" selects the

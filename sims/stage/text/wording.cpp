@@ -54,7 +54,7 @@ distributed::PluralForm plural_selector_for(Text sentence) {
 
 // Implements fill() where numbers need localizing. It fills one placeholder at a time, because
 // plural selection needs the plain number while the displayed value is localized.
-[[gnu::noinline]] std::string fill_localized(Text sentence, NamedValues values) {
+std::string fill_localized(Text sentence, NamedValues values) {
   const distributed::PluralForm forms = plural_selector_for(sentence);
   std::string text;
   for (std::string_view rest = sentence.view();;) {
@@ -94,10 +94,7 @@ std::optional<Error> StringTable::set(std::string_view key, std::string_view sen
   return std::nullopt;
 }
 
-// set_term() and set_sentence() are noinline so that a page can set the plural rule and number
-// separators for its first frame without downloading their code.
-[[gnu::noinline]] std::optional<Error> StringTable::set_term(std::string_view key,
-                                                             std::string_view words) {
+std::optional<Error> StringTable::set_term(std::string_view key, std::string_view words) {
   std::string_view rest = key.substr(sizeof "term." - 1);
   const std::string_view slug = take_until(rest, '.');
   const std::size_t count = glossary().size();
@@ -113,8 +110,7 @@ std::optional<Error> StringTable::set(std::string_view key, std::string_view sen
       key, "names no term of the glossary, as term.virtual_node and term.virtual_node.means do");
 }
 
-[[gnu::noinline]] std::optional<Error> StringTable::set_sentence(std::string_view key,
-                                                                 std::string_view sentence) {
+std::optional<Error> StringTable::set_sentence(std::string_view key, std::string_view sentence) {
   const auto error_because = [key](std::string_view why) { return key_error(key, why); };
   const KeyedSentence* entry = seek_sentence(key);
   if (!entry) return error_because("is not a key of this sim's sentences");
@@ -141,11 +137,6 @@ const KeyedSentence* StringTable::seek_sentence(std::string_view key) {
   return nullptr;
 }
 
-void StringTable::replace(const char* english, std::string_view sentence) {
-  english_.push_back({"", english});
-  sentences_.emplace_back(sentence);
-}
-
 std::string_view StringTable::find(const char* english) const {
   for (std::size_t i = 0; i < english_.size(); ++i) {
     if (english_[i].english == english) return sentences_[i];
@@ -159,11 +150,6 @@ const StringTable* set_string_table(const StringTable* table) {
 
 const StringTable* active_string_table() {
   return current_table;
-}
-
-void TextTable::add(const char* english) {
-  all.push_back({keys, english});
-  keys += std::string_view{keys}.size() + 1;
 }
 
 std::string_view Text::look_up(const char* english) {

@@ -26,9 +26,6 @@ namespace microsims {
 class StringTable {
  public:
   explicit StringTable(const std::vector<KeyedSentence>& sim_texts);
-  /// A table that knows no string keys, so strings must be added with replace(). It needs very
-  /// little code, so a page can use it before the whole module has downloaded.
-  StringTable() = default;
 
   const std::vector<KeyedSentence>& english() const { return english_; }
 
@@ -36,9 +33,6 @@ class StringTable {
   /// string lacks, unmatched braces, a malformed plural rule, or a number separator that isn't a
   /// single non-digit character. An empty string falls back to English.
   std::optional<Error> set(std::string_view key, std::string_view sentence);
-
-  /// Sets the translation of the English string at this memory address, without validation.
-  void replace(const char* english, std::string_view sentence);
 
   /// The translation of the English string at this memory address, or empty if there is none.
   std::string_view find(const char* english) const;

@@ -18,9 +18,8 @@ bool leads_toward(ImVec2 drag, ImVec2 way) {
          drag.x * way.x + drag.y * way.y >= least_cosine * length * distance;
 }
 
-// The first frame doesn't need the noinline functions, so the module splitter can load them later.
-[[gnu::noinline]] void end_envelope_drag(Canvas& canvas, const Model& model, const Thing& thing,
-                                         ImVec2 destination, const Command& deliver) {
+void end_envelope_drag(Canvas& canvas, const Model& model, const Thing& thing, ImVec2 destination,
+                       const Command& deliver) {
   const ImVec2 drag = canvas.input().travel(), from = thing.box.center();
   // An envelope that is held by its edge can reach its destination in a different direction.
   const bool has_arrived = finger_sized(Box::around(destination, 0, 0)).contains(canvas.pointer());
@@ -31,8 +30,7 @@ bool leads_toward(ImVec2 drag, ImVec2 way) {
 }
 
 // Returns whether releasing the stroke would drop the message.
-[[gnu::noinline]] bool slice_envelope(Canvas& canvas, const Model& model, const Thing& thing,
-                                      const Command& drop) {
+bool slice_envelope(Canvas& canvas, const Model& model, const Thing& thing, const Command& drop) {
   const Box& box = thing.box;
   const ImVec2 outline[] = {box.top_left(),
                             {box.right(), box.y},

@@ -8,12 +8,9 @@
 namespace microsims::touch {
 namespace {
 
-// The first frame doesn't need the noinline functions, so the module splitter can load them later.
-
 // The offered spot under the pointer. Where spots overlap, an open one wins, and then the nearest.
-[[gnu::noinline]] std::optional<std::size_t> spot_under_pointer(const Canvas& canvas,
-                                                                const Model& model,
-                                                                const Movable& object) {
+std::optional<std::size_t> spot_under_pointer(const Canvas& canvas, const Model& model,
+                                              const Movable& object) {
   std::optional<std::size_t> nearest;
   std::pair<bool, float> least;
   const ImVec2 at = canvas.pointer();
@@ -30,8 +27,7 @@ namespace {
   return nearest;
 }
 
-[[gnu::noinline]] void let_go(Canvas& canvas, const Model& model, const Movable& object,
-                              ImVec2 offset) {
+void let_go(Canvas& canvas, const Model& model, const Movable& object, ImVec2 offset) {
   const Thing thing{object.id, object.box};
   std::optional<Command> command;
   if (object.command_at) {
@@ -50,8 +46,7 @@ namespace {
 }
 
 // Makes each spot of a picked object a target. Returns the open one that the pointer is over.
-[[gnu::noinline]] std::optional<std::size_t> offer_spots(Canvas& canvas, const Model& model,
-                                                         const Movable& object) {
+std::optional<std::size_t> offer_spots(Canvas& canvas, const Model& model, const Movable& object) {
   std::optional<std::size_t> hovered;
   for (std::size_t i = 0; i < object.spots.size(); ++i) {
     const Action& action = object.spots[i].action;

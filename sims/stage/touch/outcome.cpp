@@ -12,8 +12,7 @@ float rebound_progress(const Canvas& canvas, float target = 1) {
   return canvas.tween(phrase({"rebound ", canvas.input().gestures.rebound_count}), target, 0.4f);
 }
 
-// The first frame doesn't need the noinline functions, so the module splitter can load them later.
-[[gnu::noinline]] ImVec2 rebound_offset(const Canvas& canvas) {
+ImVec2 rebound_offset(const Canvas& canvas) {
   const float rest = 1 - rebound_progress(canvas);
   const ImVec2 from = canvas.input().gestures.rebound.from;
   if (from.x != 0 || from.y != 0) return {from.x * rest, from.y * rest};
@@ -65,7 +64,7 @@ Thing add_element(Canvas& canvas, Thing thing, const Action& action, Canvas::Tar
   return thing;
 }
 
-[[gnu::noinline]] std::string why_refused(const Model& model, const Command& command) {
+std::string why_refused(const Model& model, const Command& command) {
   if (fault_of(command.id)) {
     if (const auto error = validate_command(model, command)) return error->reason;
   } else if (const Control* control = model.controls().find(command.id)) {
@@ -76,8 +75,8 @@ Thing add_element(Canvas& canvas, Thing thing, const Action& action, Canvas::Tar
   return stage_texts::touch_not_now;
 }
 
-[[gnu::noinline]] void attempt(Canvas& canvas, const Model& model, const Thing& thing,
-                               const Command& command, ImVec2 offset) {
+void attempt(Canvas& canvas, const Model& model, const Thing& thing, const Command& command,
+             ImVec2 offset) {
   if (matches_any(command.id, canvas.spent_controls))
     return refuse(canvas, thing, stage_texts::task_budget_spent, offset);
   // A command that only has to wait for an animation goes through. See Session::skip_until_enabled().
@@ -93,21 +92,19 @@ Thing add_element(Canvas& canvas, Thing thing, const Action& action, Canvas::Tar
   gestures.rebound = {};
 }
 
-[[gnu::noinline]] void refuse(Canvas& canvas, const Thing& thing, std::string_view why,
-                              ImVec2 offset) {
+void refuse(Canvas& canvas, const Thing& thing, std::string_view why, ImVec2 offset) {
   canvas.input().gestures.refusal = {std::string{why}, thing.box, canvas.pointer()};
   spring_back(canvas, thing, offset);
 }
 
-[[gnu::noinline]] void refuse_idle_stroke(Canvas& canvas, const Thing& thing,
-                                          std::string_view why) {
+void refuse_idle_stroke(Canvas& canvas, const Thing& thing, std::string_view why) {
   Pointer::Gestures& gestures = canvas.input().gestures;
   if (gestures.acted_on || !gestures.refusal.words.empty()) return;
   refuse(canvas, thing, why);
   gestures.refusal.is_fallback = true;
 }
 
-[[gnu::noinline]] void spring_back(Canvas& canvas, const Thing& thing, ImVec2 offset) {
+void spring_back(Canvas& canvas, const Thing& thing, ImVec2 offset) {
   Pointer::Gestures& gestures = canvas.input().gestures;
   gestures.rebound = {thing.key, offset};
   ++gestures.rebound_count;

@@ -9,8 +9,7 @@ bool is_left_of(ImVec2 from, ImVec2 to, ImVec2 at) {
   return (to.x - from.x) * (at.y - from.y) > (to.y - from.y) * (at.x - from.x);
 }
 
-// The first frame doesn't need the noinline functions, so the module splitter can load them later.
-[[gnu::noinline]] bool paths_cross(std::span<const ImVec2> one, std::span<const ImVec2> other) {
+bool paths_cross(std::span<const ImVec2> one, std::span<const ImVec2> other) {
   for (std::size_t i = 1; i < one.size(); ++i) {
     for (std::size_t j = 1; j < other.size(); ++j) {
       const ImVec2 a = one[i - 1], b = one[i], c = other[j - 1], d = other[j];
@@ -34,7 +33,7 @@ bool is_sliced(const Canvas& canvas, const std::string& key, std::span<const ImV
   return true;
 }
 
-[[gnu::noinline]] void draw_trail(const Canvas& canvas) {
+void draw_trail(const Canvas& canvas) {
   // It tapers like a blade.
   const std::vector<ImVec2>& trail = canvas.input().trail();
   for (std::size_t i = 1; i < trail.size(); ++i) {

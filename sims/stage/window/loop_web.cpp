@@ -28,9 +28,8 @@ EM_BOOL on_animation_frame(double, void*) {
 }
 
 // Restarts the loop if it is asleep and a frame is needed. It doesn't use emscripten_set_main_loop,
-// which would link in audio, image and full-screen support. The timer calls it directly, because
-// a function that only the timer called could end up in a part of the module that hasn't loaded.
-[[gnu::noinline]] void wake_loop(void*) {
+// which would link in audio, image and full-screen support.
+void wake_loop(void*) {
   if (!active_stage || !asleep || !active_stage->wants_frame()) return;
   asleep = false;
   emscripten_request_animation_frame_loop(on_animation_frame, nullptr);

@@ -7,7 +7,7 @@
 namespace microsims {
 namespace {
 
-// These call web/screen/screen.ts. Properties are quoted so the Closure Compiler won't rename them.
+// These call web/screen/screen.ts.
 // clang-format off
 EM_JS(void, measure, (Pane pane, Screen::Size* size), {
   HEAPF32.set(Module["surface"]()["sizeOf"](pane), size >> 2);

@@ -88,7 +88,7 @@ int main(int count, char** arguments) {
   const Sim* sim = count == 2 ? find_sim(arguments[1]) : nullptr;
   if (!sim) return 2;
   Session session{*sim, 1};
-  SessionBuilder{session}.choose_defaults("");
+  SessionBuilder{session}.open("");
   play::Listener listener{session};
   for (int goal = 1; goal <= Model::goal_count; ++goal) {
     std::optional<Command> move = Command{session.model().goal_button(goal).id, {}};

@@ -4,7 +4,7 @@
 //
 // The file has one link on each line. tests/site/program-links.test.mjs opens them.
 
-import { loadBuiltEngine, openLink } from '../../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink } from '../../../web/generator/engine/engine.mjs';
 import { importEditorModule } from '../../../web/generator/engine/interpreter.mjs';
 
 const SIM = 'write-a-node';
@@ -20,7 +20,7 @@ const RUNTIME_PROGRAMS = [
   "node.on('generate', () => {});",
 ];
 
-const [engine, { packProgramIn }] = await Promise.all([loadBuiltEngine('build/web'), importEditorModule('link')]);
+const [engine, { packProgramIn }] = await Promise.all([loadEngine('build/web', 'write-a-node'), importEditorModule('link')]);
 
 /**
  * The link that a page hands out after running a program, at a fraction of the run's length.

@@ -98,7 +98,7 @@ class Examples {
 
   void play(std::uint32_t seed) {
     Session session{sim_, seed % 8 + 1};
-    if (seed % 4 == 3) SessionBuilder{session}.choose_defaults("link-version,story");
+    if (seed % 4 == 3) SessionBuilder{session}.open("link-version&story");
     session.navigator().show_simulation();
     distributed::Generator rng{seed};
     const auto draw = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n); };

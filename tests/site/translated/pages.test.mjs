@@ -13,7 +13,7 @@ import { renderPages } from '../../../web/generator/site/pages.mjs';
 import { LANGUAGES, SIM_IDS, completeTable } from '../../../web/generator/i18n/tables.mjs';
 import { LAST_BUILD } from '../../../web/generator/i18n/translating.mjs';
 import { annotator } from '../../../web/generator/site/words.mjs';
-import { newEngine } from '../play.mjs';
+import { newEngines } from '../play.mjs';
 
 const TAGS = Object.keys(LANGUAGES);
 const PAGES = readdirSync('dist', { recursive: true }).filter((path) => /^(\w+|concepts\/[\w-]+|sims\/[\w-]+\/(index|students|sheet|lab|results|parameters))\.html$/.test(path));
@@ -77,7 +77,7 @@ function outsideOfMarks(words) {
 }
 
 test('with a made-up table no English is left on a page', async () => {
-  const pages = await renderPages(await newEngine(), json(LAST_BUILD), 'long');
+  const pages = await renderPages(await newEngines(), json(LAST_BUILD), 'long');
   assert.equal(pages.length, PAGES.length);
   const left = pages.flatMap(([, page]) => wordsIn(page).map(outsideOfMarks).filter((words) => /[a-z]{2}/.test(words)));
   assert.deepEqual([...new Set(left.map((words) => words.trim()))], ['Distributed Data MicroSims']);

@@ -1,10 +1,8 @@
-// Names and marks that distinguish builds.
+// Names that distinguish builds.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isHashedName, stampBuildId, hashedName, withHashedNames } from '../../../web/generator/common/hashed-names.mjs';
-
-const EMPTY_MODULE = Buffer.from([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
+import { isHashedName, hashedName, withHashedNames } from '../../../web/generator/common/hashed-names.mjs';
 
 test('the name of a file changes with its content', () => {
   assert.match(hashedName('page.js', 'a'), /^page\.[0-9a-f]{8}\.js$/);
@@ -20,12 +18,4 @@ test('pages name the files of their build, and keep other names', () => {
   assert.equal(withHashedNames('<link href="page.js">', names), '<link href="page.00000000.js">');
   const others = '<a href="main.html"> <img src="https://a.b/page.js"> page.js <meta name="page.js">';
   assert.equal(withHashedNames(others, names), others);
-});
-
-test('a marked module is still valid, and names the same build as its script', () => {
-  const { build, wasm, script } = stampBuildId(EMPTY_MODULE, 'function createMicroSims() {}');
-  const [mark] = WebAssembly.Module.customSections(new WebAssembly.Module(wasm), 'build');
-  assert.equal(Buffer.from(mark).toString(), build);
-  assert.equal(new Function(`${script}; return createMicroSims.build`)(), build);
-  assert.notEqual(stampBuildId(EMPTY_MODULE, 'function createMicroSims() { }').build, build);
 });

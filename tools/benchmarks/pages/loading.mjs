@@ -14,8 +14,8 @@ const SLOW_NETWORK = {
 };
 
 /**
- * Runs in each frame, and marks when its sim is ready. Our pages draw before the rest of their code has loaded, so
- * stopping at the first frame would flatter them.
+ * Runs in each frame, and marks when its sim is ready. Our pages draw before their controls and typeface are in
+ * place, so stopping at the first frame would flatter them.
  * @param {boolean} pressesEarly  instead, press Add Node as soon as it appears, and mark the frame that responds
  */
 async function markWhenUsable(pressesEarly) {

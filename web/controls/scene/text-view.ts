@@ -7,10 +7,7 @@ import type { Engine, Page, StoryState } from '../../module/engine';
 export class TextView {
   private readonly solutions = new Map<string, string[]>();
 
-  constructor(
-    private readonly engine: Engine,
-    private readonly sim: string,
-  ) {}
+  constructor(private readonly engine: Engine) {}
 
   /** Returns a test for whether a control belongs in the scene's place. It also answers for "drop". */
   controlsOf({ inTask, locked }: Page): (control: Pick<Control, 'id' | 'place'>) => boolean {
@@ -30,7 +27,7 @@ export class TextView {
     const { steps, puzzles, current } = story();
     const { id } = [...steps, ...puzzles][current]!;
     if (!solutions.has(id)) {
-      engine.visit(this.sim, 1);
+      engine.visit(1);
       engine.openTask(id);
       if (story().answers) engine.advanceStory(0);
       // A prediction without controls plays by itself.

@@ -1,5 +1,5 @@
-// Runs the WebAssembly module under Node.js, without a window (window.mjs simulates one). The "engine" is the module's
-// JavaScript API, declared in the type Engine in web/module.
+// Runs a sim's WebAssembly module under Node.js, without a window. The "engine" is the module's JavaScript API, declared
+// in the type Engine in web/module.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,39 +7,53 @@ import { root, text } from '../common/files.mjs';
 import { installInterpreter } from './interpreter.mjs';
 
 /**
- * Runs microsims.js with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a build
- * with assertions refuses to run if it detects Node.js.
- * @type {(script: string, browser?: Record<string, unknown>) => (options: object) => Promise<any>}
+ * @typedef {import('../../module/engine').Engine} Engine
+ * @typedef {Record<string, Engine>} Engines  by the sim's id
  */
-export function evaluateGlue(script, browser = {}) {
-  const globals = { window: {}, document: {}, process: undefined, ...browser };
+
+/**
+ * What Emscripten wrote for a sim (add_module() in web/CMakeLists.txt).
+ * @type {(buildFolder: string, id: string) => { wasm: Buffer, script: string }}
+ */
+export const readModule = (buildFolder, id) => ({
+  wasm: readFileSync(join(root, buildFolder, 'modules', id, 'sim.wasm')),
+  script: text(`${buildFolder}/modules/${id}/sim.js`),
+});
+
+/**
+ * Runs Emscripten's script with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a
+ * build with assertions refuses to run if it detects Node.js.
+ * @type {(script: string) => import('../../module/engine').EngineFactory}
+ */
+function evaluateScript(script) {
+  const globals = { window: {}, document: {}, process: undefined };
   // Recent versions of Emscripten look these up on globalThis.
   globals.globalThis = new Proxy({}, { get: (_, name) => (name in globals ? globals[name] : globalThis[name]) });
   return new Function(...Object.keys(globals), `${script}; return createMicroSims;`)(...Object.values(globals));
 }
 
-/** Instantiates the engine from the text of microsims.js and the bytes of microsims.wasm. */
-export async function openEngine(script, wasm) {
-  const createMicroSims = evaluateGlue(script);
+/** @type {(buildFolder: string, id: string) => Promise<Engine>} */
+export async function loadEngine(buildFolder, id) {
+  const { wasm, script } = readModule(buildFolder, id);
   const module = await WebAssembly.compile(wasm);
-  const engine = await createMicroSims({
+  const engine = await evaluateScript(script)({
     instantiateWasm: (imports, done) => {
       WebAssembly.instantiate(module, imports).then(done);
       return {};
     },
   });
-  await installInterpreter(engine);
+  if (engine.setProgram) await installInterpreter(engine);
   return engine;
 }
 
-/** Loads the engine from a CMake build folder. @param {string} buildFolder */
-export const loadBuiltEngine = (buildFolder) =>
-  openEngine(text(`${buildFolder}/web/microsims.js`), readFileSync(join(root, buildFolder, 'web/microsims.wasm')));
+/** @type {(buildFolder: string, ids: string[]) => Promise<Engines>} */
+export const loadEngines = async (buildFolder, ids) =>
+  Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await loadEngine(buildFolder, id)])));
 
-/** Starts a sim the way its page would with this query string, except that `story=0` also hides the story. */
+/** Opens a query in the sim, and throws an error that names `id` if it has a mistake. `story=0` also hides the story. */
 export function openLink(engine, id, query) {
   // URLSearchParams writes a space as "+".
-  const errors = JSON.parse(engine.openLink(id, query.replaceAll('+', '%20')));
+  const errors = JSON.parse(engine.openLink(query.replaceAll('+', '%20')));
   if (errors.length) throw new Error(`${id}?${query}: ${errors.join('; ')}`);
   if (new URLSearchParams(query).get('story') === '0') engine.pinStory(false);
 }

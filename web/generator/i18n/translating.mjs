@@ -10,7 +10,6 @@ import { put, root } from '../common/files.mjs';
 export const LAST_BUILD = 'build/site/site.json';
 
 const LANGUAGES_FOLDER = join(root, 'languages');
-const BUILT_TABLES = join(root, 'dist/sims/shared/languages/');
 
 const modifiedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
@@ -21,14 +20,15 @@ const modifiedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs 
 const regenerations = new Map();
 
 /**
- * Returns the file to serve for a path in dist/. An edited translation table is served from languages/, and a
- * translated page is regenerated first if it is out of date. Throws if a translation is invalid.
+ * Returns the file to serve for a path in a built site. An edited translation table is served from languages/, and a
+ * translated page in dist/ is regenerated first if it is out of date. Throws if a translation is invalid.
  * @param {string} path
  */
 export async function resolveFreshFile(path) {
-  const source =
-    path.startsWith(BUILT_TABLES) && path.endsWith('.json') && join(LANGUAGES_FOLDER, path.slice(BUILT_TABLES.length));
+  const [, table] = /\/sims\/shared\/languages\/(.+\.json)$/.exec(path) ?? [];
+  const source = table && join(LANGUAGES_FOLDER, table);
   if (source && existsSync(source)) return modifiedAt(source) > modifiedAt(path) ? await editedTable(source) : path;
+  if (!path.startsWith(join(root, 'dist/'))) return path;
   const [, tag] = /\.([\w-]+)\.html$/.exec(path) ?? [];
   const builtAt = modifiedAt(join(root, LAST_BUILD));
   if (!tag || !builtAt || !existsSync(join(LANGUAGES_FOLDER, tag))) return path;

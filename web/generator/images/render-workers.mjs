@@ -1,7 +1,7 @@
 // Renders the site's images on all cores, with one job for each sim and language.
 
 import { mapInThreads } from '../common/threads.mjs';
-import { loadBuiltEngine } from '../engine/engine.mjs';
+import { loadEngine } from '../engine/engine.mjs';
 import { addFallbackFont } from '../engine/letters.mjs';
 import { Locale } from '../i18n/locale.mjs';
 import { cachedStory, draw } from './drawing.mjs';
@@ -24,9 +24,9 @@ export async function drawAll(site, tags) {
  * Runs once per thread. Returns a function that renders one sim's pictures and story in one language.
  * @param {import('../site/pages.mjs').Site} site
  */
-export async function createRenderer(site) {
-  const engine = await addFallbackFont(await loadBuiltEngine(site.buildFolder));
-  return ({ sim, tag }) => {
+export function createRenderer(site) {
+  return async ({ sim, tag }) => {
+    const engine = await addFallbackFont(await loadEngine(site.buildFolder, sim.id));
     const locale = new Locale(tag);
     const count = draw(engine, site, sim, locale);
     cachedStory(engine, site, sim, locale);

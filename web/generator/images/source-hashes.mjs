@@ -1,5 +1,5 @@
-// Hashes of the sources that a sim's rendered images depend on. Hashing the module itself would redraw all images
-// whenever one sim changes.
+// Hashes of the sources that a sim's rendered images depend on. A quick build has other modules, and can
+// still use the stories that a full one has played.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';

@@ -1,22 +1,19 @@
-// The files in sims/shared/: the module's parts, and the scripts, styles and fonts of every sim page.
+// The files in sims/shared/: the scripts, styles and fonts of every sim page.
 
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join, parse } from 'node:path';
+import { readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { bundle, HOST_BROWSERS } from '../common/bundle.mjs';
 import { put, root, text } from '../common/files.mjs';
-import { isHashedName, stampBuildId, hashedName, withHashedNames } from '../common/hashed-names.mjs';
+import { isHashedName, hashedName, withHashedNames } from '../common/hashed-names.mjs';
 import { privateNamePattern } from '../common/private-names.mjs';
 import { fill } from '../common/template.mjs';
 import { linkedFontRules, webFonts } from '../common/typeface.mjs';
-import { SIM_IDS } from '../i18n/tables.mjs';
-import { FIRST_PART, MOVES_PART, DEFERRED_PART, offlinePartOf, ownPartsOf } from '../splitter/split.mjs';
 import { conformance } from './conformance.mjs';
 import { licences } from './licences.mjs';
 import { workbenchFiles } from './workbench.mjs';
 
 /**
  * @typedef {{ buildFolder: string, dist: string, minify: boolean }} Target  CMake's build folder, and the output folder
- * @typedef {ReturnType<typeof stampBuildId>} Module
  * @typedef {Awaited<ReturnType<typeof writeSharedFiles>>} SharedFiles
  */
 
@@ -26,7 +23,6 @@ const LAZY_SCRIPTS = {
   guide: 'web/page/guide/guide.ts',
   'hand-in': 'web/page/results/hand-in.ts',
   manual: 'web/page/help/manual.ts',
-  around: 'web/page/around.ts',
   scenario: 'web/page/guide/scenario.ts',
   monkey: 'web/page/monkey.ts',
 };
@@ -39,7 +35,7 @@ const LAZY_SCRIPTS = {
 const compiledEagerly = (script) => `//# allFunctionsCalledOnLoad\n${script}`;
 
 /**
- * Bundles a script that a page needs before its first move. Terser is too slow for the others, but after Brotli its
+ * Bundles a script that a page needs to start. Terser is too slow for the others, but after Brotli its
  * output is about 5% smaller than esbuild's.
  * @type {typeof bundle}
  */
@@ -48,7 +44,6 @@ async function bundleStartupScript(path, options) {
   if (!options.minify) return compiledEagerly(script);
   const terser = await import('terser');
   const { code } = await terser.minify(script, {
-    module: options.format === 'esm',
     ecma: 2020,
     compress: { passes: 2 },
     mangle: { properties: { regex: privateNamePattern() } },
@@ -57,52 +52,26 @@ async function bundleStartupScript(path, options) {
 }
 
 /**
- * The module that CMake has built, with its parts.
- * @param {string} buildFolder
- * @returns {Module}
- */
-export function readModule(buildFolder) {
-  const folder = join(root, buildFolder, 'web');
-  const wasm = readFileSync(join(folder, 'microsims.wasm'));
-  return stampBuildId(wasm, text(`${buildFolder}/web/microsims.js`), readParts(join(folder, 'parts'), wasm));
-}
-
-/**
- * Reads the module's parts, by name. If the module hasn't been split, the first part is all of it, and the other parts
- * are empty.
- */
-function readParts(folder, wasm) {
-  if (existsSync(join(folder, `${MOVES_PART}.wasm`)))
-    return new Map(readdirSync(folder).map((file) => [parse(file).name, readFileSync(join(folder, file))]));
-  const empty = Buffer.from('\0asm\x01\0\0\0', 'latin1');
-  const others = [MOVES_PART, DEFERRED_PART, ...SIM_IDS.flatMap(ownPartsOf)];
-  return new Map([[FIRST_PART, wasm], ...others.map((name) => [name, empty])]);
-}
-
-/**
  * Writes the shared files. Returns what the pages need to refer to these files, or to inline them.
  * @param {Target} target
- * @param {Module} module
- * @param {Record<string, number>} heights  the height of each sim's iframe, by id
+ * @param {import('./sim-pages.mjs').Sim[]} sims
  */
-export async function writeSharedFiles({ buildFolder, dist, minify }, module, heights) {
+export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
   const [workbench, AROUND_CSS, HELP_CSS, GUIDE_CSS] = await Promise.all([
     workbenchFiles(minify),
     ...['around', 'help/help', 'guide/guide'].map((name) => bundle(`web/page/${name}.css`, { minify })),
   ]);
-  const define = { BUILD: module.build, MAY_EDIT: true, AROUND_CSS, HELP_CSS, GUIDE_CSS };
-  const files = { ...module.parts, 'microsims.js': compiledEagerly(module.script), ...workbench.files };
-  for (const id of SIM_IDS) delete files[`${offlinePartOf(id)}.wasm`]; // only offline.html has it
+  const define = { MAY_EDIT: true, AROUND_CSS, HELP_CSS, GUIDE_CSS };
+  const files = { ...workbench.files };
   const lazyUrls = { workbench: `./${hashedName('workbench.js', files['workbench.js'])}` };
   for (const [name, path] of Object.entries(LAZY_SCRIPTS)) {
-    const bundleScript = name === 'around' ? bundleStartupScript : bundle;
-    files[`${name}.js`] = await bundleScript(path, { minify, format: 'esm', define, external: lazyUrls });
+    files[`${name}.js`] = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });
     lazyUrls[name] = `./${hashedName(`${name}.js`, files[`${name}.js`])}`;
   }
   for (const { name, bytes } of await webFonts()) files[name] = bytes;
   const fontRules = await linkedFontRules('');
   const bundles = Object.entries({
-    'begin.js': bundleStartupScript('web/page/boot/begin.ts', { minify, define: { AROUND_URL: lazyUrls.around } }),
+    'begin.js': bundleStartupScript('web/page/boot/begin.ts', { minify }),
     'page.js': bundleStartupScript('web/page/page.ts', { minify, define, external: lazyUrls }),
     'page.css': bundle('web/page/page.css', { minify }).then((css) => css + fontRules),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),
@@ -118,13 +87,13 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, module, he
 
   // Only our own pages refer to the files above, so their names carry a hash and browsers can cache them forever.
   // People who embed a sim refer to the ones added below, so those keep their names.
-  const names = Object.fromEntries(
-    Object.entries(files).map(([name, content]) => [name, module.names[name] ?? hashedName(name, content)]),
-  );
+  const names = Object.fromEntries(Object.entries(files).map(([name, content]) => [name, hashedName(name, content)]));
+  const heights = Object.fromEntries(sims.map(({ id, height }) => [id, height]));
   const embeddingPageOptions = { minify: true, browsers: HOST_BROWSERS };
   const embed = await bundle('web/host/embed.ts', { ...embeddingPageOptions, define: { HEIGHTS: heights } });
   const shared = {
     ...Object.fromEntries(Object.entries(files).map(([name, content]) => [names[name], content])),
+    ...Object.fromEntries(sims.map(({ scriptName, script }) => [scriptName, compiledEagerly(script)])),
     'embed.js': embed,
     'anywidget.js':
       embed + (await bundle('web/package/anywidget.ts', { ...embeddingPageOptions, minify, format: 'esm' })),

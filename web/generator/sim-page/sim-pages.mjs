@@ -5,46 +5,69 @@ import { loadAbout } from '../common/about.mjs';
 import { bundle } from '../common/bundle.mjs';
 import { json, put } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
+import { removeLeftovers } from '../common/leftovers.mjs';
 import { withProgress } from '../common/progress.mjs';
 import { fill } from '../common/template.mjs';
 import { inlineFontRules } from '../common/typeface.mjs';
-import { openLink, expandLink } from '../engine/engine.mjs';
-import { offlineTables } from '../i18n/languages.mjs';
-import { englishTable } from '../i18n/tables.mjs';
+import { expandLink, loadEngines, openLink } from '../engine/engine.mjs';
+import { offlineTables, writeLanguages } from '../i18n/languages.mjs';
+import { englishTable, SIM_IDS } from '../i18n/tables.mjs';
 import { measurePrintHeight } from '../images/pictures.mjs';
 import { glossaryHtml } from '../site/words.mjs';
-import { offlinePartOf } from '../splitter/split.mjs';
+import { findNeighbors } from '../site/path.mjs';
 import { firstScreen } from './first-screen.mjs';
 import { licences } from './licences.mjs';
+import { writeModule } from './modules.mjs';
+import { writeSharedFiles } from './shared-files.mjs';
 import { WRITE_A_NODE } from './workbench.mjs';
 
 /**
  * @typedef {import('./shared-files.mjs').Target} Target
  * @typedef {import('./shared-files.mjs').SharedFiles} SharedFiles
- * @typedef {ReturnType<typeof describeSims>[number]} Sim
+ * @typedef {ReturnType<typeof describeSim> & import('./modules.mjs').Module} Sim
  */
 
 /**
- * Every sim in the module, with its controls, its lesson and its first screen.
- * @param {import('../../module/engine').Engine} engine
+ * Writes the main.html of these sims and every file that it loads, and removes the other sims.
+ * @param {Target} target
+ * @param {string[]} ids
  * @param {{ quick?: boolean }} options  `quick` doesn't play the scenarios, so it misses mistakes in their commands
  */
-export function describeSims(engine, { quick = false } = {}) {
-  const { version } = json('package.json');
-  return Array.from(withProgress('Opening the sims', JSON.parse(engine.simIds())), (id) => {
-    const about = loadAbout(id);
-    if (!about.drawHeight) {
-      const file = `sims/${id.replaceAll('-', '_')}/about.json`;
-      console.warn(`    ${file} lacks "drawHeight": the height at which the controls begin, at a width of 700 px`);
-    }
-    // Expand each scenario's link, but keep the original as `short`, by which the page recognizes the scenario.
-    for (const run of about.runs ?? [])
-      Object.assign(run, { short: run.link, link: expandLink(engine, id, run.link, { play: !quick }) });
-    openLink(engine, id, '');
-    const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => control);
-    const sim = { id, title: englishTable(id).title, version, controls, about };
-    return { ...sim, ...firstScreen(engine, sim), printHeight: measurePrintHeight(engine, id) };
-  });
+export async function writeSimPages(target, ids, { quick = false } = {}) {
+  const engines = await loadEngines(target.buildFolder, ids);
+  const sims = Array.from(withProgress('Opening the sims', ids), (id) => ({
+    ...describeSim(engines[id], id, quick),
+    ...writeModule(target, id),
+  }));
+  removeLeftovers(
+    target.dist,
+    SIM_IDS.filter((id) => !ids.includes(id)),
+  );
+  const shared = await writeSharedFiles(target, sims);
+  writeLanguages(ids, target.dist);
+  for (const sim of sims) writeMainPage(target, shared, sim, findNeighbors(sims, sim.id).next);
+  return { sims, shared };
+}
+
+/**
+ * A sim's controls, its lesson and its first screen.
+ * @param {import('../../module/engine').Engine} engine
+ * @param {string} id
+ * @param {boolean} quick
+ */
+function describeSim(engine, id, quick) {
+  const about = loadAbout(id);
+  if (!about.drawHeight) {
+    const file = `sims/${id.replaceAll('-', '_')}/about.json`;
+    console.warn(`    ${file} lacks "drawHeight": the height at which the controls begin, at a width of 700 px`);
+  }
+  // Expand each scenario's link, but keep the original as `short`, by which the page recognizes the scenario.
+  for (const run of about.runs ?? [])
+    Object.assign(run, { short: run.link, link: expandLink(engine, id, run.link, { play: !quick }) });
+  openLink(engine, id, '');
+  const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => control);
+  const sim = { id, title: englishTable(id).title, version: json('package.json').version, controls, about };
+  return { ...sim, ...firstScreen(engine, sim), printHeight: measurePrintHeight(engine, id) };
 }
 
 /**
@@ -53,10 +76,12 @@ export function describeSims(engine, { quick = false } = {}) {
  * @param {Sim} sim
  * @param {{ id: string, title: string }} [next]  the next sim on the path, unless this is the last
  */
-export function writeMainPage({ dist }, { names }, sim, next) {
+function writeMainPage({ dist }, { names }, sim, next) {
   const html = fill('sim.html', {
     ...commonValues(sim),
     ...sim.early,
+    moduleName: sim.moduleName,
+    scriptName: sim.scriptName,
     nextId: next?.id ?? '',
     nextTitle: next?.title ?? '',
     nextProblem: englishTable('shared')[`path.${sim.id}.next`] ?? '',
@@ -70,10 +95,9 @@ export function writeMainPage({ dist }, { names }, sim, next) {
 /**
  * @param {Target} target
  * @param {SharedFiles} shared
- * @param {import('./shared-files.mjs').Module} module
  * @param {Sim[]} sims
  */
-export async function writeOfflinePages({ buildFolder, dist, minify }, { files, define, workbench }, module, sims) {
+export async function writeOfflinePages({ buildFolder, dist, minify }, { files, define, workbench }, sims) {
   const bundlePageScript = async (extraDefines) =>
     inlineScript(await bundle('web/page/page.ts', { minify, define: { ...define, ...extraDefines } }));
   const style = (await bundle('web/page/page.css', { minify })) + (await inlineFontRules());
@@ -89,18 +113,16 @@ export async function writeOfflinePages({ buildFolder, dist, minify }, { files, 
     ownModule: workbench.inlineModule,
     script: await bundlePageScript(workbench.define),
   };
-  const pack = (contents, level) => gzipSync(contents, { level }).toString('base64');
-  const partOf = ({ id }) => module.parts[`${offlinePartOf(id)}.wasm`];
-  const unsplit = sims.every(partOf) ? undefined : pack(module.wasm, 6);
+  const pack = (contents) => gzipSync(contents, { level: 9 }).toString('base64');
   for (const sim of withProgress('Writing the offline pages', sims)) {
     const tables = { ...offlineTables(sim.id), [`en/lessons/${sim.id}`]: englishScenarios(sim.id) };
     const html = fill('offline.html', {
       ...commonValues(sim),
       ...(sim.id === WRITE_A_NODE ? withEditor : withoutEditor),
       page: sim.page(false),
-      languages: pack(JSON.stringify(tables), 9),
-      wasm: unsplit ?? pack(partOf(sim), 9),
-      engine: inlineScript(module.script),
+      languages: pack(JSON.stringify(tables)),
+      wasm: pack(sim.wasm),
+      engine: inlineScript(sim.script),
     });
     put(`${dist}/sims/${sim.id}/offline.html`, html);
   }

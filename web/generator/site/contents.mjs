@@ -7,9 +7,8 @@ import { conditionsOfOwn, languageOf } from '../../package/npm/copy/select.mjs';
 import { put, root, text } from '../common/files.mjs';
 import { isHashedName } from '../common/hashed-names.mjs';
 import { Locale } from '../i18n/locale.mjs';
-import { LANGUAGES, SIM_IDS } from '../i18n/tables.mjs';
+import { LANGUAGES } from '../i18n/tables.mjs';
 import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
-import { ownPartsOf } from '../splitter/split.mjs';
 import { iframeHtml, neighborLink } from './lesson.mjs';
 import { simsInOrder } from './path.mjs';
 
@@ -29,9 +28,8 @@ export function writeContents({ sims, dist }) {
 
   /** @param {string} name  a file in shared/ */
   function conditionsOfShared(name) {
-    const plainName = name.replace(/\.[0-9a-f]{8}\./, '.');
-    const owner = SIM_IDS.find((id) => ownPartsOf(id).some((part) => plainName === `${part}.wasm`));
-    if (owner) return [owner];
+    const users = sims.filter(({ scriptName }) => scriptName === name);
+    if (users.length === 1) return [users[0].id];
     if (/^(workbench|quickjs)/.test(name)) return [WRITE_A_NODE];
     if (name.endsWith('.d.ts')) return ['all'];
     if (name.endsWith('.html')) return name === 'licences.html' ? [] : ['lessons', ...languageOf(name)];

@@ -8,7 +8,7 @@ import { put, root, text } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
 import { withProgress } from '../common/progress.mjs';
 import { linkedFontRules } from '../common/typeface.mjs';
-import { loadBuiltEngine, openLink } from '../engine/engine.mjs';
+import { loadEngines, openLink } from '../engine/engine.mjs';
 import { listStory } from '../engine/story.mjs';
 import { useLanguage } from '../i18n/languages.mjs';
 import { ENGLISH, Locale } from '../i18n/locale.mjs';
@@ -32,37 +32,43 @@ import { labHtml, resultsHtml, sheetHtml, studentsHtml } from './students.mjs';
 /**
  * @typedef {import('./path.mjs').Sim} Sim
  * @typedef {import('../../module/engine').Engine} Engine
- * @typedef {{ lessonTags: string[], storyboards: boolean, offline: boolean }} CopyPlan
- *   What a copy needs: the languages of its lessons, whether they have pictures, and whether it has offline pages.
+ * @typedef {import('../engine/engine.mjs').Engines} Engines
+ * @typedef {{ ids: string[], lessonTags: string[], storyboards: boolean, offline: boolean }} CopyPlan
+ *   What a copy needs: its sims, the languages of its lessons, whether they have pictures, and whether it has offline pages.
  * @typedef {{ names: Record<string, string>, minify: boolean, buildFolder: string, dist: string, siteUrl?: string, quick?: boolean, copy?: CopyPlan }} Settings
  *   `names` maps each shared file to its hashed name. With `copy`, the site is only its sims folder.
  * @typedef {Settings & { sims: Sim[], sourceHashes: Record<string, string> }} Site
  */
 
 /**
- * Writes the site's scripts and styles. Returns the Site and saves it as LAST_BUILD, so that images and translations can
- * be updated later.
+ * Writes the site's scripts and styles. Returns the Site, and saves a full one as LAST_BUILD, so that images and
+ * translations can be updated later.
  * @type {(sims: Sim[], settings: Settings) => Promise<Site>}
  */
 export async function prepareSite(sims, settings) {
   const { minify, dist } = settings;
   const site = {
     ...settings,
-    sims: sims.map(({ id, title, view, height, suggestedHeight, version, controls, about }) => ({
-      id,
-      title,
-      view,
-      height,
-      suggestedHeight,
-      version,
-      controls,
-      about: { ...about, activities: about.activities.map(withExperimentLink) },
-      transcript: about.lab ? text(`labs/transcripts/${id}.txt`) : undefined,
-    })),
+    sims: sims.map(
+      ({ id, title, view, height, suggestedHeight, version, controls, about, moduleName, scriptName }) => ({
+        id,
+        moduleName,
+        scriptName,
+        title,
+        view,
+        height,
+        suggestedHeight,
+        version,
+        controls,
+        about: { ...about, activities: about.activities.map(withExperimentLink) },
+        transcript: about.lab ? text(`labs/transcripts/${id}.txt`) : undefined,
+      }),
+    ),
     sourceHashes: sourceHashes(sims.map(({ id }) => id)),
   };
-  const engine = await loadBuiltEngine(settings.buildFolder);
-  for (const sim of withProgress('Playing the stories', site.sims)) sim.story = cachedStory(engine, site, sim, ENGLISH);
+  const engines = await enginesOf(site);
+  for (const sim of withProgress('Playing the stories', site.sims))
+    sim.story = cachedStory(engines[sim.id], site, sim, ENGLISH);
   if (site.copy) return site;
   put(`${dist}/.nojekyll`, ''); // keeps GitHub Pages from running Jekyll on the files
   for (const name of ['gallery', 'chapter']) {
@@ -70,10 +76,18 @@ export async function prepareSite(sims, settings) {
     put(`${dist}/${name}.css`, (await bundle(`shell-html/styles/${name}.css`, { minify })) + fontRules);
     put(`${dist}/${name}.js`, await bundle(`web/site/${name}.ts`, { minify }));
   }
+  if (site.quick) return site;
   put(LAST_BUILD, JSON.stringify(site));
   utimesSync(join(root, LAST_BUILD), new Date(), new Date()); // put() leaves an unchanged file alone
   return site;
 }
+
+/** @type {(site: Site) => Promise<Engines>} */
+export const enginesOf = ({ buildFolder, sims }) =>
+  loadEngines(
+    buildFolder,
+    sims.map(({ id }) => id),
+  );
 
 /** If an activity takes place in an experiment from its first move on, the link that sets it up opens that. */
 function withExperimentLink(activity) {
@@ -89,9 +103,9 @@ function withExperimentLink(activity) {
  */
 export async function writeSite(site, tags) {
   if (tags.length) console.log(`    Drew ${await drawAll(site, tags)} pictures (${tags.join(', ')})`);
-  const engine = await loadBuiltEngine(site.buildFolder);
+  const engines = await enginesOf(site);
   const pageTags = site.copy?.lessonTags ?? Object.keys(LANGUAGES);
-  for (const tag of withProgress('Writing the pages in each language', pageTags)) await writePages(engine, site, tag);
+  for (const tag of withProgress('Writing the pages in each language', pageTags)) await writePages(engines, site, tag);
   // Link previews are made from the English pictures.
   if (site.sims.every((sim) => isDrawn(site, sim, 'en')))
     await addPreviews(join(root, site.dist), simsInOrder(site.sims), {
@@ -100,26 +114,26 @@ export async function writeSite(site, tags) {
   writeContents(site);
 }
 
-/** @type {(engine: Engine, site: Site, tag: string) => Promise<void>} */
-export async function writePages(engine, site, tag) {
-  for (const [path, content] of await renderPages(engine, site, tag)) put(`${site.dist}/${path}`, content);
+/** @type {(engines: Engines, site: Site, tag: string) => Promise<void>} */
+export async function writePages(engines, site, tag) {
+  for (const [path, content] of await renderPages(engines, site, tag)) put(`${site.dist}/${path}`, content);
 }
 
 /**
  * Renders a language's pages as [path, content] pairs. They use the English images until their own have been rendered.
- * @type {(engine: Engine, site: Site, tag: string) => Promise<[path: string, content: string][]>}
+ * @type {(engines: Engines, site: Site, tag: string) => Promise<[path: string, content: string][]>}
  */
-export async function renderPages(engine, site, tag) {
+export async function renderPages(engines, site, tag) {
   const imageTag = site.sims.every((sim) => isDrawn(site, sim, tag)) ? tag : 'en';
   const locale = new Locale(tag, imageTag);
   const sims = site.sims.map((sim) => ({
     ...locale.translate(sim),
-    ...translatedLabels(engine, sim, tag),
-    story: sim.story && translatedStory(sim.story, cachedStory(engine, site, sim, locale) ?? sim.story),
+    ...translatedLabels(engines[sim.id], sim, tag),
+    story: sim.story && translatedStory(sim.story, cachedStory(engines[sim.id], site, sim, locale) ?? sim.story),
     hasPictures: isDrawn(site, sim, imageTag),
   }));
   const lessons = sims.map((sim) => ({ ...sim, ...findNeighbors(sims, sim.id, locale) }));
-  const homework = lessons.map((sim) => withTasks(engine, sim, tag));
+  const homework = lessons.map((sim) => withTasks(engines[sim.id], sim, tag));
   const pages = [
     ...(site.copy ? [] : pagesAroundSims(sims, locale)),
     ['sims/shared/results.html', resultsHtml(homework, locale)],

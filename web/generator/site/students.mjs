@@ -103,7 +103,10 @@ export const resultsHtml = (sims, locale) =>
   locale.fill('results.html', {
     outlines: jsonScript(
       'outlines',
-      simsInOrder(sims, locale).map((sim) => lessonOutline(sim, locale)),
+      simsInOrder(sims, locale).map((sim) => ({
+        ...lessonOutline(sim, locale),
+        module: { scriptUrl: sim.scriptName, moduleUrl: `../${sim.id}/${sim.moduleName}` },
+      })),
     ),
     phrases: jsonScript('phrases', handInPhrases()),
     words: jsonScript('words', {

@@ -60,19 +60,6 @@ export async function loadWorkbench(engine: Engine): Promise<Workbench> {
 }
 
 export class Workbench implements ProgramEditor {
-  /** Readers for the URL parameters that only this sim has. Each returns an error message, or '' on success. */
-  readonly parameters = {
-    program: (packed: string): string => {
-      const text = unpack(packed);
-      if (text === undefined) return say('linkIsDamaged');
-      this.linkedProgram = text;
-      // The sim asks the learner to review a program from a link before running it. Skip that if it's their own
-      // program, which a change of language puts into the URL.
-      const resumed = stateToResume(pageQuery(), text);
-      if (resumed?.isTyped && resumed.text === text && !this.engine.setProgram(text)) return '';
-      return this.engine.beginWith('program', text).replace(/\p{STerm}$/u, ''); // The page's error notice adds a period.
-    },
-  };
   private editor!: Editor;
   private tabs!: Tabs;
   private notes!: Notes;
@@ -104,6 +91,17 @@ export class Workbench implements ProgramEditor {
   private readonly draftsButton = button(say('drafts'), 'tool', () => this.showDrafts());
 
   constructor(private readonly engine: Engine) {}
+
+  /** Decodes the URL's `program` parameter. */
+  readProgram(packed: string): { text: string; isOwn: boolean } | { error: string } {
+    const text = unpack(packed);
+    if (text === undefined) return { error: say('linkIsDamaged') };
+    this.linkedProgram = text;
+    // The sim asks the learner to review a program from a link before running it. Skip that if it's their own
+    // program, which a change of language puts into the URL.
+    const resumed = stateToResume(pageQuery(), text);
+    return { text, isOwn: !!resumed?.isTyped && resumed.text === text };
+  }
 
   /**
    * Builds the editor, its toolbar and its panels. `query` has the URL's parameters. `onSimChanged` updates the rest of

@@ -1,4 +1,4 @@
-// Parses the page's URL parameters and applies them to the sim.
+// Parses the URL parameters that the HTML around the sim needs. SessionBuilder::open() applies the URL to the sim.
 //
 //   main.html?n=5&w=3&r=3&seed=42&theme=dark&paused=1&timeline=0&scale=1.5&lang=de
 //   main.html?only=add-node,reset                          the visible controls; `do` can still use hidden ones
@@ -9,11 +9,8 @@
 // An invalid value is ignored, and a notice says why. Unknown names get no notice, only a line in the help dialog,
 // because learning platforms often add parameters of their own.
 
-import { belongsInFragment, parseBoolean } from '../../common/url';
-import { withDecimalPoint } from '../../common/decimal';
-import { VIEW_CONTROLS } from '../../common/view-controls.mjs';
-import type { Engine, MigratedLink, StoryState } from '../../module/engine';
-import type { Control } from '../../microsim';
+import { belongsInFragment, parseBoolean, queryForEngine } from '../../common/url';
+import type { Engine, OpenedUrl } from '../../module/engine';
 import { embedded } from '../../common/host-page';
 import { MAX_SCALE, parseScale } from '../../screen/scale';
 import { RENDERERS, type Renderer } from '../../screen/screen';
@@ -23,9 +20,6 @@ import type english from './warnings.texts.json';
 
 const DEFAULT_SEED = 1;
 const MAX_SEED = 2 ** 32 - 1;
-
-// These timeline controls act on a run, so they can't be initial settings.
-const NOT_SETTINGS = ['time', 'drop', 'delay', 'duplicate'];
 
 /** The parameters that every sim's page accepts, in addition to the ids of the sim's controls. */
 const PAGE_PARAMETERS = [
@@ -52,8 +46,13 @@ const PAGE_PARAMETERS = [
 
 type Say = (key: keyof typeof english, values?: Record<string, string | number>) => string;
 type WarningKey =
-  | `bad_${'seed' | 'theme' | 'switch' | 'guide' | 'score' | 'progress' | 'scale' | 'renderer' | 'version' | 'at' | 'lang' | 'comma'}`
+  | `bad_${'seed' | 'theme' | 'switch' | 'guide' | 'score' | 'progress' | 'scale' | 'renderer' | 'version' | 'lang' | 'comma'}`
   | 'ignored';
+
+/** Write a Node's editor, which alone can decode the `program` parameter. */
+interface ProgramReader {
+  readProgram(packed: string): { text: string; isOwn: boolean } | { error: string };
+}
 
 export class Parameters {
   readonly seed: number;
@@ -68,8 +67,6 @@ export class Parameters {
   readonly scoresPuzzles: boolean;
   /** Whether the page shows a single step or puzzle, without navigation. */
   readonly isFigure: boolean;
-  /** False if the URL asks for the Simulation view. */
-  private readonly opensStory: boolean;
   /** The query string that starts the host page's own guide, if there is one. */
   ownGuideQuery = '';
   /** Whether to play the URL's run from the start instead of jumping to its end. */
@@ -101,13 +98,14 @@ export class Parameters {
       { tag: '<micro-sim>' },
     );
     this.scoresPuzzles = this.read('score', false, 'bad_score', (text) => text === 'puzzles' || undefined);
-    this.opensStory = this.read('story', true, 'bad_switch', parseBoolean);
+    this.read('story', true, 'bad_switch', parseBoolean);
     this.isFigure = this.read('figure', false, 'bad_switch', parseBoolean);
     this.playsFromStart = this.read('play', false, 'bad_switch', parseBoolean);
     this.scale = this.read('scale', 0, 'bad_scale', parseScale, { most: MAX_SCALE });
     this.renderer = this.read('renderer', 'auto', 'bad_renderer', (text) =>
       RENDERERS.find((renderer) => renderer === text),
     );
+    this.read('link-version', true, 'bad_version', (text) => /^(2|\d+\.\d+\.\d+)$/.test(text) || undefined);
     const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
     // Learning platforms add their own language to an iframe's URL, so don't warn about an unsupported one there.
     const englishIfEmbedded = (text: string) =>
@@ -121,7 +119,7 @@ export class Parameters {
     );
   }
 
-  /** The URL's parameters. After beginWith(), they are as this release would write them. */
+  /** The URL's parameters. After openIn(), they are as this release would write them. */
   get query(): string {
     return this.search;
   }
@@ -136,73 +134,37 @@ export class Parameters {
     return this.unknownNamesValues ? say('unknown', this.unknownNamesValues) : '';
   }
 
-  /**
-   * Applies the URL's initial settings in the order the sim declares its controls, because one can limit another.
-   * `extraHandlers` has a function for each additional parameter, which applies its value and returns an error message
-   * or ''.
-   */
-  beginWith(engine: Engine, extraHandlers: Record<string, (text: string) => string> = {}): void {
-    if (this.mayBeStored) this.migrate(engine);
-    engine.chooseDefaults([...this.urlParams.keys()].join());
-    this.read('link-version', true, 'bad_version', (text) => /^(2|\d+\.\d+\.\d+)$/.test(text) || undefined);
-    const error = engine.offerOnly(this.only);
-    if (error) {
-      this.warn('only', this.only, 'ignored', JSON.parse(error) as { reason: string });
-      this.only = '';
+  /** Starts the sim in the state that the URL asks for. */
+  openIn(engine: Engine, editor?: ProgramReader): void {
+    let query = queryForEngine(this.search);
+    let trustsProgram = false;
+    const packed = this.urlParams.get('program');
+    if (editor && packed !== null) {
+      const program = editor.readProgram(packed);
+      query = query.replace(/(^|&)program(=[^&]*)?(?=&|$)/g, '');
+      if ('error' in program) {
+        this.warn('program', packed, 'ignored', { reason: program.error });
+      } else {
+        query += `&program=${encodeURIComponent(program.text)}`;
+        trustsProgram = program.isOwn;
+      }
     }
-    if (!this.mayHaveSettings) return;
-    const settings = (JSON.parse(engine.controls()) as Control[]).filter(
-      ({ id, value }) => value !== undefined && !NOT_SETTINGS.includes(id),
-    );
-    const order = engine.declaredIds().split(',');
-    settings.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id));
-    for (const { id, value } of settings) {
-      const text = this.urlParams.get(id);
-      if (text === null) continue;
-      const normalized = typeof value === 'number' ? this.readNumber(id) : text;
-      if (normalized === undefined) continue;
-      const error = engine.beginWith(id, normalized || (typeof value === 'boolean' ? 'true' : ''));
-      if (error) this.warn(id, text, 'ignored', { reason: error });
-    }
-    for (const [name, read] of Object.entries(extraHandlers)) {
-      const error = this.urlParams.has(name) && read(this.urlParams.get(name)!);
-      if (error) this.warn(name, this.urlParams.get(name)!, 'ignored', { reason: error });
-    }
-    const known = [...settings.map(({ id }) => id), ...Object.keys(extraHandlers), ...PAGE_PARAMETERS];
-    const unknown = [...new Set(this.urlParams.keys())].filter((name) => !known.includes(name));
-    if (unknown.length) this.unknownNamesValues = { unknown: truncate(unknown.join(', ')), known: known.join(', ') };
+    this.noteResult(JSON.parse(engine.openPage(query, trustsProgram)) as OpenedUrl);
   }
 
-  private migrate(engine: Engine): void {
-    const commands = extractCommands(this.search, this.urlParams.get('do')).replaceAll('&', '%26');
-    const stored = this.search.replace(/(?<=^\??do=|&do=)[^&]*/, () => commands);
-    const { query, warnings } = JSON.parse(engine.migrate(stored)) as MigratedLink;
+  private noteResult({ query, settings, warnings }: OpenedUrl): void {
     this.search = query;
     this.urlParams = new URLSearchParams(query);
-    this.pendingWarnings.push(...warnings.map((warning) => () => warning));
-  }
-
-  private get mayBeStored(): boolean {
-    const has = (name: string) => this.urlParams.has(name);
-    // The oldest links to settings have no link-version.
-    return has('link-version') || has('do') || has('at') || (has('speed') && has('seed'));
-  }
-
-  /** Replays the URL's commands up to the time in `at`. */
-  play(engine: Engine): void {
-    const commands = extractCommands(this.search, this.urlParams.get('do'));
-    const at = this.readNumber('at') ?? '';
-    if (this.urlParams.get('at') === '') this.warn('at', '', 'bad_at');
-    if (commands || at)
-      this.pendingWarnings.push(...(JSON.parse(engine.play(commands, at)) as string[]).map((warning) => () => warning));
-    if (this.playsFromStart && !this.replaysPuzzle(engine)) engine.tell();
-  }
-
-  /** Whether the URL plays an attempt at a puzzle. The page opens at its end, and guide/replay.ts takes it from there. */
-  private replaysPuzzle(engine: Engine): boolean {
-    const { steps = [], puzzles = [] } = readStory(engine) ?? {};
-    const hasTask = (puzzles.length ? puzzles : steps.slice(-1)).some(({ id }) => id === this.urlParams.get('task'));
-    return this.playsFromStart && hasTask && ['do', 'at'].some((name) => this.urlParams.has(name));
+    for (const { kind, parameter, reason } of warnings) {
+      if (kind === 'general') this.pendingWarnings.push(() => reason);
+      // The sentence around the reason has a period of its own.
+      else
+        this.warn(parameter, this.urlParams.get(parameter) ?? '', kind, { reason: reason.replace(/\p{STerm}$/u, '') });
+      if (parameter === 'only') this.only = '';
+    }
+    const known = [...settings, ...PAGE_PARAMETERS];
+    const unknown = [...new Set(this.urlParams.keys())].filter((name) => !known.includes(name));
+    if (unknown.length) this.unknownNamesValues = { unknown: truncate(unknown.join(', ')), known: known.join(', ') };
   }
 
   /** Whether the page reports the story's score to its host. */
@@ -215,39 +177,9 @@ export class Parameters {
     return this.scoresPuzzles && this.isScored;
   }
 
-  /** Goes to the URL's place in the story. Call this after play(). */
-  openStory(engine: Engine): void {
-    const [task, progress] = [this.urlParams.get('task'), this.urlParams.get('progress')];
-    // A figure without a task shows the first step, unless it is playing a link to a run.
-    const needsTask = this.isScored || (this.isFigure && !['do', 'at'].some((name) => this.urlParams.has(name)));
-    // A story that the URL needs a task of stays on the page even with `only`.
-    if (this.guide === 'own' || needsTask || task !== null) engine.pinStory(this.guide !== 'own');
-    const story = task === null && needsTask ? readStory(engine) : null;
-    const id = task ?? story?.steps[0]?.id;
-    const error = id !== undefined && this.guide !== 'own' && engine.loadTask(id);
-    if (error) this.warn('task', id, 'ignored', JSON.parse(error) as { reason: string });
-    // The run may turn out not to be an attempt at that puzzle.
-    if (this.replaysPuzzle(engine) && readStory(engine)!.screen === 'away') engine.tell();
-    if (!this.opensStory) engine.playFreely();
-    if (progress && !engine.restoreProgress(progress, true)) this.warn('progress', progress, 'bad_progress');
-  }
-
   /** The seed for random play (monkey.ts), if the URL asks for it. */
   get fuzz(): string | null {
     return this.urlParams.get('fuzz');
-  }
-
-  /** How much of the WebAssembly module the first frame needs. web/generator/splitter/split.mjs lists the parts. */
-  get codeNeeded(): 'first' | 'moves' | 'all' {
-    const has = (...names: string[]) => names.some((name) => this.urlParams.has(name));
-    const opensAsUsual = this.opensStory && !this.paused && !this.guide && !this.isScored;
-    const opensElsewhere = this.mayBeStored || has('play', 'program', 'task', 'progress', 'figure');
-    if (!opensAsUsual || opensElsewhere || has(...VIEW_CONTROLS)) return 'all';
-    return has('only') || this.mayHaveSettings ? 'moves' : 'first';
-  }
-
-  private get mayHaveSettings(): boolean {
-    return [...this.urlParams.keys()].some((name) => !PAGE_PARAMETERS.includes(name));
   }
 
   /** Whether the URL changes the layout, so that the page's height isn't known until the sim has loaded. */
@@ -287,37 +219,10 @@ export class Parameters {
     return value ?? fallback;
   }
 
-  /**
-   * Reads a numeric parameter, turning a decimal comma into a point. If the comma is ambiguous, as in "1,500", it warns
-   * and returns undefined.
-   */
-  private readNumber(name: string): string | undefined {
-    const text = withDecimalPoint(this.urlParams.get(name) ?? '');
-    if (!/^[\d.,-]*,[\d.]+$/.test(text)) return text;
-    this.warn(name, text, 'bad_comma');
-    return undefined;
-  }
-
   private warn(name: string, text: string, key: WarningKey, values = {}): void {
     this.pendingWarnings.push((say) => say(key, { ...values, given: truncate(`${name}=${text}`) }));
   }
 }
-
-/**
- * Returns the `do` parameter as the engine expects it: values are percent-encoded, but the separators (",", "=" and
- * "@") aren't. That is normally its raw form in `search`. Some tools encode the whole parameter a second time, so use
- * `decoded` if it has more valid commands.
- */
-function extractCommands(search: string, decoded: string | null): string {
-  const raw = /(?:^|&)do=([^&]*)/.exec(search)?.[1] ?? '';
-  const countValidCommands = (text: string) =>
-    text.split(',').filter((entry) => /^[\w-]+(=[^=@]*)?@[\d.]+$/.test(entry)).length;
-  const commands = decoded !== null && countValidCommands(decoded) > countValidCommands(raw) ? decoded : raw;
-  // No command starts with a digit, so the commas in "loss=0,5@1,5" can only be decimal commas.
-  return commands.replace(/(?<=[=@])\d+,\d+(?=[@,]|$)/g, withDecimalPoint);
-}
-
-const readStory = (engine: Engine) => JSON.parse(engine.story()) as StoryState | null;
 
 function parseSeed(text: string): number | undefined {
   return /^\d{1,10}$/.test(text) && Number(text) <= MAX_SEED ? Number(text) : undefined;

@@ -1,4 +1,4 @@
-// Shows warnings about invalid URL parameters. It loads after the first frame, which doesn't need this text.
+// Shows warnings about invalid URL parameters.
 
 import { MAX_LINK_LENGTH } from '../../common/limits';
 import { isTooLong, repairedQuery } from '../../common/url';

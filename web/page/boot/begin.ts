@@ -1,35 +1,23 @@
-// Runs while the main script is still loading. It shows the first buttons and starts compiling the parts of the
-// WebAssembly module that the first frame needs, or all of the sim's parts if the server is nearby. module/loading.ts takes
-// over from there and page/failure.ts handles any failure.
+// Runs while the main script is still loading. It shows the first buttons and starts downloading the sim's module.
+// page.ts takes over from there, and failure.ts handles any failure.
 
-import { element, setHidden } from '../../common/element';
+import { setHidden } from '../../common/element';
 import { initFirstScreen } from './early';
 import { language, localizedPage } from '../../common/language';
-import { isTranslated, translateEarly } from './language';
+import { translateEarly } from './language';
 import { simsAhead } from './neighbors';
-import { meta } from '../../module/meta';
-import { fetchAndCompilePart, FIRST_PART, isServerNearby, retryLoad, stagesOf } from '../../module/module';
+import { fetchModule, retryLoad } from '../../module/module';
 
-/** The URL of around.ts, relative to this script. */
-declare const AROUND_URL: string;
-
-const aroundUrl = new URL(AROUND_URL, (document.currentScript as HTMLScriptElement).src).href;
 if (window.WebAssembly) void prefetch();
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });
 else begin();
 
-/** The HTML has no preload links for the module, because WebKit would download each file twice. */
+/** The HTML has no preload link for the module, because WebKit would download it twice. */
 async function prefetch(): Promise<void> {
-  const request = (parts: string[]) => void Promise.allSettled(parts.map(fetchAndCompilePart));
-  const [first, ...later] = stagesOf(meta('microsim'), isTranslated());
-  const isNearby = isServerNearby();
-  request(isNearby ? first : [FIRST_PART]);
-  // A frame that is out of view leaves the network to the visible ones, which need that shared part too.
+  // A frame that is out of view leaves the network to the visible ones.
   if ((await simsAhead()).length) return;
-  if (!isNearby) return request(first);
-  request(later.flat());
-  document.head.append(element('link', { rel: 'modulepreload', href: aroundUrl }));
+  await fetchModule().catch(() => {}); // loading.ts tries again
 }
 
 function begin(): void {

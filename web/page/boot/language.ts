@@ -1,11 +1,7 @@
-// Loads the translations for a sim's page and its module.
-//
-// The first frame needs only a few sentences, which web/generator/i18n/languages.mjs puts into a small file. The full
-// tables load along with the rest of the module.
+// Chooses the language of a sim's page, and loads the translations for the page and its module.
 
 import { pageQuery } from '../../common/url';
 import {
-  fallbacks,
   language,
   matchLanguage,
   ownWording,
@@ -14,16 +10,9 @@ import {
   usesTables,
 } from '../../common/language';
 import { serializeEntries, moduleEntries } from '../../common/module-words.mjs';
-import { fetchGeneratedTable, loadTable, type Table } from '../../common/words';
+import { loadTable } from '../../common/words';
 import type { Engine } from '../../module/engine';
 import { meta } from '../../module/meta';
-
-declare global {
-  interface Window {
-    /** The translations for the first frame. It is global because separately bundled scripts share it. */
-    microsimFirstWords?: Promise<Table | undefined>;
-  }
-}
 
 /** The language in the URL. Without one, a top-level page uses the reader's language and an iframe uses English. */
 function requestedLanguage(): string {
@@ -33,19 +22,12 @@ function requestedLanguage(): string {
   return langParam ? (matchLanguage(langParam) ?? 'en') : parent === window ? preferredLanguage() : 'en';
 }
 
-/**
- * Whether the page needs a translation. The first call from any of the page's scripts also sets the page's language and
- * starts fetching the first frame's sentences.
- */
-export function isTranslated(): boolean {
-  if (!window.microsimFirstWords) {
-    setPageLanguage(requestedLanguage());
-    // The first frame's table lacks an author's wording, so a reworded page waits for the full tables.
-    window.microsimFirstWords =
-      fallbacks().length && !ownWording('html')
-        ? fetchGeneratedTable(`${language()}/first/${meta('microsim')}`)
-        : Promise.resolve(undefined);
-  }
+let isLanguageSet = false;
+
+/** Whether the page needs a translation. The first call also sets the page's language. */
+function isTranslated(): boolean {
+  if (!isLanguageSet) setPageLanguage(requestedLanguage());
+  isLanguageSet = true;
   return usesTables();
 }
 
@@ -77,27 +59,11 @@ export function translateEarly(): void {
     labeled.setAttribute('aria-label', translate(labeled.getAttribute('aria-label')!));
 }
 
-/**
- * Gives the module the translations for its first frame. Returns false if they are missing or come from a different
- * `build`, in which case the first frame must wait for the full tables. `loadLanguagePart` loads the part of the module
- * that only translated pages need.
- */
-export async function applyFirstTable(
-  engine: Engine,
-  build: string,
-  loadLanguagePart: () => Promise<unknown>,
-): Promise<boolean> {
-  if (!isTranslated()) return true;
-  const [firstTable] = await Promise.all([window.microsimFirstWords, loadLanguagePart()]);
-  if (firstTable?.build === build) engine.useFirstTexts(firstTable.table!);
-  return firstTable?.build === build;
-}
-
-/** Fetches the full tables. The function it returns applies them, and is true if the sim rejects a sentence. */
-export async function loadFullTables(): Promise<(engine: Engine) => boolean> {
+/** Fetches the tables. The function it returns applies them, and is true if the sim rejects a sentence. */
+export async function loadTranslations(): Promise<(engine: Engine) => boolean> {
+  if (!isTranslated()) return () => false;
   const [shared, own] = await Promise.all([loadTable('shared'), loadTable(meta('microsim'))]);
   return (engine) => {
-    if (!isTranslated()) return false;
     if (own.title) document.title = document.querySelector('h1')!.textContent = own.title;
     return !!engine.useTexts(serializeEntries(moduleEntries(shared, own)));
   };

@@ -28,23 +28,22 @@ export class ReplayPlayer {
   private readonly end: number;
 
   /** Returns undefined unless a puzzle is on screen. It must have been opened at the end of the link's run. */
-  static open(engine: Engine, sim: string, seed: number): ReplayPlayer | undefined {
+  static open(engine: Engine, seed: number): ReplayPlayer | undefined {
     const story = JSON.parse(engine.story()) as StoryState | null;
     if (!story || story.screen === 'away') return undefined;
     const { steps, puzzles, current } = story;
     // In a story without puzzles, the challenge in the last step counts as one.
     const task = puzzles.length ? puzzles[current - steps.length] : current === steps.length - 1 && steps[current];
-    return task && engine.now() + commandsOf(engine).length > 0 ? new ReplayPlayer(engine, sim, seed, task) : undefined;
+    return task && engine.now() + commandsOf(engine).length > 0 ? new ReplayPlayer(engine, seed, task) : undefined;
   }
 
   private constructor(
     private readonly engine: Engine,
-    sim: string,
     seed: number,
     readonly task: { id: string; title: string },
   ) {
     this.end = engine.now();
-    engine.visit(sim, seed);
+    engine.visit(seed);
     engine.loadTask(task.id);
     this.start = { at: engine.now(), commands: commandsOf(engine).length };
     engine.comeBack();

@@ -28,7 +28,7 @@ export async function narrateScenario(
   displayQuery: string,
 ): Promise<Narrator | undefined> {
   const params = new URLSearchParams(query);
-  const player = params.has('task') && ReplayPlayer.open(engine, sim.id, Number(params.get('seed')) || 1);
+  const player = params.has('task') && ReplayPlayer.open(engine, Number(params.get('seed')) || 1);
   if (player) {
     return new ReplayNarrator(player, engine, column, {
       isPaused: !!parseBoolean(params.get('paused') ?? '0'),

@@ -15,7 +15,7 @@ import { answerList, footnote, isInForeignFrame, resultOf, say, solutionLink, su
 const WRITTEN = 'written';
 
 function outlineOf({ sim, engine, title }: HelpContent): Outline {
-  engine.visit(sim.id, 1); // the page's own story may be hidden
+  engine.visit(1); // the page's own story may be hidden
   const { steps, puzzles } = JSON.parse(engine.story()) as StoryState;
   engine.comeBack();
   // In a story without puzzles, the challenge in the last step counts as one.

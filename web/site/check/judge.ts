@@ -11,8 +11,8 @@ const storyOf = (engine: Engine) => JSON.parse(engine.story()) as StoryState;
 /** What a rule that has changed since can do to a real solution. */
 const MISSES: Outcome[] = ['falls_short', 'not_an_attempt', 'has_bug'];
 
-export function judge(engine: Engine, { sim, link }: Replay): Outcome {
-  const outcome = judgeQuery(engine, sim, link.query);
+export function judge(engine: Engine, { link }: Replay): Outcome {
+  const outcome = judgeQuery(engine, link.query);
   if (outcome === 'solved') return outcome;
   // What is left of a link may still solve the puzzle. If it doesn't, the missing part might have.
   if (link.isCutShort) return 'cut_short';
@@ -20,21 +20,21 @@ export function judge(engine: Engine, { sim, link }: Replay): Outcome {
   return MISSES.includes(outcome) && !isFromThisRelease ? 'other_release' : outcome;
 }
 
-function judgeQuery(engine: Engine, sim: string, query: string): Outcome {
+function judgeQuery(engine: Engine, query: string): Outcome {
   const parameters = new URLSearchParams(query);
   const task = parameters.get('task') ?? '';
   if (!/^\d{1,10}$/.test(parameters.get('seed') ?? '1')) return 'garbled';
-  engine.start(sim, 1);
+  engine.start(1);
   const { steps, puzzles } = storyOf(engine);
   if (![...steps, ...puzzles].some(({ id }) => id === task)) return 'garbled';
   // In a story without puzzles, the challenge in the last step counts as one.
   if (!(puzzles.length ? puzzles : steps.slice(-1)).some(({ id }) => id === task)) return 'other_puzzle';
   if (engine.program()) return judgeProgram(engine, task, parameters.get('program'));
-  return judgeMoves(engine, sim, query);
+  return judgeMoves(engine, query);
 }
 
-function judgeMoves(engine: Engine, sim: string, query: string): Outcome {
-  const warnings: string[] = JSON.parse(engine.openLink(sim, query));
+function judgeMoves(engine: Engine, query: string): Outcome {
+  const warnings: string[] = JSON.parse(engine.openLink(query));
   const { screen } = storyOf(engine);
   if (screen === 'result') return 'solved';
   if (!isWellFormed(new URLSearchParams(query))) return 'garbled';

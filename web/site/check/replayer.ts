@@ -1,6 +1,7 @@
 // Gives replays to a worker, one at a time, and replaces the worker if it fails or takes too long.
 
 import { meta } from '../../module/meta';
+import { readOutlines } from '../progress-of';
 import type { Replay } from './compare';
 import type { Outcome } from './outcome';
 import type { Job, Report } from './worker';
@@ -12,6 +13,7 @@ export const hasProgram = ({ sim }: Replay): boolean => sim === 'write-a-node';
 export class Replayer {
   private worker: Worker | undefined;
   private timer = 0;
+  private readonly outlines = readOutlines();
 
   async check(replay: Replay): Promise<Outcome> {
     // A page that was opened from a disk can't start a worker.
@@ -42,8 +44,7 @@ export class Replayer {
       };
       const job: Job = {
         replay,
-        scriptUrl: meta('microsim-script'),
-        moduleUrl: meta('microsim-module'),
+        ...this.outlines.find(({ id }) => id === replay.sim)!.module!,
         interpreterUrl: hasProgram(replay) ? meta('microsim-interpreter') : '',
       };
       this.worker.postMessage(job);

@@ -391,7 +391,7 @@ TEST_CASE("A fault that cannot be says why", "[session]") {
 
 TEST_CASE("An author may leave the timeline out", "[session]") {
   Session session{counter, 1};
-  SessionBuilder{session}.hide_timeline();
+  SessionBuilder{session}.open("timeline=0", {.is_page = true});
   for (const Control* control : session.controls()) CHECK(control->place != ControlPlace::timeline);
   CHECK(session.find("pause")->place == ControlPlace::explore);
   CHECK(session.find("time")->place == ControlPlace::parameter);

@@ -66,7 +66,7 @@ export const languageOf = (name) => /\.([\w-]+)\.html$/.exec(name)?.slice(1) ?? 
  */
 export function conditionsOfOwn(id, name, rest) {
   if (name === 'runs') return ['answers', ...rest.slice(0, -1)]; // the storyboard's pictures, by language
-  if (['main.html', `${id}.png`, `${id}-dark.png`].includes(name)) return [];
+  if (['main.html', `${id}.png`, `${id}-dark.png`].includes(name) || name.endsWith('.wasm')) return [];
   if (name === 'offline.html') return ['offline'];
   if (name === FRAME_SCRIPT) return ['markdown'];
   if (name === 'index.md') return ['lessons', 'markdown'];

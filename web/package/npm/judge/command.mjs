@@ -125,7 +125,7 @@ function integerOption(name, text, min, max) {
 async function compileModules() {
   /** @param {string} name */
   const compile = async (name) => [name, await WebAssembly.compile(readFileSync(new URL(name, RUNTIME)))];
-  return Object.fromEntries(await Promise.all(['microsims.wasm', 'quickjs.wasm'].map(compile)));
+  return Object.fromEntries(await Promise.all(['sim.wasm', 'quickjs.wasm'].map(compile)));
 }
 
 /**

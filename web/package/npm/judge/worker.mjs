@@ -31,7 +31,7 @@ const PROGRESS_INTERVAL_MS = 200;
 /** As in sims/write_a_node/model/workspace.hpp. */
 const MAX_PROGRAM_BYTES = 20_000;
 
-const SCRIPT = new URL('../../../../build/judge/microsims.js', import.meta.url);
+const SCRIPT = new URL('../../../../build/judge/sim.js', import.meta.url);
 
 /** @returns {Promise<import('../../../module/engine').Engine>} */
 async function loadEngine() {
@@ -42,7 +42,7 @@ async function loadEngine() {
   );
   const engine = await create({
     instantiateWasm: (imports, done) => {
-      WebAssembly.instantiate(modules['microsims.wasm'], imports).then(done);
+      WebAssembly.instantiate(modules['sim.wasm'], imports).then(done);
       return {};
     },
   });
@@ -97,7 +97,7 @@ const { file, challenge, seed, seeds, choosesSeeds, page, wantsTrace, modules } 
 const program = readProgram();
 const engine = await loadEngine();
 const chosenSeeds = choosesSeeds ? `&seed=${seed}&seeds=${seeds}` : '';
-const [warning] = JSON.parse(engine.openLink('write-a-node', `challenge=${challenge}${chosenSeeds}`));
+const [warning] = JSON.parse(engine.openLink(`challenge=${challenge}${chosenSeeds}`));
 check(warning);
 check(engine.setProgram(program));
 check(engine.press('find'));

@@ -1,13 +1,11 @@
 // What a page shows before its module is there, and what happens to a person's actions meanwhile.
 
 import { expect, test, type Page } from '@playwright/test';
-import { button, openTab, pixels, QUORUM, SIMS, state, storyAction, switchTo, untilReady, widget } from './sim';
+import { button, QUORUM, SIMS, state, storyAction, switchTo, untilReady, widget } from './sim';
 import { plain } from '../sentence.mjs';
 import texts from '../../sims/quorum_calculator/texts.json';
 
 const MODULE = /\.wasm$/;
-const LATER_PARTS = /(moves|more)\.\w+\.wasm$/;
-const LAST_PARTS = /more\.\w+\.wasm$/;
 
 /** Holds back files. Returns a function that lets them through. */
 async function holdBack(page: Page, files: RegExp): Promise<() => void> {
@@ -22,9 +20,6 @@ async function begin(page: Page, address: string): Promise<void> {
   await page.goto(address, { waitUntil: 'commit' });
   await page.locator('main .page').waitFor();
 }
-
-// A page that is not parsed yet has no loading text either.
-const pictured = (page: Page) => expect(page.locator('body:has(canvas):not(:has(.loading))')).toHaveCount(1);
 
 const shownControls = (page: Page) =>
   page.locator('.controls > .control:visible').evaluateAll((all) => all.map(({ dataset }) => dataset.id));
@@ -53,74 +48,18 @@ test('title and sentence need no script, and buttons come with the first one tha
   await expect(page.locator('.loading')).toHaveCount(0);
 });
 
-for (const [server, responseEnd, stages] of [['a nearby server', 5, ['microsims', 'moves', 'more']], ['a distant server', 200, ['microsims']]] as const) {
-  test(`while the first part is loading from ${server}, the page has requested ${stages.join(', ')}`, async ({ page }) => {
-    await page.addInitScript((responseEnd) => {
-      const entriesOf = performance.getEntriesByType.bind(performance);
-      performance.getEntriesByType = (type) => (type === 'navigation' ? [{ requestStart: 1, responseEnd } as never] : entriesOf(type));
-    }, responseEnd);
-    const come = await holdBack(page, MODULE);
-    await begin(page, QUORUM);
-    await page.waitForFunction(() => window.microsim);
-    const requested = await page.evaluate(() => Object.keys((window as { microsimModule?: object }).microsimModule!));
-    expect(requested.filter((part) => !part.startsWith('quorum'))).toEqual(stages);
-    come();
-    await untilReady(page);
-  });
-}
-
-test('a sim shows its picture before its later parts and those of other sims are loaded', async ({ page }) => {
-  test.slow();
-  await holdBack(page, LATER_PARTS);
-  await holdBack(page, /quickjs(-released)?\.\w+\.wasm$/); // the interpreters of Write a Node
-  const parts: string[] = [];
-  page.on('response', (response) => parts.push(...(/[\w-]+(?=\.\w+\.wasm$)/.exec(response.url()) ?? [])));
-  for (const id of SIMS) {
-    parts.length = 0;
-    await page.goto(`/sims/${id}/main.html`);
-    await pictured(page);
-    const { data } = await pixels(page);
-    expect(new Set(new Uint32Array(data.buffer, data.byteOffset, data.length / 4)).size, id).toBeGreaterThan(50);
-    expect(parts.sort(), id).toEqual(['microsims', id].sort());
-  }
-});
-
-test('a sim answers its first touch before its last parts have loaded, and is ready only once they have', async ({ page }) => {
-  test.slow();
-  const early: string[] = [];
-  page.on('request', (request) => void (request.resourceType() === 'xhr' && early.push(request.url())));
-  for (const id of SIMS.filter((each) => each !== 'write-a-node')) {
-    const come = await holdBack(page, LAST_PARTS);
-    await page.goto(`/sims/${id}/main.html`);
-    await page.locator('#words').waitFor({ state: 'attached' });
-    const picture = async () => (await pixels(page)).data;
-    const before = await picture();
-    const touchable = page.locator('.card [data-story-action], .controls button:not([aria-disabled=true], [popovertarget])');
-    await touchable.filter({ visible: true }).first().click();
-    await expect.poll(async () => (await picture()).some((byte, i) => byte !== before[i]), id).toBe(true);
-    expect(await page.evaluate(() => Promise.race([microsim.ready.then(() => true), new Promise((late) => setTimeout(late, 50, false))])), id).toBe(false);
-    come();
-    await untilReady(page);
-    await page.unrouteAll();
-    expect(early, id).toEqual([]);
-  }
-});
-
-test('a press that needs the last parts waits for them, and isn’t lost', async ({ page }) => {
-  const come = await holdBack(page, LAST_PARTS);
+test('a sim loads its own module and no other', async ({ page }) => {
+  const modules: string[] = [];
+  page.on('request', (request) => modules.push(...(/sims\/[\w-]+(?=\/[\w.-]+\.wasm$)/.exec(request.url()) ?? [])));
   await page.goto(QUORUM);
-  await page.locator('#words').waitFor({ state: 'attached' });
-  page.on('request', (request) => void (request.resourceType() === 'xhr' && come()));
-  await openTab(page, 'experiments');
   await untilReady(page);
-  await expect(page.locator('#experiments canvas')).toBeVisible();
+  expect(modules).toEqual(['sims/quorum-calculator']);
 });
 
-for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module', MODULE], ['the rest of the module', LATER_PARTS]] as const) {
+for (const [what, files] of [['the main script', /page\.\w+\.js$/], ['the module', MODULE]] as const) {
   test(`what a person does before ${what} is there is done once, and the focus stays`, async ({ page }) => {
     const come = await holdBack(page, files);
     await begin(page, QUORUM);
-    if (files === LATER_PARTS) await pictured(page);
     await widget(page, 'w').getByRole('slider').press('ArrowRight');
     await button(page, texts.simulate_write).click();
     come();
@@ -211,8 +150,8 @@ test('an English page starts without loading the locale data', async ({ page }) 
   }
 });
 
-test('a link to a moment waits for everything that it needs', async ({ page }) => {
-  const come = await holdBack(page, LATER_PARTS);
+test('a link to a moment shows no sentence of the start while its module loads', async ({ page }) => {
+  const come = await holdBack(page, MODULE);
   await page.goto(`${QUORUM}?seed=1&do=simulate-write@0&at=4`);
   await expect(page.locator('.loading')).toBeVisible();
   await expect(page.locator('#sentence')).toBeHidden();

@@ -1,2 +1,0 @@
-/** The ids of the controls that open Messages or Experiments, whose code loads last. */
-export const VIEW_CONTROLS = ['diagram', 'explore', 'question'];
