@@ -23,9 +23,9 @@ function commit() {
 const release = (version, more) =>
   spawnSync('tools/release', [version], { cwd: tree, encoding: 'utf8', env: { ...process.env, PATH: `${tree}/build:${process.env.PATH}`, ...more } });
 
-run('bash', ['-c', `cp -r --parents .gitignore package*.json CITATION.cff .ci/release-notes tools/{release,say.sh,lock.sh} web languages/languages.json shell-html sims/*.json sims/*/*.json tests/released tests/golden/links/example '${tree}'`]);
+run('bash', ['-c', `cp -r --parents .gitignore .clang-tidy-baseline package*.json CITATION.cff .ci/release-notes tools/{release,say.sh,lock.sh,programs.sh} web languages/languages.json shell-html sims/*.json sims/*/*.json tests/released tests/golden/links/example '${tree}'`]);
 for (const folder of ['dist', 'node_modules']) symlinkSync(resolve(folder), join(tree, folder));
-for (const program of ['tools/setup', 'tools/build', 'build/cmake']) write(program, '#!/bin/sh\n');
+for (const program of ['tools/setup', 'tools/build', 'tools/tidy', 'build/cmake']) write(program, '#!/bin/sh\n');
 write('build/native/tests/golden/links/links', '#!/bin/sh\necho "$@"\n[ "$2" != "$BROKEN" ] || echo "?do=lost" >&2\n');
 write('tests/golden/links/programs.mjs', "console.log('links with programs');\n");
 write(LESSONS, '');

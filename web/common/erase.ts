@@ -1,4 +1,4 @@
-// Erases everything that we have stored, for the next person at a shared computer. The first move doesn't need it.
+// Erases everything that we have stored, for the next person at a shared computer.
 
 import { announceErasure } from './browser-storage';
 import { restartPage } from './restart';
