@@ -22,6 +22,7 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GR
 endif()
 if(EMSCRIPTEN)
   target_compile_options(imgui PRIVATE -finline-functions)
+  target_compile_definitions(imgui PUBLIC IMGUI_DISABLE_DEFAULT_FONT)  # only the desktop window's widgets use it
 elseif(BUILD_TESTING)
   target_compile_options(imgui PRIVATE -O1 $<$<BOOL:${MICROSIMS_SANITIZE}>:-fno-sanitize=fuzzer-no-link>)
 endif()

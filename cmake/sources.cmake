@@ -22,12 +22,11 @@ pin_library(Catch2 3.7.1
   c991b247a1a0d7bb9c39aa35faf0fe9e19764213f28ffba3109388e62ee0269c
   c/catch2/catch2_3.7.1.orig.tar.gz
   c991b247a1a0d7bb9c39aa35faf0fe9e19764213f28ffba3109388e62ee0269c)
-# A fifth smaller than 1.92.
-pin_library(imgui 1.90.1
-  https://github.com/ocornut/imgui/archive/refs/tags/v1.90.1.tar.gz
-  21dcc985bb2ae8fe48047c86135dbc438d6980a8f2e08babbda5be820592f282
-  i/imgui/imgui_1.90.1%2Bds.orig.tar.xz
-  ecce377df0f90b292f15dcbd83d438bddc162b2388c881132bde18c787572a1c)
+pin_library(imgui 1.92.2b
+  https://github.com/ocornut/imgui/archive/refs/tags/v1.92.2b.tar.gz
+  da3d453cce74e0fb3d67f8d798a2a8d04fcaf0b33ce0e0131d0695dfc4f64191
+  i/imgui/imgui_1.92.2b%2Bds.orig.tar.xz
+  e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48)
 # The last series that Emscripten 3.1.6 compiles.
 pin_library(SDL2 2.26.5
   https://github.com/libsdl-org/SDL/releases/download/release-2.26.5/SDL2-2.26.5.tar.gz

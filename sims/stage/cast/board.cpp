@@ -2,7 +2,6 @@
 
 #include <cmath>
 
-#include "stage/font/fonts.hpp"
 #include "stage/text/figures.hpp"
 
 namespace microsims::cast {
@@ -114,25 +113,22 @@ float Board::em(Size size) const {
   return pick(wide_sizes, narrow_sizes)[static_cast<std::size_t>(size)];
 }
 
-ImFont& Board::font_for(const Type& type) const {
+Face Board::face_for(const Type& type) const {
   // A page keeps its board large enough for 12 px, up to rounding. A thumbnail is scaled freely.
   constexpr float thumbnail = 11;
   const float size = em(type.size) * pixels_per_unit_;
-  return canvas_.fonts().glyph_cache->sized_face(type.is_bold ? Weight::semibold : Weight::regular,
-                                                 size, size < thumbnail ? 1 : smallest_text);
+  return canvas_.fonts().sized_face(type.is_bold ? Weight::semibold : Weight::regular, size,
+                                    size < thumbnail ? 1 : smallest_text);
 }
 
-float Board::width_of(std::string_view line, ImFont& font) const {
-  canvas_.fonts().glyph_cache->ensure_glyphs(font, line);
-  const float height = font.FontSize * canvas_.fonts().scale;
-  return font.CalcTextSizeA(height, 1e6f, 0, line.data(), line.data() + line.size()).x /
-         pixels_per_unit_;
+float Board::width_of(std::string_view line, const Face& face) const {
+  return face.width_of(line) / pixels_per_unit_;
 }
 
 std::vector<std::string_view> Board::lines_of(std::string_view words, const Type& type) const {
-  ImFont& font = font_for(type);
+  const Face face = face_for(type);
   return break_lines(words, [&](std::string_view line) {
-    return type.width <= 0 || width_of(line, font) <= type.width;
+    return type.width <= 0 || width_of(line, face) <= type.width;
   });
 }
 
@@ -140,7 +136,7 @@ Point Board::measure(std::string_view words, const Type& type) const {
   const std::string shown = localize_number(words);
   Point size;
   for (const std::string_view line : lines_of(shown, type)) {
-    size.x = std::max(size.x, width_of(line, font_for(type)));
+    size.x = std::max(size.x, width_of(line, face_for(type)));
     size.y += line_spacing * em(type.size);
   }
   return size;
@@ -169,26 +165,26 @@ Box Board::text(const Anchor& where, std::string_view words, const Type& type) c
   const Point at{block.x + anchor * block.width, block.center().y};
   const std::string shown = localize_number(words);
   const std::vector<std::string_view> lines = lines_of(shown, type);
-  ImFont& font = font_for(type);
-  const float pitch = line_spacing * em(type.size), height = font.FontSize * canvas_.fonts().scale;
+  const Face face = face_for(type);
+  const float pitch = line_spacing * em(type.size);
+  const float height = face.line_height();
   const Seats seats = column(static_cast<int>(lines.size()), at, pitch);
   float widest = 0;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::string_view line = lines[i];
-    const float width = width_of(line, font);
+    const float width = width_of(line, face);
     widest = std::max(widest, width);
     const Point corner = to_canvas(seats[static_cast<int>(i)]) -
                          Point{anchor * width * pixels_per_unit_, height / 2};
-    // Dear ImGui rounds the position down.
-    canvas_.draw_list().AddText(&font, height, corner + Point{0.5f, 0},
-                                shade(type.color ? type.color : theme().text), line.data(),
-                                line.data() + line.size());
+    // draw() rounds the position down.
+    face.draw(canvas_.draw_list(), corner + Point{0.5f, 0}, height,
+              shade(type.color ? type.color : theme().text), line);
     // Glyphs fill only the middle of a line's height.
     canvas_.occupied_areas().push_back(
         {{corner.x, corner.y + 0.15f * height, width * pixels_per_unit_, 0.7f * height},
          std::string{line},
          state_.piece,
-         canvas_.fonts().glyph_cache->size_of(font)});
+         face.em()});
   }
   const float total = pitch * static_cast<float>(lines.size());
   return {at.x - anchor * widest, at.y - total / 2, widest, total};

@@ -132,8 +132,8 @@ class Board : public Pen {
   touch::Access access(const Command& command) const {
     return touch::access(canvas_, model_, command);
   }
-  ImFont& font_for(const Type& type) const;
-  float width_of(std::string_view line, ImFont& font) const;
+  Face face_for(const Type& type) const;
+  float width_of(std::string_view line, const Face& face) const;
   std::vector<std::string_view> lines_of(std::string_view words, const Type& type) const;
   void draw_hand(const Box& target);
 

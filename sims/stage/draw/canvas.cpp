@@ -4,7 +4,6 @@
 #include <cstring>
 
 #include "stage/draw/easing.hpp"
-#include "stage/font/fonts.hpp"
 #include "stage/text/figures.hpp"
 #include "stage/text/script.hpp"
 
@@ -119,7 +118,8 @@ void Canvas::draw_rounded_ends(const Box& box, ImU32 color, float radius) const 
   if (!disc) disc = &fonts_->discs.back();
   // The corners extend past the box by this much, to include their antialiased edge.
   const float fringe = radius * Disc::margin / disc->radius;
-  const ImVec2 disc_center_uv{(disc->from.x + disc->to.x) / 2, (disc->from.y + disc->to.y) / 2};
+  const ImFontAtlasRect place = fonts_->place_of(*disc);
+  const ImVec2 disc_center_uv{(place.uv0.x + place.uv1.x) / 2, (place.uv0.y + place.uv1.y) / 2};
   draw_list().PrimReserve(36, 24);
   for (const bool is_bottom : {false, true}) {
     const float inner_y = is_bottom ? box.bottom() - radius : box.y + radius;
@@ -128,7 +128,7 @@ void Canvas::draw_rounded_ends(const Box& box, ImU32 color, float radius) const 
       draw_list().PrimRectUV(
           {is_right ? box.right() - radius : box.x + radius, inner_y},
           {is_right ? box.right() + fringe : box.x - fringe, outer_y}, disc_center_uv,
-          {is_right ? disc->to.x : disc->from.x, is_bottom ? disc->to.y : disc->from.y}, color);
+          {is_right ? place.uv1.x : place.uv0.x, is_bottom ? place.uv1.y : place.uv0.y}, color);
     }
     draw_list().PrimRect({box.x + radius, inner_y},
                          {box.right() - radius, is_bottom ? box.bottom() : box.y}, color);
@@ -139,9 +139,10 @@ void Canvas::disc(ImVec2 center, float radius, ImU32 color) const {
   const Disc* disc = disc_for(radius);
   if (!disc) return draw_list().AddCircleFilled(center, radius, color);
   const float half_size = radius * (disc->radius + Disc::margin) / disc->radius;
+  const ImFontAtlasRect place = fonts_->place_of(*disc);
   draw_list().PrimReserve(6, 4);
   draw_list().PrimRectUV({center.x - half_size, center.y - half_size},
-                         {center.x + half_size, center.y + half_size}, disc->from, disc->to, color);
+                         {center.x + half_size, center.y + half_size}, place.uv0, place.uv1, color);
 }
 
 void Canvas::disc(ImVec2 center, float radius, ImU32 color, ImU32 edge, float thickness) const {
@@ -149,7 +150,7 @@ void Canvas::disc(ImVec2 center, float radius, ImU32 color, ImU32 edge, float th
   disc(center, radius - thickness / 2, color);
 }
 
-ImFont* Canvas::font(TextSize size) const {
+const Face& Canvas::face(TextSize size) const {
   switch (size) {
     case TextSize::small:
       return fonts_->small;
@@ -174,17 +175,14 @@ ImFont* Canvas::font(TextSize size) const {
 }
 
 float Canvas::line_height(TextSize size) const {
-  return font(size)->FontSize * fonts_->scale;
+  return face(size).line_height();
 }
 
 float Canvas::text_width(std::string_view text, TextSize size) const {
   if (text.empty()) return 0;
   std::string localized;
   if (is_translated() || has_long_number(text)) text = localized = localize_number(text);
-  if (fonts_->glyph_cache) fonts_->glyph_cache->ensure_glyphs(*font(size), text);
-  return font(size)
-      ->CalcTextSizeA(line_height(size), 1e6f, 0, text.data(), text.data() + text.size())
-      .x;
+  return face(size).width_of(text);
 }
 
 // The width available to text at `at`, within the last of text_bounds_ that contains that point.
@@ -211,7 +209,7 @@ std::string Canvas::truncated(std::string_view text, TextSize size, float width)
 }
 
 void Canvas::text(ImVec2 at, std::string_view text, const TextStyle& style) const {
-  if (text.empty()) return;            // ImGui would call strlen on a possibly null pointer
+  if (text.empty()) return;
   constexpr float min_height = 14.5f;  // the line height of 12 px text
   float height = line_height(style.size);
   float min_scale = std::clamp(min_height / height, 0.75f, 1.f);
@@ -233,7 +231,7 @@ void Canvas::text(ImVec2 at, std::string_view text, const TextStyle& style) cons
   if (style.align != Align::left) at.x -= style.align == Align::center ? width / 2 : width;
   at.y -= height / 2;
   const ImU32 color = style.color ? style.color : theme_->text;
-  draw_list().AddText(font(style.size), height, at, color, text.data(), text.data() + text.size());
+  face(style.size).draw(draw_list(), at, height, color, text);
   if (explains_terms_) annotate_terms(text, {at.x, at.y, width, height}, style.size);
   // Reserve only the middle 70% of the line height, since glyphs don't fill all of it.
   occupied_areas_.push_back(

@@ -25,7 +25,7 @@
 #include "stage/draw/breakpoints.hpp"
 #include "stage/draw/pointer.hpp"
 #include "stage/draw/theme.hpp"
-#include "stage/font/faces.hpp"
+#include "stage/font/fonts.hpp"
 #include "stage/model/staging.hpp"
 #include "stage/model/status_line.hpp"
 #include "stage/timeline/commands.hpp"
@@ -136,7 +136,7 @@ class Canvas {
   /// Returns `words`, a prompt such as "Click a node", or an empty string when drawing for print.
   std::string_view call_to_action(std::string_view words) const { return for_print_ ? "" : words; }
   ImDrawList& draw_list() const { return *draw_list_; }
-  ImFont* font(TextSize size) const;
+  const Face& face(TextSize size) const;
   const Fonts& fonts() const { return *fonts_; }
 
   /// What a board shows.

@@ -18,6 +18,10 @@ namespace microsims {
 
 class DrawContext {
  public:
+  DrawContext();
+  DrawContext(const DrawContext&) = delete;
+  DrawContext& operator=(const DrawContext&) = delete;
+
   /// Sets the number of device pixels per CSS pixel. Returns true if it rebuilt the font atlas,
   /// as it does whenever the ratio has changed.
   bool set_pixel_ratio(float pixel_ratio);
@@ -32,11 +36,12 @@ class DrawContext {
   const ImDrawList& draw_list() const { return draw_list_; }
 
  private:
+  ImDrawListSharedData shared_;  // comes first because the atlas's destructor writes to it
   ImFontAtlas atlas_;
   Fonts fonts_;
-  ImDrawListSharedData shared_;
   ImDrawList draw_list_{&shared_};
   float pixel_ratio_ = 0;
+  int frame_count_ = 0;
 };
 
 }  // namespace microsims

@@ -1,78 +1,77 @@
 #pragma once
-// The font for all sims: Inter, subset at build time to the characters they use (see
-// cmake/fonts.cmake).
+// The font of all sims: Inter, cut down to the characters that they print (see cmake/fonts.cmake).
+// Dear ImGui rasterizes each glyph into its atlas when a text first needs it.
+//
+//   set_font_file(bytes);  // once
+//   const Fonts fonts = load_fonts(atlas, pixel_ratio);
+//   fonts.body.draw(draw_list, {10, 10}, fonts.body.line_height(), color, "Node 1");
 
-#include <cstdint>
-#include <optional>
+#include <imgui.h>
+
+#include <array>
+#include <string>
 #include <string_view>
-#include <vector>
-
-#include "stage/font/atlas.hpp"
-#include "stage/font/coverage.hpp"
-#include "stage/font/faces.hpp"
-#include "stage/font/typeface.hpp"
 
 namespace microsims {
 
-/// Draws a character that the font lacks into `cell`, a blank bitmap of `width` by `height` bytes.
-/// `em` is the font size in pixels. The glyph must be stretched horizontally by width / height, and
-/// its baseline starts at 1/4 of the width and 3/4 of the height. Returns the advance (the distance
-/// to the next character) in pixels, or a negative number if it draws nothing.
-using GlyphSource = float (*)(unsigned character, float em, bool bold, std::uint8_t* cell,
-                              int width, int height);
-/// Draws the characters that the font lacks. In a web page, it calls the browser. If it is null, a
-/// missing character is drawn as a box one em wide.
-extern GlyphSource fallback_glyph_source;
+/// Takes the bytes of fonts/inter.ttc from the build folder, which aren't validated. A page must
+/// call this before it creates a session. Other programs have the file compiled in.
+void set_font_file(std::string bytes);
 
-/// The glyph cache for all faces, where a face is the font at one size and weight. A face has no
-/// glyphs until ensure_glyphs() adds them, because a page uses few of them.
-class GlyphCache {
- public:
-  /// Starts an empty cache. The atlas texture must be created before the first glyph.
-  GlyphCache(ImFontAtlas& atlas, float pixel_ratio);
+/// Inter's height from ascender to descender, in ems.
+constexpr float line_height_per_em = (2728 + 680) / 2816.f;
 
-  /// `size` is the em size in CSS pixels.
-  ImFont* add_face(Weight weight, float size);
+/// The values are the fonts' indices in the file.
+enum class Weight { regular, semibold };
 
-  /// A face of about `size` CSS pixels, and no less than `least`, for text that is scaled with a board.
-  /// It is made on first use.
-  ImFont& sized_face(Weight weight, float size, float least);
-  /// A face's em size in CSS pixels.
-  float size_of(const ImFont& font) const;
-  std::size_t face_count() const { return faces_.size(); }
+/// The font at one size and weight. It is rasterized at a whole number of device pixels, so that
+/// the baseline is sharp. All other lengths are in CSS pixels.
+struct Face {
+  ImFont* font = nullptr;
+  float device_height = 0;  // from ascender to descender, which ImGui calls the font's size
+  float scale = 1;          // CSS pixels per device pixel
 
-  /// Adds any characters in `text` that the face lacks. Call this before measuring or drawing.
-  void ensure_glyphs(ImFont& font, std::string_view text);
-
-  /// The number of glyphs rasterized so far.
-  int drawn() const { return rasterized_count_; }
-
- private:
-  struct Face {
-    std::size_t weight;  // a Weight, as an index
-    GlyphPlacement placement;
-    Atlas::Place next{};   // where add_glyph() puts this face's next glyph
-    int shelf_height = 0;  // the height of the atlas shelf that `next` is on
-  };
-
-  ImFont& new_face(Weight weight, float line_height);
-  Face& face_of(const ImFont& font);
-  // Adds and rasterizes a character that the face lacks. Defined in missing_letters.cpp.
-  void add_glyph(ImFont& font, char16_t character);
-  std::optional<Atlas::Place> allocate_glyph_space(Face& face, int width, int height);
-
-  ImFontAtlas& atlas_;
-  Typeface typeface_;
-  std::vector<Face> faces_;  // parallel to the atlas's fonts
-  float pixel_ratio_;
-  int oversampling_;  // atlas pixels per device pixel, horizontally: 1 or 2
-  int rasterized_count_ = 0;
-  // The number of atlas rows allocated and in use. Both are 0 until a glyph is added.
-  int allocated_rows_ = 0, used_rows_ = 0;
+  float line_height() const { return device_height * scale; }
+  /// The font size as CSS defines it.
+  float em() const;
+  float width_of(std::string_view text) const;
+  /// Draws `text` from its top left corner, rounded down. A `height` other than line_height()
+  /// scales the glyphs' bitmaps.
+  void draw(ImDrawList& draw_list, ImVec2 corner, float height, ImU32 color,
+            std::string_view text) const;
 };
 
-/// Rebuilds the atlas for a pixel ratio (device pixels per CSS pixel), with all faces and the
-/// textures that ImGui uses for lines and fills.
+/// A white disc in the font atlas. A circle drawn from it takes two triangles instead of about 60,
+/// and its quarters serve as rounded corners.
+struct Disc {
+  static constexpr int margin = 1;  // padding in pixels, for the antialiased edge
+  float radius = 0;                 // in atlas pixels
+  ImFontAtlasRectId id = ImFontAtlasRectId_Invalid;
+};
+
+/// The text styles and the discs, for one pixel ratio.
+struct Fonts {
+  Face small;                 // 13 px
+  Face small_strong;          // 13 px, semibold
+  Face medium;                // 14 px
+  Face medium_strong;         // 14 px, semibold
+  Face body;                  // 16 px
+  Face strong;                // 16 px, semibold
+  Face large;                 // 20 px, semibold
+  Face title;                 // 24 px, semibold
+  Face display;               // 32 px, semibold
+  std::array<Disc, 9> discs;  // in increasing size
+  float scale = 1;            // CSS pixels per atlas pixel
+  ImFontAtlas* atlas = nullptr;
+
+  /// A face of about `size` CSS pixels, and no less than `least`, for text that is scaled with a
+  /// board.
+  Face sized_face(Weight weight, float size, float least) const;
+  /// Where a disc is in the atlas, including its margin. Measuring or drawing text can move it.
+  ImFontAtlasRect place_of(const Disc& disc) const;
+};
+
+/// Rebuilds the atlas for a pixel ratio (device pixels per CSS pixel).
 Fonts load_fonts(ImFontAtlas& atlas, float pixel_ratio);
 
 }  // namespace microsims

@@ -100,7 +100,7 @@ void blend_gradient_row(std::uint32_t* pixels, int count, ImU32 color, const Fix
   }
 }
 
-void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImFontAtlas& atlas,
+void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImTextureData& atlas,
                         const FixedRamp& column, int row) {
   constexpr int half = 128;  // rounds coordinates to the nearest 1/256, hiding float error
   // A short row, as in a glyph, has no runs that are worth looking for.
@@ -108,9 +108,13 @@ void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImF
   const std::uint32_t opacity = color >> IM_COL32_A_SHIFT;
   color |= IM_COL32_A_MASK;
   const int row_fraction = (row + half) >> 8 & 255;
-  const std::uint8_t* texels = atlas.TexPixelsAlpha8 + ((row + half) >> 16) * atlas.TexWidth;
+  // A glyph at the top of the atlas samples row -1. That wraps around to the last row, which is
+  // blank because ImGui pads every glyph below. The height is a power of two.
+  const auto row_at = [&](int y) { return atlas.Pixels + (y & (atlas.Height - 1)) * atlas.Width; };
+  const int upper_row = (row + half) >> 16;
+  const std::uint8_t* texels = row_at(upper_row);
   int value = column.value + half;
-  const int to_next_row = row_fraction ? atlas.TexWidth : 0;
+  const std::ptrdiff_t to_next_row = row_fraction ? row_at(upper_row + 1) - texels : 0;
   for (int i = 0; i < count; ++i, value += column.step) {
     const std::uint8_t* at = texels + (value >> 16);
     // Most pixels are well inside or outside the shape, where there is nothing to interpolate.
@@ -128,7 +132,7 @@ void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImF
     int coverage = lerp_texels(at, fraction);
     if (row_fraction)
       coverage = (coverage * (256 - row_fraction) +
-                  lerp_texels(at + atlas.TexWidth, fraction) * row_fraction) >>
+                  lerp_texels(at + to_next_row, fraction) * row_fraction) >>
                  8;
     const std::uint32_t alpha =
         multiply_255(static_cast<std::uint32_t>(coverage + 128) >> 8, opacity);

@@ -30,7 +30,7 @@ void blend_gradient_row(std::uint32_t* pixels, int count, ImU32 color, const Fix
 /// Blends the color over a row, with its alpha multiplied by bilinear samples from the font atlas.
 /// `column` and `row` are positions in the atlas, measured in texels (its pixels), in
 /// 16.16 fixed point.
-void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImFontAtlas& atlas,
+void blend_textured_row(std::uint32_t* pixels, int count, ImU32 color, const ImTextureData& atlas,
                         const FixedRamp& column, int row);
 
 }  // namespace microsims

@@ -7,10 +7,6 @@
 namespace microsims {
 namespace {
 
-const ImFontAtlas& atlas_of(const DrawContext& context) {
-  return *context.draw_list()._Data->Font->ContainerAtlas;
-}
-
 // Maps the subpixel positions `from` and `to` linearly onto `from_texel` and `to_texel`. Returns
 // the texel coordinate at the center of `first_pixel`, and the step per pixel.
 FixedRamp texel_ramp(int from, int to, float from_texel, float to_texel, int first_pixel,
@@ -33,9 +29,9 @@ void fill_textured_rect(const DrawContext& context, const Primitive& primitive, 
                         std::span<const PixelBox> clips) {
   const ImDrawVert* corner = &context.draw_list().VtxBuffer[static_cast<int>(primitive.payload)];
   const ImDrawVert &from = corner[0], &to = corner[2];
-  const ImFontAtlas& atlas = atlas_of(context);
-  const auto atlas_width = static_cast<float>(atlas.TexWidth),
-             atlas_height = static_cast<float>(atlas.TexHeight);
+  const ImTextureData& atlas = *primitive.texture;
+  const auto atlas_width = static_cast<float>(atlas.Width),
+             atlas_height = static_cast<float>(atlas.Height);
   const auto in_subpixels = [&](float position) {
     return to_subpixels(position, context.pixel_ratio());
   };
@@ -81,19 +77,19 @@ class TriangleEdge {
   double slope_;  // pixels of x per subpixel of y
 };
 
-void fill_triangle(const DrawContext& context, const ImDrawIdx* index, const PixelBox& bounds,
+void fill_triangle(const DrawContext& context, const Primitive& primitive, const ImDrawIdx* index,
                    Bitmap& picture, std::span<const PixelBox> clips) {
   const auto vertex = [&](int i) -> const ImDrawVert& {
     return context.draw_list().VtxBuffer[static_cast<int>(index[i])];
   };
-  const ImFontAtlas& atlas = atlas_of(context);
+  const ImTextureData& atlas = *primitive.texture;
   const ImVec2 uv = vertex(0).uv;
   const bool textured = uv.x != vertex(1).uv.x || uv.x != vertex(2).uv.x;
   const auto corner = [&](int i) -> Corner {
     const ImDrawVert& at = vertex(i);
     return {to_subpixels(at.pos.x, context.pixel_ratio()),
             to_subpixels(at.pos.y, context.pixel_ratio()),
-            textured ? static_cast<double>(at.uv.x) * atlas.TexWidth - 0.5
+            textured ? static_cast<double>(at.uv.x) * atlas.Width - 0.5
                      : static_cast<double>(at.col >> IM_COL32_A_SHIFT)};
   };
   Corner upper = corner(0), middle = corner(1), lower = corner(2);
@@ -102,7 +98,7 @@ void fill_triangle(const DrawContext& context, const ImDrawIdx* index, const Pix
   if (upper.y > middle.y) std::swap(upper, middle);
 
   const PixelBox box = intersect_boxes(
-      bounds,
+      primitive.box(),
       {first_pixel_at(std::min(std::min(upper.x, middle.x), lower.x)), first_pixel_at(upper.y),
        first_pixel_at(std::max(std::max(upper.x, middle.x), lower.x)), first_pixel_at(lower.y)});
   if (box.empty()) return;
@@ -114,7 +110,7 @@ void fill_triangle(const DrawContext& context, const ImDrawIdx* index, const Pix
   if (area == 0) return;
   const double gradient_x = (v1 * y2 - v2 * y1) / area, gradient_y = (v2 * x1 - v1 * x2) / area;
 
-  const int row = to_fixed(static_cast<double>(uv.y) * atlas.TexHeight - 0.5);
+  const int row = to_fixed(static_cast<double>(uv.y) * atlas.Height - 0.5);
   const TriangleEdge long_edge{upper, lower}, upper_edge{upper, middle}, lower_edge{middle, lower};
   const ImU32 color = vertex(0).col;
   const bool is_opaque = !textured && upper.value == 255 && v1 == 0 && v2 == 0;
@@ -161,7 +157,7 @@ void paint(const DrawContext& context, const Primitive& primitive, Bitmap& pictu
     case Primitive::Kind::triangles:
       const ImDrawIdx* index = &context.draw_list().IdxBuffer[static_cast<int>(primitive.payload)];
       for (int i = 0; i < primitive.triangle_count; ++i, index += 3)
-        fill_triangle(context, index, primitive.box(), picture, clips);
+        fill_triangle(context, primitive, index, picture, clips);
   }
 }
 

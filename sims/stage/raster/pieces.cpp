@@ -47,13 +47,13 @@ class PrimitiveSplitter {
   PrimitiveSplitter(const DrawContext& context, std::vector<Primitive>& primitives)
       : draw_list_(context.draw_list()),
         vertices_(draw_list_.VtxBuffer.Data),
-        white_uv_(context.draw_list()._Data->TexUvWhitePixel),
         pixel_ratio_(context.pixel_ratio()),
         primitives_(primitives) {}
 
   void split_command(const ImDrawCmd& command, const PixelBox& picture) {
     const ImVec4& clip = command.ClipRect;
     clip_ = intersect_boxes(picture, box_between({clip.x, clip.y}, {clip.z, clip.w}));
+    texture_ = command.TexRef._TexData;
     // The only callback is fill_clip_rect (see draw/canvas.hpp), whose data is the fill color.
     if (command.UserCallback) {
       ImU32 color = 0;
@@ -82,7 +82,7 @@ class PrimitiveSplitter {
     Extent extent;
     extent.add(from);
     extent.add(to);
-    const bool is_plain = is_same_point(from.uv, white_uv_) && is_same_point(to.uv, white_uv_);
+    const bool is_plain = is_same_point(from.uv, to.uv);  // ImGui fills with one white texel
     add(extent, {.payload = is_plain ? from.col : index[0],
                  .kind = is_plain ? Primitive::Kind::plain : Primitive::Kind::textured});
     return index + 6;
@@ -128,15 +128,17 @@ class PrimitiveSplitter {
     primitive.bottom = static_cast<std::int16_t>(box.bottom);
     std::uint64_t packed_box = 0;
     std::memcpy(&packed_box, &primitive.left, sizeof packed_box);
-    primitive.hash = hash_combine(extent.hash, packed_box);
+    // In another texture, the same coordinates can belong to a different glyph.
+    primitive.hash = hash_combine(extent.hash + texture_->UniqueID, packed_box);
+    primitive.texture = texture_;
     primitives_.push_back(primitive);
   }
 
   const ImDrawList& draw_list_;
   const ImDrawVert* vertices_;
-  ImVec2 white_uv_;  // the texture coordinates that ImGui uses for solid fills
   float pixel_ratio_;
   PixelBox clip_;
+  const ImTextureData* texture_ = nullptr;
   std::vector<Primitive>& primitives_;
 };
 

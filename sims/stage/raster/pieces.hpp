@@ -21,6 +21,8 @@ struct Primitive {
   std::uint32_t payload;
   Kind kind;
   std::uint16_t triangle_count = 0;
+  /// The atlas as it was when this was drawn. It gets a new texture whenever it fills up.
+  const ImTextureData* texture = nullptr;
 
   PixelBox box() const { return {left, top, right, bottom}; }
 };

@@ -173,7 +173,7 @@ void run_event_loop(SDL_Renderer* renderer, Session& session, bool dark) {
     const ImVec2 scale = ImGui::GetIO().DisplayFramebufferScale;
     SDL_RenderSetScale(renderer, scale.x, scale.y);
     SDL_RenderClear(renderer);
-    ImGui_ImplSDLRenderer2_RenderDrawData(ImGui::GetDrawData());
+    ImGui_ImplSDLRenderer2_RenderDrawData(ImGui::GetDrawData(), renderer);
     SDL_RenderPresent(renderer);
   }
 }
@@ -199,7 +199,6 @@ std::string run_window(Session& session, int width, bool dark) {
   ImGui::GetIO().IniFilename = nullptr;
   // Dear ImGui's default font only covers Latin-1, so map typographic punctuation to ASCII.
   ImFont* font = ImGui::GetIO().Fonts->AddFontDefault();
-  ImGui::GetIO().Fonts->Build();
   for (const auto& [character, replacement] :
        {std::pair{u'“', u'"'}, {u'”', u'"'}, {u'’', u'\''}, {u'–', u'-'}}) {
     font->AddRemapChar(character, replacement);

@@ -1,6 +1,6 @@
 #include <emscripten.h>
 
-#include "stage/font/fonts.hpp"
+#include "stage/font/missing_letters.hpp"
 #include "stage/raster/rasterizer.hpp"
 #include "stage/window/screen.hpp"
 
@@ -23,7 +23,7 @@ EM_JS(float, draw_browser_glyph, (unsigned character, float em, bool bold, std::
 });
 // clang-format on
 
-// Lets the browser draw characters that the embedded font lacks. This runs at startup, because
+// Lets the browser draw characters that our font lacks. This runs at startup, because
 // still images need it too and they don't create a Screen.
 [[gnu::constructor]] void install_browser_glyph_source() {
   fallback_glyph_source = [](unsigned character, float em, bool bold, std::uint8_t* cell, int width,

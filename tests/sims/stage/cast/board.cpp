@@ -3,7 +3,6 @@
 
 #include "stage/cast/cast.hpp"
 #include "stage/draw/draw_context.hpp"
-#include "stage/font/fonts.hpp"
 
 using namespace microsims;
 using namespace microsims::cast;
@@ -199,9 +198,12 @@ TEST_CASE(
 
 TEST_CASE("Resizing a board doesn't fill up the font atlas", "[cast]") {
   Easel easel;
-  for (int width = 600; width < 4000; width += 20) {
+  // Without eviction, these sizes would need more than twice this many pixels.
+  constexpr int most_pixels = 2048 * 2048;
+  for (int width = 600; width < 4000; width += 10) {
     const auto side = static_cast<float>(width);
     easel.frame({side, side}, [](Board& board) { board.text({500, 280}, "Size", {Size::figure}); });
-    REQUIRE(easel.context.fonts().glyph_cache->face_count() < 50);
+    const ImTextureData& texture = *easel.context.atlas().TexData;
+    REQUIRE(texture.Width * texture.Height <= most_pixels);
   }
 }

@@ -19,19 +19,20 @@ namespace microsims {
 class Paper {
  public:
   explicit Paper(float width = 700, float height = 600) : width_(width), height_(height) {
-    make_face(small_, 13 * 1.21f);
-    make_face(body_, 16 * 1.21f);
-    make_face(title_, 24 * 1.21f);
-    fonts_.small = fonts_.small_strong = fonts_.medium = fonts_.medium_strong = &small_;
-    fonts_.body = fonts_.strong = &body_;
-    fonts_.large = fonts_.title = fonts_.display = &title_;
+    loader_.FontBakedLoadGlyph = load_glyph;
+    ImFontConfig config;
+    config.FontLoader = &loader_;
+    atlas_.TexDesiredFormat = ImTextureFormat_Alpha8;
+    ImFont* const font = atlas_.AddFont(&config);
+    fonts_.small = fonts_.small_strong = fonts_.medium = fonts_.medium_strong = {font, 13 * 1.21f};
+    fonts_.body = fonts_.strong = {font, 16 * 1.21f};
+    fonts_.large = fonts_.title = fonts_.display = {font, 24 * 1.21f};
+    fonts_.atlas = &atlas_;
     for (std::size_t i = 0; i < fonts_.discs.size(); ++i) {
       fonts_.discs[i].radius = 4 * static_cast<float>(i * i + 1);
     }
     shared_.TexUvWhitePixel = atlas_.TexUvWhitePixel;
     shared_.TexUvLines = atlas_.TexUvLines;
-    shared_.Font = &body_;
-    shared_.FontSize = body_.FontSize;
     shared_.CurveTessellationTol = 1.25f;
     shared_.SetCircleTessellationMaxError(0.3f);
     shared_.ClipRectFullscreen = {0, 0, width, height};
@@ -93,23 +94,23 @@ class Paper {
  private:
   void begin() {
     draw_list_._ResetForNewFrame();
-    draw_list_.PushTextureID(atlas_.TexID);
+    draw_list_.PushTexture(atlas_.TexRef);
     draw_list_.PushClipRect({0, 0}, {width_, height_});
   }
 
   // About as wide as Inter's letters are on average.
-  void make_face(ImFont& face, float size) {
-    face.FontSize = size;
-    face.ContainerAtlas = &atlas_;
-    for (ImWchar letter = 0x20; letter < 0x2100; ++letter) {
-      face.AddGlyph(nullptr, letter, 0, 0, size * 0.4f, size * 0.8f, 0, 0, 1, 1, size * 0.45f);
-    }
-    face.BuildLookupTable();
+  static bool load_glyph(ImFontAtlas*, ImFontConfig*, ImFontBaked* baked, void*, ImWchar,
+                         ImFontGlyph* glyph, float*) {
+    glyph->X1 = baked->Size * 0.4f;
+    glyph->Y1 = baked->Size * 0.8f;
+    glyph->AdvanceX = baked->Size * 0.45f;
+    glyph->Visible = true;
+    return true;
   }
 
   float width_, height_;
+  ImFontLoader loader_;
   ImFontAtlas atlas_;
-  ImFont small_, body_, title_;
   ImDrawListSharedData shared_;
   ImDrawList draw_list_{&shared_};
   Fonts fonts_;

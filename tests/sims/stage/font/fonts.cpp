@@ -5,144 +5,122 @@
 #include <algorithm>
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
+#include <string>
 
-#include "stage/font/font_data.hpp"
+#include "stage/draw/draw_context.hpp"
 
 namespace microsims {
 namespace {
 
-// A place in the atlas, as pixels.
-struct Texel {
-  const ImFontAtlas& atlas;
-  float u, v;
+ImFontBaked& glyphs_of(const Face& face) {
+  return *face.font->GetFontBaked(face.device_height);
+}
 
-  float x() const { return u * static_cast<float>(atlas.TexWidth); }
-  float y() const { return v * static_cast<float>(atlas.TexHeight); }
-  int color() const {
-    return atlas.TexPixelsAlpha8[static_cast<int>(y()) * atlas.TexWidth + static_cast<int>(x())];
-  }
-};
+int texel_at(const ImFontAtlas& atlas, float u, float v) {
+  const ImTextureData& texture = *atlas.TexData;
+  const auto x = static_cast<int>(u * static_cast<float>(texture.Width));
+  const auto y = static_cast<int>(v * static_cast<float>(texture.Height));
+  return texture.Pixels[y * texture.Width + x];
+}
 
-Fonts load_every_glyph(ImFontAtlas& atlas, float pixel_ratio) {
-  Fonts fonts = load_fonts(atlas, pixel_ratio);
-  const Typeface typeface = read_typeface(inter);
-  for (ImFont* font : atlas.Fonts) {
-    for (const Glyph& glyph : typeface.glyphs) {
-      char letter[5];
-      fonts.glyph_cache->ensure_glyphs(*font, ImTextCharToUtf8(letter, glyph.character));
+TEST_CASE("Every character that the sims print is there in both weights", "[fonts]") {
+  ImFontAtlas atlas;
+  const Fonts fonts = load_fonts(atlas, 1);
+  std::u16string characters = u"°±²·¼½×ëλφ–—‘’“”…←→−√∞≠≤≥ÄÖÜäöüß„‚ÁÉÍÓÚÑáéíóúñ¿¡«»";
+  for (char16_t each = u'!'; each <= u'~'; ++each) characters.push_back(each);
+  for (const Face& face : {fonts.body, fonts.strong}) {
+    for (const char16_t each : characters) {
+      INFO("character " << int{each});
+      CHECK(face.font->IsGlyphInFont(each));
+      CHECK(glyphs_of(face).FindGlyph(each)->Visible);
+      CHECK(glyphs_of(face).GetCharAdvance(each) > 0);
+    }
+    for (const char16_t blank : std::u16string_view{u" \u00a0\u202f"}) {
+      CHECK_FALSE(glyphs_of(face).FindGlyph(blank)->Visible);
+      CHECK(glyphs_of(face).GetCharAdvance(blank) > 0);
     }
   }
-  return fonts;
 }
 
 TEST_CASE("A face is as high as its em and the pixel ratio ask for, in whole pixels", "[fonts]") {
   ImFontAtlas atlas;
   const Fonts fonts = load_fonts(atlas, 2);
   CHECK(fonts.scale == 0.5f);
-  CHECK(fonts.small->FontSize == 31);  // 2 x 13 x 426 / 352, rounded down
-  CHECK(fonts.body->FontSize == 38);
-  CHECK(fonts.strong->FontSize == 38);
-  CHECK(fonts.title->FontSize == 58);
-  CHECK(fonts.body->Ascent == 31);
-  CHECK(fonts.body->Descent == -8);
-  CHECK(atlas.Fonts[0] == fonts.body);
-  CHECK(atlas.IsBuilt());
+  CHECK(fonts.small.device_height == 31);  // 2 x 13 x 3408 / 2816, rounded down
+  CHECK(fonts.body.device_height == 38);
+  CHECK(fonts.strong.device_height == 38);
+  CHECK(fonts.title.device_height == 58);
+  CHECK(glyphs_of(fonts.body).Ascent == 31);
+  CHECK(glyphs_of(fonts.body).Descent == -8);
 }
 
+// Inter has 2,816 units to the em, and 3,408 from ascender to descender.
 TEST_CASE("A letter advances by its fraction of a pixel", "[fonts]") {
   ImFontAtlas atlas;
-  const Fonts fonts = load_every_glyph(atlas, 1);
-  CHECK(fonts.body->GetCharAdvance('M') == Catch::Approx(2504 / 8.f * 19 / 426));
-  CHECK(fonts.title->GetCharAdvance('M') == Catch::Approx(2552 / 8.f * 29 / 426));
+  const Fonts fonts = load_fonts(atlas, 1);
+  CHECK(fonts.body.width_of("M") == Catch::Approx(2504.f * 19 / 3408));
+  CHECK(fonts.title.width_of("M") == Catch::Approx(2552.f * 29 / 3408));
+  CHECK(fonts.body.width_of("—") == Catch::Approx(fonts.body.em()));
+  CHECK(fonts.body.width_of({}) == 0);
 }
 
-TEST_CASE("Letters stand on the baseline, and blanks are not drawn", "[fonts]") {
+TEST_CASE("Letters stand on the baseline", "[fonts]") {
   ImFontAtlas atlas;
-  const Fonts fonts = load_every_glyph(atlas, 2);
-  CHECK(fonts.body->FindGlyph('H')->Y1 == fonts.body->Ascent);
-  CHECK(fonts.body->FindGlyph('H')->Y0 == fonts.body->Ascent - 23);  // 256 units high
-  CHECK(fonts.body->FindGlyph('p')->Y1 > fonts.body->Ascent);
-  CHECK_FALSE(fonts.body->FindGlyph(' ')->Visible);
-  CHECK_FALSE(fonts.body->FindGlyph(0xa0)->Visible);
+  ImFontBaked& body = glyphs_of(load_fonts(atlas, 2).body);
+  CHECK(body.FindGlyph('H')->Y1 == body.Ascent);
+  CHECK(body.FindGlyph('H')->Y0 == body.Ascent - 23);  // 2,048 units high
+  CHECK(body.FindGlyph('p')->Y1 > body.Ascent);
 }
 
 TEST_CASE("Where pixels are large, letters are kept twice as wide as they are drawn", "[fonts]") {
   ImFontAtlas atlas;
   for (const float ratio : {1.f, 2.f}) {
-    const ImFontGlyph& glyph = *load_every_glyph(atlas, ratio).body->FindGlyph('H');
-    const float kept = (glyph.U1 - glyph.U0) * static_cast<float>(atlas.TexWidth);
-    CHECK(kept == Catch::Approx((glyph.X1 - glyph.X0) * (ratio == 1 ? 2 : 1)));
-  }
-}
-
-TEST_CASE("No two letters touch in the atlas, and each has its ink", "[fonts]") {
-  ImFontAtlas atlas;
-  load_every_glyph(atlas, 1);
-  std::vector<int> owners;
-  int owner = 0;
-  for (const ImFont* font : atlas.Fonts) {
-    for (const ImFontGlyph& glyph : font->Glyphs) {
-      if (!glyph.Visible) continue;
-      ++owner;
-      const Texel from{atlas, glyph.U0, glyph.V0}, to{atlas, glyph.U1, glyph.V1};
-      const int left = static_cast<int>(from.x() + 0.5f), top = static_cast<int>(from.y() + 0.5f);
-      const int right = static_cast<int>(to.x() + 0.5f), bottom = static_cast<int>(to.y() + 0.5f);
-      owners.resize(
-          std::max(owners.size(), static_cast<std::size_t>(atlas.TexWidth) * (bottom + 1)));
-      int ink = 0, shared = 0;
-      // With the empty pixel to the right and below.
-      for (int y = top; y <= bottom; ++y) {
-        for (int x = left; x <= std::min(right, atlas.TexWidth - 1); ++x) {
-          shared += owners[y * atlas.TexWidth + x] != 0;
-          owners[y * atlas.TexWidth + x] = owner;
-          if (y == bottom || x == right) continue;
-          ink = std::max(ink, int{atlas.TexPixelsAlpha8[y * atlas.TexWidth + x]});
-        }
-      }
-      INFO("glyph " << glyph.Codepoint);
-      CHECK(shared == 0);
-      CHECK(ink > 50);
+    ImFontBaked& body = glyphs_of(load_fonts(atlas, ratio).body);
+    for (const char16_t letter : {u'H', u'节'}) {
+      const ImFontGlyph& glyph = *body.FindGlyph(letter);
+      const float kept = (glyph.U1 - glyph.U0) * static_cast<float>(atlas.TexData->Width);
+      CHECK(kept == Catch::Approx((glyph.X1 - glyph.X0) * (ratio == 1 ? 2 : 1)));
     }
   }
 }
 
-TEST_CASE("A glyph is rasterized once, when a face first needs it", "[fonts]") {
+TEST_CASE("A glyph is rasterized when a face first needs it", "[fonts]") {
   ImFontAtlas atlas;
   const Fonts fonts = load_fonts(atlas, 2);
-  CHECK(fonts.glyph_cache->drawn() == 0);
-  fonts.glyph_cache->ensure_glyphs(*fonts.body, "Anna");
-  CHECK(fonts.glyph_cache->drawn() == 3);
-  CHECK(fonts.body->FindGlyphNoFallback('A'));
-  CHECK_FALSE(fonts.title->FindGlyphNoFallback('A'));
-  CHECK_FALSE(fonts.body->FindGlyphNoFallback('B'));
-  fonts.glyph_cache->ensure_glyphs(*fonts.body, "An \xe4\xb8\x80");
-  CHECK(fonts.glyph_cache->drawn() ==
-        5);  // the space, and a box for the character that Inter lacks
+  CHECK_FALSE(glyphs_of(fonts.body).IsGlyphLoaded('A'));
+  fonts.body.width_of("Anna");
+  CHECK(glyphs_of(fonts.body).IsGlyphLoaded('A'));
+  CHECK_FALSE(glyphs_of(fonts.body).IsGlyphLoaded('B'));
+  CHECK_FALSE(glyphs_of(fonts.title).IsGlyphLoaded('A'));
 }
 
-TEST_CASE("Fills, discs and the middle of lines are white", "[fonts]") {
+TEST_CASE("Panes that take turns with one context don't evict each other's glyphs", "[fonts]") {
+  DrawContext context;
+  context.set_pixel_ratio(1);
+  const auto draw_panes = [&] {
+    for (const float size : {80.f, 82.f, 84.f, 86.f, 88.f, 90.f}) {
+      context.begin({100, 100});
+      context.fonts().sized_face(Weight::regular, size, 1).width_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    }
+  };
+  draw_panes();
+  const int texture = context.atlas().TexData->UniqueID;
+  for (int frame = 0; frame < 20; ++frame) draw_panes();
+  CHECK(context.atlas().TexData->UniqueID == texture);
+}
+
+TEST_CASE("Discs are white, also after the atlas has grown", "[fonts]") {
   ImFontAtlas atlas;
   const Fonts fonts = load_fonts(atlas, 1.5f);
-  const Texel white{atlas, atlas.TexUvWhitePixel.x, atlas.TexUvWhitePixel.y};
-  CHECK(white.color() == 255);
-  CHECK(Texel{atlas, white.u, white.v - 0.5f * atlas.TexUvScale.y}.color() == 255);
-  for (const Disc& disc : fonts.discs) {
-    CHECK(Texel{atlas, (disc.from.x + disc.to.x) / 2, (disc.from.y + disc.to.y) / 2}.color() ==
-          255);
-    CHECK(Texel{atlas, disc.from.x, disc.from.y}.color() == 0);
-    CHECK((disc.to.x - disc.from.x) * static_cast<float>(atlas.TexWidth) ==
-          Catch::Approx(2 * (disc.radius + Disc::margin)));
-  }
-  for (int thickness = 1; thickness <= IM_DRAWLIST_TEX_LINES_WIDTH_MAX; ++thickness) {
-    const ImVec4& line = atlas.TexUvLines[thickness];
-    const float pixel = atlas.TexUvScale.x;
-    INFO("thickness " << thickness);
-    CHECK((line.z - line.x) / pixel == Catch::Approx(thickness + 2));
-    CHECK(line.y == line.w);
-    CHECK(Texel{atlas, line.x + 0.5f * pixel, line.y}.color() == 0);
-    CHECK(Texel{atlas, line.x + 1.5f * pixel, line.y}.color() == 255);
-    CHECK(Texel{atlas, line.z - 1.5f * pixel, line.y}.color() == 255);
-    CHECK(Texel{atlas, line.z - 0.5f * pixel, line.y}.color() == 0);
+  for (int round = 0; round < 2; ++round) {
+    for (const Disc& disc : fonts.discs) {
+      const ImFontAtlasRect place = fonts.place_of(disc);
+      CHECK(texel_at(atlas, (place.uv0.x + place.uv1.x) / 2, (place.uv0.y + place.uv1.y) / 2) ==
+            255);
+      CHECK(texel_at(atlas, place.uv0.x, place.uv0.y) == 0);
+      CHECK(place.w == 2 * (disc.radius + Disc::margin));
+    }
+    ImFontAtlasTextureGrow(&atlas);
   }
 }
 

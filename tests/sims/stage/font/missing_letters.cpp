@@ -1,10 +1,9 @@
+#include "stage/font/missing_letters.hpp"
+
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
 #include "../../translation.hpp"
-#include "stage/font/font_data.hpp"
-#include "stage/font/fonts.hpp"
-#include "stage/font/latin.hpp"
 #include "stage/raster/rasterizer.hpp"
 
 namespace microsims {
@@ -54,7 +53,8 @@ struct PatternedLetters {
 
 std::string chinese_letter(int number) {
   char bytes[5];
-  return ImTextCharToUtf8(bytes, 0x4e00 + 31 * static_cast<unsigned>(number));
+  ImTextCharToUtf8(bytes, 0x4e00 + 31 * static_cast<unsigned>(number));
+  return bytes;
 }
 
 constexpr TextSize all_text_sizes[] = {TextSize::small, TextSize::body, TextSize::strong,
@@ -89,38 +89,10 @@ TEST_CASE("Hundreds of added letters spoil none of the others, at any pixel rati
       };
       const Bitmap crowded = used.draw(ratio, [&](Canvas& canvas) { sample(canvas, true); });
       const Bitmap alone = Proof{}.draw(ratio, [&](Canvas& canvas) { sample(canvas, false); });
-      int most = 0;  // places in a large atlas are rounded differently
-      for (std::size_t i = 0; i < alone.pixels.size(); ++i) {
-        most = std::max(most, std::abs(static_cast<int>(alone.pixels[i] & 255) -
-                                       static_cast<int>(crowded.pixels[i] & 255)));
-      }
-      CHECK(most <= 2);
-      CHECK(used.context.fonts().glyph_cache->drawn() >= 2400);
+      CHECK(crowded.pixels == alone.pixels);
+      CHECK(used.context.atlas().Builder->RectsPackedCount >= 2400);
     }
   }
-}
-
-TEST_CASE("An accented letter is its base with an accent above or below it", "[letters]") {
-  const Typeface face = read_typeface(inter);
-  const auto frame = [](const Glyph& letter) { return glyph_bounds(letter.outlines[0], {}); };
-  const auto own = [&](char16_t character) {
-    return *std::find_if(face.glyphs.begin(), face.glyphs.end(),
-                         [&](const Glyph& letter) { return letter.character == character; });
-  };
-  for (const auto& [letter, base] :
-       {std::pair{u'ä', u'a'}, {u'Ü', u'U'}, {u'ñ', u'n'}, {u'É', u'E'}, {u'ž', u'z'}}) {
-    const Glyph composed = latin_glyph(face, letter).value();
-    CHECK(composed.advances == own(base).advances);
-    CHECK(frame(composed).top < frame(own(base)).top - 40);
-    CHECK(frame(composed).top > frame(own(base)).top - 110);
-    CHECK(frame(composed).left == frame(own(base)).left);
-  }
-  CHECK(frame(latin_glyph(face, u'Ç').value()).top == frame(own(u'C')).top);
-  for (const char16_t letter : std::u16string_view{u"ßÄÖáéíóúÁÍÓÚÑ¿¡«»„‚"})
-    CHECK(latin_glyph(face, letter));
-  for (char16_t letter = 0x80; letter < 0x180; ++letter)
-    (void)latin_glyph(face, letter);  // each finds its parts
-  CHECK_FALSE(latin_glyph(face, u'Ж'));
 }
 
 TEST_CASE("Lines end between Chinese letters, but not before punctuation or within a number",

@@ -12,12 +12,10 @@ TEST_CASE("Blending a whole row gives the same pixels as blending them one by on
           "[rasterizer]") {
   DrawContext context;
   context.set_pixel_ratio(1);
-  const ImFontAtlas& atlas = context.atlas();
-  const Disc& disc = context.fonts().discs.back();
-  const auto width = static_cast<float>(atlas.TexWidth),
-             height = static_cast<float>(atlas.TexHeight);
-  const int left = to_fixed(disc.from.x * width), right = to_fixed(disc.to.x * width - 2);
-  const int top = to_fixed(disc.from.y * height), bottom = to_fixed(disc.to.y * height - 2);
+  const ImTextureData& atlas = *context.atlas().TexData;
+  const ImFontAtlasRect disc = context.fonts().place_of(context.fonts().discs.back());
+  const int left = to_fixed(disc.x), right = to_fixed(disc.x + disc.w - 2);
+  const int top = to_fixed(disc.y), bottom = to_fixed(disc.y + disc.h - 2);
   distributed::Generator random{3};
   const auto below = [&](int limit) { return static_cast<int>(random() % limit); };
   int covered = 0;
@@ -36,6 +34,19 @@ TEST_CASE("Blending a whole row gives the same pixels as blending them one by on
     covered += static_cast<int>(std::count(whole.begin(), whole.end(), color));
   }
   CHECK(covered > 50000);
+}
+
+TEST_CASE("Above the atlas's first row, there is nothing to blend", "[rasterizer]") {
+  ImTextureData atlas;
+  atlas.Create(ImTextureFormat_Alpha8, 4, 4);
+  std::fill_n(atlas.Pixels, 3, 255);
+  const auto blended_at = [&](double row) {
+    std::uint32_t pixel = IM_COL32_WHITE;
+    blend_textured_row(&pixel, 1, IM_COL32_BLACK, atlas, {0, 0}, to_fixed(row));
+    return pixel;
+  };
+  CHECK(blended_at(0) == IM_COL32_BLACK);
+  CHECK(blended_at(-0.5) == blended_at(0.5));
 }
 
 }  // namespace

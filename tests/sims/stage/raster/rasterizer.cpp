@@ -3,7 +3,6 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "random/generator.hpp"
-#include "stage/font/fonts.hpp"
 
 namespace microsims {
 namespace {
@@ -118,22 +117,21 @@ TEST_CASE("Triangles that share a side leave no pixel out and draw none twice", 
 TEST_CASE("A letter that begins between two pixels of the screen is as its picture",
           "[rasterizer]") {
   Sheet sheet{2};
-  ImFont& font = *sheet.context.fonts().body;
-  sheet.context.fonts().glyph_cache->ensure_glyphs(font, "H");
+  const Face& face = sheet.context.fonts().body;
   sheet.draw([&](ImDrawList& draw_list) {
-    draw_list.AddText(&font, font.FontSize / 2, {10, 20}, black, "H");
+    face.draw(draw_list, {10, 20}, face.line_height(), black, "H");
   });
-  const ImFontGlyph& glyph = *font.FindGlyph('H');
-  const ImFontAtlas& atlas = sheet.context.atlas();
+  const ImFontGlyph& glyph = *face.font->GetFontBaked(face.device_height)->FindGlyph('H');
+  const ImTextureData& atlas = *sheet.context.atlas().TexData;
   const int left = 20 + static_cast<int>(glyph.X0), top = 40 + static_cast<int>(glyph.Y0);
   const int wide = static_cast<int>(glyph.X1 - glyph.X0),
             high = static_cast<int>(glyph.Y1 - glyph.Y0);
-  const auto u = static_cast<int>(glyph.U0 * static_cast<float>(atlas.TexWidth) + 0.5f);
-  const auto v = static_cast<int>(glyph.V0 * static_cast<float>(atlas.TexHeight) + 0.5f);
+  const auto u = static_cast<int>(glyph.U0 * static_cast<float>(atlas.Width) + 0.5f);
+  const auto v = static_cast<int>(glyph.V0 * static_cast<float>(atlas.Height) + 0.5f);
   int draw_list = 0;
   for (int y = 0; y < high; ++y) {
     for (int x = 0; x < wide; ++x) {
-      const unsigned cover = atlas.TexPixelsAlpha8[(v + y) * atlas.TexWidth + u + x];
+      const unsigned cover = atlas.Pixels[(v + y) * atlas.Width + u + x];
       draw_list += cover == 255;
       REQUIRE(sheet.at(left + x, top + y) == grey(255 - cover));
     }
@@ -192,18 +190,16 @@ TEST_CASE("A picture brought up to date is the picture drawn anew", "[rasterizer
       const auto opacity = static_cast<ImU32>(number(256));
       shapes.push_back({{number(100), number(80)}, 1 + number(20), IM_COL32(20, 90, 160, opacity)});
     }
-    const auto draw = [&](ImDrawList& draw_list) {
-      for (const auto& [at, radius, color] : shapes) {
-        draw_list.AddCircleFilled(at, radius, color);
-        draw_list.AddLine(at, {at.y, at.x}, color, 3);
-        draw_list.AddText({at.x, at.y}, color, "Node");
-      }
-    };
     Sheet fresh{1.5f};
     for (Sheet* sheet : {&kept, &fresh}) {
-      const Fonts& fonts = sheet->context.fonts();
-      fonts.glyph_cache->ensure_glyphs(*fonts.body, "Node");
-      sheet->draw(draw);
+      const Face& face = sheet->context.fonts().body;
+      sheet->draw([&](ImDrawList& draw_list) {
+        for (const auto& [at, radius, color] : shapes) {
+          draw_list.AddCircleFilled(at, radius, color);
+          draw_list.AddLine(at, {at.y, at.x}, color, 3);
+          face.draw(draw_list, at, face.device_height, color, "Node");
+        }
+      });
     }
     REQUIRE(kept.rasterizer.picture().pixels == fresh.rasterizer.picture().pixels);
   }

@@ -23,8 +23,11 @@ struct Line {
 
 std::vector<Line> lines_in(DrawContext& context) {
   std::map<std::pair<float, float>, ImWchar> letters;  // by their upper left corners in the atlas
-  for (const ImFont* font : context.atlas().Fonts) {
-    for (const ImFontGlyph& glyph : font->Glyphs) {
+  // Letters that were drawn before the atlas grew would go unnoticed.
+  REQUIRE(context.draw_list().CmdBuffer[0].TexRef._TexData == context.atlas().TexData);
+  auto& faces = context.atlas().Builder->BakedPool;
+  for (int face = 0; face < faces.Size; ++face) {
+    for (const ImFontGlyph& glyph : faces[face].Glyphs) {
       if (glyph.Visible) letters[{glyph.U0, glyph.V0}] = static_cast<ImWchar>(glyph.Codepoint);
     }
   }
