@@ -41,7 +41,8 @@ class TextureScreen : public Screen {
     if (!texture || height_of(session_, pane) == 0) return;
     const ImVec2 corner = ImGui::GetCursorScreenPos(), mouse = ImGui::GetMousePos();
     ImGui::InvisibleButton("pane", size(pane).size);
-    ImGui::GetWindowDrawList()->AddImage(texture, corner, ImGui::GetItemRectMax());
+    ImGui::GetWindowDrawList()->AddImage(reinterpret_cast<std::uintptr_t>(texture), corner,
+                                         ImGui::GetItemRectMax());
     const auto queue_event = [&](SDL_EventType type) {
       SDL_Event event{};
       event.motion = {.type = type,

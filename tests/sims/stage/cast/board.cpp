@@ -198,12 +198,11 @@ TEST_CASE(
 
 TEST_CASE("Resizing a board doesn't fill up the font atlas", "[cast]") {
   Easel easel;
-  // Without eviction, these sizes would need more than twice this many pixels.
-  constexpr int most_pixels = 2048 * 2048;
   for (int width = 600; width < 4000; width += 10) {
     const auto side = static_cast<float>(width);
-    easel.frame({side, side}, [](Board& board) { board.text({500, 280}, "Size", {Size::figure}); });
-    const ImTextureData& texture = *easel.context.atlas().TexData;
-    REQUIRE(texture.Width * texture.Height <= most_pixels);
+    easel.frame({side, side}, [](Board& board) {
+      board.text({500, 280}, "ABCDEFGHIJKLMNOPQRSTUVWXYZ", {Size::figure});
+    });
+    REQUIRE(easel.context.atlas().Builder->BakedPool.Size < 50);  // one for each font size
   }
 }

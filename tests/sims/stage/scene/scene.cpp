@@ -21,9 +21,14 @@ struct Line {
   std::string words;
 };
 
+// lines_in() recognizes letters by their places in the atlas, so make it too large to fill up.
+void prepare_for_reading(DrawContext& context) {
+  context.set_pixel_ratio(1);
+  ImFontAtlasTextureRepack(&context.atlas(), 2048, 2048);
+}
+
 std::vector<Line> lines_in(DrawContext& context) {
   std::map<std::pair<float, float>, ImWchar> letters;  // by their upper left corners in the atlas
-  // Letters that were drawn before the atlas grew would go unnoticed.
   REQUIRE(context.draw_list().CmdBuffer[0].TexRef._TexData == context.atlas().TexData);
   auto& faces = context.atlas().Builder->BakedPool;
   for (int face = 0; face < faces.Size; ++face) {
@@ -117,7 +122,7 @@ void press_each(Session& session, See see) {
 
 TEST_CASE("No line of any sim leaves its card or its pane", "[scene]") {
   DrawContext context;
-  context.set_pixel_ratio(1);
+  prepare_for_reading(context);
   const auto check_lines = [&](const RenderOptions& options) {
     const std::vector<Box> cards = cards_in(context, options.theme().card);
     for (const auto& [left, right, middle, words] : lines_in(context)) {
@@ -150,7 +155,7 @@ TEST_CASE("No line of any sim leaves its card or its pane", "[scene]") {
 
 TEST_CASE("No picture and no answer on paper asks for a press", "[scene]") {
   DrawContext context;
-  context.set_pixel_ratio(1);
+  prepare_for_reading(context);
   for (const Sim* sim : tested_sims()) {
     Session session{*sim, 1};
     std::size_t read = 0;
