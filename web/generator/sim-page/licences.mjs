@@ -12,6 +12,7 @@ const emscripten = execFileSync('em-config', ['EMSCRIPTEN_ROOT'], { encoding: 'u
 const COMPONENTS = [
   { name: 'These MicroSims', licence: 'MIT License', files: ['LICENSE'] },
   { name: 'Dear ImGui', licence: 'MIT License', source: 'imgui', files: ['LICENSE.txt'] },
+  { name: 'stb_truetype and stb_rect_pack, parts of Dear ImGui', licence: 'Public domain', files: [] },
   { name: 'SDL', licence: 'zlib License', source: 'SDL2', files: ['LICENSE.txt'] },
   { name: 'xxHash', licence: 'BSD 2-Clause License', source: 'xxHash', files: ['LICENSE'] },
   {
