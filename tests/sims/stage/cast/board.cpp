@@ -3,7 +3,6 @@
 
 #include "stage/cast/cast.hpp"
 #include "stage/draw/draw_context.hpp"
-#include "stage/font/fonts.hpp"
 
 using namespace microsims;
 using namespace microsims::cast;
@@ -199,9 +198,11 @@ TEST_CASE(
 
 TEST_CASE("Resizing a board doesn't fill up the font atlas", "[cast]") {
   Easel easel;
-  for (int width = 600; width < 4000; width += 20) {
+  for (int width = 600; width < 4000; width += 10) {
     const auto side = static_cast<float>(width);
-    easel.frame({side, side}, [](Board& board) { board.text({500, 280}, "Size", {Size::figure}); });
-    REQUIRE(easel.context.fonts().glyph_cache->face_count() < 50);
+    easel.frame({side, side}, [](Board& board) {
+      board.text({500, 280}, "ABCDEFGHIJKLMNOPQRSTUVWXYZ", {Size::figure});
+    });
+    REQUIRE(easel.context.atlas().Builder->BakedPool.Size < 50);  // one for each font size
   }
 }
