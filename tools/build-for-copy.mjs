@@ -36,7 +36,7 @@ export function buildForCopy(choices) {
 
   const options = [`--dist=${DIST}`, `--copy=${JSON.stringify(copyPlan(ids, choices))}`];
   const modules = ids.map((id) => `build/web/modules/${id}`);
-  const inputs = hashOf([...options, publicUrl() ?? '', ...readFiles([...SOURCES, ...modules])]);
+  const inputs = hashOf([...options, publicUrl() ?? '', ...readFiles([...SOURCES, ...modules, 'build/web/fonts'])]);
   if (!existsSync(join(root, STAMP)) || text(STAMP) !== inputs) {
     console.log('Assembling the pages');
     rmSync(join(root, STAMP), { force: true });

@@ -8,7 +8,7 @@ import { constants } from '../../web/generator/engine/interpreter.mjs';
 import { englishTable } from '../../web/generator/i18n/tables.mjs';
 import { sentence } from '../sentence.mjs';
 import { eventually } from './wait.mjs';
-import { loadEngine, openLink, readModule } from '../../web/generator/engine/engine.mjs';
+import { loadEngine, openLink, readFont, readModule } from '../../web/generator/engine/engine.mjs';
 import { hashOfPicture } from '../golden/pictures/hash.mjs';
 
 const SIM = 'quorum-calculator';
@@ -60,6 +60,7 @@ async function afterEach(page, runs, look) {
         const decode = (base64) => Uint8Array.from(atob(base64.trim()), (c) => c.charCodeAt(0));
         const compiled = await WebAssembly.compile(decode('${wasm.toString('base64')}'));
         const engine = await createMicroSims({ instantiateWasm: (imports, done) => (WebAssembly.instantiate(compiled, imports).then(done), {}) });
+        engine.setFont(decode('${readFont('build/web').toString('base64')}'));
         if (engine.setProgram) await module.exports.install(engine, (id) => decode(document.getElementById(id).textContent));
         return links.map((link) => {
           openLink(engine, '${sim}', link);

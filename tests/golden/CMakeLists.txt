@@ -64,7 +64,7 @@ endfunction()
 # Linking all sims as WebAssembly takes half a minute, so there the programs below share one executable.
 if(EMSCRIPTEN)
   add_executable(golden-sims combined.cpp)
-  target_link_libraries(golden-sims PRIVATE own-code sims famous-runs played links transcripts)
+  target_link_libraries(golden-sims PRIVATE own-code sims embedded-font famous-runs played links transcripts)
   target_link_options(golden-sims PRIVATE -sENVIRONMENT=node -sALLOW_MEMORY_GROWTH=1 -sNODERAWFS=1
                       -O1 -Wl,--lto-O0)  # it runs only once
 endif()

@@ -11,11 +11,11 @@ import { englishTable, SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 
 const BUDGET_KB = 999;
 
-/** The page, the files that it names and its typeface. Write a Node's editor and interpreter come on top. */
+/** The page, the files that it names and its fonts. Write a Node's editor and interpreter come on top. */
 function filesOf(id) {
   const page = join('dist/sims', id, 'main.html');
   const named = readFileSync(page, 'utf8').matchAll(/(?:src|href|content)="([^"]+\.(?:js|css|wasm))"/g);
-  const fonts = readdirSync('dist/sims/shared').filter((name) => name.startsWith('inter-english-'));
+  const fonts = readdirSync('dist/sims/shared').filter((name) => /^(inter-english-|scene-font)/.test(name));
   return [
     page,
     ...[...named].map(([, file]) => join(page, '..', file)),

@@ -71,6 +71,11 @@ test.describe('a sim that can’t run shows its picture and the cause:', () => {
     await expect(page.locator('main .cause')).toContainText(sentence(errors.refused));
   });
 
+  test('the font of its scene is cut off', async ({ page }) => {
+    await page.route(/scene-font/, async (route) => route.fulfill({ body: (await (await route.fetch()).body()).subarray(0, 1e4) }));
+    expect(await complaint(page)).toMatch(sentence(errors.bad_file));
+  });
+
   test('its script is missing', async ({ page }) => {
     await page.route(SCRIPT, (route) => route.fulfill({ status: 404 }));
     expect(await complaint(page)).toContain('“shared”');

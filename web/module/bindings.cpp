@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "stage/font/fonts.hpp"
 #include "stage/migrations/migrate.hpp"
 #include "stage/model/controls_json.hpp"
 #include "stage/narration/announcer.hpp"
@@ -740,6 +741,7 @@ std::string report_change(const std::optional<Error>& error) {
 
 EMSCRIPTEN_BINDINGS(microsims) {
   using emscripten::function;
+  function("setFont", &set_font_file);
   function("start", &start);
   function("openLink", &open_run);
   function("openPage", &open_page);

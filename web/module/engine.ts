@@ -7,6 +7,8 @@ import type { Control, Value } from '../microsim';
  * ...}.
  */
 export interface Engine {
+  /** Takes the font file that all scenes share. Call it before anything is drawn or measured. */
+  setFont(bytes: Uint8Array): void;
   /** Starts the sim anew, with the given seed. */
   start(seed: number): void;
   /**

@@ -6,7 +6,7 @@ import { missingFile } from '../common/missing-file';
 import { LoadingError } from './diagnosis';
 import type { Engine, EngineFactory } from './engine';
 import { meta } from './meta';
-import { fetchModule } from './module';
+import { fetchFont, fetchModule, fontUrl } from './module';
 
 /** Defined by Emscripten's script, which the page loads before this one. */
 declare const createMicroSims: EngineFactory<{ onChanged?: () => void; surface?: () => Surface }>;
@@ -26,14 +26,26 @@ export interface Surface {
 /** The URL of Emscripten's script in a sim's page, as written. */
 const scriptOf = (page: Document) => page.querySelector('script[src*="shared/microsims."]')?.getAttribute('src');
 
+const absolute = (url: string) => new URL(url, location.href).href;
+
+/** Kept for loadOtherEngine(). */
+let font: Uint8Array;
+
 /**
  * Loads this page's sim. `onChanged` is called whenever the sim's display may have changed, and `surface` once per
  * frame. Throws a missingFile() if a file doesn't load.
  */
 export async function loadEngine(onChanged: () => void, surface: () => Surface): Promise<Engine> {
   if (typeof WebAssembly !== 'object') throw new LoadingError('no_wasm');
-  if (typeof createMicroSims !== 'function') throw missingFile(new URL(scriptOf(document)!, location.href).href);
-  const module = await compileModule();
+  if (typeof createMicroSims !== 'function') throw missingFile(absolute(scriptOf(document)!));
+  const starting = compileModule().then((module) => instantiate(module, onChanged, surface));
+  const [engine, bytes] = await Promise.all([starting, loadFont()]);
+  font = bytes;
+  engine.setFont(font);
+  return engine;
+}
+
+function instantiate(module: WebAssembly.Module, onChanged: () => void, surface: () => Surface): Promise<Engine> {
   return new Promise((resolve, reject) => {
     createMicroSims({
       onChanged,
@@ -46,10 +58,15 @@ export async function loadEngine(onChanged: () => void, surface: () => Surface):
   });
 }
 
+async function loadFont(): Promise<Uint8Array> {
+  const bytes = inlinedFile('scene-font')?.arrayBuffer() ?? fetchFont();
+  return new Uint8Array(await bytes.catch(() => Promise.reject(missingFile(absolute(fontUrl())))));
+}
+
 async function compileModule(): Promise<WebAssembly.Module> {
   const inlined = inlinedFile('sim.wasm');
   if (inlined) return WebAssembly.compile(await inlined.arrayBuffer());
-  const url = new URL(meta('microsim-module'), location.href).href;
+  const url = absolute(meta('microsim-module'));
   // A cache may have held a bad copy, and streaming compilation fails if the server sends the wrong MIME type.
   const fetchAgain = async () => WebAssembly.compile(await (await fetch(url, { cache: 'reload' })).arrayBuffer());
   return fetchModule()
@@ -73,6 +90,7 @@ export function loadOtherEngine(pageUrl: URL, use: (engine: Engine) => void): bo
       return instance.exports;
     },
     onRuntimeInitialized() {
+      this.setFont(font);
       use(this);
     },
   });
@@ -83,6 +101,6 @@ export function loadOtherEngine(pageUrl: URL, use: (engine: Engine) => void): bo
  * Draws the character `code` at a font size of `em` pixels and returns its advance width in pixels. The result goes
  * into `cell`, a bitmap that is `width` pixels wide, with one alpha byte per pixel. If the cell is wider than it is
  * tall, the glyph is stretched horizontally by the same ratio. The baseline starts at 1/4 of the width and 3/4 of the
- * height. See LetterSource in sims/stage/font/fonts.hpp.
+ * height. See GlyphSource in sims/stage/font/missing_letters.hpp.
  */
 export type DrawGlyph = (code: number, em: number, bold: boolean | number, cell: Uint8Array, width: number) => number;

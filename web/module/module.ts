@@ -1,16 +1,27 @@
-// Fetches the sim's WebAssembly module, and reloads a page whose files may have come from a cache.
+// Fetches the sim's WebAssembly module and its font, and reloads a page whose files may have come from a cache.
 
 import { meta } from './meta';
 
+/** The scenes' font, relative to the page. Dear ImGui trusts a font file, so the browser checks its `integrity` first. */
+declare const SCENE_FONT: { url: string; integrity: string };
+
 declare global {
+  /** The downloads are on `window`, because begin.ts starts them and page.ts uses them. */
   interface Window {
     microsimModule?: Promise<WebAssembly.Module>;
+    microsimFont?: Promise<ArrayBuffer>;
   }
 }
 
-/** The result is on `window`, because begin.ts starts the download and page.ts uses it. */
+export const fontUrl = (): string => SCENE_FONT.url;
+
 export const fetchModule = (): Promise<WebAssembly.Module> =>
   (window.microsimModule ??= WebAssembly.compileStreaming(fetch(meta('microsim-module'))));
+
+export const fetchFont = (): Promise<ArrayBuffer> =>
+  (window.microsimFont ??= fetch(SCENE_FONT.url, { integrity: SCENE_FONT.integrity }).then((file) =>
+    file.arrayBuffer(),
+  ));
 
 /** Stored in history.state during a retry, to prevent a reload loop. */
 const RETRY_STATE = 'microsim-again';

@@ -15,7 +15,7 @@
 namespace microsims {
 
 /// Takes the bytes of fonts/inter.ttc from the build folder, which aren't validated. A page must
-/// call this before it creates a session. Other programs have the file compiled in.
+/// call this before it draws or measures. Other programs have the file compiled in.
 void set_font_file(std::string bytes);
 
 /// Inter's height from ascender to descender, in ems.

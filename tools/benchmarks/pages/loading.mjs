@@ -5,13 +5,19 @@
  * @typedef {import('./sites.mjs').Site} Site
  */
 
-const BYTES_PER_SECOND = 1.6e6 / 8;
-const SLOW_NETWORK = {
+/** @type {(megabits: number, latency: number) => object} */
+const network = (megabits, latency) => ({
   offline: false,
-  latency: 150,
-  downloadThroughput: BYTES_PER_SECOND,
-  uploadThroughput: BYTES_PER_SECOND,
-};
+  latency,
+  downloadThroughput: (megabits * 1e6) / 8,
+  uploadThroughput: (megabits * 1e6) / 8,
+});
+const SLOW_NETWORK = network(1.6, 150);
+const BROADBAND = network(25, 30);
+
+/** @type {(tab: Page, conditions: any) => Promise<unknown>} */
+const throttle = async (tab, conditions) =>
+  (await tab.context().newCDPSession(tab)).send('Network.emulateNetworkConditions', conditions);
 
 /**
  * Runs in each frame, and marks when its sim is ready. Our pages draw before their controls and typeface are in
@@ -66,9 +72,15 @@ export async function timeUntilReady(tab, site) {
 }
 
 /** @type {(tab: Page, site: Site) => Promise<number>} */
+export async function timeUntilReadyOnBroadband(tab, site) {
+  await tab.addInitScript(markWhenUsable, false);
+  await throttle(tab, BROADBAND);
+  return (await openChapter(tab, site, 1)).inView;
+}
+
+/** @type {(tab: Page, site: Site) => Promise<number>} */
 export async function timeUntilTouch(tab, site) {
   await tab.addInitScript(markWhenUsable, !site.isP5); // a port responds from its first frame on
-  const session = await tab.context().newCDPSession(tab);
-  await session.send('Network.emulateNetworkConditions', SLOW_NETWORK);
+  await throttle(tab, SLOW_NETWORK);
   return (await openChapter(tab, site, 1)).inView;
 }

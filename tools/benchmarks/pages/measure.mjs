@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { root } from '../../../web/generator/common/files.mjs';
 import { GESTURES, measureGesture, SCREENS } from './dragging.mjs';
-import { timeUntilReady, timeUntilTouch } from './loading.mjs';
+import { timeUntilReady, timeUntilReadyOnBroadband, timeUntilTouch } from './loading.mjs';
 import { measurePlay, PLAYS } from './playing.mjs';
 import { P5, serve } from './sites.mjs';
 
@@ -22,6 +22,7 @@ const PHASES = {
     const { inView, all } = await inNewBrowser(site, (tab) => timeUntilReady(tab, site));
     return {
       'Until the sim in view is ready, ms': inView,
+      'The same at 25 Mbit/s, ms': await inNewBrowser(site, (tab) => timeUntilReadyOnBroadband(tab, site)),
       'Until all five are ready, ms': all,
       'Until a touch works at 1.6 Mbit/s, ms': await inNewBrowser(site, (tab) => timeUntilTouch(tab, site)),
     };

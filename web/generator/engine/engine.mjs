@@ -20,6 +20,9 @@ export const readModule = (buildFolder, id) => ({
   script: text(`${buildFolder}/modules/${id}/sim.js`),
 });
 
+/** The scenes' font (cmake/fonts.cmake). @param {string} buildFolder */
+export const readFont = (buildFolder) => readFileSync(join(root, buildFolder, 'fonts/inter.ttc'));
+
 /**
  * Runs Emscripten's script with stand-ins for a browser's globals, and returns its factory. It hides `process`, because a
  * build with assertions refuses to run if it detects Node.js.
@@ -42,6 +45,7 @@ export async function loadEngine(buildFolder, id) {
       return {};
     },
   });
+  engine.setFont(readFont(buildFolder));
   if (engine.setProgram) await installInterpreter(engine);
   return engine;
 }

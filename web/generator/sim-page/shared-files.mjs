@@ -1,5 +1,6 @@
 // The files in sims/shared/: the scripts, styles and fonts of every sim page.
 
+import { createHash } from 'node:crypto';
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundle, HOST_BROWSERS } from '../common/bundle.mjs';
@@ -8,6 +9,7 @@ import { isHashedName, hashedName, withHashedNames } from '../common/hashed-name
 import { privateNamePattern } from '../common/private-names.mjs';
 import { fill } from '../common/template.mjs';
 import { linkedFontRules, webFonts } from '../common/typeface.mjs';
+import { readFont } from '../engine/engine.mjs';
 import { conformance } from './conformance.mjs';
 import { licences } from './licences.mjs';
 import { workbenchFiles } from './workbench.mjs';
@@ -16,6 +18,9 @@ import { workbenchFiles } from './workbench.mjs';
  * @typedef {{ buildFolder: string, dist: string, minify: boolean }} Target  CMake's build folder, and the output folder
  * @typedef {Awaited<ReturnType<typeof writeSharedFiles>>} SharedFiles
  */
+
+/** It is a TrueType collection, but some servers neither send nor compress a .ttc file. */
+const SCENE_FONT_FILE = 'scene-font.ttf';
 
 /** Scripts that a page loads on demand. Each one comes after those that it imports, to learn their hashed names. */
 const LAZY_SCRIPTS = {
@@ -61,8 +66,13 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
     workbenchFiles(minify),
     ...['around', 'help/help', 'guide/guide'].map((name) => bundle(`web/page/${name}.css`, { minify })),
   ]);
-  const define = { MAY_EDIT: true, AROUND_CSS, HELP_CSS, GUIDE_CSS };
-  const files = { ...workbench.files };
+  const font = readFont(buildFolder);
+  const SCENE_FONT = {
+    url: `../shared/${hashedName(SCENE_FONT_FILE, font)}`,
+    integrity: `sha256-${createHash('sha256').update(font).digest('base64')}`,
+  };
+  const define = { MAY_EDIT: true, SCENE_FONT, AROUND_CSS, HELP_CSS, GUIDE_CSS };
+  const files = { [SCENE_FONT_FILE]: font, ...workbench.files };
   const lazyUrls = { workbench: `./${hashedName('workbench.js', files['workbench.js'])}` };
   for (const [name, path] of Object.entries(LAZY_SCRIPTS)) {
     files[`${name}.js`] = await bundle(path, { minify, format: 'esm', define, external: lazyUrls });
@@ -71,7 +81,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
   for (const { name, bytes } of await webFonts()) files[name] = bytes;
   const fontRules = await linkedFontRules('');
   const bundles = Object.entries({
-    'begin.js': bundleStartupScript('web/page/boot/begin.ts', { minify }),
+    'begin.js': bundleStartupScript('web/page/boot/begin.ts', { minify, define }),
     'page.js': bundleStartupScript('web/page/page.ts', { minify, define, external: lazyUrls }),
     'page.css': bundle('web/page/page.css', { minify }).then((css) => css + fontRules),
     'lesson.js': bundle('web/site/lesson.ts', { minify }),

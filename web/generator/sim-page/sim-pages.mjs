@@ -9,7 +9,7 @@ import { removeLeftovers } from '../common/leftovers.mjs';
 import { withProgress } from '../common/progress.mjs';
 import { fill } from '../common/template.mjs';
 import { inlineFontRules } from '../common/typeface.mjs';
-import { expandLink, loadEngines, openLink } from '../engine/engine.mjs';
+import { expandLink, loadEngines, openLink, readFont } from '../engine/engine.mjs';
 import { offlineTables, writeLanguages } from '../i18n/languages.mjs';
 import { englishTable, SIM_IDS } from '../i18n/tables.mjs';
 import { measurePrintHeight } from '../images/pictures.mjs';
@@ -121,6 +121,7 @@ export async function writeOfflinePages({ buildFolder, dist, minify }, { files, 
       ...(sim.id === WRITE_A_NODE ? withEditor : withoutEditor),
       page: sim.page(false),
       languages: pack(JSON.stringify(tables)),
+      font: pack(readFont(buildFolder)),
       wasm: pack(sim.wasm),
       engine: inlineScript(sim.script),
     });

@@ -6,7 +6,7 @@ import { initFirstScreen } from './early';
 import { language, localizedPage } from '../../common/language';
 import { translateEarly } from './language';
 import { simsAhead } from './neighbors';
-import { fetchModule, retryLoad } from '../../module/module';
+import { fetchFont, fetchModule, retryLoad } from '../../module/module';
 
 if (window.WebAssembly) void prefetch();
 translateEarly(); // translate the title and first sentence while the style sheet loads
@@ -17,7 +17,7 @@ else begin();
 async function prefetch(): Promise<void> {
   // A frame that is out of view leaves the network to the visible ones.
   if ((await simsAhead()).length) return;
-  await fetchModule().catch(() => {}); // loading.ts tries again
+  await Promise.allSettled([fetchModule(), fetchFont()]); // loading.ts reports a failure
 }
 
 function begin(): void {
