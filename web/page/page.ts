@@ -93,6 +93,7 @@ async function startSim(): Promise<void> {
     loadWorkbench(engineLoading),
   ]);
   requireElement('.page').classList.add('started');
+  const typeface = loadTypeface(); // no sooner, or it would compete with the module
 
   const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
   if (hasEnglishScene) await translateStoryOnly(engine);
@@ -116,7 +117,7 @@ async function startSim(): Promise<void> {
   ui.isNarratorLoading = playsScenario;
   if (!isGuided) await ui.keepProgress(query);
   ui.start();
-  keepUpToDate(engine, ui, workbench);
+  keepUpToDate(engine, ui, workbench, typeface);
   clearRetryState();
 
   if (isGuided) void startGuide(engine, ui);
@@ -159,7 +160,7 @@ function preparePrinting(engine: Engine): void {
 }
 
 /** Updates the HTML after every change, and resolves `microsim.ready` once the page has its final look. */
-function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefined): void {
+function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefined, typeface: Promise<void>): void {
   let isTypeset = false;
   let isReady = false;
   // The controls and the typeface may resize the scene, whose parts reach their new places only in the next frame.
@@ -187,7 +188,7 @@ function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefin
     ui.invalidate(true);
     updateSoon();
   };
-  void loadTypeface().then(() => {
+  void typeface.then(() => {
     isTypeset = true;
     update();
   });

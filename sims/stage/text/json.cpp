@@ -58,19 +58,25 @@ void Json::null() {
 
 void Json::write_quoted(std::string_view text) {
   text_ += '"';
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      text_ += '\\';
-      text_ += c;
-    } else if (static_cast<unsigned char>(c) < 0x20) {
+  // Copy whole stretches, because a page asks for kilobytes of JSON several times a second.
+  std::size_t copied = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    const bool is_control = static_cast<unsigned char>(c) < 0x20;
+    if (!is_control && c != '"' && c != '\\') continue;
+    text_.append(text, copied, i - copied);
+    copied = i + 1;
+    if (is_control) {
       constexpr char digits[] = "0123456789abcdef";
       text_ += "\\u00";
       text_ += digits[c >> 4];
       text_ += digits[c & 15];
     } else {
+      text_ += '\\';
       text_ += c;
     }
   }
+  text_.append(text, copied);
   text_ += '"';
 }
 

@@ -8,17 +8,12 @@ import { translateEarly } from './language';
 import { simsAhead } from './neighbors';
 import { fetchFont, fetchModule, retryLoad } from '../../module/module';
 
-if (window.WebAssembly) void prefetch();
+// The HTML has no preload link for the module, because WebKit would download it twice, and because a frame that is out of
+// view leaves the network to the visible ones. loading.ts reports a failure.
+if (window.WebAssembly && !simsAhead().length) void Promise.allSettled([fetchModule(), fetchFont()]);
 translateEarly(); // translate the title and first sentence while the style sheet loads
 if (document.readyState === 'loading') document.addEventListener('readystatechange', begin, { once: true });
 else begin();
-
-/** The HTML has no preload link for the module, because WebKit would download it twice. */
-async function prefetch(): Promise<void> {
-  // A frame that is out of view leaves the network to the visible ones.
-  if ((await simsAhead()).length) return;
-  await Promise.allSettled([fetchModule(), fetchFont()]); // loading.ts reports a failure
-}
 
 function begin(): void {
   initFirstScreen();
