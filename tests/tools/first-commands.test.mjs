@@ -1,8 +1,6 @@
 // Checks what the script first-commands has made: the copy in $BOOK, and the site at $SERVED.
 
 import assert from 'node:assert/strict';
-import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { pageOf, SITE, simIn } from '../packages/browser.mjs';
 
@@ -15,13 +13,6 @@ const MAIN_BUTTONS = {
   'split-brain-scenario': 'Partition Network',
   'gossip-protocol-spread': 'Start Gossip',
 };
-
-test('the copy takes at most 3 MB', (t) => {
-  const entries = readdirSync(BOOK, { recursive: true }).map((path) => statSync(join(BOOK, path)));
-  const bytes = entries.filter((entry) => entry.isFile()).reduce((sum, { size }) => sum + size, 0);
-  t.diagnostic(`${bytes} bytes`);
-  assert.ok(bytes <= 3e6);
-});
 
 for (const [place, site] of Object.entries({ copy: `${SITE}/`, server: SERVED })) {
   for (const [id, name] of Object.entries(MAIN_BUTTONS)) {

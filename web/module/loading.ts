@@ -60,7 +60,11 @@ function instantiate(module: WebAssembly.Module, onChanged: () => void, surface:
 
 async function loadFont(): Promise<Uint8Array> {
   const bytes = inlinedFile('scene-font')?.arrayBuffer() ?? fetchFont();
-  return new Uint8Array(await bytes.catch(() => Promise.reject(missingFile(absolute(fontUrl())))));
+  try {
+    return new Uint8Array(await bytes);
+  } catch {
+    throw missingFile(absolute(fontUrl()));
+  }
 }
 
 async function compileModule(): Promise<WebAssembly.Module> {
