@@ -114,7 +114,7 @@ Verdict decide_linearizable(const Model& model, const Calls<Model>& history,
 }
 
 /// The index of the operation with the first answer that can't be linearized, or none if the
-/// history is linearizable. Throws std::runtime_error if that is undecided. Finding the operation
+/// history is linearizable. Throws Undecided if that is undecided. Finding the operation
 /// takes log n more searches; if one of those is undecided, the result may be a later operation.
 template <typename Model>
 std::optional<std::size_t> first_violation(const Model& model, const Calls<Model>& history,

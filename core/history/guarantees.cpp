@@ -5,7 +5,7 @@
 #include "history/linearizability.hpp"
 #include "history/precedence.hpp"
 #include "history/sequential.hpp"
-#include "text/error.hpp"
+#include "internal/history/undecided.hpp"
 
 namespace distributed::history {
 namespace {
@@ -180,8 +180,8 @@ unsigned broken_guarantees(const History& history) {
   const std::size_t size = history.size();
   if (size > quick && seek_one_order(history, SIZE_MAX).answer == Verdict::yes) return 0;
   if (size > longest) {
-    throw_runtime_error("history: undecided; no single order was found for ", size,
-                        " operations, and at most ", longest, " can be compared in pairs");
+    throw_undecided("history: undecided; no single order was found for ", size,
+                    " operations, and at most ", longest, " can be compared in pairs");
   }
   return broken_by_pairs(history);
 }

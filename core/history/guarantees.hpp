@@ -46,7 +46,7 @@ enum Guarantee : unsigned {
 
 /// A bitmask of the guarantees that a history violates. Takes about linear time if a short search
 /// finds a single order of all operations. Otherwise it takes cubic time, and throws
-/// std::runtime_error if there are more than 50,000 operations. All functions here throw as
+/// Undecided if there are more than 50,000 operations. All functions here throw as
 /// check_distinct_writes() does.
 unsigned broken_guarantees(const History& history);
 

@@ -28,7 +28,7 @@ namespace distributed::history {
 /// The indexes of the operations in an order in which they could have taken effect, or none if
 /// there is no such order. Unanswered operations may be omitted. If registers were checked
 /// separately, the result is grouped by register. Throws as check_history() does. This function,
-/// is_linearizable() and has_bounded_staleness() also throw std::runtime_error if they are
+/// is_linearizable() and has_bounded_staleness() also throw Undecided if they are
 /// undecided after `most_states` states.
 std::optional<std::vector<std::size_t>> linearization(const History& history);
 

@@ -67,9 +67,10 @@ class Recorder {
         {mark(number), " answer to ", mark(calls_[id].call), ": ", name(id, calls_[id].result())});
   }
 
-  /// Like explain_violation() of the calls so far.
-  Violation violation() const {
-    const std::optional<std::size_t> index = first_violation(model_, calls_);
+  /// Like explain_violation() of the calls so far. The harness reports its Undecided as a third
+  /// result. A lower `limit` makes such runs end sooner.
+  Violation violation(std::size_t limit = most_states) const {
+    const std::optional<std::size_t> index = first_violation(model_, calls_, limit);
     if (!index) return {std::nullopt, has_answers()};
     const auto with_output = [&](std::size_t id) { return name(id, calls_[id].result()); };
     return {violation_text(model_, calls_, *index, with_output, mark), has_answers()};

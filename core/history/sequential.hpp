@@ -15,7 +15,7 @@
 
 namespace distributed::history {
 
-/// Both throw as check_history does, and std::runtime_error if they are undecided after
+/// Both throw as check_history does, and Undecided if they are undecided after
 /// `most_states` states.
 bool is_sequentially_consistent(const History& history);
 bool has_consistent_prefix(const History& history);

@@ -1,11 +1,11 @@
 #include "history/verdict.hpp"
 
-#include "text/error.hpp"
+#include "internal/history/undecided.hpp"
 
 namespace distributed::history {
 
 bool Verdict::is_yes() const {
-  if (answer == undecided) throw_runtime_error("history: ", text());
+  if (answer == undecided) throw_undecided("history: ", text());
   return answer == yes;
 }
 

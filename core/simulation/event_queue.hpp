@@ -59,6 +59,15 @@ class EventQueue {
     return false;
   }
 
+  /// The same, leaving out the events that are due `never`.
+  template <typename Matches>
+  bool contains_due(Matches matches) const {
+    for (const EventHeap::Key& key : heap_.keys()) {
+      if (key.at != never && matches(slots_[key.slot])) return true;
+    }
+    return false;
+  }
+
   /// Reschedules an event that find() returned. Among events due at the same time, it keeps its
   /// original insertion order.
   void move(const Event* event, Time at) {

@@ -9,7 +9,7 @@
 //   harness.invalid_call("crash node 99", [](auto& db, Draw&) { db.crash(99); });
 //   harness.always("no follower is ahead", [](const auto& db) { return ...; });
 //   harness.at_rest("every write has ended", [](const auto& db) { return ...; });
-//   std::cout << harness.search(10'000).text();   // the failure, or the faults that passed
+//   std::cout << harness.search(10'000).text();   // the failure, or what was and wasn't tested
 //
 // A seed decides a whole run:
 //
@@ -18,11 +18,22 @@
 //      checked after each step, and after each instant at which the cluster handles an event.
 //   3. The faults stop, and all links and nodes are repaired. The cluster must become settled().
 //      Then agrees() and every at_rest() property must hold, and still hold a while later.
+//   4. Each operation that was a request in step 2 is repeated with its last choices, and must
+//      succeed. It gets two more tries than there are servers, so that its client can find the
+//      leader, and no link loses messages. Then step 3 is repeated.
+//
+// An operation is a request if you say how to tell its success. It also is one if it adds a call to
+// the protocol's Recorder `history`, and then the call needs an answer. Failing both, it is one if
+// a client of a ProtocolBase sends a message that gets a reply in a run without faults.
 //
 // An invalid call must throw std::logic_error, and the run must go on exactly as it would have
-// without that call. Any other exception is a failure. A failing run is shrunk until no step can be
-// removed, and is reported with its transcript. A search also fails if it checks nothing: if it has
-// no property, if nothing happens, or if no recorded call is ever answered.
+// without that call. Any other exception is a failure, except that a history::Undecided makes the
+// seed undecided. A failing run is shrunk until no step can be removed, and is reported with its
+// transcript. A search also fails if it checks nothing: if it has no property, if nothing happens,
+// if no recorded call is ever answered, or if the protocol ignores every fault of some kind.
+//
+// If the program ends during a search, as by a failed assert, the seed is printed to stderr. The
+// search forks a child process for that, so it needs a POSIX system.
 //
 // The cluster needs now(), next_event(), advance_to() and settled(). The harness uses the rest of
 // the interface where it exists. If the cluster has size(), the nodes from that number on are
@@ -33,6 +44,7 @@
 // Sources: J. Zhou et al., "FoundationDB: A Distributed Unbundled Transactional Key Value Store",
 // SIGMOD 2021, section 4; A. Groce et al., "Swarm Testing", ISSTA 2012.
 
+#include <concepts>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -58,8 +70,10 @@ class Harness {
   explicit Harness(std::function<Protocol(Draw&)> make, HarnessOptions options = {}) {
     protocol_members::check<Protocol>();
     test_.options = std::move(options);
-    test_.make = [build = std::move(make)](Draw& draw) -> std::unique_ptr<TestedCluster> {
-      return std::make_unique<Adapter>(build, draw);
+    const std::uint32_t most_events = test_.options.most_events_per_pace;
+    test_.make = [build = std::move(make),
+                  most_events](Draw& draw) -> std::unique_ptr<TestedCluster> {
+      return std::make_unique<Adapter>(build, draw, most_events);
     };
     if constexpr (protocol_members::has_agrees<Protocol>) {
       test_.agrees = [](TestedCluster& cluster) { return unwrap(cluster).agrees(); };
@@ -69,6 +83,18 @@ class Harness {
   /// A client's request, a change of options, or a fault of your own.
   void operation(std::string name, Action action) {
     test_.operations.push_back({std::move(name), wrap(std::move(action))});
+  }
+
+  /// A request. `succeeded` says whether the latest one has been served.
+  void operation(std::string name, Action action, Property succeeded) {
+    test_.operations.push_back(
+        {std::move(name), wrap(std::move(action)), wrap(std::move(succeeded))});
+  }
+
+  /// Exempts an operation from step 4, always or when `applies` holds. A pass prints the reason. A
+  /// search throws std::invalid_argument if the reason is empty or no operation has this name.
+  void may_fail(std::string operation, std::string reason, Property applies = {}) {
+    test_.exemptions.push_back({std::move(operation), std::move(reason), wrap(std::move(applies))});
   }
 
   /// A call that the cluster must reject.
@@ -86,7 +112,8 @@ class Harness {
     test_.at_rest.push_back({std::move(name), wrap(std::move(holds))});
   }
 
-  /// Runs after the harness's own repairs, to undo other faults or to start a failover.
+  /// Runs after the harness's own repairs, to undo other faults or to start a failover. It runs
+  /// again after the fresh requests.
   void repair(Action action) { test_.repair = wrap(std::move(action)); }
 
   /// For protocols that promise to settle, or to agree, only under some options.
@@ -98,7 +125,8 @@ class Harness {
     test_.state = wrap(std::move(describe));
   }
 
-  /// Runs one seed. The same seed gives the same result, as long as the test is unchanged.
+  /// Runs one seed. The same seed gives the same result, as long as the test is unchanged. Use
+  /// search(1, seed) to tell an undecided run from a pass.
   std::optional<Failure> run(std::uint64_t seed) const { return search(1, seed).failure; }
 
   /// Runs `seeds` consecutive seeds, and stops at the first failure.
@@ -108,14 +136,15 @@ class Harness {
 
  private:
   using Engine = protocol_members::EngineOf<Protocol>;
-  static constexpr bool can_crash = protocol_members::can_crash<Protocol>;
+  static constexpr bool has_crashes = protocol_members::can_crash<Protocol>;
   static constexpr bool has_messages = protocol_members::has_messages<Engine>;
 
   struct Adapter final : TestedCluster {
     Engine& engine() const { return protocol_members::engine_of(protocol); }
 
-    Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw) : protocol(make(draw)) {
-      constexpr std::uint32_t most_events = 20'000;
+    Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw,
+            [[maybe_unused]] std::uint32_t most_events)
+        : protocol(make(draw)) {
       if constexpr (requires { engine().limit_events_per_instant(most_events); }) {
         engine().limit_events_per_instant(most_events);
       }
@@ -145,12 +174,22 @@ class Harness {
       }
       return nullptr;
     }
-    bool crash([[maybe_unused]] NodeId node) override {
-      if constexpr (can_crash) protocol.crash(node);
-      return can_crash;
+    bool can_crash() const override { return has_crashes; }
+    // The network comes first, because it decides who gets messages, whatever up() may claim.
+    std::optional<bool> up([[maybe_unused]] NodeId node) const override {
+      if constexpr (protocol_members::has_network<Protocol>) {
+        return protocol.network().up(node);
+      } else if constexpr (protocol_members::has_up<Protocol>) {
+        return protocol.up(node);
+      } else {
+        return std::nullopt;
+      }
+    }
+    void crash([[maybe_unused]] NodeId node) override {
+      if constexpr (has_crashes) protocol.crash(node);
     }
     void restart([[maybe_unused]] NodeId node) override {
-      if constexpr (can_crash) protocol.restart(node);
+      if constexpr (has_crashes) protocol.restart(node);
     }
 
     std::optional<std::uint64_t> messages_sent() const override {
@@ -172,19 +211,49 @@ class Harness {
       }
       return flights;
     }
-    void drop([[maybe_unused]] MessageId message) override {
-      if constexpr (has_messages) engine().drop(message);
+    ClientTraffic client_traffic() const override {
+      if constexpr (protocol_members::has_client_traffic<Protocol>)
+        return protocol.client_traffic();
+      return {};
     }
-    void delay([[maybe_unused]] MessageId message, [[maybe_unused]] Time by) override {
-      if constexpr (has_messages) engine().delay(message, by);
+    bool drop([[maybe_unused]] MessageId message) override {
+      if constexpr (has_messages) return is_done([&] { return engine().drop(message); });
+      return false;
     }
-    void duplicate([[maybe_unused]] MessageId message, [[maybe_unused]] Time behind) override {
-      if constexpr (has_messages) engine().duplicate(message, behind);
+    bool delay([[maybe_unused]] MessageId message, [[maybe_unused]] Time by) override {
+      if constexpr (has_messages) return is_done([&] { return engine().delay(message, by); });
+      return false;
+    }
+    bool duplicate([[maybe_unused]] MessageId message, [[maybe_unused]] Time behind) override {
+      if constexpr (has_messages)
+        return is_done([&] { return engine().duplicate(message, behind); });
+      return false;
+    }
+    template <typename Disturb>
+    static bool is_done(Disturb disturb) {
+      if constexpr (std::same_as<decltype(disturb()), Disturbance>) {
+        return disturb() == Disturbance::done;
+      } else {
+        disturb();
+        return true;
+      }
     }
 
     std::optional<bool> has_answers() const override {
       if constexpr (protocol_members::has_recorder<Protocol>) return protocol.history.has_answers();
       return std::nullopt;
+    }
+    std::size_t recorded_calls() const override {
+      if constexpr (protocol_members::has_recorder<Protocol>)
+        return protocol.history.calls().size();
+      return 0;
+    }
+    bool is_answered([[maybe_unused]] std::size_t call) const override {
+      if constexpr (protocol_members::has_recorder<Protocol>) {
+        // A protocol may have started a new history since the call.
+        return call >= recorded_calls() || protocol.history.calls()[call].result() != nullptr;
+      }
+      return false;
     }
     std::vector<std::string> history_after([[maybe_unused]] std::size_t events) const override {
       std::vector<std::string> lines;
@@ -207,6 +276,7 @@ class Harness {
   template <typename Result, typename... Arguments>
   static std::function<Result(TestedCluster&, Arguments...)> wrap(
       std::function<Result(Protocol&, Arguments...)> function) {
+    if (!function) return {};
     return [call = std::move(function)](TestedCluster& cluster, Arguments... arguments) {
       return call(unwrap(cluster), arguments...);
     };

@@ -11,13 +11,15 @@
 // returns a std::string, and transcripts show its payload.
 //
 // A crash cancels the node's timers but keeps your members, as if they were on disk. Clear the
-// volatile ones in on_restart().
+// volatile ones in on_restart(). If you declare your own crash() or restart(), call the one here
+// from it, or the node never goes down or comes back.
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <utility>
 
+#include "client_traffic.hpp"
 #include "cluster.hpp"
 
 namespace distributed::simulation {
@@ -43,6 +45,9 @@ class ProtocolBase : public Cluster<Message> {
   /// How many messages and timers have been handled.
   std::uint64_t events_handled() const { return this->simulation_.handled(); }
 
+  /// What send() has sent between clients and servers.
+  ClientTraffic client_traffic() const { return client_traffic_; }
+
   void advance_to(Time time) { this->simulation_.advance_to(time, static_cast<Self&>(*this)); }
   void crash(NodeId node) { this->network().crash(node); }
   void restart(NodeId node) {
@@ -56,7 +61,7 @@ class ProtocolBase : public Cluster<Message> {
   void timer(NodeId /*node*/, std::uint64_t /*token*/) {}
   void on_restart(NodeId /*node*/) {}
   /// A protocol whose timers never stop, such as one with heartbeats, must replace this.
-  bool settled() const { return this->next_event() == never; }
+  bool settled() const { return this->simulation_.idle(); }
 
  protected:
   /// The servers are numbered from 0, and the clients after them.
@@ -69,6 +74,9 @@ class ProtocolBase : public Cluster<Message> {
 
   void send(NodeId from, NodeId to, Message message) {
     this->simulation_.send(from, to, std::move(message));
+    if (!this->up(from)) return;  // nothing was sent, so it mustn't count as a reply
+    if (from >= servers_ && to < servers_) ++client_traffic_.requests;
+    if (from < servers_ && to >= servers_) ++client_traffic_.replies;
   }
   /// Calls timer(node, token) after `delay`, unless the node crashes first.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
@@ -80,6 +88,7 @@ class ProtocolBase : public Cluster<Message> {
 
  private:
   std::size_t servers_;
+  ClientTraffic client_traffic_;
 };
 
 }  // namespace distributed::simulation

@@ -45,6 +45,16 @@ concept has_network = requires(Protocol& protocol) {
 };
 
 template <typename Protocol>
+concept has_up = requires(Protocol& protocol, NodeId node) {
+  { protocol.up(node) } -> std::same_as<bool>;
+};
+
+template <typename Protocol>
+concept has_client_traffic = requires(Protocol& protocol) {
+  { protocol.client_traffic() } -> std::same_as<ClientTraffic>;
+};
+
+template <typename Protocol>
 concept has_cluster = requires(Protocol& protocol) { (&protocol.cluster())->in_flight(); };
 
 template <typename Engine>

@@ -1,17 +1,34 @@
 #include "simulation/random_runs.hpp"
 
+#include <algorithm>
+
+#include "internal/harness/gaps.hpp"
 #include "internal/harness/player.hpp"
+#include "internal/harness/watchdog.hpp"
 #include "simulation/shrink.hpp"
 #include "text/error.hpp"
 
 namespace distributed::simulation {
 namespace {
 
-// Plays the plan, and also checks that its rejected calls change nothing.
+// Whether the operation gets a reply if nothing else happens. If not, it isn't meant to get one.
+bool expects_reply(const ProtocolTest& test, Plan plan, const Step& operation) {
+  plan.steps = {operation};
+  Coverage coverage;
+  play(test, plan, Transcribe::no, coverage);
+  return coverage.fresh_requests() > 0;
+}
+
+// Plays the plan, and makes the checks that need another run to compare with.
 Played judge(const ProtocolTest& test, const Plan& plan, Transcribe transcribe,
              Coverage& coverage) {
   Played played = play(test, plan, transcribe, coverage);
   if (played.broken) return played;
+  for (const Step& operation : played.unreplied) {
+    if (!expects_reply(test, plan, operation)) continue;
+    played.broken = requests_succeed;
+    return played;
+  }
 
   // A rejected call may leave a trace that shows only later, so compare with a run without them.
   Plan valid = plan;
@@ -24,24 +41,36 @@ Played judge(const ProtocolTest& test, const Plan& plan, Transcribe transcribe,
   return played;
 }
 
-std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed, Coverage& coverage) {
-  Plan plan = plan_run(test, seed);
-  const std::optional<std::string> broken = judge(test, plan, Transcribe::no, coverage).broken;
-  if (!broken) return std::nullopt;
+// If state outlives the runs, every replay of a failure may fail, and yet its seed would pass in a
+// new process. That shows when a seed that has passed in this search no longer does.
+bool has_leaked_state(const ProtocolTest& test, std::uint64_t first_seed, std::uint64_t passed,
+                      Watchdog& watchdog) {
+  constexpr std::uint64_t most_replays = 100;
+  for (std::uint64_t i = 0; i < std::min(passed, most_replays); ++i) {
+    watchdog.set_seed(first_seed + i);
+    Coverage ignored;
+    if (judge(test, plan_run(test, first_seed + i), Transcribe::no, ignored).broken) return true;
+  }
+  return false;
+}
 
+Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::string& broken) {
+  Plan plan = plan_run(test, seed);
   const auto replay = [&](const std::vector<Step>& steps, Transcribe transcribe) {
     Coverage ignored;
-    return judge(test, {plan.options_seed, plan.repair_seed, steps}, transcribe, ignored);
+    return judge(test, {plan.options_seed, plan.repair_seed, steps, plan.last_serial}, transcribe,
+                 ignored);
   };
   const auto fails = [&](const std::vector<Step>& steps) {
     return replay(steps, Transcribe::no).broken == broken;
   };
-  const Failure flaky{.seed = seed, .property = *broken, .kind = Failure::Kind::not_reproducible};
+  const Failure flaky{.seed = seed, .property = broken, .kind = Failure::Kind::not_reproducible};
   if (!fails(plan.steps)) return flaky;
   shrink(plan.steps, fails);
 
+  // Only this run calls describe(). If that throws, the transcript says so, and the failure stands.
   const Played shown = replay(plan.steps, Transcribe::yes);
-  if (shown.broken != broken) return flaky;
+  if (shown.broken != broken && shown.broken != calls_dont_throw) return flaky;
   // A failure that comes and goes can get this far by luck.
   for (int again = 0; again < 4; ++again) {
     const Played played = replay(plan.steps, Transcribe::no);
@@ -50,33 +79,37 @@ std::optional<Failure> run_seed(const ProtocolTest& test, std::uint64_t seed, Co
     if (broken == rejection_changes_nothing && played.fingerprint != shown.fingerprint)
       return flaky;
   }
-  return Failure{seed, *broken, plan.steps.size(), shown.transcript};
+  return Failure{seed, broken, plan.steps.size(), shown.transcript};
 }
 
-// Why a search without a failure proves nothing, or null.
-const char* why_empty(const ProtocolTest& test, const Coverage& coverage) {
-  if (coverage.seeds == 0) return "it ran no seeds";
-  if (test.always.empty() && test.at_rest.empty() && !test.agrees) {
-    return "the test has no properties. Add one with always() or at_rest(), or give the protocol "
-           "an agrees()";
+void check_test(const ProtocolTest& test) {
+  constexpr Time longest = seconds(1e9);  // so that no wait overflows the clock
+  const HarnessOptions& options = test.options;
+  if (options.pace <= 0 || options.pace > longest / 1000) {
+    throw_invalid_argument("Harness: the pace must be positive and at most 10^6 seconds");
   }
-  // A protocol such as an election needs no operations, because its timers drive it.
-  const bool is_idle = coverage.operations == 0 && coverage.instants == 0;
-  if (is_idle && test.operations.empty()) {
-    return "the test has no operations, and the cluster does nothing by itself. Add one with "
-           "operation()";
+  if (options.time_to_settle < 0 || options.time_to_settle > longest) {
+    throw_invalid_argument("Harness: the time to settle must be 0 to 10^9 seconds");
   }
-  if (coverage.seeds == 1) return nullptr;  // a replay, which may be empty by chance
-  if (is_idle) return "no run had an operation or an event";
-  if (coverage.checks == 0) return "settles_if() or agrees_if() ruled out every check";
-  if (!coverage.has_answers.value_or(true)) {
-    return "no call was answered in any run. Make sure that the protocol calls its Recorder's "
-           "call() and answer()";
+  for (const ProtocolTest::Exemption& exemption : test.exemptions) {
+    const auto is_meant = [&](const auto& operation) {
+      return operation.name == exemption.operation;
+    };
+    if (std::none_of(test.operations.begin(), test.operations.end(), is_meant)) {
+      throw_invalid_argument("Harness: may_fail() names \"", exemption.operation,
+                             "\", which isn't an operation");
+    }
+    if (exemption.reason.empty()) throw_invalid_argument("Harness: may_fail() needs a reason");
   }
-  return nullptr;
 }
 
 }  // namespace
+
+std::uint64_t Coverage::fresh_requests() const {
+  std::uint64_t total = 0;
+  for (const Operation& operation : by_operation) total += operation.fresh_requests;
+  return total;
+}
 
 std::string Failure::text() const {
   if (kind == Kind::nothing_checked) {
@@ -87,7 +120,7 @@ std::string Failure::text() const {
         "The protocol or a property depends on more than the seed. The usual cause is a static or\n"
         "captured variable that outlives a run, rand(), the real clock or uninitialized memory.\n";
     return phrase({"Seed ", seed, " broke the property \"", property,
-                   "\", but the failure doesn't reproduce.\n", cause});
+                   "\", but the failure doesn't reproduce by itself.\n", cause});
   }
   return phrase({"Seed ", seed, " breaks the property \"", property, "\". Shrunk to ", steps,
                  steps == 1 ? " step" : " steps", ":\n", transcript});
@@ -95,33 +128,48 @@ std::string Failure::text() const {
 
 std::string SearchResult::text() const {
   if (failure) return failure->text();
-  constexpr const char* names[fault_kinds] = {
-      "crashes", "power losses", "partitions", "one-way cuts", "losses", "delays", "duplicates"};
-  std::string text =
-      phrase({"Passed. Seeds: ", coverage.seeds, ", operations: ", coverage.operations});
-  for (std::size_t kind = 0; kind < fault_kinds; ++kind) {
-    append(text, {", ", names[kind], ": ", coverage.faults[kind]});
+  std::string text = "Passed. ";
+  if (!undecided.empty()) {
+    text = phrase({"Undecided. Nothing failed, but a checker reached its limit in ",
+                   undecided.size(), " of the runs, first in seed ", undecided.front(),
+                   ".\nA lower value for the option steps makes histories easier to check.\n"});
   }
-  return text + "\n";
+  append(text, {"Seeds: ", coverage.seeds, ", operations: ", coverage.operations,
+                ", fresh requests: ", coverage.fresh_requests()});
+  for (const Fault fault : all_faults) {
+    append(text, {", ", plural_name(fault), ": ", coverage.count(fault)});
+  }
+  text += "\nNot tested:\n";
+  for (const std::string& gap : untested) append(text, {"  - ", gap, "\n"});
+  return text;
 }
 
 SearchResult run_seeds(const ProtocolTest& test, std::uint64_t seeds, std::uint64_t first_seed) {
-  constexpr Time longest = seconds(1e9);  // so that no wait overflows the clock
-  const HarnessOptions& options = test.options;
-  if (options.pace <= 0 || options.pace > longest / 1000) {
-    throw_invalid_argument("Harness: the pace must be positive and at most 10^6 seconds");
-  }
-  if (options.time_to_settle < 0 || options.time_to_settle > longest) {
-    throw_invalid_argument("Harness: the time to settle must be 0 to 10^9 seconds");
-  }
-
+  check_test(test);
+  Watchdog watchdog{first_seed};
   SearchResult result;
-  for (; result.coverage.seeds < seeds && !result.failure; ++result.coverage.seeds) {
-    result.failure = run_seed(test, first_seed + result.coverage.seeds, result.coverage);
+  for (std::uint64_t passed = 0; passed < seeds; ++passed) {
+    const std::uint64_t seed = first_seed + passed;
+    watchdog.set_seed(seed);
+    ++result.coverage.seeds;
+    const Played played = judge(test, plan_run(test, seed), Transcribe::no, result.coverage);
+    if (!played.broken) {
+      if (played.is_undecided) result.undecided.push_back(seed);
+      continue;
+    }
+    if (has_leaked_state(test, first_seed, passed, watchdog)) {
+      result.failure = Failure{
+          .seed = seed, .property = *played.broken, .kind = Failure::Kind::not_reproducible};
+    } else {
+      watchdog.set_seed(seed);
+      result.failure = shrink_failure(test, seed, *played.broken);
+    }
+    return result;
   }
-  if (result.failure) return result;
-  if (const char* reason = why_empty(test, result.coverage)) {
-    result.failure = Failure{.property = reason, .kind = Failure::Kind::nothing_checked};
+  if (const std::optional<std::string> reason = why_empty(test, result)) {
+    result.failure = Failure{.property = *reason, .kind = Failure::Kind::nothing_checked};
+  } else {
+    result.untested = list_untested(test, result.coverage);
   }
   return result;
 }

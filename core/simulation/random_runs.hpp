@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "client_traffic.hpp"
 #include "draw.hpp"
 
 namespace distributed::simulation {
@@ -32,19 +33,22 @@ struct HarnessOptions {
   /// Most waits are about this long or shorter; a few are up to 100 times as long. Choose about
   /// one round trip.
   Time pace = milliseconds(20);
-  /// How long the cluster may take to settle after the repairs.
+  /// How long the cluster may take to settle after the repairs, and to answer a fresh request.
   Time time_to_settle = seconds(120);
-  /// The most steps in one run. By default, that is 60 up to seed 500, because short runs are quick
-  /// and find most bugs, and 300 for later seeds.
+  /// The most steps in one run. By default, that is 300 for every eighth seed, and 60 for the others,
+  /// because short runs are quick and find most bugs.
   std::optional<std::uint32_t> steps{};
-  /// Faults that the protocol doesn't claim to tolerate.
+  /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power losses.
   std::vector<Fault> without{};
-  /// Whether the links between clients and servers fail too.
+  /// Whether the links between clients and servers fail too. If not, none of their messages is lost,
+  /// delayed or duplicated, unless its receiver is down.
   bool cuts_client_links = true;
   /// Whether the cluster must also settle before the repairs, with links still cut and nodes down.
   bool settles_unrepaired = false;
   /// More messages in flight than this are reported as a message storm.
   std::size_t most_in_flight = 10'000;
+  /// More events than this within one `pace` are reported as timers or messages that multiply.
+  std::uint32_t most_events_per_pace = 100'000;
 };
 
 /// What a property returns: true, false, Check::broken("node 2 has an older value"), or an optional
@@ -74,8 +78,8 @@ struct Check {
 struct Failure {
   enum class Kind : std::uint8_t {
     broken,            ///< Harness::run(seed) fails in the same way
-    not_reproducible,  ///< a replay had another result, so there are no steps and no transcript
-    nothing_checked,   ///< the test is empty; there is only a `property`, which says what it lacks
+    not_reproducible,  ///< a replay of this or an earlier seed differs; there is no transcript
+    nothing_checked,   ///< the test is empty or its faults have no effect; `property` says why
   };
 
   std::uint64_t seed = 0;
@@ -96,17 +100,35 @@ struct Coverage {
   std::uint64_t checks = 0;    ///< of the test's properties, and of agrees()
   /// Whether a Recorder had an answer in any run. None if the harness saw no Recorder.
   std::optional<bool> has_answers;
-  /// By Fault. A fault counts only if it had a target, such as a message in flight.
+  /// By Fault. A fault counts only if it changed a node, a link or a message. The harness checks
+  /// that in the protocol's network(), or else relies on up() and on each Disturbance.
   std::array<std::uint64_t, fault_kinds> faults{};
+  /// By Fault: those that had a target, but left it unchanged.
+  std::array<std::uint64_t, fault_kinds> ignored_faults{};
+  std::uint64_t drops = 0;  ///< the losses of a single message
+  std::uint64_t restarts = 0;
+  std::uint64_t ignored_restarts = 0;
+
+  struct Operation {
+    std::uint64_t drawn = 0;
+    std::uint64_t fresh_requests = 0;  ///< that succeeded after the repairs
+  };
+  std::vector<Operation> by_operation;  ///< in the order in which the test added them
 
   std::uint64_t count(Fault fault) const { return faults[static_cast<std::size_t>(fault)]; }
+  std::uint64_t fresh_requests() const;
 };
 
 struct SearchResult {
   std::optional<Failure> failure;
   Coverage coverage;
+  /// The seeds in which a checker reached its limit. They neither passed nor failed.
+  std::vector<std::uint64_t> undecided{};
+  /// If there is no failure: the faults, operations and checks that the search left out, in words.
+  std::vector<std::string> untested{};
 
-  /// The failure, or else how many seeds, operations and faults of each kind passed.
+  bool passed() const { return !failure && undecided.empty(); }
+  /// The failure, or else what was tested and what wasn't.
   std::string text() const;
 };
 
@@ -121,18 +143,23 @@ class TestedCluster {
   virtual std::size_t servers() const = 0;
   virtual Network* network() = 0;
   virtual Transcript* transcript() = 0;
-  /// False if the protocol's nodes can't crash.
-  virtual bool crash(NodeId node) = 0;
+  virtual bool can_crash() const = 0;
+  virtual std::optional<bool> up(NodeId node) const = 0;
+  virtual void crash(NodeId node) = 0;
   virtual void restart(NodeId node) = 0;
   /// The messages that are going to arrive.
   virtual std::vector<Flight> in_flight() const = 0;
   virtual std::optional<std::uint64_t> messages_sent() const = 0;
   virtual std::uint64_t events_handled() const = 0;
-  virtual void drop(MessageId message) = 0;
-  virtual void delay(MessageId message, Time by) = 0;
-  virtual void duplicate(MessageId message, Time behind) = 0;
+  virtual ClientTraffic client_traffic() const = 0;
+  /// These return false if the protocol says that the message was left as it is.
+  virtual bool drop(MessageId message) = 0;
+  virtual bool delay(MessageId message, Time by) = 0;
+  virtual bool duplicate(MessageId message, Time behind) = 0;
   /// These forward to the protocol's Recorder.
   virtual std::optional<bool> has_answers() const = 0;
+  virtual std::size_t recorded_calls() const = 0;
+  virtual bool is_answered(std::size_t call) const = 0;
   virtual std::vector<std::string> history_after(std::size_t events) const = 0;
 };
 
@@ -143,6 +170,12 @@ struct ProtocolTest {
   struct NamedAction {
     std::string name;
     Action act;
+    Property succeeded{};  // may be empty
+  };
+  struct Exemption {
+    std::string operation;
+    std::string reason;
+    Property applies;  // may be empty
   };
   struct NamedProperty {
     std::string name;
@@ -155,6 +188,7 @@ struct ProtocolTest {
   std::vector<NamedAction> invalid_calls;
   std::vector<NamedProperty> always;
   std::vector<NamedProperty> at_rest;
+  std::vector<Exemption> exemptions;
   // Each of these may be empty.
   Action repair;
   Property agrees;

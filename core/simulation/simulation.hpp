@@ -131,7 +131,9 @@ class Simulation {
     if (queue_.next_time() == never) return false;
     events_this_instant_ = queue_.next_time() == now_ ? events_this_instant_ + 1 : 1;
     if (events_this_instant_ > most_events_per_instant_) {
-      throw_runtime_error("the clock stands still, because events keep causing others at once");
+      throw_runtime_error(
+          "the clock stands still, because events keep causing others at once (see "
+          "limit_events_per_instant(), or the harness's option most_events_per_pace)");
     }
     notice_cuts();
     now_ = queue_.next_time();
@@ -139,7 +141,7 @@ class Simulation {
     Event event = queue_.pop();
     Flight& flight = event.flight;
     if (event.is_timer()) {
-      if (network_.up(flight.to) && network_.crashes(flight.to) == event.epoch) {
+      if (fires(event)) {
         if (transcript_.is_on()) transcript_.add_timer(now_, flight.to, event.token);
         protocol.timer(flight.to, event.token);
       }
@@ -180,6 +182,15 @@ class Simulation {
   /// Whether no message is in flight.
   bool quiet() const {
     return !queue_.contains([](const Event& event) { return !event.is_timer(); });
+  }
+
+  /// Whether no message is due, and no timer that will fire. A timer that a crash has canceled stays
+  /// in the queue, so next_event() alone would make a finished protocol look busy.
+  bool idle() const {
+    const auto is_pending = [this](const Event& event) {
+      return !event.is_timer() || fires(event);
+    };
+    return !has_restored_link() && !queue_.contains_due(is_pending);
   }
 
   // Faults on a single message in flight. They draw no random numbers.
@@ -295,6 +306,10 @@ class Simulation {
     if (transcript_.is_on()) {
       transcript_.add_message(now_, what, event.flight, message_text(event.message));
     }
+  }
+
+  bool fires(const Event& timer) const {
+    return network_.up(timer.flight.to) && network_.crashes(timer.flight.to) == timer.epoch;
   }
 
   bool has_restored_link() const { return watches_links_ && restores_seen_ != network_.restores(); }

@@ -2,7 +2,7 @@
 #   cmake -S examples/primary_backup -B build/example -DCMAKE_PREFIX_PATH="$HOME/.local"
 #   cmake --build build/example
 #   build/example/primary-backup           finds the bug, and prints the run that shows it
-#   build/example/primary-backup --fixed   passes, and counts the faults
+#   build/example/primary-backup --fixed   passes, and says what was and wasn't tested
 cmake_minimum_required(VERSION 3.24)
 project(primary-backup LANGUAGES CXX)
 

@@ -14,5 +14,5 @@ int main(int argc, char** argv) {
   harness.at_rest("linearizable", [](auto& db) { return db.history.violation(); });
   const SearchResult result = harness.search(2000);
   std::cout << result.text();
-  return result.failure ? 1 : 0;
+  return result.passed() ? 0 : 1;
 }

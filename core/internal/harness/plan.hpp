@@ -9,6 +9,12 @@
 
 namespace distributed::simulation {
 
+inline constexpr Fault all_faults[] = {Fault::crash,       Fault::power_loss, Fault::partition,
+                                       Fault::one_way_cut, Fault::loss,       Fault::delay,
+                                       Fault::duplicate};
+
+bool is_enabled(Fault fault, const HarnessOptions& options);
+
 struct Step {
   enum class Kind : std::uint8_t { wait, operation, invalid_call, fault, restart, heal };
   Kind kind = Kind::wait;
@@ -21,6 +27,7 @@ struct Plan {
   std::uint64_t options_seed = 0;
   std::uint64_t repair_seed = 0;
   std::vector<Step> steps;
+  std::int64_t last_serial = 0;  ///< of the original plan; the repairs and fresh requests follow it
 };
 
 Plan plan_run(const ProtocolTest& test, std::uint64_t seed);

@@ -1,23 +1,24 @@
 #include "player.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <stdexcept>
 
 #include "../../hash/xxh64.hpp"
+#include "../../history/verdict.hpp"
 #include "../../random/distributions.hpp"
 #include "../../text/phrase.hpp"
 #include "abridge.hpp"
 #include "injector.hpp"
+#include "request.hpp"
 
 namespace distributed::simulation {
 namespace {
 
-// These end a run whose timers multiply, or whose clock stands still.
-constexpr std::uint64_t most_instants = 200'000;
-constexpr std::uint64_t most_events = 1'000'000;
-
 struct Thrown {
-  bool is_rejection;
+  enum Kind : std::uint8_t { rejection, undecided, other };
+  Kind kind;
   std::string what;
 };
 
@@ -26,10 +27,14 @@ std::optional<Thrown> thrown_by(Call call) {
 #ifdef __cpp_exceptions
   try {
     call();
+  } catch (const history::Undecided& error) {
+    return Thrown{Thrown::undecided, error.what()};
   } catch (const std::logic_error& error) {
-    return Thrown{true, error.what()};
+    return Thrown{Thrown::rejection, error.what()};
   } catch (const std::exception& error) {
-    return Thrown{false, error.what()};
+    return Thrown{Thrown::other, error.what()};
+  } catch (...) {  // or it would end the search without a seed
+    return Thrown{Thrown::other, "it doesn't derive from std::exception"};
   }
 #else
   call();
@@ -45,22 +50,25 @@ class Player {
         cluster_(cluster),
         transcript_(transcript),
         coverage_(coverage),
-        injector_(cluster, transcript, test.options) {}
+        injector_(cluster, transcript, test.options, coverage) {}
 
   Played play(const Plan& plan) {
-    const std::optional<Thrown> thrown = thrown_by([&] {
-      mark_history();
-      check(test_.always);
+    last_serial_ = plan.last_serial;
+    std::optional<Thrown> thrown = thrown_by([&] {
+      after_step();
       for (const Step& step : plan.steps) {
-        if (!broken_) take(step);
+        if (!is_over_) take(step);
       }
-      if (!broken_) come_to_rest(plan);
+      if (!is_over_) come_to_rest(plan);
     });
-    if (thrown) fail_on(*thrown);
+    // After an exception, the cluster may be in no condition to describe itself.
+    std::string final_state;
+    if (!thrown) thrown = thrown_by([&] { final_state = state(); });
+    if (thrown) end_on(*thrown);
     coverage_.instants += instants_;
     note_answers(cluster_.has_answers());
-    const std::string final_state = thrown ? "" : state();
-    Played played{broken_, xxh64(final_state, fingerprint_), abridged(transcript_.text())};
+    Played played{broken_, xxh64(final_state, fingerprint_), abridged(transcript_.text()),
+                  is_undecided_, unreplied_};
     if (!final_state.empty()) played.transcript += "State: " + final_state + "\n";
     return played;
   }
@@ -73,14 +81,13 @@ class Player {
         wait(rng);
         break;
       case Step::Kind::operation:
-        ++coverage_.operations;
-        call(test_.operations[step.which], step);
+        operate(step);
         break;
       case Step::Kind::invalid_call:
         expect_rejection(test_.invalid_calls[step.which], step);
         break;
       case Step::Kind::fault:
-        if (injector_.inject(static_cast<Fault>(step.which), rng)) ++coverage_.faults[step.which];
+        injector_.inject(static_cast<Fault>(step.which), rng);
         break;
       case Step::Kind::restart:
         injector_.restart_one(rng);
@@ -89,8 +96,25 @@ class Player {
         injector_.heal();
         break;
     }
+    after_step();
+  }
+
+  void after_step() {
     mark_history();
     check(test_.always);
+  }
+
+  void operate(const Step& step) {
+    ++coverage_.operations;
+    ++coverage_.by_operation[step.which].drawn;
+    const Request request = issue(step);
+    if (request.evidence(test_) != Request::Evidence::none) last_requests_[step.which] = request;
+  }
+
+  Request issue(const Step& step) {
+    const Activity before = activity_of(cluster_);
+    call(test_.operations[step.which], step);
+    return {step, before, activity_of(cluster_)};
   }
 
   // Half of the waits end right after an event, where a fault does the most harm.
@@ -115,13 +139,18 @@ class Player {
   }
 
   void call(const ProtocolTest::NamedAction& action, const Step& step) {
-    if (const std::optional<Thrown> thrown = attempt(action, step)) fail_on(*thrown);
+    if (const std::optional<Thrown> thrown = attempt(action, step)) end_on(*thrown);
   }
 
-  void fail_on(const Thrown& thrown) {
-    mark_history();
+  void end_on(const Thrown& thrown) {
+    if (thrown.kind == Thrown::undecided) {
+      is_undecided_ = true;
+      is_over_ = true;
+      return;
+    }
+    thrown_by([&] { mark_history(); });  // the model's describe() may be what has thrown
     say("! an exception is thrown: " + thrown.what);
-    fail("valid calls don't throw");
+    fail(calls_dont_throw);
   }
 
   void expect_rejection([[maybe_unused]] const ProtocolTest::NamedAction& action,
@@ -129,38 +158,134 @@ class Player {
 #ifdef __cpp_exceptions
     const std::string before = observable();
     const std::optional<Thrown> thrown = attempt(action, step);
-    if (!thrown || !thrown->is_rejection) return fail("an invalid call is rejected");
+    if (!thrown || thrown->kind != Thrown::rejection) return fail("an invalid call is rejected");
     if (observable() != before) fail(rejection_changes_nothing);
 #endif
   }
 
   void come_to_rest(const Plan& plan) {
     if (test_.options.settles_unrepaired) wait_until_settled("the cluster settles without repairs");
-    if (broken_) return;
-    injector_.repair_everything();
-    if (test_.repair) call({"repair", test_.repair}, {.seed = plan.repair_seed});
-    mark_history();
-    check(test_.always);
-    const Time a_while = 100 * test_.options.pace;
-    if (test_.promises_rest && !test_.promises_rest(cluster_).holds) {
-      return run_until(cluster_.now() + a_while);
-    }
+    if (is_over_ || !repair(plan)) return run_until(cluster_.now() + a_while());
     settle();
     // A timer that was still set mustn't undo what settled() reported.
-    run_until(cluster_.now() + a_while);
+    run_until(cluster_.now() + a_while());
     settle();
+
+    // A cluster that has stopped for good is settled and safe, so only new requests expose it.
+    const std::vector<Request> requests = requests_to_repeat();
+    if (requests.empty()) return;
+    say("* fresh requests must succeed");
+    for (const Request& request : requests) {
+      injector_.stop_losses();  // or a correct client that doesn't resend could fail by bad luck
+      if (repeat(request)) continue;
+      if (is_over_ || !repair(plan)) return;
+      settle();
+    }
+    // The replicas of some protocols agree only after the test's own repair.
+    if (!is_over_ && repair(plan)) settle();
+  }
+
+  Time a_while() const {
+    return 100 * test_.options.pace;
+  }
+
+  // Returns whether the cluster promises to settle now.
+  bool repair(const Plan& plan) {
+    injector_.repair_everything();
+    if (test_.repair)
+      call({"repair", test_.repair}, {.seed = plan.repair_seed, .serial = ++last_serial_});
+    after_step();
+    return !is_over_ && (!test_.promises_rest || test_.promises_rest(cluster_).holds);
+  }
+
+  std::vector<Request> requests_to_repeat() const {
+    std::vector<Request> requests;
+    if (is_over_) return requests;
+    for (const auto& [which, request] : last_requests_) {
+      if (!is_exempt(test_.operations[which].name)) requests.push_back(request);
+    }
+    // In a fixed order, a write might always come first, and hide lost data from the read.
+    std::sort(requests.begin(), requests.end(),
+              [](const Request& a, const Request& b) { return a.step.seed < b.step.seed; });
+    return requests;
+  }
+
+  bool is_exempt(const std::string& operation) const {
+    return std::any_of(test_.exemptions.begin(), test_.exemptions.end(), [&](const auto& each) {
+      return each.operation == operation && (!each.applies || each.applies(cluster_).holds);
+    });
+  }
+
+  // Returns false if the operation has injected a fault, which must be repaired before the next.
+  bool repeat(const Request& earlier) {
+    std::vector<Request> tries;
+    const auto has_succeeded = [&] {
+      return std::any_of(tries.begin(), tries.end(), [&](const Request& request) {
+        return request.has_succeeded(test_, cluster_);
+      });
+    };
+    // A correct client may need a timeout at each server before it finds the leader.
+    for (std::size_t left = cluster_.servers() + 2; left > 0 && !is_over_; --left) {
+      Step step = earlier.step;
+      step.serial = ++last_serial_;
+      const Request request = issue(step);
+      after_step();
+      if (request.has_injected_fault()) return false;
+      if (request.evidence(test_) != Request::Evidence::none) tries.push_back(request);
+      if (tries.empty() && !is_stuck(earlier)) return true;  // there is nothing to ask for now
+      if (tries.empty()) tries.push_back(earlier);
+      if (wait_until(has_succeeded, left > 1 ? a_while() : test_.options.time_to_settle)) {
+        ++coverage_.by_operation[step.which].fresh_requests;
+        return true;
+      }
+    }
+    if (!is_over_) report_unserved(tries.back());
+    return true;
+  }
+
+  // A client that makes one call at a time issues nothing new while its last call hangs.
+  bool is_stuck(const Request& request) const {
+    return request.evidence(test_) == Request::Evidence::recorder &&
+           !request.has_succeeded(test_, cluster_);
+  }
+
+  void report_unserved(const Request& request) {
+    say(phrase({"! \"", test_.operations[request.step.which].name,
+                "\" hasn't succeeded, even after retries and the option time_to_settle. If it "
+                "needn't, say why with may_fail()"}));
+    if (request.evidence(test_) == Request::Evidence::reply) {
+      unreplied_.push_back(request.step);
+    } else {
+      fail(requests_succeed);
+    }
+  }
+
+  // Returns whether the condition came to hold within the timeout.
+  template <typename Condition>
+  bool wait_until(Condition holds, Time timeout) {
+    const Time deadline = cluster_.now() + timeout;
+    while (!is_over_ && !holds()) {
+      if (handle_instant(deadline)) continue;
+      run_until(deadline);  // a lease may expire without an event
+      return !is_over_ && holds();
+    }
+    return !is_over_;
   }
 
   void wait_until_settled(const char* property) {
     const Time deadline = cluster_.now() + test_.options.time_to_settle;
-    while (!broken_ && !cluster_.settled()) {
-      if (!handle_instant(deadline)) fail(property);
+    while (!is_over_ && !cluster_.settled()) {
+      if (handle_instant(deadline)) continue;
+      // A correct protocol with a long timer ends up here too, so name the limit.
+      say(phrase({"! the option time_to_settle allows ", time_text(test_.options.time_to_settle),
+                  "; next event: ", time_text(cluster_.next_event())}));
+      fail(property);
     }
   }
 
   void settle() {
     wait_until_settled("the cluster settles after the faults stop");
-    if (broken_) return;
+    if (is_over_) return;
     say("the cluster has settled");
     const bool must_agree = !test_.promises_agreement || test_.promises_agreement(cluster_).holds;
     if (must_agree && test_.agrees) check("the replicas agree at rest", test_.agrees);
@@ -170,19 +295,20 @@ class Player {
   void run_until(Time time) {
     while (handle_instant(time)) {
     }
-    if (!broken_) cluster_.advance_to(time);
+    if (!is_over_) cluster_.advance_to(time);
   }
 
   // Handles the events of the next instant. False if there is none up to `limit`.
   bool handle_instant(Time limit) {
     const Time next = cluster_.next_event();
-    if (broken_ || next > limit) return false;
+    if (is_over_ || next > limit) return false;
     cluster_.advance_to(std::max(next, cluster_.now()));
     fingerprint_ ^= static_cast<std::uint64_t>(next);
     fingerprint_ = split_mix_64(fingerprint_);
     ++instants_;
     mark_history();
     check_for_storm();
+    check_event_rate();
     check(test_.always);
     return true;
   }
@@ -199,10 +325,17 @@ class Player {
         return fail("there is no message storm");
       }
     }
-    if (instants_ > most_instants || cluster_.events_handled() > most_events) {
-      say("! the run has too many events; timers or messages may be multiplying");
-      fail("a run has a bounded number of events");
-    }
+  }
+
+  // A limit on the total would fail a correct protocol in a long run. A limit on the rate stops
+  // only timers that multiply, and a clock that stands still.
+  void check_event_rate() {
+    const std::uint64_t events = std::max(instants_, cluster_.events_handled());
+    if (cluster_.now() - window_.start >= test_.options.pace) window_ = {cluster_.now(), events};
+    if (events - window_.events_before <= test_.options.most_events_per_pace) return;
+    say(phrase({"! timers or messages may be multiplying: the option most_events_per_pace allows ",
+                test_.options.most_events_per_pace, " events in ", time_text(test_.options.pace)}));
+    fail("a run has a bounded number of events");
   }
 
   // Adds the calls and answers that the protocol has recorded since the last time.
@@ -223,8 +356,16 @@ class Player {
   }
 
   void check(std::string_view name, const ProtocolTest::Property& holds) {
-    if (broken_) return;
-    const Check result = holds(cluster_);
+    // A history only grows, so a checker that gave up would spend its whole limit again.
+    if (is_over_ || undecided_.contains(&holds)) return;
+    Check result = true;
+    if (const std::optional<Thrown> thrown = thrown_by([&] { result = holds(cluster_); })) {
+      if (thrown->kind != Thrown::undecided) return end_on(*thrown);
+      // The run goes on, so that one hard property doesn't hide another's violation.
+      undecided_.insert(&holds);
+      is_undecided_ = true;
+      return;
+    }
     ++coverage_.checks;
     note_answers(result.has_answers);
     if (!result.detail.empty()) say("! " + result.detail);
@@ -232,7 +373,8 @@ class Player {
   }
 
   void fail(const std::string& property) {
-    if (!broken_) broken_ = property;
+    if (!is_over_) broken_ = property;
+    is_over_ = true;
   }
 
   std::string state() const {
@@ -254,6 +396,16 @@ class Player {
   Coverage& coverage_;
   Injector injector_;
   std::optional<std::string> broken_;
+  bool is_over_ = false;
+  bool is_undecided_ = false;
+  std::set<const ProtocolTest::Property*> undecided_;
+  std::map<std::size_t, Request> last_requests_;  // by operation
+  std::vector<Step> unreplied_;
+  std::int64_t last_serial_ = 0;
+  struct {
+    Time start = 0;
+    std::uint64_t events_before = 0;
+  } window_;  // see check_event_rate()
   std::uint64_t fingerprint_ = 0;
   std::uint64_t instants_ = 0;
   std::uint64_t next_count_ = 1000;  // see check_for_storm()
@@ -263,6 +415,7 @@ class Player {
 }  // namespace
 
 Played play(const ProtocolTest& test, const Plan& plan, Transcribe transcribe, Coverage& coverage) {
+  coverage.by_operation.resize(test.operations.size());
   Draw draw{plan.options_seed};
   std::unique_ptr<TestedCluster> cluster;
   const std::optional<Thrown> thrown = thrown_by([&] { cluster = test.make(draw); });

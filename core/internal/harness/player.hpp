@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "plan.hpp"
 
@@ -11,10 +12,16 @@ namespace distributed::simulation {
 
 inline constexpr const char* rejection_changes_nothing = "a rejected call changes nothing";
 
+inline constexpr const char* calls_dont_throw = "valid calls don't throw";
+inline constexpr const char* requests_succeed = "fresh requests succeed after the faults stop";
+
 struct Played {
   std::optional<std::string> broken;  ///< the first property that didn't hold
   std::uint64_t fingerprint = 0;      ///< of the times of all events, and the final state
   std::string transcript;
+  bool is_undecided = false;  ///< a checker gave up
+  /// Operations whose fresh requests got no reply, but which may not be meant to get one.
+  std::vector<Step> unreplied{};
 };
 
 enum class Transcribe : std::uint8_t { no, yes };

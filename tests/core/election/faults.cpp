@@ -14,7 +14,8 @@ using simulation::Draw, simulation::Harness, simulation::milliseconds;
 
 struct WrittenRaft : Raft {
   using Raft::Raft;
-  std::vector<Fate> fates;  // by write, as last seen
+  std::vector<Fate> fates;   // by write, as last seen
+  bool has_written = false;  // whether a leader took the latest write
 };
 
 Harness<WrittenRaft> raft_harness(RaftRule left_out) {
@@ -30,11 +31,19 @@ Harness<WrittenRaft> raft_harness(RaftRule left_out) {
         draw.rng()};
   };
   Harness<WrittenRaft> harness{make, {.pace = milliseconds(30), .steps = 100}};
-  harness.operation("write to every leader", [](WrittenRaft& raft, Draw&) {
-    for (NodeId node = 0; node < raft.size(); ++node) {
-      if (raft.write(node)) raft.fates.push_back(Raft::Fate::pending);
-    }
-  });
+  harness.operation(
+      "write to every leader",
+      [](WrittenRaft& raft, Draw&) {
+        raft.has_written = false;
+        for (NodeId node = 0; node < raft.size(); ++node) {
+          if (!raft.write(node)) continue;
+          raft.fates.push_back(Raft::Fate::pending);
+          raft.has_written = true;
+        }
+      },
+      [](const WrittenRaft& raft) {
+        return raft.has_written && raft.fates.back() == Raft::Fate::committed;
+      });
   harness.operation("time out", [](Raft& raft, Draw& draw) { raft.set_timeout(draw.node(), 0); });
   harness.operation("set",
                     [](Raft& raft, Draw& draw) { raft.set_pre_vote(draw.flag("pre-vote")); });

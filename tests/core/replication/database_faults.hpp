@@ -31,6 +31,15 @@ inline bool all_acknowledged(const Database& database) {
   return all(database.writes(), [](const WriteRecord& write) { return write.latency() != never; });
 }
 
+inline bool is_last_write_acknowledged(const Database& database) {
+  return database.writes().back().latency() != never;
+}
+
+template <typename Run>
+bool is_last_read_done(const Run& run) {
+  return run.reads().back().done();
+}
+
 inline std::string state_of(const Database& database) {
   std::string text;
   for (NodeId node = 0; node < database.size(); ++node) {

@@ -23,6 +23,8 @@ struct Run : Leaderless {
   std::vector<Asked> asked;
 };
 
+constexpr std::size_t most_writes = 62;  // there are no more bits
+
 Run draw_cluster(Draw& draw) {
   LeaderlessOptions options;
   options.nodes = draw.number<std::size_t>("nodes", 1, 5);
@@ -58,6 +60,7 @@ LeaderlessRequest draw_request(const Run& run, Draw& draw, std::size_t usual_quo
 }
 
 void draw_write(Run& run, Draw& draw) {
+  if (run.writes().size() == most_writes) return;
   LeaderlessRequest by = draw_request(run, draw, run.options.write_quorum);
   if (draw.flag("has read a node")) by.context = run.clock(draw.node());
   run.quorums.push_back(by.quorum);
@@ -77,8 +80,10 @@ void draw_read(Run& run, Draw& draw) {
 }
 
 void add_operations(Harness<Run>& harness) {
-  harness.operation("write", draw_write);
-  harness.operation("read", draw_read);
+  harness.operation("write", draw_write, is_last_write_acknowledged);
+  harness.operation("read", draw_read, is_last_read_done<Run>);
+  harness.may_fail("write", "this test has run out of values",
+                   [](const Run& run) { return run.writes().size() == most_writes; });
   harness.operation("send a write again", [](Run& run, Draw& draw) {
     if (run.writes().empty()) return;
     const auto write = draw.number("write", 1U, static_cast<unsigned>(run.writes().size()));

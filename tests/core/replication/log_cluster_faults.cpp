@@ -54,10 +54,17 @@ void add_calls(Harness<Watched>& harness) {
     const NodeId node = draw.node();
     cluster.write(node, draw.unique());
   });
-  harness.operation("write to each leader", [](Watched& cluster, Draw& draw) {
-    const std::int64_t value = draw.unique();
-    for (const NodeId leader : cluster.leaders()) cluster.write(leader, 100 * value + leader);
-  });
+  harness.operation(
+      "write to each leader",
+      [](Watched& cluster, Draw& draw) {
+        const std::int64_t value = draw.unique();
+        for (const NodeId leader : cluster.leaders()) cluster.write(leader, 100 * value + leader);
+      },
+      [](const Watched& cluster) {
+        return !cluster.writes().empty() && cluster.writes().back().confirmed;
+      });
+  harness.may_fail("write to each leader", "a conflict between logs waits for the operator",
+                   [](const Watched& cluster) { return !cluster.contradiction().empty(); });
   harness.operation("cut", [](Watched& cluster, Draw& draw) {
     const NodeId node = draw.node();
     cluster.cut(node, draw.node("from"));

@@ -66,12 +66,15 @@ Run draw_cluster(Draw& draw) {
 }
 
 void add_operations(Harness<Run>& harness) {
-  harness.operation("write", [](Run& run, Draw& draw) {
-    const auto client = draw.number<std::size_t>("client", 0, run.options.clients - 1);
-    const NodeId leader = run.draw_leader(draw);
-    run.write_from(client, leader, draw.unique());
-    run.note_takers();
-  });
+  harness.operation(
+      "write",
+      [](Run& run, Draw& draw) {
+        const auto client = draw.number<std::size_t>("client", 0, run.options.clients - 1);
+        const NodeId leader = run.draw_leader(draw);
+        run.write_from(client, leader, draw.unique());
+        run.note_takers();
+      },
+      is_last_write_acknowledged);
   harness.operation("resolve", [](Run& run, Draw& draw) {
     const NodeId leader = run.draw_leader(draw);
     const std::int64_t value = -draw.unique();
@@ -80,14 +83,17 @@ void add_operations(Harness<Run>& harness) {
     run.has_resolved_wrongly |= run.value(leader) != value || run.siblings(leader).size() != 1;
     run.note_takers();
   });
-  harness.operation("read", [](Run& run, Draw& draw) {
-    const NodeId node = draw.node();
-    std::vector<std::uint32_t>& missing = run.missing.emplace_back();
-    for (const WriteRecord& write : run.writes()) {
-      if (write.latency() != never && !write.had(node)) missing.push_back(write.number);
-    }
-    run.read(node);
-  });
+  harness.operation(
+      "read",
+      [](Run& run, Draw& draw) {
+        const NodeId node = draw.node();
+        std::vector<std::uint32_t>& missing = run.missing.emplace_back();
+        for (const WriteRecord& write : run.writes()) {
+          if (write.latency() != never && !write.had(node)) missing.push_back(write.number);
+        }
+        run.read(node);
+      },
+      is_last_read_done<Run>);
   harness.invalid_call("write from client 9",
                        [](Run& run, Draw&) { run.write_from(9, run.leaders()[0], 1); });
   harness.invalid_call("write to node 99", [](Run& run, Draw&) { run.write(99, 1); });

@@ -46,17 +46,31 @@ Run draw_cluster(Draw& draw) {
   return {options, draw.rng()};
 }
 
+// A read may wait forever for a write that was lost.
+bool is_last_read_served(const Run& run) {
+  const NodeRead& read = run.reads().back();
+  const bool waits_in_vain =
+      read.patience == never && read.needs > 0 && run.entries_of(read.needs, run.leader()) == 0;
+  return read.done() || waits_in_vain;
+}
+
 void add_operations(Harness<Run>& harness) {
-  harness.operation("write", [](Run& run, Draw& draw) {
-    const auto client = draw.number<std::size_t>("client", 0, run.options.clients - 1);
-    const Time apply = draw.time("apply", {never, never, milliseconds(300)});
-    run.write_from(client, draw.unique(), apply);
-  });
-  harness.operation("read", [](Run& run, Draw& draw) {
-    const NodeId node = draw.node();
-    const auto needs = draw.number("needs", 0U, static_cast<unsigned>(run.writes().size()));
-    run.read(node, needs, draw.time("patience", {0, milliseconds(50), never}));
-  });
+  harness.operation(
+      "write",
+      [](Run& run, Draw& draw) {
+        const auto client = draw.number<std::size_t>("client", 0, run.options.clients - 1);
+        const Time apply = draw.time("apply", {never, never, milliseconds(300)});
+        run.write_from(client, draw.unique(), apply);
+      },
+      is_last_write_acknowledged);
+  harness.operation(
+      "read",
+      [](Run& run, Draw& draw) {
+        const NodeId node = draw.node();
+        const auto needs = draw.number("needs", 0U, static_cast<unsigned>(run.writes().size()));
+        run.read(node, needs, draw.time("patience", {0, milliseconds(50), never}));
+      },
+      is_last_read_served);
   harness.operation("fail over", [](Run& run, Draw&) {
     if (run.fail_over() || run.depose()) run.promoted_at = run.now();
   });

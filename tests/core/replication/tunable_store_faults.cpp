@@ -96,8 +96,11 @@ bool reads_are_fresh_enough(const Run& run) {
 TEST_CASE("TunableStore keeps its promises under random faults", "[replication][harness]") {
   Harness<Run> harness{draw_store, {.pace = milliseconds(60)}};
   harness.state([](const Run& run) { return phrase({run.calls().size(), " calls"}); });
-  harness.operation("write", [](Run& run, Draw& draw) { draw_call(run, draw, Operation::write); });
-  harness.operation("read", [](Run& run, Draw& draw) { draw_call(run, draw, Operation::read); });
+  const auto is_answered = [](const Run& run) { return run.calls().back().answered(); };
+  harness.operation(
+      "write", [](Run& run, Draw& draw) { draw_call(run, draw, Operation::write); }, is_answered);
+  harness.operation(
+      "read", [](Run& run, Draw& draw) { draw_call(run, draw, Operation::read); }, is_answered);
   harness.operation("change the lag",
                     [](Run& run, Draw& draw) { run.lag = draw.time("lag", 0, milliseconds(100)); });
   harness.invalid_call("call as a node", [](Run& run, Draw&) { run.call({.client = 0}); });

@@ -209,6 +209,7 @@ TEST_CASE("A passing search counts the operations and the faults that had a targ
     ++pings;
     idle.ping();
   });
+  harness.may_fail("ping", "nobody replies");
   const SearchResult result = harness.search(100);
   CHECK(result.coverage.operations == pings);
   CHECK(result.coverage.count(Fault::duplicate) > 0);
@@ -374,6 +375,9 @@ TEST_CASE("A search that checks nothing fails, and says why") {
   silent.at_rest("linearizable", [](Reader& reader) { return !reader.history.violation(); });
   check_empty(silent.search(20), "has no operations");
   silent.operation("record", [](Reader& reader, Draw&) { reader.record(); });
+  CHECK(silent.search(20).failure.value().property ==
+        "fresh requests succeed after the faults stop");
+  silent.may_fail("record", "nothing is sent");
   check_empty(silent.search(20), "no call was answered");
 
   // Its timer drives it, so it needs no operations.
@@ -412,18 +416,22 @@ TEST_CASE("A transcript marks the calls and answers that an explanation refers t
   }
 }
 
-TEST_CASE("Runs get longer after seed 500, unless the options limit them") {
-  const auto finds_long_run = [](HarnessOptions options, std::uint64_t first_seed) {
+TEST_CASE("Short and long runs are mixed from the first seeds on, unless the options limit them") {
+  const auto count_long_runs = [](HarnessOptions options) {
     std::int64_t longest = 0;
     Harness<Reader> harness = reader_harness(0, std::move(options));
     harness.operation("count",
                       [&](Reader&, Draw& draw) { longest = std::max(longest, draw.unique()); });
-    harness.search(20, first_seed);
-    return longest > 60;
+    int long_runs = 0;
+    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+      harness.run(seed);
+      long_runs += std::exchange(longest, 0) > 60;
+    }
+    return long_runs;
   };
-  CHECK_FALSE(finds_long_run({}, 481));
-  CHECK(finds_long_run({}, 501));
-  CHECK_FALSE(finds_long_run({.steps = 60}, 501));
+  CHECK(count_long_runs({}) >= 2);
+  CHECK(count_long_runs({}) <= 10);
+  CHECK(count_long_runs({.steps = 60}) == 0);
 }
 
 TEST_CASE("A draw covers any range of whole numbers") {

@@ -19,6 +19,6 @@ void check_seeds(const distributed::simulation::Harness<Protocol>& harness,
   const auto result =
       harness.search(number_in_environment("SEEDS", seeds), number_in_environment("FIRST_SEED", 1));
   INFO(result.text());
-  CHECK_FALSE(result.failure.has_value());
-  if (std::getenv("SEEDS") && !result.failure) std::cout << result.text();
+  CHECK(result.passed());
+  if (std::getenv("SEEDS") && result.passed()) std::cout << result.text();
 }

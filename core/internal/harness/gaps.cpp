@@ -1,0 +1,114 @@
+#include "gaps.hpp"
+
+#include "../../text/phrase.hpp"
+#include "plan.hpp"
+
+namespace distributed::simulation {
+namespace {
+
+// A protocol may refuse a fault now and then, for example to keep a majority up. If it never lets
+// one happen, a member of its own probably hides the one that it inherited.
+std::optional<std::string> why_faults_are_ignored(const Coverage& coverage) {
+  constexpr std::uint64_t enough_tries = 10;
+  const auto explain = [](const char* symptom, const char* member) {
+    return phrase({symptom, ". If the protocol declares its own ", member,
+                   "(), that must call the base class's"});
+  };
+  const auto ignored = [&](Fault fault) {
+    return coverage.ignored_faults[static_cast<std::size_t>(fault)];
+  };
+  if (coverage.count(Fault::crash) + coverage.count(Fault::power_loss) == 0 &&
+      ignored(Fault::crash) + ignored(Fault::power_loss) >= enough_tries) {
+    return explain("no crash took a node down", "crash");
+  }
+  if (coverage.restarts == 0 && coverage.ignored_restarts >= enough_tries) {
+    return explain("no restart brought a node back up", "restart");
+  }
+  if (coverage.drops == 0 && ignored(Fault::loss) >= enough_tries) {
+    return explain("no message was dropped", "drop");
+  }
+  if (coverage.count(Fault::delay) == 0 && ignored(Fault::delay) >= enough_tries) {
+    return explain("no message was delayed", "delay");
+  }
+  if (coverage.count(Fault::duplicate) == 0 && ignored(Fault::duplicate) >= enough_tries) {
+    return explain("no message was duplicated", "duplicate");
+  }
+  return std::nullopt;
+}
+
+void list_missing_faults(const HarnessOptions& options, const Coverage& coverage,
+                         std::vector<std::string>& untested) {
+  std::string left_out;
+  std::string missed;
+  for (const Fault fault : all_faults) {
+    if (coverage.count(fault) > 0) continue;
+    std::string& list = is_enabled(fault, options) ? missed : left_out;
+    append(list, {plural_name(fault), ", "});
+  }
+  if (!left_out.empty()) untested.push_back(left_out + "which the options leave out");
+  if (!missed.empty()) untested.push_back(missed + "which were never drawn or had no effect");
+  if (!options.cuts_client_links) {
+    untested.emplace_back("faults on the clients' links, which the options leave out");
+  }
+}
+
+void list_missing_requests(const ProtocolTest& test, const Coverage& coverage,
+                           std::vector<std::string>& untested) {
+  std::string unchecked;
+  for (std::size_t which = 0; which < test.operations.size(); ++which) {
+    const std::string name = phrase({"\"", test.operations[which].name, "\""});
+    if (coverage.by_operation[which].drawn == 0) {
+      untested.push_back(name + ", which was never drawn");
+    } else if (coverage.by_operation[which].fresh_requests == 0) {
+      append(unchecked, {unchecked.empty() ? "" : ", ", name});
+    }
+  }
+  if (!unchecked.empty()) untested.push_back("success after the repairs, for " + unchecked);
+  for (const ProtocolTest::Exemption& exemption : test.exemptions) {
+    untested.push_back(phrase({"\"", exemption.operation, "\" may fail: ", exemption.reason}));
+  }
+}
+
+}  // namespace
+
+const char* plural_name(Fault fault) {
+  constexpr const char* names[fault_kinds] = {
+      "crashes", "power losses", "partitions", "one-way cuts", "losses", "delays", "duplicates"};
+  return names[static_cast<std::size_t>(fault)];
+}
+
+std::optional<std::string> why_empty(const ProtocolTest& test, const SearchResult& result) {
+  const Coverage& coverage = result.coverage;
+  if (coverage.seeds == 0) return "it ran no seeds";
+  if (test.always.empty() && test.at_rest.empty() && !test.agrees) {
+    return "the test has no properties. Add one with always() or at_rest(), or give the protocol "
+           "an agrees()";
+  }
+  // A protocol such as an election needs no operations, because its timers drive it.
+  const bool is_idle = coverage.operations == 0 && coverage.instants == 0;
+  if (is_idle && test.operations.empty()) {
+    return "the test has no operations, and the cluster does nothing by itself. Add one with "
+           "operation()";
+  }
+  if (coverage.seeds == 1) return std::nullopt;  // a replay, which may be empty by chance
+  if (is_idle) return "no run had an operation or an event";
+  if (coverage.checks == 0 && result.undecided.empty()) {
+    return "settles_if() or agrees_if() ruled out every check";
+  }
+  if (!coverage.has_answers.value_or(true)) {
+    return "no call was answered in any run. Make sure that the protocol calls its Recorder's "
+           "call() and answer()";
+  }
+  return why_faults_are_ignored(coverage);
+}
+
+std::vector<std::string> list_untested(const ProtocolTest& test, const Coverage& coverage) {
+  std::vector<std::string> untested;
+  list_missing_faults(test.options, coverage, untested);
+  list_missing_requests(test, coverage, untested);
+  untested.emplace_back(
+      "pauses, clock skew, lost disk writes and client crashes, which the harness doesn't inject");
+  return untested;
+}
+
+}  // namespace distributed::simulation

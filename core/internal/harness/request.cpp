@@ -1,0 +1,40 @@
+#include "request.hpp"
+
+namespace distributed::simulation {
+
+Activity activity_of(TestedCluster& cluster) {
+  Activity activity{cluster.recorded_calls(), cluster.client_traffic()};
+  if (const Network* network = cluster.network()) {
+    activity.faults = network->cuts();
+    for (NodeId node = 0; node < network->size(); ++node) activity.faults += network->crashes(node);
+  }
+  return activity;
+}
+
+Request::Evidence Request::evidence(const ProtocolTest& test) const {
+  // Repeating "write and crash the leader" would end the calm in which a request has to succeed.
+  if (has_injected_fault()) return Evidence::none;
+  if (test.operations[step.which].succeeded) return Evidence::property;
+  if (after.calls > before.calls) return Evidence::recorder;
+  if (after.traffic.requests > before.traffic.requests) return Evidence::reply;
+  return Evidence::none;
+}
+
+bool Request::has_succeeded(const ProtocolTest& test, TestedCluster& cluster) const {
+  switch (evidence(test)) {
+    case Evidence::property:
+      return test.operations[step.which].succeeded(cluster).holds;
+    case Evidence::recorder:
+      for (std::size_t call = before.calls; call < after.calls; ++call) {
+        if (!cluster.is_answered(call)) return false;
+      }
+      return true;
+    case Evidence::reply:
+      return cluster.client_traffic().replies > before.traffic.replies;
+    case Evidence::none:
+      break;
+  }
+  return false;
+}
+
+}  // namespace distributed::simulation
