@@ -20,13 +20,20 @@
 // null if the operation timed out, and step() must then allow whatever it might have been. A State
 // needs ==. If an Input has == too, equal operations that timed out are cheaper to check.
 //
+// If an operation can lead to several states, give the model this instead of step():
+//
+//   std::vector<State> next_states(const State&, const Input&, const Output*) const
+//
+// It returns every possible state, or none if that output is impossible. You also need it if the
+// next state depends on the output and the operation can time out, as when a pool hands out any slot.
+//
 // A model may also have any of these const members. A wrong signature is a compile error.
 //
 //   initial()                     the first state, if that isn't State{}
 //   key(input)                    operations with different keys are independent, so each key is
 //                                 checked alone and has its own State; keys need <
 //   is_read_only(input, output)   true if the operation never changes the state, which speeds up
-//                                 histories with concurrent reads
+//                                 histories with concurrent reads; unused with next_states()
 //   hash(state)                   needed unless the State has a std::hash, is a struct of integers
 //                                 without padding, or is a container or pair of such types
 //   describe(input, output)       the operation as a std::string, for explain_violation()
@@ -75,8 +82,48 @@ std::vector<std::vector<const Call<Model>*>> split_by_key(const Model& model,
   return parts;
 }
 
+/// Combines the verdicts of search(calls, limit) for each key.
+template <typename Model, typename Search>
+Verdict decide_each_key(const Model& model, const Calls<Model>& history, std::size_t limit,
+                        Search search) {
+  const auto parts = split_by_key(model, history);
+  std::vector<CallList<Model>> open(parts.begin(), parts.end());
+  std::size_t states = 0;
+
+  // Every key gets a short search and then an equal share, so that a hard one can't hide another's
+  // violation. If these counted toward the limit, the first key could leave nothing for the rest.
+  const auto short_search = [&](CallList<Model> calls) {
+    return (std::min)(64 * calls.size(), limit / 4);
+  };
+  for (const bool is_short : {true, false}) {
+    if (open.size() < 2) break;
+    const std::size_t share = limit / 4 / open.size();
+    std::vector<CallList<Model>> hard;
+    for (const CallList<Model> calls : open) {
+      Verdict verdict;
+      if (is_short || share > short_search(calls))
+        verdict = search(calls, is_short ? short_search(calls) : share);
+      states += verdict.states;
+      if (verdict.answer == Verdict::no) return {Verdict::no, (std::min)(states, limit)};
+      if (verdict.answer == Verdict::undecided) hard.push_back(calls);
+    }
+    open = std::move(hard);
+  }
+
+  std::size_t left = limit;
+  for (const CallList<Model> calls : open) {
+    const Verdict verdict = search(calls, left);
+    if (verdict.answer == Verdict::undecided) return {Verdict::undecided, limit};
+    states += verdict.states;
+    left -= (std::min)(left, verdict.states);
+    if (verdict.answer == Verdict::no) return {Verdict::no, (std::min)(states, limit)};
+  }
+  return {Verdict::yes, (std::min)(states, limit)};
+}
+
 /// Whether the history is linearizable. Answers `undecided` after `limit` states, or sooner if the
-/// states are large. Throws std::invalid_argument if an operation is answered before its call.
+/// states are large. With several keys, a short search of each comes on top. Throws
+/// std::invalid_argument if an operation is answered before its call.
 template <typename Model>
 Verdict decide_linearizable(const Model& model, const Calls<Model>& history,
                             std::size_t limit = most_states) {
@@ -84,38 +131,59 @@ Verdict decide_linearizable(const Model& model, const Calls<Model>& history,
   for (std::size_t i = 0; i < history.size(); ++i) {
     check_times(i, history[i].call, history[i].answer);
   }
-  std::size_t states = 0;
-  const auto search = [&](CallList<Model> calls, std::size_t most) {
-    Verdict verdict;
-    if constexpr (requires { model.search(calls, most); }) {
-      verdict = model.search(calls, most);
-    } else {
-      verdict = search_steps(model, calls, most);
-    }
-    states += verdict.states;
-    return verdict.answer;
-  };
+  return decide_each_key(model, history, limit,
+                         [&](CallList<Model> calls, std::size_t most) -> Verdict {
+                           if constexpr (model_members::has_search<const Model>) {
+                             return model.search(calls, most);
+                           } else {
+                             return search_steps(model, calls, most);
+                           }
+                         });
+}
 
-  // Every key gets a short search first, so that a hard one can't hide another's plain violation.
-  const auto parts = split_by_key(model, history);
-  std::vector<CallList<Model>> hard;
-  for (const auto& calls : parts) {
-    const std::size_t few = parts.size() == 1 ? limit : 64 * calls.size();
-    const Verdict::Answer answer = search(calls, (std::min)(few, limit - states));
-    if (answer == Verdict::no) return {Verdict::no, states};
-    if (answer == Verdict::undecided) hard.emplace_back(calls);
+/// The calls that had been made when the one at by_answer[position] was answered, in that order.
+/// Those after `position` were pending then.
+template <typename Model>
+Calls<Model> calls_until(const Calls<Model>& history, const std::vector<std::size_t>& by_answer,
+                         std::size_t position) {
+  Calls<Model> so_far;
+  for (const std::size_t index : by_answer) {
+    if (history[index].call <= history[by_answer[position]].answer)
+      so_far.push_back(history[index]);
   }
-  for (const CallList<Model> calls : hard) {
-    if (states == limit) return {Verdict::undecided, states};
-    const Verdict::Answer answer = search(calls, limit - states);
-    if (answer != Verdict::yes) return {answer, states};
+  return so_far;
+}
+
+/// Whether some order fits if each call after `position` is either left out, or takes effect at
+/// any time with the output that it got later.
+template <typename Model>
+bool fits_with_later_outputs(const Model& model, const Calls<Model>& so_far, std::size_t position,
+                             std::size_t limit) {
+  // Other models know every state that a call without an output can lead to.
+  if constexpr (model_members::has_next_states<const Model> ||
+                model_members::has_search<const Model>) {
+    return false;
+  } else {
+    const auto is_answered = [](const Call<Model>& call) { return call.result() != nullptr; };
+    if (std::none_of(so_far.data() + position + 1, so_far.data() + so_far.size(), is_answered))
+      return false;
+    const auto search = [&](CallList<Model> calls, std::size_t most) {
+      SearchProblem problem = problem_of(model, calls);
+      for (std::size_t i = 0; i < calls.size(); ++i) {
+        if (calls[i] <= &so_far[position]) continue;
+        problem.entries[i].answer = unanswered;
+        problem.entries[i].is_optional = true;
+      }
+      ModelMachine<Model> machine{model, calls};
+      return search_order(problem, machine, most);
+    };
+    return decide_each_key(model, so_far, limit, search).answer == Verdict::yes;
   }
-  return {Verdict::yes, states};
 }
 
 /// The index of the operation with the first answer that can't be linearized, or none if the
-/// history is linearizable. Throws Undecided if that is undecided. Finding the operation
-/// takes log n more searches; if one of those is undecided, the result may be a later operation.
+/// history is linearizable. Throws Undecided if that is undecided. Finding the operation takes
+/// log n more searches; if one of those is undecided, the result may be a later operation.
 template <typename Model>
 std::optional<std::size_t> first_violation(const Model& model, const Calls<Model>& history,
                                            std::size_t limit = most_states) {
@@ -124,25 +192,36 @@ std::optional<std::size_t> first_violation(const Model& model, const Calls<Model
       history.size(),
       [&](std::size_t a, std::size_t b) { return history[a].answer < history[b].answer; });
   // Positions in by_answer. The history up to the answer at `last` is not linearizable.
-  std::size_t first = 0;
   std::size_t last = history.size() - 1;
   while (last > 0 && !history[by_answer[last]].result()) --last;
-  while (first < last) {
-    const std::size_t middle = first + (last - first) / 2;
-    Calls<Model> so_far;
-    for (std::size_t position = 0; position < history.size(); ++position) {
-      const Call<Model>& call = history[by_answer[position]];
-      if (call.call > history[by_answer[middle]].answer) continue;
-      so_far.push_back(call);
-      if (position > middle) so_far.back().answer = unanswered;
+  const auto first_from = [last](std::size_t low, const auto& is_violated) {
+    for (std::size_t high = last; low < high;) {
+      const std::size_t middle = low + (high - low) / 2;
+      if (is_violated(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
     }
-    if (decide_linearizable(model, so_far, limit).answer == Verdict::no) {
-      last = middle;
-    } else {
-      first = middle + 1;
-    }
-  }
-  return by_answer[last];
+    return low;
+  };
+  const auto fails_with_timeouts = [&](std::size_t position) {
+    Calls<Model> so_far = calls_until(history, by_answer, position);
+    for (std::size_t i = position + 1; i < so_far.size(); ++i) so_far[i].answer = unanswered;
+    return decide_linearizable(model, so_far, limit).answer == Verdict::no;
+  };
+  const auto is_innocent = [&](std::size_t position) {
+    return fits_with_later_outputs(model, calls_until(history, by_answer, position), position,
+                                   limit);
+  };
+
+  // Without a pending call's output, step() may pick another state than the real one, and a correct
+  // answer would get the blame. That is rare, so it's checked once before it's checked every time.
+  const std::size_t suspect = first_from(0, fails_with_timeouts);
+  if (suspect == last || !is_innocent(suspect)) return by_answer[suspect];
+  return by_answer[first_from(suspect + 1, [&](std::size_t position) {
+    return fails_with_timeouts(position) && !is_innocent(position);
+  })];
 }
 
 /// The model's description of an operation, or else its index in the history.

@@ -41,10 +41,12 @@ Verdict find_order(const History& history, std::int64_t staleness, std::vector<s
   for (const auto& places : registers) {
     const History part = part_of(earlier, places);
     const std::size_t begin = order.size();
-    const Verdict one =
-        seek_order(part, lines_of(part, every_key, wander), true, order, most - all.states);
+    // An undecided register has used up the limit, but mustn't hide a plain violation in the next.
+    const bool is_used_up = all.answer == Verdict::undecided;
+    const std::size_t limit = is_used_up ? std::min(most, 64 * part.size()) : most - all.states;
+    const Verdict one = seek_order(part, lines_of(part, every_key, wander), true, order, limit);
     for (std::size_t i = begin; i < order.size(); ++i) order[i] = places[order[i]];
-    all.states += one.states;
+    if (!is_used_up) all.states += one.states;
     if (one.answer != Verdict::yes) all.answer = one.answer;
     // Keep going after an undecided register, because a later one may still give a definite no.
     if (one.answer == Verdict::no) break;

@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "../traits/declares.hpp"
 #include "verdict.hpp"
@@ -19,6 +20,7 @@ struct Call;
 
 namespace model_members {
 
+DISTRIBUTED_DECLARES(next_states);
 DISTRIBUTED_DECLARES(initial);
 DISTRIBUTED_DECLARES(key);
 DISTRIBUTED_DECLARES(is_read_only);
@@ -40,6 +42,13 @@ concept has_step =
       { model.step(state, input, output) } -> std::same_as<bool>;
       requires !requires { model.step(std::move(state), input, output); };  // it would get a copy
       requires !requires { model.step(state, input, {true}); };
+    };
+
+template <typename Model>
+concept has_next_states =
+    requires(Model& model, const typename Model::State& state, In<Model> input, Out<Model> output) {
+      { model.next_states(state, input, output) } -> std::same_as<std::vector<typename Model::State>>;
+      requires !requires { model.next_states(state, input, {true}); };
     };
 
 template <typename Model>
@@ -78,6 +87,7 @@ concept has_search =
   template <typename Model>           \
   concept misdeclares_##name = !has_##name<const Model> && (declares_##name<Model> || has_##name<Model>)
 // clang-format on
+DISTRIBUTED_MISDECLARES(next_states);
 DISTRIBUTED_MISDECLARES(initial);
 DISTRIBUTED_MISDECLARES(key);
 DISTRIBUTED_MISDECLARES(is_read_only);
@@ -88,8 +98,14 @@ DISTRIBUTED_MISDECLARES(search);
 
 template <typename Model>
 constexpr void check() {
-  static_assert(has_step<const Model>,
-                "A model needs a public `bool step(State&, const Input&, const Output*) const`");
+  static_assert(
+      has_step<const Model> || declares_next_states<Model> || has_next_states<const Model>,
+      "A model needs a public `bool step(State&, const Input&, const Output*) const`");
+  static_assert(!misdeclares_next_states<Model>,
+                "A model's `next_states` must be a public `std::vector<State> "
+                "next_states(const State&, const Input&, const Output*) const`");
+  static_assert(!(has_step<const Model> && has_next_states<const Model>),
+                "A model has either `step` or `next_states`, because one of them would be ignored");
   static_assert(!misdeclares_initial<Model>,
                 "A model's `initial` must be a public `State initial() const`");
   static_assert(!misdeclares_key<Model>,

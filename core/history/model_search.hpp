@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "model_members.hpp"
 #include "search.hpp"
 
 namespace distributed::history {
@@ -80,7 +81,9 @@ SearchProblem problem_of(const Model& model, CallList<Model> calls) {
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const Call<Model>& call = *calls[i];
     SearchProblem::Entry entry{call.call, call.answer, call.answer == unanswered};
-    if constexpr (requires { model.is_read_only(call.input, call.result()); }) {
+    // With several possible states, a read rules some out, so it can't go as soon as it fits.
+    if constexpr (model_members::has_is_read_only<const Model> &&
+                  !model_members::has_next_states<const Model>) {
       entry.is_read_only = model.is_read_only(call.input, call.result());
     }
     if constexpr (std::equality_comparable<typename Model::Input>) {
@@ -98,17 +101,59 @@ SearchProblem problem_of(const Model& model, CallList<Model> calls) {
   return problem;
 }
 
-/// Drives a model through its step(). It numbers the states, and keeps one copy of each.
+/// Numbers states from 0, and keeps one copy of each.
+template <typename State, typename Hash>
+class StateTable {
+ public:
+  explicit StateTable(Hash hash = {}) : numbers_(0, hash) {}
+
+  std::size_t number_of(State state, std::uint64_t& effort) {
+    const auto [found, is_new] = numbers_.try_emplace(std::move(state), states_.size());
+    // Large states and a poor hash use up the limit sooner, which bounds both memory and time.
+    constexpr std::uint64_t effort_per_word_kept = 64;
+    if (is_new) {
+      states_.push_back(&found->first);
+      effort += effort_per_word_kept * words_in(found->first);
+    }
+    effort += numbers_.bucket_size(numbers_.bucket(found->first));
+    return found->second;
+  }
+
+  const State& operator[](std::size_t number) const { return *states_[number]; }
+
+ private:
+  std::unordered_map<State, std::size_t, Hash> numbers_;
+  std::vector<const State*> states_;
+};
+
+template <typename Model>
+struct StateHash {
+  const Model* model;
+  std::size_t operator()(const typename Model::State& state) const {
+    if constexpr (requires { model->hash(state); }) {
+      return static_cast<std::size_t>(model->hash(state));
+    } else {
+      return static_cast<std::size_t>(hash_of(state));
+    }
+  }
+};
+
+template <typename Model>
+typename Model::State initial_state(const Model& model) {
+  if constexpr (requires { model.initial(); }) {
+    return model.initial();
+  } else {
+    return typename Model::State{};
+  }
+}
+
+/// Drives a model through its step().
 template <typename Model>
 class ModelMachine final : public StateMachine {
  public:
   ModelMachine(const Model& model, CallList<Model> calls)
-      : model_(model), calls_(calls), numbers_(0, Hash{&model}) {
-    if constexpr (requires { model.initial(); }) {
-      enter(model.initial());
-    } else {
-      enter(State{});
-    }
+      : model_(model), calls_(calls), states_(StateHash<Model>{&model}) {
+    path_.push_back(states_.number_of(initial_state(model), effort));
   }
 
   bool fits(std::size_t operation) override {
@@ -119,55 +164,91 @@ class ModelMachine final : public StateMachine {
   bool apply(std::size_t operation) override {
     State state = copy_of_state();
     if (!step(state, operation)) return false;
-    enter(std::move(state));
+    path_.push_back(states_.number_of(std::move(state), effort));
     return true;
   }
 
   void undo(std::size_t /*operation*/) override { path_.pop_back(); }
 
-  Fingerprint state() const override { return {path_.back()->second, path_.back()->second}; }
+  Fingerprint state() const override { return {path_.back(), path_.back()}; }
 
  private:
   using State = typename Model::State;
-  struct Hash {
-    const Model* model;
-    std::size_t operator()(const State& state) const {
-      if constexpr (requires { model->hash(state); }) {
-        return static_cast<std::size_t>(model->hash(state));
-      } else {
-        return static_cast<std::size_t>(hash_of(state));
-      }
-    }
-  };
-  using Numbers = std::unordered_map<State, std::uint64_t, Hash>;
 
   State copy_of_state() {
-    effort += words_in(path_.back()->first);
-    return path_.back()->first;
+    effort += words_in(states_[path_.back()]);
+    return states_[path_.back()];
   }
 
   bool step(State& state, std::size_t operation) const {
     return model_.step(state, calls_[operation]->input, calls_[operation]->result());
   }
 
-  void enter(State state) {
-    const auto [found, is_new] = numbers_.try_emplace(std::move(state), numbers_.size());
-    path_.push_back(&*found);
-    // Large states and a poor hash use up the limit sooner, which bounds both memory and time.
-    constexpr std::uint64_t effort_per_word_kept = 64;
-    if (is_new) effort += effort_per_word_kept * words_in(found->first);
-    effort += numbers_.bucket_size(numbers_.bucket(found->first));
+  const Model& model_;
+  CallList<Model> calls_;
+  StateTable<State, StateHash<Model>> states_;
+  std::vector<std::size_t> path_;
+};
+
+/// Drives a model through its next_states(). The machine's state is the set of all states that the
+/// model could be in, so the search needn't branch on them.
+template <typename Model>
+class BranchingMachine final : public StateMachine {
+ public:
+  BranchingMachine(const Model& model, CallList<Model> calls)
+      : model_(model), calls_(calls), states_(StateHash<Model>{&model}) {
+    path_.push_back(sets_.number_of({states_.number_of(initial_state(model), effort)}, effort));
+  }
+
+  bool fits(std::size_t operation) override { return !set_after(operation).empty(); }
+
+  bool apply(std::size_t operation) override {
+    Set set = set_after(operation);
+    if (set.empty()) return false;
+    path_.push_back(sets_.number_of(std::move(set), effort));
+    return true;
+  }
+
+  void undo(std::size_t /*operation*/) override { path_.pop_back(); }
+
+  Fingerprint state() const override { return {path_.back(), path_.back()}; }
+
+ private:
+  using State = typename Model::State;
+  using Set = std::vector<std::size_t>;
+  struct SetHash {
+    std::size_t operator()(const Set& set) const { return static_cast<std::size_t>(hash_of(set)); }
+  };
+
+  Set set_after(std::size_t operation) {
+    const Call<Model>& call = *calls_[operation];
+    Set set;
+    for (const std::size_t number : sets_[path_.back()]) {
+      effort += words_in(states_[number]);
+      for (State& next : model_.next_states(states_[number], call.input, call.result())) {
+        effort += words_in(next);
+        set.push_back(states_.number_of(std::move(next), effort));
+      }
+    }
+    // Equal sets need equal numbers, or the search would explore them again.
+    std::sort(set.begin(), set.end());
+    set.erase(std::unique(set.begin(), set.end()), set.end());
+    return set;
   }
 
   const Model& model_;
   CallList<Model> calls_;
-  Numbers numbers_;
-  std::vector<const typename Numbers::value_type*> path_;
+  StateTable<State, StateHash<Model>> states_;
+  StateTable<Set, SetHash> sets_;
+  std::vector<std::size_t> path_;
 };
 
+/// Searches with the model's step() or next_states().
 template <typename Model>
 Verdict search_steps(const Model& model, CallList<Model> calls, std::size_t limit) {
-  ModelMachine<Model> machine{model, calls};
+  using Machine = std::conditional_t<model_members::has_next_states<const Model>,
+                                     BranchingMachine<Model>, ModelMachine<Model>>;
+  Machine machine{model, calls};
   return search_order(problem_of(model, calls), machine, limit);
 }
 

@@ -8,7 +8,8 @@
 //   decide_linearizable(KeyValueModel{}, history).text();   // "yes"
 //
 // step() defines each model. Its search() gives the same verdicts in fewer states, because it looks
-// ahead at what the history's reads return.
+// ahead at what the history's reads return. A register or key that has only reads and writes is
+// always decided, in O(n log n) time, if the written values are distinct and not the initial one.
 
 #include <cstddef>
 #include <cstdint>

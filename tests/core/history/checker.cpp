@@ -212,6 +212,186 @@ TEMPLATE_TEST_CASE("Long histories with timeouts take a few states for each oper
   }
 }
 
+// Only reads and writes, with distinct values unless the shape has few.
+Calls<RegisterModel> reads_and_writes(Generator& rng, const Shape& shape) {
+  Calls<RegisterModel> history = real_history<RegisterModel>(rng, shape);
+  for (Call<RegisterModel>& call : history) {
+    if (call.input.kind != RegisterModel::cas) continue;
+    // One that has failed had no effect, like a read that timed out.
+    call.input.kind = call.output == 1 ? RegisterModel::write : RegisterModel::read;
+    if (call.output == 0) call.answer = unanswered;
+  }
+  return history;
+}
+
+Calls<KeyValueModel> as_gets_and_puts(const Calls<RegisterModel>& history) {
+  const auto text = [](std::int64_t value) { return value == 0 ? "" : std::to_string(value); };
+  Calls<KeyValueModel> calls;
+  for (const Call<RegisterModel>& call : history) {
+    const auto kind =
+        call.input.kind == RegisterModel::read ? KeyValueModel::get : KeyValueModel::put;
+    calls.push_back(
+        {{kind, "x", text(call.input.value)}, text(call.output), call.call, call.answer});
+  }
+  return calls;
+}
+
+TEST_CASE("Reads and distinct writes are decided without a search, as by trying every order",
+          "[history][checker]") {
+  constexpr int rounds = 64'000 / histories::share;
+  Generator rng{34};
+  int yes = 0;
+  for (int round = 0; round < rounds; ++round) {
+    const bool are_distinct = round % 4 != 0;
+    Calls<RegisterModel> history = reads_and_writes(
+        rng, {2 + uniform_below(rng, 7), 1 + uniform_below(rng, 3), 0.2, are_distinct ? 0U : 6U});
+    for (Call<RegisterModel>& call : history) {
+      if (bernoulli(rng, 0.4)) continue;
+      call.call = uniform_below(rng, 10);
+      if (call.result()) call.answer = call.call + uniform_below(rng, 3);
+      if (call.input.kind == RegisterModel::read && bernoulli(rng, 0.2))
+        call.output = uniform_below(rng, 6);
+    }
+    const bool expected = some_order_fits(history);
+    yes += expected;
+    const std::size_t limit = are_distinct ? 0 : most_states;
+    if (decide_linearizable(RegisterModel{}, history, limit).is_yes() != expected)
+      FAIL("history " << round);
+    if (decide_linearizable(KeyValueModel{}, as_gets_and_puts(history), limit).is_yes() != expected)
+      FAIL("keys of history " << round);
+  }
+  CHECK(yes > rounds / 5);
+  CHECK(rounds - yes > rounds / 5);
+}
+
+TEST_CASE("A stale read is found among 10,000 operations with timeouts", "[history][checker]") {
+  Generator rng{35};
+  Calls<RegisterModel> history = reads_and_writes(rng, {10'000, 30, 0.01});
+  CHECK(decide_linearizable(RegisterModel{}, history, 0).text() == "yes");
+  const auto late = std::find_if(history.begin() + 9000, history.end(), [](const auto& call) {
+    return call.result() && call.input.kind == RegisterModel::read;
+  });
+  late->call += 500;
+  late->answer += 500;
+  CHECK(first_violation(RegisterModel{}, history, 0) ==
+        static_cast<std::size_t>(late - history.begin()));
+}
+
+// Hands out any of three tickets, which are the bits of the state.
+struct Tickets {
+  enum Kind : std::uint8_t { take, give_back, is_taken };
+  struct Input {
+    Kind kind;
+    unsigned ticket;
+    bool operator==(const Input&) const = default;
+  };
+  using Output = unsigned;  // the ticket, or 0 if there is none
+  using State = unsigned;
+  static bool is_read_only(const Input& input, const Output*) { return input.kind == is_taken; }
+};
+
+// Every outcome of an operation, as pairs of the next state and the output.
+std::vector<std::pair<unsigned, unsigned>> outcomes(unsigned taken, const Tickets::Input& input) {
+  if (input.kind == Tickets::give_back) return {{taken & ~input.ticket, 0}};
+  if (input.kind == Tickets::is_taken) return {{taken, taken & input.ticket}};
+  std::vector<std::pair<unsigned, unsigned>> all;
+  for (const unsigned ticket : {1U, 2U, 4U}) {
+    if ((taken & ticket) == 0) all.emplace_back(taken | ticket, ticket);
+  }
+  if (all.empty()) all.emplace_back(taken, 0);
+  return all;
+}
+
+struct AnyTicket : Tickets {
+  static std::vector<State> next_states(const State& taken, const Input& input,
+                                        const Output* output) {
+    std::vector<State> states;
+    for (const auto& [next, result] : outcomes(taken, input)) {
+      if (!output || *output == result) states.push_back(next);
+    }
+    return states;
+  }
+};
+
+// Without an output, it has to guess.
+struct FirstTicket : Tickets {
+  static bool step(State& taken, const Input& input, const Output* output) {
+    const std::vector<State> states = AnyTicket::next_states(taken, input, output);
+    if (!states.empty()) taken = states[0];
+    return !states.empty();
+  }
+};
+
+template <typename Model>
+Calls<Model> ticket_history(Generator& rng, double timeouts, double mistakes) {
+  Calls<Model> history;
+  unsigned taken = 0;
+  for (std::int64_t now = 0, end = 2 + uniform_below(rng, 6); now < end; ++now) {
+    const Tickets::Input input{static_cast<Tickets::Kind>(uniform_below(rng, 3)),
+                               1U << uniform_below(rng, 3)};
+    const auto possible = outcomes(taken, input);
+    const auto [next, output] =
+        possible[uniform_below(rng, static_cast<std::uint32_t>(possible.size()))];
+    taken = next;
+    history.push_back({input, output, now - uniform_below(rng, 3), now + uniform_below(rng, 5)});
+    if (bernoulli(rng, mistakes)) history.back().output = input.ticket;
+    if (bernoulli(rng, timeouts)) history.back().answer = unanswered;
+  }
+  return history;
+}
+
+bool some_outcomes_fit(const Calls<AnyTicket>& history, unsigned taken = 0,
+                       std::uint32_t done = 0) {
+  std::int64_t deadline = unanswered;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if ((done >> i & 1) == 0) deadline = std::min(deadline, history[i].answer);
+  }
+  if (deadline == unanswered) return true;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if ((done >> i & 1) != 0 || history[i].call > deadline) continue;
+    for (const auto& [next, output] : outcomes(taken, history[i].input)) {
+      if (history[i].result() && output != history[i].output) continue;
+      if (some_outcomes_fit(history, next, done | 1U << i)) return true;
+    }
+  }
+  return false;
+}
+
+TEST_CASE("A model with several next states agrees with trying every order and outcome",
+          "[history][checker]") {
+  constexpr int rounds = 16'000 / histories::share;
+  Generator rng{36};
+  int yes = 0;
+  for (int round = 0; round < rounds; ++round) {
+    const Calls<AnyTicket> history = ticket_history<AnyTicket>(rng, 0.25, 0.25);
+    const std::optional<std::size_t> index = first_violation(AnyTicket{}, history);
+    REQUIRE(index.has_value() != some_outcomes_fit(history));
+    yes += !index;
+    if (!index) continue;
+    const auto fits_until = [&](std::int64_t time) {
+      Calls<AnyTicket> so_far = history;
+      for (Call<AnyTicket>& call : so_far) {
+        if (call.answer > time) call.answer = unanswered;
+      }
+      return some_outcomes_fit(so_far);
+    };
+    REQUIRE(fits_until(history[*index].answer - 1));
+    REQUIRE_FALSE(fits_until(history[*index].answer));
+  }
+  CHECK(yes > rounds / 5);
+  CHECK(rounds - yes > rounds / 5);
+}
+
+TEST_CASE("A correct call isn't blamed if the next state depends on a pending call's output",
+          "[history][checker]") {
+  Generator rng{37};
+  for (int round = 0; round < 16'000 / histories::share; ++round) {
+    Calls<FirstTicket> history = ticket_history<FirstTicket>(rng, 0, 0);
+    history.push_back({{Tickets::take, 0}, 8, 100, 101});  // there is no such ticket
+    REQUIRE(first_violation(FirstTicket{}, history) == history.size() - 1);
+  }
+}
+
 // Adds an operation after all others.
 template <typename Model>
 void then(Calls<Model>& history, typename Model::Input input, typename Model::Output output) {
@@ -303,7 +483,7 @@ TEST_CASE("Bad, huge and hard histories get an error or no verdict", "[history][
     then(growing, item, true);
   }
   CHECK(decide_linearizable(Set{}, concurrent, 100).text() == "undecided after 100 states");
-  CHECK_THROWS_AS(first_violation(Set{}, concurrent, 100), std::runtime_error);
+  CHECK_THROWS_AS(first_violation(Set{}, concurrent, 100), Undecided);
   // One state for each operation is within the limit, but keeping a copy of each is not.
   CHECK(decide_linearizable(Set{}, growing, 5000).answer == Verdict::undecided);
   growing.resize(100);
@@ -321,6 +501,26 @@ TEST_CASE("A hard key doesn't hide a violation on another", "[history][checker]"
   then(history, {KeyValueModel::put, "plain", "a"}, "");
   then(history, {KeyValueModel::get, "plain"}, "");
   CHECK(decide_linearizable(Store{}, history, 3000).text() == "no");
+}
+
+TEST_CASE("A long, hard key leaves a share of the limit for the others", "[history][checker]") {
+  using Store = Plain<KeyValueModel>;
+  const auto add_race = [](Calls<Store>& history, const std::string& key, int appends) {
+    for (int i = 0; i < appends; ++i) {
+      history.push_back({{KeyValueModel::append, key, std::to_string(i)}, "", 0, 1});
+    }
+    then(history, {KeyValueModel::get, key}, "?");
+  };
+  Calls<Store> history;
+  add_race(history, "hard", 15);
+  for (int i = 0; i < 700; ++i) then(history, {KeyValueModel::get, "hard"}, "?");
+  CHECK(decide_linearizable(Store{}, history, 40'000).answer == Verdict::undecided);
+  // The short search refutes two appends, but six take about 2,000 states.
+  for (const int appends : {2, 6}) {
+    Calls<Store> both = history;
+    add_race(both, "easier", appends);
+    CHECK(decide_linearizable(Store{}, both, 40'000).text() == "no");
+  }
 }
 
 TEST_CASE("A recorder explains a violation with the calls on its key", "[history][checker]") {
@@ -356,6 +556,7 @@ struct Types {
 };
 struct NotConst : Types {
   bool step(int&, int, const bool*);
+  std::vector<int> next_states(int, int, const bool*);
   int initial();
   int key(int);
   bool is_read_only(int, const bool*);
@@ -365,6 +566,7 @@ struct NotConst : Types {
 };
 struct WrongParameters : Types {
   bool step(int, int, const bool*) const;
+  std::vector<int> next_states(int, int, bool) const;
   int initial(int) const;
   int key(int&) const;
   bool is_read_only(int, bool) const;
@@ -378,6 +580,7 @@ class Private : public Types {
   bool step(int&, int, bool) const;
 
  private:
+  std::vector<int> next_states(int, int, const bool*) const;
   int initial() const;
   int key(int) const;
   bool is_read_only(int, const bool*) const;
@@ -387,6 +590,7 @@ class Private : public Types {
 };
 struct FinalTemplates final : Types {
   bool step(const int&, int, const bool*) const;
+  int next_states(int, int, const bool*) const;
   int initial();
   int key(const auto&);
   bool is_read_only(int) const;
@@ -399,6 +603,7 @@ TEMPLATE_TEST_CASE("A model's member with the wrong signature is detected", "[hi
                    NotConst, WrongParameters, Private, FinalTemplates) {
   using namespace model_members;
   STATIC_CHECK(!has_step<const TestType>);
+  STATIC_CHECK(misdeclares_next_states<TestType>);
   STATIC_CHECK(misdeclares_initial<TestType>);
   STATIC_CHECK(misdeclares_key<TestType>);
   STATIC_CHECK(misdeclares_is_read_only<TestType>);

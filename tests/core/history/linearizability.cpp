@@ -177,3 +177,16 @@ TEST_CASE("A search that takes too long says so, and is never wrong", "[history]
   }
   CHECK(undecided > 500);
 }
+
+TEST_CASE("A register that uses up the limit doesn't hide a stale read of another", "[history]") {
+  History history;
+  const auto add = [&](Operation::Kind kind, std::uint32_t key, std::uint32_t value) {
+    const auto now = static_cast<std::int64_t>(2 * history.size());
+    history.push_back({0, kind, key, value, now, now + 1});
+  };
+  for (std::uint32_t value = 1; value <= 100; ++value) add(Operation::write, 0, value);
+  add(Operation::write, 1, 1);
+  CHECK(decide_linearizable(history, 50).text() == "undecided after 50 states");
+  add(Operation::read, 1, 0);
+  CHECK(decide_linearizable(history, 50).text() == "no");
+}
