@@ -394,6 +394,8 @@ std::vector<NodeId> LockService::present() const {
   for (const SessionId session : table_.sessions())
     present.push_back(sessions_[session - 1].worker);
   std::sort(present.begin(), present.end());
+  // A worker has two sessions if the message that closes the first was lost.
+  present.erase(std::unique(present.begin(), present.end()), present.end());
   return present;
 }
 

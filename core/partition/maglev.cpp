@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "hash/xxh64.hpp"
+#include "internal/partition/scaled_weights.hpp"
 #include "partition/relative_weights.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -39,7 +40,7 @@ std::vector<std::uint32_t> maglev_table(std::span<const MaglevPreference> prefer
     }
     weights.push_back(preference.weight);
   }
-  weights = relative_weights(std::move(weights));
+  weights = scaled_weights(relative_weights(std::move(weights)));
   const double greatest = *std::max_element(weights.begin(), weights.end());
 
   constexpr std::uint32_t nobody = std::numeric_limits<std::uint32_t>::max();

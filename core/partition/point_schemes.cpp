@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <limits>
 #include <numeric>
 #include <string>
 
+#include "internal/partition/scaled_weights.hpp"
 #include "partition/relative_weights.hpp"
 #include "text/error.hpp"
 
@@ -67,7 +69,7 @@ void PlainPoints::append(const Node& node, std::uint32_t first, std::uint32_t la
 }
 
 std::vector<std::uint32_t> KetamaPoints::counts(const Nodes& nodes) const {
-  const std::vector<double> weights = relative_weights(nodes);
+  const std::vector<double> weights = scaled_weights(relative_weights(nodes));
   const auto total = static_cast<float>(std::accumulate(weights.begin(), weights.end(), 0.0));
   const auto servers = static_cast<float>(nodes.size());
   std::vector<std::uint32_t> counts;
@@ -98,9 +100,11 @@ std::vector<std::uint32_t> EnvoyPoints::counts(const Nodes& nodes) const {
   }
   std::vector<std::uint32_t> counts;
   if (nodes.empty()) return counts;
-  const std::vector<double> weights = relative_weights(nodes);
+  const std::vector<double> weights = scaled_weights(relative_weights(nodes));
   const double total = std::accumulate(weights.begin(), weights.end(), 0.0);
-  const double lightest = *std::min_element(weights.begin(), weights.end()) / total;
+  // A share that underflows to 0 would make the scale NaN, and leave every node without points.
+  const double lightest = std::max(*std::min_element(weights.begin(), weights.end()) / total,
+                                   std::numeric_limits<double>::min());
   const double scale =
       std::min(std::ceil(lightest * static_cast<double>(minimum_ring_size)) / lightest,
                static_cast<double>(maximum_ring_size));

@@ -37,6 +37,8 @@ class RendezvousPartitioner {
   NodeId owner_of_hash(std::uint64_t hash) const;
 
   /// The `replicas` nodes with the highest bids, highest first, or all nodes if there are fewer.
+  /// As on a ring, each rack's best node comes before any rack's second, and so on. A node without a
+  /// rack is alone in its own.
   std::vector<NodeId> preference_list(std::string_view key, std::size_t replicas) const;
 
   const Nodes& nodes() const { return nodes_; }
@@ -47,6 +49,7 @@ class RendezvousPartitioner {
 
   Nodes nodes_;
   std::vector<std::uint64_t> names_;  // hashed, in the order of nodes_
+  std::vector<double> weights_;       // scaled, so that no bid overflows
   bool equal_weights_ = true;
 };
 

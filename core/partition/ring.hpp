@@ -30,6 +30,7 @@
 #include <numeric>
 #include <span>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -123,6 +124,8 @@ class HashRing {
   ///
   /// A node is skipped if its rack is already in the list. If that leaves the list short, each further
   /// lap of the ring adds one more node from each rack. A node without a rack is alone in its own.
+  /// A CassandraRing instead follows NetworkTopologyStrategy in one datacenter: in a single lap, it
+  /// takes a node from each rack, and fills the remaining places with the first nodes that it meets.
   std::vector<NodeId> preference_list(std::string_view key, std::size_t replicas) const {
     return preference_list_of_hash(scheme_.of_key(key), replicas);
   }
@@ -131,6 +134,8 @@ class HashRing {
   std::vector<NodeId> preference_list_of_hash(Point hash, std::size_t replicas) const {
     std::vector<NodeId> list;
     if (table_.empty()) return list;
+    if constexpr (std::is_same_v<Scheme, CassandraTokens>)
+      return cassandra_replicas(hash, replicas);
     for (std::size_t lap = 0; lap < lap_sizes_.size() && list.size() < replicas; ++lap) {
       const std::size_t full = (std::min)(replicas, list.size() + lap_sizes_[lap]);
       std::size_t place = table_.successor(hash);
@@ -189,6 +194,28 @@ class HashRing {
 
   void require_points() const {
     if (table_.empty()) throw_out_of_range("the ring has no points: no node has joined");
+  }
+
+  // Source: Cassandra, NetworkTopologyStrategy.java. Any other order would look for a key's
+  // replicas on nodes that don't have them.
+  std::vector<NodeId> cassandra_replicas(Point hash, std::size_t replicas) const {
+    const std::size_t owners =
+        std::accumulate(lap_sizes_.begin(), lap_sizes_.end(), std::size_t{0});
+    const std::size_t wanted = (std::min)(replicas, owners);
+    std::size_t repeats_left = wanted - (std::min)(wanted, lap_sizes_[0]);
+    std::vector<NodeId> list;
+    std::size_t place = table_.successor(hash);
+    for (std::size_t seen = 0; seen < table_.size() && list.size() < wanted; ++seen) {
+      const NodeId owner = table_.owner(place);
+      place = place + 1 == table_.size() ? 0 : place + 1;
+      if (std::find(list.begin(), list.end(), owner) != list.end()) continue;
+      if (rack_mates(owner, list) > 0) {
+        if (repeats_left == 0) continue;  // the other places are for racks that are still to come
+        --repeats_left;
+      }
+      list.push_back(owner);
+    }
+    return list;
   }
 
   std::size_t rack_mates(NodeId id, const std::vector<NodeId>& list) const {

@@ -51,9 +51,11 @@ PinterestId pinterest_id(std::uint64_t number) {
 
 std::optional<std::uint64_t> InstagramSequence::next(std::uint64_t milliseconds,
                                                      std::uint32_t shard) {
+  // Checked first, because a rejected call that moved the clock would block the ids before it.
+  fitting("time", milliseconds, millisecond_bits);
+  fitting("shard", shard, instagram_shard_bits);
   if (milliseconds < milliseconds_) return std::nullopt;
   if (milliseconds > milliseconds_) {
-    fitting("time", milliseconds, millisecond_bits);  // a bad time would block all later ids
     milliseconds_ = milliseconds;
     made_ = 0;
   }

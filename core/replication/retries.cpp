@@ -20,7 +20,7 @@ bool Retries::is_pending(std::uint32_t id) const {
 }
 
 bool Retries::take_due(std::uint32_t id, simulation::Time now) {
-  if (due_[id] != now) return false;
+  if (id >= due_.size() || due_[id] != now) return false;  // an unknown id has no timer
   due_[id] = simulation::never;
   return true;
 }

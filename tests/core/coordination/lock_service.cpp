@@ -230,3 +230,16 @@ TEST_CASE("A lock service does the same however its time is cut", "[coordination
     CHECK(events[i].at == same[i].at);
   }
 }
+
+TEST_CASE("A worker whose old session is still open is present once") {
+  LockService service({.workers = 2}, Generator{7});
+  service.take_lock(1);
+  while (service.worker(1).wants) service.advance_to(service.next_event());
+  for (const auto& message : service.in_flight()) {
+    if (message.from == service.node_of(1)) service.drop(message.id);
+  }
+  service.take_lock(1);
+  service.advance_to(service.now() + seconds(1));
+  REQUIRE(service.table().sessions().size() == 2);
+  CHECK(service.present() == std::vector<NodeId>{1});
+}

@@ -128,3 +128,18 @@ TEST_CASE("The factor of bounded loads is at least one", "[partition]") {
   CHECK_THROWS_AS(cluster.owner("a"), std::out_of_range);
   CHECK_THROWS_AS(cluster.load(1), std::out_of_range);
 }
+
+TEST_CASE("A capacity is exact where the bound is a whole number", "[partition]") {
+  for (const std::size_t count : {3, 7, 11}) {
+    const Ring ring = ring_of(static_cast<NodeId>(count));
+    const std::vector<std::size_t> points(count, 1);
+    for (const std::size_t percent : {100, 110, 125, 175}) {
+      const double factor = static_cast<double>(percent) / 100;
+      for (std::size_t keys = 0; keys <= 300; ++keys) {
+        const std::size_t exact = (percent * keys + 100 * count - 1) / (100 * count);
+        REQUIRE(bounded_loads_detail::bounded_capacities(ring.nodes(), points, keys, factor)[0] ==
+                exact);
+      }
+    }
+  }
+}

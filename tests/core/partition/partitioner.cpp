@@ -190,3 +190,20 @@ TEMPLATE_TEST_CASE("Nodes get keys in proportion to their weights", "[partition]
   const double slack = std::is_same_v<TestType, CassandraRing> ? 0.16 : 0.06;
   for (NodeId id = 0; id < 4; ++id) CHECK_THAT(share[id], WithinAbs(weights[id] / 10, slack));
 }
+
+TEMPLATE_TEST_CASE("Weights that aren't in a simple ratio may be huge or tiny", "[partition]",
+                   KetamaRing, EnvoyRing, MaglevPartitioner, RendezvousPartitioner) {
+  const auto cluster_in = [](double unit) {
+    TestType cluster;
+    cluster.join({.id = 1, .name = "a", .weight = unit});
+    cluster.join({.id = 2, .name = "b", .weight = 1.7320508075688772 * unit});
+    return cluster;
+  };
+  const TestType usual = cluster_in(1);
+  for (const double unit : {0x1p-1000, 0x1p130, 0x1p1023}) {
+    const TestType scaled = cluster_in(unit);
+    for (int key = 0; key < 200; ++key) {
+      REQUIRE(scaled.owner(std::to_string(key)) == usual.owner(std::to_string(key)));
+    }
+  }
+}

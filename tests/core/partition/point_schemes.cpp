@@ -113,3 +113,11 @@ TEST_CASE("A scheme hashes many keys together as it hashes each", "[partition]")
   check(EnvoyPoints{});
   check(CassandraTokens{});
 }
+
+TEST_CASE("Envoy's ring has its maximum size if a node's share is too small for a double",
+          "[partition]") {
+  const Nodes nodes{
+      {{.id = 1, .name = "a", .weight = 1e300}, {.id = 2, .name = "b", .weight = 1e-300}}};
+  CHECK(EnvoyPoints{.maximum_ring_size = 2000}.counts(nodes) ==
+        std::vector<std::uint32_t>{2000, 0});
+}

@@ -38,3 +38,24 @@ TEST_CASE("Equal weights of any size give the same owners", "[partition]") {
     REQUIRE(ones.owner_of_hash(hash) == nearly.owner_of_hash(hash));
   }
 }
+
+TEST_CASE("A rendezvous list takes each rack's best bid before any rack's second", "[partition]") {
+  RendezvousPartitioner plain;
+  RendezvousPartitioner racked;
+  const std::string racks[] = {"x", "x", "x", "y", "y", "", ""};
+  for (NodeId id = 0; id < 7; ++id) {
+    plain.join({.id = id, .name = std::to_string(id)});
+    racked.join({.id = id, .name = std::to_string(id), .rack = racks[id]});
+  }
+  for (int number = 0; number < 100; ++number) {
+    const std::string key = std::to_string(number);
+    std::vector<NodeId> laps[3];
+    std::map<std::string, int> seen;
+    for (const NodeId id : plain.preference_list(key, 7)) {
+      laps[racks[id].empty() ? 0 : seen[racks[id]]++].push_back(id);
+    }
+    REQUIRE(racked.preference_list(key, 4) == laps[0]);
+    for (const int lap : {1, 2}) laps[0].insert(laps[0].end(), laps[lap].begin(), laps[lap].end());
+    REQUIRE(racked.preference_list(key, 9) == laps[0]);
+  }
+}

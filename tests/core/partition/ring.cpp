@@ -309,3 +309,17 @@ TEST_CASE("With ten racks, no list of three repeats one", "[partition]") {
     REQUIRE(racks.size() == 3);
   }
 }
+
+TEST_CASE("Cassandra's extra replicas are the first nodes that the ring has", "[partition]") {
+  CassandraRing ring;
+  const std::string racks[] = {"x", "x", "x", "x", "y", "y"};
+  for (NodeId id = 0; id < 6; ++id) {
+    const std::vector<std::uint64_t> tokens{10 * id + 10, 10 * id + 11};
+    ring.join({.id = id, .name = std::to_string(id), .rack = racks[id]}, tokens);
+  }
+  CHECK(ring.preference_list_of_hash(0, 0).empty());
+  CHECK(ring.preference_list_of_hash(0, 2) == std::vector<NodeId>{0, 4});
+  CHECK(ring.preference_list_of_hash(0, 4) == std::vector<NodeId>{0, 1, 2, 4});
+  CHECK(ring.preference_list_of_hash(45, 3) == std::vector<NodeId>{4, 5, 0});
+  CHECK(ring.preference_list_of_hash(35, 9) == std::vector<NodeId>{3, 4, 5, 0, 1, 2});
+}

@@ -49,3 +49,11 @@ TEST_CASE("Pinterest's example of an id is taken apart as its text says", "[part
   CHECK_THROWS_AS(pack(PinterestId{0, 1024, 0}), std::out_of_range);
   CHECK_THROWS_AS(pack(PinterestId{0, 0, std::uint64_t{1} << 36}), std::out_of_range);
 }
+
+TEST_CASE("A rejected call uses up neither an Instagram id nor its millisecond", "[partition]") {
+  InstagramSequence ids;
+  CHECK_THROWS_AS(ids.next(9, 1 << 13), std::out_of_range);
+  CHECK(ids.next(7, 1) == pack(InstagramId{7, 1, 0}));
+  CHECK_THROWS_AS(ids.next(7, 1 << 13), std::out_of_range);
+  CHECK(ids.next(7, 1) == pack(InstagramId{7, 1, 1}));
+}

@@ -1,0 +1,20 @@
+#pragma once
+// Weights may be in any unit, but sums, products and floats of huge or tiny ones overflow or vanish.
+
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+namespace distributed {
+
+/// The same ratios, with the greatest weight from 0.5 up to 1. The factor is a power of two, so
+/// results that were in range don't change by a single bit.
+inline std::vector<double> scaled_weights(std::vector<double> weights) {
+  if (weights.empty()) return weights;
+  int exponent = 0;
+  std::frexp(*std::max_element(weights.begin(), weights.end()), &exponent);
+  for (double& weight : weights) weight = std::ldexp(weight, -exponent);
+  return weights;
+}
+
+}  // namespace distributed
