@@ -107,23 +107,20 @@ class StateTable {
  public:
   explicit StateTable(Hash hash = {}) : numbers_(0, hash) {}
 
-  std::size_t number_of(State state, std::uint64_t& effort) {
-    const auto [found, is_new] = numbers_.try_emplace(std::move(state), states_.size());
+  /// The state and its number, which stay where they are for as long as the table exists.
+  using Entry = std::pair<const State, std::size_t>;
+
+  const Entry* enter(State state, std::uint64_t& effort) {
+    const auto [found, is_new] = numbers_.try_emplace(std::move(state), numbers_.size());
     // Large states and a poor hash use up the limit sooner, which bounds both memory and time.
     constexpr std::uint64_t effort_per_word_kept = 64;
-    if (is_new) {
-      states_.push_back(&found->first);
-      effort += effort_per_word_kept * words_in(found->first);
-    }
+    if (is_new) effort += effort_per_word_kept * words_in(found->first);
     effort += numbers_.bucket_size(numbers_.bucket(found->first));
-    return found->second;
+    return &*found;
   }
-
-  const State& operator[](std::size_t number) const { return *states_[number]; }
 
  private:
   std::unordered_map<State, std::size_t, Hash> numbers_;
-  std::vector<const State*> states_;
 };
 
 template <typename Model>
@@ -153,7 +150,7 @@ class ModelMachine final : public StateMachine {
  public:
   ModelMachine(const Model& model, CallList<Model> calls)
       : model_(model), calls_(calls), states_(StateHash<Model>{&model}) {
-    path_.push_back(states_.number_of(initial_state(model), effort));
+    path_.push_back(states_.enter(initial_state(model), effort));
   }
 
   bool fits(std::size_t operation) override {
@@ -164,20 +161,21 @@ class ModelMachine final : public StateMachine {
   bool apply(std::size_t operation) override {
     State state = copy_of_state();
     if (!step(state, operation)) return false;
-    path_.push_back(states_.number_of(std::move(state), effort));
+    path_.push_back(states_.enter(std::move(state), effort));
     return true;
   }
 
   void undo(std::size_t /*operation*/) override { path_.pop_back(); }
 
-  Fingerprint state() const override { return {path_.back(), path_.back()}; }
+  Fingerprint state() const override { return {path_.back()->second, path_.back()->second}; }
 
  private:
   using State = typename Model::State;
+  using Table = StateTable<State, StateHash<Model>>;
 
   State copy_of_state() {
-    effort += words_in(states_[path_.back()]);
-    return states_[path_.back()];
+    effort += words_in(path_.back()->first);
+    return path_.back()->first;
   }
 
   bool step(State& state, std::size_t operation) const {
@@ -186,8 +184,8 @@ class ModelMachine final : public StateMachine {
 
   const Model& model_;
   CallList<Model> calls_;
-  StateTable<State, StateHash<Model>> states_;
-  std::vector<std::size_t> path_;
+  Table states_;
+  std::vector<const typename Table::Entry*> path_;
 };
 
 /// Drives a model through its next_states(). The machine's state is the set of all states that the
@@ -197,7 +195,7 @@ class BranchingMachine final : public StateMachine {
  public:
   BranchingMachine(const Model& model, CallList<Model> calls)
       : model_(model), calls_(calls), states_(StateHash<Model>{&model}) {
-    path_.push_back(sets_.number_of({states_.number_of(initial_state(model), effort)}, effort));
+    path_.push_back(sets_.enter({number_of(initial_state(model))}, effort));
   }
 
   bool fits(std::size_t operation) override { return !set_after(operation).empty(); }
@@ -205,13 +203,13 @@ class BranchingMachine final : public StateMachine {
   bool apply(std::size_t operation) override {
     Set set = set_after(operation);
     if (set.empty()) return false;
-    path_.push_back(sets_.number_of(std::move(set), effort));
+    path_.push_back(sets_.enter(std::move(set), effort));
     return true;
   }
 
   void undo(std::size_t /*operation*/) override { path_.pop_back(); }
 
-  Fingerprint state() const override { return {path_.back(), path_.back()}; }
+  Fingerprint state() const override { return {path_.back()->second, path_.back()->second}; }
 
  private:
   using State = typename Model::State;
@@ -220,14 +218,21 @@ class BranchingMachine final : public StateMachine {
     std::size_t operator()(const Set& set) const { return static_cast<std::size_t>(hash_of(set)); }
   };
 
+  std::size_t number_of(State state) {
+    const auto* entry = states_.enter(std::move(state), effort);
+    if (entry->second == by_number_.size()) by_number_.push_back(&entry->first);
+    return entry->second;
+  }
+
   Set set_after(std::size_t operation) {
     const Call<Model>& call = *calls_[operation];
     Set set;
-    for (const std::size_t number : sets_[path_.back()]) {
-      effort += words_in(states_[number]);
-      for (State& next : model_.next_states(states_[number], call.input, call.result())) {
+    for (const std::size_t number : path_.back()->first) {
+      const State& state = *by_number_[number];
+      effort += words_in(state);
+      for (State& next : model_.next_states(state, call.input, call.result())) {
         effort += words_in(next);
-        set.push_back(states_.number_of(std::move(next), effort));
+        set.push_back(number_of(std::move(next)));
       }
     }
     // Equal sets need equal numbers, or the search would explore them again.
@@ -239,8 +244,9 @@ class BranchingMachine final : public StateMachine {
   const Model& model_;
   CallList<Model> calls_;
   StateTable<State, StateHash<Model>> states_;
+  std::vector<const State*> by_number_;
   StateTable<Set, SetHash> sets_;
-  std::vector<std::size_t> path_;
+  std::vector<const typename StateTable<Set, SetHash>::Entry*> path_;
 };
 
 /// Searches with the model's step() or next_states().
