@@ -20,7 +20,7 @@
 //      Then agrees() and every at_rest() property must hold, and still hold a while later.
 //   4. Each operation that was a request in step 2 is repeated with its last choices, and must
 //      succeed. It gets two more tries than there are servers, so that its client can find the
-//      leader, and no link loses messages. Then step 3 is repeated.
+//      leader, and no link loses messages. Then the cluster must settle and agree again.
 //
 // An operation is a request if you say how to tell its success. It also is one if it adds a call to
 // the protocol's Recorder `history`, and then the call needs an answer. Failing both, it is one if
@@ -33,7 +33,7 @@
 // if no recorded call is ever answered, or if the protocol ignores every fault of some kind.
 //
 // If the program ends during a search, as by a failed assert, the seed is printed to stderr. The
-// search forks a child process for that, so it needs a POSIX system.
+// search forks a child process for that, so it works only on POSIX systems.
 //
 // The cluster needs now(), next_event(), advance_to() and settled(). The harness uses the rest of
 // the interface where it exists. If the cluster has size(), the nodes from that number on are
@@ -200,6 +200,10 @@ class Harness {
     }
     std::uint64_t events_handled() const override {
       if constexpr (requires { protocol.events_handled(); }) return protocol.events_handled();
+      return 0;
+    }
+    std::size_t events_pending() const override {
+      if constexpr (requires { protocol.events_pending(); }) return protocol.events_pending();
       return 0;
     }
     std::vector<Flight> in_flight() const override {

@@ -42,8 +42,9 @@ class ProtocolBase : public Cluster<Message> {
   /// The number of servers.
   std::size_t size() const { return servers_; }
 
-  /// How many messages and timers have been handled.
+  /// How many messages and timers have been handled, and how many are still in the queue.
   std::uint64_t events_handled() const { return this->simulation_.handled(); }
+  std::size_t events_pending() const { return this->simulation_.pending(); }
 
   /// What send() has sent between clients and servers.
   ClientTraffic client_traffic() const { return client_traffic_; }

@@ -47,7 +47,8 @@ struct HarnessOptions {
   bool settles_unrepaired = false;
   /// More messages in flight than this are reported as a message storm.
   std::size_t most_in_flight = 10'000;
-  /// More events than this within one `pace` are reported as timers or messages that multiply.
+  /// More events than this within one `pace`, or waiting at once, are reported as timers or
+  /// messages that multiply.
   std::uint32_t most_events_per_pace = 100'000;
 };
 
@@ -151,6 +152,7 @@ class TestedCluster {
   virtual std::vector<Flight> in_flight() const = 0;
   virtual std::optional<std::uint64_t> messages_sent() const = 0;
   virtual std::uint64_t events_handled() const = 0;
+  virtual std::size_t events_pending() const = 0;
   virtual ClientTraffic client_traffic() const = 0;
   /// These return false if the protocol says that the message was left as it is.
   virtual bool drop(MessageId message) = 0;

@@ -63,6 +63,9 @@ class Simulation {
   /// How many events have been handled, including those for lost messages.
   std::uint64_t handled() const { return handled_; }
 
+  /// How many messages and timers are in the queue.
+  std::size_t pending() const { return queue_.size(); }
+
   /// Sends a message now; a node that is down sends nothing.
   void send(NodeId from, NodeId to, Message message) {
     const bool is_connected = network_.connected(from, to);  // throws before anything has changed

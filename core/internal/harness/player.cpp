@@ -332,9 +332,13 @@ class Player {
   void check_event_rate() {
     const std::uint64_t events = std::max(instants_, cluster_.events_handled());
     if (cluster_.now() - window_.start >= test_.options.pace) window_ = {cluster_.now(), events};
-    if (events - window_.events_before <= test_.options.most_events_per_pace) return;
+    // Long timers that multiply would fill the memory before they reach that rate.
+    const std::uint64_t load =
+        std::max<std::uint64_t>(events - window_.events_before, cluster_.events_pending());
+    if (load <= test_.options.most_events_per_pace) return;
     say(phrase({"! timers or messages may be multiplying: the option most_events_per_pace allows ",
-                test_.options.most_events_per_pace, " events in ", time_text(test_.options.pace)}));
+                test_.options.most_events_per_pace, " events within ",
+                time_text(test_.options.pace), ", or waiting at once"}));
     fail("a run has a bounded number of events");
   }
 

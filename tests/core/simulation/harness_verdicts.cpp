@@ -320,6 +320,12 @@ TEST_CASE("A run may have any number of events, but they may not multiply") {
   CHECK(steady.search(1).passed());
   const Harness multiplying{[](Draw&) { return Metronome{2, 210'000}; }, options};
   CHECK_THAT(multiplying.run(1).value().text(), ContainsSubstring("most_events_per_pace"));
+
+  Harness<Cell> hoarding = cell_harness(Flaw::none, options);
+  hoarding.repair([](Cell& cell, Draw&) {
+    for (int i = 0; i < 1100; ++i) cell.start_timer(milliseconds(100 * i));
+  });
+  CHECK_THAT(hoarding.search(1).text(), ContainsSubstring("most_events_per_pace"));
 }
 
 TEST_CASE("A failure that an earlier run has caused isn't blamed on its seed") {
