@@ -13,7 +13,8 @@ elseif(BUILD_TESTING AND NOT EMSCRIPTEN)
   # Combined into a few pieces, its hundred small files compile in a third of the time.
   set_target_properties(Catch2 PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 60)
   # Catch2 itself needs no sanitizers: they would take three quarters of g++'s time for it.
-  target_compile_options(Catch2 PRIVATE -O1 $<$<BOOL:${MICROSIMS_SANITIZE}>:-fno-sanitize=all>)
+  target_compile_options(Catch2 PRIVATE $<IF:$<BOOL:${MICROSIMS_QUICK}>,-O0,-O1>
+                         $<$<BOOL:${MICROSIMS_SANITIZE}>:-fno-sanitize=all>)
   # No warnings about its templates.
   get_target_property(catch2_headers Catch2 INTERFACE_INCLUDE_DIRECTORIES)
   set_target_properties(Catch2 PROPERTIES INTERFACE_SYSTEM_INCLUDE_DIRECTORIES "${catch2_headers}")

@@ -2,7 +2,8 @@
 
 add_library(module-options INTERFACE)
 target_link_options(module-options INTERFACE
-  --bind --no-entry --js-library "${CMAKE_CURRENT_SOURCE_DIR}/module/embind-types.js"
+  --bind --no-entry
+  -lexports.js  # keeps the imports' names, which are otherwise numbered per module, so that all sims can share one script
   -sMODULARIZE=1 -sEXPORT_NAME=createMicroSims -sENVIRONMENT=web
   -sINCOMING_MODULE_JS_API=instantiateWasm,onRuntimeInitialized
   -sDYNAMIC_EXECUTION=0  # no eval: a page may forbid it

@@ -96,7 +96,7 @@ test('the check before the build expects only files that the copy has, and every
       [],
     );
     assert.deepEqual(
-      written.filter((path) => !/^shared|\/runs\/|\/lab\.|preview/.test(path) && !expected.includes(path)),
+      written.filter((path) => !/^shared|\/runs\/|\/lab\.|preview|\.wasm$/.test(path) && !expected.includes(path)),
       [],
     );
   }

@@ -9,7 +9,7 @@ import { brotliCompress } from 'node:zlib';
 import { readModule } from '../../web/generator/engine/engine.mjs';
 import { englishTable, SIM_IDS } from '../../web/generator/i18n/tables.mjs';
 
-const BUDGET_KB = 999;
+const BUDGET_KB = 385;
 
 /** The page, the files that it names and its fonts. Write a Node's editor and interpreter come on top. */
 function filesOf(id) {

@@ -52,7 +52,7 @@ test.describe('a file that loads on demand', () => {
     test(`a notice names the missing file of ${what}`, async ({ page }) => {
       await page.route(file, (route) => route.fulfill({ status: 404 }));
       await page.goto(QUORUM + query);
-      await expect(page.locator('.notice', { hasText: words.part_failed })).toContainText(/\.js(on)? /);
+      await expect(page.locator('.notice', { hasText: words.part_failed })).toContainText(/\.js(on)?\b/);
     });
   }
 });

@@ -541,11 +541,6 @@ std::string load_task(const std::string& id) {
   return command_result(session->navigator().load_task(id));
 }
 
-void play_freely() {
-  session->navigator().play_freely();
-  wake_after_command();
-}
-
 void set_view(const std::string& view) {
   view == "story" ? session->navigator().show_story() : session->navigator().show_simulation();
   wake_after_command();
@@ -787,7 +782,6 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("advanceStory", &advance_story);
   function("openTask", &open_task);
   function("loadTask", &load_task);
-  function("playFreely", &play_freely);
   function("setView", &set_view);
   function("openRecap", &open_recap);
   function("actInTask", &act_in_task);

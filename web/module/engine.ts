@@ -119,8 +119,6 @@ export interface Engine {
   setView(view: View): void;
   /** Goes to the screen 'finished' of a hands-on story, from anywhere. No work is lost. */
   openRecap(): void;
-  /** For `story=0`: switches to the Simulation view and takes the run on screen along. */
-  playFreely(): void;
   /** 'hint' opens a puzzle's next hint. 'solution' is "Do it for me" in a step and "Show a solution" in a puzzle. */
   actInTask(action: 'attack' | 'undo' | 'restart' | 'hint' | 'solution'): void;
   /** The learner's place and achievements, as text (sims/stage/story/story_record.hpp). */
@@ -174,7 +172,7 @@ export interface Engine {
   /** Call this when the size of a pane has changed. */
   resized(): void;
 
-  // Only for sims in which the user writes a program (program_bindings.cpp).
+  // Only for sims in which the user writes a program (write_a_node.cpp).
 
   /**
    * Set by the page. Runs one call and returns its effects, in the format of core/workload/program.hpp. The `begin`

@@ -10,8 +10,6 @@ export interface Outline {
   title: string;
   steps: string[];
   puzzles: { id: string; title: string }[];
-  /** Only on the page that checks hand-ins. */
-  module?: { scriptUrl: string; moduleUrl: string };
 }
 
 export const readOutlines = (): Outline[] => JSON.parse(document.getElementById('outlines')!.textContent!);

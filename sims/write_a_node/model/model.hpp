@@ -69,8 +69,8 @@ class WriteANode : public ModelOf<WriteANode> {
 
   /// The color of the messages of this type between nodes.
   MarkKind color_of(std::string_view type) const;
-  /// The run as JSON for the page's Trace tab. It is virtual so that other sims don't download it.
-  virtual std::string trace() const;
+  /// The run as JSON for the page's Trace tab.
+  std::string trace() const;
 
   Milliseconds busy_for() const override;
   double time_scale() const override;

@@ -28,7 +28,7 @@ const progress = requireElement<HTMLProgressElement>('#check progress');
 const list = requireElement('#checked');
 const replayers = Array.from(
   { length: Math.min(navigator.hardwareConcurrency || 1, MAX_WORKERS) },
-  () => new Replayer(),
+  () => new Replayer(lessons),
 );
 
 /** Unlike a replay, reading can't be stopped, so a second press has to wait for it. */

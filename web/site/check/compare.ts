@@ -16,6 +16,8 @@ export interface Lesson extends Titled {
   puzzles: Titled[];
   /** The tasks that ask for a written answer. */
   questions: { number: number; title: string }[];
+  /** Relative to the page. */
+  module: { scriptUrl: string; moduleUrl: string };
 }
 
 export interface Replay {

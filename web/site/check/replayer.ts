@@ -1,8 +1,7 @@
 // Gives replays to a worker, one at a time, and replaces the worker if it fails or takes too long.
 
 import { meta } from '../../module/meta';
-import { readOutlines } from '../progress-of';
-import type { Replay } from './compare';
+import type { Lesson, Replay } from './compare';
 import type { Outcome } from './outcome';
 import type { Job, Report } from './worker';
 
@@ -13,7 +12,8 @@ export const hasProgram = ({ sim }: Replay): boolean => sim === 'write-a-node';
 export class Replayer {
   private worker: Worker | undefined;
   private timer = 0;
-  private readonly outlines = readOutlines();
+
+  constructor(private readonly lessons: Lesson[]) {}
 
   async check(replay: Replay): Promise<Outcome> {
     // A page that was opened from a disk can't start a worker.
@@ -44,7 +44,7 @@ export class Replayer {
       };
       const job: Job = {
         replay,
-        ...this.outlines.find(({ id }) => id === replay.sim)!.module!,
+        ...this.lessons.find(({ id }) => id === replay.sim)!.module,
         interpreterUrl: hasProgram(replay) ? meta('microsim-interpreter') : '',
       };
       this.worker.postMessage(job);

@@ -1,7 +1,7 @@
 // Finds out what an earlier copy of the sims chose, and which files it wrote.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { abbreviated } from './choices.mjs';
 import { readRecord, RECORD } from './record.mjs';
 import { EXTRAS } from './select.mjs';
@@ -17,7 +17,7 @@ const SHARED_FILE =
   /^(.+\.[0-9a-f]{8}\.\w+|(embed|anywidget)\.js|microsim\.d\.ts|(conformance|licences|results(\.\w+)?)\.html|languages\/(\w+|(en|de|es|zh|long)\/.+)\.json)$/;
 const ownFile = (id) =>
   new RegExp(
-    `^((main|offline|answers|(index|students|sheet|lab|parameters)(\\.(de|es|zh))?)\\.html|metadata\\.json|frame\\.js|(${id}(-dark)?|preview|runs/.+)\\.png)$`,
+    `^((main|offline|answers|(index|students|sheet|lab|parameters)(\\.(de|es|zh))?)\\.html|metadata\\.json|frame\\.js|${id}\\.[0-9a-f]{8}\\.wasm|(${id}(-dark)?|preview|runs/.+)\\.png)$`,
   );
 
 const fileHas = (file, text) => existsSync(file) && statSync(file).isFile() && readFileSync(file).includes(text);
@@ -55,8 +55,8 @@ function inferCopy(target, known, site) {
       .map((path) => `${id}/${path}`),
   );
   const has = (pattern) => own.some((path) => pattern.test(path));
-  // A sim that is newer than the copy has no code in shared/ either.
-  const wasDeleted = (id) => !present.includes(id) && shared.some((path) => path.startsWith(`${id}.`));
+  // A sim that is newer than the copy has neither code nor scenarios in shared/.
+  const wasDeleted = (id) => !present.includes(id) && shared.some((path) => basename(path).startsWith(`${id}.`));
   // Only a copy of all the sims has the types.
   const hasAllSims = shared.includes('microsim.d.ts') && !known.sims.some(wasDeleted);
   const page = present.length ? readFileSync(join(target, present[0], 'main.html'), 'utf8') : '';
