@@ -25,12 +25,8 @@ import { createReplaySaver } from './story/replays';
 import type { Narration, Narrator } from './story/narration';
 import { StoryNarrator } from './story/story';
 import { ViewSwitch } from './story/view-switch';
-import { addStyles } from './styles';
 import { trackSidewaysPhone, trackVisiblePart } from './visible-part';
 import type { Actions } from '../controls/kit/widgets';
-
-/** The content of around.css, inserted by the bundler. */
-declare const AROUND_CSS: string;
 
 const TIME_CONTROL = /\{"id":"time",[^}]*/;
 
@@ -66,7 +62,6 @@ export class PageUi {
     summary: Promise<string>,
     onCommand: () => void,
   ) {
-    addStyles(AROUND_CSS);
     ignoreStrayRepeats();
     closePopoversOnOutsideTap();
     closeMenusOnClickInHost();

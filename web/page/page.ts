@@ -41,10 +41,13 @@ import type { Workbench } from '../node/editor/workbench';
 import { showWarnings } from './api/warnings';
 import { PageUi } from './around';
 import { answerPrintRequests, measurePrintedHeight, printAsPicture } from './print';
+import { addStyles } from './styles';
 import { loadTypeface } from './typeface';
 
 /** False in the offline pages of sims without an editor, so that the bundler leaves it out. */
 declare const MAY_EDIT: boolean;
+/** The content of around.css, inserted by the bundler. */
+declare const AROUND_CSS: string;
 
 // When a script or a drag sends many commands, the page updates at most this often.
 const UPDATE_INTERVAL_MS = 100;
@@ -93,6 +96,7 @@ async function startSim(): Promise<void> {
     loadWorkbench(engineLoading),
   ]);
   requireElement('.page').classList.add('started');
+  addStyles(AROUND_CSS); // first, because Chromium forgets a font that is loading when its style sheet changes
   const typeface = loadTypeface(); // no sooner, or it would compete with the module
 
   const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
