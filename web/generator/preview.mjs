@@ -1,4 +1,4 @@
-// Writes only the pages of some sims and the files that they load, which takes seconds. tools/serve runs it.
+// Writes only the pages of some sims and the shared files, which takes seconds. tools/serve runs it.
 //
 //   node web/generator/preview.mjs build/watch paxos    writes build/watch/preview
 

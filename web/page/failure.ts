@@ -1,4 +1,4 @@
-// Tells the reader about everything that fails to load. A sim that can't run becomes a still figure, and a running sim
+// Tells the reader about a file that the main script can't load. A sim that can't run becomes a still figure, and a running sim
 // that misses a file shows a notice.
 
 import { element } from '../common/element';

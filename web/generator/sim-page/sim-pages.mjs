@@ -31,7 +31,8 @@ import { WRITE_A_NODE } from './workbench.mjs';
  * Writes the main.html of these sims and every file that it loads, and removes the other sims.
  * @param {Target} target
  * @param {string[]} ids
- * @param {{ quick?: boolean }} options  `quick` doesn't play the scenarios, so it misses mistakes in their commands
+ * @param {{ quick?: boolean }} options  `quick` doesn't play the scenarios, so it misses mistakes in their commands.
+ *   It also doesn't offer an offline page, since none follows.
  */
 export async function writeSimPages(target, ids, { quick = false } = {}) {
   const engines = await loadEngines(target.buildFolder, ids);
@@ -45,7 +46,8 @@ export async function writeSimPages(target, ids, { quick = false } = {}) {
   );
   const shared = await writeSharedFiles(target, sims);
   writeLanguages(ids, target.dist);
-  for (const sim of sims) writeMainPage(target, shared, sim, findNeighbors(sims, sim.id).next);
+  for (const sim of sims)
+    writeMainPage(target, shared, sim, { next: findNeighbors(sims, sim.id).next, hasOfflinePage: !quick });
   return { sims, shared };
 }
 
@@ -74,14 +76,15 @@ function describeSim(engine, id, quick) {
  * @param {Target} target
  * @param {SharedFiles} shared
  * @param {Sim} sim
- * @param {{ id: string, title: string }} [next]  the next sim on the path, unless this is the last
+ * @param {{ next?: { id: string, title: string }, hasOfflinePage: boolean }} links  The last sim on the path has no `next`.
  */
-function writeMainPage({ dist }, { names }, sim, next) {
+function writeMainPage({ dist }, { names }, sim, { next, hasOfflinePage }) {
   const html = fill('sim.html', {
     ...commonValues(sim),
     ...sim.early,
     moduleName: sim.moduleName,
     scriptName: sim.scriptName,
+    offlineLink: hasOfflinePage ? ' <a href="offline.html">Open the offline version</a>' : '',
     nextId: next?.id ?? '',
     nextTitle: next?.title ?? '',
     nextProblem: englishTable('shared')[`path.${sim.id}.next`] ?? '',

@@ -1,5 +1,5 @@
 // Runs while the main script is still loading. It shows the first buttons and starts downloading the sim's module.
-// page.ts takes over from there, and failure.ts handles any failure.
+// page.ts takes over from there. If that script doesn't arrive, this one shows a still figure.
 
 import { setHidden } from '../../common/element';
 import { initFirstScreen } from './early';
