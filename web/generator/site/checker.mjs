@@ -29,6 +29,7 @@ export function lessonOutline(sim, locale) {
   const tasks = homework(sim, sim.about, locale);
   return {
     ...outline,
+    module: { scriptUrl: sim.scriptName, moduleUrl: `../${sim.id}/${sim.moduleName}` },
     titles: [...new Set([...titlesOf('title'), ...inEveryLanguage('shared').map((table) => table[`title.${sim.id}`])])],
     puzzles: outline.puzzles.map((puzzle) => ({
       ...puzzle,

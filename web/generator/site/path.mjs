@@ -10,6 +10,8 @@ import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
  * @typedef {object} Sim
  * @property {string} id
  * @property {string} title
+ * @property {string} moduleName  in the sim's folder
+ * @property {string} scriptName  of Emscripten's script, in the shared folder
  * @property {object[]} controls
  * @property {{ sentence: string, runs: import('../images/scenes.mjs').Run[] }} about
  * @property {import('../engine/story.mjs').Story} [story]

@@ -103,10 +103,7 @@ export const resultsHtml = (sims, locale) =>
   locale.fill('results.html', {
     outlines: jsonScript(
       'outlines',
-      simsInOrder(sims, locale).map((sim) => ({
-        ...lessonOutline(sim, locale),
-        module: { scriptUrl: sim.scriptName, moduleUrl: `../${sim.id}/${sim.moduleName}` },
-      })),
+      simsInOrder(sims, locale).map((sim) => lessonOutline(sim, locale)),
     ),
     phrases: jsonScript('phrases', handInPhrases()),
     words: jsonScript('words', {
