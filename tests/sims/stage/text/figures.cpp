@@ -75,7 +75,7 @@ TEST_CASE("A refusal is translated, but names numbers as an address takes them",
 }
 
 TEST_CASE("A separator of digits is one sign", "[figures]") {
-  StringTable table;
+  StringTable table{std::vector<KeyedSentence>{}};
   for (const char* bad : {"0", ", ", "comma"}) CHECK(table.set("@decimal", bad));
   for (const char* good : {",", "\u066b", ""}) CHECK_FALSE(table.set("@decimal", good));
   CHECK(table.decimal() == ".");

@@ -77,7 +77,7 @@ TEST_CASE("A Chinese term is found without blanks around it", "[glossary]") {
   CHECK(glossary_terms_in("达到法定人数了，见CAP定理") ==
         Terms{"法定人数", "quorum", "CAP", "CAP theorem"});
   for (const char* key : {"term.nothing", "term.quorum.also", "term."})
-    CHECK(StringTable{}.set(key, "x"));
+    CHECK(StringTable{std::vector<KeyedSentence>{}}.set(key, "x"));
 }
 
 TEST_CASE("Each term is explained once, in one short sentence", "[glossary]") {
