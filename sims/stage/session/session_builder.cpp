@@ -159,8 +159,7 @@ void SessionBuilder::open_story_of_page(const Query& query) {
     open_story(query);
   }
   // The run may turn out not to be an attempt at that puzzle.
-  const bool is_outside_story = tasks.screen() == TaskPlayer::Screen::free;
-  if (plays_attempt() && is_outside_story) session_->playback().replay();
+  if (plays_attempt() && tasks.screen() == TaskPlayer::Screen::free) session_->playback().replay();
 
   const std::string progress = query.text("progress").value_or("");
   if (!progress.empty() && !navigator.restore_progress(progress, true))
