@@ -62,7 +62,7 @@ if(EMSCRIPTEN)
     # costs less in WebAssembly than LLVM assumes, and a page never runs its static destructors.
     add_compile_options(-flto -finline-hint-functions "SHELL:-mllvm -inline-call-penalty=10"
                         $<$<COMPILE_LANGUAGE:CXX>:-fno-c++-static-destructors>)
-    # Binaryen's two limits for inlining save a page about a sixth of its CPU time. Calls to tiny functions are slow, and
+    # Binaryen's two limits for inlining save CPU time. Calls to tiny functions are slow, and
     # so is a browser's optimizing compiler on the huge function that results from inlining everything with one caller.
     add_link_options(-Oz -flto -sBINARYEN_EXTRA_PASSES=-aimfs=10,-ocimfs=50)
   elseif(CMAKE_BUILD_TYPE STREQUAL "Debug")
