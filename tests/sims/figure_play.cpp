@@ -109,8 +109,8 @@ void Figure::move_at_random(distributed::Generator& rng) {
   const auto one_in = [&rng](std::uint32_t n) { return distributed::uniform_below(rng, n) == 0; };
   if (const GoalCard card = goals(); !card.goals.empty()) {
     if (card.action && one_in(3)) return use(std::string{card.action->id});
-    if (card.started && one_in(20)) return use(Model::leave_goal);
-    if (one_in(8)) return use(std::string{any_one_of(card.goals, rng).button->id});
+    if (changes_goals && card.started && one_in(20)) return use(Model::leave_goal);
+    if (changes_goals && one_in(8)) return use(std::string{any_one_of(card.goals, rng).button->id});
   }
   const bool is_in_scene = !targets().empty() && one_in(3);
   const std::string id = is_in_scene ? any_one_of(targets(), rng).id : any_one_of(controls, rng);
@@ -164,8 +164,10 @@ std::optional<Error> Figure::give(const Command& command) {
 
 void Figure::look() {
   // The first frame starts the cast's easing, and the second ends it.
-  watched_.frame();
-  watched_.frame(10);
+  if (is_drawn()) {
+    watched_.frame();
+    watched_.frame(10);
+  }
   is_painted_ = false;
   INFO(moves_ << "\nat " << format_link_time(session_->model().now()) << ": " << said() << "\n"
               << in_one_line(labels(), " | "));

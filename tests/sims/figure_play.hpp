@@ -27,6 +27,8 @@ namespace play {
 /// A figure's scene in a book's column.
 inline constexpr ImVec2 laptop_figure{688, 490};
 inline constexpr ImVec2 phone_figure{358, 450};
+/// Nothing is drawn, which makes long random play affordable.
+inline constexpr ImVec2 undrawn_figure{0, 0};
 
 class Figure {
  public:
@@ -40,6 +42,8 @@ class Figure {
   /// The controls that random play uses, at first the model's on the first screen. Add others, such
   /// as "clear-run" (the Reset button) or a setting, if the tally understands them.
   Ids controls;
+  /// Whether random play also starts and leaves goals.
+  bool changes_goals = true;
 
   // Moves. As in a page, one that has to wait for an animation finishes it first.
 
@@ -63,6 +67,7 @@ class Figure {
 
   // What the reader sees. The cast's easing is skipped, and chips are shown.
 
+  bool is_drawn() const { return watched_.options.size.x > 0; }
   /// The status line.
   std::string said() const;
   microsims::GoalCard goals() const;
