@@ -5,10 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { fingerprintsOf } from '../../web/package/npm/copy/lessons.mjs';
 import { emptyFolder, run } from './folders.mjs';
 
-const LESSONS = 'web/package/npm/copy/released-lessons.txt';
 const tree = emptyFolder();
 const git = (...words) => run('git', words, { cwd: tree });
 const read = (path) => readFileSync(join(tree, path), 'utf8');
@@ -28,7 +26,6 @@ for (const folder of ['dist', 'node_modules']) symlinkSync(resolve(folder), join
 for (const program of ['tools/setup', 'tools/build', 'tools/tidy', 'build/cmake']) write(program, '#!/bin/sh\n');
 write('build/native/tests/golden/links/links', '#!/bin/sh\necho "$@"\n[ "$2" != "$BROKEN" ] || echo "?do=lost" >&2\n');
 write('tests/golden/links/programs.mjs', "console.log('links with programs');\n");
-write(LESSONS, '');
 write('CHANGELOG.md', '## 100.0.0\n\nNewer.\n\n## 99.0.0\n\nOlder.\n\n## 98.0.0\n\n');
 git('init', '--quiet');
 git('config', 'user.name', 'test');
@@ -69,7 +66,6 @@ test('it sets the version, records links, commits and tags', () => {
   assert.ok(read('tests/released/releases.txt').endsWith(`\n99.0.0 ${git('rev-parse', 'HEAD~')}`), 'names a commit, since a clone may have no tags');
   assert.equal(read('tests/golden/links/99.0.0/cap-theorem.txt'), 'record cap-theorem\n');
   assert.equal(read('tests/golden/links/99.0.0/programs/write-a-node.txt'), 'links with programs\n');
-  for (const fingerprint of fingerprintsOf(read('dist/sims/paxos/index.md'))) assert.ok(read(LESSONS).includes(fingerprint));
   assert.match(release('99.0.0').stderr, /must be higher than 99\.0\.0/);
 });
 

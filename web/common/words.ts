@@ -72,7 +72,7 @@ export function loadTable(name: string): Promise<Table> {
 export const fetchTable = (name: string): Promise<Table | undefined> =>
   fetchLanguageFile(name, async (response, report) => {
     const { readTranslationFile } = await import('./translation-file');
-    return readTranslationFile(new Uint8Array(await response.arrayBuffer()), name, report);
+    return readTranslationFile(new Uint8Array(await response.arrayBuffer()), report);
   });
 
 /** Fetches a generated file from shared/languages, which needs no checking. */

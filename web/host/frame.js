@@ -1,4 +1,4 @@
-// Sizes a sim's iframe in a book that doesn't load sims/shared/embed.js.
+// Fits a sim's iframe to the reader's screen in a book, which needn't load sims/shared/embed.js.
 //
 // No fixed height suits every reader: the one for a desktop puts the buttons below the edge of a phone's screen. The sim
 // works out the height that it needs and sends it to its host page. This script runs inside the frame, and acts on that
@@ -13,11 +13,56 @@
   // The heights that no author chose: ours, and the one that those tools give a new iframe, whichever sim it shows.
   const STOCK_HEIGHTS = [canvasHeight + 2, 450];
 
+  // After a jump, Material for MkDocs leaves up to this much between its header and a heading.
+  const GAP_BELOW_HEADER = 24;
+
   const frame = /** @type {HTMLIFrameElement | null} */ (window.frameElement);
-  if (!frame || frame.hasAttribute('data-height') || frame.style.height) return;
-  if (!STOCK_HEIGHTS.includes(parseInt(frame.height, 10))) return;
+  if (!frame) return;
 
   const host = parent;
+
+  /** The heading right above the sim, or above the folded specification that precedes it. */
+  const findHeading = () => {
+    const sim = /** @type {ShadowRoot} */ (frame.getRootNode()).host ?? frame;
+    let before = (sim.closest('p') ?? sim).previousElementSibling;
+    if (before?.matches('details')) before = before.previousElementSibling;
+    return before?.matches('h2, h3, h4, h5, h6') ? /** @type {HTMLElement} */ (before) : undefined;
+  };
+
+  /**
+   * If the screen has no room for both the sim and its heading, a jump to the heading scrolls it behind the book's
+   * header. The sim shows its own title.
+   * @type {(heading: HTMLElement, header: Element) => void}
+   */
+  const aimAtSim = (heading, header) => {
+    const headingTop = heading.getBoundingClientRect().top;
+    const { top, bottom } = frame.getBoundingClientRect();
+    const headerHeight = header.getBoundingClientRect().height;
+    const showsBottom = host.innerHeight - (bottom - headingTop);
+    const showsTop = headerHeight - (top + frame.clientTop - headingTop);
+    const margin = parseFloat(host.getComputedStyle(heading).scrollMarginTop);
+    const hasJustJumped = heading.matches(':target') && Math.abs(headingTop - margin) < 2;
+    const hasRoom = showsBottom >= headerHeight + GAP_BELOW_HEADER;
+    heading.style.scrollMarginTop = hasRoom ? '' : `${Math.max(showsBottom, showsTop)}px`;
+    if (hasJustJumped) heading.scrollIntoView();
+  };
+
+  const [heading, header] = [findHeading(), host.document.querySelector('.md-header')];
+  if (heading && header) {
+    const aim = () => aimAtSim(heading, header);
+    // A browser may not run the observers of a frame that is out of sight, so this one is the host's.
+    const observer = new /** @type {typeof window} */ (host).ResizeObserver(aim);
+    observer.observe(frame);
+    host.addEventListener('resize', aim);
+    addEventListener('pagehide', ({ persisted }) => {
+      if (persisted) return;
+      observer.disconnect();
+      host.removeEventListener('resize', aim);
+    });
+  }
+
+  if (frame.hasAttribute('data-height') || frame.style.height) return;
+  if (!STOCK_HEIGHTS.includes(parseInt(frame.height, 10))) return;
 
   /** embed.js sizes the frames itself, and may load after this script. */
   const hasEmbedScript = () => Boolean(host.customElements.get('micro-sim'));

@@ -10,7 +10,7 @@ import { linkedFontRules } from '../generator/common/typeface.mjs';
 import { hashesOf, RECORD, recordOf } from './npm/copy/record.mjs';
 import { chosenSims, readContents, selectFiles } from './npm/copy/select.mjs';
 
-const MANUALS = ['embed', 'hosts'];
+const MANUALS = ['embed', 'hosts', 'mkdocs'];
 
 /**
  * Returns a zip's files as a Map from path to content, all inside a folder called `name`.
@@ -18,7 +18,7 @@ const MANUALS = ['embed', 'hosts'];
  */
 export async function authorsFiles({ name, version, source, choices }) {
   const copy = selectFiles(source, choices);
-  copy.set(RECORD, recordOf(choices, hashesOf(copy)));
+  copy.set(RECORD, recordOf({ choices, reported: [] }, hashesOf(copy)));
   const files = new Map([...copy].map(([path, content]) => [`sims/${path}`, content]));
   files.set('LICENSE', text('LICENSE'));
   const style = await bundle('shell-html/styles/reading.css', { minify: true });

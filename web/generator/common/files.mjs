@@ -14,17 +14,11 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 export const text = (path) => decodeFile(path, readFileSync(join(root, path)));
 
 /**
- * Decodes UTF-8 or UTF-16. Throws for any other encoding. decodeText() can guess one, as it does in the browser, but here a
- * wrong guess would end up in a release, or be written back over the file.
+ * Throws unless the file is in UTF-8 or UTF-16, because garbled text would end up in a release, or be written back.
  * @type {(path: string, bytes: Uint8Array) => string}
  */
 export function decodeFile(path, bytes) {
-  let result;
-  try {
-    result = decodeText(bytes, /^languages\/([\w-]+)\//.exec(path)?.[1]);
-  } catch (error) {
-    throw new Error(`${path}: ${error.message}`);
-  }
+  const result = decodeText(bytes);
   if (result.problem) throw new Error(`${path} ${result.problem}; save it as UTF-8`);
   return result.text;
 }

@@ -11,11 +11,15 @@ const PAGE_SHARE_OF_SCREEN = 0.78;
 const HOST_HEADER = 48;
 /** The height of a figure at its tightest (figure.css), in rem. */
 const LOWEST_FIGURE = 31.25;
+/** Below this height, a figure switches to its tight layout (figure.css), in rem. */
+const TIGHT_FIGURE = 35;
 
 const root = document.documentElement;
 let lastNeededSize: Room = { height: 0, paper: 0 };
 let hostWindowHeight = Infinity;
 let onHostResized = () => {};
+/** The least height that each of a figure's layouts needed at this width. It's 0 for one that hasn't been shown. */
+let figureNeeds = { width: 0, roomy: 0, tight: 0 };
 
 // embed.js sends this, because a frame on another origin can't see its host's window.
 addEventListener('message', ({ source, data }) => {
@@ -44,7 +48,16 @@ function wantedHeight(layout: HTMLElement, stage: HTMLElement): number {
   const designed = numberIn(layout, '--tall') * rem;
   if (!designed || !height) return height;
   const slack = stage.getBoundingClientRect().height - numberIn(stage, 'min-height');
-  return Math.max(Math.min(designed, roomOnScreen(rem)), height - slack);
+  const [needed, room] = [height - slack, roomOnScreen(rem)];
+  const wanted = Math.max(Math.min(designed, room), needed);
+  if (!layout.closest('.as-figure')) return wanted;
+
+  // A figure that is too tall for the screen may fit once its frame is low enough for the tight layout.
+  const tallestTight = TIGHT_FIGURE * rem - 1;
+  if (figureNeeds.width !== innerWidth) figureNeeds = { width: innerWidth, roomy: 0, tight: 0 };
+  figureNeeds[height > tallestTight ? 'roomy' : 'tight'] = needed;
+  if (figureNeeds.roomy <= room || figureNeeds.tight > tallestTight) return wanted;
+  return Math.max(Math.min(room, tallestTight), figureNeeds.tight || LOWEST_FIGURE * rem);
 }
 
 /** Sends the host page the height on screen and in print, now and whenever it changes. */

@@ -21,11 +21,12 @@ import { EXTRAS } from './select.mjs';
  * @property {boolean} discardsEdits
  * @property {boolean} mayReplace
  * @property {boolean} mayDowngrade
+ * @property {boolean} repeatsSnippets
  * @property {boolean} isDryRun
  */
 
 const LISTS = ['sims', 'languages', 'add', 'remove'];
-const SWITCHES = [...EXTRAS, 'replace', 'keep-edits', 'no-keep-edits', 'downgrade', 'dry-run'];
+const SWITCHES = [...EXTRAS, 'replace', 'no-keep-edits', 'downgrade', 'iframes', 'dry-run'];
 
 /** @type {import('node:util').ParseArgsConfig['options']} */
 const OPTIONS = Object.fromEntries([
@@ -101,9 +102,10 @@ export function parseArguments(args, known) {
     add: list('add').flatMap(resolve('sim, language or extra', anything)),
     remove: list('remove').flatMap(resolve('sim, language or extra', anything)),
     keysFolder: keysFolder?.replace(/^~(?=[/\\]|$)/, homedir), // the shell leaves a ~ after "=" alone
-    discardsEdits: has('no-keep-edits') && !has('keep-edits'),
+    discardsEdits: has('no-keep-edits'),
     mayReplace: has('replace'),
     mayDowngrade: has('downgrade'),
+    repeatsSnippets: has('iframes'),
     isDryRun: has('dry-run'),
   };
 }

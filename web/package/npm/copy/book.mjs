@@ -13,6 +13,7 @@ import { FromEnvironment, isMapping, parseSettings } from './settings.mjs';
  * @property {string} [root]  the path under which the book is served, such as "/book/", if that is always the same
  * @property {Answer} hasDirectoryUrls  whether an iframe's URL in page.md is relative to page/
  * @property {boolean} lacksAttrList
+ * @property {unknown} [nav]  Without one, the book lists all of its pages.
  *
  * @typedef {boolean | { doubt: string }} Answer  yes, no, or the reason why we can't tell
  * @typedef {import('./settings.mjs').Settings} Settings
@@ -65,17 +66,21 @@ function readBookFrom(file) {
 function rootPath(settings, url, hasDirectoryUrls) {
   // With extra.version, each version of the book is published in a folder of its own.
   const mayMove = settings.INHERIT || settings.site_url instanceof FromEnvironment || settings.extra?.version?.provider;
-  if (mayMove || isOffline(settings.plugins) !== false) return undefined;
+  // With this setting, Zensical adds the book's path to an iframe's URL, whereas MkDocs doesn't.
+  const { validation } = settings;
+  const mayAddPath = (validation?.links?.absolute_links ?? validation?.absolute_links) === 'relative_to_docs';
+  if (mayMove || mayAddPath || isOffline(settings.plugins) !== false) return undefined;
   if (url) return new URL(url).pathname;
   // A book with neither a URL nor directory URLs is meant to be read from a disk.
   return hasDirectoryUrls === true ? '/' : undefined;
 }
 
-/** @type {(file: string, settings: Settings) => Pick<Book, 'file' | 'docs' | 'url'>} */
+/** @type {(file: string, settings: Settings) => Pick<Book, 'file' | 'docs' | 'url' | 'nav'>} */
 function locations(file, settings) {
   const folder = dirname(file);
   return {
     file,
+    nav: settings.nav,
     docs: join(folder, relative(folder, resolve(folder, `${currentValue(settings.docs_dir) || 'docs'}`))),
     url: /https?:\/\/[^\s\]<>]+/.exec(currentValue(settings.site_url))?.[0].replace(/\/*$/, '/'),
   };

@@ -45,12 +45,12 @@ function startingPoint({ sims, languages, extras, add, remove }, earlier) {
  * say who did. But a copy that got them by default, or from a zip, began with every sim, language and extra.
  * @type {(earlier: import('./record.mjs').Copy) => Selection}
  */
-export function intendedChoices({ choices, format, isInferred }) {
+export function intendedChoices({ choices, format }) {
   const { sims, languages, extras } = choices;
   const hadDefaultExtras = extras.slice(0, 2).join() === 'lessons,answers';
   const hasMostOfTheRest = sims.includes('all') || languages.includes('all') || sims.length > SPECIFIED.length;
   const gotDefaults = format === 1 && hadDefaultExtras && hasMostOfTheRest;
-  if (!gotDefaults && !isInferred) return choices;
+  if (!gotDefaults) return choices;
   return { sims, languages, extras: extras.filter((extra) => extra !== 'answers') };
 }
 

@@ -4,14 +4,12 @@ import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArguments } from './arguments.mjs';
 import { choose, difference, intendedChoices, optionsToRestore } from './choices.mjs';
-import { checkDestination, expectedPaths } from './destination.mjs';
-import { findEarlierCopy } from './earlier.mjs';
-import { isLesson } from './lessons.mjs';
-import { isPlaceholder } from './placeholders.mjs';
+import { checkDestination } from './destination.mjs';
+import { indexPage } from './index-page.mjs';
 import { planCopy } from './plan.mjs';
-import { RECORD } from './record.mjs';
+import { isOurs, readRecord, RECORD } from './record.mjs';
 import { report, reportKeys } from './report.mjs';
-import { chosenSims, hasSim, readContents, selectFiles } from './select.mjs';
+import { chosenSims, hasSim, INDEX_PAGE, isLesson, readContents, selectFiles } from './select.mjs';
 import { describeSite, isPublished } from './site.mjs';
 import { isNewer, VERSION } from './version.mjs';
 import { readWording } from './wording-file.mjs';
@@ -26,20 +24,21 @@ Copies sims to FOLDER/sims, and prints an iframe for each. FOLDER has your site'
 
   --sims=ID,ID           these sims and no others. "specified" means the textbook's five, and "all" means all.
   --languages=de,es      adds these languages, or "all"
-  --lessons              adds the student pages and worksheets, and in MkDocs the lesson plans without their answers
+  --lessons              adds the lessons, student pages and worksheets, without their answers. An MkDocs book gets them anyway.
   --offline              adds each sim as a single file, which opens from a disk
-  --answer-keys=PRIVATE  also writes the lesson plans with their answers to a folder that you don't publish
+  --answer-keys=PRIVATE  also writes the answer keys to a folder that you don't publish
   --answers              publishes those in FOLDER
   --add=NAME,NAME        adds sims, languages, "lessons", "answers" or "offline"
   --remove=NAME,NAME     removes any of those
   --no-keep-edits        replaces the lessons that you edited with ours, this once
-  --replace              replaces files of yours that are in the way
+  --replace              replaces other files of yours that are in the way
   --downgrade            replaces a copy from a newer release
+  --iframes              prints the iframes and the nav lines again
   --dry-run              says what would change, and changes nothing
 
 Without options, it upgrades an earlier copy, or copies everything except the answers. It keeps your other choices,
-your edited lessons and your FOLDER/sims/wording.json (docs/embed.md). Before it replaces or removes a file of yours,
-such as a placeholder, it saves the file in .microsims-backup, outside FOLDER.`;
+and replaces nothing that you wrote or edited (docs/embed.md). If an option replaces or removes a file of yours, it
+first saves the file in .microsims-backup, outside FOLDER.`;
 
 /**
  * @typedef {object} Request
@@ -54,12 +53,14 @@ such as a placeholder, it saves the file in .microsims-backup, outside FOLDER.`;
  * @property {boolean} losesUnaskedAnswers
  * @property {boolean} discardsEdits
  * @property {boolean} mayReplace
+ * @property {boolean} repeatsSnippets
  * @property {boolean} isDryRun
  * @property {string[]} warnings
  * @property {Request} [keys]  the private copy with the answer keys
  *
  * @typedef {import('./arguments.mjs').Known} Known
  * @typedef {import('./arguments.mjs').Options} Options
+ * @typedef {import('./report.mjs').Outcome} Outcome
  */
 
 /**
@@ -68,19 +69,15 @@ such as a placeholder, it saves the file in .microsims-backup, outside FOLDER.`;
  */
 export function readRequest(args, known) {
   const options = parseArguments(args, known);
-  const { folder, discardsEdits, mayReplace, isDryRun } = options;
+  const { folder, discardsEdits, mayReplace, repeatsSnippets, isDryRun } = options;
   const site = describeSite(folder);
-  const earlier = findReplaceableCopy(folder, site, options, known);
+  const earlier = findReplaceableCopy(folder, options, known);
   const choices = {
     ...choose(options, earlier && intendedChoices(earlier), known),
-    markdown: usesMarkdown(site, earlier),
+    markdown: usesMarkdown(folder, site, earlier),
   };
-  if (needsLessons(options, choices, earlier, known)) choices.extras = [...choices.extras, 'lessons'];
+  if (getsLessons(options, choices, earlier)) choices.extras = [...choices.extras, 'lessons'];
   const { sections, warnings } = readWording(folder, known);
-  if (earlier?.isInferred)
-    warnings.push(
-      `There was no ${join(folder, 'sims', RECORD)}, so your earlier choices were inferred from the files.`,
-    );
   if (existsSync(join(folder, RECORD)))
     warnings.push(
       `Warning: ${folder} is itself a copy of the sims. To change it, run the command with "${join(folder, '..')}".`,
@@ -103,6 +100,7 @@ export function readRequest(args, known) {
       removed.includes('answers') && !options.remove.some((name) => /^(answers|lessons)$/.test(name)),
     discardsEdits,
     mayReplace,
+    repeatsSnippets,
     isDryRun,
     warnings,
   };
@@ -113,9 +111,9 @@ export function readRequest(args, known) {
 /** @param {Request['choices']} choices */
 const hasLessons = ({ extras }) => extras.includes('lessons') || extras.includes('answers');
 
-/** @type {(folder: string, site: Request['site'], options: Options, known: Known) => Request['earlier']} */
-function findReplaceableCopy(folder, site, { mayDowngrade }, known) {
-  const earlier = findEarlierCopy(join(folder, 'sims'), known, site);
+/** @type {(folder: string, options: Options, known: Known) => Request['earlier']} */
+function findReplaceableCopy(folder, { mayDowngrade }, known) {
+  const earlier = readRecord(join(folder, 'sims'), known);
   if (earlier?.version && isNewer(earlier.version, VERSION) && !mayDowngrade)
     throw new Error(
       `${join(folder, 'sims')} is from version ${earlier.version}, which is newer than this one (${VERSION}). Update your package or clone, or add --downgrade`,
@@ -124,47 +122,45 @@ function findReplaceableCopy(folder, site, { mayDowngrade }, known) {
 }
 
 /**
- * Lesson plans in HTML stay so, because the author may have edited them.
- * @type {(site: Request['site'], earlier: Request['earlier']) => boolean}
+ * Lessons in HTML stay so if the author has edited one.
+ * @type {(folder: string, site: Request['site'], earlier: Request['earlier']) => boolean}
  */
-function usesMarkdown(site, earlier) {
+function usesMarkdown(folder, site, earlier) {
   if (earlier?.choices.markdown) return true;
-  return site.usesMarkdown && !earlier?.choices.extras.includes('answers');
+  const target = join(folder, 'sims');
+  const lessons = earlier?.files.filter((path) => path.endsWith('/index.html') && existsSync(join(target, path))) ?? [];
+  return site.usesMarkdown && lessons.every((path) => isOurs(target, path, earlier));
 }
 
 /**
- * Whether a placeholder would otherwise go on saying that a sim hasn't been built. If an earlier copy passed it over,
- * that was the author's choice, except in format 1.
- * @type {(options: Options, choices: Request['choices'], earlier: Request['earlier'], known: Known) => boolean}
+ * A book gets the lessons without asking, but only once, so that they stay removed. Before format 3 it had to ask.
+ * @type {(options: Options, choices: Request['choices'], earlier: Request['earlier']) => boolean}
  */
-function needsLessons({ folder, remove }, choices, earlier, known) {
+function getsLessons({ sims, remove }, choices, earlier) {
   if (!choices.markdown || hasLessons(choices) || remove.includes('lessons')) return false;
-  const passedOver = earlier?.format === 1 ? [] : (earlier?.choices.sims ?? []);
-  return known.sims
-    .filter((id) => hasSim(choices.sims, id) && !hasSim(passedOver, id))
-    .some((id) => isPlaceholder(join(folder, 'sims', id, 'index.md')));
+  return !earlier?.choices.markdown || (earlier.format < 3 && sims.length > 0);
 }
 
 /** @type {(folder: string, published: Request, options: Options, known: Known) => Request} */
 function requestForKeys(folder, published, options, known) {
   if (isPublished(join(folder, 'sims'), published.folder) || isPublished(folder, published.folder))
     throw new Error(`the answer keys would be published in ${folder}; choose a folder outside your site`);
-  const site = { usesMarkdown: false, forms: [] };
   return {
     ...published,
     folder,
-    site,
+    site: { usesMarkdown: false, forms: [], url: published.site.url },
     choices: { ...published.choices, extras: ['answers', 'offline'], markdown: false },
-    earlier: findReplaceableCopy(folder, site, options, known),
+    earlier: findReplaceableCopy(folder, options, known),
   };
 }
 
 /**
- * Throws if something of the author's is in the way. Unlike copy(), it needs no build.
+ * Throws if the author has a sim of the same name as one of ours. Unlike copy(), it needs no build.
  * @type {(request: Request, known: Known) => void}
  */
 export function checkBeforeBuilding(request, known) {
-  checkDestination(expectedPaths(request.choices, known), request);
+  const pages = known.sims.filter((id) => hasSim(request.choices.sims, id)).map((id) => `${id}/main.html`);
+  checkDestination([...pages, 'shared/embed.js'], request);
   if (request.keys) checkBeforeBuilding(request.keys, known);
 }
 
@@ -176,48 +172,66 @@ export function checkBeforeBuilding(request, known) {
 export function copy(source, request) {
   const { keys } = request;
   const outcome = prepare(source, request);
-  const keysOutcome = keys && prepare(source, keys, makePrivate);
-  const paragraphs = [report(request, carryOut(request, outcome))];
-  if (keys && keysOutcome) paragraphs.push(reportKeys(keys, carryOut(keys, keysOutcome)));
+  const keysOutcome = keys && prepare(source, keys, (files) => makePrivate(files, request));
+  const paragraphs = carryOut(request, outcome, report);
+  if (keys && keysOutcome) paragraphs.push(...carryOut(keys, keysOutcome, reportKeys));
   return paragraphs.join('\n\n');
 }
 
-/** Adapts a copy to a teacher's own disk. @param {import('./plan.mjs').Files} files */
-function makePrivate(files) {
+/**
+ * Adapts a copy to a teacher's own disk, where only the offline page can run a sim.
+ * @type {(files: import('./plan.mjs').Files, published: Request) => void}
+ */
+function makePrivate(files, { site, choices }) {
+  /** Checking a hand-in replays it, so only the site's checker works. @type {(link: string, page: string, label: string) => string} */
+  const toPublishedPage = (_, page, label) =>
+    site.url && hasLessons(choices)
+      ? `<a href="${site.url.replaceAll('"', '%22')}sims/${page}">${label}</a>`
+      : `${label} (<code>sims/${page}</code>)`;
   for (const [path, content] of files) {
     if (!isLesson(path)) continue;
-    // Only the offline page can run without a server.
-    files.set(path, `${content}`.replace(/(?<= (?:href|src)=")main\.html/g, 'offline.html'));
+    const page = `${content}`
+      .replace(/(?<= (?:href|src)=")main\.html/g, 'offline.html')
+      .replace(/<a href="\.\.\/(shared\/results[.\w]*#check)">(.*?)<\/a>/g, toPublishedPage);
+    files.set(path, page);
   }
   files.set('.gitignore', '*\n'); // a book's repository is often public
 }
 
-/** @type {(source: string, request: Request, adapt?: typeof makePrivate) => Omit<import('./report.mjs').Outcome, 'backup'>} */
+/** @type {(source: string, request: Request, adapt?: (files: Outcome['files']) => void) => Outcome} */
 function prepare(source, request, adapt) {
   const { folder, site, choices, sections, earlier } = request;
   const target = join(folder, 'sims');
   if (existsSync(target) && realpathSync(target) === realpathSync(source))
     throw new Error(`${target} is the folder that the sims are copied from; choose another`);
-  const sims = chosenSims(readContents(source), choices);
+  const contents = readContents(source);
+  const sims = chosenSims(contents, choices);
   const files = selectFiles(source, choices, site.url);
+  if (choices.markdown && hasLessons(choices) && !site.index) files.set(INDEX_PAGE, indexPage(contents, sims));
   adapt?.(files);
   const ids = sims.map(({ id }) => id);
   const wording = applyWording(files, sections, { source, ids, earlier: earlierTargets(target, earlier, sections) });
-  return { target, sims, files, wording, plan: planCopy(target, files, request) };
+  return { target, sims, files, wording, plan: planCopy(target, files, request), backup: backupFolderFor(folder) };
 }
 
-/** @type {(request: Request, outcome: ReturnType<typeof prepare>) => import('./report.mjs').Outcome} */
-function carryOut(request, outcome) {
-  const { target, plan, wording } = outcome;
-  const backup = backupFolderFor(request.folder);
-  if (request.isDryRun) return { ...outcome, backup };
-  const toSave = [...Object.keys(plan.displaced), ...plan.edited, ...plan.unverified];
+/** Returns the paragraphs of its report. @type {(request: Request, outcome: Outcome, describe: typeof report) => string[]} */
+function carryOut(request, outcome, describe) {
+  const { choices, earlier, repeatsSnippets } = request;
+  const { target, plan, wording, backup } = outcome;
+  /** @type {string[]} */
+  const reported = [];
+  const paragraphs = describe(request, outcome, (topic) => {
+    reported.push(topic);
+    return repeatsSnippets || !earlier?.reported?.includes(topic);
+  });
+  if (request.isDryRun) return paragraphs;
+  const toSave = [...plan.placeholders, ...plan.displaced];
   saveFiles(target, toSave, backup);
   try {
-    writeCopy(target, plan, request, wording.targets);
+    writeCopy(target, plan, { choices, wording: wording.targets, reported }, earlier);
   } catch (error) {
     const saved = toSave.length ? `. Your files are saved in ${backup}` : '';
     throw new Error(`the copy is incomplete (${error.message}). Fix that, and run the command again${saved}`);
   }
-  return { ...outcome, backup };
+  return paragraphs;
 }

@@ -1,10 +1,11 @@
-// Checks whether anything of the author's is where a copy's files would go.
+// Finds out whose files are where a copy's would go, and refuses if the author's are in the way.
 
 import { lstatSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { optionsFor } from './choices.mjs';
 import { isPlaceholder } from './placeholders.mjs';
-import { conditionsMet, conditionsOfOwn, FRAME_SCRIPT, hasSim } from './select.mjs';
+import { isOurs } from './record.mjs';
+import { isLesson } from './select.mjs';
 
 /** @typedef {Pick<import('./command.mjs').Request, 'folder' | 'earlier' | 'choices' | 'mayReplace'>} Request */
 
@@ -12,37 +13,14 @@ import { conditionsMet, conditionsOfOwn, FRAME_SCRIPT, hasSim } from './select.m
 export const parentFolders = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 
 /**
- * The files of a copy whose names are known before the build. Authors are unlikely to have used one of the other names.
- * @type {(choices: Request['choices'], known: import('./arguments.mjs').Known) => string[]}
- */
-export function expectedPaths(choices, known) {
-  const ids = known.sims.filter((id) => hasSim(choices.sims, id));
-  const tags = choices.languages.includes('all') ? known.languages : choices.languages;
-  const met = conditionsMet(choices, ids, tags);
-  const endings = ['.html', ...tags.filter((tag) => tag !== 'en').map((tag) => `.${tag}.html`)];
-  const pages = ['index', 'students', 'sheet', 'parameters'].flatMap((page) => endings.map((end) => page + end));
-  const names = ['main.html', 'offline.html', 'answers.html', 'index.md', 'metadata.json', FRAME_SCRIPT, ...pages];
-  const shared = ['embed.js', 'anywidget.js', 'licences.html'];
-  if (met.has('lessons')) shared.push('results.html', 'conformance.html');
-  return [
-    ...ids.flatMap((id) =>
-      [...names, `${id}.png`, `${id}-dark.png`]
-        .filter((name) => conditionsOfOwn(id, name, []).every((condition) => met.has(condition)))
-        .map((name) => `${id}/${name}`),
-    ),
-    ...shared.map((name) => `shared/${name}`),
-  ];
-}
-
-/**
- * Returns the files among `paths` that no earlier copy wrote, and that this one may replace. Throws if there are others.
- * @param {string[]} paths  what the copy writes, relative to the sims folder
+ * Throws if writing these paths would replace something of the author's. Their lessons aren't in the way, since the
+ * sims work with those too.
+ * @param {string[]} paths  relative to the sims folder
  * @param {Request} request
  * @param {(path: string) => boolean} [isUpToDate]  whether an existing file already has the right content
  */
 export function checkDestination(paths, request, isUpToDate = () => false) {
   const target = join(request.folder, 'sims');
-  const ours = new Set(request.earlier?.files);
   /** @param {string} path */
   const exists = (path) => lstatSync(join(target, path), { throwIfNoEntry: false });
   /** @param {string} path */
@@ -55,17 +33,18 @@ export function checkDestination(paths, request, isUpToDate = () => false) {
     if (isReachable(folder) && exists(folder) && !stat(folder)?.isDirectory()) notFolders.push(folder);
   const taken = paths.filter((path) => isReachable(path) && exists(path));
   const notFiles = taken.filter((path) => !stat(path)?.isFile());
-  const foreign = taken.filter((path) => stat(path)?.isFile() && !ours.has(path) && !isUpToDate(path));
-  const authors = request.mayReplace ? [] : foreign.filter((path) => !isPlaceholder(join(target, path)));
+  const authors = taken
+    .filter((path) => !request.mayReplace && !notFiles.includes(path) && !isLesson(path) && !isUpToDate(path))
+    .filter((path) => !isOurs(target, path, request.earlier) && !isPlaceholder(join(target, path)));
   const obstacles = [...notFolders, ...notFiles, ...authors].sort();
-  if (!obstacles.length) return foreign;
+  if (!obstacles.length) return;
 
   const ways = ['move or rename them, and run the command again'];
   if (authors.length === obstacles.length) ways.push('add --replace, which saves them in .microsims-backup first');
   ways.push(...waysToLeaveOut(obstacles, paths, request));
   throw new Error(
     [
-      'nothing was copied, because these files of yours are in the way:',
+      'nothing was copied, because these files are in the way, and you may have written or edited them:',
       ...obstacles.map((path) => `  ${join(target, path)}`),
       'To go on, do one of these:',
       ...ways.map((way) => `  - ${way}`),

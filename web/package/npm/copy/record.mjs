@@ -1,6 +1,8 @@
-// A copy's record of its choices and files. With it, the next run repeats the choices and recognizes edits.
+// A copy's record of its choices and files. With it, the next run repeats the choices and knows which files are ours.
 
 import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { decodeText } from '../../../common/decode.mjs';
 import { parseJson } from '../../../common/json.mjs';
 import { readLimited } from './limits.mjs';
@@ -9,18 +11,18 @@ import { isNewer, VERSION } from './version.mjs';
 
 /**
  * @typedef {object} Copy
- * @property {number} [format]  1 if its answer keys may be there by default, and it doesn't list `wording`
+ * @property {number} format  1 if its answer keys may be there by default, and it doesn't list `wording`
  * @property {string} [version]  the release that wrote it. A record from 0.9.0 or earlier has none.
  * @property {import('./select.mjs').Choices} choices
  * @property {string[]} files
  * @property {Record<string, string>} hashes  The hash of each file as the command wrote it. During a run, it has the old
  *   and the new one, separated by a space. A record from 0.8.0 has none.
  * @property {import('./wording-targets.mjs').Target[]} [wording]
- * @property {boolean} [isInferred]  whether the copy has no record
+ * @property {string[]} [reported]  what the command has told the author (report.mjs), from format 3 on
  */
 
 export const RECORD = 'shared/copied.json';
-const FORMAT = 2;
+const FORMAT = 3;
 /** It must hold the targets of the largest wording.json. */
 const MAX_MEGABYTES = 10;
 
@@ -34,18 +36,28 @@ export const hashOf = (content) =>
 /** @param {Map<string, Buffer | string>} files */
 export const hashesOf = (files) => Object.fromEntries([...files].map(([path, content]) => [path, hashOf(content)]));
 
-/** @type {(choices: Copy['choices'], hashes: Record<string, string | undefined>, wording?: Copy['wording']) => string} */
-export function recordOf(choices, hashes, wording = []) {
+/**
+ * Whether the record proves that a copy wrote this file, and that nobody has edited it since.
+ * @type {(target: string, path: string, record?: Copy) => boolean}
+ */
+export const isOurs = (target, path, record) =>
+  Boolean(record?.hashes[path]?.includes(hashOf(readFileSync(join(target, path)))));
+
+/** @type {(copy: Pick<Copy, 'choices' | 'wording' | 'reported'>, hashes: Record<string, string | undefined>) => string} */
+export function recordOf({ choices, wording = [], reported }, hashes) {
   const files = Object.keys(hashes).sort();
   const sorted = Object.fromEntries(files.map((path) => [path, hashes[path]]));
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, choices, files, hashes: sorted, wording }, null, 1)}\n`;
+  const record = { format: FORMAT, version: VERSION, choices, files, hashes: sorted, wording, reported };
+  return `${JSON.stringify(record, null, 1)}\n`;
 }
 
-/** @type {(file: string, known: import('./arguments.mjs').Known) => Copy} */
-export function readRecord(file, known) {
+/** @type {(target: string, known: import('./arguments.mjs').Known) => Copy | undefined} */
+export function readRecord(target, known) {
+  const file = join(target, RECORD);
+  if (!existsSync(file)) return undefined;
   try {
     const { text } = decodeText(readLimited(file, MAX_MEGABYTES));
-    const { format = 1, version, choices, files, hashes = {}, wording } = Object(parseJson(text));
+    const { format = 1, version, choices, files, hashes = {}, wording, reported } = Object(parseJson(text));
     if (version !== undefined && !/^\d+\.\d+\.\d+/.test(version))
       throw new Error(`${JSON.stringify(version)} can't be its version`);
     const isFromNewerRelease = version && isNewer(version, VERSION);
@@ -63,15 +75,16 @@ export function readRecord(file, known) {
     }
     checkList('files', files, (path) => !path.split(/[/\\]/).some((part) => /^\.{0,2}$/.test(part)));
     checkList('hashes', hashes && Object.values(hashes), () => true);
+    checkList('reports', reported ?? [], () => true);
     if (!choices.sims.length && !isFromNewerRelease) throw new Error('it lists no sims');
-    for (const target of wording ?? []) {
-      checkList('wording', [target?.section, target?.name], () => true);
-      for (const list of [target.keys, target.texts]) checkList('wording', list, () => true);
+    for (const entry of wording ?? []) {
+      checkList('wording', [entry?.section, entry?.name], () => true);
+      for (const list of [entry.keys, entry.texts]) checkList('wording', list, () => true);
     }
-    return { format, version, choices, files, hashes, wording };
+    return { format, version, choices, files, hashes, wording, reported };
   } catch (error) {
     throw new Error(
-      `${file} is damaged (${error.message}). Restore or delete it, and try again. Without it, the command goes by the sims that are there, and saves every file that it changes`,
+      `${file} is damaged (${error.message}). Restore it, and try again. If you delete it instead, name your sims again, and every file that differs from ours counts as yours`,
     );
   }
 }

@@ -30,8 +30,15 @@ export const SPECIFIED = [
 export const EXTRAS = ['lessons', 'answers', 'offline'];
 export const ALL_BUT_ANSWERS = { sims: ['all'], languages: ['all'], extras: ['lessons', 'offline'] };
 
-/** A copy of index.html for MkDocs, which builds an index.html of its own from index.md. */
 export const ANSWER_KEY = 'answers.html';
+
+/** In a book, it lists the lessons. Only the command writes it, because a zip would unpack over the author's. */
+export const INDEX_PAGE = 'index.md';
+
+/** Whether a file is one that authors may edit, or write themselves. @param {string} path  relative to the sims folder */
+export const isLesson = (path) =>
+  path === INDEX_PAGE ||
+  /^[^/]+\/(index\.md|metadata\.json|(index|answers|students|sheet|lab|parameters)(\.[\w-]+)?\.html)$/.test(path);
 
 /** The name of web/host/frame.js in a sim's folder. */
 export const FRAME_SCRIPT = 'frame.js';
@@ -53,6 +60,7 @@ export const hasSim = (sims, id) =>
 export function chosenSims(contents, { sims }) {
   const chosen = contents.sims.filter(({ id }) => hasSim(sims, id));
   if (sims.includes('all')) return chosen;
+  /** @param {{ id: string }} sim */
   const rank = ({ id }) => (SPECIFIED.includes(id) ? SPECIFIED.indexOf(id) : SPECIFIED.length);
   return chosen.sort((a, b) => rank(a) - rank(b));
 }
@@ -70,13 +78,12 @@ export function conditionsOfOwn(id, name, rest) {
   if (name === 'offline.html') return ['offline'];
   if (name === FRAME_SCRIPT) return ['markdown'];
   if (name === 'index.md') return ['lessons', 'markdown'];
-  if (name === ANSWER_KEY) return ['answers', 'markdown'];
-  if (name === 'index.html') return ['answers', 'html'];
-  return [name.startsWith('index.') ? 'answers' : 'lessons', ...languageOf(name)];
+  if (name === 'index.html') return ['lessons', 'html'];
+  return [name.startsWith('answers.') ? 'answers' : 'lessons', ...languageOf(name)];
 }
 
 /** @type {(choices: Choices, ids: string[], languages: string[]) => Set<string>} */
-export function conditionsMet(choices, ids, languages) {
+function conditionsMet(choices, ids, languages) {
   const met = new Set([...choices.sims, ...ids, ...languages, ...choices.extras]);
   met.add(choices.markdown ? 'markdown' : 'html');
   if (met.has('answers')) met.add('lessons');
@@ -133,9 +140,9 @@ const forBook = (page, height) =>
 function withNeighbors(page, path, sims) {
   const [id, name] = path.split('/');
   const position = sims.findIndex((sim) => sim.id === id);
-  const language = /\.([\w-]+)\.html$/.exec(name)?.[1] ?? 'en';
-  const samePage = name.replace(/^(index\.md|answers\.html)$/, 'index.html');
-  const link = (sim, rel) => sim?.links[language][rel].replace('index.html', samePage) ?? '';
+  const [language = 'en'] = languageOf(name);
+  /** @type {(sim: Contents['sims'][0] | undefined, rel: 'prev' | 'next') => string} */
+  const link = (sim, rel) => sim?.links[language][rel].replace('index.html', name) ?? '';
   return page.replace(
     /(<nav class="neighbors"[^>]*>).*?(?=<\/nav>)/,
     (_, start) => start + link(sims[position - 1], 'prev') + link(sims[position + 1], 'next'),
@@ -149,15 +156,16 @@ function withNeighbors(page, path, sims) {
  * @param {string[]} omitted  the languages that the copy lacks, and "offline" if it lacks those pages
  */
 function adaptPage(page, folder, paths, omitted) {
+  /** @param {string} url */
   const has = (url) => {
     const path = posix.join(folder, url.replace(/[?#].*/, ''));
     // MkDocs builds index.html from index.md.
     return /^(\w+:|[#?])/.test(url) || paths.has(path) || paths.has(path.replace(/index\.html$/, 'index.md'));
   };
+  /** @type {(instead?: string) => (match: string, url: string, label: string) => string} */
   const unlessDead = (instead) => (match, url, label) => (has(url) ? match : (instead ?? label));
   // web/common/omitted.ts reads this.
   const omissions = omitted.length ? `<meta name="microsim-omits" content="${omitted.join(' ')}">\n    ` : '';
-  const lessonUrl = has('index.html') ? '.' : 'students.html';
   return (
     page
       .replace(/(?=<title>)/, omissions)
@@ -168,10 +176,7 @@ function adaptPage(page, folder, paths, omitted) {
       .replace(/<a class="home".*?<\/a>/, '')
       .replace(/<a class="next" href="(.*?)">.*?<\/a>/g, unlessDead(''))
       .replace(/ <a href="(offline\.html)">.*?<\/a>/, unlessDead(''))
-      .replace(
-        /(<a class="lesson" href=)"\."(.*?<\/a>)/,
-        has('index.html') || has('students.html') ? `$1"${lessonUrl}"$2` : '',
-      )
+      .replace(/<a class="lesson" href="\.".*?<\/a>/, has('index.html') ? '$&' : '')
       .replace(/(?<=<template id="next-sim") data-id="(.*?)"/, (attribute, id) =>
         has(id ? `../${id}/main.html` : '../shared/results.html') ? attribute : '',
       )
@@ -185,10 +190,11 @@ function adaptPage(page, folder, paths, omitted) {
         '',
       )
       .replace(/(?<=<script type="application\/json" id="outlines">).*?(?=<\/script>)/, (outlines) =>
-        JSON.stringify(JSON.parse(outlines).filter(({ id }) => has(`../${id}/main.html`))).replaceAll('<', '\\u003c'),
+        JSON.stringify(
+          JSON.parse(outlines).filter((/** @type {{ id: string }} */ { id }) => has(`../${id}/main.html`)),
+        ).replaceAll('<', '\\u003c'),
       )
-      // The sentences in index.md that refer to the answer key, each with its heading if that has nothing else under it.
-      .replace(/^(?:#.*\n\n)?.*<a href="(answers\.html)#.*\n\n/gm, unlessDead(''))
+      .replace(/<a class="key" href="(.*?)".*?<\/a>/, unlessDead(''))
       .replace(/<a [^>]*?href="([^"]*\.html[^"]*)"[^>]*>(.*?)<\/a>/g, unlessDead())
   );
 }

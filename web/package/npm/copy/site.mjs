@@ -10,6 +10,8 @@ import { readBook, SETTINGS_FILES } from './book.mjs';
  * @property {Form[]} forms  one, or two if we can't tell which is right
  * @property {string} [doubt]  why we can't
  * @property {string} [url]  the folder's public URL, with a trailing slash
+ * @property {{ file: string, entries: string }} [nav]  the book's own list of its pages
+ * @property {string} [index]  the author's page at the URL of our index page, if its file has another name
  * @property {string} [warning]  why the site won't publish the folder
  * @property {string} [markdownWarning]  why it won't render the lessons' Markdown correctly
  *
@@ -45,7 +47,12 @@ export function projectAbove(folder) {
 export function describeSite(folder) {
   requireFolder(folder);
   const book = findBook(folder);
-  if (book) return { ...describeBook(folder, book), markdownWarning: markdownWarning(book) };
+  if (book) {
+    const nav =
+      book.nav && publishes(book, folder) ? { file: book.file, entries: JSON.stringify(book.nav) } : undefined;
+    const index = ['README.md', 'index.html', '../sims.md'].find((name) => existsSync(join(folder, 'sims', name)));
+    return { ...describeBook(folder, book), nav, index, markdownWarning: markdownWarning(book) };
+  }
   if (isStaticFolder(folder)) {
     const advice = "Paste an iframe into any page. If your site's URL has a path, put it before /sims/.";
     return { usesMarkdown: false, forms: [{ prefix: '/', advice }] };

@@ -31,10 +31,8 @@ export function readWording(folder, known) {
   }
   try {
     const { text, problem } = decodeText(readLimited(file));
-    return {
-      sections: parseSections(text, known),
-      warnings: problem ? [`Warning: ${file} ${problem}. Save it as UTF-8.`] : [],
-    };
+    if (problem) throw new Error(`it ${problem}; save it as UTF-8`);
+    return { sections: parseSections(text, known), warnings: [] };
   } catch (error) {
     throw new Error(`${file} can't be used: ${error.message}`);
   }

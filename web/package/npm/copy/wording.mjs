@@ -5,8 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { translationError } from '../../../generator/i18n/translations.mjs';
 import { simplified } from './arguments.mjs';
-import { isLesson } from './lessons.mjs';
-import { languageOf } from './select.mjs';
+import { isLesson, languageOf } from './select.mjs';
 import { sectionId } from './wording-targets.mjs';
 
 /**
@@ -26,7 +25,7 @@ const MAX_SEARCHES = 20;
  * @param {Map<string, Buffer | string>} files
  * @param {Section[]} sections
  * @param {{ source: string, ids: string[], earlier: Target[] }} copy  the build's sims folder, and the copy's sims
- * @returns {{ notes: string[], targets: Target[], labels: Map<string, string[]> }}
+ * @returns {{ changes: string[], problems: string[], targets: Target[], labels: Map<string, string[]> }}
  *   `labels` has our words that were replaced, by the path of each lesson.
  */
 export function applyWording(files, sections, { source, ids, earlier }) {
@@ -78,7 +77,8 @@ export function applyWording(files, sections, { source, ids, earlier }) {
   }
   const entries = sections.flatMap((section) => section.entries.map(([name]) => `${sectionId(section)} ${name}`));
   return {
-    notes: [...changes, ...new Set(notes)],
+    changes: [...changes],
+    problems: [...new Set(notes)],
     targets: entries.flatMap((entry) => targets.get(entry) ?? []).filter(({ keys }) => keys.length),
     labels,
   };
@@ -208,17 +208,17 @@ function suggestions(texts, name) {
 }
 
 /**
- * Finds the sentences that still call a control by its old label.
+ * Finds the sentences that still use the old label of a control, or the old name of a person.
  * @type {(texts: Text[]) => string[]}
  */
 function outdatedMentions(texts) {
   const labels = new Set(texts.filter(({ reworded }) => reworded).map(({ current }) => current));
+  /** Puts a space on both sides of each word, so that "Ann" isn't found in "Announce". @param {string} text */
+  const words = (text) => ` ${text.replace(/\{\w+|[^\p{L}\p{N}]/gu, ' ')} `.replace(/ +/g, ' ');
+  const unchanged = texts.filter(({ reworded }) => !reworded).map((text) => ({ ...text, words: words(text.current) }));
   return [...labels].flatMap((label) =>
-    texts
-      .filter(
-        ({ reworded, current }) =>
-          !reworded && [`**${label}**`, `Press ${label}`].some((each) => current.includes(each)),
-      )
+    unchanged
+      .filter((text) => words(label).trim() && text.words.includes(words(label)))
       .map(({ key, current }) => `"${label}" still appears in "${key}": ${JSON.stringify(current)}`),
   );
 }

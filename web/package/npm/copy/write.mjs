@@ -55,8 +55,9 @@ export function saveFiles(target, paths, backup) {
   }
 }
 
-/** @type {(target: string, plan: import('./plan.mjs').Plan, request: import('./command.mjs').Request, wording: import('./wording-targets.mjs').Target[]) => void} */
-export function writeCopy(target, { writes, removals, displaced, hashes }, { choices, earlier }, wording) {
+/** @type {(target: string, plan: import('./plan.mjs').Plan, record: Parameters<typeof recordOf>[0], earlier?: import('./record.mjs').Copy) => void} */
+export function writeCopy(target, { writes, removals, before, hashes }, record, earlier) {
+  /** @param {string} path */
   const at = (path) => join(target, path);
   const paths = [...Object.keys(hashes), ...removals];
   // An early release copied the permissions of the installed package, which may be read-only.
@@ -64,19 +65,16 @@ export function writeCopy(target, { writes, removals, displaced, hashes }, { cho
     const mode = statSync(at(path), { throwIfNoEntry: false })?.mode;
     if (mode && !(mode & 0o200)) chmodSync(at(path), mode | 0o200);
   }
-  // Until the end, each file may be the old one or the new one.
-  const eitherHash = (path) => {
-    if (displaced[path]) return `${displaced[path]} ${hashes[path]}`;
-    if (!earlier?.files.includes(path)) return hashes[path];
-    return earlier.hashes[path] && `${earlier.hashes[path]} ${hashes[path] ?? ''}`;
-  };
-  writeWhole(at(RECORD), recordOf(choices, Object.fromEntries(paths.map((path) => [path, eitherHash(path)])), wording));
+  // Until the end, each file may be the old one or the new one, and the author hasn't seen the report.
+  const eitherHash = paths.map((path) => [path, [before[path], hashes[path]].join(' ')]);
+  const reported = earlier ? earlier.reported : [];
+  writeWhole(at(RECORD), recordOf({ ...record, reported }, Object.fromEntries(eitherHash)));
   for (const [path, content] of writes) writeWhole(at(path), content);
   for (const path of removals) rmSync(at(path));
   for (const folder of [...new Set(removals.flatMap(parentFolders))].sort().reverse()) {
     if (lstatSync(at(folder)).isDirectory() && !readdirSync(at(folder)).length) rmdirSync(at(folder));
   }
-  writeWhole(at(RECORD), recordOf(choices, hashes, wording));
+  writeWhole(at(RECORD), recordOf(record, hashes));
 }
 
 /**

@@ -10,7 +10,7 @@ const READ_ERRORS = {
 };
 const MAX_FILE_BYTES = 2_000_000;
 const ASK_FOR_TEXT = 'Ask for the program as a plain .js file.';
-const NOT_TEXT = `This is not a text file, or it is in UTF-32. ${ASK_FOR_TEXT}`;
+const NOT_TEXT = `This is not a text file, or it is not in UTF-8. ${ASK_FOR_TEXT}`;
 
 const ARCHIVE = 'This is an archive. Unpack it into a folder of its own, delete it, and judge again.';
 export const TYPESCRIPT =
@@ -46,15 +46,6 @@ export function problemWithName(file) {
   return `This is ${LANGUAGES[extension]}, but the judge runs only JavaScript. ${ASK_FOR_TEXT}`;
 }
 
-/** Notepad and PowerShell may write UTF-16 or the old Windows encoding. @param {Buffer} bytes */
-function decode(bytes) {
-  try {
-    return decodeText(bytes).text;
-  } catch {
-    throw new Error(NOT_TEXT);
-  }
-}
-
 /** Throws unless it's a text file. @param {string} file */
 export function readText(file) {
   let bytes;
@@ -70,11 +61,13 @@ export function readText(file) {
   }
   if (/^(504b0304|1f8b)/.test(bytes.toString('hex', 0, 4)))
     throw new Error(`This is an archive or a Word file under another name. Unpack it, or ask for a plain .js file.`);
+  const decoded = decodeText(bytes);
   // DOS ends a file with Ctrl+Z.
   // biome-ignore lint/suspicious/noControlCharactersInRegex: see above
-  const text = decode(bytes).replace(/^\ufeff+|\x1a\s*$/g, '');
+  const text = decoded.text.replace(/^\ufeff+|\x1a\s*$/g, '');
   const problem = OTHER_FORMATS.find(([start]) => start.test(text))?.[1];
   if (problem) throw new Error(problem);
   if (text.includes('\0')) throw new Error(NOT_TEXT);
+  if (decoded.problem) throw new Error(`This file ${decoded.problem}. Save it as UTF-8, and judge it again.`);
   return text.replace(/\r\r\n|\r\n?/g, '\n');
 }
