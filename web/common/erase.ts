@@ -11,6 +11,8 @@ function overwriteClipboard(): void {
     event.clipboardData?.setData('text/plain', ' ');
     event.preventDefault();
   };
+  // Without a selection, Safari only copies if this event is canceled.
+  addEventListener('beforecopy', (event) => event.preventDefault());
   addEventListener('copy', overwrite, { once: true });
   document.execCommand('copy');
 }

@@ -26,13 +26,13 @@ export function save(key: LocalKey, value: string): void {
   writeLocal(key, value);
   if (read(key) === value) return;
   (holder.microsimUnsaved ??= {})[key] = value;
-  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true }));
+  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true, composed: true }));
 }
 
 export function remove(key: string): void {
   delete holder.microsimUnsaved?.[key];
   removeLocal(key);
-  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true }));
+  frameElement?.dispatchEvent(new Event(UNSAVED_EVENT, { bubbles: true, composed: true }));
 }
 
 export const keysStartingWith = (prefix: string): string[] =>

@@ -18,6 +18,7 @@ export const WRITING = [
   'microsims-result-name', // replays.ts
   'microsims-result-question-',
   'microsims-result-answer-',
+  'microsims-result-homework-',
   'microsims-program-', // node/drafts/drafts.ts
   'microsims-draft-',
 ] as const;

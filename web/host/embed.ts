@@ -1,5 +1,5 @@
 // The script for host pages. It resizes each sim's iframe, syncs the light or dark theme, handles printing, and defines
-// the <micro-sim> element.
+// the <micro-sim> and <micro-question> elements.
 //
 //   <script src="sims/shared/embed.js" defer></script>
 //
@@ -14,6 +14,7 @@ import { replayKey } from './keys';
 import { HOST_CSS, togglePrintImages } from './print';
 import { fitAll, resizeFrame, sendWindowHeight } from './height';
 import { syncTheme } from './theme';
+import { QuestionElement } from './micro-question';
 import { SimElement } from './micro-sim';
 import type { FrameMessage } from '../microsim';
 
@@ -53,6 +54,7 @@ function onLinkClick(event: MouseEvent): void {
 if (globalThis.customElements && !customElements.get('micro-sim')) {
   addStyles(document, HOST_CSS);
   customElements.define('micro-sim', SimElement);
+  customElements.define('micro-question', QuestionElement);
   addEventListener('message', onMessage);
   addEventListener('click', onLinkClick);
   addEventListener('resize', () => sims().map(frameOf).forEach(sendWindowHeight));

@@ -56,7 +56,7 @@ const firstPageUrl = globalThis.document?.baseURI;
 const firstFolder = globalThis.document?.documentElement.dataset.sims;
 
 /** The URL of the sims folder: from the nearest data-sims attribute, else this script's location, else /sims/. */
-function simsFolderUrl(sim: Element): URL {
+export function simsFolderUrl(sim: Element): URL {
   const holder = sim.closest<HTMLElement>('[data-sims]');
   const url = scriptUrl ?? findScriptUrl();
   if (!holder && url) return new URL('..', url);
@@ -190,10 +190,8 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
     const guide: OwnGuide = { type: 'microsim-steps', file, settings: serializeSettings(this.#sentSettings) };
     try {
       const response = await fetch(file);
-      if (response.ok) {
-        guide.bytes = new Uint8Array(await response.arrayBuffer());
-        guide.text = new TextDecoder().decode(guide.bytes); // sims of an earlier release read only this
-      } else guide.error = `status ${response.status} for ${response.url}`;
+      if (response.ok) guide.bytes = new Uint8Array(await response.arrayBuffer());
+      else guide.error = `status ${response.status} for ${response.url}`;
     } catch (error) {
       guide.error = `${error}`;
     }

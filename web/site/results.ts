@@ -2,11 +2,22 @@
 
 import { element, requireElement, setHidden } from '../common/element';
 import { watchProgress } from '../common/played';
+import { readHomework } from '../common/replays';
 import { restartOnErasure } from '../common/restart';
 import { createEraser } from '../page/results/eraser';
 import { keepName } from '../page/results/fields';
 import { copyAsText } from '../page/results/hand-in';
-import { answerList, footnote, type Result, resultOf, say, solutionLink, today, total } from '../page/results/report';
+import {
+  answerList,
+  footnote,
+  type Result,
+  resultOf,
+  say,
+  solutionLink,
+  today,
+  tooLong,
+  total,
+} from '../page/results/report';
 import { carryUnsavedWork } from './carry-work';
 import { startChecker } from './check/check';
 import { readOutlines } from './progress-of';
@@ -38,23 +49,25 @@ const row = ({ number, title, steps, puzzles, solved }: Result & { number: numbe
   );
 
 function show(): void {
-  const results = readResults();
-  requireElement('#total').textContent = results.length ? total(results) : say('results_nothing');
+  const [results, pages] = [readResults(), readHomework()];
+  requireElement('#total').textContent = results.length + pages.length ? total(results) : say('results_nothing');
   requireElement('time').textContent = today();
   for (const part of ['table', '.fine']) setHidden(requireElement(part), !results.length);
   requireElement('tbody').replaceChildren(...results.map(row));
   requireElement('#answers').replaceChildren(
-    ...results.flatMap(({ title, answers }) => (answers.length ? [element('h2', {}, title), answerList(answers)] : [])),
+    ...[...pages, ...results].flatMap(({ title, answers }) =>
+      answers.length ? [element('h2', {}, title), answerList(answers)] : [],
+    ),
   );
   requireElement('#footnote').textContent = footnote(results);
   requireElement('#practice').textContent = say('results_practice');
 }
 show();
 watchProgress(show);
-keepName(requireElement('#name'), (most) => say('results_too_long', { most }));
+keepName(requireElement('#name'), tooLong);
 requireElement('#answers').after(createEraser());
 
 requireElement('#print').addEventListener('click', () => print());
 requireElement('#copy').addEventListener('click', () =>
-  copyAsText(readResults(), requireElement('#text'), requireElement('#copied')),
+  copyAsText(readResults(), readHomework(), requireElement('#text'), requireElement('#copied')),
 );

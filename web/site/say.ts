@@ -3,7 +3,7 @@
 import type english from '../../shell-html/texts.json';
 import { fill } from '../common/fill.mjs';
 
-type Key = Extract<keyof typeof english, `${string}.script.${string}`> | 'page.results_too_long';
+type Key = Extract<keyof typeof english, `${string}.script.${string}`>;
 
 const words: Record<Key, string> = JSON.parse(document.getElementById('words')!.textContent!);
 

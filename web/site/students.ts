@@ -1,15 +1,13 @@
-// The student page's script. It checks off finished work, saves written answers, and gives a student their own run where
-// a class pools results.
+// The student page's script. It checks off finished work and keeps the sim's place. embed.js adds the answer boxes.
 
 import { progressOf, readOutlines } from './progress-of';
 import { loadBookmark, saveBookmark } from '../common/bookmark';
 import { watchProgress } from '../common/played';
-import { requireElement, setText } from '../common/element';
+import { requireElement } from '../common/element';
 import { requestResults } from '../common/results-request';
 import { hasUnsavedWork, UNSAVED_EVENT } from '../common/storage';
 import { restartOnErasure } from '../common/restart';
 import { repairedQuery } from '../common/url';
-import { keepAnswer } from '../page/results/fields';
 import { isInForeignFrame } from '../page/results/report';
 import { carryUnsavedWork } from './carry-work';
 import { say } from './say';
@@ -17,10 +15,6 @@ import { say } from './say';
 restartOnErasure();
 carryUnsavedWork();
 requireElement('#embedded').hidden = !isInForeignFrame();
-
-for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-own-run]')) {
-  link.search += `${link.search && '&'}seed=${crypto.getRandomValues(new Uint32Array(1))[0]}`;
-}
 
 // In a narrow window, the sim is above the tasks.
 for (const link of document.querySelectorAll('a[target=sim]')) {
@@ -39,19 +33,6 @@ addEventListener('pagehide', () => {
   const simLocation = frame.contentDocument?.location;
   if (simLocation) saveBookmark(bookmarkKey, repairedQuery(simLocation));
 });
-
-const refusal = (most: string) => say('page.results_too_long', { most });
-for (const box of document.querySelectorAll('textarea')) {
-  const load = keepAnswer(box, { sim: outline.id, id: box.dataset.answer!, question: box.dataset.question! }, refusal);
-  watchProgress(load);
-  // The sim's dialog may have erased the answer.
-  addEventListener(UNSAVED_EVENT, load);
-  box.addEventListener('input', () => {
-    const warning = requireElement('.unsaved');
-    if (warning.nextElementSibling !== box) box.before(warning);
-    setText(warning, hasUnsavedWork() ? warning.dataset.text! : '');
-  });
-}
 
 // Work that isn't saved wouldn't reach the results page, so the sim's own dialog shows it.
 requireElement('.actions .primary').addEventListener('click', (event) => {

@@ -9,6 +9,9 @@ import { escapeHtml, headingId } from './template.mjs';
 export const bullets = (lines) => lines.map((line) => `- ${line}`).join('\n');
 export const numbered = (lines) => lines.map((line, i) => `${i + 1}. ${line}`).join('\n');
 
+/** Markdown for authors, who couldn't see, type or search for nonbreaking and invisible spaces. @param {string} text */
+export const asTyped = (text) => text.replace(/[\u00a0\u202f]/g, ' ').replace(/[\u00ad\u200b\u2060]/g, '');
+
 /** A Markdown table. Any `|` in a cell is escaped. */
 export function table(headings, rows) {
   const line = (cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;

@@ -117,11 +117,9 @@ export class Locale {
   /**
    * A JSON script element with the sentences that a page's script looks up through web/site/say.ts.
    * @param {string} page
-   * @param {string[]} sharedKeys  the sentences that it also needs from the sims' own table
    */
-  scriptStrings(page, sharedKeys = []) {
+  scriptStrings(page) {
     const entries = Object.entries(this.words).filter(([key]) => key.startsWith(`${page}.script.`));
-    entries.push(...sharedKeys.map((key) => [key, this.shared[key]]));
     return `<script type="application/json" id="words">${JSON.stringify(Object.fromEntries(entries)).replaceAll('<', '\\u003c')}</script>`;
   }
 

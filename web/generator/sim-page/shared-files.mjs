@@ -10,6 +10,7 @@ import { privateNamePattern } from '../common/private-names.mjs';
 import { fill } from '../common/template.mjs';
 import { linkedFontRules, webFonts } from '../common/typeface.mjs';
 import { readFont } from '../engine/engine.mjs';
+import { completeTable, LANGUAGES } from '../i18n/tables.mjs';
 import { conformance } from './conformance.mjs';
 import { licences } from './licences.mjs';
 import { workbenchFiles } from './workbench.mjs';
@@ -54,6 +55,19 @@ async function bundleStartupScript(path, options) {
     mangle: { properties: { regex: privateNamePattern() } },
   });
   return compiledEagerly(code);
+}
+
+/** The script that embed.js loads for a page with questions. It has its few sentences in every language. */
+async function questionsScript(options) {
+  const wordsIn = (table) =>
+    Object.fromEntries(['answer', 'name', 'unsaved', 'too_long'].map((key) => [key, table[`page.results_${key}`]]));
+  const define = {
+    QUESTION_WORDS: Object.fromEntries(
+      Object.keys(LANGUAGES).map((tag) => [tag, wordsIn(completeTable('shared', tag))]),
+    ),
+    QUESTION_CSS: await bundle('web/host/questions.css', options),
+  };
+  return bundle('web/host/questions.ts', { ...options, define });
 }
 
 /**
@@ -105,6 +119,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
     ...Object.fromEntries(Object.entries(files).map(([name, content]) => [names[name], content])),
     ...Object.fromEntries(sims.map(({ scriptName, script }) => [scriptName, compiledEagerly(script)])),
     'embed.js': embed,
+    'questions.js': await questionsScript(embeddingPageOptions),
     'anywidget.js':
       embed + (await bundle('web/package/anywidget.ts', { ...embeddingPageOptions, minify, format: 'esm' })),
     'microsim.d.ts': text('web/microsim.d.ts'),

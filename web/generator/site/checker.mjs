@@ -4,7 +4,7 @@
 import { completeTable, LANGUAGES } from '../i18n/tables.mjs';
 import { homework, outlineOf } from './homework.mjs';
 
-const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_no_replay', '_shown', '_practice', '_code'].map(
+const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_page', '_no_replay', '_shown', '_practice', '_code'].map(
   (end) => `results${end}`,
 );
 

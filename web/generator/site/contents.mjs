@@ -9,12 +9,15 @@ import { isHashedName } from '../common/hashed-names.mjs';
 import { Locale } from '../i18n/locale.mjs';
 import { LANGUAGES } from '../i18n/tables.mjs';
 import { WRITE_A_NODE } from '../sim-page/workbench.mjs';
+import { indexPieces } from './index-page.mjs';
 import { iframeHtml, neighborLink } from './lesson.mjs';
 import { simsInOrder } from './path.mjs';
 
+/** @typedef {{ locale: Locale, path: import('./path.mjs').PathEntry[] }} Edition  the sims in order, in one language */
+
 const CONTENTS = 'shared/contents.json';
 
-/** @param {import('./pages.mjs').Site} site */
+/** @param {import('./pages.mjs').Site} site  whose sims all have a story */
 export function writeContents({ sims, dist }) {
   const folder = join(root, dist, 'sims');
   const paths = readdirSync(folder, { recursive: true })
@@ -31,6 +34,7 @@ export function writeContents({ sims, dist }) {
     const users = sims.filter(({ scriptName }) => scriptName === name);
     if (users.length === 1) return [users[0].id];
     if (/^(workbench|quickjs)/.test(name)) return [WRITE_A_NODE];
+    if (name === 'questions.js') return ['lessons'];
     if (name.endsWith('.d.ts')) return ['all'];
     if (name.endsWith('.html')) return name === 'licences.html' ? [] : ['lessons', ...languageOf(name)];
     return isHashedName(name) && otherPages.includes(name) && !simPages.includes(name) ? ['lessons'] : [];
@@ -50,7 +54,8 @@ export function writeContents({ sims, dist }) {
     if (top !== 'shared') return [top, ...conditionsOfOwn(top, name, rest)];
     return name === 'languages' ? conditionsOfTable(rest) : conditionsOfShared(name);
   };
-  const links = lessonLinks(sims);
+  const editions = Object.keys(LANGUAGES).map((tag) => translatedPath(sims, new Locale(tag)));
+  const links = lessonLinks(sims, editions);
   /** @type {import('../../package/npm/copy/select.mjs').Contents} */
   const contents = {
     languages: LANGUAGES,
@@ -61,23 +66,29 @@ export function writeContents({ sims, dist }) {
       iframe: iframeHtml(sim, `sims/${sim.id}/main.html`),
       links: links[sim.id],
     })),
+    indexPage: Object.fromEntries(editions.map(({ locale, path }) => [locale.tag, indexPieces(path, locale)])),
     files: Object.fromEntries(paths.map((path) => [path, conditionsOf(path.split('/'))])),
   };
   put(`${dist}/sims/${CONTENTS}`, JSON.stringify(contents));
 }
 
+/** @type {(sims: import('./path.mjs').Sim[], locale: Locale) => Edition} */
+function translatedPath(sims, locale) {
+  const translated = sims.map((sim) => locale.translate(sim));
+  return { locale, path: simsInOrder(translated, locale) };
+}
+
 /**
  * The links to each lesson, by sim and language, from which a partial copy makes its own chain.
  * @param {import('./path.mjs').Sim[]} sims
+ * @param {Edition[]} editions
  */
-function lessonLinks(sims) {
+function lessonLinks(sims, editions) {
   const links = Object.fromEntries(sims.map(({ id }) => [id, {}]));
-  for (const tag of Object.keys(LANGUAGES)) {
-    const locale = new Locale(tag);
-    const translated = sims.map((sim) => locale.translate(sim));
-    for (const sim of simsInOrder(translated, locale)) {
+  for (const { locale, path } of editions) {
+    for (const sim of path) {
       const link = (rel) => neighborLink(sim, rel, 'index.html', locale);
-      links[sim.id][tag] = { prev: link('prev'), next: link('next') };
+      links[sim.id][locale.tag] = { prev: link('prev'), next: link('next') };
     }
   }
   return links;

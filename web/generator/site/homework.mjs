@@ -22,6 +22,9 @@ export function puzzlesOf({ story: { steps } = { steps: [] } }) {
   return puzzles.length ? puzzles : steps.slice(-1);
 }
 
+/** @param {{ isPuzzle?: boolean }} puzzle */
+export const puzzleMinutes = ({ isPuzzle }) => (isPuzzle ? MINUTES.puzzle : MINUTES.challenge);
+
 /** @param {Sim} sim */
 const stepsOf = ({ story }) => story?.steps.filter(({ isPuzzle }) => !isPuzzle) ?? [];
 
@@ -46,7 +49,7 @@ export function homework(sim, about, locale, puzzleItem = (_, title) => title) {
   };
   const solving = {
     title: say('puzzles', { puzzles: puzzles.length }),
-    minutes: puzzles[0].isPuzzle ? puzzles.length * MINUTES.puzzle : MINUTES.challenge,
+    minutes: puzzles.length * puzzleMinutes(puzzles[0]),
     text: bullets(puzzles.map(({ id, title }) => puzzleItem(id, locale.prose(title)))),
   };
   if (!explanation) return [story, solving, ...activities];
@@ -65,6 +68,13 @@ export function homework(sim, about, locale, puzzleItem = (_, title) => title) {
   };
   return [story, solving, explaining, ...activities];
 }
+
+/**
+ * Marks a question of a sim's lesson. Its number is its key in storage, so the review questions continue from the tasks.
+ * @type {(sim: Sim, number: number, content: string) => string}
+ */
+export const questionElement = ({ id }, number, content) =>
+  `<micro-question sim="${id}" id="${number}">${content}</micro-question>`;
 
 /** How long the whole lesson takes. @param {Sim} sim */
 export const lessonMinutes = (sim, about = sim.about) =>

@@ -22,7 +22,7 @@ import { chapter } from './chapter.mjs';
 import { conceptPages } from './concepts.mjs';
 import { writeContents } from './contents.mjs';
 import { gallery } from './gallery.mjs';
-import { lessonHtml, lessonMarkdown } from './lesson.mjs';
+import { answerKeyHtml, lessonHtml, lessonMarkdown } from './lesson.mjs';
 import { metadata } from './metadata.mjs';
 import { PARAMETERS_PAGE, parametersHtml } from './parameters.mjs';
 import { findNeighbors, simsInOrder } from './path.mjs';
@@ -111,7 +111,7 @@ export async function writeSite(site, tags) {
     await addPreviews(join(root, site.dist), simsInOrder(site.sims), {
       site: site.siteUrl,
     });
-  writeContents(site);
+  writeContents({ ...site, sims: site.sims.map((sim) => withTasks(engines[sim.id], sim, 'en')) });
 }
 
 /** @type {(engines: Engines, site: Site, tag: string) => Promise<void>} */
@@ -138,21 +138,20 @@ export async function renderPages(engines, site, tag) {
     ...(site.copy ? [] : pagesAroundSims(sims, locale)),
     ['sims/shared/results.html', resultsHtml(homework, locale)],
     ...sims.filter(({ transcript }) => transcript).map((sim) => [`sims/${sim.id}/lab.html`, labHtml(sim, locale)]),
-    ...lessons.map((sim) => [`sims/${sim.id}/index.html`, lessonHtml(sim, sim.about, locale)]),
+    ...lessons.map((sim) => [`sims/${sim.id}/${ANSWER_KEY}`, answerKeyHtml(sim, sim.about, locale)]),
     ...sims.map((sim) => [`sims/${sim.id}/${PARAMETERS_PAGE}`, parametersHtml(sim, locale)]),
     ...homework.flatMap((sim) => [
+      [`sims/${sim.id}/index.html`, lessonHtml(sim, sim.about, locale)],
       [`sims/${sim.id}/students.html`, studentsHtml(sim, sim.about, locale)],
       [`sims/${sim.id}/sheet.html`, sheetHtml(sim, sim.about, locale)],
     ]),
   ];
   const script = await bundle('web/site/language.ts', { minify: site.minify });
-  const files = new Map(
-    pages.map(([path, html]) => [
-      localizedPath(path, tag),
-      localizePage(withHashedNames(html, site.names), { path, locale, script }),
-    ]),
-  );
-  return [...files, ...(locale.isEnglish ? lessons.flatMap((sim) => courseToolFiles(sim, files)) : [])];
+  const files = pages.map(([path, html]) => [
+    localizedPath(path, tag),
+    localizePage(withHashedNames(html, site.names), { path, locale, script }),
+  ]);
+  return [...files, ...(locale.isEnglish ? homework.flatMap(courseToolFiles) : [])];
 }
 
 const pagesAroundSims = (sims, locale) => [
@@ -189,12 +188,11 @@ const translatedStory = (english, { steps, recap }) => ({
   recap,
 });
 
-const courseToolFiles = (sim, pages) => [
+const courseToolFiles = (sim) => [
   [`sims/${sim.id}/metadata.json`, `${JSON.stringify(metadata(sim, sim.about), null, 2)}\n`],
   [
     `sims/${sim.id}/${FRAME_SCRIPT}`,
     text('web/host/frame.js').replace('canvasHeight = 0', `canvasHeight = ${sim.suggestedHeight}`),
   ],
   [`sims/${sim.id}/index.md`, lessonMarkdown(sim, sim.about)],
-  [`sims/${sim.id}/${ANSWER_KEY}`, pages.get(`sims/${sim.id}/index.html`)],
 ];

@@ -2,7 +2,7 @@
 // page. None of them has the answers, or the description, scenarios and misconceptions, which would give them away.
 
 import { handInPhrases, lessonOutline } from './checker.mjs';
-import { homework, jsonScript, lessonMinutes, outlinesScript, RESULTS_URL } from './homework.mjs';
+import { homework, jsonScript, lessonMinutes, outlinesScript, questionElement, RESULTS_URL } from './homework.mjs';
 import { neighborLinks, keepFormulasTogether } from './lesson.mjs';
 import { html, inline, numbered } from '../common/markdown.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
@@ -30,20 +30,10 @@ export function studentsHtml(sim, about, locale) {
   const startLink = ({ begin, ownRun, isStory }, i) =>
     begin === undefined
       ? ''
-      : `<p class="actions"><a href="main.html${escapeHtml(begin)}" target="sim" aria-describedby="task-${i + 1}"${ownRun ? ' data-own-run' : ''}>${locale.html(isStory ? 'students.open_story' : 'students.begin')}</a>${isStory ? '<span class="status"></span>' : ''}</p>`;
-  // A box's number is its key in storage, so the review questions continue from the tasks.
-  const answerBox = (i, question, describedBy) =>
-    `<textarea data-answer="${i + 1}" data-question="${plainText(question)}" aria-label="${yourAnswer}" aria-describedby="${describedBy}" placeholder="${yourAnswer}" dir="auto" autocomplete="off"></textarea>`;
-  const yourAnswer = escapeHtml(locale.shared['page.results_answer']);
-  const taskHtml = (each, i) =>
-    task(
-      heading(each, i, locale),
-      toHtml(each.text),
-      startLink(each, i),
-      each.answer ? answerBox(i, `${i + 1}\\. ${each.title}: ${each.text}`, `task-${i + 1}`) : '',
-    );
+      : `<p class="actions" data-aside><a href="main.html${escapeHtml(begin)}" target="sim" aria-describedby="task-${i + 1}"${ownRun ? ' data-own-run' : ''}>${locale.html(isStory ? 'students.open_story' : 'students.begin')}</a>${isStory ? '<span class="status"></span>' : ''}</p>`;
+  const taskHtml = (each, i) => task(sim, each, i, toHtml(each.text) + startLink(each, i), locale);
   const reviewItem = ({ question }, i) =>
-    `<li><div id="review-${i + 1}">${toHtml(locale.prose(question))}</div>${answerBox(tasks.length + i, locale.prose(question), `review-${i + 1}`)}</li>`;
+    `<li>${questionElement(sim, tasks.length + i + 1, toHtml(locale.prose(question)))}</li>`;
   return locale.fill('students.html', {
     title: sim.title,
     sentence: about.sentence,
@@ -51,7 +41,6 @@ export function studentsHtml(sim, about, locale) {
     minutes: lessonMinutes(sim, about),
     explained: about.explanation?.puzzle ?? '',
     tasks: tasks.map(taskHtml).join('\n'),
-    unsaved: locale.shared['page.results_unsaved'],
     embedded: locale.shared['page.results_embedded'],
     handIn: locale.html('students.hand_in_text', {}, { sheet: 'sheet.html' }),
     results: RESULTS_URL,
@@ -59,7 +48,7 @@ export function studentsHtml(sim, about, locale) {
     howToUse: toHtml(numbered(about.howToUse.map((step) => locale.prose(step)))),
     neighbors: neighborLinks(sim, 'students.html', locale),
     outlines: outlinesScript([sim]),
-    words: locale.scriptStrings('lesson', ['page.results_too_long']),
+    words: locale.scriptStrings('lesson'),
   });
 }
 
@@ -82,15 +71,7 @@ export function sheetHtml(sim, about, locale) {
     ),
     intro: locale.html('sheet.intro', { minutes: lessonMinutes(sim, about) }, { results: RESULTS_URL }),
     words: locale.scriptStrings('sheet'),
-    tasks: tasks
-      .map((each, i) =>
-        task(
-          heading(each, i, locale),
-          html(keepFormulasTogether(each.text)),
-          each.answer ? answerLines(each.answer) : '',
-        ),
-      )
-      .join('\n'),
+    tasks: tasks.map((each, i) => task(sim, each, i, html(keepFormulasTogether(each.text)), locale)).join('\n'),
   });
 }
 
@@ -116,24 +97,9 @@ export const resultsHtml = (sims, locale) =>
 const startingWith = (prefix, table) =>
   Object.fromEntries(Object.entries(table).filter(([key]) => key.startsWith(prefix)));
 
-/** Markdown as the value of an attribute, without its formatting. */
-const plainText = (markdown) =>
-  html(markdown)
-    .replace(/<[^>]*>/g, '')
-    .replace(/\s+/g, ' ')
-    .replaceAll('"', '&quot;')
-    .trim();
-
-const task = (...parts) => `<div class="task">${parts.join('')}</div>`;
-
-const heading = ({ title, minutes }, i, locale) =>
-  `<h3 id="task-${i + 1}">${i + 1}. ${inline(title)} <span>${locale.html('lesson.minutes', { minutes })}</span></h3>`;
-
-const LETTERS_PER_LINE = 70; // when handwritten
-
-/** Four to six blank lines, depending on the length of the model answer. */
-function answerLines(answer) {
-  const letters = answer.replace(/\p{sc=Han}/gu, 'xxx').length; // a Chinese character takes the space of three letters
-  const lines = Math.min(6, Math.max(4, Math.ceil(letters / LETTERS_PER_LINE)));
-  return `<div class="room">${'<div></div>'.repeat(lines)}</div>`;
+/** @type {(sim: Sim, task: import('./homework.mjs').Task, i: number, text: string, locale: Locale) => string} */
+function task(sim, { title, minutes, answer }, i, text, locale) {
+  const time = `<span data-aside>${locale.html('lesson.minutes', { minutes })}</span>`;
+  const content = `<h3 id="task-${i + 1}">${i + 1}. ${inline(title)} ${time}</h3>${text}`;
+  return `<div class="task">${answer ? questionElement(sim, i + 1, content) : content}</div>`;
 }

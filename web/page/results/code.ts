@@ -7,6 +7,7 @@
 
 import { base32nopad } from '@scure/base';
 import { gzipSync } from 'fflate';
+import type { Homework } from '../../common/replays';
 
 export const START = 'MSHANDIN';
 /** Readers ignore fields that they don't know. Any other change needs a new version, and the old ones must still open. */
@@ -16,6 +17,9 @@ export const END = '0MSEND';
 export interface Contents {
   name: string;
   date: string;
+  /** When it was copied, in milliseconds since 1970. Releases up to 0.12.0 wrote neither this nor `pages`. */
+  time?: number;
+  pages?: Homework[];
   sims: {
     id: string;
     title: string;

@@ -3,13 +3,15 @@
 
 import { element } from '../../common/element';
 import { LIVE } from '../../common/live';
+import { localizedPage } from '../../common/language';
+import { readHomework } from '../../common/replays';
 import { hasUnsavedWork } from '../../common/storage';
 import type { StoryState, TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { createEraser } from './eraser';
 import { keepAnswer, keepName } from './fields';
-import { answerList, footnote, isInForeignFrame, resultOf, say, solutionLink, summary } from './report';
+import { answerList, footnote, isInForeignFrame, resultOf, say, solutionLink, summary, tooLong } from './report';
 
 /** The id of the dialog's own answer box. The student page's boxes have numbers. */
 const WRITTEN = 'written';
@@ -26,6 +28,14 @@ function outlineOf({ sim, engine, title }: HelpContent): Outline {
 function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
   const story = JSON.parse(engine.story()) as StoryState | null;
   return story && parameters.isScored ? [...story.steps, ...story.puzzles] : [];
+}
+
+/** Whether the sim is on an author's page with questions, which may assign other sims too. */
+const isOnHomeworkPage = (): boolean => !!frameElement?.ownerDocument.querySelector('micro-question:not([sim])');
+
+function wholeHomeworkLink(): HTMLElement {
+  const href = localizedPage('../shared/results.html');
+  return element('p', {}, element('a', { href, target: '_blank', rel: 'noopener' }, say('results_whole')));
 }
 
 /** The dialog's title and content. */
@@ -46,11 +56,10 @@ export async function resultsContent(content: HelpContent): Promise<[string, HTM
 
   const name = element('input', { autocomplete: 'name' });
   const written = element('textarea', { rows: 3, placeholder: say('results_written_hint') });
-  const refusal = (most: string) => say('results_too_long', { most });
-  keepName(name, refusal);
-  keepAnswer(written, { sim: outline.id, id: WRITTEN, question: say('results_written') }, refusal);
-  // The student page has a box for each of its questions.
-  const needsBox = !!written.value || !frameElement?.hasAttribute('data-explained');
+  keepName(name, tooLong);
+  keepAnswer(written, { owner: outline.id, id: WRITTEN, question: () => say('results_written') }, tooLong);
+  const needsBox = !!written.value || !frameElement?.ownerDocument.querySelector('micro-question');
+  const readPages = () => (isOnHomeworkPage() ? readHomework() : []);
   const pageAnswers = result.answers.filter(({ id }) => id !== WRITTEN);
   const boxLabel = say(pageAnswers.length ? 'results_other' : 'results_written');
 
@@ -61,16 +70,17 @@ export async function resultsContent(content: HelpContent): Promise<[string, HTM
     warning.textContent = hasUnsavedWork() ? say('results_unsaved') : '';
   };
   oninput();
-  const onclick = () => copyAsText([read()], text, status);
+  const onclick = () => copyAsText([read()], readPages(), text, status);
   const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
   const body = element(
     'div',
     { className: 'report', oninput },
     warning,
+    isOnHomeworkPage() && !hasUnsavedWork() ? wholeHomeworkLink() : '',
     element('p', {}, element('b', {}, summary(result))),
     element('ul', {}, ...puzzles),
     element('p', { className: 'quiet' }, footnote([result])),
-    answerList(pageAnswers),
+    answerList([...readPages().flatMap(({ answers }) => answers), ...pageAnswers]),
     element('label', {}, say('results_name'), name),
     needsBox ? element('label', {}, boxLabel, written) : '',
     element('p', { className: 'quiet' }, say('results_finish'), ' ', mayBeErased ? say('results_embedded') : ''),

@@ -1,13 +1,12 @@
 // The fields for a student's name and written answers, which save every change.
 
 import { MAX_ANSWER_LENGTH, MAX_NAME_LENGTH } from '../../common/limits';
-import { locale } from '../../common/language';
 import { readName, readResult, saveName, saveResult } from '../../common/replays';
 
 type Field = HTMLInputElement | HTMLTextAreaElement;
 
-/** Words the refusal of text past the limit, given that limit as a formatted number. */
-export type Refusal = (most: string) => string;
+/** Words the refusal of text past the limit. */
+export type Refusal = (most: number) => string;
 
 /** The `maxlength` attribute would silently cut off the end of pasted text. */
 function refuseBeyond(field: Field, most: number, refusal: Refusal): void {
@@ -15,7 +14,7 @@ function refuseBeyond(field: Field, most: number, refusal: Refusal): void {
     const inserted = event.data ?? event.dataTransfer?.getData('text/plain') ?? '';
     const growth = inserted.length - (field.selectionEnd! - field.selectionStart!);
     const isTooLong = growth > 0 && field.value.length + growth > most;
-    field.setCustomValidity(isTooLong ? refusal(most.toLocaleString(locale())) : '');
+    field.setCustomValidity(isTooLong ? refusal(most) : '');
     if (!field.reportValidity()) event.preventDefault();
   });
 }
@@ -38,16 +37,16 @@ export function keepName(field: HTMLInputElement, refusal: Refusal): void {
   showSaved(field, readName);
 }
 
-/** Returns a function that fills the box with the saved answer again. */
+/** Saves each change with the question as it reads then. Returns a function that shows the saved answer again. */
 export function keepAnswer(
   box: HTMLTextAreaElement,
-  { sim, id, question }: Record<'sim' | 'id' | 'question', string>,
+  { owner, id, question }: { owner: string; id: string; question: () => string },
   refusal: Refusal,
 ): () => void {
   refuseBeyond(box, MAX_ANSWER_LENGTH, refusal);
   box.addEventListener('input', () => {
-    saveResult('question', sim, id, question);
-    saveResult('answer', sim, id, box.value);
+    saveResult('question', owner, id, question());
+    saveResult('answer', owner, id, box.value);
   });
-  return showSaved(box, () => readResult('answer', sim, id));
+  return showSaved(box, () => readResult('answer', owner, id));
 }

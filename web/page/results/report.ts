@@ -1,8 +1,10 @@
 // What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
 
 import { element } from '../../common/element';
+import type { Homework } from '../../common/replays';
 import { createTranslator, language, locale } from '../../common/words';
 import { type Outline, progressOf } from '../../site/progress-of';
+import { latestPrograms } from './programs';
 import english from './results.texts.json';
 
 export const say = createTranslator('page', english);
@@ -19,8 +21,18 @@ export function replayUrl(pageUrl: string, query: string): string {
   return `${pageUrl}#play=1&${query}&play=1${lang}`;
 }
 
+const programsAsAnswers = (replays: string[]) =>
+  latestPrograms(replays).map(({ challenge, text }) => ({
+    id: `program-${challenge}`,
+    question: say('results_program', { challenge }),
+    answer: text.trim(),
+  }));
+
 /** `pageUrl` is the sim's page, which plays the replays. */
-export function resultOf(outline: Outline, pageUrl: string, { finished, solved, answers } = progressOf(outline)) {
+export function resultOf(outline: Outline, pageUrl: string, progress = progressOf(outline)) {
+  const { finished, solved } = progress;
+  const programs = outline.id === 'write-a-node' ? programsAsAnswers(solved.map(({ replay }) => replay)) : [];
+  const answers = [...progress.answers, ...programs];
   return {
     id: outline.id,
     title: outline.title,
@@ -41,6 +53,8 @@ export function resultOf(outline: Outline, pageUrl: string, { finished, solved, 
 
 export const today = (): string => new Date().toLocaleDateString(locale(), { dateStyle: 'long' });
 
+export const tooLong = (most: number): string => say('results_too_long', { most: most.toLocaleString(locale()) });
+
 export const total = (results: Result[]): string =>
   say('results_total', {
     steps: results.flatMap(({ finished }) => finished).length,
@@ -58,13 +72,15 @@ export const solutionLink = ({ title, url }: Solution): HTMLElement =>
     ? element('a', { href: url, target: '_blank', rel: 'noopener' }, title)
     : element('span', {}, say('results_no_replay', { title }));
 
-export const answerList = (answers: Result['answers']): HTMLElement =>
+export const answerList = (answers: Homework['answers']): HTMLElement =>
   element(
     'dl',
     { className: 'answers' },
     ...answers.flatMap(({ question, answer }) => [
       element('dt', {}, question),
-      element('dd', { translate: false, dir: 'auto' }, answer),
+      answer
+        ? element('dd', { translate: false, dir: 'auto' }, answer)
+        : element('dd', { className: 'unanswered' }, say('results_unanswered')),
     ]),
   );
 

@@ -12,7 +12,7 @@ export function audit(handIn: ParsedText, patterns: Patterns, lessons: Lesson[])
   if (!hasFooter || !date) return 'incomplete';
   const isWellFormed =
     /^.{0,25}\d{4}.{0,10}$/.test(date) &&
-    new Set(sections.map(({ title }) => title)).size === sections.length &&
+    new Set(sections.map(({ title, isPage }) => `${isPage} ${title}`)).size === sections.length &&
     patterns.footnote.test(body) === sections.some(({ claims }) => claims.some(({ wasShown }) => wasShown)) &&
     sections.every((section) => hasClearAnswers(section, body, patterns) && fitsItsLesson(section, lessons));
   if (!isWellFormed) return 'wrong_structure';
@@ -25,7 +25,7 @@ const sum = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0);
 function addsUp({ total, sections }: ParsedText): boolean {
   const [steps, puzzles] = numbersIn(total);
   return (
-    steps === sum(sections.map(({ summary }) => numbersIn(summary).at(-4) ?? 0)) &&
+    steps === sum(sections.map(({ summary, isPage }) => (isPage ? 0 : (numbersIn(summary).at(-4) ?? 0)))) &&
     puzzles === sum(sections.map(({ claims }) => claims.length)) &&
     sections.every(({ claims, claimedCount }) => claims.length === claimedCount)
   );

@@ -84,7 +84,7 @@ async function unpack(version: string, data: string, budget: { bytes: number }):
       json += decoder.decode(chunk.value, { stream: true });
     }
     const contents = JSON.parse(json);
-    return hasShape(contents, SHAPE) ? contents : 'damaged_code';
+    return hasShape({ time: 0, pages: [], ...contents }, SHAPE) ? contents : 'damaged_code';
   } catch {
     return 'damaged_code'; // the stream fails if the checksum is wrong
   }
@@ -101,9 +101,11 @@ function inChunks(bytes: Uint8Array): ReadableStream<BufferSource> {
   });
 }
 
-const SHAPE: Contents = {
+const SHAPE: Required<Contents> = {
   name: '',
   date: '',
+  time: 0,
+  pages: [{ title: '', answers: [{ question: '', answer: '' }], puzzles: [''] }],
   sims: [
     {
       id: '',

@@ -35,6 +35,8 @@ export interface Puzzle {
 
 export interface Work {
   title: string;
+  /** It has the answers on an author's page, rather than the work in a sim. */
+  isPage?: boolean;
   /** The student's own count of steps and puzzles. */
   summary: string;
   claimedCount: number;
@@ -59,7 +61,18 @@ function findLesson({ id, title, claims }: Section, lessons: Lesson[]): Lesson |
   return findByTitle(lessons, title) ?? lessons.find((lesson) => lesson.id === folder);
 }
 
+export const pageWork = ({ title, answers }: Pick<Section, 'title' | 'answers'>): Work => ({
+  title,
+  isPage: true,
+  summary: '',
+  claimedCount: 0,
+  lesson: undefined,
+  puzzles: [],
+  answers,
+});
+
 export function compareWithLesson(section: Section, lessons: Lesson[]): Work {
+  if (section.isPage) return pageWork(section);
   const { title, summary, claimedCount, claims, answers } = section;
   const lesson = findLesson(section, lessons);
   const common = { summary, claimedCount, lesson };

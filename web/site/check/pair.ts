@@ -76,7 +76,9 @@ function isEditOf(text: string, contents: Contents, announcesCode: boolean, patt
   if (isOtherName && !announcesCode) return false;
 
   // Two students may well make the same moves, but they don't write the same sentences.
-  const answers = contents.sims.flatMap((sim) => sim.answers.map(({ answer }) => lettersOf(answer)));
+  const answers = [...(contents.pages ?? []), ...contents.sims].flatMap((each) =>
+    each.answers.map(({ answer }) => lettersOf(answer)),
+  );
   const phrases = answers.flatMap((answer) => answer.match(/.{12}/gu) ?? []);
   if (phrases.filter((phrase) => letters.includes(phrase)).length > phrases.length / 2) return true;
 

@@ -24,9 +24,10 @@ export interface Answer {
   answer: string;
 }
 
-/** The work in one sim. */
+/** The work in one sim, or the answers on an author's page. */
 export interface Section {
   id?: string;
+  isPage?: boolean;
   title: string;
   summary: string;
   claimedCount: number;
@@ -143,7 +144,8 @@ class SectionReader {
     for (const match of text.matchAll(this.patterns.summary)) {
       for (const item of itemsOf(text.slice(position, match.index))) this.addItem(item);
       const [summary, title, count] = match.filter(Boolean);
-      this.startSection(title, oneLine(summary!), Number(count));
+      const section = this.startSection(title, oneLine(summary!), Number(count ?? 0));
+      if (count === undefined) section.isPage = true;
       position = match.index + summary!.length;
     }
     return text.slice(position);

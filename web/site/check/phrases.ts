@@ -6,13 +6,14 @@ import { lettersOf } from './sift';
 /** One language's sentences, as the generator embeds them in the results page. */
 export type Phrases = Pick<
   typeof english,
-  'results' | `results_${'total' | 'share' | 'sim' | 'no_replay' | 'shown' | 'practice' | 'code'}`
+  'results' | `results_${'total' | 'share' | 'sim' | 'page' | 'no_replay' | 'shown' | 'practice' | 'code'}`
 >;
 
 export type Patterns = ReturnType<typeof patternsFor>;
 
 /** What may come between two characters: spaces, a line break, and the next line's quoting. */
 const GAP = '[\\s>]{0,20}';
+const TITLE = '(\\S.{0,80}?)';
 const NUMBER = '\\d{1,4}';
 
 function characterPattern(character: string): string {
@@ -61,11 +62,12 @@ export function patternsFor(languages: Phrases[]) {
   const anyLanguage = (key: keyof Phrases) => either(languages.map((each) => patternOf(each[key], { title: '' })));
   const summaries = languages.map(({ results_sim, results_share }) =>
     patternOf(results_sim, {
-      title: '(\\S.{0,80}?)',
+      title: TITLE,
       steps: patternOf(results_share),
       puzzles: patternOf(results_share, { part: `(${NUMBER})` }),
     }),
   );
+  const pageHeadings = languages.map(({ results_page }) => `${patternOf(results_page, { title: TITLE })}$`);
   // A wrong character set turns the "·" into something else.
   const dot = '(?:Â?·|[?\ufffd]{1,2}|[*•])';
   const title = anyLanguage('results');
@@ -82,8 +84,8 @@ export function patternsFor(languages: Phrases[]) {
     /** A heading whose totals may be missing. Captures the name and the date. */
     bareHeading: new RegExp(`${title}${GAP}Â?·((?:(?!${title}).){0,300})`, 'g'),
     dot: new RegExp(dot),
-    /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language. */
-    summary: new RegExp(`^${either(summaries)}`, 'gm'),
+    /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language, or else a page's title. */
+    summary: new RegExp(`^${either([...summaries, ...pageHeadings])}`, 'gm'),
     /** A summary without its title, anywhere in a line. */
     counts: new RegExp(either(counts)),
     noReplay: new RegExp(anyLanguage('results_no_replay')),

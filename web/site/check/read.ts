@@ -3,7 +3,7 @@
 
 import { type Contents, START } from '../../page/results/code';
 import { audit } from './audit';
-import { compareWithLesson, type Lesson, looseReplays, type Work } from './compare';
+import { compareWithLesson, type Lesson, looseReplays, numberOf, pageWork, type Work } from './compare';
 import { cutAtHeadings, cutText } from './cut';
 import type { MailContext } from './email';
 import { LIMITS, LimitError } from './limits';
@@ -108,10 +108,10 @@ function readPair({ text: untrimmed, code, doubt }: Pair, patterns: Patterns, le
   const contents = code?.contents;
   if (typeof contents === 'object') {
     const typedName = doubt ? readFrame(text, patterns).name : '';
-    const { name, date } = contents;
+    const { name, date, time = 0 } = contents;
     const isRenamed = typedName !== '' && lettersOf(typedName) !== lettersOf(name);
     const names = isRenamed ? { name: typedName, formerName: name } : { name };
-    return newHandIn({ ...names, date, text, source: 'code', problem: doubt, works: worksIn(contents, lessons) });
+    return newHandIn({ ...names, date, time, text, source: 'code', problem: doubt, works: worksIn(contents, lessons) });
   }
   if (!text) return newHandIn({ text: code!.text, problem: contents });
 
@@ -128,8 +128,23 @@ function readPair({ text: untrimmed, code, doubt }: Pair, patterns: Patterns, le
   return handIn;
 }
 
-function worksIn({ sims }: Contents, lessons: Lesson[]): Work[] {
-  return sims.map(({ id: sim, title, summary, puzzles, answers }) => {
+/** A page that assigns puzzles of a sim takes the place of its lesson, unless the student has answered the lesson too. */
+function asAssigned(lesson: Lesson, { sims, pages = [] }: Contents): Lesson {
+  const isAssigned = (id: string) => pages.some(({ puzzles }) => puzzles.includes(`${lesson.id}/${id}`));
+  const work = sims.find(({ id }) => id === lesson.id);
+  const isInLesson = work?.answers.some((answer) => Number.isFinite(numberOf(answer)));
+  if (isInLesson || !lesson.puzzles.some(({ id }) => isAssigned(id))) return lesson;
+  const puzzles = lesson.puzzles.filter(({ id }) => isAssigned(id) || work?.puzzles.some((each) => each.id === id));
+  return { ...lesson, puzzles, questions: [] };
+}
+
+function worksIn(contents: Contents, wholeLessons: Lesson[]): Work[] {
+  const { sims, pages = [] } = contents;
+  const lessons = wholeLessons.map((lesson) => asAssigned(lesson, contents));
+  const notStarted = lessons
+    .filter((lesson) => !wholeLessons.includes(lesson) && !sims.some(({ id }) => id === lesson.id))
+    .map(({ id, title }) => ({ id, title, summary: '', puzzles: [], answers: [] }));
+  const works = [...sims, ...notStarted].map(({ id: sim, title, summary, puzzles, answers }) => {
     const claims = puzzles.map(({ id, title, wasShown, replay }) => {
       const link = {
         folder: sim,
@@ -141,4 +156,5 @@ function worksIn({ sims }: Contents, lessons: Lesson[]): Work[] {
     });
     return compareWithLesson({ id: sim, title, summary, claimedCount: claims.length, claims, answers }, lessons);
   });
+  return [...pages.map(pageWork), ...works];
 }

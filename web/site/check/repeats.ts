@@ -47,6 +47,7 @@ function merge(row: Row, copy: Row): void {
   const differs = isOtherEdit || (!!dropped.handIn.problem && !kept.letters.includes(dropped.letters));
   const handIn: HandIn = {
     ...kept.handIn,
+    time: Math.max(row.handIn.time, copy.handIn.time),
     copies: row.handIn.copies + 1,
     hasTwin: row.handIn.hasTwin,
     envelopes: [...row.handIn.envelopes, ...copy.handIn.envelopes],
@@ -54,6 +55,13 @@ function merge(row: Row, copy: Row): void {
   };
   if (differs) handIn.others.push({ place: 'copy', text: dropped.handIn.text });
   Object.assign(row, kept, { handIn });
+}
+
+function markNewest(namesakes: HandIn[]): void {
+  const times = namesakes.map(({ time }) => time);
+  if (times.length < 2 || times.includes(0)) return;
+  const newest = Math.max(...times);
+  for (const handIn of namesakes) handIn.age = handIn.time === newest ? 'newest' : 'older';
 }
 
 export function mergeRepeats(handIns: HandIn[]): HandIn[] {
@@ -77,6 +85,7 @@ export function mergeRepeats(handIns: HandIn[]): HandIn[] {
     byName.set(next.name, namesakes);
     rows.push(next);
   }
+  for (const [name, namesakes] of byName) if (name) markNewest(namesakes.map(({ handIn }) => handIn));
   return rows.map(({ handIn }) => handIn);
 }
 

@@ -19,6 +19,8 @@ export interface HandIn {
   /** The name in its code, if the text's heading has been given another. */
   formerName: string;
   date: string;
+  /** When it was copied, by the student's clock, or 0 if its code doesn't say. */
+  time: number;
   text: string;
   source: Source;
   problem: CodeProblem | TextProblem | NonNullable<Pair['doubt']> | MailProblem | undefined;
@@ -29,7 +31,9 @@ export interface HandIn {
   envelopes: string[];
   /** How often it was pasted. */
   copies: number;
-  /** Whether an earlier hand-in has the same name, or has no name either and the same work. */
+  /** How it compares with the others of the same name, if all of them have a time. */
+  age?: 'newest' | 'older';
+  /** Whether a hand-in above it has the same name, or has no name either and the same work. */
   hasTwin: boolean;
 }
 
@@ -37,6 +41,7 @@ export const newHandIn = (fields: Partial<HandIn>): HandIn => ({
   name: '',
   formerName: '',
   date: '',
+  time: 0,
   text: '',
   source: 'fragments',
   problem: undefined,

@@ -47,9 +47,20 @@ function otherViews(others: OtherText[]): HTMLElement[] {
 
 const remark = (text: string): HTMLElement => element('p', { className: 'remark' }, element('bdi', {}, text));
 
+function dateOf({ date, time }: HandIn): string {
+  const copied = new Date(time);
+  if (!time || Number.isNaN(copied.getTime())) return date;
+  return copied.toLocaleString(locale(), { dateStyle: 'long', timeStyle: 'short' });
+}
+
+function twinView({ name, age, hasTwin }: HandIn): HTMLElement | string {
+  if (age === 'older') return warning(say('check.script.older'));
+  if (age === 'newest') return remark(say('check.script.newest'));
+  return hasTwin ? remark(say(name ? 'check.script.same_name' : 'check.script.same_work')) : '';
+}
+
 export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
-  const { name, formerName, date, text, problem, others, envelopes, copies, hasTwin } = handIn;
-  const twinKey = name ? 'check.script.same_name' : 'check.script.same_work';
+  const { name, formerName, text, problem, others, envelopes, copies } = handIn;
   return element(
     'article',
     {},
@@ -58,12 +69,12 @@ export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
       {},
       element('bdi', { translate: false }, name || say('check.script.no_name')),
       ' ',
-      element('small', {}, date),
+      element('small', {}, dateOf(handIn)),
     ),
     ...[...new Set(envelopes)].map(remark),
     formerName && warning(say('check.script.renamed', { name: formerName })),
     copies > 1 ? remark(say('check.script.copies', { count: copies })) : '',
-    hasTwin ? remark(say(twinKey)) : '',
+    twinView(handIn),
     problem ? problemView(problem) : '',
     text && foldedText(textLabel(handIn), text, !!problem),
     ...otherViews(others),
@@ -86,7 +97,7 @@ export class WorkView {
   ) {
     const { source } = handIn;
     this.source = source;
-    const { title, summary, lesson, puzzles, answers } = work;
+    const { title, isPage, summary, lesson, puzzles, answers } = work;
     this.rows = new Map(puzzles.map((puzzle) => [puzzle, puzzleRow(puzzle, source)]));
     this.unchecked = puzzles.filter(({ outcome }) => !outcome).length;
     this.element = element(
@@ -96,7 +107,7 @@ export class WorkView {
         'div',
         {},
         title && element('h3', {}, title),
-        title && !lesson ? warning(say('check.script.missing_sim', { title })) : this.tally,
+        title && !lesson && !isPage ? warning(say('check.script.missing_sim', { title })) : this.tally,
         element('ul', {}, ...this.rows.values()),
         summary && element('small', {}, say('check.script.summary', { summary })),
       ),
@@ -147,7 +158,7 @@ function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source)
 /** Only a code with no other text around it shows that there never was an answer. */
 function missingAnswer({ source, problem, others }: HandIn): string {
   if (problem || others.length) return say('check.script.answer_elsewhere');
-  return say(source === 'code' ? 'check.script.unanswered' : 'check.script.no_answer_found');
+  return source === 'code' ? sayResult('results_unanswered') : say('check.script.no_answer_found');
 }
 
 function answerItem({ question, answer }: Answer, handIn: HandIn): HTMLElement[] {
