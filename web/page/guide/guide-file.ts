@@ -49,9 +49,7 @@ export function readGuide(
 ): GuideFile {
   try {
     checkFileSize((bytes ?? new TextEncoder().encode(text)).length);
-    // Decode the raw bytes, using the guide's language to guess the encoding. The `lang` member is ASCII, so it can be
-    // read from `text` even if that was decoded wrongly.
-    const source = bytes ? decodeText(bytes, /"lang"\s*:\s*"(\w+)/.exec(text ?? '')?.[1]) : { text, problem: '' };
+    const source = bytes ? decodeText(bytes) : { text, problem: '' };
     if (source.text === undefined) throw new Error(`it couldn’t be fetched (${error})`);
     const parsed = parseJson(source.text);
     const guide = (Array.isArray(parsed) ? { steps: parsed } : parsed) as GuideFile;

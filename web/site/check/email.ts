@@ -63,14 +63,8 @@ function contentOf(text: string, name: string, { hasWork }: MailContext): Conten
   return isBinary ? { text: '', unread: [name] } : { text, unread: [] };
 }
 
-/** Empty for bytes that aren't text. */
-function textIn(bytes: ArrayBuffer): string {
-  try {
-    return decodeText(new Uint8Array(bytes)).text;
-  } catch {
-    return '';
-  }
-}
+/** A hand-in's code is ASCII, so it survives in any encoding. */
+const textIn = (bytes: ArrayBuffer): string => decodeText(new Uint8Array(bytes)).text;
 
 /** Decodes the body of an email whose headers weren't pasted. */
 export async function readBody(body: string, encoding: 'base64' | 'quoted-printable', context: MailContext) {
