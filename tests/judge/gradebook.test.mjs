@@ -61,14 +61,15 @@ test('a download is judged by the program in it, whichever release saved it', ()
   });
 });
 
-test('encodings and long comments make no difference', () => {
+test('byte order marks and long comments make no difference, and another encoding is named', () => {
   const program = `// Größe\n${ECHO}`;
   const wide = (text) => Buffer.from(text, 'utf16le');
   const essay = `/*${' An essay.\n'.repeat(3000)}*/\n`;
   checkAll({
     'big-endian.js': [wide(`\ufeff${program}`).swap16(), 'passed'],
-    'no-mark.js': [wide(program), 'passed'],
-    'ansi.js': [Buffer.from(`const größe = 1;\n${ECHO}\x1a`, 'latin1'), 'passed'],
+    'no-mark.js': [wide(program), 'error', /not in UTF-8/],
+    'ansi.js': [Buffer.from(`\nconst größe = 1;\n${ECHO}`, 'latin1'), 'error', /not in UTF-8 \(line 2\)/],
+    'dos.js': [`${ECHO}\x1a`, 'passed'],
     'marked.js': [`\ufeff#!/usr/bin/env node\n${program}`, 'passed'],
     'essay.js': [`${essay}const text = \`a\n  // b\`;\n${echoing("text.length === 8 && '//' && request.body.echo")}`, 'passed'],
     'essay-wrong.js': [`${essay}null.x;`, 'failed', /line 3002/],

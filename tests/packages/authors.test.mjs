@@ -47,7 +47,7 @@ test("its lessons don't link to the gallery, which a book doesn't have", () => {
 });
 
 test('only the zip that says so has the answer keys', () => {
-  const hasKeys = (suffix) => /\/(index|answers)(\.\w+)?\.html$|\/runs\//m.test(run('unzip', ['-Z1', zip.replace('.zip', `${suffix}.zip`)]));
+  const hasKeys = (suffix) => /\/answers(\.\w+)?\.html$|\/runs\//m.test(run('unzip', ['-Z1', zip.replace('.zip', `${suffix}.zip`)]));
   assert.deepEqual(['', '-mkdocs', '-specified', '-with-answers'].map(hasKeys), [false, false, false, true]);
 });
 
@@ -66,7 +66,7 @@ test('the zip of the five has only those, and each opens from the disk', async (
 });
 
 test('every link in its instructions leads to a file of the zip', () => {
-  const pages = ['put-it-into-your-book.html', 'docs/embed.md', 'docs/embed.html', 'docs/hosts.md', 'docs/hosts.html'];
+  const pages = ['put-it-into-your-book.html', 'docs/embed.md', 'docs/embed.html', 'docs/hosts.md', 'docs/hosts.html', 'docs/mkdocs.md', 'docs/mkdocs.html'];
   for (const file of [folder, five].flatMap((each) => pages.map((page) => join(each, page)))) {
     const text = readFileSync(file, 'utf8').replace(/`+[^`]+`+|<code.*?<\/code>/gs, 'code');
     const links = [...text.matchAll(/(?:\]\(| href=")(?!\w+:)([^#")]+)/g)].map(([, link]) => link);
@@ -100,7 +100,7 @@ test('the same sources give the same bytes, without Markdown among the sims', ()
   assert.ok(before.equals(readFileSync(zip)));
   const files = run('unzip', ['-Z1', zip]).trim().split('\n');
   assert.deepEqual(files, [...files].sort());
-  assert.deepEqual(files.filter((path) => path.endsWith('.md')), [`${name}/docs/embed.md`, `${name}/docs/hosts.md`]);
+  assert.deepEqual(files.filter((path) => path.endsWith('.md')), ['embed', 'hosts', 'mkdocs'].map((page) => `${name}/docs/${page}.md`));
 });
 
 test('with the other zip a book of MkDocs has the lessons among its pages, and no answers in its search or sitemap, without extra settings', async () => {

@@ -79,14 +79,12 @@ test('a resolver that ignores "exports" finds the same entries', () => {
   for (const path of ['', '/embed.js', '/react', '/vue']) assert.equal(find(`./node_modules/${NAME}${path}`), find(NAME + path));
 });
 
-test('the copy of a read-only package can be written, and so can a read-only copy of an older version', () => {
+test('the copy of a read-only package can be written', () => {
   const [source, copy] = [join(app, 'node_modules', NAME), emptyFolder()];
   try {
-    for (const readOnly of [source, join(copy, 'sims')]) {
-      run('chmod', ['-R', 'a-w', readOnly]);
-      assert.equal(command('copy', copy).status, 0);
-      assert.equal(run('find', [copy, '!', '-perm', '-u+w', '-print', '-quit']), ''); // root could write them anyway
-    }
+    run('chmod', ['-R', 'a-w', source]);
+    assert.equal(command('copy', copy).status, 0);
+    assert.equal(run('find', [copy, '!', '-perm', '-u+w', '-print', '-quit']), ''); // root could write them anyway
   } finally {
     run('chmod', ['-R', 'u+w', source, copy]);
   }

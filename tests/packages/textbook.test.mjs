@@ -9,8 +9,12 @@ import { pageOf, simIn, SITE } from './browser.mjs';
 import { run } from './folders.mjs';
 
 const book = newTextbook();
-const iframes = book.copy('--sims=specified').match(/<iframe .*/g);
-book.write(CHAPTER, [book.read(CHAPTER), ...iframes].join('\n\n'));
+const report = book.copy('--sims=specified');
+const iframes = report.match(/<iframe .*/g);
+const unpasted = [...iframes];
+const chapter = book.read(CHAPTER).replace(/^#### .*/gm, (heading) => `${heading}\n\n${unpasted.shift()}`);
+book.write(CHAPTER, `${chapter}\n${'More text.\n\n'.repeat(30)}`);
+book.write('../../mkdocs.yml', `${book.read('../../mkdocs.yml')}${report.match(/^ +- .*\n/gm).join('')}`);
 book.write('../part/one/two/deep.md', iframes[0]);
 const withHeight = (i, attributes) => iframes[i].replace('height="642px"', attributes);
 book.write(
@@ -50,6 +54,39 @@ test("at any depth, a pasted iframe fits a phone's screen with all of its contro
   await fitsWindow(await scrollTo(phone, SPECIFIED[0]));
 });
 
+const SMALL_PHONE = { ...PHONE, viewport: { width: 375, height: 553 }, screen: { width: 375, height: 667 } };
+
+/** Waits until the scene and every control lie between the book's header and the bottom of the window. */
+const isInView = (sim) =>
+  sim.waitForFunction(() => {
+    const offset = frameElement.getBoundingClientRect().top + frameElement.clientTop;
+    const header = parent.document.querySelector('.md-header').offsetHeight;
+    return [...document.querySelectorAll('#canvas, .controls, .dots')]
+      .map((part) => part.getBoundingClientRect())
+      .every(({ top, bottom }) => offset + top >= header - 1 && offset + bottom <= parent.innerHeight + 1);
+  });
+
+for (const device of [{ viewport: { width: 1366, height: 700 } }, SMALL_PHONE]) {
+  test(`a jump to a figure's heading shows its scene and its buttons at ${Object.values(device.viewport).join(' × ')}`, async () => {
+    const reader = await pageOf(join(book.cwd, 'server'), '', device);
+    const open = (id) => reader.goto(`${SITE}/databases/chapters/11-scaling/#diagram-${id}`);
+    // The first jump comes before the sims have loaded.
+    for (const id of [SPECIFIED[3], ...SPECIFIED]) {
+      await open(id);
+      await isInView(await simIn(reader, id));
+    }
+    await reader.close();
+  });
+}
+
+test('with navigation.indexes, the nav lists all five', async () => {
+  await page.goto(`${SITE}/databases/sims/`);
+  const listed = await page
+    .locator('.md-nav--primary .md-nav__item > a[href]')
+    .evaluateAll((all) => all.map(({ href }) => href));
+  for (const id of SPECIFIED) assert.ok(listed.includes(`${SITE}/databases/sims/${id}/`), id);
+});
+
 test("a frame from the book's tools gets the sim's height and follows the window, but an author's height stays", async () => {
   await page.goto(`${SITE}/databases/`);
   const sims = [];
@@ -57,7 +94,7 @@ test("a frame from the book's tools gets the sim's height and follows the window
   await sims[0].waitForFunction(() => innerHeight === 640);
   await page.setViewportSize({ width: 1000, height: 600 });
   await fitsWindow(sims[0]);
-  assert.deepEqual(await Promise.all(sims.slice(1).map((sim) => sim.evaluate(() => innerHeight))), [700, 642]);
+  assert.deepEqual(await Promise.all(sims.slice(1).map((sim) => sim.evaluate(() => innerHeight))), [696, 638]); // inside the book's border
 });
 
 test("a lesson is in the book's search, and its link opens an activity's experiment", async () => {
@@ -65,9 +102,7 @@ test("a lesson is in the book's search, and its link opens an activity's experim
     book.read('../../server/databases/search/search_index.json'),
     /"sims\/gossip-protocol-spread\/#activities"/,
   );
-  const [, query] = /href="main\.html(\?[^"]*question=[^"]*)"[^>]*>Set up/.exec(
-    book.read('gossip-protocol-spread/index.md'),
-  );
-  await page.goto(`${SITE}/databases/sims/gossip-protocol-spread/main.html${query.replaceAll('&amp;', '&')}`);
+  const [, query] = /\]\(main\.html(\?[^)]*question=[^)]*)\)/.exec(book.read('gossip-protocol-spread/index.md'));
+  await page.goto(`${SITE}/databases/sims/gossip-protocol-spread/main.html${query}`);
   await page.locator('.stage[data-tab=experiments]').waitFor();
 });

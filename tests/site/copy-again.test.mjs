@@ -4,10 +4,8 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { json, text } from '../../web/generator/common/files.mjs';
-import { fingerprintsOf, isLesson } from '../../web/package/npm/copy/lessons.mjs';
+import { json } from '../../web/generator/common/files.mjs';
 import { hashOf, RECORD } from '../../web/package/npm/copy/record.mjs';
-import { selectFiles } from '../../web/package/npm/copy/select.mjs';
 import { isNewer } from '../../web/package/npm/copy/version.mjs';
 import { newSite } from './new-site.mjs';
 
@@ -69,13 +67,13 @@ test('an edited lesson stays, with the old styles that it loads', () => {
     hashes[style] = hashOf('old');
   });
   site.write('paxos/students.html', `<link href="../${style}">`);
-  const edited = `${site.read(LESSON)}Mine`;
+  const edited = `${site.read(LESSON)}See [quorums](../quorum-calculator/index.md).`;
   site.write(LESSON, edited);
   changeRecord(site, ({ choices }) => (choices.keepEdits = false)); // as 0.11.0 wrote it
   site.copy();
   assert.match(
     site.copy('--sims=paxos', '--lessons'),
-    /index\.md \(remove its dead links: \.\.\/quorum-calculator\/index\.html/,
+    /index\.md \(remove its dead links: \.\.\/quorum-calculator\/index\.md\)/,
   );
   assert.deepEqual([site.read(LESSON), site.read(style), hasBackup(site)], [edited, 'old', false]);
   assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), edited);
@@ -85,70 +83,70 @@ test('an edited lesson stays, with the old styles that it loads', () => {
   assert.equal(site.read(LESSON), edited);
 });
 
-test('a page that is restored after an upgrade gets the current scripts and styles, and stays edited', () => {
+test('an edited lesson stays, whatever it contains', () => {
   const site = newBook();
-  const page = 'paxos/students.html';
-  const edited = `${site.read(page)}Größe`;
-  const restored = edited.replace(/\.[0-9a-f]{8}\.(js|css)/g, '.00000000.$1');
-  assert.notEqual(restored, edited);
-  site.write(page, restored);
-  site.copy('--keep-edits');
-  site.copy();
-  assert.equal(site.read(page), edited);
-});
-
-test('a record without hashes, as 0.8.0 wrote it, loses no edit', () => {
-  const site = newBook();
-  changeRecord(site, (record) => delete record.hashes);
-  for (const path of [LESSON, 'shared/embed.js']) site.write(path);
-  site.write('paxos/sheet.html', text('tests/site/paxos-sheet-0.8.0.html'));
-  const report = site.copy();
-  assert.match(report, /Kept your version of these lessons:\n.*index\.md\n$/);
-  assert.equal(saved(site, report, 'shared/embed.js'), 'mine');
-  assert.equal(saved(site, site.copy('--no-keep-edits'), LESSON), 'mine');
-});
-
-test('without checksums, it keeps a released lesson with a changed link, and names one that it replaces', () => {
-  const sheet = 'paxos/sheet.html';
-  const released = text('tests/site/paxos-sheet-0.8.0.html');
-  const site = newBook();
-  const current = site.read(sheet);
-  function upgrade(lesson) {
-    changeRecord(site, (record) => delete record.hashes);
-    site.write(sheet, lesson);
-    return site.copy();
-  }
-  for (const edited of [
-    released.replace('task=forget', 'task=convert'),
-    released.replace('../shared/results.html', 'https://example.org/hand-in'),
+  const original = site.read(LESSON);
+  for (const addition of [
+    '<details class="answer">Mine</details>',
+    'TODO: Describe what this MicroSim demonstrates.',
+    '<script src="../shared/lesson.00000000.js"></script>',
   ]) {
-    assert.match(upgrade(edited), /Kept your version of these lessons:\n.*sheet\.html/);
-    assert.equal(site.read(sheet).split('</head>')[1], edited.split('</head>')[1]); // the head gets the current styles
+    site.write(LESSON, original + addition);
+    site.copy();
+    assert.equal(site.read(LESSON), original + addition);
   }
-  const report = upgrade(released);
-  assert.match(report, /Replaced these lessons.*\n.*paxos: sheet\.html\n/);
-  assert.deepEqual([site.read(sheet), saved(site, report, sheet)], [current, released]);
+  assert.ok(!hasBackup(site));
 });
 
-test('without a record, it keeps only the edited lessons', () => {
+test('an edited lesson is named once, and again when our version changes', () => {
   const site = newBook();
-  rmSync(site.at(RECORD));
-  site.write('paxos/sheet.html', text('tests/site/paxos-sheet-0.8.0.html'));
-  site.write(LESSON, `${site.read(LESSON)}Mine`);
-  // Another language changes every page's menu.
-  assert.match(site.copy('--add=de'), /Kept these lessons.*\n.*paxos\/index\.md\n\n/);
-  assert.match(site.read('paxos/students.html'), /students\.de\.html/);
+  site.write(LESSON, '<details class="answer">');
+  const kept = () => /Kept your version.*\n +(.*)/.exec(site.copy())?.[1];
+  const line = 'docs/sims/paxos/index.md (it has answers, which anyone can read)';
+  assert.deepEqual([kept(), kept()], [line, undefined]);
+  site.write('../../mkdocs.yml', 'site_url: https://example.org/'); // for the lesson's embed code
+  assert.deepEqual([kept(), kept()], [line, undefined]);
 });
 
-test("a lesson's fingerprints don't depend on the copy's choices", () => {
-  for (const choices of [
-    { sims: ['all'], languages: [], extras: ['lessons'], markdown: true },
-    { sims: ['specified'], languages: ['de'], extras: ['answers'], markdown: false },
+test('any other edited file stops an upgrade, unless --replace saves it', () => {
+  const site = newBook();
+  for (const path of [LESSON, 'paxos/frame.js']) site.write(path);
+  const before = snapshot(site);
+  assert.match(site.attempt('docs', '--add=de').stderr, /in the way.*:\n {2}docs\/sims\/paxos\/frame\.js\nTo go on/);
+  assert.deepEqual(snapshot(site), before);
+  assert.equal(saved(site, site.copy('--replace'), 'paxos/frame.js'), 'mine');
+  assert.equal(site.read(LESSON), 'mine');
+});
+
+test("without a record or its checksums, whatever differs from ours is the author's", () => {
+  for (const lose of [
+    (site) => rmSync(site.at(RECORD)),
+    (site) => changeRecord(site, (record) => delete record.hashes),
   ]) {
-    const lessons = [...selectFiles('dist/sims', choices, 'https://example.org/')].filter(([path]) => isLesson(path));
-    assert.ok(lessons.length);
-    for (const [path, lesson] of lessons)
-      assert.deepEqual(fingerprintsOf(lesson), fingerprintsOf(text(`dist/sims/${path}`)), path);
+    const site = newBook();
+    const [original, options] = [site.read(LESSON), ['--sims=paxos,quorum-calculator', '--replace']];
+    lose(site);
+    for (const path of [LESSON, 'shared/embed.js']) site.write(path);
+    assert.match(site.attempt('docs', options[0]).stderr, /in the way.*:\n {2}docs\/sims\/shared\/embed\.js\nTo go on/);
+    const report = site.copy(...options);
+    assert.match(report, /Kept your version of these pages.*\n.*paxos\/index\.md\n$/);
+    assert.equal(saved(site, report, 'shared/embed.js'), 'mine');
+    assert.equal(saved(site, site.copy(...options, '--no-keep-edits'), LESSON), 'mine');
+    assert.equal(site.read(LESSON), original);
+  }
+});
+
+test('a copy that moves into a book gets Markdown lessons, unless the author has edited one in HTML', () => {
+  for (const isEdited of [false, true]) {
+    const site = newSite();
+    site.copy('--sims=paxos', '--lessons');
+    if (isEdited) site.write('paxos/index.html');
+    site.write('../../mkdocs.yml', '');
+    site.copy();
+    assert.deepEqual(
+      site.files().filter((path) => path.startsWith('paxos/index.')),
+      [isEdited ? 'paxos/index.html' : LESSON],
+    );
   }
 });
 
@@ -199,13 +197,13 @@ test('it lists what --sims removes, with an option that brings it back', () => {
   assert.match(site.copy('--remove=lessons,es', '--dry-run'), /Would remove: es, lessons, answers\n/);
 });
 
-test('a copy stays the same after it loses its record or its shared folder', () => {
+test('the same options repair a copy that has lost its record or its shared folder', () => {
   const site = newBook('--languages=es');
-  const before = site.files();
+  const before = snapshot(site);
   for (const lost of [RECORD, 'shared']) {
     rmSync(site.at(lost), { recursive: true });
-    site.copy();
-    assert.deepEqual(site.files(), before);
+    site.copy('--sims=paxos,quorum-calculator', '--languages=es');
+    assert.deepEqual(snapshot(site), before);
   }
 });
 
@@ -226,11 +224,7 @@ test('wording changes only the sim that it concerns, however the file was saved'
   const before = new Map(snapshot(site));
   const { simulate_write: label } = json('sims/quorum_calculator/texts.json');
   const wording = `// Ours\r\n{"Quorum Calculator": {\r\n\u00a0"${label}": "Café // </script> $&",\r\n}}`;
-  for (const bytes of [
-    Buffer.from(`\ufeff${wording}`),
-    Buffer.from(`\ufeff${wording}`, 'utf16le'),
-    Buffer.from(wording, 'latin1'),
-  ]) {
+  for (const bytes of [Buffer.from(`\ufeff${wording}`), Buffer.from(`\ufeff${wording}`, 'utf16le')]) {
     site.write('wording.json', bytes);
     site.copy();
     const tables = JSON.parse(/id="wording-en">(.*?)<\/script>/.exec(site.read('quorum-calculator/main.html'))[1]);
@@ -249,6 +243,7 @@ function asFormat1(site) {
   changeRecord(site, (record) => {
     delete record.format;
     delete record.wording;
+    delete record.reported;
   });
 }
 
@@ -282,6 +277,7 @@ test('an entry of the wording outlasts a release that rewords its text or rename
     const [ours, theirs] =
       former === 'former_key' ? ['"simulate_write":', '"former_key":'] : [`"${label}":"Save"`, `"${former}":"Save"`];
     site.write(page, site.read(page).replace(ours, theirs));
+    changeRecord(site, ({ hashes }) => (hashes[page] = hashOf(site.read(page))));
     for (const text of ['Save', 'Store']) {
       site.write('wording.json', JSON.stringify({ 'quorum-calculator': { [former]: text } }));
       assert.doesNotMatch(site.copy(), /Skipped/);
@@ -302,7 +298,7 @@ test('a record that exceeds a limit is refused, with the limit', () => {
 });
 
 test('a mistake in the wording is named', () => {
-  const site = newBook();
+  const site = newBook('--add=split-brain-scenario');
   for (const [wording, expectedStatus, message] of [
     ['{"all": {"simulate_writ": "a"}}', 0, /"simulate_writ" .* no such text or key.*\n +"simulate_write"/],
     ['{"paxos": {"title": "{n}"}}', 0, /"title" .* has no value \{n\}/],
@@ -312,6 +308,8 @@ test('a mistake in the wording is named', () => {
     ['{"raft": {}}', 1, /no sim "raft"; choose from/],
     ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
     ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],
+    [Buffer.from('{\n"paxos": {"title": "Café"}}', 'latin1'), 1, /not in UTF-8 \(line 2\)/],
+    ['{"split-brain-scenario": {"Ann": "Priya"}}', 0, /"Ann" still appears in/],
     ['{\n“paxos”: {}}', 1, /line 2 has the wrong kind of quotation mark/],
   ]) {
     site.write('wording.json', wording);

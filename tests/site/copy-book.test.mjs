@@ -67,6 +67,9 @@ const BOOKS = [
   [BOTH, undefined, { 'zensical.toml': '[project' }],
   [['/a/b/'], 'site_url: https://example.org/a/b\nuse_directory_urls: false'],
   [FLAT, 'site_url: https://example.org/a\nplugins: [offline]'],
+  [NESTED, 'site_url: https://example.org/a\nvalidation: {absolute_links: relative_to_docs}'],
+  [NESTED, 'site_url: https://example.org/a\nvalidation: {links: {absolute_links: relative_to_docs}}'],
+  [FLAT, undefined, { 'zensical.toml': '[project.validation]\nabsolute_links = "relative_to_docs"' }],
   [NESTED, 'site_url: !ENV [SITE, "https://example.org/a"]'],
   [NESTED, 'site_url: https://example.org/a\nextra: {version: {provider: mike}}'],
   [

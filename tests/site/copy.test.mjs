@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import { existsSync, readdirSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { json, text } from '../../web/generator/common/files.mjs';
 import { inlineFontRules } from '../../web/generator/common/typeface.mjs';
 import { SIM_IDS } from '../../web/generator/i18n/tables.mjs';
-import { RECORD } from '../../web/package/npm/copy/record.mjs';
+import { hashOf, RECORD } from '../../web/package/npm/copy/record.mjs';
 import { SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 import { emptyFolder } from '../packages/folders.mjs';
 import { newSite } from './new-site.mjs';
@@ -55,11 +55,11 @@ test("the iframes and the lessons follow the textbook's order, and embed code ha
   const order = [...SPECIFIED, 'paxos'];
   assert.deepEqual([...report.matchAll(/src="\/book\/sims\/(.*?)\//g)].map(([, id]) => id), order);
   assert.doesNotMatch(report, / style=/);
-  for (const [name, linked] of [['index.md', 'index.html'], ['index.de.html', 'index.de.html'], ['students.html', 'students.html']]) {
+  for (const name of ['answers.html', 'index.de.html', 'students.html']) {
     order.forEach((id, i) => {
       const page = site.read(`${id}/${name}`);
       const links = ['prev', 'next'].map((rel) => new RegExp(`rel="${rel}" href="(.*?)"`).exec(page)?.[1]);
-      assert.deepEqual(links, [order[i - 1], order[i + 1]].map((other) => other && `../${other}/${linked}`));
+      assert.deepEqual(links, [order[i - 1], order[i + 1]].map((other) => other && `../${other}/${name}`));
       assert.doesNotMatch(page, /YOUR-SITE/);
     });
   }
@@ -87,7 +87,7 @@ test('it warns if a book lacks the Markdown extension that its lessons need', ()
   const warns = (settings, ...options) => /Warning: add attr_list/.test(newSite('docs', settings).copy('--dry-run', '--sims=paxos', ...options));
   assert.ok(warns('site_name: A book', '--lessons'));
   assert.ok(warns('markdown_extensions:\n  - toc\n#  - attr_list\nextra:\n  generator: false', '--answers'));
-  assert.ok(!warns('site_name: A book'));
+  assert.ok(!warns('site_name: A book', '--remove=lessons'));
   for (const settings of ['markdown_extensions:\r\n- toc\r\n\r\n- attr_list', 'markdown_extensions: [pymdownx.extra]', 'INHERIT: base.yml'])
     assert.ok(!warns(settings, '--lessons'), settings);
 });
@@ -113,7 +113,7 @@ test("if the author's file is in the way, it suggests only options that work", (
   assert.equal(advice('--sims=paxos'), undefined);
   for (const option of ['--sims=paxos,cap-theorem', '--add=paxos']) site.copy(option, ...advice(option));
   assert.equal(site.read('paxos/main.html'), 'mine');
-  site.write('shared/results.html');
+  site.write('shared/questions.js');
   assert.match(site.attempt('docs', '--add=lessons,quorum-calculator').stderr, /add --replace.*\n$/);
 });
 
@@ -125,8 +125,9 @@ test('the manual shows the iframe that it prints, and outside MkDocs it also pri
 for (const options of ['', '--lessons', '--answers --languages=de', '--lessons --offline --languages=all']) {
   test(`every link leads to a file, and there are answers only if asked for: ${options || 'only sims'}`, () => {
     for (const site of [newSite(), newSite('docs', '')]) {
+      const lessons = options ? options.split(' ') : ['--remove=lessons'];
       // Neighbors on the path, a sim with a lab, and the last sim.
-      site.copy('--sims=consistent-hash-ring,sharding-strategies,replication-lag,write-a-node', ...options.split(' ').filter(Boolean));
+      site.copy('--sims=consistent-hash-ring,sharding-strategies,replication-lag,write-a-node', ...lessons);
       const files = site.files();
       const exists = (path) => [path, path.replace(/index\.html$/, 'index.md')].some((each) => files.includes(each));
       for (const file of files.filter((path) => /\.(html|md)$/.test(path) && !path.endsWith('offline.html'))) {
@@ -152,7 +153,7 @@ test('without options or an earlier copy, it copies everything but the answers',
   const site = newSite();
   site.copy();
   const built = readdirSync('dist/sims', { recursive: true }).filter((path) => statSync(`dist/sims/${path}`).isFile());
-  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.(\w+\.)?(md|html)|answers\.html|frame\.js|contents\.json|runs\/.*)$/.test(path)), RECORD].sort());
+  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.md|answers\.(\w+\.)?html|frame\.js|contents\.json|runs\/.*)$/.test(path)), RECORD].sort());
   assert.doesNotMatch(site.read('paxos/main.html'), /<meta name="microsim-omits"/);
 });
 
@@ -163,8 +164,9 @@ test("an upgrade keeps the choices and the author's files, and removes only what
   site.copy('--sims=paxos,cap-theorem', '--languages=de');
   const files = site.files();
   const record = JSON.parse(site.read(RECORD));
-  site.write(RECORD, JSON.stringify({ ...record, files: [...record.files, 'shared/page.00000000.js'] }));
-  for (const path of ['shared/page.00000000.js', 'paxos/main.html']) site.write(path, 'older');
+  const older = ['shared/page.00000000.js', 'paxos/main.html'];
+  site.write(RECORD, JSON.stringify({ ...record, files: [...record.files, older[0]], hashes: { ...record.hashes, ...Object.fromEntries(older.map((path) => [path, hashOf('older')])) } }));
+  for (const path of older) site.write(path, 'older');
   site.copy();
   assert.deepEqual(site.files(), files);
   assert.match(site.read('paxos/main.html'), /^<!doctype/);
@@ -175,35 +177,6 @@ test("an upgrade keeps the choices and the author's files, and removes only what
   assert.deepEqual(site.folders(), ['my-sim', 'paxos', 'quorum-calculator', 'shared']);
   assert.deepEqual(site.files().filter((path) => /paxos|cap-|mine|my-sim/.test(path)), own);
   for (const path of ['quorum-calculator/offline.html', 'shared/languages/de/shared.json']) assert.ok(existsSync(site.at(path)), path);
-});
-
-/** Like a copy by 0.7.0 or earlier: it has no record, and a file of an older build. */
-function unrecordedCopy() {
-  const site = newSite();
-  cpSync('dist/sims', site.at(), { recursive: true, filter: (path) => !/\/(index\.md|answers\.html|frame\.js|contents\.json)$/.test(path) });
-  for (const path of ['shared/page.00000000.js', 'shared/notes.txt', 'paxos/index.md', 'my-sim/main.html']) site.write(path);
-  return site;
-}
-
-test('a copy without a record is upgraded whole, and can then be narrowed', () => {
-  const site = unrecordedCopy();
-  const files = site.files();
-  site.copy('--answers');
-  assert.deepEqual(site.files(), [...files.filter((path) => path !== 'shared/page.00000000.js'), RECORD].sort());
-  const fresh = newSite();
-  for (const each of [site, fresh]) each.copy('--sims=specified', '--languages=all', '--answers', '--offline');
-  assert.deepEqual(site.files(), [...fresh.files(), 'shared/notes.txt', 'paxos/index.md', 'my-sim/main.html'].sort());
-});
-
-test("upgrading a copy without a record doesn't restore what its author deleted, but adds newer sims to a whole one", () => {
-  const site = unrecordedCopy();
-  const remove = (pattern) => site.files().forEach((path) => pattern.test(path) && rmSync(site.at(path)));
-  remove(/cap-theorem|offline\.html|\/index[\w.]*\.html/);
-  site.copy();
-  assert.deepEqual(site.files().filter((path) => /^cap-theorem\/(main|offline|index|students)\.html/.test(path)), ['cap-theorem/main.html', 'cap-theorem/students.html']);
-  remove(/^cap-theorem|copied\.json/);
-  site.copy();
-  assert.deepEqual(site.files().filter((path) => path.includes('cap-theorem')), []);
 });
 
 test('a mistake gets a message that says what is allowed, and nothing is written', () => {
@@ -227,10 +200,11 @@ test('a mistake gets a message that says what is allowed, and nothing is written
   refuses('docs --remove=paxos', /has no sims yet/);
   refuses('docs --sims=paxos --remove=paxos', /would leave no sims/);
   site.write('paxos/main.html');
-  refuses('docs --sims=paxos,cap-theorem', /in the way:\n {2}docs\/sims\/paxos\/main\.html\nTo go on/);
+  refuses('docs --sims=paxos,cap-theorem', /in the way.*:\n {2}docs\/sims\/paxos\/main\.html\nTo go on/);
   site.write('cap-theorem');
-  refuses('docs --sims=cap-theorem,paxos', /in the way:\n {2}docs\/sims\/cap-theorem\n {2}docs\/sims\/paxos\/main\.html\n/);
+  refuses('docs --sims=cap-theorem,paxos', /in the way.*:\n {2}docs\/sims\/cap-theorem\n {2}docs\/sims\/paxos\/main\.html\n/);
   refuses('docs --sims=cap-theorem --replace', /in the way/);
+  refuses('docs --keep-edits', /no option "--keep-edits"/);
   refuses('docs --answers=no', /no option "--answers=no"/);
   refuses('docs --answer-keys', /takes a folder/);
   for (const record of ['<<<<<<< HEAD', '', '{}', '{"choices":{"sims":[],"languages":[],"extras":[]},"files":[]}', '{"choices":{"sims":["all"],"languages":[],"extras":[]},"files":["../index.md"]}']) {

@@ -51,7 +51,7 @@ const COMMANDS = [
   'tools/setup --missing --core --sims --web --tests',
   inNewBook(`${NPX} copy "$book" --sims=specified,paxos --languages=de --lessons --answers --offline`),
   inNewBook(
-    `${NPX} copy "$book" --sims=${ID} --keep-edits && ${NPX} copy "$book" --add=paxos --remove=${ID} --downgrade --dry-run`,
+    `${NPX} copy "$book" --sims=${ID} --no-keep-edits --iframes && ${NPX} copy "$book" --add=paxos --remove=${ID} --downgrade --dry-run`,
   ),
   `${NPX} judge --challenge echo --seeds 2 web/node/programs/echo.solution.js`,
 ];

@@ -7,13 +7,15 @@ import { SCRIPT, simWith, test } from './site';
 const STEPS = '[{"text": "Fünf € 2**3", "do": "**R**", "play": [["set", "r", 4]], "until": [{"path": "r", "is": "4"}], "then": "Fertig"}]';
 const windows1252 = (text: string) => Buffer.from(text.replace('€', '\x80'), 'latin1');
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+/** Each with the notices that it gets, and how “Fünf €” appears. */
+const ENCODINGS = [[windows1252, 1, 'F\ufffdnf \ufffd'], [utf16, 0, 'Fünf €']] as const;
 
 test('a guide opens in UTF-16, and with a notice in Windows-1252, and its step ends', async ({ page, site }) => {
-  for (const [encode, notices] of [[windows1252, 1], [utf16, 0]] as const) {
+  for (const [encode, notices, words] of ENCODINGS) {
     site.files['/steps.json'] = encode(STEPS);
     await site.open(`${SCRIPT}<micro-sim name="quorum-calculator" guide="steps.json"></micro-sim>`);
     const frame = await simWith(page);
-    await expect(frame.locator('#sentence')).toContainText('Fünf € 2**3');
+    await expect(frame.locator('#sentence')).toContainText(`${words} 2**3`);
     await frame.locator('[data-story-action]').click();
     await expect(frame.locator('#sentence')).toHaveText('Fertig');
     await expect(frame.locator('.notice', { hasText: /steps\.json.*UTF-8/ })).toHaveCount(notices);
@@ -22,10 +24,10 @@ test('a guide opens in UTF-16, and with a notice in Windows-1252, and its step e
 
 test('so does a translation', async ({ page, site }) => {
   const table = '{"simulate_write": "Fünf €", "simulate_write": "", "simulate_read": " "}';
-  for (const [encode, notices] of [[windows1252, 1], [utf16, 0]] as const) {
+  for (const [encode, notices, words] of ENCODINGS) {
     site.files['/sims/shared/languages/de/quorum-calculator.json'] = encode(table);
     await openSim(page, '?lang=de', `${site.address}/sims/quorum-calculator/main.html`);
-    await expect(page.locator('.controls [data-id=simulate-write]')).toHaveText('Fünf €');
+    await expect(page.locator('.controls [data-id=simulate-write]')).toHaveText(words);
     await expect(page.locator('.controls [data-id=simulate-read]')).toHaveText(/\w/);
     await expect(page.locator('.notice', { hasText: /quorum-calculator\.json.*UTF-8/ })).toHaveCount(notices);
   }

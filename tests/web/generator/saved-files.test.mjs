@@ -15,28 +15,15 @@ import { compare } from '../../../web/generator/i18n/translations.mjs';
 const TEXT = '{\r\n"a": "Fünf Größen"}';
 const utf16 = (text) => Buffer.from(text, 'utf16le');
 
-test('UTF-8 and UTF-16 are read with or without a byte order mark', () => {
-  for (const text of [TEXT, `\ufeff${TEXT}`]) {
-    for (const bytes of [Buffer.from(text), utf16(text), utf16(text).swap16()]) assert.deepEqual(decodeText(bytes), { text: TEXT });
-  }
+test('UTF-8 is read with or without a byte order mark, and UTF-16 with one', () => {
+  const marked = `\ufeff${TEXT}`;
+  for (const bytes of [Buffer.from(TEXT), Buffer.from(marked), utf16(marked), utf16(marked).swap16()]) assert.deepEqual(decodeText(bytes), { text: TEXT });
+  assert.deepEqual(decodeText(Buffer.from('\ufffd')), { text: '\ufffd' });
 });
 
-test('a legacy encoding is guessed from the language, and reported with its line', () => {
-  const western = decodeText(Buffer.from(TEXT, 'latin1'), 'de');
-  assert.equal(western.text, TEXT);
-  assert.match(western.problem, /line 2.*windows-1252/);
-  assert.equal(decodeText(Buffer.from('22bddab5e322', 'hex'), 'zh').text, '"节点"');
-  assert.equal(decodeText(Buffer.from('22f3e7e5eb22', 'hex'), 'ru').text, '"узел"');
-});
-
-test('one stray byte does not garble the rest of a UTF-8 file', () => {
-  const { text, problem } = decodeText(Buffer.concat([Buffer.from('"Fünf Größen für Bären\n'), Buffer.from('ü"', 'latin1')]));
-  assert.ok(text.startsWith('"Fünf Größen'));
-  assert.match(problem, /line 2/);
-});
-
-test('UTF-32 is named', () => {
-  for (const hex of ['fffe00007b000000', '0000feff0000007b']) assert.throws(() => decodeText(Buffer.from(hex, 'hex')), /UTF-32/);
+test('bytes in another encoding are reported with their line, and leave the rest intact', () => {
+  const bytes = Buffer.concat([Buffer.from('"Fünf Größen\n'), Buffer.from('für"', 'latin1')]);
+  assert.deepEqual(decodeText(bytes), { text: '"Fünf Größen\nf\ufffdr"', problem: 'is not in UTF-8 (line 2)' });
 });
 
 test('a common mistake in a translation is named with its line', () => {
@@ -110,7 +97,7 @@ test('tools/translate reports a bad plural rule and bad separators', () => {
   assert.match(output, /"@plural" is not a CLDR.*\n.*"@decimal" must be one character/);
 });
 
-test('tools/translate does not write a guessed encoding back', () => {
+test('tools/translate does not write garbled text back', () => {
   const { status, output } = translate(Buffer.from('{"page.close": "Schließen"}', 'latin1'));
   assert.equal(status, 2);
   assert.match(output, /de\/shared\.json is not in UTF-8 \(line 1\)/);

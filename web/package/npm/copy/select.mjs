@@ -8,6 +8,7 @@ import { join, posix } from 'node:path';
  * @property {Record<string, { fallback?: string }>} languages
  * @property {{ id: string, title: string, height: number, iframe: string, links: Record<string, { prev: string, next: string }> }[]} sims
  *   `links` has the HTML with which a neighboring lesson links to the sim's index.html, by language.
+ * @property {Record<string, import('./index-page.mjs').IndexPieces>} indexPage  by language
  * @property {Record<string, string[]>} files  A copy has a file if it meets all of the file's conditions. A condition is
  *   a sim, a language, one of EXTRAS, "all" (every sim), "translations" (any), or the lessons' format, "markdown" or "html".
  *
@@ -109,15 +110,17 @@ export function selectFiles(source, choices, siteUrl = PLACEHOLDER_URL) {
   const paths = new Set(Object.keys(contents.files).filter((path) => contents.files[path].every((c) => met.has(c))));
   const omitted = [...allLanguages, 'offline'].filter((each) => !met.has(each));
   return new Map(
-    [...paths].map((path) => {
-      const content = readFileSync(join(source, path));
-      const isLinked = /\.(html|md)$/.test(path) && !path.endsWith('/offline.html');
-      if (!isLinked) return [path, content];
-      let page = withNeighbors(`${content}`, path, sims).replaceAll(PLACEHOLDER_URL, () => siteUrl);
-      const sim = sims.find(({ id }) => path === `${id}/main.html`);
-      if (sim && choices.markdown) page = forBook(page, sim.height);
-      return [path, adaptPage(page, posix.dirname(path), paths, omitted)];
-    }),
+    [...paths].map(
+      /** @returns {[string, Buffer | string]} */ (path) => {
+        const content = readFileSync(join(source, path));
+        const isLinked = /\.(html|md)$/.test(path) && !path.endsWith('/offline.html');
+        if (!isLinked) return [path, content];
+        let page = withNeighbors(`${content}`, path, sims).replaceAll(PLACEHOLDER_URL, () => siteUrl);
+        const sim = sims.find(({ id }) => path === `${id}/main.html`);
+        if (sim && choices.markdown) page = forBook(page, sim.height);
+        return [path, adaptPage(page, posix.dirname(path), paths, omitted)];
+      },
+    ),
   );
 }
 

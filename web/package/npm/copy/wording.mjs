@@ -64,9 +64,9 @@ export function applyWording(files, sections, { source, ids, earlier }) {
       }
     }
     for (const [id, texts] of textsBySim) {
-      notes.push(...outdatedMentions(texts));
       const changed = texts.filter(({ reworded }) => reworded);
       for (const { current, reworded } of changed) changes.add(`"${current}" -> "${reworded}"`);
+      for (const mention of outdatedMentions(texts)) changes.add(mention);
       addToPages(files, id, language, changed);
       const replacements = new Map(changed.map(({ current, reworded = '' }) => [current, reworded]));
       for (const path of lessonsOf(files, id, language)) {

@@ -2,7 +2,6 @@
 
 import {
   accessSync,
-  chmodSync,
   constants,
   existsSync,
   lstatSync,
@@ -12,7 +11,6 @@ import {
   renameSync,
   rmdirSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
@@ -60,11 +58,6 @@ export function writeCopy(target, { writes, removals, before, hashes }, record, 
   /** @param {string} path */
   const at = (path) => join(target, path);
   const paths = [...Object.keys(hashes), ...removals];
-  // An early release copied the permissions of the installed package, which may be read-only.
-  for (const path of new Set(['', ...paths.flatMap(parentFolders), ...paths, RECORD])) {
-    const mode = statSync(at(path), { throwIfNoEntry: false })?.mode;
-    if (mode && !(mode & 0o200)) chmodSync(at(path), mode | 0o200);
-  }
   // Until the end, each file may be the old one or the new one, and the author hasn't seen the report.
   const eitherHash = paths.map((path) => [path, [before[path], hashes[path]].join(' ')]);
   const reported = earlier ? earlier.reported : [];
