@@ -14,7 +14,7 @@ const { writeHandIn } = await load('web/page/results/hand-in.ts');
 const { resultOf } = await load('web/page/results/report.ts');
 
 /** Hands in the same work again, with today's writer. */
-export function withCode({ name, date, works }, tag = 'en') {
+export function withCode({ name, date, works, pages, time }, tag = 'en') {
   Object.assign(words.all, completeTable('shared', tag));
   const results = works.map(({ lesson, puzzles, answers }) =>
     resultOf(lesson, `https://school.example/sims/${lesson.id}/main.html`, {
@@ -25,7 +25,7 @@ export function withCode({ name, date, works }, tag = 'en') {
         .map(({ title, wasShown, replay: { link } }) => ({ id: link.task, title, wasShown, replay: link.query })),
     }),
   );
-  return writeHandIn(results, name, date);
+  return writeHandIn(results, name, date, pages, time);
 }
 
 /** Returns a function that picks an item. @param {number} seed */

@@ -39,7 +39,7 @@ for (const id of SIMS) {
 
   test(`${id}: its lesson takes as many minutes as its tasks together`, () => {
     const { typical, range: { min, max } } = durationOf(id);
-    const minutes = [...`${read('students.html')}`.matchAll(/<span>(\d+) minutes<\/span><\/h3>/g)].map(([, each]) => Number(each));
+    const minutes = [...`${read('students.html')}`.matchAll(/<span data-aside>(\d+) minutes<\/span><\/h3>/g)].map(([, each]) => Number(each));
     assert.equal(typical, minutes.reduce((sum, each) => sum + each));
     assert.ok(min <= typical && typical <= max);
   });
@@ -60,7 +60,7 @@ for (const id of SIMS) {
     for (const page of ['students.html', 'sheet.html']) {
       for (const { text, question, answer } of [explanation, ...activities, ...(page === 'sheet.html' ? [] : assessment)]) {
         assert.ok(has(page, text ?? question), text ?? question);
-        assert.ok(has('index.html', answer) && !has(page, answer), answer);
+        assert.ok(has('answers.html', answer) && ![page, 'index.html', 'index.md'].some((each) => has(each, answer)), answer);
       }
       for (const puzzle of steps.filter((step) => step.isPuzzle || step.id === explanation.puzzle)) {
         assert.ok(`${read(page)}`.includes(`href="main.html?task=${puzzle.id}"`), puzzle.id);
@@ -71,7 +71,7 @@ for (const id of SIMS) {
 
   test(`${id}: every page with answers asks search engines and Pagefind to skip it`, () => {
     const pages = readdirSync(`dist/sims/${id}`).filter((name) => /\.(html|md)$/.test(name) && `${read(name)}`.includes('<details class="answer">'));
-    assert.ok(pages.includes('index.html') && pages.includes('answers.html'));
+    assert.ok(pages.includes('answers.html') && pages.every((page) => page.startsWith('answers.')), `${pages}`);
     for (const page of pages) assert.match(`${read(page)}`, /<meta name="robots" content="noindex">.*<body data-pagefind-ignore="all">/s, page);
   });
 
@@ -103,7 +103,7 @@ test('lessons lead to each other in the order of the front page, which names the
   assert.deepEqual(cards.slice(0, PATH.length).map(([, id]) => id), PATH);
   cards.forEach(([, id, minutes], i) => {
     assert.equal(Number(minutes), durationOf(id).typical);
-    for (const page of ['index.html', 'index.md', 'students.html']) {
+    for (const page of ['index.html', 'answers.html', 'students.html']) {
       const linked = (rel) => new RegExp(`rel="${rel}" href="../(.+?)/`).exec(readIn(id)(page))?.[1];
       assert.deepEqual([linked('prev'), linked('next')], [cards[i - 1]?.[1], cards[i + 1]?.[1]]);
     }
@@ -131,7 +131,7 @@ test('each link in a storyboard opens its sim at the result of that step', async
   const steps = json(LAST_BUILD).sims.flatMap(({ id, story }) => (story?.steps ?? []).map((step) => ({ sim: id, ...step })));
   assert.ok(steps.length > 0);
   for (const { sim, id, link, result } of steps) {
-    assert.ok(`${readIn(sim)('index.html')}`.includes(`main.html${escapeHtml(link)}"`), `${sim}: ${id}`);
+    assert.ok(`${readIn(sim)('answers.html')}`.includes(`main.html${escapeHtml(link)}"`), `${sim}: ${id}`);
     openLink(engines[sim], sim, link);
     assert.equal(JSON.parse(engines[sim].story()).sentence, result, `${sim}: ${id}`);
   }

@@ -18,8 +18,8 @@ test.use({ colorScheme: null, viewport: { width: 1200, height: 900 } });
 
 /** The frames that the lessons of the specified sims offer for copying, with URLs in this book. */
 const SNIPPETS = Object.keys(SPECIFIED).flatMap((id) =>
-  [...readFileSync(join(ROOT, `dist/sims/${id}/index.md`), 'utf8').matchAll(/```html\n(<iframe.*)/g)].map(([, frame]) =>
-    frame!.replace(/src=".*?\/sims\//, 'src="../sims/'),
+  [...readFileSync(join(ROOT, `dist/sims/${id}/index.html`), 'utf8').matchAll(/&lt;iframe.*/g)].map(([frame]) =>
+    frame.replace(/&(lt|gt|quot|amp);/g, (_, name: string) => ({ lt: '<', gt: '>', quot: '"', amp: '&' })[name]!).replace(/src=".*?\/sims\//, 'src="../sims/'),
   ),
 );
 
@@ -199,12 +199,12 @@ test('sims in folded blocks and tabs draw at once; sims follow the dark switch a
   }
 });
 
-test('the lessons are pages of the book, with their sims, and lead to their answer keys', async ({ page }) => {
+test('the lessons are pages of the book, with their sims and without their answers', async ({ page }) => {
   await openChapter(page, `sims/${SIMS[0]}/`);
   await expectFit(await simIn(page, SIMS[0]!), 'in its lesson');
   await expect(page.getByRole('heading', { name: 'Lesson Plan' })).toBeVisible();
   await expect(page.locator('details.answer')).toHaveCount(0);
-  await page.locator('a[href$="answers.html#assessment"]').click();
+  await page.goto(`${BOOK}/sims/${SIMS[0]}/answers.html#assessment`);
   await expect(page.getByRole('heading', { name: 'Assessment' })).toBeInViewport();
   const answer = page.locator('details.answer').first();
   await answer.locator('summary').click();

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import site from '../../shell-html/texts.json';
 import type * as Code from '../../web/page/results/code';
+import report from '../../web/page/results/results.texts.json';
 import { EMAILS } from '../site/mail.mjs';
 import { button } from './sim';
 import { ROOT } from './site';
@@ -84,7 +85,7 @@ test('a code survives an export, and what is damaged or unclear gets no grade', 
   const handIns = page.locator('#checked article');
   await expect(handIns).toHaveCount(3);
   await expect(handIns.first().locator('.solved')).toHaveCount(3);
-  await expect(handIns.first().locator('.unanswered').first()).toHaveText(site['check.script.unanswered']);
+  await expect(handIns.first().locator('.unanswered').first()).toHaveText(report.results_unanswered);
   await expect(handIns.locator('.unsaved strong')).toHaveText([
     site['check.script.damaged'],
     site['check.script.by_hand'],

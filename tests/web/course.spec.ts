@@ -19,7 +19,7 @@ test('the drawing region of every sim ends where its controls begin', async ({ p
 });
 
 test('a lesson has its sim, embed code with the right URL, and answers that open', async ({ page }) => {
-  await page.goto('/sims/quorum-calculator/index.html');
+  await page.goto('/sims/quorum-calculator/answers.html');
   await expect(page.frameLocator('iframe[name=sim]').locator('#canvas[width]')).toBeVisible();
   await expect
     .poll(() => page.frames()[1]!.evaluate(() => document.documentElement.scrollHeight - innerHeight))

@@ -96,8 +96,11 @@ test('a student hands in moves and written answers as one text, and a teacher re
   await expect(page.locator('#answers dt').first()).toHaveText(/^3\. .*“Survive three crashes”.*fewer replicas\?$/);
   await expect(page.getByText(report.results_practice)).toBeVisible();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await copy(page);
+  await expect(page.locator('#copied')).toHaveText(report.results_copied_nameless);
   await page.getByLabel(site['sheet.name']).fill('Ada <L>');
   const text = await copy(page);
+  await expect(page.locator('#copied')).toHaveText(report.results_copied);
   const url = (await replays(page).getAttribute('href'))!;
   for (const part of ['Ada <L>', `: ${url}\n`, `replicas?\n> ${answer.replace('\n', '\n> ')}\n`, report.results_practice]) expect(text).toContain(part);
 
@@ -278,6 +281,7 @@ test("the replay of Write a Node's challenge opens the student's program for the
   await page.evaluate((program) => (microsim.program(program), microsim.press('find'), microsim.advance(200)), program);
   await expect(verdict(page)).toHaveText(texts.story_solved);
   await page.goto(RESULTS);
+  await expect(page.locator('#answers dd'), 'the replay has the program').toHaveCount(0);
   const teacher = await browser.newPage();
   await teacher.goto((await replays(page).getAttribute('href'))!);
   await untilReady(teacher);

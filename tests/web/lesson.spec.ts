@@ -33,6 +33,7 @@ test('an address that ends in #embed opens that part, even if the page is alread
 
 test('a storyboard shows its pictures at a legible size, and a step opens the sim at its result', async ({ page, context }) => {
   await page.goto(LESSON);
+  await page.getByRole('link', { name: site['lesson.key'] }).click();
   const step = page.locator('.storyboard li').nth(1);
   for (const width of [1200, 390]) {
     await page.setViewportSize({ width, height: 800 });
@@ -71,7 +72,7 @@ test('students begin an activity in the sim beside it, and get a sheet with room
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button', { name: 'Print' })).toBeHidden();
   await expect(page.getByText(address)).toBeVisible();
-  expect((await page.locator('.room').last().boundingBox())!.height).toBeGreaterThan(90);
+  expect((await page.locator('.lines').last().boundingBox())!.height).toBeGreaterThan(90);
 });
 
 test("a sim links to its student page and its lab in its own window, and never to the answers, even after its story", async ({ page }) => {

@@ -37,6 +37,8 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   await away.goto('/sims/shared/licences.html');
   await lesson.goto(STUDENTS);
   await answerBox(lesson).fill('Ada says seven');
+  await lesson.evaluate(() => document.body.insertAdjacentHTML('beforeend', '<micro-question id="own">Why?</micro-question>'));
+  await lesson.locator('#own textarea').fill('Ada has homework');
   await page.goto(RESULTS);
   await page.getByLabel(site['sheet.name']).first().fill('Ada');
   await page.evaluate(() => localStorage.setItem('microsims-finished', 'quorum-calculator/write'));
@@ -51,7 +53,7 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   page.once('dialog', (question) => question.accept());
   await clear.click();
   await page.goto(RESULTS);
-  await expect(page.locator('#answers dd')).toHaveText('Ada says seven');
+  await expect(page.locator('#answers dd')).toHaveText(['Ada has homework', 'Ada says seven', /\/\/ Ada$/]);
   const listed = [...PROGRESS, ...WRITING, ...SETTINGS, ...TAB];
   const keys = (await stored(editor)).map(([key]) => key);
   expect(keys.filter((key) => !listed.some((start) => key.startsWith(start)))).toEqual(['microsims-of-someone-else']);
@@ -147,6 +149,11 @@ test('erasing takes a copied hand-in off the clipboard', async ({ page, context 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(RESULTS);
   await page.evaluate(() => navigator.clipboard.writeText("Ada's hand-in"));
+  // Safari skips a copy without a selection, unless the page cancels "beforecopy".
+  await page.evaluate(() => {
+    const copy = document.execCommand.bind(document);
+    document.execCommand = (command) => !document.body.dispatchEvent(new Event('beforecopy', { bubbles: true, cancelable: true })) && copy(command);
+  });
   await Promise.all([page.waitForEvent('load'), erase(page)]);
   expect(await page.evaluate(() => navigator.clipboard.readText())).not.toContain('Ada');
 });

@@ -134,7 +134,7 @@ globalThis.microsimAddBox = (question) => {
   const nameLine = JSON.stringify(`${QUESTION_WORDS[languageOf(question)]!.name} ${'_'.repeat(40)}`);
   addStylesOnce(
     document,
-    `@media print{body:has(micro-question) h1:first-of-type::after{content:${nameLine};display:block;margin-top:1.5em;font-size:11pt;font-weight:400}}`,
+    `@media print{body:has(micro-question) h1:first-of-type::after{content:${nameLine};display:block;margin-top:1em;font-size:11pt;font-weight:400}}`,
   );
 
   // Where a class pools its results, each student gets a different run.

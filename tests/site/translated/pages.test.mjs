@@ -16,7 +16,7 @@ import { annotator } from '../../../web/generator/site/words.mjs';
 import { newEngines } from '../play.mjs';
 
 const TAGS = Object.keys(LANGUAGES);
-const PAGES = readdirSync('dist', { recursive: true }).filter((path) => /^(\w+|concepts\/[\w-]+|sims\/[\w-]+\/(index|students|sheet|lab|results|parameters))\.html$/.test(path));
+const PAGES = readdirSync('dist', { recursive: true }).filter((path) => /^(\w+|concepts\/[\w-]+|sims\/[\w-]+\/(index|answers|students|sheet|lab|results|parameters))\.html$/.test(path));
 
 const read = (path) => readFileSync(`dist/${path}`, 'utf8');
 const all = (text, pattern) => [...text.matchAll(pattern)].map(([, found]) => found);

@@ -6,7 +6,7 @@ import { readdirSync, existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { loadAbout, readAbout } from '../../../web/generator/common/about.mjs';
 import { decodeFile, json } from '../../../web/generator/common/files.mjs';
-import { lessonHtml, lessonMarkdown } from '../../../web/generator/site/lesson.mjs';
+import { answerKeyHtml, lessonHtml, lessonMarkdown } from '../../../web/generator/site/lesson.mjs';
 import { metadata } from '../../../web/generator/site/metadata.mjs';
 
 const FILE = 'sims/some_sim/about.json';
@@ -157,7 +157,7 @@ test('a random change in the file still gives pages, or a message with its place
       for (const line of lines) assert.ok(!/undefined|\[object/.test(line), line);
       continue;
     }
-    const pages = lessonMarkdown(sim, read) + lessonHtml(sim, read) + JSON.stringify(metadata(sim, read));
+    const pages = lessonMarkdown(sim, read) + lessonHtml(sim, read) + answerKeyHtml(sim, read) + JSON.stringify(metadata(sim, read));
     assert.ok(!/undefined|\[object/.test(pages), JSON.stringify(about));
   }
   assert.ok(refused > 1000);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { json } from '../../../web/generator/common/files.mjs';
-import { lessonHtml, lessonMarkdown } from '../../../web/generator/site/lesson.mjs';
+import { answerKeyHtml, lessonHtml, lessonMarkdown } from '../../../web/generator/site/lesson.mjs';
 import { parametersHtml } from '../../../web/generator/site/parameters.mjs';
 import { labHtml } from '../../../web/generator/site/students.mjs';
 import { ENGLISH } from '../../../web/generator/i18n/locale.mjs';
@@ -27,11 +27,12 @@ const ABOUT = {
   misconceptions: [{ misconception: 'It is so.', correction: 'It is not.', begin: '?do=write@0&at=2' }],
 };
 const markdown = lessonMarkdown(SIM, ABOUT);
-const page = lessonHtml(SIM, ABOUT);
+const page = answerKeyHtml(SIM, ABOUT);
 
 test('a scenario has its summary and a link that plays it', () => {
   const told = '<a href="main.html?n=5&amp;do=write@0&amp;at=97&amp;play=1" target="sim-beside">Run a</a>: It shows a.';
-  for (const text of [markdown, page]) assert.ok(text.includes(told));
+  assert.ok(page.includes(told));
+  assert.ok(markdown.includes('[Run a](main.html?n=5&do=write@0&at=97&play=1){ target="sim-beside" }: It shows a.'));
 });
 
 const STEP = { id: 'shrink', title: 'Shrink R', setup: 'Now W + R < N.', question: 'Is it stale?', result: 'Yes: a [[stale read]].', link: '?r=2&do=read@0&at=1' };
@@ -40,18 +41,18 @@ const RECAP = { rule: 'Overlap.', tradeOff: 'Latency.', finePrint: 'No more.', r
 
 test('a story becomes a storyboard, in which each step has a picture, its sentences and a link', () => {
   const sim = { ...SIM, story: { steps: [STEP, PUZZLE], recap: RECAP }, hasPictures: true };
-  const text = lessonHtml(sim, ABOUT);
+  const text = answerKeyHtml(sim, ABOUT);
   const [item] = /<ol class="storyboard">.*?<\/ol>/s.exec(text);
   assert.match(item, /<img src="runs\/story-shrink\.png" width="400"/);
   assert.ok(item.includes('<a href="main.html?r=2&amp;do=read@0&amp;at=1" target="sim-beside">1. Shrink R</a>'));
   assert.match(item, /&lt; N.*Is it stale\?.*<strong>(<dfn[^>]*>)?stale read/);
   assert.match(text, /<div class="recap">[\s\S]*Overlap\.[\s\S]*Many\./);
-  assert.doesNotMatch(lessonHtml({ ...sim, hasPictures: false }, ABOUT), /<img/);
+  assert.doesNotMatch(answerKeyHtml({ ...sim, hasPictures: false }, ABOUT), /<img/);
   assert.doesNotMatch(page, /storyboard/);
 });
 
 test("a storyboard folds a puzzle's picture and result away, but not its task", () => {
-  const text = lessonHtml({ ...SIM, story: { steps: [STEP, PUZZLE], recap: RECAP }, hasPictures: true }, ABOUT);
+  const text = answerKeyHtml({ ...SIM, story: { steps: [STEP, PUZZLE], recap: RECAP }, hasPictures: true }, ABOUT);
   const unfolded = text.replace(/<details class="answer">.*?<\/details>/gs, '');
   for (const solution of ['story-fool.png', 'Resize.']) assert.ok(text.includes(solution) && !unfolded.includes(solution), solution);
   for (const shown of ['story-shrink.png', 'It says YES.']) assert.ok(unfolded.includes(shown), shown);
@@ -59,15 +60,15 @@ test("a storyboard folds a puzzle's picture and result away, but not its task", 
 
 test('an incident has its events, its aftermath and its source', () => {
   const incident = { captions: [{ at: 0, text: 'A link fails.' }], afterward: 'They added a rule.', source: { title: 'A & B', url: 'https://a.example/report' } };
-  const text = lessonHtml(SIM, { ...ABOUT, runs: [{ ...ABOUT.runs[0], ...incident }] });
+  const text = answerKeyHtml(SIM, { ...ABOUT, runs: [{ ...ABOUT.runs[0], ...incident }] });
   assert.match(text, /<li>A link fails\.<\/li>[\s\S]*They added a rule\.[\s\S]*<a href="https:\/\/a\.example\/report" lang="en">A &amp; B<\/a>/);
 });
 
 test('a lab has its command and its transcript, unchanged, on a page that the lesson links to', () => {
   const sim = { ...SIM, transcript: 'quorum   a = b < c\n' };
   assert.match(labHtml(sim, ENGLISH), />tools\/lab quorum-calculator<[\s\S]*>quorum {3}a = b &lt; c</);
-  assert.match(lessonHtml(sim, ABOUT), /id="on-a-real-database">.*\n.*href="lab\.html"/);
-  for (const text of [lessonHtml(sim, ABOUT), lessonMarkdown(sim, ABOUT)]) assert.ok(!text.includes('quorum   a'));
+  assert.match(answerKeyHtml(sim, ABOUT), /id="on-a-real-database">.*\n.*href="lab\.html"/);
+  for (const text of [answerKeyHtml(sim, ABOUT), lessonMarkdown(sim, ABOUT)]) assert.ok(!text.includes('quorum   a'));
   assert.ok(!page.includes('on-a-real-database'));
 });
 
@@ -78,7 +79,8 @@ test('renamed sections keep their anchors', () => {
 });
 
 test('an activity begins with its own link, or with the standard settings', () => {
-  for (const text of [markdown, page]) {
+  assert.ok(markdown.includes('[Set up the sim](main.html?n=3&explore=true){ target="sim-beside" }. Do it again.'));
+  for (const text of [lessonHtml(SIM, ABOUT), page]) {
     assert.ok(text.includes('<a href="main.html" target="sim-beside">Set up the sim</a>. Do it.'));
     assert.ok(text.includes('<a href="main.html?n=3&amp;explore=true" target="sim-beside">Set up the sim</a>. Do it again.'));
   }
@@ -87,13 +89,13 @@ test('an activity begins with its own link, or with the standard settings', () =
 test('a misconception has a link that shows it, if its author gave one', () => {
   assert.ok(page.includes('<strong>“It is so.”</strong> It is not. <a href="main.html?do=write@0&amp;at=2&amp;play=1" target="sim-beside">See it in the sim</a>.</p>'));
   const { begin, ...plain } = ABOUT.misconceptions[0];
-  assert.ok(begin && lessonHtml(SIM, { ...ABOUT, misconceptions: [plain] }).includes('It is not.</p>'));
+  assert.ok(begin && answerKeyHtml(SIM, { ...ABOUT, misconceptions: [plain] }).includes('It is not.</p>'));
 });
 
 test('there is no link that would show an untouched sim', () => {
   const find = ['find', { path: 'consistent', is: false }];
   const pageWith = (begin, play) =>
-    lessonHtml(SIM, { ...ABOUT, misconceptions: [{ misconception: 'So.', correction: 'No.', begin, play }], assessment: [] });
+    answerKeyHtml(SIM, { ...ABOUT, misconceptions: [{ misconception: 'So.', correction: 'No.', begin, play }], assessment: [] });
   assert.ok(!pageWith('?w=2', [['press', 'write'], find]).includes('See it'));
   assert.ok(pageWith('?w=2', [find]).includes('No. <a href="main.html?w=2" target="sim-beside">See it in the sim</a>.'));
   assert.ok(pageWith('?w=2&do=write@0&at=2', [['press', 'read'], find]).includes('See it'));
@@ -106,10 +108,10 @@ test('the minutes are the sum of the activities', () => {
 test('a lesson with a story starts with its steps, its puzzles and the explanation of one', () => {
   const puzzles = ['easy', 'survive'].map((id) => ({ ...STEP, id, title: `Puzzle ${id}`, isPuzzle: true }));
   const sim = { ...SIM, story: { steps: [STEP, ...puzzles], recap: RECAP } };
-  const text = lessonHtml(sim, { ...ABOUT, explanation });
+  const text = answerKeyHtml(sim, { ...ABOUT, explanation });
   assert.match(text, /1\. Play the story.*task=easy.*task=survive.*3\. Explain.*“Puzzle survive”.*4\. First.*5\. Second/s);
   assert.match(text, /34 minutes/);
-  assert.throws(() => lessonHtml(sim, { ...ABOUT, explanation: { ...explanation, puzzle: 'gone' } }), /"gone"; expected one of easy, survive/);
+  assert.throws(() => answerKeyHtml(sim, { ...ABOUT, explanation: { ...explanation, puzzle: 'gone' } }), /"gone"; expected one of easy, survive/);
 });
 
 test('answers are folded', () => {
@@ -117,12 +119,15 @@ test('answers are folded', () => {
   assert.ok(page.includes(folded), page);
 });
 
-test('the Markdown, which MkDocs indexes, links to the answer key instead of giving answers', () => {
+test('only the answer key has answers, and only the other forms have answer boxes', () => {
   const sim = { ...SIM, story: { steps: [STEP], recap: RECAP } };
-  const [text, key] = [lessonMarkdown(sim, ABOUT), lessonHtml(sim, ABOUT)];
-  for (const answer of ['The same.', 'It is so.', 'It is not.', 'Yes: a ', 'class="answer"']) assert.ok(key.includes(answer) && !text.includes(answer), answer);
-  const sections = [...text.matchAll(/href="answers\.html#(.+?)"/g)].map(([, id]) => id);
-  assert.deepEqual(sections, ['activities', 'misconceptions', 'assessment', 'the-story']);
+  const key = answerKeyHtml(sim, ABOUT);
+  assert.ok(!key.includes('<micro-question'));
+  for (const text of [lessonMarkdown(sim, ABOUT), lessonHtml(sim, ABOUT)]) {
+    for (const answer of ['The same.', 'It is so.', 'It is not.', 'Yes: a ', 'class="answer"']) assert.ok(key.includes(answer) && !text.includes(answer), answer);
+    const ids = [...text.matchAll(/<micro-question sim="quorum-calculator" id="(\d)">/g)].map(([, id]) => Number(id));
+    assert.deepEqual(ids, [3, 4, ...ABOUT.assessment.map((_, i) => 5 + i)]);
+  }
 });
 
 test('the reference page names every control with its id', () => {
@@ -138,8 +143,8 @@ test('the reference page names every control with its id', () => {
 test('the code to copy opens the simulation, the story and the first puzzle, at the suggested height', () => {
   const puzzles = ['easy', 'hard'].map((id) => ({ ...STEP, id, isPuzzle: true }));
   const fragments = (view, steps) => {
-    const text = lessonMarkdown({ ...SIM, view, story: { steps, recap: RECAP } }, ABOUT);
-    return [...text.matchAll(/:\n\n```html\n<iframe .*main\.html(.*?)".* height="622px"/g)].map(([, fragment]) => fragment);
+    const text = lessonHtml({ ...SIM, view, story: { steps, recap: RECAP } }, ABOUT).replaceAll('&quot;', '"').replaceAll('&amp;', '&');
+    return [...text.matchAll(/&lt;iframe .*main\.html(.*?)".* height="622px"/g)].map(([, fragment]) => fragment);
   };
   assert.deepEqual(fragments('simulation', [STEP, ...puzzles]), ['', '#story=1', '#figure=1&task=easy']);
   assert.deepEqual(fragments('story', [STEP, { ...STEP, id: 'challenge' }]), ['#story=0', '', '#figure=1&task=challenge']);

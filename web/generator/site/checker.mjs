@@ -2,7 +2,7 @@
 // so every translation of the page has the titles and phrases of all of them.
 
 import { completeTable, LANGUAGES } from '../i18n/tables.mjs';
-import { homework, outlineOf } from './homework.mjs';
+import { homework, outlineOf, titleKey } from './homework.mjs';
 
 const PHRASE_KEYS = ['', '_total', '_share', '_sim', '_page', '_no_replay', '_shown', '_practice', '_code'].map(
   (end) => `results${end}`,
@@ -33,7 +33,7 @@ export function lessonOutline(sim, locale) {
     titles: [...new Set([...titlesOf('title'), ...inEveryLanguage('shared').map((table) => table[`title.${sim.id}`])])],
     puzzles: outline.puzzles.map((puzzle) => ({
       ...puzzle,
-      titles: titlesOf(`${puzzle.id.replaceAll('-', '_')}_title`),
+      titles: titlesOf(titleKey(puzzle)),
     })),
     questions: tasks.flatMap(({ title, answer }, i) => (answer ? { number: i + 1, title: withoutEscapes(title) } : [])),
   };

@@ -22,6 +22,9 @@ export function puzzlesOf({ story: { steps } = { steps: [] } }) {
   return puzzles.length ? puzzles : steps.slice(-1);
 }
 
+/** The key of a puzzle's title in its sim's table. @param {{ id: string }} puzzle */
+export const titleKey = ({ id }) => `${id.replaceAll('-', '_')}_title`;
+
 /** @param {{ isPuzzle?: boolean }} puzzle */
 export const puzzleMinutes = ({ isPuzzle }) => (isPuzzle ? MINUTES.puzzle : MINUTES.challenge);
 

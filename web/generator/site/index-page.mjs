@@ -5,7 +5,8 @@ import { asTyped } from '../common/markdown.mjs';
 import { escapeHtml } from '../common/template.mjs';
 import { joinSentences } from '../i18n/locale.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
-import { puzzleMinutes, puzzlesOf } from './homework.mjs';
+import { completeTable } from '../i18n/tables.mjs';
+import { puzzleMinutes, puzzlesOf, titleKey } from './homework.mjs';
 import { FIGURE_IDS } from './path.mjs';
 
 /** @typedef {import('../i18n/locale.mjs').Locale} Locale */
@@ -23,8 +24,8 @@ const SIMS = '{sims}';
 export function indexPieces(sims, locale) {
   const say = (name, values, links) => asTyped(locale.markdown(`index.${name}`, values, links));
   const total = { minutes: '{minutes}' };
-  const results = `(${SIMS}${localizedPath('shared/results.html', locale.tag)})`;
-  const handIn = locale.markdown('homework.hand_in', {}, { results: 'RESULTS' }).replace('(RESULTS)', results);
+  const results = SIMS + localizedPath('shared/results.html', locale.tag);
+  const handIn = locale.markdown('homework.hand_in', { sims: SIMS }, { results });
   return {
     text: {
       opening: `# ${say('title')}\n\n${say('intro')}`,
@@ -51,9 +52,10 @@ function simPieces(sim, locale) {
   const page = `${SIMS}${id}/main.html${locale.isEnglish ? '' : `?lang=${locale.tag}`}`;
   const playing = locale.markdown(FIGURE_IDS.includes(id) ? 'index.play_goals' : 'index.play_story');
   const [puzzle] = puzzlesOf(sim);
+  const puzzleTitle = completeTable(id, locale.tag)[titleKey(puzzle)];
   const language = locale.isEnglish ? '' : ` lang="${locale.tag}"`;
   const task = [
-    `### ${title}`,
+    `### ${locale.markdown('lesson.run', { name: title, sentence: locale.prose(puzzleTitle) })}`,
     `<micro-sim name="${id}" task="${puzzle.id}" figure="1" title="${escapeHtml(sim.title)}"${language}></micro-sim>`,
     `<micro-question id="${id}-question"${language}>${locale.prose(about.assessment[0].question)}</micro-question>`,
   ];

@@ -48,7 +48,7 @@ ${summaryLine(sim, about, ENGLISH)}
 ${lessonBodyMarkdown(sim, about, ENGLISH, 'markdown')}
 ## ${ENGLISH.markdown('lesson.embed')} { #embed }
 
-${embedSnippet(sim, ENGLISH, 'simulation', 'story=0')}
+${embedSnippet(sim, ENGLISH, sim.view)}
 
 <script src="../shared/embed.js" defer></script>
 `);

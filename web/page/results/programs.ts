@@ -1,16 +1,15 @@
 // The programs that a student has written in Write a Node. A hand-in has them even if they don't work yet.
 
 import { keysStartingWith, read } from '../../common/storage';
-import type { LocalKey } from '../../common/stored';
 import { pack } from '../../node/link';
 
 /** See web/node/drafts/drafts.ts. */
 const PREFIX = 'microsims-program-';
 
 /** What the editor last contained, unless that was one of our examples. */
-function ownText(key: LocalKey): string {
+function ownText(challenge: string): string {
   try {
-    const { text, which } = JSON.parse(read(key));
+    const { text, which } = JSON.parse(read(`${PREFIX}${challenge}`));
     return typeof text === 'string' && !which ? text : '';
   } catch {
     return '';
@@ -21,5 +20,6 @@ function ownText(key: LocalKey): string {
 export const latestPrograms = (replays: string[]): { challenge: string; text: string }[] =>
   keysStartingWith(PREFIX)
     .sort()
-    .map((key) => ({ challenge: key.slice(PREFIX.length), text: ownText(key as LocalKey) }))
+    .map((key) => key.slice(PREFIX.length))
+    .map((challenge) => ({ challenge, text: ownText(challenge) }))
     .filter(({ text }) => text.trim() && !replays.some((replay) => replay.includes(`program=${pack(text)}`)));
