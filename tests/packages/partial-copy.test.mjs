@@ -160,7 +160,8 @@ test("the printed iframes work, and an offline page doesn't try to print another
 
 test("the manual's wording appears in its own language, online and offline", async () => {
   const { page, faults, open, folder } = await siteWith(['--sims=quorum-calculator', '--languages=es', '--offline']);
-  const wording = JSON.parse(/### Reword a label.*?```json\n([^`]*)/s.exec(readFileSync('docs/embed.md', 'utf8'))[1]);
+  const wording = JSON.parse(/```json\n([^`]*)/.exec(readFileSync('docs/mkdocs.md', 'utf8'))[1]);
+  wording['es/quorum-calculator'] = { simulate_write: 'Guardar precio' };
   wording['quorum-calculator'].title = 'Our Quorums';
   writeFileSync(join(folder, 'sims/wording.json'), JSON.stringify(wording));
   assert.doesNotMatch(run('node', ['web/package/npm/command.mjs', 'copy', folder]), /Skipped/);
