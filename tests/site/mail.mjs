@@ -111,7 +111,7 @@ function legacyPart(text) {
     if (!bytes.includes(undefined))
       return part(`text/plain; charset="${charset}"`, 'BASE64', base64(Buffer.from(bytes.flat())));
   }
-  return part('text/plain; charset=utf-16le', 'base64', base64(Buffer.from(text, 'utf16le')));
+  return part('text/plain; charset=utf-16', 'base64', base64(Buffer.from(`\ufeff${text}`, 'utf16le')));
 }
 
 const range = (first, last) => Array.from({ length: last - first + 1 }, (_, i) => first + i);

@@ -204,3 +204,26 @@ for (const [id, query, presses] of [
     expect((await printout(page)).pixels === untouched.pixels).toBe(true);
   });
 }
+
+test('in a low, narrow window, a figure fits below the header whatever height its frame starts with', async ({
+  page,
+}) => {
+  for (const [windowHeight, start] of [
+    [553, 642],
+    [553, 450],
+    [620, 642],
+    [620, 450],
+  ] as const) {
+    await page.setViewportSize({ width: 375, height: windowHeight });
+    const frame = await openHost(
+      page,
+      `<script src="${SITE}/sims/shared/embed.js"></script><body style="margin: 16px">
+       <iframe src="${SITE}/sims/quorum-calculator/main.html" width="100%" height="${start}" frameborder="0"></iframe>`,
+    );
+    await expect(page.locator('iframe[style*=height]')).toHaveCount(1);
+    await expect
+      .poll(() => frame.evaluate(() => innerHeight), `from ${start} px`)
+      .toBeLessThanOrEqual(windowHeight - 48);
+    await expect(frame.locator('.controls')).toBeInViewport(WHOLE);
+  }
+});

@@ -30,8 +30,7 @@
   };
 
   /**
-   * If the screen has no room for both the sim and its heading, a jump to the heading scrolls it behind the book's
-   * header. The sim shows its own title.
+   * If the screen has no room for both the sim and its heading, a jump to the heading scrolls it behind the book's header.
    * @type {(heading: HTMLElement, header: Element) => void}
    */
   const aimAtSim = (heading, header) => {

@@ -63,12 +63,15 @@ function contentOf(text: string, name: string, { hasWork }: MailContext): Conten
   return isBinary ? { text: '', unread: [name] } : { text, unread: [] };
 }
 
-/** A hand-in's code is ASCII, so it survives in any encoding. */
-const textIn = (bytes: ArrayBuffer): string => decodeText(new Uint8Array(bytes)).text;
+/** The parser doesn't pass on an attachment's character set. Like a mail program, this falls back on Windows-1252. */
+function textIn(bytes: ArrayBuffer): string {
+  const { text, problem } = decodeText(new Uint8Array(bytes));
+  return problem ? new TextDecoder('windows-1252').decode(bytes) : text;
+}
 
 /** Decodes the body of an email whose headers weren't pasted. */
 export async function readBody(body: string, encoding: 'base64' | 'quoted-printable', context: MailContext) {
   const headers = `Content-Type: application/octet-stream\nContent-Transfer-Encoding: ${encoding}`;
   const { attachments } = await parse(`${headers}\n\n${body}`, context);
-  return attachments.map(({ content }) => textIn(content as ArrayBuffer)).join('');
+  return attachments.map(({ content }) => decodeText(new Uint8Array(content as ArrayBuffer)).text).join('');
 }
