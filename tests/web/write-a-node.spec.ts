@@ -425,6 +425,16 @@ test('a bug hunt opens a trace that can be filtered, followed and rerun without 
   expect(await verdict(page)).toMatchObject({ kind: 'not-linearizable' });
 });
 
+test('a failure that a search finds leaves open the tab that the learner chose meanwhile', async ({ page }) => {
+  await open(page, '?challenge=broadcast&cut=true');
+  await page.evaluate(() => {
+    microsim.press('find');
+    document.querySelector<HTMLElement>('#hints-tab')!.click();
+  });
+  await expect(tab(page, 'tab.trace')).toHaveClass(/marked/, SEARCH);
+  await expect(tab(page, 'tab.hints')).toHaveAttribute('aria-selected', 'true');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 

@@ -9,8 +9,10 @@ export type Tab = (typeof TABS)[number];
 
 export class Tabs {
   current: Tab = 'program';
+  /** Whether the learner has opened a tab since the latest run began. */
+  private isChosen = false;
   private readonly workbench = requireElement('.workbench');
-  private readonly buttons = new Map(TABS.map((tab) => [tab, button(say(`tab.${tab}`), '', () => this.open(tab))]));
+  private readonly buttons = new Map(TABS.map((tab) => [tab, button(say(`tab.${tab}`), '', () => this.choose(tab))]));
 
   /** `onOpen` is called after a different tab has been opened. */
   constructor(private readonly onOpen: () => void) {
@@ -31,12 +33,13 @@ export class Tabs {
     this.select(tab);
   }
 
-  /** Like open(), but leaves the stage in view on a phone. */
-  select(tab: Tab): void {
-    if (tab === this.current) return;
-    this.current = tab;
-    this.render();
-    this.onOpen();
+  /** Switches to a tab that a run's result calls for, unless the learner has opened another one in the meantime. */
+  suggest(tab: Tab): void {
+    if (!this.isChosen) this.select(tab);
+  }
+
+  beginRun(): void {
+    this.isChosen = false;
   }
 
   uncoverStage(): void {
@@ -46,6 +49,18 @@ export class Tabs {
   /** Puts a dot on a tab that has something to look at. */
   mark(tab: Tab, isMarked: boolean): void {
     this.buttons.get(tab)!.classList.toggle('marked', isMarked);
+  }
+
+  private choose(tab: Tab): void {
+    this.isChosen = true;
+    this.open(tab);
+  }
+
+  private select(tab: Tab): void {
+    if (tab === this.current) return;
+    this.current = tab;
+    this.render();
+    this.onOpen();
   }
 
   private render(): void {
@@ -62,7 +77,7 @@ export class Tabs {
     if (target === undefined) return;
     event.preventDefault();
     const tab = visible.at(target % visible.length)!;
-    this.open(tab);
+    this.choose(tab);
     this.buttons.get(tab)!.focus();
   }
 }

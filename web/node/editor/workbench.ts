@@ -186,7 +186,7 @@ export class Workbench implements ProgramEditor {
     this.tabs.mark('trace', hasFailed);
     this.tabs.mark('output', log.length > 0);
     // An error in the program is best seen at its line, and any other failure in the trace.
-    if (hasJustFailed) this.tabs.select(line ? 'program' : 'trace');
+    if (hasJustFailed) this.tabs.suggest(line ? 'program' : 'trace');
     this.followStory();
     this.showOpenTab(state);
   }
@@ -209,6 +209,7 @@ export class Workbench implements ProgramEditor {
     this.syncExercise();
     if (this.editor.text !== this.engine.program().replace(/\r\n?/g, '\n')) this.sendToSim(this.editor.text);
     if (!forRun) return;
+    this.tabs.beginRun();
     this.tabs.uncoverStage();
     this.showStatus('');
   }
