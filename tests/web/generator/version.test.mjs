@@ -6,8 +6,9 @@ import { json, text } from '../../../web/generator/common/files.mjs';
 
 const { version } = json('package.json');
 
-test('the lock file and the citation have the version of the project', () => {
+test('the lock file has the version of the project, and the citation that of the last release', () => {
   const lock = json('package-lock.json');
   const [, cited] = /^version: (.+)$/m.exec(text('CITATION.cff'));
-  assert.deepEqual([lock.version, lock.packages[''].version, cited], Array(3).fill(version));
+  const [released] = text('tests/released/releases.txt').trim().split('\n').at(-1).split(' ');
+  assert.deepEqual([lock.version, lock.packages[''].version, cited], [version, version, released]);
 });

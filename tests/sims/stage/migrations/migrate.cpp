@@ -4,6 +4,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "stage/migrations/table.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/texts.hpp"
 
@@ -40,6 +41,10 @@ TEST_CASE("A link goes through only the migrations that came after it", "[migrat
   CHECK(migrate("paxos", "link-version=0.9.0").warnings.empty());
   CHECK(migrate("paxos", "link-version=100.0.0").warnings ==
         std::vector<std::string>{stage_texts::link_newer});
+}
+
+TEST_CASE("No migration is meant for the links that this build writes", "[migrations]") {
+  for (const Migration& migration : migrations()) CHECK(migration.until != link_version());
 }
 
 TEST_CASE("A move keeps its meaning under the settings of its moment", "[migrations]") {
