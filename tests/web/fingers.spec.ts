@@ -123,3 +123,32 @@ for (const device of ['finger', 'mouse'] as const) {
     }
   });
 }
+
+// Chromium does neither of these, so the events are made up.
+for (const [kind, drift, lastEvent] of [
+  ['that drifts sideways, and so gets no click,', 2, undefined],
+  ['that iOS takes for hovering', 0, 'mousemove'],
+] as const) {
+  test(`a tap ${kind} makes its move`, async ({ page }) => {
+    const frame = await openInBook(page, LINKS);
+    const before = await commands(frame);
+    const link = frame.locator('[data-kind=link]').first();
+    const isScrollRefused = await link.evaluate(
+      (link, [drift, lastEvent]) => {
+        const { x, y, width, height } = link.getBoundingClientRect();
+        const at = (dx: number) => ({ clientX: x + width / 2 + dx, clientY: y + height / 2, bubbles: true });
+        const point = (type: string, dx: number, buttons = 1) =>
+          link.dispatchEvent(new PointerEvent(type, { ...at(dx), buttons, pointerType: 'touch', isPrimary: true }));
+        point('pointerdown', 0);
+        point('pointermove', drift);
+        const isAllowed = link.dispatchEvent(new TouchEvent('touchmove', { bubbles: true, cancelable: true }));
+        point('pointerup', drift, 0);
+        if (lastEvent) link.dispatchEvent(new MouseEvent(lastEvent, at(0)));
+        return !isAllowed;
+      },
+      [drift, lastEvent] as const,
+    );
+    expect(isScrollRefused).toBe(drift > 0);
+    await expect.poll(() => commands(frame)).toBe(before + 1);
+  });
+}

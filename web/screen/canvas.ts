@@ -5,12 +5,16 @@ import { PointerPhase } from '../module/engine';
 import { classifyGesture, hasPickedUp, isPanning, leansSideways, watchZoom } from './gesture';
 
 const RIGHT_BUTTON = 2;
+/** A browser sends the mouse events of a tap within this time of one another. */
+const TAP_EVENTS_MS = 100;
 
 interface Gesture {
   start: PointerEvent;
   latest: PointerEvent;
   /** 'undecided' while it could still scroll, 'lifted' while it waits for its click, and 'void' once it is canceled. */
   state: 'undecided' | 'pressed' | 'lifted' | 'void';
+  /** Whether the page has refused to scroll for this touch, after which the browser sends no click. */
+  isClaimed?: boolean;
 }
 
 /**
@@ -50,6 +54,10 @@ export function forwardPointerEvents(
     send(PointerPhase.released, 0, 0);
     canvas.classList.remove('pressed');
     gesture = undefined;
+  };
+  const tap = () => {
+    press();
+    release();
   };
   const movesFreely = ({ start, latest }: Gesture) =>
     start.pointerType === 'mouse' || parent.matches('.unscrolled') || hasPickedUp(start, latest);
@@ -101,12 +109,14 @@ export function forwardPointerEvents(
     if (gesture?.state === 'pressed') sendAt(PointerPhase.moved, event);
   });
   // WebKit takes over a sideways swipe as soon as it drifts up or down (w3c/pointerevents#303), unless the page has
-  // refused to scroll from the swipe's first pixels on. No touch-action can say that a finger has picked something up.
+  // refused to scroll at the first move, however small. No touch-action can say that a finger has picked something up.
   const keepFromScrolling = (event: TouchEvent) => {
     if (event.touches.length > 1) cancel();
     if (!gesture || gesture.state === 'void' || !event.cancelable || pansSideways()) return;
     const { start, latest, state } = gesture;
-    if (state === 'pressed' || leansSideways(start, latest) || hasPickedUp(start, latest)) event.preventDefault();
+    if (state !== 'pressed' && !leansSideways(start, latest) && !hasPickedUp(start, latest)) return;
+    gesture.isClaimed = true;
+    event.preventDefault();
   };
   parent.addEventListener('touchmove', keepFromScrolling, { passive: false });
   on('pointerup', (event) => {
@@ -116,15 +126,22 @@ export function forwardPointerEvents(
       release();
       // A finger that has lifted isn't hovering over the end of its swipe.
       if (event.pointerType === 'touch' && !isTap) send(PointerPhase.left, 0, 0);
-    } else if (gesture.state === 'undecided' && isTap) gesture.state = 'lifted';
-    else gesture = undefined;
+    } else if (gesture.state !== 'undecided' || !isTap) gesture = undefined;
+    else if (gesture.isClaimed) tap();
+    else gesture.state = 'lifted';
   });
   // Only the browser knows whether a touch has stopped a scroll, and then it sends no click. A key's click has no detail.
   parent.addEventListener('click', ({ detail }) => {
-    if (gesture?.state !== 'lifted' || !detail) return;
-    press();
-    release();
+    if (gesture?.state === 'lifted' && detail) tap();
   });
+  // If a button appears while the finger is down, iOS takes the tap for hovering, and sends only its `mousemove`.
+  let hoverTimer = 0;
+  on('mousemove', (event) => {
+    const lifted = gesture;
+    if (lifted?.state !== 'lifted' || classifyGesture(lifted.start, event)) return;
+    hoverTimer = window.setTimeout(() => gesture === lifted && tap(), TAP_EVENTS_MS);
+  });
+  on('mousedown', () => clearTimeout(hoverTimer));
   on('pointercancel', () => {
     cancel();
     gesture = undefined;

@@ -2,15 +2,13 @@
 
 /** How far a finger can move, in CSS pixels, and still count as a tap. */
 const TAP_TOLERANCE = 10;
-/** How far a finger has to move before its direction means anything. */
-const JITTER = 3;
 /** How long a finger has to rest on an object to pick it up. One that scrolls is on its way sooner. */
 const PICK_UP_MS = 200;
 const MAX_PHONE_WIDTH = 500;
 const DRAGGABLE = '[data-kind=drag], [data-kind=envelope]';
 
 /** What a finger that touched down at `start` is doing now. Undefined while it could still be a tap. */
-export function classifyGesture(start: PointerEvent, now: PointerEvent): 'drag' | 'scroll' | undefined {
+export function classifyGesture(start: MouseEvent, now: MouseEvent): 'drag' | 'scroll' | undefined {
   const [dx, dy] = [Math.abs(now.clientX - start.clientX), Math.abs(now.clientY - start.clientY)];
   if (Math.max(dx, dy) < TAP_TOLERANCE) return undefined;
   return dx > dy ? 'drag' : 'scroll';
@@ -18,7 +16,7 @@ export function classifyGesture(start: PointerEvent, now: PointerEvent): 'drag' 
 
 /** Whether a finger has set out sideways, even if it could still be a tap. */
 export function leansSideways(start: PointerEvent, now: PointerEvent): boolean {
-  return Math.abs(now.clientX - start.clientX) > Math.max(JITTER, Math.abs(now.clientY - start.clientY));
+  return Math.abs(now.clientX - start.clientX) > Math.abs(now.clientY - start.clientY);
 }
 
 /** Whether a finger has been on a draggable object for long enough to take it in any direction. */
