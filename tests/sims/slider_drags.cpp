@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "play.hpp"
+#include "stage/narration/presenter.hpp"
 #include "stage/session/counter.hpp"
 #include "stage/session/session.hpp"
 #include "tested_sims.hpp"
@@ -46,7 +47,7 @@ void wiggle_slider(Session& session, const std::string& id) {
 
 }  // namespace
 
-TEST_CASE("A drag of any slider leaves two commands, which a link replays and one Undo takes back",
+TEST_CASE("A drag of any slider leaves one command, which a link replays and one Undo takes back",
           "[all-sims][slider-drags]") {
   for (const Sim* sim : tested_sims()) {
     if (sim->make_editor) continue;  // it has no Undo
@@ -58,7 +59,7 @@ TEST_CASE("A drag of any slider leaves two commands, which a link replays and on
       wiggle_slider(*session, id);
       session->run().end_gesture();
 
-      CHECK(session->timeline().commands().size() == earlier_count + 2);
+      CHECK(session->timeline().commands().size() == earlier_count + 1);
       CHECK_FALSE(session->timeline().other_run());
       CHECK(play::history(*play::open(*sim, play::link_to(*session))) == play::history(*session));
       const Milliseconds began = session->timeline().commands()[earlier_count].at;
@@ -88,7 +89,31 @@ TEST_CASE("A drag keeps a value at which it rested, and never touches an earlier
   play::Ids values;
   for (const TimedCommand& move : session->timeline().commands())
     values.push_back(text_of(*move.command.value));
-  CHECK(values == play::Ids{"2", "600", "700", "701", "800"});
+  CHECK(values == play::Ids{"600", "700", "800"});
   CHECK(session->timeline().now() == 8990ms);
   CHECK(play::history(*play::open(sim, play::link_to(*session))) == play::history(*session));
+}
+
+TEST_CASE("In a figure, a slow drag and a click give the same result", "[all-sims][slider-drags]") {
+  for (const Sim* sim : tested_sims()) {
+    if (!sim->is_specified) continue;
+    for (const std::string& id : logged_sliders(*simulation_to_drag_in(*sim))) {
+      INFO(sim->id << ": " << id);
+      const auto dragged = simulation_to_drag_in(*sim);
+      const auto clicked = simulation_to_drag_in(*sim);
+      const Range range = dragged->find(id)->range();
+      const double last = std::min(range.min + range.step, range.max);
+      dragged->run().begin_gesture();
+      for (const double value : {range.min, std::min(last + range.step, range.max), last}) {
+        REQUIRE_FALSE(dragged->change_setting(id, value));
+        watch_for(*dragged, 5);
+      }
+      REQUIRE_FALSE(clicked->change_setting(id, last));
+      watch_for(*clicked, 5);
+      CHECK(dragged->timeline().commands().size() == 1);
+      CHECK(Presenter{*dragged}.status_line().text() == Presenter{*clicked}.status_line().text());
+      CHECK(sim->narrator().describe(dragged->model()) ==
+            sim->narrator().describe(clicked->model()));
+    }
+  }
 }

@@ -6,7 +6,6 @@
 #include "stage/session/builtin_controls.hpp"
 #include "stage/session/link_format.hpp"
 #include "stage/texts.hpp"
-#include "stage/timeline/slider_drag.hpp"
 
 namespace microsims {
 
@@ -66,17 +65,30 @@ std::optional<Error> Session::execute(Command command) {
   if (auto error = tasks_.is_in_task() ? validate_command(model(), command) : std::nullopt)
     return error;
   const ControlKind kind = find(command.id)->kind;
-  const bool continues_gesture = simulation_.prepare_for_move();
-  // A task's verdict stands, so the value that earned it has to stay in the run.
-  const bool follows_verdict = tasks_.is_in_task() && tasks_.has_played_on();
-  if (continues_gesture && !follows_verdict && replaces_passing_value(timeline(), command)) {
-    take_back_passing_value(timeline());
+  bool continues_gesture = simulation_.prepare_for_move();
+  if (continues_gesture && replaces_passing_value(command)) {
+    continues_gesture = timeline().commands().back().continues_gesture;
+    timeline().take_back_last_command();
     (void)run_.add_to_gesture();  // the jump has interrupted it
     if (auto error = validate_command(model(), command)) return error;
   }
   playback().execute(std::move(command), kind, continues_gesture);
   navigator_.note_move();
   return std::nullopt;
+}
+
+// A drag gives a command for every notch of a slider. Each takes the place of the one before, so
+// the drag has the same result as a click on its last value, and its run fits in a link.
+bool Session::replaces_passing_value(const Command& command) const {
+  const auto log = timeline().commands();
+  if (!timeline().at_end() || log.empty() || log.back().command.id != command.id) return false;
+  if (find(command.id)->kind != ControlKind::slider) return false;
+  // A task's verdict stands, so the value that earned it has to stay in the run.
+  if (tasks_.is_in_task() && tasks_.has_played_on()) return false;
+  // Outside the figures, people hold a slider at a value to watch what it does to a running system.
+  constexpr double longest_passing_seconds = 0.3;
+  const double held_seconds = seconds_of(timeline().now() - log.back().at);
+  return sim().is_specified || held_seconds < longest_passing_seconds * model().time_scale();
 }
 
 std::optional<Error> Session::change_setting(std::string_view id, const Value& value) {
@@ -202,7 +214,7 @@ std::optional<Error> Session::seek(double seconds) {
 
 void Session::clear_run() {
   if (!simulation_.has_run_to_clear()) return;
-  if (!find(clear_run_command)) return simulation_.start_over();
+  if (!simulation_.clear_button()) return simulation_.start_over();
   tasks_.leave(false);
   (void)press(clear_run_command);
   run_.count_jump();

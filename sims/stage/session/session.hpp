@@ -121,6 +121,7 @@ class Session {
 
  private:
   std::optional<Error> execute(Command command);
+  bool replaces_passing_value(const Command& command) const;
   bool would_skip_own_run(std::string_view id, Milliseconds wait) const;
   void skip(double milliseconds);
 

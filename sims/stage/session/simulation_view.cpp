@@ -1,5 +1,6 @@
 #include "stage/session/simulation_view.hpp"
 
+#include "stage/session/link_format.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/texts.hpp"
 
@@ -50,9 +51,20 @@ bool SimulationView::keeps_settings_on_reset() const {
   return !run_.editor() && is_on_screen() && page_.offers_everything();
 }
 
+// The button adds to the run, so Share would never come back once a run has outgrown a link. Half
+// a link is left for what follows.
+const Control* SimulationView::clear_button() const {
+  const Control* button = run_.model().controls().find(clear_run_command);
+  if (!button) return nullptr;
+  const auto moves = run_.timeline().past();
+  const bool has_room = moves.size() < max_link_commands / 2 &&
+                        write_commands({moves.begin(), moves.end()}).size() < max_link_bytes / 2;
+  return has_room ? button : nullptr;
+}
+
 bool SimulationView::has_run_to_clear() const {
   if (!is_on_screen()) return false;
-  const Control* button = run_.model().controls().find(clear_run_command);
+  const Control* button = clear_button();
   return button ? button->is_enabled() : !run_.is_empty();
 }
 

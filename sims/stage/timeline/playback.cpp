@@ -29,6 +29,7 @@ void Playback::continue_story() {
 }
 
 void Playback::review() {
+  reviewed_ = timeline_.position();
   automatic_stop_ = timeline_.can_advance() ? State::reviewing : State::playing;
 }
 
@@ -105,12 +106,14 @@ void Playback::after_restart() {
 
 void Playback::after_undo() {
   after_restart();
+  if (timeline_.position() == reviewed_) review();
   moments_shown_.clear();
   stop_at_new_moment();
 }
 
 void Playback::reset() {
   speed_ = 1;
+  reviewed_.reset();
   clear_stops();
 }
 

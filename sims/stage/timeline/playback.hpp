@@ -78,7 +78,7 @@ class Playback {
   void after_restart();
   /// Call this after Timeline::rebuild().
   void after_rebuild() { pacer_.reset(); }
-  /// Call this after Undo. If it has returned to a moment, the clock stops there again.
+  /// Call this after Undo. If it has returned to a moment or to review()'s pause, the clock stops there again.
   void after_undo();
   /// Lifts a user's pause, and lets each moment stop the clock again.
   void clear_stops();
@@ -118,6 +118,7 @@ class Playback {
   // The ids of the moments that have already stopped playback. In the at_moment state, the last one
   // is the current moment.
   std::vector<std::string_view> moments_shown_;
+  std::optional<Timeline::Position> reviewed_;  // where review() last paused
   // The time at which the replay stops, or nullopt if there is no replay.
   std::optional<Milliseconds> replay_end_;
 

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "stage/timeline/slider_drag.hpp"
-
 namespace microsims {
 namespace {
 
@@ -65,16 +63,21 @@ std::vector<UnmadeMove> Timeline::unmade_until(Position position) const {
 void Timeline::append(Command command, bool continues_gesture) {
   checkpoint_if_due();
   fork();
-  // The next notch of a drag may take this one back, so the last checkpoint follows the drag.
-  if (continues_gesture && moves_same_slider(*this, command)) {
-    if (checkpoints_.size() > 1) checkpoints_.pop_back();
-    checkpoints_.push_back({applied_count_, model_->copy()});
-  }
   std::string message;
   if (fault_of(command.id)) message = lasting_name(*model_, targeted_message(*model_, command));
   commands_.push_back({now(), std::move(command), continues_gesture, std::move(message)});
   apply_next_command();
   if (commands_.size() > max_commands) truncate();
+}
+
+void Timeline::take_back_last_command() {
+  const Milliseconds end = end_;
+  move_to({commands_.back().at, commands_.size() - 1});
+  discard_future();
+  // A drag does this for every notch, so the earlier commands are replayed only once.
+  if (checkpoints_.back().applied < applied_count_) add_checkpoint();
+  wait_until(end);
+  if (on_jump) on_jump();
 }
 
 bool Timeline::advance(Milliseconds time) {
@@ -196,12 +199,12 @@ void Timeline::move_to(Position position) {
 // Ends the run at the current position, and keeps the longer version as the other run.
 void Timeline::fork() {
   if (at_end()) return;
-  const bool loses_only_a_notch =
-      applied_count_ + 1 == commands_.size() && ends_in_passing_value(*this);
-  if (!loses_only_a_notch) {
-    other_run_ =
-        std::make_unique<OtherRun>(OtherRun{commands_, unmade_, end_, std::move(end_model_)});
-  }
+  other_run_ =
+      std::make_unique<OtherRun>(OtherRun{commands_, unmade_, end_, std::move(end_model_)});
+  discard_future();
+}
+
+void Timeline::discard_future() {
   end_model_.reset();
   commands_.resize(applied_count_);
   unmade_ = unmade_until(position());
@@ -232,6 +235,10 @@ void Timeline::checkpoint_if_due() {
              now() < checkpoints_.back().model->now() + checkpoint_interval_) {
     return;
   }
+  add_checkpoint();
+}
+
+void Timeline::add_checkpoint() {
   if (checkpoints_.size() == max_checkpoints) {
     std::vector<Checkpoint> kept;
     for (std::size_t i = 0; i < checkpoints_.size(); i += 2) {

@@ -79,6 +79,8 @@ class Timeline {
 
   /// Applies a valid command at the current position and logs it. Forks unless at_end().
   void append(Command command, bool continues_gesture = false);
+  /// Removes the last command, and plays on to end() without it. This is a jump.
+  void take_back_last_command();
   /// Keeps a move with the run without making it. Moves must be kept in order.
   void keep_unmade(UnmadeMove move) { unmade_.push_back(std::move(move)); }
   /// Moves forward, replaying logged commands and then extending the run. Time in which the model
@@ -124,8 +126,10 @@ class Timeline {
   void run_until(Milliseconds at);
   void move_to(Position position);
   void fork();
+  void discard_future();
   void exchange_runs();
   void checkpoint_if_due();
+  void add_checkpoint();
   void truncate();
 
   std::unique_ptr<Model> model_;

@@ -61,8 +61,8 @@ TEST_CASE("Undo takes back a whole drag of a slider, but one press at a time", "
   play::moves(session, "knock knock");
   drag(session, "dial=1 dial=2 dial=3");
   drag(session, "dial=4 dial=5");
-  // The run leaves out 2, which the first drag only passed through.
-  for (const std::size_t left : {4, 2, 1, 0, 0}) {
+  // The run has only the last value of each drag.
+  for (const std::size_t left : {3, 2, 1, 0, 0}) {
     session.navigator().act_in_task(&TaskPlayer::undo);
     CHECK(session.timeline().commands().size() == left);
   }
@@ -75,7 +75,7 @@ TEST_CASE("One gesture is one Undo", "[task-player]") {
   gesture(session, {{"dial", 2.0}});
   drag(session, "dial=3 dial=4");
   play::moves(session, "knock");
-  CHECK(undo_all(session) == Counts{6, 4, 3, 0});
+  CHECK(undo_all(session) == Counts{5, 4, 3, 0});
 
   // Commands that take the place of a gesture, after Undo or a seek, aren't part of it.
   play::moves(session, "knock knock");
