@@ -8,6 +8,8 @@
 #include "listener.hpp"
 #include "sanitized.hpp"
 #include "stage/narration/presenter.hpp"
+#include "stage/session/link.hpp"
+#include "stage/session/link_format.hpp"
 #include "stage/text/markup.hpp"
 #include "tested_sims.hpp"
 
@@ -159,4 +161,44 @@ TEST_CASE("A goal's hand points at something that answers the first tap, on both
       CHECK_FALSE(hand_in(watched.scene).has_value());
     }
   });
+}
+
+TEST_CASE("The specified experiment gets its verdict without Start, once", "[goals][cross-sim]") {
+  play::Figure figure{"quorum-calculator"};
+  const auto experiment = [&] {
+    for (const char* button : {"simulate-write", "simulate-read"}) {
+      figure.use(button);
+      figure.settle();
+    }
+  };
+  experiment();
+  CHECK_FALSE(figure.goals().verdict_of_free_play.empty());
+  figure.use("clear-run");
+  CHECK(figure.goals().verdict_of_free_play.empty());
+  experiment();
+  CHECK(figure.goals().verdict_of_free_play.empty());
+  CHECK(figure.goals().next == 1U);
+}
+
+TEST_CASE("Reset makes a figure's run short enough to share again", "[all-sims][goals]") {
+  for_each_goal([](const Sim& sim, int number) {
+    if (number > 1) return;
+    const auto session = play::open(sim, "");
+    std::string query;
+    for (std::size_t move = 0; move <= max_link_commands; ++move)
+      play::press(*session, std::string{session->model().goal_button(number).id});
+    REQUIRE(moment_query(*session, query));
+    session->clear_run();
+    CHECK_FALSE(moment_query(*session, query));
+    CHECK(session->model().goal_number() == number);
+  });
+}
+
+TEST_CASE("Undo returns to the pause of a link", "[goals][cross-sim]") {
+  const auto session = play::open(*find_sim("split-brain-scenario"), "do=partition@0&at=2");
+  REQUIRE(session->playback().paused());
+  play::press(*session, "heal");
+  REQUIRE_FALSE(session->playback().paused());
+  session->simulation().undo();
+  CHECK(session->playback().paused());
 }

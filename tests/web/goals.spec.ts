@@ -3,7 +3,7 @@
 import quorum from '../../sims/quorum_calculator/texts.json';
 import texts from '../../web/page/story/story.texts.json';
 import { expect, type Page, test } from './shared-tab';
-import { commands, openPlain, settle, target, widget } from './sim';
+import { commands, openPlain, settle, target, untilReady, widget } from './sim';
 
 const card = (page: Page) => page.locator('.goals');
 const cardButton = (page: Page, name: string) =>
@@ -60,13 +60,16 @@ test('a phone can skip to any goal, and leave it', async ({ page }) => {
   await expect(card(page)).toHaveAttribute('data-state', 'offer');
 });
 
-test('a wide window lists all three, and free play ticks the first', async ({ page }) => {
+test('a wide window lists all three, and free play gets the first one’s verdict', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
   await openPlain(page);
   const goals = page.locator('.goal-list button');
   await expect(goals).toHaveCount(3);
   await writeAndRead(page);
   await expect(goals.locator('.done')).toHaveCount(1);
+  await expect(card(page)).toHaveAttribute('data-state', 'won');
+  await expect(page.locator('.goal-note')).not.toBeEmpty();
+  await cardButton(page, texts.goal_leave).click();
   await expect(goals.nth(1)).toContainText(texts.goal_start);
   await goals.nth(2).click();
   const moves = await commands(page);
@@ -93,4 +96,41 @@ test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ p
 test('a page with only some controls has no goals', async ({ page }) => {
   await openPlain(page, '?only=first');
   await expect(card(page)).toBeHidden();
+});
+
+test('goals=0 takes away the goals, and nothing else', async ({ page }) => {
+  const controls = () => page.locator('.controls > .control').allTextContents();
+  await openPlain(page);
+  const usual = await controls();
+  await openPlain(page, '?goals=0');
+  expect(await controls()).toEqual(usual);
+  await writeAndRead(page);
+  await expect(card(page)).toBeHidden();
+});
+
+test('within a goal, a double click or a held key makes one move', async ({ page }) => {
+  await openPlain(page);
+  await cardButton(page, texts.goal_start).click();
+  const [before, write] = [await commands(page), widget(page, 'simulate-write').getByRole('button')];
+  await write.dblclick();
+  expect(await commands(page)).toBe(before + 1);
+  await finish(page);
+  await write.focus();
+  for (let repeats = 0; repeats < 4; ++repeats) await page.keyboard.down('Enter');
+  await page.keyboard.up('Enter');
+  expect(await commands(page)).toBe(before + 2);
+});
+
+test('a reload keeps an attempt at a goal, with the settings that Reset kept', async ({ page }) => {
+  await openPlain(page);
+  await page.evaluate(() => microsim.set('w', 4));
+  await cardButton(page, texts.goal_start).click();
+  await widget(page, 'reset').click();
+  await widget(page, 'simulate-write').click();
+  await finish(page);
+  const state = await page.evaluate(() => microsim.state());
+  await page.reload();
+  await untilReady(page);
+  await expect(card(page)).toHaveClass(/started/);
+  expect(await page.evaluate(() => microsim.state())).toEqual(state);
 });

@@ -348,6 +348,8 @@ export interface Goals {
   all: { id: string; title: string; isDone: boolean }[];
   /** The index of the goal to offer. There is none once all are done. */
   next?: number;
+  /** The first goal's verdict, if free play has just met it. */
+  verdict?: string;
   started?: {
     index: number;
     task: string;

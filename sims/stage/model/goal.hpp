@@ -21,7 +21,7 @@ namespace microsims::tasks {
 struct Goal {
   Text task;  // the goal, never the method
   /// Gets the marks since the goal was started. Only a win's tick is remembered, so the status must be true of
-  /// the scene as it is now. The first goal's judge also watches free play, where it earns the tick silently.
+  /// the scene as it is now. The first goal's judge also watches free play, and gives its verdict there once.
   ModelFunction<Status, const Attempt&> judge;
   /// Where the hand points until the reader has moved, as "id" or "id=value". It must not be an answer.
   ModelFunction<std::string> first_move{};

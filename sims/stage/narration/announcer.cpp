@@ -89,9 +89,10 @@ std::string goal_news(const GoalCard& card) {
   std::string next;
   if (card.next)
     next = fill(stage_texts::goal_next_spoken, {{"title", card.goals[*card.next].button->label}});
+  const bool has_won = card.status.kind == tasks::Status::Kind::won;
+  const std::string& verdict = has_won ? card.status.sentence : card.verdict_of_free_play;
+  if (!verdict.empty()) return joined(joined(as_sentence(stage_texts::goal_met), verdict), next);
   if (!card.started) return next;
-  if (card.status.kind == tasks::Status::Kind::won)
-    return joined(joined(as_sentence(stage_texts::goal_met), card.status.sentence), next);
   if (!card.status.sentence.empty()) return card.status.sentence;
   return fill(stage_texts::goal_spoken, {{"task", card.task}});
 }

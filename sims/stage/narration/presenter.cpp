@@ -47,7 +47,11 @@ StatusLine Presenter::status_line() const {
 
 GoalCard Presenter::goals() const {
   if (!session_.simulation().is_on_screen() || !session_.page().offers_everything()) return {};
-  return goal_card(session_.sim(), session_.model(), session_.tasks().record());
+  // A link may have started a goal, which the reader must be able to leave.
+  if (!session_.page().shows_goals() && session_.model().goal_number() == 0) return {};
+  GoalCard card = goal_card(session_.sim(), session_.model(), session_.tasks().record());
+  card.verdict_of_free_play = session_.navigator().verdict_of_free_play();
+  return card;
 }
 
 std::optional<Command> Presenter::invitation() const {

@@ -164,6 +164,7 @@ void write_goals(Json& json, const GoalCard& card) {
       }
     });
     if (card.next) json.member("next", *card.next);
+    if (!card.verdict_of_free_play.empty()) json.member("verdict", card.verdict_of_free_play);
     if (!card.started) return;
     json.key("started").object([&] {
       json.member("index", *card.started);

@@ -159,7 +159,15 @@ void Navigator::note_move() {
 void Navigator::check_goal() {
   if (is_playing_link_) return;
   tasks_.check();
-  if (has_own_move_ && simulation_.is_on_screen()) tick_met_goal(run_.sim(), run_.model(), record_);
+  if (!has_own_move_ || !simulation_.is_on_screen() || !run_.sim().goals) return;
+  const bool is_new_tick = tick_met_goal(run_.sim(), run_.model(), record_);
+  is_tick_fresh_ = is_new_tick ? run_.model().goal_number() == 0 : !verdict_of_free_play().empty();
+}
+
+std::string Navigator::verdict_of_free_play() const {
+  if (!is_tick_fresh_ || run_.model().goal_number() > 0) return {};
+  const tasks::Status status = goal_status(run_.sim(), run_.model());
+  return status.kind == tasks::Status::Kind::won ? status.sentence : std::string{};
 }
 
 void Navigator::retranslate_saved_runs() {

@@ -58,6 +58,8 @@ class Navigator {
   bool restore_progress(std::string_view text, bool moves);
   /// Checks the goal of the task or the figure on screen, unless a link's commands are running.
   void check_goal();
+  /// See GoalCard. It is given once, so that later experiments keep the room that it takes.
+  std::string verdict_of_free_play() const;
   /// Call this after each move. It checks the goal too.
   void note_move();
   /// Replays the runs that aren't on screen in the new language.
@@ -113,6 +115,8 @@ class Navigator {
   bool is_story_pinned_ = false;
   bool is_playing_link_ = false;
   bool has_own_move_ = false;  // the last move was the reader's, so it can tick a figure's goal
+  bool is_tick_fresh_ =
+      false;  // free play has earned the first tick, and has met that goal ever since
 };
 
 }  // namespace microsims

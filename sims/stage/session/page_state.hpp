@@ -38,6 +38,9 @@ class PageState {
   /// Whether the page shows the timeline. The URL parameter `timeline=false` hides it.
   bool shows_timeline() const { return shows_timeline_; }
   void hide_timeline() { shows_timeline_ = false; }
+  /// Whether a figure offers its goals. The URL parameter `goals=0` hides them.
+  bool shows_goals() const { return shows_goals_; }
+  void hide_goals() { shows_goals_ = false; }
 
   /// Implements the `only` URL parameter: lets the user operate just the listed controls
   /// ("add-node,reset"), or the main ones ("first"). Scripts and links can still use the
@@ -63,6 +66,7 @@ class PageState {
   std::string offered_ids_;    // comma-separated ids; empty means that all controls are offered
   std::string requested_ids_;  // see ask_for()
   bool shows_timeline_ = true;
+  bool shows_goals_ = true;
   bool has_messages_tab_;
 };
 

@@ -97,6 +97,7 @@ void SessionBuilder::choose_controls(const Query& query) {
     session_->page().hide_timeline();
     declare_builtin_controls(*session_);  // Pause moves to Settings
   }
+  if (query.flag("goals") == false) session_->page().hide_goals();
   warn_if_rejected("only", session_->offer_only(query.text("only").value_or("")));
 }
 

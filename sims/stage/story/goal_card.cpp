@@ -55,14 +55,17 @@ GoalCard goal_card(const Sim& sim, const Model& model, const StoryRecord& record
   return card;
 }
 
-void tick_met_goal(const Sim& sim, const Model& model, StoryRecord& record) {
-  if (!sim.goals) return;
-  const int number = std::max(model.goal_number(), 1);
-  const std::string& id = model.goal_button(number).id;
-  if (record.has(id, StoryRecord::Flag::done)) return;
-  const tasks::Goal& goal = sim.goals()[static_cast<std::size_t>(number - 1)];
-  if (status_of(goal, model).kind == tasks::Status::Kind::won)
-    record.add(id, StoryRecord::Flag::done);
+tasks::Status goal_status(const Sim& sim, const Model& model) {
+  const auto index = static_cast<std::size_t>(std::max(model.goal_number(), 1) - 1);
+  return status_of(sim.goals()[index], model);
+}
+
+bool tick_met_goal(const Sim& sim, const Model& model, StoryRecord& record) {
+  const std::string& id = model.goal_button(std::max(model.goal_number(), 1)).id;
+  if (record.has(id, StoryRecord::Flag::done)) return false;
+  if (goal_status(sim, model).kind != tasks::Status::Kind::won) return false;
+  record.add(id, StoryRecord::Flag::done);
+  return true;
 }
 
 }  // namespace microsims

@@ -26,13 +26,19 @@ struct GoalCard {
   const Control* action = nullptr;
   std::optional<Command> first_move{};
 
+  /// The first goal's verdict, while the free play that earned its tick is on screen.
+  std::string verdict_of_free_play{};
+
   /// The goal to offer: the next one without a tick, other than the started one.
   std::optional<std::size_t> next{};
 };
 
 GoalCard goal_card(const Sim& sim, const Model& model, const StoryRecord& record);
 
-/// Ticks the started goal if it is met, or the first one if free play has met it.
-void tick_met_goal(const Sim& sim, const Model& model, StoryRecord& record);
+/// The started goal's status, or the first one's in free play. The sim must have goals.
+tasks::Status goal_status(const Sim& sim, const Model& model);
+
+/// Ticks the goal that goal_status() is about, if it is met. Returns whether the tick is new.
+bool tick_met_goal(const Sim& sim, const Model& model, StoryRecord& record);
 
 }  // namespace microsims

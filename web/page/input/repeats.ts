@@ -3,8 +3,10 @@
 // the second press may undo the first, by healing the link that it cut.
 
 const CONTROL_SELECTOR = 'button, a, summary, input, select, canvas, dialog';
+/** Within a goal, one move too many can lose it. */
+const IN_GOAL = '.page:has(.goals.started:not([hidden])) .controls :is(button, select, [type=radio])';
 /** A double tap counts once on these. People press the other buttons, and the scene's steppers, quickly on purpose. */
-const ACTS_ONCE = `canvas, [data-target]:not([data-target$='+'], [data-target$='-']), label:has([type=checkbox])`;
+const ACTS_ONCE = `canvas, [data-target]:not([data-target$='+'], [data-target$='-']), label:has([type=checkbox]), ${IN_GOAL}`;
 /** The two halves of a double tap are at most this far apart. */
 const DOUBLE_TAP = { ms: 400, pixels: 24 };
 
@@ -41,6 +43,7 @@ export function ignoreStrayRepeats(): void {
   const onKeyDown = (event: KeyboardEvent) => {
     if (!event.repeat) firstKeyTarget = event.target;
     else if (event.key === 'Enter' && event.target !== firstKeyTarget) ignore(event);
+    else if (/^(Enter|Arrow)/.test(event.key) && (event.target as Element).matches(IN_GOAL)) ignore(event);
   };
   addEventListener('pointerdown', ({ pointerType }) => (isFinger = pointerType === 'touch'), true);
   addEventListener('mousedown', onMouseDown, true);

@@ -16,11 +16,13 @@ interface GoalButton {
 
 const LEAVE_GOAL = 'leave-goal';
 
-const markOf = (index: number, isDone: boolean): HTMLElement =>
+const SIGNS = { done: '✓', failed: '✕' };
+
+const markOf = (index: number, result?: keyof typeof SIGNS): HTMLElement =>
   element(
     'span',
-    { className: isDone ? 'goal-mark done' : 'goal-mark', ariaHidden: 'true' },
-    isDone ? '✓' : `${index + 1}`,
+    { className: `goal-mark ${result ?? ''}`, ariaHidden: 'true' },
+    result ? SIGNS[result] : `${index + 1}`,
   );
 
 function nameOf({ all }: Goals, index: number): string {
@@ -38,6 +40,7 @@ export class GoalCard {
   private readonly buttons = element('div', { className: 'goal-actions' });
   /** The goal that the reader has skipped ahead to, in place of the engine's offer. */
   private skippedTo: number | undefined;
+  private hasClosedVerdict = false;
 
   /** `openPuzzles` is undefined in a page that has no way back from the story. */
   constructor(
@@ -52,9 +55,9 @@ export class GoalCard {
 
   /** Pass undefined while something else takes the figure's place. */
   show(page: Page | undefined): void {
-    const goals = page?.goals;
-    setHidden(this.element, !goals);
-    if (!goals) return;
+    setHidden(this.element, !page?.goals);
+    if (!page?.goals) return;
+    const goals = this.withVerdictOfFreePlay(page.goals);
     if (goals.started) this.skippedTo = undefined;
     const shown = goals.started?.index ?? this.skippedTo ?? goals.next;
     const buttons = goals.started ? this.buttonsInGoal(goals, page) : this.buttonsOfOffer(goals, shown);
@@ -69,13 +72,19 @@ export class GoalCard {
     if (hadFocus && !this.buttons.contains(document.activeElement)) this.heading.focus({ preventScroll: true });
   }
 
+  /** A reader who has met the first goal without pressing Start sees what they would have seen with it. */
+  private withVerdictOfFreePlay(goals: Goals): Goals {
+    if (!goals.verdict || this.hasClosedVerdict) return goals;
+    return { ...goals, started: { index: 0, task: '', state: 'won', note: goals.verdict, hasHand: false } };
+  }
+
   private showList(goals: Goals, shown: number | undefined): void {
     syncChildren(
       this.list,
       goals.all,
       () => element('button', { type: 'button' }),
       (button, { id, title, isDone }, index) => {
-        button.replaceChildren(markOf(index, isDone), title);
+        button.replaceChildren(markOf(index, isDone ? 'done' : undefined), title);
         button.ariaLabel = nameOf(goals, index);
         button.ariaCurrent = index === goals.started?.index ? 'true' : null;
         if (index === shown && !goals.started)
@@ -90,13 +99,18 @@ export class GoalCard {
     setText(this.task, goals.started?.task ?? '');
     setText(this.note, goals.started?.note ?? '');
     if (shown === undefined) {
-      this.heading.replaceChildren(markOf(0, true), say('goals_done'));
+      this.heading.replaceChildren(markOf(0, 'done'), say('goals_done'));
       this.heading.ariaLabel = null;
       return;
     }
     const { title, isDone } = goals.all[shown]!;
     const label = goals.started ? title : say('goal_offer', { title });
-    this.heading.replaceChildren(markOf(shown, isDone), label);
+    const state = goals.started?.state;
+    // While a goal is played again, its mark is about this attempt.
+    const hasWon = state ? state === 'won' : isDone;
+    const hasFailed = state === 'lost' || state === 'missed';
+    const mark = markOf(shown, hasFailed ? 'failed' : hasWon ? 'done' : undefined);
+    this.heading.replaceChildren(mark, element('span', { className: 'goal-title' }, label));
     this.heading.ariaLabel = nameOf(goals, shown);
   }
 
@@ -129,8 +143,12 @@ export class GoalCard {
   }
 
   private buttonsInGoal(goals: Goals, page: Page): GoalButton[] {
-    const leave = { label: say('goal_leave'), sign: '×', run: () => this.actions.press(LEAVE_GOAL) };
-    return [...this.wayOn(goals, page), leave];
+    const leave = () => {
+      if (!goals.verdict) return this.actions.press(LEAVE_GOAL);
+      this.hasClosedVerdict = true;
+      this.actions.refresh();
+    };
+    return [...this.wayOn(goals, page), { label: say('goal_leave'), sign: '×', run: leave }];
   }
 
   private wayOn({ all, started, next }: Goals, page: Page): GoalButton[] {

@@ -15,6 +15,7 @@ import { hostQuery } from '../../common/url';
 import type { Engine, StoryState } from '../../module/engine';
 import { embedded } from '../../common/host-page';
 import { restoreProgress } from '../guide/progress';
+import { keepAttemptAtGoal } from './attempt';
 
 /** What releases up to 0.5.1 saved for `guide=1`. */
 interface EarlierPlace {
@@ -56,6 +57,7 @@ export class StoryMemory {
       ...solvedPuzzles(id).map((puzzle) => `${puzzle}.s`),
     ];
     if (!isScored) engine.restoreProgress(['1_', ...achieved].join('_'), false);
+    if (!isScored) keepAttemptAtGoal(`${key}&attempt`, engine);
     addEventListener('pagehide', () => saveBookmark(key, engine.progress()));
     // The engine can't forget an achievement, so a page that shows a cleared one starts over.
     if (!isScored && !embedded)
