@@ -31,10 +31,10 @@ declare const HEIGHTS: Record<string, number>;
 const GLOBAL_ATTRIBUTES = /^(id|class|style|title|slot|part|hidden|inert|dir|role|tabindex|settings|(data|aria)-.*)$/;
 /** Parameters that only apply at startup. Changing one reloads the sim. */
 const STARTUP_PARAMS =
-  /^(name|link-version|seed|do|at|play|guide|score|story|task|figure|progress|fuzz|paused|timeline|theme|scale|renderer|lang)$/;
+  /^(name|link-version|seed|do|at|play|guide|score|story|task|figure|progress|fuzz|paused|timeline|goals|accent|theme|scale|renderer|lang)$/;
 
 /** Display parameters that a link inherits from the element unless it sets them itself. */
-const DISPLAY_PARAMS = ['only', 'figure', 'timeline', 'theme', 'scale', 'renderer', 'lang'];
+const DISPLAY_PARAMS = ['only', 'figure', 'timeline', 'goals', 'accent', 'theme', 'scale', 'renderer', 'lang'];
 
 const STYLES = `:host{display:block;width:-moz-available;width:-webkit-fill-available}
 :host([hidden]),[hidden]{display:none!important}

@@ -22,6 +22,8 @@ export const COMMON_PARAMETERS = [
   { names: ['figure'], values: FLAG_VALUES, without: ['0'] },
   { names: ['progress'] },
   { names: ['timeline'], values: FLAG_VALUES, without: ['1'] },
+  { names: ['goals'], values: FLAG_VALUES, without: ['1'] },
+  { names: ['accent'], values: ['teal', '3f51b5'] },
   { names: ['paused'], values: FLAG_VALUES, without: ['0'] },
   { names: ['scale'] },
   { names: ['only'], values: ['first', 'add-node,reset'] },

@@ -16,6 +16,7 @@ import { MAX_SCALE, parseScale } from '../../screen/scale';
 import { RENDERERS, type Renderer } from '../../screen/screen';
 import { THEMES, type Theme } from '../../screen/environment';
 import { matchLanguage, languages } from '../../common/language';
+import { parseAccent } from '../boot/accent';
 import type english from './warnings.texts.json';
 
 const DEFAULT_SEED = 1;
@@ -28,6 +29,8 @@ const PAGE_PARAMETERS = [
   'paused',
   'only',
   'timeline',
+  'goals',
+  'accent',
   'guide',
   'score',
   'story',
@@ -46,7 +49,7 @@ const PAGE_PARAMETERS = [
 
 type Say = (key: keyof typeof english, values?: Record<string, string | number>) => string;
 type WarningKey =
-  | `bad_${'seed' | 'theme' | 'switch' | 'guide' | 'score' | 'progress' | 'scale' | 'renderer' | 'version' | 'lang' | 'comma'}`
+  | `bad_${'seed' | 'theme' | 'accent' | 'switch' | 'guide' | 'score' | 'progress' | 'scale' | 'renderer' | 'version' | 'lang' | 'comma'}`
   | 'ignored';
 
 /** Write a Node's editor, which alone can decode the `program` parameter. */
@@ -61,6 +64,9 @@ export class Parameters {
   /** The comma-separated ids of the visible controls. Empty means all of them. */
   only: string;
   readonly timeline: boolean;
+  private readonly showsGoals: boolean;
+  /** The author's color, as they wrote it. Empty if there is none. */
+  private readonly accent: string;
   /** Whether to score the story's predictions. 'own' replaces the story with steps that the host page supplies. */
   readonly guide: boolean | 'own';
   /** Whether to score the story's puzzles rather than its predictions. */
@@ -90,6 +96,8 @@ export class Parameters {
     this.paused = this.read('paused', false, 'bad_switch', parseBoolean);
     this.only = this.urlParams.get('only') ?? '';
     this.timeline = this.read('timeline', true, 'bad_switch', parseBoolean);
+    this.showsGoals = this.read('goals', true, 'bad_switch', parseBoolean);
+    this.accent = this.read('accent', '', 'bad_accent', (text) => parseAccent(text) && text.replace('#', ''));
     this.guide = this.read<boolean | 'own'>(
       'guide',
       false,
@@ -204,7 +212,8 @@ export class Parameters {
     const scale = this.scale ? `&scale=${this.scale}` : '';
     const only = this.only && `&only=${this.only}`;
     const parts = (this.timeline ? '' : '&timeline=0') + (this.isFigure ? '&figure=1' : '');
-    return theme + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
+    const look = (this.showsGoals ? '' : '&goals=0') + (this.accent && `&accent=${this.accent}`);
+    return theme + look + only + parts + scale + renderer + (this.lang && `&lang=${this.lang}`);
   }
 
   /**

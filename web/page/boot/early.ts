@@ -8,6 +8,7 @@ import { inputValue, placeKnob } from '../../common/inputs';
 import { embedded, isTeaser } from '../../common/host-page';
 import { resolveTheme } from '../../common/host-theme';
 import { guardSliders } from '../input/sliders';
+import { applyAccent, parseAccent } from './accent';
 import { translateEarly } from './language';
 import type { Value } from '../../microsim';
 import type { View } from '../../module/engine';
@@ -64,9 +65,13 @@ export function initFirstScreen(): void {
   root.classList.toggle('bare', isFigure);
   root.classList.toggle('teaser', isTeaser);
   root.dataset.theme = resolveTheme(params.get('theme') ?? 'auto');
+  const accent = parseAccent(params.get('accent') ?? '');
+  if (accent) applyAccent(accent);
   document.querySelector('.unstyled')?.remove();
   moveIntoMain();
   const page = requireElement('.page');
+  for (const goals of page.querySelectorAll<HTMLElement>('.goals'))
+    setHidden(goals, parseBoolean(params.get('goals') ?? '') === false);
   const has = (...names: string[]) => names.some((name) => params.has(name));
   const guided = params.get('guide') === 'own';
   const isStatusOnly = has('only') && !has('guide', 'score', 'task', 'figure');
