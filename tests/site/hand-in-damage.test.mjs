@@ -85,10 +85,16 @@ test("a page's answers are read with or without the code, in every language", as
   const pages = ['Week 3, 2 of 14 in 2027', 'Quorum Calculator'].map((title) => ({ title, answers, puzzles: [] }));
   for (const tag of ['en', 'de', 'es', 'zh']) {
     const text = withCode({ ...ada.truth, pages }, tag);
-    for (const [pasted, expected] of [[text, answers], [text.split('MSHANDIN')[0], [answers[0], answers[2]]]]) {
+    for (const [pasted, expected] of [
+      [text, answers],
+      [text.split('MSHANDIN')[0], [answers[0], answers[2]]],
+    ]) {
       const [{ problem, works }] = await read(pasted);
       assert.equal(problem, undefined, tag);
-      assert.deepEqual(works.slice(0, 2).map(({ title, answers }) => [title, answers]), pages.map(({ title }) => [title, expected]));
+      assert.deepEqual(
+        works.slice(0, 2).map(({ title, answers }) => [title, answers]),
+        pages.map(({ title }) => [title, expected]),
+      );
       assert.equal(works.length, 2 + ada.truth.works.length);
     }
     assert.deepEqual(await problemsIn(text.replace('It spreads', 'It converges')), ['edited']);
@@ -97,15 +103,26 @@ test("a page's answers are read with or without the code, in every language", as
 
 test('of the hand-ins with one name, the newest is marked wherever it was pasted', async () => {
   const [first, second] = [ada.truth, { ...ada.truth, works: ada.truth.works.slice(1) }];
-  const agesOf = async (...handIns) => (await read(handIns.map((each) => withCode(each)).join('\n'))).map(({ age }) => age);
-  assert.deepEqual(await agesOf({ ...first, time: 2 }, { ...second, time: 1 }, { ...grace, time: 9 }), ['newest', 'older', undefined]);
+  const agesOf = async (...handIns) =>
+    (await read(handIns.map((each) => withCode(each)).join('\n'))).map(({ age }) => age);
+  assert.deepEqual(await agesOf({ ...first, time: 2 }, { ...second, time: 1 }, { ...grace, time: 9 }), [
+    'newest',
+    'older',
+    undefined,
+  ]);
   assert.deepEqual(await agesOf({ ...first, time: 1 }, { ...second, time: 2 }), ['older', 'newest']);
-  assert.deepEqual(await agesOf({ ...first, time: 1 }, { ...second, time: 2 }, { ...first, time: 3 }), ['newest', 'older']);
+  assert.deepEqual(await agesOf({ ...first, time: 1 }, { ...second, time: 2 }, { ...first, time: 3 }), [
+    'newest',
+    'older',
+  ]);
   assert.deepEqual(await agesOf(first, { ...second, time: 2 }), [undefined, undefined]);
 });
 
 test("no lesson's questions get an intact hand-in flagged, with or without its code", async () => {
-  for (const [lesson, page] of lessons.flatMap((each) => [[each, 'students.html'], [each, 'index.html']])) {
+  for (const [lesson, page] of lessons.flatMap((each) => [
+    [each, 'students.html'],
+    [each, 'index.html'],
+  ])) {
     const answers = readFileSync(`dist/sims/${lesson.id}/${page}`, 'utf8')
       .match(/<micro-question.*?<\/micro-question>/gs)
       .map((question) => ({ question: asHandedIn(question), answer: 'W + R > N.\n1. First: a majority' }));

@@ -7,7 +7,12 @@ import { indexPage } from '../../web/package/npm/copy/index-page.mjs';
 import { readContents, SPECIFIED } from '../../web/package/npm/copy/select.mjs';
 
 const contents = readContents('dist/sims');
-const pageFor = (ids, ...options) => indexPage(contents, ids.map((id) => ({ id })), ...options);
+const pageFor = (ids, ...options) =>
+  indexPage(
+    contents,
+    ids.map((id) => ({ id })),
+    ...options,
+  );
 const numbers = (text, pattern) => [...text.matchAll(pattern)].map(([, number]) => Number(number));
 const ALL = contents.sims.map(({ id }) => id);
 
@@ -20,11 +25,17 @@ test('any choice of sims gets a class that adds up, and a puzzle and a question 
     for (const language of Object.keys(contents.languages)) {
       const page = pageFor(ids, language, '../');
       const steps = numbers(page, /^\d\. \*\*.*?\*\* ?[(（](\d+)/gm);
-      assert.equal(steps.reduce((sum, minutes) => sum + minutes), numbers(page, /^## .*?(\d+)/gm)[0]);
+      assert.equal(
+        steps.reduce((sum, minutes) => sum + minutes),
+        numbers(page, /^## .*?(\d+)/gm)[0],
+      );
       assert.equal(page.match(/^- \[/gm).length, ids.length);
-      const assigned = [...page.matchAll(/<micro-sim name="(.+?)" task=".+\n\n<micro-question id=/g)].map(([, id]) => id);
+      const assigned = [...page.matchAll(/<micro-sim name="(.+?)" task=".+\n\n<micro-question id=/g)].map(
+        ([, id]) => id,
+      );
       assert.deepEqual(assigned, ids.slice(0, 5));
-      for (const [, url] of page.matchAll(/(?:\]\(|src=")([^)"?]+)/g)) assert.ok(existsSync(`dist/sims/shared/${url}`), url);
+      for (const [, url] of page.matchAll(/(?:\]\(|src=")([^)"?]+)/g))
+        assert.ok(existsSync(`dist/sims/shared/${url}`), url);
       assert.doesNotMatch(page, /[{}]|undefined/);
     }
   }

@@ -67,9 +67,16 @@ test.beforeAll(() => {
   const ids = Object.keys(SPECIFIED);
   // MkDocs builds each lesson's index.html from its Markdown.
   const filter = (path: string) => !/(index\.html|offline\.html|runs)$/.test(path);
-  for (const id of [...ids, 'shared']) cpSync(join(ROOT, 'dist/sims', id), join(folder, 'docs/sims', id), { recursive: true, filter });
+  for (const id of [...ids, 'shared'])
+    cpSync(join(ROOT, 'dist/sims', id), join(folder, 'docs/sims', id), { recursive: true, filter });
   const contents = JSON.parse(readFileSync(join(ROOT, 'dist/sims/shared/contents.json'), 'utf8'));
-  const pages = { ...PAGES, 'sims/index.md': indexPage(contents, ids.map((id) => ({ id }))) };
+  const pages = {
+    ...PAGES,
+    'sims/index.md': indexPage(
+      contents,
+      ids.map((id) => ({ id })),
+    ),
+  };
   for (const [path, text] of Object.entries(pages)) writeFileSync(join(folder, 'docs', path), text);
   writeFileSync(join(folder, 'mkdocs.yml'), SETTINGS);
   execFileSync('mkdocs', ['build', '--quiet', '--strict'], { cwd: folder });
@@ -126,8 +133,15 @@ test('a student does the homework, and the teacher sees exactly what was assigne
   await expect(page.locator('#answers h2')).toHaveText('Week 3 - Databases');
   await expect(page.locator('#answers dd')).toHaveText([answer, report.results_unanswered]);
   await check(page, text);
-  await expect(page.locator('#checked h3')).toHaveText(['Week 3 - Databases', 'Quorum Calculator', 'Split-Brain Scenario']);
-  await expect(page.locator('#checked dt')).toHaveText(['Why must the quorums overlap, so that W + R > N?', 'What does fencing add?']);
+  await expect(page.locator('#checked h3')).toHaveText([
+    'Week 3 - Databases',
+    'Quorum Calculator',
+    'Split-Brain Scenario',
+  ]);
+  await expect(page.locator('#checked dt')).toHaveText([
+    'Why must the quorums overlap, so that W + R > N?',
+    'What does fencing add?',
+  ]);
   await expect(page.locator('#checked dd')).toHaveText([answer, report.results_unanswered]);
   await expect(page.locator('#checked li')).toHaveClass(['solved', 'unsolved']);
   await expect(page.locator('#checked .unsaved')).toHaveCount(0);
@@ -169,7 +183,9 @@ test("a lesson's Markdown has the answers of its student page, and hands in its 
   await expect(page.locator('#checked dd').first()).toHaveText('Majority');
 });
 
-test("the index's homework has a puzzle and a question from each of the five, and prints as a worksheet", async ({ page }) => {
+test("the index's homework has a puzzle and a question from each of the five, and prints as a worksheet", async ({
+  page,
+}) => {
   await page.goto(`${BOOK}/sims/`);
   await expect(page.locator('article h2')).toHaveText([/75/, /30/]);
   const boxes = page.getByLabel(report.results_answer);
@@ -180,7 +196,9 @@ test("the index's homework has a puzzle and a question from each of the five, an
   await expect(boxes.first()).toBeHidden();
   expect(await page.locator('.printed:visible').allInnerTexts()).toEqual([answer]);
   await expect(page.locator('.lines:visible')).toHaveCount(4);
-  expect(await page.locator('h1').evaluate((title) => getComputedStyle(title, '::after').content)).toContain(report.results_name);
+  expect(await page.locator('h1').evaluate((title) => getComputedStyle(title, '::after').content)).toContain(
+    report.results_name,
+  );
   await page.emulateMedia({ media: 'screen' });
   await check(page, await handIn(page));
   await expect(page.locator('#checked dt')).toHaveCount(5);
@@ -199,7 +217,10 @@ test("an embedded sim's My results has the page's answers, and erasing there emp
   await expect(sim.locator('.report textarea')).toHaveCount(0);
   await expect(sim.getByRole('link', { name: report.results_whole })).toHaveJSProperty('href', RESULTS);
   await sim.getByText(report.results_erase).click();
-  await Promise.all([page.waitForEvent('load'), sim.getByRole('button', { name: report.results_erase_confirm }).click()]);
+  await Promise.all([
+    page.waitForEvent('load'),
+    sim.getByRole('button', { name: report.results_erase_confirm }).click(),
+  ]);
   await expect(box(page, 'why')).toBeEmpty();
   await box(page, 'fence').fill('Bob was here');
   const text = await handIn(page);
@@ -212,11 +233,14 @@ test('a question that could lose its answer gets an error instead of a box', asy
   await expect(errors).toHaveText([/needs an id/, /already has the id “twice”/, /without blank lines/]);
   await expect(page.getByLabel(report.results_answer)).toHaveCount(1);
 
+  await page.route('http://elsewhere.test/**', (route) =>
+    route.fulfill({ path: join(ROOT, 'dist/sims/shared/questions.js') }),
+  );
   edit = (html) => html.replace('<html', '<html data-sims="http://elsewhere.test/sims/"');
   await page.goto(`${BOOK}/week-4/`);
   await expect(errors).toHaveText(/same site/);
   edit = (html) => html;
   await page.route('**/questions.js', (route) => route.abort());
   await page.reload();
-  await expect(errors).toHaveText(/questions\.js didn't load/);
+  await expect(page.locator('micro-question')).toHaveText(/questions\.js didn't load/);
 });

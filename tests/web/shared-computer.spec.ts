@@ -37,7 +37,9 @@ test('clearing keeps what a student wrote, and erasing leaves nothing, in any ta
   await away.goto('/sims/shared/licences.html');
   await lesson.goto(STUDENTS);
   await answerBox(lesson).fill('Ada says seven');
-  await lesson.evaluate(() => document.body.insertAdjacentHTML('beforeend', '<micro-question id="own">Why?</micro-question>'));
+  await lesson.evaluate(() =>
+    document.body.insertAdjacentHTML('beforeend', '<micro-question id="own">Why?</micro-question>'),
+  );
   await lesson.locator('#own textarea').fill('Ada has homework');
   await page.goto(RESULTS);
   await page.getByLabel(site['sheet.name']).first().fill('Ada');
@@ -152,7 +154,8 @@ test('erasing takes a copied hand-in off the clipboard', async ({ page, context 
   // Safari skips a copy without a selection, unless the page cancels "beforecopy".
   await page.evaluate(() => {
     const copy = document.execCommand.bind(document);
-    document.execCommand = (command) => !document.body.dispatchEvent(new Event('beforecopy', { bubbles: true, cancelable: true })) && copy(command);
+    document.execCommand = (command) =>
+      !document.body.dispatchEvent(new Event('beforecopy', { bubbles: true, cancelable: true })) && copy(command);
   });
   await Promise.all([page.waitForEvent('load'), erase(page)]);
   expect(await page.evaluate(() => navigator.clipboard.readText())).not.toContain('Ada');

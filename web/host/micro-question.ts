@@ -8,38 +8,20 @@ import { element } from '../common/element';
 import { simsFolderUrl } from './micro-sim';
 
 declare global {
-  /** Gives a question its box, or throws an Error that tells the author why it can't have one. */
-  var microsimAddBox: ((question: HTMLElement) => void) | undefined;
+  /** Gives a question its box, or an error that says why it can't have one. `script` is the URL of questions.js. */
+  var microsimAddBox: ((question: HTMLElement, script: string) => void) | undefined;
 }
 
-let script: Promise<unknown> | undefined;
-
-/** Unlike a module, a plain script also loads in a page that was opened from a disk. */
-const loadScript = (src: string) =>
-  new Promise((settled) => document.head.append(element('script', { src, onload: settled, onerror: settled })));
-
-async function addBox(question: HTMLElement): Promise<void> {
-  const url = new URL('shared/questions.js', simsFolderUrl(question));
-  // The results page can only read what was stored on its own site.
-  if (url.origin !== location.origin) throw new Error('The sims have to be on the same site as this page.');
-  await (script ??= loadScript(url.href));
-  if (document.readyState === 'loading') await new Promise((parsed) => addEventListener('DOMContentLoaded', parsed));
-  if (!globalThis.microsimAddBox) {
-    script = undefined;
-    throw new Error(`${url} didn't load. Reload the page, and check that the sims were copied with their lessons.`);
-  }
-  if (question.isConnected) microsimAddBox!(question);
-}
+let loading: Promise<unknown> | undefined;
 
 // HTMLElement doesn't exist during server-side rendering.
 export class QuestionElement extends (globalThis.HTMLElement ?? Object) {
-  readonly #tree = this.attachShadow({ mode: 'open' });
-
-  connectedCallback(): void {
-    this.#tree.replaceChildren(element('slot'));
-    addBox(this).catch(({ message }) => {
-      const error = element('p', { lang: 'en' }, element('b', {}, 'This question has no answer box. '), message);
-      this.#tree.replaceChildren(element('slot'), error);
-    });
+  async connectedCallback(): Promise<void> {
+    const src = `${simsFolderUrl(this)}shared/questions.js`;
+    // Unlike a module, a plain script also loads in a page that was opened from a disk.
+    loading ??= new Promise((onload) => document.head.append(element('script', { src, onload, onerror: onload })));
+    await loading;
+    if (globalThis.microsimAddBox) microsimAddBox!(this, src);
+    else this.append(element('p', {}, `${src} didn't load, so this question has no answer box.`));
   }
 }

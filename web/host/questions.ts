@@ -74,12 +74,16 @@ function recordPage(page: string, group: HTMLElement[]): void {
   });
 }
 
-function requireValid(question: HTMLElement): void {
-  if (!question.id) throw new Error('It needs an id, as in <micro-question id="why-overlap">.');
+/** Why the question can't have a box, for its author. */
+function problemWith(question: HTMLElement, script: string): string | undefined {
+  // The results page can only read what was stored on its own site.
+  if (new URL(script).origin !== location.origin) return 'The sims have to be on the same site as this page.';
+  if (!question.id) return 'It needs an id, as in <micro-question id="why-overlap">.';
   if (groupOf(question).find(({ id }) => id === question.id) !== question)
-    throw new Error(`A question above it already has the id “${question.id}”.`);
-  if (question.querySelector('micro-question')) throw new Error('It lacks its end tag, </micro-question>.');
-  if (!textOf(question)) throw new Error('It has no text. Write the question between its tags, without blank lines.');
+    return `A question above it already has the id “${question.id}”.`;
+  if (question.querySelector('micro-question')) return 'It lacks its end tag, </micro-question>.';
+  if (!textOf(question)) return 'It has no text. Write the question between its tags, without blank lines.';
+  return undefined;
 }
 
 /** After an erasure, this page can't store anything until it starts over. */
@@ -123,13 +127,19 @@ function createBox(question: HTMLElement): HTMLElement[] {
   return [warning, box, printed, lines];
 }
 
-globalThis.microsimAddBox = (question) => {
-  requireValid(question);
-  const tree = question.shadowRoot!;
+globalThis.microsimAddBox = async (question, script) => {
+  if (document.readyState === 'loading') await new Promise((parsed) => addEventListener('DOMContentLoaded', parsed));
+  if (!question.isConnected) return;
+  const tree = question.shadowRoot ?? question.attachShadow({ mode: 'open' });
   addStylesOnce(tree, QUESTION_CSS);
-  tree.querySelector('.answer')?.remove();
-  tree.querySelector('slot')!.id = 'question';
-  tree.append(element('div', { className: 'answer' }, ...createBox(question)));
+  for (const part of tree.querySelectorAll(':not(style)')) part.remove(); // the page may have moved the question
+  tree.append(element('slot', { id: 'question' }));
+  const problem = problemWith(question, script);
+  if (problem) {
+    tree.append(element('p', { lang: 'en' }, element('b', {}, 'This question has no answer box. '), problem));
+    return;
+  }
+  tree.append(...createBox(question));
 
   const nameLine = JSON.stringify(`${QUESTION_WORDS[languageOf(question)]!.name} ${'_'.repeat(40)}`);
   addStylesOnce(

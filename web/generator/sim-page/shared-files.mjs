@@ -41,20 +41,20 @@ const LAZY_SCRIPTS = {
 const compiledEagerly = (script) => `//# allFunctionsCalledOnLoad\n${script}`;
 
 /**
- * Bundles a script that a page needs to start. Terser is too slow for the others, but after Brotli its
- * output is about 5% smaller than esbuild's.
- * @type {typeof bundle}
+ * Terser is too slow to run on every script, but after Brotli its output is about 5% smaller than esbuild's.
+ * @type {(script: string, mangle?: import('terser').MangleOptions) => Promise<string>}
  */
+async function withTerser(script, mangle = {}) {
+  const terser = await import('terser');
+  const { code = '' } = await terser.minify(script, { ecma: 2020, compress: { passes: 2 }, mangle });
+  return code;
+}
+
+/** Bundles a script that a page needs to start. @type {typeof bundle} */
 async function bundleStartupScript(path, options) {
   const script = await bundle(path, options);
   if (!options.minify) return compiledEagerly(script);
-  const terser = await import('terser');
-  const { code } = await terser.minify(script, {
-    ecma: 2020,
-    compress: { passes: 2 },
-    mangle: { properties: { regex: privateNamePattern() } },
-  });
-  return compiledEagerly(code);
+  return compiledEagerly(await withTerser(script, { properties: { regex: privateNamePattern() } }));
 }
 
 /** The script that embed.js loads for a page with questions. It has its few sentences in every language. */
@@ -118,7 +118,7 @@ export async function writeSharedFiles({ buildFolder, dist, minify }, sims) {
   const shared = {
     ...Object.fromEntries(Object.entries(files).map(([name, content]) => [names[name], content])),
     ...Object.fromEntries(sims.map(({ scriptName, script }) => [scriptName, compiledEagerly(script)])),
-    'embed.js': embed,
+    'embed.js': minify ? await withTerser(embed) : embed,
     'questions.js': await questionsScript(embeddingPageOptions),
     'anywidget.js':
       embed + (await bundle('web/package/anywidget.ts', { ...embeddingPageOptions, minify, format: 'esm' })),

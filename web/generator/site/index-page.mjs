@@ -9,7 +9,10 @@ import { completeTable } from '../i18n/tables.mjs';
 import { puzzleMinutes, puzzlesOf, titleKey } from './homework.mjs';
 import { FIGURE_IDS } from './path.mjs';
 
-/** @typedef {import('../i18n/locale.mjs').Locale} Locale */
+/**
+ * @typedef {import('../i18n/locale.mjs').Locale} Locale
+ * @typedef {import('../../package/npm/copy/index-page.mjs').IndexPieces} IndexPieces
+ */
 
 const MINUTES = { warmUp: 5, sim: 12, wrapUp: 10, reviewQuestion: 1 };
 
@@ -19,10 +22,11 @@ const SIMS = '{sims}';
 /**
  * @param {import('./path.mjs').PathEntry[]} sims  in the locale's language
  * @param {Locale} locale
- * @returns {import('../../package/npm/copy/index-page.mjs').IndexPieces}
+ * @returns {IndexPieces}
  */
 export function indexPieces(sims, locale) {
-  const say = (name, values, links) => asTyped(locale.markdown(`index.${name}`, values, links));
+  /** @type {(name: string, values?: Record<string, string>) => string} */
+  const say = (name, values) => asTyped(locale.markdown(`index.${name}`, values));
   const total = { minutes: '{minutes}' };
   const results = SIMS + localizedPath('shared/results.html', locale.tag);
   const handIn = locale.markdown('homework.hand_in', { sims: SIMS }, { results });
@@ -44,7 +48,7 @@ export function indexPieces(sims, locale) {
 /** @type {(title: string, minutes: number, text: string, locale: Locale) => string} */
 const step = (title, minutes, text, locale) => asTyped(locale.markdown('index.step', { title, minutes, text }));
 
-/** @type {(sim: import('./path.mjs').PathEntry, locale: Locale) => object} */
+/** @type {(sim: import('./path.mjs').PathEntry, locale: Locale) => IndexPieces['sims'][string]} */
 function simPieces(sim, locale) {
   const { id, about } = sim;
   const title = locale.prose(sim.title);

@@ -13,7 +13,7 @@ import { completeTable, SIM_IDS } from '../i18n/tables.mjs';
  * @property {string} moduleName  in the sim's folder
  * @property {string} scriptName  of Emscripten's script, in the shared folder
  * @property {object[]} controls
- * @property {{ sentence: string, runs: import('../images/scenes.mjs').Run[] }} about
+ * @property {{ sentence: string, assessment: { question: string }[], runs: import('../images/scenes.mjs').Run[] }} about
  * @property {import('../engine/story.mjs').Story} [story]
  * @property {{ id: string, title: string }[]} [experiments]
  * @property {string} [transcript]  the output of its lab
