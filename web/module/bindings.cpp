@@ -29,6 +29,8 @@
 #include "stage/session/session.hpp"
 #include "stage/session/session_builder.hpp"
 #include "stage/story/story_json.hpp"
+#include "stage/story/task_words.hpp"
+#include "stage/text/markup.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/text/text.hpp"
 #include "stage/text/wording.hpp"
@@ -689,7 +691,13 @@ Still printout_options(int width, float pixel_ratio, bool dark) {
 }
 
 val render_printout(int width, float pixel_ratio, bool dark) {
-  const Bitmap still = render_still(*session, printout_options(width, pixel_ratio, dark));
+  Still options = printout_options(width, pixel_ratio, dark);
+  // On a worksheet, a puzzle has to say what it asks for.
+  const TaskPlayer& tasks = session->tasks();
+  const bool is_puzzle = tasks.is_in_task() && tasks.story()->is_scored(tasks.index());
+  const std::string goal = is_puzzle ? without_markup(task_goal(tasks)) : std::string{};
+  options.caption = goal;
+  const Bitmap still = render_still(*session, options);
   return val::take_ownership(copy_pixels(still.pixels.data(), still.width, still.height));
 }
 

@@ -158,7 +158,7 @@ function preparePrinting(engine: Engine): void {
   answerPrintRequests(engine);
   const collapsedHeight = getPrintHeight();
   getPrintHeight = () =>
-    document.querySelector('#messages:not([hidden]), #experiments:not([hidden])')
+    document.querySelector('#messages:not([hidden]), #experiments:not([hidden]), .bare .specified')
       ? measurePrintedHeight(engine)
       : collapsedHeight;
 }
