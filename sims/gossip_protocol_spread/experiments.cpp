@@ -9,8 +9,7 @@
 namespace microsims::gossip_sim {
 namespace {
 
-using distributed::gossip::all_exchanges, distributed::gossip::expected_curve,
-    distributed::gossip::push_rounds_lower, distributed::gossip::push_rounds_upper;
+using distributed::gossip::all_exchanges, distributed::gossip::expected_curve;
 
 // The mean-field curve, up to the round in which less than half a node is still uninformed.
 std::vector<double> expected_spread(const Settings& settings, Exchange exchange,
@@ -124,7 +123,7 @@ void draw_styles(Canvas& canvas, const Box& box, const GossipProtocolSpread& mod
 }
 
 void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSpread& model) {
-  const std::uint32_t count = model.measurements().runs(), live = model.settings().live();
+  const std::uint32_t count = model.measurements().runs();
   const std::vector<std::uint32_t> runs =
       model.measurements().trials().tally(model.settings().exchange, count).rounds;
   const auto& analytic = model.outcome().theory.complete;
@@ -141,8 +140,6 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
   // Leave out the rounds that hardly ever occur.
   std::size_t first = 0, last = std::max<std::size_t>(runs.empty() ? 1 : runs.size() - 1, 4);
   while (last + 1 < analytic.size() && analytic[last] < 0.995) ++last;
-  if (model.settings().has_bounds())
-    last = std::max(last, std::size_t(push_rounds_upper(live) + 1));
   while (first + 4 < last && first < runs.size() && runs[first] == 0 &&
          probability(first) < 0.002) {
     ++first;
@@ -157,17 +154,8 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
     const double share = round < runs.size() ? runs[round] / std::max(1.0, double(count)) : 0;
     Bar bar{.label = phrase({round}), .value = 100 * share, .hue = canvas.theme().blue};
     if (count == 0) bar.value_label = "–";
-    bar.tip = fill(texts::bar_tip, {{"round", round}, {"share", percent_text(share)}});
-    if (!analytic.empty()) {
-      bar.expected = 100 * probability(round);
-      bar.tip += "\n" + fill(texts::bar_law, {{"share", percent_text(probability(round))}});
-    }
+    if (!analytic.empty()) bar.expected = 100 * probability(round);
     chart.bars.push_back(std::move(bar));
-  }
-  if (model.settings().has_bounds()) {
-    const auto from = static_cast<double>(first);
-    chart.band = {push_rounds_lower(live) - from, push_rounds_upper(live) - from};
-    chart.band_name = texts::bounds_name;
   }
   draw_bar_chart(canvas, box, chart);
 }

@@ -19,10 +19,11 @@ Status judge_spread(const Attempt&, const GossipProtocolSpread& model) {
 Status judge_scale(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
   const auto rounds = outcome.converged_in();
-  if (!rounds || outcome.has_untried_settings()) return {};
+  if (!rounds) return {};
+  if (!outcome.misses_terms(*rounds, outcome.peak())) return won(texts::goal_scale_met);
+  if (outcome.has_untried_settings()) return {};
   if (outcome.peak() > traffic_limit)
     return miss(texts::goal_scale_busy, {{"peak", outcome.peak()}, {"limit", traffic_limit}});
-  if (*rounds <= deadline) return won(texts::goal_scale_met);
   const bool had_highest_allowed = outcome.run_fanout == traffic_limit / outcome.spread.live();
   return miss(had_highest_allowed ? texts::goal_scale_unlucky : texts::goal_scale_slow,
               {{"round", *rounds}, {"deadline", deadline}});
@@ -30,8 +31,8 @@ Status judge_scale(const Attempt&, const GossipProtocolSpread& model) {
 
 Status judge_stop(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
-  if (outcome.is_in_head_start() || outcome.has_untried_settings()) return {};
   if (outcome.verdict() == Verdict::stopped) return won(texts::goal_stop_met);
+  if (outcome.is_in_head_start() || outcome.has_untried_settings()) return {};
   const std::uint32_t knew = outcome.informed_in_head_start();
   if (knew > most_crashes) {
     return lost(texts::goal_stop_outnumbered,
@@ -46,11 +47,12 @@ constexpr auto press_start = [](const GossipProtocolSpread&) { return std::strin
 
 }  // namespace
 
+// The last goal has no first move, because pressing Start Gossip before choosing a fanout can lose it.
 const tasks::Goals& goals() {
   static const tasks::Goals all{
       {{.task = texts::goal_spread_aim, .judge = goal<judge_spread>, .first_move = press_start},
        {.task = texts::goal_scale_aim, .judge = goal<judge_scale>, .first_move = press_start},
-       {.task = texts::goal_stop_aim, .judge = goal<judge_stop>, .first_move = press_start}}};
+       {.task = texts::goal_stop_aim, .judge = goal<judge_stop>}}};
   return all;
 }
 

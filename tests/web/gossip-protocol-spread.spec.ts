@@ -16,7 +16,6 @@ interface GossipState {
   nodes: { id: string; status: 'down' | 'unknown' | 'new' | 'spread' }[];
   history: number[];
   messages: number;
-  trace?: string[];
 }
 
 const [, , ORANGE, , GREEN, RED] = colors.light.pieces.map(({ fill }) => Number.parseInt(fill.slice(1), 16));
@@ -43,7 +42,7 @@ test('the specification can be played through: Start Gossip, then Next Round unt
     expect(after.history).toEqual([...before.history, after.informed]);
     expect(after.messages - before.messages).toBe(3 * before.informed);
     expect(count(after, 'spread')).toBe(before.informed);
-    expect(await described(page)).toMatch(sentence(texts.counter, { round, informed: after.informed, live: 11 }));
+    expect(await described(page)).toMatch(sentence(texts.counter, { round: after.informed === 11 ? after.history.indexOf(11) : round, informed: after.informed, live: 11 }));
   }
   expect(count(await state(page), 'spread')).toBe(11);
   await button(page, 'Reset').click();
@@ -69,6 +68,14 @@ test('rounds follow automatically until every node knows', async ({ page }) => {
   await button(page, texts.start).click();
   await expect.poll(() => state(page), { timeout: 20_000 }).toMatchObject({ informed: 11, running: false });
   await settle(page);
+});
+
+test('an author can set the cluster and the pace, and the third goal keeps them', async ({ page }) => {
+  await openPlain(page, '?paused=1&nodes=16&down-node=9&fanout=1&round-time=3', '/sims/gossip-protocol-spread/main.html');
+  await page.evaluate(() => microsim.press('goal-stop'));
+  await pressAndAdvance(page, 'start', 5.9);
+  expect(await state(page)).toMatchObject({ round: 1, total: 15 });
+  expect(await described(page)).toMatch(sentence(texts.group, { nodes: 16, down: 9 }));
 });
 
 test('the fanout and both buttons work by keyboard', async ({ page }) => {
@@ -137,15 +144,12 @@ test('the news can be stopped with fanout 1 but not 2, by mouse and by keyboard'
   await expect(page.locator('.goal-note')).toContainText(texts.goal_stop_met);
 });
 
-test('fanout 3 meets the goal on 1,000 nodes, whose news can be traced', async ({ page }) => {
+test('fanout 3 meets the goal on 1,000 nodes', async ({ page }) => {
   await openPlain(page, '?paused=1&fanout=3', '/sims/gossip-protocol-spread/main.html');
   await page.evaluate(() => microsim.press('goal-scale'));
   await pressAndAdvance(page, 'start', 60);
   expect(await state(page)).toMatchObject({ informed: 999, running: false });
   await expect(page.locator('.goal-note')).toContainText(texts.goal_scale_met);
-  await settle(page);
-  await page.getByRole('button', { name: sentence(texts.touch_trace) }).first().press('Enter');
-  await expect.poll(async () => (await state(page)).trace?.length ?? 0).toBeGreaterThan(1);
 });
 
 test('from a plain URL, a larger fanout converges sooner', async ({ page }) => {

@@ -20,7 +20,7 @@ void GossipProtocolSpread::declare_sources() {
 }
 
 void GossipProtocolSpread::declare_crashes() {
-  for (std::uint32_t node = 0; node < specified_nodes; ++node) {
+  for (std::uint32_t node = 0; node < largest_drawn; ++node) {
     controls_
         .button(crash_id(node), about_node(stage_texts::click_to_stop, node), MarkKind::cut,
                 [this, node] { crash(node); })
@@ -31,10 +31,11 @@ void GossipProtocolSpread::declare_crashes() {
 }
 
 Text GossipProtocolSpread::why_not_crash(std::uint32_t node) const {
+  if (node >= settings().nodes) return texts::no_such_node;
   if (outcome_.spread.status(node) == NodeStatus::down) return texts::already_down;
   if (outcome_.crashes_left() == 0) return texts::no_crashes_left;
   if (outcome_.is_in_head_start()) return texts::wait_for_head_start;
-  return settings().is_playable() && outcome_.is_spreading() ? Text{} : texts::cannot_crash;
+  return outcome_.allows_crashes() && outcome_.is_spreading() ? Text{} : texts::cannot_crash;
 }
 
 void GossipProtocolSpread::start_at(std::uint32_t node) {
@@ -57,7 +58,6 @@ void GossipProtocolSpread::crash(std::uint32_t node) {
   outcome_.spread.crash(node);
   list_arrivals();
   outcome_.picks.clear();
-  outcome_.traced_number = 0;
   outcome_.run_fanout = 0;
   outcome_.tried_fanout = settings().fanout;
 

@@ -25,15 +25,15 @@ Curve current_curve(const Outcome& outcome, std::string name) {
   Curve curve = curve_of(std::move(name), outcome.spread.history(), outcome.settings.live());
   curve.converged_in = outcome.converged_in();  // not until the last message has arrived
   if (curve.converged_in) curve.informed.resize(*curve.converged_in + 1);
+  curve.informed.back() = outcome.shown_informed();
   curve.is_current = true;
   curve.peak = outcome.peak();
   return curve;
 }
 
-// The theory waits for the first run, so that it can't spoil a prediction. Between runs, it follows the settings.
+// Between runs, the theory follows the settings.
 std::optional<Curve> expected_band(const Outcome& outcome) {
-  if (outcome.settings.is_flood || !(outcome.has_started || outcome.results.earlier))
-    return std::nullopt;
+  if (outcome.settings.is_flood) return std::nullopt;
   if (!outcome.has_started || outcome.has_untried_settings()) {
     return Curve{.name = fill(texts::expected_with, {{"fanout", outcome.settings.fanout}}),
                  .informed = until_level(outcome.theory.expected, outcome.settings.live()),
@@ -48,28 +48,17 @@ std::optional<Curve> expected_band(const Outcome& outcome) {
 
 }  // namespace
 
-bool compares_traffic(const Outcome& outcome) {
-  return outcome.goal == Goal::scale || curves_by_fanout(outcome).size() > 1;
-}
-
 std::vector<Curve> curves_of(const Outcome& outcome) {
   std::vector<Curve> all = curves_by_fanout(outcome);
-  const bool has_earlier_run =
-      std::any_of(all.begin(), all.end(), [](const Curve& curve) { return !curve.is_current; });
   if (outcome.has_noticed() && !outcome.run_fanout)
     all.insert(all.begin(), current_curve(outcome, texts::this_run));
+  for (Curve& curve : all)
+    curve.misses_terms = outcome.misses_terms(curve.informed.size() - 1, curve.peak);
   // These goals draw their terms in the chart, which is enough to compare with.
   if (outcome.has_goal_settings()) return all;
-  const std::optional<History>& previous = outcome.results.earlier;
-  if (previous && previous->size() > 1 && !has_earlier_run) {
-    // Once the slider has moved on, the status line calls this run by its fanout.
-    if (!all.empty() && !outcome.has_untried_settings()) all.front().name = texts::this_run.view();
-    all.push_back(curve_of(texts::before, *previous, outcome.settings.live()));
-  }
-  // With more runs, the chart has no room for the theory.
-  constexpr std::size_t most_runs_with_theory = 2;
-  if (auto band = expected_band(outcome); band && all.size() <= most_runs_with_theory)
-    all.push_back(std::move(*band));
+  // The theory waits for a run, so that it can't spoil a prediction, and makes way for a third.
+  if ((all.empty() && !outcome.has_started) || all.size() > 2) return all;
+  if (auto band = expected_band(outcome)) all.push_back(std::move(*band));
   return all;
 }
 

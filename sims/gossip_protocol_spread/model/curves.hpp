@@ -17,10 +17,9 @@ struct Curve {
   std::optional<std::uint32_t> converged_in{};
   bool is_current = false;
   bool is_expected = false;
+  bool misses_terms = false;  // of Goal::scale
 };
 
-/// Whether the runs' traffic is compared, as well as their speed.
-bool compares_traffic(const Outcome& outcome);
 /// This run, the ones to compare it with, and the theory, as far as there are any.
 std::vector<Curve> curves_of(const Outcome& outcome);
 std::vector<Curve> curves_by_fanout(const Outcome& outcome);

@@ -52,17 +52,13 @@ Control& GossipProtocolSpread::unless_goal_sets(Control& setting) {
 }
 
 void GossipProtocolSpread::declare_main_controls() {
-  const auto can_start = [this] {
-    return !outcome_.is_running() || (outcome_.is_paused && settings().is_automatic) ||
-           outcome_.needs_new_attempt();
-  };
   controls_.slider("fanout", texts::fanout, outcome_.settings.fanout, {1, highest_fanout, 1})
       .shown(Shown::main)
       .effect(Effect::applies_from_now_on)
       .on_change([this] { apply_settings(); });
   controls_.button("start", texts::start, [this] { start_or_resume(); })
       .shown(Shown::main)
-      .when(can_start, texts::goes_on);
+      .when([this] { return outcome_.can_start(); }, texts::goes_on);
   controls_.button("next-round", texts::next_round, [this] { step(); })
       .shown(Shown::main)
       .when([this] { return !outcome_.has_started || outcome_.is_running(); }, texts::run_is_over);
@@ -73,6 +69,9 @@ void GossipProtocolSpread::declare_settings() {
   controls_.toggle("auto", texts::automatic, values.is_automatic)
       .effect(Effect::applies_from_now_on)
       .on_change([this] { outcome_.is_paused = false; });
+  controls_.slider("round-time", texts::round_time, values.round_seconds, {1, 5, 0.1})
+      .shown(Shown::never)
+      .effect(Effect::applies_from_now_on);
   unless_goal_sets(controls_.choice("exchange", texts::exchange, values.exchange, exchanges))
       .effect(Effect::resets_scene);
   unless_goal_sets(
@@ -91,9 +90,9 @@ void GossipProtocolSpread::declare_settings() {
 }
 
 void GossipProtocolSpread::declare_experiments() {
-  controls_.button("run-many", texts::run_many, [this] { run_trials(); })
-      .in_experiment(texts::ask_rounds);
-  controls_.button("compare-styles", texts::compare_styles, [this] { run_trials(); })
+  const auto run_trials = [this] { measurements_.begin_trials(settings().options()); };
+  controls_.button("run-many", texts::run_many, run_trials).in_experiment(texts::ask_rounds);
+  controls_.button("compare-styles", texts::compare_styles, run_trials)
       .in_experiment(texts::ask_costs);
   controls_.slider("threshold", texts::threshold, outcome_.settings.threshold, {1, 12, 1})
       .in_experiment(texts::ask_normal);
@@ -119,20 +118,17 @@ void GossipProtocolSpread::declare_scene_controls() {
   controls_.button("clear-run", texts::reset_run, clear_run_and_cuts)
       .shown(Shown::never)
       .when(has_run, texts::start_first);
-
-  Control& trace = controls_.slider("trace", texts::trace, outcome_.traced_number, {});
-  trace.range = [this] { return Range{0, static_cast<double>(settings().nodes), 1}; };
-  trace.shown(Shown::in_scene).when([this] { return outcome_.has_started; }, texts::start_first);
 }
 
 // Discards all results, since they no longer match the settings.
 void GossipProtocolSpread::reset_scene() {
   outcome_.nodes.resize(settings().nodes);
-  if (!settings().fits_links()) outcome_.settings.is_flood = false;
+  const bool ends_flooding = settings().is_flood && !settings().fits_links();
+  if (ends_flooding) outcome_.settings.is_flood = false;
   outcome_.cuts = 0;
   outcome_.results.by_fanout = {};
   clear_run();
-  outcome_.results.earlier.reset();
+  outcome_.has_left_flooding = ends_flooding;
   measurements_.forget_trials();
   update_theory();
 }
@@ -146,26 +142,22 @@ void GossipProtocolSpread::enter_goal() {
     if (outcome_.goal != Goal::none) clear_run();
     return;
   }
-  if (!had_goal_settings) readers_settings_ = settings();
-  Settings next = outcome_.has_goal_settings() ? Settings{} : readers_settings_;
+  if (!had_goal_settings) outcome_.readers_settings = settings();
+  Settings next = outcome_.readers_settings.for_goal(outcome_.goal);
   next.fanout = settings().fanout;
   next.is_automatic = settings().is_automatic;
+  next.round_seconds = settings().round_seconds;
   next.threshold = settings().threshold;
-  if (outcome_.goal == Goal::scale) {
-    next.nodes = many_nodes;
-    next.stops_at_convergence = true;
-  }
   outcome_.settings = next;
   reset_scene();
 }
 
-// Makes every node uninformed again, and keeps the run for comparison.
+// Makes every node uninformed again, and keeps the results.
 void GossipProtocolSpread::clear_run() {
-  outcome_.traced_number = 0;
   end_messages();
-  if (outcome_.has_started) outcome_.results.earlier = outcome_.spread.history();
   outcome_.broadcast.reset();
   outcome_.has_started = false;
+  outcome_.has_left_flooding = false;
   outcome_.spread = GossipRun{settings().options()};
   outcome_.picks.clear();
   outcome_.crashes.clear();
@@ -208,12 +200,10 @@ void GossipProtocolSpread::start_or_resume() {
   if (!outcome_.is_running() || outcome_.spread.complete() || outcome_.needs_new_attempt())
     return start();
   outcome_.is_paused = false;
-  outcome_.traced_number = 0;
 }
 
 // The first step is round 0, in which a node notices the crash.
 void GossipProtocolSpread::step() {
-  outcome_.traced_number = 0;
   if (!outcome_.has_started) {
     start();
     outcome_.is_paused = true;
@@ -246,16 +236,15 @@ void GossipProtocolSpread::send_broadcast() {
   outcome_.clock = 0ms;
 }
 
-void GossipProtocolSpread::run_trials() {
-  measurements_.begin_trials(settings().options());
-}
-
 void GossipProtocolSpread::run_round(Milliseconds at) {
   // Next Round can cut the previous round short, so finish it first.
   release_messages();
   outcome_.clock = std::max(outcome_.clock, messages_end);
   record_progress(at);
-  if (!outcome_.spread.complete()) outcome_.tried_fanout = settings().fanout;
+  if (!outcome_.spread.complete()) {
+    outcome_.tried_fanout = settings().fanout;
+    if (outcome_.run_fanout != settings().fanout) outcome_.run_fanout = 0;
+  }
   if (!outcome_.crashes.empty()) outcome_.spread.switch_to(settings().options());
   if (settings().is_flood) {
     outcome_.spread.run_round(flood_pushes());
@@ -268,8 +257,7 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
                        settings().exchange};
   if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
-  if (cost.messages > outcome_.costliest.messages && !outcome_.is_past_convergence())
-    outcome_.costliest = cost;
+  if (cost.messages > outcome_.costliest.messages) outcome_.costliest = cost;
   for (const Contact& contact : outcome_.spread.contacts()) {
     outcome_.most_sent = std::max(outcome_.most_sent, ++outcome_.nodes[contact.from].sent);
   }
@@ -319,7 +307,6 @@ void GossipProtocolSpread::change_loss() {
 
 // A run in progress switches to the new settings in its next round, and so does the expected curve.
 void GossipProtocolSpread::apply_settings() {
-  outcome_.traced_number = 0;
   if (settings().is_flood && !settings().fits_links()) return reset_scene();
   outcome_.picks.clear();
   measurements_.forget_trials();
@@ -328,9 +315,8 @@ void GossipProtocolSpread::apply_settings() {
     outcome_.spread.set_fanout(settings().fanout);
     outcome_.spread.set_loss(settings().loss());
     if (!outcome_.spread.complete()) {
-      const bool waits_for_first_round = outcome_.spread.round() == 0 && !outcome_.is_ticking();
-      outcome_.run_fanout =
-          waits_for_first_round && outcome_.run_fanout != 0 ? settings().fanout : 0;
+      if (outcome_.spread.round() == 0 && outcome_.run_fanout != 0)
+        outcome_.run_fanout = settings().fanout;
       if (!outcome_.is_readers_turn()) outcome_.tried_fanout = settings().fanout;
       outcome_.tried_loss_percent = settings().loss_percent;
     }
@@ -365,7 +351,7 @@ Milliseconds GossipProtocolSpread::busy_for() const {
   return moves || measurements_.is_busy() ? 1ms : 0ms;
 }
 
-// The specified cluster takes 1.5 s per round. A run that is only about its outcome takes about 3 s in all.
+// A small cluster plays in real time. A run that is only about its outcome takes about 3 s in all.
 double GossipProtocolSpread::time_scale() const {
   if (settings().is_flood) return outcome_.is_ticking() ? 5 : 2;
   if (!outcome_.is_ticking()) return 1;
@@ -386,7 +372,7 @@ void GossipProtocolSpread::simulate(Milliseconds time) {
   move_messages(at);
   record_progress(at);
   if (should_hold_messages()) outcome_.waiting_since = at;
-  if (outcome_.is_ticking() && outcome_.clock >= round_time) run_round(at);
+  if (outcome_.is_ticking() && outcome_.clock >= settings().round_time()) run_round(at);
 }
 
 // Logs the nodes that have heard the news since the last call, and any milestone.

@@ -65,7 +65,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void start_or_resume();
   void step();
   void send_broadcast();
-  void run_trials();
   void run_round(Milliseconds at);
   void hear(std::uint32_t node, std::uint32_t from, Milliseconds at);
   void list_arrivals();
@@ -107,7 +106,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   std::size_t index_of(const Message& message) const;  // in Outcome::in_flight
 
   Outcome outcome_;
-  Settings readers_settings_;  // set aside while a goal has its own
   distributed::Generator rng_;
   Measurements measurements_;
   std::uint32_t recorded_ = 0;  // the number of informed nodes according to the history

@@ -28,6 +28,17 @@ std::string cut_id(const Link& link) {
   return phrase({"cut-", link.from + 1, "-", link.to + 1});
 }
 
+std::string counter_text(const Outcome& outcome) {
+  // The question was how many rounds the news takes, so the counter ends on the answer.
+  const std::uint32_t round = outcome.converged_in().value_or(outcome.spread.round());
+  const Broadcast* sent = outcome.active_broadcast();
+  std::uint32_t informed = outcome.shown_informed();
+  for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
+    informed += outcome.knows(node);
+  return fill(sent ? texts::broadcast_counter : texts::counter,
+              {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
+}
+
 std::string heard_in_words(const Outcome& outcome, std::uint32_t node) {
   const std::string name = name_of(node);
   if (node == outcome.source)

@@ -35,6 +35,20 @@ bool Settings::fits_links() const {
          exchange == Exchange::push && loss_percent == 0;
 }
 
+Settings Settings::for_goal(Goal goal) const {
+  if (goal != Goal::scale && goal != Goal::stop) return *this;
+  Settings kept;
+  if (goal == Goal::scale) {
+    kept.nodes = many_nodes;
+    kept.stops_at_convergence = true;
+  } else {
+    if (is_small()) kept.nodes = nodes;
+    kept.loss_percent = loss_percent;
+  }
+  if (down_number <= kept.nodes) kept.down_number = down_number;
+  return kept;
+}
+
 std::uint32_t Results::rounds_with(std::uint32_t fanout) const {
   const History& history = with_fanout(fanout);
   return history.empty() ? 0 : rounds_until(history.back(), history);
@@ -49,22 +63,17 @@ bool Outcome::is_running() const {
   return !spread.complete() || (!arrivals.empty() && passes_on);
 }
 
+bool Outcome::can_start() const {
+  if (!is_running() || needs_new_attempt()) return true;
+  return !is_ticking() && (settings.is_automatic || converged_in());
+}
+
 std::optional<std::uint32_t> Outcome::converged_in() const {
   if (shown_informed() < spread.live()) return std::nullopt;
   // Before the last crash, as many informed nodes weren't all of them.
   std::uint32_t round = crashes.empty() ? 0 : crashes.back().round;
   while (spread.history()[round] != spread.live()) ++round;
   return round;
-}
-
-bool Outcome::has_cost_ceiling() const {
-  return run_fanout != 0 && !settings.stops_at_convergence && !settings.is_flood;
-}
-
-std::size_t Outcome::peak() const {
-  if (!has_cost_ceiling()) return costliest.messages;
-  // The source never has to ask.
-  return std::size_t{run_fanout} * (spread.live() - (settings.exchange == Exchange::pull ? 1 : 0));
 }
 
 // --- The latest round
@@ -177,11 +186,6 @@ std::optional<Reach> Outcome::broadcast_reach() const {
 
 // --- Who told whom
 
-std::optional<std::uint32_t> Outcome::traced() const {
-  if (traced_number == 0) return std::nullopt;
-  return traced_number - 1;
-}
-
 std::optional<std::uint32_t> Outcome::teller_of(std::uint32_t node) const {
   const Crash* crash = crash_of(node);
   const bool has_heard = crash ? crash->had_news : knows(node);
@@ -195,17 +199,6 @@ std::vector<std::uint32_t> Outcome::path_to(std::uint32_t node) const {
   while (path.back() != source) path.push_back(nodes[path.back()].heard_from);
   std::reverse(path.begin(), path.end());
   return path;
-}
-
-std::uint32_t Outcome::last_to_hear() const {
-  const auto when = [this](std::uint32_t node) {
-    return std::pair{nodes[node].heard_round, nodes[node].heard_at.count()};
-  };
-  std::uint32_t last = source;
-  for (std::uint32_t node = 0; node < nodes.size(); ++node) {
-    if (knows(node) && when(node) > when(last)) last = node;
-  }
-  return last;
 }
 
 // --- The reader's hand in the run

@@ -36,7 +36,6 @@ constexpr std::uint32_t traffic_limit = 3000;  // messages per round
 // Goal::stop waits for the reader after this many rounds. With fanout 1, at most four nodes know by then.
 constexpr std::uint32_t head_start = 2;
 
-constexpr Milliseconds round_time = 1500ms;    // between automatic rounds
 constexpr Milliseconds messages_end = 1100ms;  // into a round
 constexpr Milliseconds held_at = 300ms;        // every message has left, and none has arrived
 constexpr Milliseconds request_latency = 450ms;
@@ -49,7 +48,8 @@ struct Settings {
   Exchange exchange = Exchange::push;
   int loss_percent = 0;
   bool is_automatic = true;
-  bool is_flood = false;  // over the fixed links; its control is `rumor`
+  double round_seconds = 1.5;  // between automatic rounds
+  bool is_flood = false;       // over the fixed links; its control is `rumor`
   bool stops_at_convergence = false;
   int drop_budget = 0;
   double threshold = 8;  // affects only the experiments
@@ -59,14 +59,15 @@ struct Settings {
   /// How many nodes are up when a run starts.
   std::uint32_t live() const { return nodes - 1; }
   double loss() const { return loss_percent / 100.0; }
+  Milliseconds round_time() const { return milliseconds_of(round_seconds); }
   bool is_small() const { return nodes <= largest_drawn; }
   /// Whether the reader can choose the source, and crash nodes.
   bool is_playable() const { return nodes == specified_nodes && !is_flood && drop_budget == 0; }
   bool holds_messages() const { return drop_budget > 0 && !is_flood; }
   /// Whether this is the cluster that the fixed links were laid out for.
   bool fits_links() const;
-  /// Whether Doerr and Künnemann's bounds apply.
-  bool has_bounds() const { return exchange == Exchange::push && fanout == 1 && loss_percent == 0; }
+  /// These settings, as far as the goal can be played with them.
+  Settings for_goal(Goal goal) const;
   /// What the core's algorithms are run with.
   GossipRun::Options options() const {
     return {.nodes = nodes,
@@ -146,10 +147,9 @@ struct RoundCost {
 
 /// Earlier runs, kept for comparison for as long as the other settings hold.
 struct Results {
-  std::optional<History> earlier;  // the previous run
   /// For each fanout, the latest run that converged.
   std::array<History, highest_fanout> by_fanout;
-  std::array<std::size_t, highest_fanout> peak_by_fanout{};  // their Outcome::peak()
+  std::array<std::size_t, highest_fanout> peak_by_fanout{};  // until they converged
 
   /// Empty if there is none.
   const History& with_fanout(std::uint32_t fanout) const { return by_fanout[fanout - 1]; }
@@ -170,14 +170,20 @@ enum class Verdict { none, stopped, survived };
 
 struct Outcome {
   Settings settings;
+  Settings readers_settings;  // set aside while a goal has its own
   Results results;
   Goal goal = Goal::none;
 
-  /// Whether the goal decides every setting but the fanout, in place of the reader.
+  /// Whether the goal fixes the cluster and its network.
   bool has_goal_settings() const { return goal == Goal::scale || goal == Goal::stop; }
+  /// Whether a run of so many rounds, and with this peak, fails Goal::scale.
+  bool misses_terms(std::size_t rounds, std::size_t messages) const {
+    return goal == Goal::scale && (rounds > deadline || messages > traffic_limit);
+  }
 
   // --- The run
 
+  bool has_left_flooding = false;  // because another setting no longer fits the links
   bool has_started = false;
   bool is_paused = false;    // automatic rounds wait for Start Gossip
   std::uint32_t source = 0;  // the node that detects the failure
@@ -197,6 +203,8 @@ struct Outcome {
   bool is_running() const;
   /// Whether the next round will start by itself.
   bool is_ticking() const { return settings.is_automatic && !is_paused && is_running(); }
+  /// Whether Start Gossip has a run to begin or to resume.
+  bool can_start() const;
   /// Whether the last round has played out.
   bool is_over() const { return has_started && !is_running() && is_between_rounds(); }
   /// Whether it is over, and some live nodes never heard.
@@ -208,10 +216,8 @@ struct Outcome {
   bool is_past_convergence() const {
     return converged_in().value_or(spread.round()) < spread.round();
   }
-  /// Whether its cost is that of a round with every node sending, which doesn't depend on luck.
-  bool has_cost_ceiling() const;
-  /// That many messages, or else those of the busiest round until convergence.
-  std::size_t peak() const;
+  /// The messages in its busiest round so far.
+  std::size_t peak() const { return costliest.messages; }
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }
   Calls calls() const { return {spread.exchanges(), spread.informed() + crashed_with_news()}; }
@@ -263,14 +269,10 @@ struct Outcome {
 
   // --- Who told whom
 
-  std::uint32_t traced_number = 0;  // the selected node, from 1, or 0 for none
-
-  std::optional<std::uint32_t> traced() const;
   /// The peer that told a node first. Null for the source, and for a node that never heard.
   std::optional<std::uint32_t> teller_of(std::uint32_t node) const;
   /// The nodes that the news first passed through, from the source to this one. Empty if it hasn't heard.
   std::vector<std::uint32_t> path_to(std::uint32_t node) const;
-  std::uint32_t last_to_hear() const;
 
   // --- The reader's hand in the run
 
@@ -297,6 +299,7 @@ struct Outcome {
 
   std::vector<Crash> crashes;
 
+  bool allows_crashes() const { return goal == Goal::stop || settings.is_playable(); }
   std::uint32_t crashes_left() const {
     return most_crashes - static_cast<std::uint32_t>(crashes.size());
   }

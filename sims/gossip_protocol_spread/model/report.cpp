@@ -26,7 +26,7 @@ std::vector<Metric> GossipProtocolSpread::metrics() const {
     informed.expected = since < outcome_.expected.size() ? outcome_.expected[since] : live;
   }
   const auto [messages, wasted] = outcome_.calls();
-  return {{"round", texts::fact_round, static_cast<double>(round)},
+  return {{"round", texts::fact_rounds_started, static_cast<double>(round)},
           informed,
           {"total", texts::fact_live, static_cast<double>(live), nodes_unit},
           {"messages", texts::fact_messages, static_cast<double>(messages), messages_unit},
@@ -75,12 +75,6 @@ void GossipProtocolSpread::state(Json& json) const {
       json.key(id_of(exchanges, exchange)).object([&] { write_metrics(json, costs(exchange)); });
     }
   });
-  if (const auto node = outcome_.traced()) {
-    json.key("trace").array([&] {
-      for (const std::uint32_t each : outcome_.path_to(*node))
-        json.value(node_id(static_cast<int>(each)));
-    });
-  }
   if (outcome_.broadcast) json.member("broadcastInformed", outcome_.broadcast->reach.informed);
   if (settings().is_flood) {
     json.key("cuts").array([&] {

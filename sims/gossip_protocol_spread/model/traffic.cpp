@@ -10,7 +10,6 @@ using namespace distributed::gossip;
 
 namespace {
 
-constexpr Milliseconds delayed_by = round_time;
 constexpr Milliseconds duplicate_lag = 150ms;
 
 }  // namespace
@@ -121,7 +120,7 @@ void GossipProtocolSpread::inject_fault(const Message& message, Fault fault) {
   const std::size_t contact = one.contact.value_or(0);
   if (fault == Fault::delay) {
     one.contact.reset();
-    one.message.due += delayed_by;
+    one.message.due += settings().round_time();
     record_.postpone(message.number, one.message.due);
   } else {
     record_.end(message.number, Delivery::dropped, now());

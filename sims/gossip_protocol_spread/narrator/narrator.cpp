@@ -15,13 +15,11 @@ enum class Situation {
   // Between runs.
   opening,
   started_over,
+  flooding_turned_off,
   goal_begun,
   broadcast_sent,
   fanout_to_try,
   settings_to_try,
-
-  // The reader has selected a node.
-  tracing,
 
   // A run. An automatic one keeps one sentence, because its rounds are too short to read another.
   automatic_run,
@@ -44,7 +42,6 @@ enum class Situation {
 
   // Its result.
   flood_missed_nodes,
-  higher_fanout_faster,
   fanouts_compared,
   converged,
 };
@@ -65,7 +62,7 @@ LastMove last_move_in(const Model& model) {
   const Control* control = last ? model.controls().find(last->id) : nullptr;
   if (!control) return LastMove::other;
   if (control->id.starts_with("start-at-")) return LastMove::chose_source;
-  if (matches_any(control->id, "start,next-round,auto,trace,crash-*")) return LastMove::played;
+  if (matches_any(control->id, "start,next-round,auto,crash-*")) return LastMove::played;
   if (matches_any(control->id, "goal-*,leave-goal")) return LastMove::chose_goal;
   if (control->id == "clear-run") return LastMove::cleared_run;
   if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
@@ -73,30 +70,13 @@ LastMove last_move_in(const Model& model) {
   return control->declared_effect ? LastMove::changed_rule : LastMove::other;
 }
 
-// The fanouts of this run and of the one that it is compared with.
-struct FanoutPair {
-  std::uint32_t lower;
-  std::uint32_t higher;
-};
-
-std::optional<FanoutPair> compared_fanouts(const Outcome& outcome) {
-  const std::uint32_t own = outcome.run_fanout;
-  const auto other = outcome.fanout_to_compare_with(own);
-  // The goal on 1,000 nodes compares a run with its own terms instead.
-  if (own == 0 || !other || outcome.goal == Goal::scale) return std::nullopt;
-  return FanoutPair{std::min(own, *other), std::max(own, *other)};
-}
-
 Situation situation_after_run(const Outcome& outcome) {
   if (!outcome.crashes.empty()) return Situation::round_in_flight;
   if (outcome.has_died_out()) return Situation::flood_missed_nodes;
-  if (const auto pair = compared_fanouts(outcome)) {
-    const Results& results = outcome.results;
-    const bool is_faster = results.rounds_with(pair->higher) < results.rounds_with(pair->lower);
-    const bool is_busier = results.peak_with(pair->higher) > results.peak_with(pair->lower);
-    return is_faster && is_busier ? Situation::higher_fanout_faster : Situation::fanouts_compared;
-  }
-  return Situation::converged;
+  // The goal on 1,000 nodes compares a run with its own terms instead.
+  if (outcome.run_fanout == 0 || outcome.goal == Goal::scale) return Situation::converged;
+  return outcome.fanout_to_compare_with(outcome.run_fanout) ? Situation::fanouts_compared
+                                                            : Situation::converged;
 }
 
 std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
@@ -125,9 +105,16 @@ Situation situation_in_run(const Outcome& outcome) {
   return outcome.is_round_crowded() ? Situation::crowded_round_ended : Situation::round_ended;
 }
 
+// Whether the chart has a run with another fanout, but none with the slider's.
+bool has_fanout_to_try(const Outcome& outcome) {
+  const std::uint32_t fanout = outcome.settings.fanout;
+  return outcome.results.with_fanout(fanout).empty() && outcome.fanout_to_compare_with(fanout);
+}
+
 Situation situation_before_run(const Outcome& outcome, LastMove move) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
-  if (outcome.fanout_to_compare_with(outcome.settings.fanout)) return Situation::fanout_to_try;
+  if (outcome.has_left_flooding) return Situation::flooding_turned_off;
+  if (has_fanout_to_try(outcome)) return Situation::fanout_to_try;
   if (outcome.has_goal_settings()) return Situation::goal_begun;
   const bool has_left_goal = move == LastMove::chose_goal && outcome.goal == Goal::none;
   return move == LastMove::changed_cluster || has_left_goal ? Situation::started_over
@@ -136,13 +123,8 @@ Situation situation_before_run(const Outcome& outcome, LastMove move) {
 
 Situation situation_in(const Outcome& outcome, LastMove move) {
   if (!outcome.has_started) return situation_before_run(outcome, move);
-  const Settings& settings = outcome.settings;
-  const bool has_other_fanout = outcome.fanout_to_compare_with(settings.fanout).has_value();
-  if (outcome.traced()) return Situation::tracing;
-  const bool can_start_anew = !outcome.is_running() || outcome.needs_new_attempt() ||
-                              (outcome.is_paused && settings.is_automatic);
-  if (outcome.has_untried_settings() && can_start_anew)
-    return has_other_fanout ? Situation::fanout_to_try : Situation::settings_to_try;
+  if (outcome.has_untried_settings() && outcome.can_start())
+    return has_fanout_to_try(outcome) ? Situation::fanout_to_try : Situation::settings_to_try;
   if (outcome.verdict() == Verdict::stopped) return Situation::stopped;
   if (outcome.verdict() == Verdict::survived) return Situation::survived;
   return outcome.is_over() ? situation_after_run(outcome) : situation_in_run(outcome);
@@ -168,18 +150,20 @@ Narration plain(const std::string& status) {
   return {.status = {status}, .spoken = status};
 }
 
+// A goal that overrides the reader's settings says why.
+Text goal_opening(const Outcome& outcome) {
+  if (outcome.goal == Goal::scale) return texts::goal_scale_begun;
+  const Settings& own = outcome.readers_settings;
+  const bool fits = own.is_small() && own.exchange == Exchange::push && !own.is_flood;
+  return fits ? texts::goal_stop_begun : texts::goal_stop_moved;
+}
+
 Narration next_fanout(const Outcome& outcome) {
   const std::uint32_t fanout = outcome.settings.fanout;
   const std::uint32_t other = *outcome.fanout_to_compare_with(fanout);
   return plain(
       fill(texts::try_fanout,
            {{"before", other}, {"earlier", outcome.results.rounds_with(other)}, {"now", fanout}}));
-}
-
-// A crowd's dots have no numbers to look for.
-Narration traced_news(const Outcome& outcome) {
-  return {.status = {about_trace(outcome, outcome.settings.is_small() ? 4 : 1)},
-          .spoken = about_trace(outcome, longest_spoken_list)};
 }
 
 std::string spoken_round(const Outcome& outcome) {
@@ -233,16 +217,14 @@ Narration readers_move(Text sentence, const Outcome& outcome) {
   return {.status = {status}, .spoken = joined(status, about_informed(outcome))};
 }
 
-Narration fanouts_result(Text sentence, const Outcome& outcome) {
-  const auto [lower, higher] = *compared_fanouts(outcome);
-  const Results& results = outcome.results;
-  return run_result(fill(sentence, {{"higher", higher},
-                                    {"lower", lower},
-                                    {"more", results.peak_with(higher)},
-                                    {"fewer", results.peak_with(lower)},
-                                    {"fast", results.rounds_with(higher)},
-                                    {"slow", results.rounds_with(lower)}}),
-                    outcome);
+Narration fanouts_result(const Outcome& outcome) {
+  const std::uint32_t other = *outcome.fanout_to_compare_with(outcome.run_fanout);
+  return run_result(
+      fill(texts::fanouts_compared, {{"own", outcome.run_fanout},
+                                     {"rounds", *outcome.converged_in()},
+                                     {"before", other},
+                                     {"earlier", outcome.results.rounds_with(other)}}),
+      outcome);
 }
 
 Narration words_for(Situation situation, const Outcome& outcome) {
@@ -254,17 +236,17 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::started_over:
       return plain(
           fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
+    case Situation::flooding_turned_off:
+      return plain(
+          joined(as_sentence(labeled(texts::rumor, stage_texts::off)), texts::rumor_needs));
     case Situation::goal_begun:
-      return plain(fill(texts::goal_begun, {{"nodes", settings.nodes}}));
+      return plain(fill(goal_opening(outcome), {{"nodes", settings.nodes}}));
     case Situation::broadcast_sent:
       return plain(about_broadcast(outcome));
     case Situation::fanout_to_try:
       return next_fanout(outcome);
     case Situation::settings_to_try:
       return plain(texts::applies_next);
-
-    case Situation::tracing:
-      return traced_news(outcome);
 
     case Situation::automatic_run:
       return {.status = {gossip_rule(settings)}, .spoken = cluster_and_rule(outcome)};
@@ -303,10 +285,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
 
     case Situation::flood_missed_nodes:
       return plain(with_count(texts::rumor_died, outcome.uninformed()));
-    case Situation::higher_fanout_faster:
-      return fanouts_result(texts::faster_but_busier, outcome);
     case Situation::fanouts_compared:
-      return fanouts_result(texts::compared_by_chance, outcome);
+      return fanouts_result(outcome);
     case Situation::converged:
       return run_result(about_cost(outcome), outcome);
   }
@@ -317,12 +297,12 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
                                        const Narration& narration, const Outcome& outcome) {
   // The Announcer has the words for experiments and for faults.
   if (move == LastMove::other) return std::nullopt;
+  if (situation == Situation::flooding_turned_off) return narration.spoken;
   const bool has_cleared = move == LastMove::cleared_run || move == LastMove::changed_cluster;
   if (has_cleared && !outcome.has_started) return cluster_and_rule(outcome);
   if (move == LastMove::chose_source && situation == Situation::automatic_run)
     return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
-  if (situation == Situation::tracing || situation == Situation::messages_held)
-    return narration.spoken;
+  if (situation == Situation::messages_held) return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);
   return narration.spoken;
@@ -330,8 +310,8 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
 
 std::string trial_results(const GossipProtocolSpread& model) {
   const std::uint32_t runs = model.measurements().runs();
-  if (runs == 0) return phrase({texts::told_no_runs, " ", rounds_finding(model)});
-  std::string text = phrase({with_count(texts::told_runs, runs), " ", rounds_finding(model)});
+  if (runs == 0) return phrase({texts::told_no_runs, " "});
+  std::string text = phrase({with_count(texts::told_runs, runs), " ", rounds_finding(model), " "});
   for (const Exchange exchange : distributed::gossip::all_exchanges) {
     const auto cost = model.costs(exchange);
     append(text, {fill(texts::told_cost, {{"exchange", label_of(exchange)},
@@ -352,8 +332,8 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
   Narration narrate(Situation situation, const GossipProtocolSpread& model) const override {
     const Outcome& outcome = model.outcome();
     Narration narration = words_for(situation, outcome);
-    if (!outcome.is_ticking())
-      narration.status.control = outcome.is_running() ? "next-round" : "start";
+    const bool has_next_round = outcome.is_running() && !outcome.has_untried_settings();
+    if (!outcome.is_ticking()) narration.status.control = has_next_round ? "next-round" : "start";
     narration.status.id = "gossip";  // time to read a new sentence must not hold up a round
     narration.spoken = response_to(last_move_in(model), situation, narration, outcome);
     return narration;
@@ -361,10 +341,6 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
 
   SceneSummary summary_of(const GossipProtocolSpread& model) const override {
     return summarize(model.outcome());
-  }
-
-  std::string description_of(const GossipProtocolSpread& model) const override {
-    return describe_scene(model.outcome());
   }
 
   std::string experiment_results_of(const GossipProtocolSpread& model) const override {
@@ -385,21 +361,11 @@ const Narrator& narrator() {
 }
 
 std::string rounds_finding(const GossipProtocolSpread& model) {
-  using distributed::gossip::push_rounds_lower, distributed::gossip::push_rounds_upper;
-  std::string words;
-  if (const Metric mean = model.costs(model.settings().exchange).front(); mean.value) {
-    append(words, {fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
-                        {{"mean", number_text(*mean.value, 2)},
-                         {"predicted", number_text(mean.expected.value_or(0), 2)}}),
-                   " "});
-  }
-  if (model.settings().has_bounds()) {
-    const std::uint32_t live = model.settings().live();
-    append(words, {fill(texts::bounds, {{"least", number_text(push_rounds_lower(live), 1)},
-                                        {"most", number_text(push_rounds_upper(live), 1)}}),
-                   " "});
-  }
-  return words;
+  const Metric mean = model.costs(model.settings().exchange).front();
+  if (!mean.value) return {};
+  return fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
+              {{"mean", number_text(*mean.value, 2)},
+               {"predicted", number_text(mean.expected.value_or(0), 2)}});
 }
 
 }  // namespace microsims::gossip_sim

@@ -9,7 +9,7 @@ namespace microsims::gossip_sim {
 
 const Narrator& narrator();
 
-/// What the trials and the theory say about the number of rounds. May be empty.
+/// What the trials and the theory say about the number of rounds. Empty without trials.
 std::string rounds_finding(const GossipProtocolSpread& model);
 
 }  // namespace microsims::gossip_sim

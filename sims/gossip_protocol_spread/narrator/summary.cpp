@@ -39,25 +39,16 @@ std::string with_note_on_replies(std::string message_count, const Outcome& outco
   return message_count;
 }
 
-std::string counter_at(std::uint32_t informed, const GossipRun& spread) {
-  return fill(texts::counter,
-              {{"round", spread.round()}, {"informed", informed}, {"live", spread.live()}});
-}
-
 std::vector<std::string> about_run(const Outcome& outcome) {
   std::vector<std::string> items;
-  if (outcome.traced()) items.push_back(about_trace(outcome, longest_spoken_list));
-  // Held messages may still be dropped, so their round has no result yet.
-  const std::uint32_t informed =
-      outcome.is_waiting() ? outcome.shown_informed() : outcome.spread.informed();
   if (!outcome.crashes.empty()) items.push_back(about_crashes(outcome));
-  if (outcome.settings.is_playable() && outcome.is_spreading() && outcome.is_between_rounds())
+  if (outcome.allows_crashes() && outcome.is_spreading() && outcome.is_between_rounds())
     items.push_back(about_informed(outcome));
-  if (!outcome.is_past_convergence()) items.push_back(counter_at(informed, outcome.spread));
+  items.push_back(counter_text(outcome));
   if (outcome.converged_in()) {
     items.push_back(joined(about_cost(outcome), about_curve(outcome)));
   } else {
-    const auto [messages, wasted] = outcome.is_waiting() ? outcome.shown_calls() : outcome.calls();
+    const auto [messages, wasted] = outcome.shown_calls();
     items.push_back(with_note_on_replies(
         fill(texts::calls_so_far, {{"count", messages}, {"vain", wasted}}), outcome));
   }
@@ -68,7 +59,7 @@ std::vector<std::string> about_run(const Outcome& outcome) {
 std::vector<std::string> summary_items(const Outcome& outcome) {
   std::vector<std::string> items;
   if (outcome.has_started) items = about_run(outcome);
-  if (compares_traffic(outcome)) {
+  if (outcome.goal == Goal::scale) {
     for (const Curve& curve : curves_by_fanout(outcome)) {
       if (!curve.converged_in) continue;
       items.push_back(
@@ -84,16 +75,8 @@ std::vector<std::string> summary_items(const Outcome& outcome) {
 
 SceneSummary summarize(const Outcome& outcome) {
   const std::vector<Curve> all = curves_of(outcome);
-  if (all.empty() || outcome.is_waiting()) return {.items = summary_items(outcome)};
+  if (all.empty()) return {.items = summary_items(outcome)};
   return {.items = summary_items(outcome), .table = table_of(all)};
-}
-
-std::string describe_scene(const Outcome& outcome) {
-  std::string text;
-  for (const std::string& item : summary_items(outcome)) text = joined(text, item);
-  if (!outcome.is_past_convergence()) return text;
-  // Scripts can always find the specified counter, although the scene has stopped counting.
-  return joined(text, counter_at(outcome.spread.informed(), outcome.spread));
 }
 
 std::string about_cluster(const Outcome& outcome) {
@@ -128,37 +111,10 @@ std::string about_informed(const Outcome& outcome) {
   return fill(texts::who_knows, {{"nodes", node_names(nodes)}, {"count", nodes.size()}});
 }
 
-std::string about_trace(const Outcome& outcome, std::size_t most_hops_named) {
-  const std::uint32_t node = *outcome.traced();
-  const std::string name = name_of(node);
-  if (outcome.shown(node) == NodeStatus::down) return fill(texts::pick_down, {{"node", name}});
-  if (!outcome.knows(node)) return fill(texts::trace_unaware, {{"node", name}});
-  if (node == outcome.source)
-    return fill(texts::trace_source, {{"node", name}, {"down", outcome.settings.down_number}});
-
-  const std::vector<std::uint32_t> path = outcome.path_to(node);
-  const std::size_t hops = path.size() - 1;
-  const std::string source = name_of(outcome.source);
-  const std::uint32_t round = outcome.nodes[node].heard_round;
-  if (hops == 1)
-    return fill(texts::trace_direct, {{"node", name}, {"source", source}, {"round", round}});
-  if (hops > most_hops_named) {
-    return fill(texts::trace_hops,
-                {{"node", name}, {"source", source}, {"round", round}, {"hops", hops}});
-  }
-  const std::vector<int> relays(path.begin() + 1, path.end() - 1);
-  return fill(
-      texts::trace_relays,
-      {{"node", name}, {"source", source}, {"round", round}, {"relays", node_names(relays)}});
-}
-
 std::string about_cost(const Outcome& outcome) {
-  const std::string cost =
-      fill(outcome.has_cost_ceiling() ? texts::converged : texts::converged_peak,
-           {{"fanout", outcome.run_fanout},
-            {"live", outcome.spread.live()},
-            {"rounds", *outcome.converged_in()},
-            {"peak", outcome.peak()}});
+  const std::string cost = fill(texts::converged, {{"live", outcome.spread.live()},
+                                                   {"rounds", *outcome.converged_in()},
+                                                   {"peak", outcome.peak()}});
   return with_note_on_replies(cost, outcome);
 }
 

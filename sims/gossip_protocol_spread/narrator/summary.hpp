@@ -11,8 +11,6 @@ namespace microsims::gossip_sim {
 constexpr std::size_t longest_spoken_list = 9;
 
 SceneSummary summarize(const Outcome& outcome);
-/// The summary's items as one text.
-std::string describe_scene(const Outcome& outcome);
 
 std::string about_cluster(const Outcome& outcome);
 /// Requires a broadcast.
@@ -21,8 +19,6 @@ std::string about_broadcast(const Outcome& outcome);
 std::string about_crashes(const Outcome& outcome);
 /// Names the live nodes that know, if any do.
 std::string about_informed(const Outcome& outcome);
-/// How the selected node heard. The relays of a path with more hops are counted instead of named.
-std::string about_trace(const Outcome& outcome, std::size_t most_hops_named);
 /// The rounds and peak traffic of a run that has converged.
 std::string about_cost(const Outcome& outcome);
 /// The shape of the run's curve. Empty until it has converged, and if the reader crashed nodes.

@@ -1,5 +1,4 @@
-// The line chart of informed nodes by round. Each curve carries its own name, unless bars beside
-// the chart compare the runs.
+// The line chart of informed nodes by round, and the bars that compare traffic in the second goal.
 
 #include <algorithm>
 #include <cmath>
@@ -23,10 +22,9 @@ struct Plot {
     return {box.x + box.width * std::min(static_cast<float>(round) / last_round, 1.f),
             box.bottom() - box.height * static_cast<float>(informed) / live};
   }
-  /// Leaves out the last `unfinished` rounds.
-  Route route(const Curve& curve, std::size_t unfinished = 0) const {
+  Route route(const Curve& curve) const {
     Route route;
-    for (std::size_t i = 0; i + unfinished < curve.informed.size(); ++i)
+    for (std::size_t i = 0; i < curve.informed.size(); ++i)
       route.add(at(static_cast<double>(curve.from + i), curve.informed[i]));
     if (curve.is_expected) route.add(at(last_round, curve.informed.back()));  // it has leveled out
     return route;
@@ -41,8 +39,7 @@ Route current_route(const Board& board, const Plot& plot, const Curve& curve,
                             !board.canvas().reduced_motion() && outcome.clock < request_latency;
   Route route;
   for (std::uint32_t round = 0; round + is_in_flight < curve.informed.size(); ++round) {
-    const double informed =
-        round + 1 < curve.informed.size() ? curve.informed[round] : outcome.shown_informed();
+    const double informed = curve.informed[round];
     int crashed = 0;
     for (const Crash& crash : outcome.crashes) crashed += crash.round == round && crash.had_news;
     if (crashed > 0) route.add(plot.at(round, informed + crashed));
@@ -51,14 +48,15 @@ Route current_route(const Board& board, const Plot& plot, const Curve& curve,
   return route;
 }
 
-// Each fanout keeps its color, whichever one ran last.
+// Each fanout keeps its color, whichever one ran last, unless it fails the goal.
 Color curve_color(const Curve& curve) {
+  if (curve.misses_terms) return Color::bad;
   constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
   return curve.fanout > 0 ? by_fanout[curve.fanout - 1] : Color::idle;
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
-  if (curve.fanout > 0) return board.hue(curve_color(curve)).text;
+  if (curve_color(curve) != Color::idle) return board.hue(curve_color(curve)).text;
   return curve.is_current ? board.theme().text : board.theme().text_soft;
 }
 
@@ -101,61 +99,29 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
   board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }
 
-// Puts the words beside the point of `route` where they are clearest of the curves, and ties them to it.
-// A curve only rises, so it leaves room to its upper left and its lower right.
-void label_route(Board& board, Room& room, const Route& route, std::string_view words,
-                 ImU32 color) {
-  const float em = board.em();
-  float lowest = 1e6f;
-  Route tie;
-  Box best;
-  // Every curve starts at the same point, so a label there could belong to any.
-  for (int step = 5; step <= 20 && !route.points().empty(); ++step) {
-    const Point from = route.at(static_cast<float>(step) / 20);
-    const float crossings = room.wires_in(Box::around(from, em, em));
-    const float off_center = 0.2f * static_cast<float>(std::abs(step - 11));
-    if (crossings + off_center >= lowest) continue;
-    for (const Side side : {Side::left, Side::right}) {
-      const Point reach = Point{0.7f * em, 0.7f * em} * outward(side).x, to = from + reach;
-      const Box box = label_box(board, beside(Box::around(to, 0, 0), side, -0.3f), words);
-      if (!room.is_free(box)) continue;
-      const float cost = 4 * room.wires_in(box) +
-                         3 * room.wires_in(Box::around(from + reach * 0.6f, 0.6f * em, 0.6f * em)) +
-                         crossings + off_center;
-      if (cost >= lowest) continue;
-      lowest = cost;
-      tie = {from, to};
-      best = box;
-    }
+// A curve's name, after a sample of its marker or its band.
+void draw_name(Board& board, Box line, const Curve& curve) {
+  const Pen::Scope noun = board.as_noun(curve_color(curve));
+  const Box sample = cut_left(line, 0.8f * board.em());
+  if (curve.is_expected) {
+    board.box(Box::around(sample.center(), sample.width, 0.62f * board.em()), 1,
+              {board.theme().rail});
+  } else {
+    draw_point(board, curve, sample.center(), 0.32f * board.em());
   }
-  if (tie.points().empty()) return;
-  board.line(tie, color, 1.5f);
-  draw_if_free(board, best.center(), words, {.color = color});
-  room.take(best);
+  board.text(inside(line, Side::left, 0.25f), curve.name, {.color = ink_of(board, curve)});
 }
 
-// Labels go by the end of the round, so that they stay put while its messages arrive.
-void label_curves(Board& board, Room& room, const Plot& plot, const std::vector<Curve>& curves,
-                  bool has_legend) {
-  const bool compares =
-      has_legend || board.shows(Part::fanouts) || curves.size() > 2 || !curves[0].is_current;
-  for (const Curve& curve : curves) {
-    room.trace(plot.route(curve));
-    // Between fanouts, a label has to cross something, and a dashed line matters least.
-    if (const auto round = curve.converged_in; round && !compares)
-      room.trace({plot.at(*round, 0), plot.at(*round, plot.live)});
-  }
-  for (const Curve& curve : curves) {
-    if (has_legend && curve.fanout > 0) continue;
-    const Pen::Scope noun = board.as_noun(curve_color(curve));
-    if (curve.is_current && curve.converged_in && !compares) {
-      const Route drop{plot.at(*curve.converged_in, 0),
-                       plot.at(*curve.converged_in, 0.5 * plot.live)};
-      label_route(board, room, drop, texts::all_informed_mark, ink_of(board, curve));
-    }
-    label_route(board, room, plot.route(curve, curve.is_current && !curve.converged_in), curve.name,
-                ink_of(board, curve));
-  }
+// The curves rise, so they leave the lower right corner free.
+void draw_legend(Board& board, Box plot, const std::vector<Curve>& curves) {
+  float width = 0;
+  for (const Curve& curve : curves) width = std::max(width, board.measure(curve.name).x);
+  const float pitch = 1.25f * board.em();
+  cut_bottom(plot, 0.15f * board.em());
+  Box column = cut_right(plot, width + 1.4f * board.em());
+  Box legend = cut_bottom(column, pitch * static_cast<float>(curves.size()));
+  board.box(legend, 1, {board.theme().region});
+  for (const Curve& curve : curves) draw_name(board, cut_top(legend, pitch), curve);
 }
 
 // The deadline to reach every node by, or the most informed nodes that the reader's crashes can stop.
@@ -169,7 +135,7 @@ void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
     draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
          with_count(texts::deadline_mark, deadline));
   } else if (goal == Goal::stop) {
-    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::below,
+    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::above,
          Flush::end, with_count(texts::crashes_mark, most_crashes));
   }
 }
@@ -178,15 +144,10 @@ void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
 
 void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em();
-  std::vector<Curve> curves = curves_of(outcome);
-  const bool has_limit = outcome.goal == Goal::scale;
-  std::erase_if(curves, [&](const Curve& curve) { return curve.fanout == 0 && !has_limit; });
-  std::size_t most = has_limit ? highest_fanout * many_nodes : 1;
+  const std::vector<Curve> curves = curves_of(outcome);
+  constexpr std::uint32_t most = highest_fanout * many_nodes;
   float name_width = 0;
-  for (const Curve& curve : curves) {
-    most = std::max(most, curve.peak);
-    name_width = std::max(name_width, board.measure(curve.name).x);
-  }
+  for (const Curve& curve : curves) name_width = std::max(name_width, board.measure(curve.name).x);
   const float value_width = board.measure(phrase({most})).x + 0.5f * em;
 
   cut_left(box, 0.04f * box.width);
@@ -194,11 +155,9 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   const Text title = texts::bars_peak;
   const Anchor corner = inside(box, Side::above, 0, Flush::start);
   cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
-  if (has_limit) {
-    const Box limit = draw_text(board, inside(box, Side::above, 0, Flush::start),
-                                with_count(texts::limit_mark, traffic_limit), Color::bad);
-    cut_top(box, limit.height);
-  }
+  const Box limit = draw_text(board, inside(box, Side::above, 0, Flush::start),
+                              with_count(texts::limit_mark, traffic_limit), Color::bad);
+  cut_top(box, limit.height);
   if (curves.empty()) return;
   // If there is room, a bar gets a line of its own and can be twice as long.
   const float pitch = std::min(3.1f * em, box.height / static_cast<float>(curves.size()));
@@ -206,20 +165,19 @@ void draw_comparison(Board& board, Box box, const Outcome& outcome) {
   for (const Curve& curve : curves) {
     Box line = cut_top(box, pitch);
     if (is_stacked) cut_top(line, pitch - 2.3f * em);
-    Box name = is_stacked ? cut_top(line, 1.25f * em) : cut_left(line, name_width + 1.4f * em);
-    const Type type{.color = ink_of(board, curve)};
-    draw_point(board, curve, cut_left(name, 0.8f * em).center(), 0.32f * em);
-    board.text(inside(name, Side::left, 0.25f), curve.name, type);
+    draw_name(board,
+              is_stacked ? cut_top(line, 1.25f * em) : cut_left(line, name_width + 1.4f * em),
+              curve);
     const float per_message = (line.width - value_width) / static_cast<float>(most);
     const float length = std::max(2.f, per_message * static_cast<float>(curve.peak));
-    Box bar{line.x, line.center().y - 0.425f * em, length, 0.85f * em};
+    const Box bar{line.x, line.center().y - 0.425f * em, length, 0.85f * em};
+    const Box allowed{bar.x, bar.y - 2, per_message * traffic_limit, bar.height + 4};
+    // A slow run's traffic may well be within the limit.
+    const bool is_over = curve.peak > traffic_limit;
+    const Type type{.color = is_over ? board.hue(Color::bad).text : board.theme().text_soft};
     board.box(bar, 1, {type.color});
-    if (has_limit) {
-      const Box allowed{bar.x, bar.y - 2, per_message * traffic_limit, bar.height + 4};
-      board.box(allowed, 1, {0, board.hue(Color::bad).text, 1.5f});
-      bar.width = std::max(bar.width, allowed.width);
-    }
-    board.text(right_of(bar, 0.3f), phrase({curve.peak}), type);
+    board.box(allowed, 1, {0, board.hue(Color::bad).text, 1.5f});
+    board.text(right_of(is_over ? bar : allowed, 0.3f), phrase({curve.peak}), type);
   }
 }
 
@@ -227,7 +185,6 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em(), live = static_cast<float>(outcome.settings.live());
   const std::vector<Curve> curves =
       board.shows(Part::fanouts) ? curves_by_fanout(outcome) : curves_of(outcome);
-  const bool has_legend = board.has_layout(Layout::simulation) && compares_traffic(outcome);
   std::size_t rounds = outcome.settings.is_small() ? 6 : 12;
   if (!outcome.has_started && board.shows(Part::long_axis)) rounds = 300;
   for (const Curve& curve : curves)
@@ -242,7 +199,6 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   // Only the levels near the middle have to fit beside the title.
   const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
   cut_left(box, std::max(unit.width + 0.4f * em, title.width + level_width) + 0.9f * em);
-  Room room{box.inset_by(-1)};
   cut_top(box, outcome.goal == Goal::scale ? 1.35f * unit.height : unit.height / 2);
   cut_right(box, 1.1f * em);
   const Plot plot{.box = box,
@@ -281,8 +237,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   draw_goal_line(board, plot, outcome.goal);
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
-  if (!curves.empty() && !outcome.has_goal_settings())
-    label_curves(board, room, plot, curves, has_legend);
+  if (!curves.empty() && !outcome.has_goal_settings()) draw_legend(board, box, curves);
 }
 
 }  // namespace microsims::gossip_sim

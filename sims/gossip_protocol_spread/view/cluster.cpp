@@ -118,12 +118,11 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   Color color = color_of(status);
   if (status == NodeStatus::unknown && was_missed) color = Color::bad;
   if (status == NodeStatus::unknown && is_guarded) color = Color::read;
-  const bool is_traced = drawing.outcome.traced() == node;
-  if (is_traced) draw_selection(board, drawing.grid.token(node).center(), 1.16f * radius);
   if (is_marked_first(drawing, node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
                {0, board.hue(Color::read).fill, 0.14f * radius});
-  const bool has_moves = board.shows(Part::details) && offers_moves(drawing);
+  const bool has_moves = board.shows(Part::details) && drawing.outcome.allows_crashes() &&
+                         board.offers({crash_id(0), {}});
   const Chips chips = has_moves ? move_chips(drawing, node) : pick_chips(drawing, room, node);
   const bool is_sign_covered = has_moves && !chips.all.empty() && shows_chips(board, chips);
   if (is_sign_covered) {
@@ -154,17 +153,17 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   if (is_guarded && status == NodeStatus::unknown && drawing.outcome.is_running())
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
   Canvas& canvas = board.canvas();
-  // A tooltip would cover the selected node's path, or the nodes that the reader is about to tap.
-  if (board.shows(Part::details) && !is_traced && !has_moves &&
+  // A tooltip would cover the nodes that the reader is about to tap.
+  if (board.shows(Part::details) && !has_moves &&
       canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
     canvas.tooltip(tooltip_of(drawing.outcome, node));
 }
 
 // --- The labels
 
-// The best place for a label that touches the node's rim, if any is free.
-std::optional<Box> place_on(const Drawing& drawing, Room& room, std::uint32_t node,
-                            std::string_view words) {
+// Puts a label in the best free place on the node's rim, and returns whether there was one.
+bool pin(const Drawing& drawing, Room& room, std::uint32_t node, std::string_view words,
+         Color color) {
   const Box token = drawing.grid.token(node).inset_by(0.09f * drawing.grid.radius());
   std::optional<Box> best;
   for (const Flush flush : {Flush::center, Flush::start, Flush::end}) {
@@ -177,15 +176,8 @@ std::optional<Box> place_on(const Drawing& drawing, Room& room, std::uint32_t no
       if (is_clear && (!best || room.cost_of(box) < room.cost_of(*best))) best = box;
     }
   }
-  return best;
-}
-
-// Returns whether there was room.
-bool pin(const Drawing& drawing, Room& room, std::uint32_t node, std::string_view words,
-         Color color) {
-  const auto box = place_on(drawing, room, node, words);
-  if (box) room.take(draw_label(drawing.board, box->center(), words, color));
-  return box.has_value();
+  if (best) room.take(draw_label(drawing.board, best->center(), words, color));
+  return best.has_value();
 }
 
 // A label that the learner can move to another live node.
@@ -215,22 +207,6 @@ void label_detours(const Drawing& drawing, Room& room) {
     const std::uint32_t teller = *drawing.outcome.teller_of(blocked.to);
     pin(drawing, room, blocked.to, fill(texts::heard_from, {{"other", teller + 1}}), Color::write);
   }
-}
-
-// One example is enough, so this takes the one whose label hides the least.
-void label_redundancy(const Drawing& drawing, Room& room) {
-  const Outcome& outcome = drawing.outcome;
-  std::optional<Box> best;
-  Text label;
-  for (const auto& transfer : outcome.transfers()) {
-    if (transfer.fate != Fate::redundant || !outcome.knows(transfer.to)) continue;
-    const Text words = transfer.could_inform ? texts::told_again : texts::already_knew;
-    const auto box = place_on(drawing, room, transfer.to, words);
-    if (!box || (best && room.cost_of(*box) >= room.cost_of(*best))) continue;
-    best = box;
-    label = words;
-  }
-  if (best) draw_label(drawing.board, best->center(), label, Color::down);
 }
 
 // What became of a flood.
@@ -265,15 +241,8 @@ void draw_labels(const Drawing& drawing, Room& room) {
     pin(drawing, room, outcome.source,
         drawing.plan.cluster.has_long_labels ? texts::your_peers : texts::your_node, Color::down);
   }
-  // A label can't be read in the time between two automatic rounds.
-  if (drawing.board.model().moving()) return;
-  if (board.shows(Part::detours)) {
-    if (!outcome.is_running()) label_detours(drawing, room);
-  } else if (!outcome.settings.is_flood && shows_gray_arrows(drawing) &&
-             outcome.settings.exchange == Exchange::push &&
-             (outcome.is_running() || board.shows(Part::tally))) {
-    label_redundancy(drawing, room);
-  }
+  if (board.shows(Part::detours) && !outcome.is_running() && !board.model().moving())
+    label_detours(drawing, room);
 }
 
 }  // namespace
@@ -287,11 +256,6 @@ bool is_marked_first(const Drawing& drawing, std::uint32_t node) {
   const auto& [board, plan, grid, outcome] = drawing;
   return board.shows(Part::details) && outcome.has_started && node == outcome.source &&
          outcome.knows(node);
-}
-
-bool offers_moves(const Drawing& drawing) {
-  const auto& [board, plan, grid, outcome] = drawing;
-  return outcome.settings.is_playable() && board.offers({crash_id(0), {}});
 }
 
 void draw_cluster(const Drawing& drawing, const Box& area) {
@@ -310,7 +274,6 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
   draw_messages(drawing, room, [&] {
     for (std::uint32_t node = 0; node < grid.size(); ++node) draw_node(drawing, room, node);
     if (board.shows(Part::details) && !outcome.has_goal_settings()) {
-      if (outcome.has_started) offer_traces(drawing, area);
       draw_marker(drawing, "down-node", down_box, down, texts::touch_down, Color::bad,
                   outcome.settings.down(), [](std::uint32_t node) {
                     return Command{"down-node", node + 1.};

@@ -133,12 +133,6 @@ Box label_box(const cast::Board& board, const cast::Anchor& at, std::string_view
   return at.box_for(board.measure(words) + Point{0.9f, 0.34f} * board.em(), board.em());
 }
 
-void Room::trace(const Route& line) {
-  const int steps = 1 + static_cast<int>(line.length() / 4);
-  for (int i = 0; i <= steps; ++i)
-    wires_.push_back(line.at(static_cast<float>(i) / static_cast<float>(steps)));
-}
-
 void Room::take(const Route& wire) {
   for (const float share :
        {0.02f, 0.1f, 0.2f, 0.3f, 0.4f, 0.5f, 0.6f, 0.7f, 0.8f, 0.9f, 0.95f, 0.98f, 1.f, 1.f, 1.f})
@@ -152,17 +146,13 @@ float Room::covered_by(const Box& box) const {
   return area;
 }
 
-float Room::wires_in(const Box& box) const {
+float Room::cost_of(const Box& box) const {
   // This loop is hot, and a size-optimized build doesn't inline iterators or Box::contains().
   const float right = box.right(), bottom = box.bottom();
-  int count = 0;
+  int wires = 0;
   for (const Point *at = wires_.data(), *const end = at + wires_.size(); at != end; ++at)
-    count += at->x >= box.x && at->x < right && at->y >= box.y && at->y < bottom;
-  return static_cast<float>(count);
-}
-
-float Room::cost_of(const Box& box) const {
-  return (is_free(box) ? 0 : 100 + covered_by(box)) + wires_in(box);
+    wires += at->x >= box.x && at->x < right && at->y >= box.y && at->y < bottom;
+  return (is_free(box) ? 0 : 100 + covered_by(box)) + static_cast<float>(wires);
 }
 
 }  // namespace microsims::gossip_sim

@@ -49,9 +49,6 @@ class Room {
   void take(const Box& box, float weight = 1) { taken_.push_back({box, weight}); }
   /// Covering a wire is allowed, but counts for a little, and covering its arrowhead for more.
   void take(const cast::Route& wire);
-  /// Like a wire, but it counts by its length.
-  void trace(const cast::Route& line);
-  float wires_in(const Box& box) const;
   bool is_free(const Box& box) const { return covered_by(box) == 0; }
   float cost_of(const Box& box) const;
 

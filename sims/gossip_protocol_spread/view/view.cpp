@@ -2,7 +2,6 @@
 
 #include "gossip_protocol_spread/view/view.hpp"
 
-#include "gossip_protocol_spread/model/curves.hpp"
 #include "gossip_protocol_spread/staging.hpp"
 #include "gossip_protocol_spread/view/parts.hpp"
 
@@ -22,16 +21,12 @@ Box draw_floor(Board& board, Box box) {
   return box;
 }
 
-Box crowd_box(const Board& board, const Box& ground) {
-  return ground.inset_by(0.5f * board.em());
-}
-
 template <typename ColorOf>
 void draw_dots(const Drawing& drawing, const Box& ground, ColorOf color_of_node) {
   std::vector<Color> members(drawing.outcome.nodes.size());
   for (std::uint32_t node = 0; node < members.size(); ++node)
     members[node] = node == drawing.outcome.settings.down() ? Color::down : color_of_node(node);
-  draw_crowd(drawing.board, crowd_box(drawing.board, ground), members);
+  draw_crowd(drawing.board, ground.inset_by(0.5f * drawing.board.em()), members);
   drawing.board.explain_inert(ground);
 }
 
@@ -42,26 +37,17 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
                          drawing.outcome.settings);
     return draw_cluster(drawing, ground);
   }
-  const bool can_trace = drawing.board.shows(Part::details) && drawing.outcome.has_started;
-  {
-    const bool has_path = can_trace && path_end(drawing.outcome);
-    const Pen::Scope behind = drawing.board.fade(0.45f * drawing.board.phase("path", has_path));
-    draw_dots(drawing, ground, [&](std::uint32_t node) {
-      return is_marked_first(drawing, node) ? Color::read : color_of(drawing.outcome.shown(node));
-    });
-  }
-  if (can_trace) draw_crowd_trace(drawing, crowd_box(drawing.board, ground));
+  draw_dots(drawing, ground, [&](std::uint32_t node) {
+    return is_marked_first(drawing, node) ? Color::read : color_of(drawing.outcome.shown(node));
+  });
 }
 
-std::string counter_text(const Outcome& outcome) {
-  // The question was how many rounds the news takes, so the counter ends on the answer.
-  const std::uint32_t round = outcome.converged_in().value_or(outcome.spread.round());
-  const Broadcast* sent = outcome.active_broadcast();
-  std::uint32_t informed = outcome.shown_informed();
-  for (std::uint32_t node = 0; sent && node < outcome.nodes.size(); ++node)
-    informed += outcome.knows(node);
-  return fill(sent ? texts::broadcast_counter : texts::counter,
-              {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
+// Once every node knows, the counter says whether that is good news.
+ImU32 counter_ink(const Board& board, const Outcome& outcome) {
+  if (!outcome.converged_in()) return 0;
+  const bool has_lost =
+      outcome.goal == Goal::stop || outcome.misses_terms(outcome.spread.round(), outcome.peak());
+  return board.hue(has_lost ? Color::bad : Color::good).text;
 }
 
 void draw_counter(const Drawing& drawing, const Box& line) {
@@ -71,9 +57,8 @@ void draw_counter(const Drawing& drawing, const Box& line) {
   const std::uint32_t live = outcome.spread.live();
   const std::string widest =
       fill(texts::counter, {{"round", 88}, {"informed", live}, {"live", live}});
-  Type type = board.shrunk_to_fit(
-      widest, line.width - board.em(),
-      {Size::subhead, outcome.converged_in() ? board.hue(Color::good).text : 0});
+  Type type = board.shrunk_to_fit(widest, line.width - board.em(),
+                                  {Size::subhead, counter_ink(board, outcome)});
   type = board.shrunk_to_fit(counter, line.width - board.em(), type);
   board.text(inside(line, Side::left, 0.2f), counter, type);
 }
@@ -114,7 +99,6 @@ void draw_key(const Drawing& drawing, Box line) {
   const Outcome& outcome = drawing.outcome;
   const float em = board.em();
   const bool is_small = outcome.settings.is_small();
-  const bool has_path = is_small ? outcome.is_over() : path_end(outcome).has_value();
   // Writes an entry's words, and returns the place for its sign.
   const auto add_entry = [&](Text words, float sign_width) -> std::optional<Box> {
     const Box sign = cut_left(line, sign_width * em);
@@ -127,16 +111,15 @@ void draw_key(const Drawing& drawing, Box line) {
     if (!sign) return;
     draw_badge(board, icon, sign->center(), 0.6f * em, color);
     // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && (is_small || has_path))
+    if (icon == Icon::none && is_small)
       board.disc(sign->center(), 0.32f * em, {board.theme().region});
   };
-  if (!has_path || outcome.settings.is_flood) {
+  if (!is_small || !outcome.is_over() || outcome.settings.is_flood) {
     draw_entry(Icon::alert, Color::write, texts::key_fresh);
     const bool only_pulls = outcome.settings.exchange == Exchange::pull;
     draw_entry(Icon::check, Color::good, only_pulls ? texts::key_earlier : texts::key_spread);
-  } else if (const auto sign = add_entry(is_small ? texts::key_tree : texts::key_round, 1.6f)) {
-    if (is_small) draw_branch(board, {sign->left_middle(), sign->right_middle()});
-    if (!is_small) draw_round_heard(board, sign->center(), 1, 0.68f * em);
+  } else if (const auto sign = add_entry(texts::key_tree, 1.6f)) {
+    draw_branch(board, {sign->left_middle(), sign->right_middle()});
   }
   const bool has_envelopes =
       is_small && !outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over();
@@ -160,7 +143,7 @@ void draw_figure(const Drawing& drawing, Box area) {
   if (outcome.settings.holds_messages())
     draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
-  if (compares_traffic(outcome))
+  if (outcome.goal == Goal::scale)
     draw_comparison(board, cut_right(area, plan.figure.bars_width), outcome);
   draw_growth_chart(board, area, outcome);
 }

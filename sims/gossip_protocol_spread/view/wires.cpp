@@ -34,8 +34,7 @@ void draw_fixed_links(const Drawing& drawing, Room& room) {
     });
     const Route route = drawing.grid.link(link.from, link.to, is_two_way ? 0.62f : 0);
     const bool is_cut = outcome.is_cut(i);
-    const bool has_informed = outcome.teller_of(link.to) == link.from &&
-                              (!has_traced_path(outcome) || is_on_traced_path(outcome, link.to));
+    const bool has_informed = outcome.teller_of(link.to) == link.from;
     const touch::Action toggle{{cut_id(link), !is_cut},
                                fill(is_cut ? texts::touch_repair : texts::touch_cut,
                                     {{"from", link.from + 1}, {"to", link.to + 1}})};
@@ -47,6 +46,15 @@ void draw_fixed_links(const Drawing& drawing, Room& room) {
     const float size = 0.65f * board.em();
     draw_badge(board, Icon::cross, route.at(0.5f), size, Color::bad);
     room.take(Box::around(route.at(0.5f), 2 * size, 2 * size));
+  }
+}
+
+// An arrow to each informed node, from the peer that told it first.
+void draw_tree(const Drawing& drawing) {
+  const auto& [board, plan, grid, outcome] = drawing;
+  const Pen::Scope faint = board.fade(outcome.is_over() ? 0 : 0.6f);
+  for (std::uint32_t node = 0; node < grid.size(); ++node) {
+    if (const auto teller = outcome.teller_of(node)) draw_branch(board, grid.route(*teller, node));
   }
 }
 
@@ -220,6 +228,14 @@ std::optional<Flight> flight_of(const Drawing& drawing, const Message& message) 
   return Flight{route, has_label ? std::string{texts::news.view()} : ""};
 }
 
+bool shows_gray_arrows(const Drawing& drawing) {
+  if (drawing.outcome.goal == Goal::stop) return false;
+  // While the learner decides about held messages, the redundant ones would only be in the way.
+  if (drawing.outcome.held_count() > 0) return false;
+  // The story's tally counts them. In the figure, their envelopes and the status line say enough.
+  return !drawing.board.has_layout(Layout::simulation) || !drawing.outcome.is_round_crowded();
+}
+
 }  // namespace
 
 void draw_message_arrow(Board& board, const Route& route, bool brings_news) {
@@ -242,14 +258,6 @@ void draw_gray_envelope(Board& board, Point at, float width) {
   draw_flying_envelope(board, size, "", Color::idle);
 }
 
-bool shows_gray_arrows(const Drawing& drawing) {
-  if (has_traced_path(drawing.outcome) || drawing.outcome.goal == Goal::stop) return false;
-  // While the learner decides about held messages, the redundant ones would only be in the way.
-  if (drawing.outcome.held_count() > 0) return false;
-  // The story's tally counts them. In the figure, their envelopes and the status line say enough.
-  return !drawing.board.has_layout(Layout::simulation) || !drawing.outcome.is_round_crowded();
-}
-
 // The arrows stay until the next round, so that a paused scene shows who told whom.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes) {
   Board& board = drawing.board;
@@ -267,7 +275,7 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   if (outcome.is_over() && outcome.is_past_convergence()) transfers.clear();
   if (board.shows(Part::details) && outcome.has_started) {
     draw_tree(drawing);
-    if (!outcome.is_waiting() && (outcome.is_over() || has_traced_path(outcome))) transfers.clear();
+    if (!outcome.is_waiting() && outcome.is_over()) transfers.clear();
   }
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
@@ -278,14 +286,11 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
              [&](const Route& ping) { draw_wire(board, ping, Color::read, is_past); });
     room.take(route);
   }
-  // Gray arrows fade if there are enough of them to make a tangle.
-  const bool recedes = transfers.size() > 20;
   for (const Fate fate : {Fate::redundant, Fate::informs}) {
     if (fate == Fate::redundant && !shows_gray_arrows(drawing)) continue;
     for (const Transfer& transfer : transfers) {
       if (transfer.fate != fate) continue;
       const Route& route = drawing.grid.route(transfer.from, transfer.to);
-      const Pen::Scope receding = board.fade(fate == Fate::redundant && recedes ? 0.7f : 0);
       draw_message_arrow(board, route, fate == Fate::informs);
       room.take(route);
     }

@@ -60,8 +60,8 @@ struct PencilTally {
     for (const gossip_sim::GossipRun::Contact& contact : contacts) {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
     }
-    if (final_round > 0) return;
     peak = std::max(peak, messages);
+    if (final_round > 0) return;
     fanouts_used.insert(fanout);
     if (count() < live) return;
     final_round = round;
@@ -176,12 +176,10 @@ class GossipReader {
                               {"live", tally_.count()},
                               {"round", tally_.final_round}});
     if_said(texts::converged,
-            {{"rounds", tally_.final_round}, {"peak", tally_.fanout * tally_.live}});
-    if_said(texts::converged_peak,
             {{"live", tally_.count()}, {"rounds", tally_.final_round}, {"peak", tally_.peak}});
-    for (const Text comparison : {texts::faster_but_busier, texts::compared_by_chance}) {
-      if (HasSentence(comparison).match(said)) CHECK(weighs_two_real_runs(comparison, said));
-    }
+    if_said(texts::fanouts_compared, {{"own", tally_.fanout}, {"rounds", tally_.final_round}});
+    if (HasSentence(texts::fanouts_compared).match(said))
+      CHECK(cites_a_real_run(texts::fanouts_compared, said));
     if (HasSentence(texts::try_fanout).match(said))
       CHECK(cites_a_real_run(texts::try_fanout, said));
   }
@@ -200,28 +198,6 @@ class GossipReader {
     if (says(texts::goal_stop_met)) CHECK((tally_.informed.empty() && tally_.round >= 2));
     if (says(texts::goal_stop_outnumbered) || says(texts::goal_stop_survivor))
       CHECK_FALSE(tally_.informed.empty());
-  }
-
-  // The bars have to show the same traffic as the sentence.
-  bool weighs_two_real_runs(Text comparison, const std::string& said) const {
-    if (comparison == texts::faster_but_busier) {
-      const std::vector<int> numbers = play::whole_numbers_in(said);
-      for (const auto& [fanout, peak] :
-           {std::pair{numbers[0], numbers[5]}, {numbers[1], numbers[4]}})
-        CHECK(figure_.shows(phrase({fill(texts::with_fanout, {{"fanout", fanout}}), " ", peak})));
-    }
-    for (const auto& [other, results] : tally_.rounds_by_fanout) {
-      const auto [lower, higher] = std::minmax(other, tally_.fanout);
-      for (const int rounds : results) {
-        const HasSentence claim{comparison,
-                                {{"higher", higher},
-                                 {"lower", lower},
-                                 {"fast", other == higher ? rounds : tally_.final_round},
-                                 {"slow", other == lower ? rounds : tally_.final_round}}};
-        if (claim.match(said)) return true;
-      }
-    }
-    return false;
   }
 
   bool cites_a_real_run(Text comparison, const std::string& said) const {

@@ -5,6 +5,7 @@
 #include "../figure_play.hpp"
 #include "../task_walk.hpp"
 #include "played.hpp"
+#include "stage/migrations/migrate.hpp"
 
 using namespace microsims;
 
@@ -28,7 +29,8 @@ std::string run_with(play::Figure& figure, int fanout) {
 
 // Uses the keyboard's targets, for as long as there are crashes left.
 void crash_informed_nodes(play::Figure& figure) {
-  for (std::uint32_t node = 0; node < 12 && outcome_in(figure).crashes_left() > 0; ++node) {
+  for (std::uint32_t node = 0;
+       node < outcome_in(figure).settings.nodes && outcome_in(figure).crashes_left() > 0; ++node) {
     if (outcome_in(figure).knows(node)) figure.tap(gossip_sim::crash_id(node));
   }
 }
@@ -62,12 +64,14 @@ TEST_CASE("On 1,000 nodes, fanout 2 is too slow, 4 sends too much, and 3 meets t
     const std::string verdict = run_with(figure, 4);
     const std::size_t peak = 4 * std::size_t{outcome_in(figure).informed_before()};
     CHECK_THAT(verdict, HasSentence(texts::goal_scale_busy, {{"peak", peak}}));
-    CHECK_THAT(figure.said(), HasSentence(texts::converged_peak, {{"peak", peak}}));
+    CHECK_THAT(figure.said(), HasSentence(texts::converged, {{"peak", peak}}));
     CHECK(figure.shows(phrase({fill(texts::with_fanout, {{"fanout", 4}}), " ", peak})));
     run_with(figure, 3);
     CHECK(figure.has_won());
     figure.use("fanout=1");
-    CHECK(figure.goals().status.sentence.empty());
+    CHECK(figure.has_won());
+    figure.use("start");
+    CHECK_FALSE(figure.has_won());
   }
 }
 
@@ -87,6 +91,7 @@ TEST_CASE("With fanout 1 the news can always be stopped, and with 4 never",
   for (const char* moves : earlier_play) {
     play::Figure figure{"gossip-protocol-spread", phrase({"?seed=", ++seed})};
     figure.use(moves);
+    figure.use("goal-spread,loss=0");
     figure.start_goal(3);
     run_with(figure, 4);
     const std::uint32_t knew = outcome_in(figure).shown_informed();
@@ -130,16 +135,48 @@ TEST_CASE("Next Round also gives the news its head start", "[gossip-protocol-spr
   CHECK(figure.has_won());
 }
 
-TEST_CASE("A goal's settings can't be changed, and the reader's return afterward",
+TEST_CASE("A goal keeps the settings that it can be played with, and returns the rest afterward",
           "[gossip-protocol-spread]") {
-  play::Figure figure{"gossip-protocol-spread", "?nodes=20&loss=30&down-node=17"};
+  play::Figure figure{"gossip-protocol-spread", "?nodes=20&loss=30&down-node=17&round-time=3"};
   const gossip_sim::Settings& settings = outcome_in(figure).settings;
   const auto options = settings.options();
-  figure.use("goal-scale,start,clear-run,goal-stop");
-  CHECK((settings.nodes == 12 && settings.loss_percent == 0));
+  figure.use("goal-scale");
+  CHECK(figure.said() == fill(texts::goal_scale_begun, {{"nodes", 1000}}));
+  CHECK((settings.loss_percent == 0 && settings.down_number == 17));
+  figure.use("start,clear-run,goal-stop");
+  CHECK(figure.said() == texts::goal_stop_begun.view());
+  CHECK((settings.options() == options && settings.round_time() == 3s));
   for (const char* id : {"nodes", "loss", "exchange", "rumor", "down-node"})
     CHECK_FALSE(play::enabled(figure.session().model(), id));
-  figure.use("leave-goal");
+  run_with(figure, 1);
+  crash_informed_nodes(figure);
+  CHECK(figure.has_won());
+  figure.use("fanout=2,leave-goal");
   CHECK(settings.options() == options);
   CHECK_FALSE(settings.stops_at_convergence);
+}
+
+TEST_CASE("Stopping the news says why it changes the cluster or the style",
+          "[gossip-protocol-spread]") {
+  for (const auto& [query, nodes] :
+       {std::pair{"?nodes=200&down-node=150", 12}, {"?nodes=16&exchange=pull", 16}}) {
+    play::Figure figure{"gossip-protocol-spread", query};
+    figure.start_goal(3);
+    CHECK(figure.said() == fill(texts::goal_stop_moved, {{"nodes", nodes}}));
+    CHECK_FALSE(figure.invitation());
+  }
+}
+
+TEST_CASE("An old link warns only if its goal now keeps a setting that it used to replace",
+          "[gossip-protocol-spread]") {
+  const auto warns = [](std::string_view query) {
+    return !migrate("gossip-protocol-spread", phrase({query, "&link-version=0.12.0"}))
+                .warnings.empty();
+  };
+  CHECK(warns("loss=30&do=goal-stop@0"));
+  CHECK(warns("nodes=12&do=nodes=16@0,goal-stop@0"));
+  CHECK(warns("down-node=7&do=goal-scale@0"));
+  CHECK_FALSE(warns("nodes=12&loss=0&down-node=4&do=goal-stop@0"));
+  CHECK_FALSE(warns("nodes=16&loss=30&do=goal-scale@0"));
+  CHECK_FALSE(warns("round-time=1.5&loss=30&do=goal-stop@0"));
 }

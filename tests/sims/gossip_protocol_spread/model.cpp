@@ -123,6 +123,23 @@ TEST_CASE("A round starts automatically every 1.5 seconds", "[gossip-protocol-sp
   CHECK(sim.outcome().spread.round() == 3);
 }
 
+TEST_CASE("An author can set the time between rounds, and links carry it",
+          "[gossip-protocol-spread]") {
+  for (const double seconds : {1.0, 2.3, 5.0}) {
+    const auto session =
+        play::open(played_gossip, phrase({"?exchange=pull&round-time=", number_text(seconds, 1)}));
+    press(*session, "start");
+    REQUIRE_FALSE(session->advance(2 * seconds - 0.01));
+    const auto shared = play::open(played_gossip, play::link_to(*session));
+    CHECK(spread_of(*shared).round() == 1);
+    REQUIRE_FALSE(shared->advance(0.01));
+    CHECK(spread_of(*shared).round() == 2);
+  }
+  const Gossip sim{1};
+  for (const char* bad : {"0", "6", "1.25", "fast"})
+    CHECK(sim.controls().set_text("round-time", bad));
+}
+
 TEST_CASE("Each informed node picks as many distinct peers as the fanout",
           "[gossip-protocol-spread]") {
   for (const int fanout : {1, 2, 3, 4}) {
@@ -311,17 +328,6 @@ TEST_CASE("There can be 12 to 2000 nodes", "[gossip-protocol-spread]") {
   }
   CHECK(sim.controls().set("nodes", 11.0));
   CHECK(sim.controls().set("nodes", 2001.0));
-}
-
-TEST_CASE("The previous run is kept for comparison", "[gossip-protocol-spread]") {
-  Gossip sim{1};
-  press_and_wait(sim, "start", long_enough);
-  const auto history = sim.outcome().spread.history();
-  CHECK_FALSE(sim.outcome().results.earlier);
-  set(sim, "fanout", "4");
-  press(sim, "start");
-  REQUIRE(sim.outcome().results.earlier);
-  CHECK(sim.outcome().results.earlier == history);
 }
 
 TEST_CASE("The callers are the informed nodes for push, the rest for pull, and all for push-pull",

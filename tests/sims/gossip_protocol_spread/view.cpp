@@ -102,7 +102,6 @@ TEST_CASE("The chart and the counter end in the round in which every node knew",
   for (const ImVec2 size : book_sizes) {
     CHECK(play::scene_shows(
         *session, fill(texts::counter, {{"round", 4}, {"informed", 11}, {"live", 11}}), size));
-    CHECK(play::scene_shows(*session, texts::all_informed_mark, size));
   }
 }
 
@@ -158,19 +157,20 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
       rounds_of_a_run(*session, 1 + pair / 4);
       rounds_of_a_run(*session, 1 + pair % 4);
       const auto curves = gossip_sim::curves_of(model_in(*session).outcome());
-      REQUIRE(curves.size() == 3);
+      REQUIRE(curves.size() == (pair / 4 == pair % 4 ? 2U : 3U));
       for (const ImVec2 size : book_sizes) {
         const std::string text = play::scene_text(*session, size);
         INFO(play::link_to(*session) << " at " << size.x << ": " << text);
         for (const auto& curve : curves) CHECK(text.find(curve.name) != text.npos);
-        for (const Text entry : {*query ? texts::key_round : texts::key_tree, texts::key_first})
+        for (const Text entry : {*query ? texts::key_spread : texts::key_tree, texts::key_first})
           CHECK(text.find(entry.view()) != text.npos);
       }
     }
   }
 }
 
-TEST_CASE("The bars and each goal's terms are in every frame", "[gossip-protocol-spread]") {
+TEST_CASE("The legend, the bars and each goal's terms are in every frame",
+          "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   // Every height of both boards, at the narrowest and the widest.
   const auto check_every_frame = [&](const std::string& proof) {
@@ -181,18 +181,15 @@ TEST_CASE("The bars and each goal's terms are in every frame", "[gossip-protocol
       }
     }
   };
-  const auto fanout_bar = [](int fanout, int messages) {
-    return phrase({" ", fill(texts::with_fanout, {{"fanout", fanout}}), " ", messages});
-  };
   play::moves(*session, "start ... fanout=4 start ...");
-  check_every_frame(phrase({texts::bars_peak, fanout_bar(2, 2 * 11), fanout_bar(4, 4 * 11)}));
+  for (const int fanout : {2, 4}) check_every_frame(fill(texts::with_fanout, {{"fanout", fanout}}));
   play::moves(*session, "goal-scale start ...");
+  check_every_frame(phrase(
+      {fill(texts::with_fanout, {{"fanout", 4}}), " ", model_in(*session).outcome().peak()}));
   check_every_frame(fill(texts::limit_mark, {{"count", 3000}}));
   check_every_frame(fill(texts::deadline_mark, {{"count", 9}}));
   play::moves(*session, "goal-stop");
   check_every_frame(fill(texts::crashes_mark, {{"count", 4}}));
-  play::moves(*session, "leave-goal nodes=1000 start ...");
-  check_every_frame(texts::last_to_hear);
 }
 
 TEST_CASE("Only the nodes that have just heard were informed by a message of this round",
@@ -260,14 +257,7 @@ TEST_CASE("Only the Simulation view of a plain URL has the typical seed",
   }
 }
 
-TEST_CASE("From a plain URL, stepping shows a redundant message, and loss slows the news",
-          "[gossip-protocol-spread]") {
-  const auto stepped = play::open(sim(), "");
-  play::moves(*stepped, "start +1000 next-round ... next-round ... next-round ...");
-  for (const ImVec2 size : play::scene_sizes)
-    CHECK((play::scene_shows(*stepped, texts::already_knew, size) ||
-           play::scene_shows(*stepped, texts::told_again, size)));
-
+TEST_CASE("From a plain URL, loss slows the news", "[gossip-protocol-spread]") {
   const auto lossy = play::open(sim(), "");
   play::moves(*lossy, "loss=50 start ...");
   CHECK(model_in(*lossy).outcome().converged_in() > 4U);
@@ -323,5 +313,5 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
   CHECK(model_in(*session).outcome().spread.round() == 0);
   play::moves(*session, "...");
   CHECK_THAT(play::narrated(*session).status_line().news,
-             HasSentence(texts::faster_but_busier, {{"higher", 4}}));
+             HasSentence(texts::fanouts_compared, {{"own", 4}}));
 }

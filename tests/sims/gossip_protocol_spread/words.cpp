@@ -12,16 +12,25 @@ using namespace microsims;
 
 TEST_CASE("The counter's words are in the description", "[gossip-protocol-spread]") {
   Gossip sim{1};
+  const auto check_counter = [&](std::uint32_t round, std::uint32_t informed) {
+    CHECK_THAT(
+        play::narrated(sim).describe(),
+        HasSentence(texts::counter, {{"round", round}, {"informed", informed}, {"live", 11}}));
+  };
   start_by_hand(sim);
-  CHECK_THAT(play::narrated(sim).describe(),
-             HasSentence(texts::counter, {{"round", 0}, {"informed", 1}, {"live", 11}}));
-  while (sim.outcome().is_running()) {
+  check_counter(0, 0);
+  sim.advance(2);
+  check_counter(0, 1);
+  for (std::uint32_t round = 1; round <= 5; ++round) {
+    const std::uint32_t before = sim.outcome().spread.informed();
     press(sim, "next-round");
-    CHECK_THAT(play::narrated(sim).describe(),
-               HasSentence(texts::counter, {{"round", sim.outcome().spread.round()},
-                                            {"informed", sim.outcome().spread.informed()},
-                                            {"live", 11}}));
+    check_counter(round, before);
+    sim.advance(2);
+    check_counter(round, sim.outcome().spread.informed());
   }
+  // This round only turns the last nodes green.
+  press_and_wait(sim, "next-round", 2);
+  check_counter(5, 11);
 }
 
 TEST_CASE("The status line gives nothing away before it can be seen", "[gossip-protocol-spread]") {
@@ -53,7 +62,7 @@ TEST_CASE("The status line compares runs that differ only in their fanout",
   press_and_wait(sim, "start", 60);
   CHECK(sim.outcome().converged_in().value_or(5) < 5);
   CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(texts::faster_but_busier, {{"higher", 4}, {"more", 44}, {"fewer", 22}}));
+             HasSentence(texts::fanouts_compared, {{"own", 4}, {"before", 2}, {"earlier", 5}}));
   set(sim, "loss", "50");
   set(sim, "fanout", "2");
   press_and_wait(sim, "start", 60);
@@ -155,14 +164,23 @@ TEST_CASE("Pull's traffic peaks in round 1, when all but the source ask",
           "[gossip-protocol-spread]") {
   Gossip sim{1};
   set(sim, "exchange", "pull");
-  for (const char* fanout : {"1", "4"}) {
-    set(sim, "fanout", fanout);
+  for (const int fanout : {1, 4}) {
+    set(sim, "fanout", phrase({fanout}));
     press_and_wait(sim, "start", 60);
+    CHECK_THAT(play::narrated(sim).describe(),
+               HasSentence(texts::converged, {{"peak", 10 * fanout}}));
   }
-  CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(texts::faster_but_busier, {{"more", 40}, {"fewer", 10}}));
-  for (const int peak : {10, 40})
-    CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::compared_run, {{"peak", peak}}));
+}
+
+TEST_CASE("A setting that ends flooding says so", "[gossip-protocol-spread]") {
+  for (const char* change : {"fanout=3", "exchange=pull", "nodes=16", "loss=10", "down-node=2"}) {
+    play::Figure figure{"gossip-protocol-spread", "?rumor=true", play::undrawn_figure};
+    figure.use(change);
+    CHECK(figure.said().starts_with(texts::rumor.view()));
+    CHECK_THAT(figure.said(), HasSentence(texts::rumor_needs));
+    figure.use("start,clear-run");
+    CHECK_THAT(figure.said(), !HasSentence(texts::rumor_needs));
+  }
 }
 
 TEST_CASE("A broadcast counts only the messages that have arrived", "[gossip-protocol-spread]") {
