@@ -291,11 +291,7 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
       isOver && sentence(gossip.converged, { live: 11, rounds, peak: 11 * fanout }),
-      isOver && earlier && (fanout - earlier.fanout) * (convergedIn(earlier) - rounds) > 0 && sentence(gossip.faster_but_busier, {
-        higher: Math.max(fanout, earlier.fanout),
-        more: 11 * Math.max(fanout, earlier.fanout),
-        fewer: 11 * Math.min(fanout, earlier.fanout),
-      }),
+      isOver && earlier && sentence(gossip.fanouts_compared, { own: fanout, rounds, before: earlier.fanout, earlier: convergedIn(earlier) }),
     ];
   });
   expect(sim.opening).toMatchObject({ informed: 0, fanout: 2 });
@@ -311,7 +307,8 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
     expect(state.history).toEqual([...before.history, state.informed]);
     expect(state.messages - before.messages).toBe(2 * before.informed);
     expect(state.nodes.filter(({ status }) => status === 'spread')).toHaveLength(before.informed);
-    expect(await described(sim.frame)).toContain(`Round ${state.round} — Nodes informed: ${state.informed} / 11`);
+    const counted = state.informed === 11 ? convergedIn(state) : state.round;
+    expect(await described(sim.frame)).toContain(`Round ${counted} — Nodes informed: ${state.informed} / 11`);
   }
 
   earlier = state;

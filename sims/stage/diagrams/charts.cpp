@@ -114,8 +114,7 @@ BarLayout lay_out_bars(const Canvas& canvas, const Box& box, const BarChart& cha
     level_labels_width =
         std::max(level_labels_width, 10 + canvas.text_width(level.name, TextSize::small));
   }
-  const bool has_header =
-      !chart.y_name.empty() || !chart.expected_label.empty() || !chart.band_name.empty();
+  const bool has_header = !chart.y_name.empty() || !chart.expected_label.empty();
   BarLayout layout{};
   layout.line_height = line_height;
   layout.pitch = (box.width - level_labels_width) /
@@ -142,18 +141,6 @@ BarLayout lay_out_bars(const Canvas& canvas, const Box& box, const BarChart& cha
   return layout;
 }
 
-void draw_band(const Canvas& canvas, const BarLayout& layout, const BarChart& chart) {
-  const Theme& theme = canvas.theme();
-  const Box& plot = layout.plot;
-  const float left = std::clamp(layout.x(chart.band->first), plot.x, plot.right());
-  const float right = std::clamp(layout.x(chart.band->second), plot.x, plot.right());
-  canvas.fill({left, plot.y, right - left, plot.height},
-              mixed(theme.region, theme.gold.fill, 0.2f));
-  for (const float x : {left, right}) {
-    draw_dashes(canvas, LineSegment{{x, plot.y}, {x, plot.bottom()}}, theme.gold.text, 1.25f, 4);
-  }
-}
-
 // Draws the axis names and the legend.
 void draw_bar_legend(const Canvas& canvas, const Box& box, const BarLayout& layout,
                      const BarChart& chart) {
@@ -169,11 +156,6 @@ void draw_bar_legend(const Canvas& canvas, const Box& box, const BarLayout& layo
                 {.size = TextSize::small, .color = theme.purple.text, .align = Align::right});
     right -= canvas.text_width(chart.expected_label, TextSize::small) + 4;
     draw_dashes(canvas, LineSegment{{right - 18, y}, {right, y}}, theme.purple.text, 2, 4);
-    right -= 34;
-  }
-  if (chart.band) {
-    canvas.text({right, y}, chart.band_name,
-                {.size = TextSize::small, .color = theme.gold.text, .align = Align::right});
   }
 }
 
@@ -196,7 +178,6 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
   const BarLayout layout = lay_out_bars(canvas, box, chart);
   const Box& plot = layout.plot;
   const float line_height = layout.line_height, half_width = layout.bar_width / 2;
-  if (chart.band) draw_band(canvas, layout, chart);
   draw_levels(canvas, layout, chart);
   draw_bar_legend(canvas, box, layout, chart);
 

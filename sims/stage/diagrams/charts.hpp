@@ -40,10 +40,7 @@ struct BarChart {
   double min_y_max = 0;  // the y axis extends to at least this value
   /// The axis titles, and the legend label for the expected values. Empty ones aren't drawn.
   std::string_view y_name{}, x_name{}, expected_label{};
-  /// A shaded x range behind the bars, as fractional bar indices: 0 is the center of the first bar.
-  std::optional<std::pair<double, double>> band{};
-  std::string_view band_name{};  // the legend label for `band`
-  int highlighted_bar = -1;      // if >= 0, all bars but this one are dimmed
+  int highlighted_bar = -1;  // if >= 0, all bars but this one are dimmed
 };
 /// Returns the index of the hovered bar, or -1.
 int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart);

@@ -169,6 +169,19 @@ void migrate_gossip(StoredLink& link) {
   if (link.has("link-version") && had_pauses) link.mark_as_differing();
 }
 
+void migrate_gossip_goals(StoredLink& link) {
+  forget(link, "trace");
+  // Two goals used to begin from the default cluster. Links have had `round-time` since then.
+  if (!link.has("link-version") || link.has("round-time")) return;
+  const auto is_changed = [&](std::string_view id, std::string_view by_default) {
+    return link.has_move(id) || Tracked{link, id, by_default}.text() != by_default;
+  };
+  if (link.has_move("goal-scale,goal-stop") && is_changed("down-node", "4"))
+    link.mark_as_differing();
+  if (link.has_move("goal-stop") && (is_changed("nodes", "12") || is_changed("loss", "0")))
+    link.mark_as_differing();
+}
+
 void migrate_growth(StoredLink& link) {
   drop_questions(link, "without,claims");
   if (!link.has("task=forum") || !link.has("core-price=0.0408")) return;
@@ -403,6 +416,7 @@ constexpr Migration all_migrations[] = {
     {"consistent-hash-ring", "2", migrate_ring},
     {"coordination-service", "2", migrate_locks},
     {"gossip-protocol-spread", "2", migrate_gossip},
+    {"gossip-protocol-spread", "0.12.0", migrate_gossip_goals},
     {"grow-a-database", "2", migrate_growth},
     {"leader-election", "2", migrate_election},
     {"quorum-calculator", "2", migrate_quorum},

@@ -13,6 +13,7 @@ interface StateChange {
 }
 
 const CHANGES: Record<string, StateChange[]> = {
+  'gossip-protocol-spread': [{ path: /^trace(\.|$)/ }],
   'leader-election': [{ path: /^meanMsOfExperiment$/ }],
   'quorum-calculator': [{ path: /^outcome$/, value: 'write-refused', becomes: 'write-failed' }],
   'read-replica-load': [{ path: /^guess(\.|$)/ }],

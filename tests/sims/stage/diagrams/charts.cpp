@@ -50,10 +50,6 @@ TEST_CASE("Laws, levels, bands and stacked parts add to what is drawn", "[charts
   draw_bar_chart(paper.canvas(), box, chart);
   CHECK(paper.vertices() > plain);
   chart = three_bars();
-  chart.band = {0.5, 1.5};
-  draw_bar_chart(paper.canvas(), box, chart);
-  CHECK(paper.vertices() > plain);
-  chart = three_bars();
   chart.levels = {{3, "even: 3", light_theme().text_soft}};
   draw_bar_chart(paper.canvas(), box, chart);
   CHECK(paper.vertices() > plain);
