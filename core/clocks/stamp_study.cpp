@@ -60,7 +60,7 @@ void judge(const StampedEvents& run, Stamp stamp, Counts& reversed, Counts& told
 
 }  // namespace
 
-const StampStudies study_stamps(Time most) {
+StampStudies study_stamps(Time most) {
   if (most < 0 || most > milliseconds(1000)) {
     throw_out_of_range("stamps: clocks are ahead by up to ", most, " µs; must be 0 to 1000000 µs");
   }

@@ -2,7 +2,7 @@
 // Compares the kinds of timestamp against the true order of events, over random runs of three nodes
 // with skewed clocks.
 //
-//   const StampStudies& studies = study_stamps(milliseconds(100));
+//   const StampStudies studies = study_stamps(milliseconds(100));
 //   studies[0].reversed;         // wall clock: the share of causes stamped after their effects
 //   studies[0].told;             // 0: a wall clock never detects concurrent writes
 //   studies[0].lost;             // the share of write pairs in which the earlier write wins
@@ -26,8 +26,7 @@ struct StampStudy {
 using StampStudies = std::array<StampStudy, 5>;
 
 /// Runs the studies with each node's clock ahead by a random 0 to `most`. Throws std::out_of_range
-/// unless `most` is 0 to 1 s. The result is const so that `auto&` still binds to it, as it did in
-/// 0.3.0, when this function returned a reference.
-const StampStudies study_stamps(simulation::Time most);
+/// unless `most` is 0 to 1 s.
+StampStudies study_stamps(simulation::Time most);
 
 }  // namespace distributed

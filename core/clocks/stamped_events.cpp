@@ -100,6 +100,7 @@ std::optional<std::size_t> StampedEvents::last_of(Stamp stamp,
   };
   std::optional<std::size_t> last;
   for (const std::size_t write : writes) {
+    if (write >= events_.size()) throw_out_of_range("stamped events: there is no event ", write);
     if (!(last && wins(*last, write))) last = write;
   }
   return last;

@@ -85,8 +85,12 @@ struct Ballot {
 class Votes {
  public:
   constexpr void clear() { voters_ = 0; }
-  constexpr void add(NodeId voter) { voters_ |= std::uint64_t{1} << voter; }
-  constexpr bool has(NodeId voter) const { return (voters_ >> voter & 1) != 0; }
+  /// Throws std::out_of_range unless voter < 64.
+  constexpr void add(NodeId voter) {
+    if (voter >= 64) throw_out_of_range("Votes: there is no room for voter ", voter);
+    voters_ |= std::uint64_t{1} << voter;
+  }
+  constexpr bool has(NodeId voter) const { return voter < 64 && (voters_ >> voter & 1) != 0; }
 
   constexpr std::size_t count() const {
     std::size_t members = 0;

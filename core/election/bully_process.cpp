@@ -7,8 +7,8 @@ namespace distributed::election {
 BullyProcess::Next BullyProcess::start(NodeId self, std::size_t processes) {
   if (holds_election()) return Next::nothing;
   if (self + 1 == processes) return Next::lead;
-  phase_ = Phase::asks;
   count_up(round_, "Bully: the round");
+  phase_ = Phase::asks;
   return Next::ask_above;
 }
 

@@ -60,7 +60,8 @@ class BullyProcess {
   /// The timeout for the current phase: `answer_timeout` while waiting for an answer, and twice
   /// that while waiting for the new coordinator's announcement.
   Time patience(Time answer_timeout) const {
-    return phase_ == Phase::waits ? 2 * answer_timeout : answer_timeout;
+    if (phase_ != Phase::waits) return answer_timeout;
+    return answer_timeout > simulation::never / 2 ? simulation::never : 2 * answer_timeout;
   }
 
  private:

@@ -91,7 +91,9 @@ PhiNormal::PhiNormal(const PhiNormalOptions& options)
   require(options_.threshold > 0.0, "phi: the threshold must be above 0");
   require(options_.least_deviation > 0.0, "phi: the least deviation must be above 0");
   require(options_.acceptable_pause >= 0.0, "phi: the acceptable pause must not be negative");
-  require(options_.first_estimate > 0.0, "phi: the first estimate must be above 0");
+  // Otherwise the first heartbeat would throw between its two intervals.
+  require(options_.first_estimate > 0.0 && std::isfinite(1.25 * options_.first_estimate),
+          "phi: the first estimate must be above 0 and finite");
 }
 
 void PhiNormal::heartbeat(double now) {

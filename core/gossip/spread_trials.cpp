@@ -6,12 +6,16 @@ namespace distributed::gossip {
 
 void SpreadTrials::begin(const DisseminationOptions& options, std::uint64_t seed) {
   constexpr std::uint64_t affordable_messages = 8'000'000, fewest = 40, most = 500;
-  options_ = options;
-  options_.record_contacts = false;
-  options_.exchange = Exchange::push;  // ignored, since every kind of exchange is run
-  seed_ = seed;
+  SpreadTrials next = *this;  // so that invalid options don't replace the current ones
+  next.options_ = options;
+  next.options_.record_contacts = false;
+  next.options_.exchange = Exchange::push;  // ignored, since every kind of exchange is run
+  next.seed_ = seed;
   std::uint64_t cost = 0;
-  for (std::size_t kind = 0; kind < all_exchanges.size(); ++kind) cost += outcome(kind).messages;
+  for (std::size_t kind = 0; kind < all_exchanges.size(); ++kind) {
+    cost += next.outcome(kind).messages;
+  }
+  *this = next;
   wanted_ = static_cast<std::uint32_t>(std::clamp<std::uint64_t>(
       affordable_messages / std::max<std::uint64_t>(cost, 1), fewest, most));
 }

@@ -26,8 +26,7 @@ class SpreadTrials {
     std::optional<double> mean_rounds{}, mean_messages{};  ///< empty if there were no runs
   };
 
-  /// Sets up runs for each kind of exchange. If `options` is invalid, the exception from
-  /// Dissemination's constructor may be thrown here or in tally().
+  /// Sets up runs for each kind of exchange. Throws as Dissemination's constructor does.
   void begin(const DisseminationOptions& options, std::uint64_t seed);
   void forget() { wanted_ = 0; }
 

@@ -1,5 +1,6 @@
 #include "growth/scalability.hpp"
 
+#include <algorithm>
 #include <cmath>
 
 #include "random/elementary.hpp"
@@ -26,7 +27,9 @@ double capacity(const Scalability& law, double n) {
 
 double best_size(const Scalability& law) {
   check(law);
-  return law.coherency > 0 ? std::sqrt((1 - law.contention) / law.coherency) : infinity;
+  if (law.coherency == 0) return infinity;
+  // If a second core already does harm, the curve peaks below 1, which isn't a size.
+  return std::max(1.0, std::sqrt((1 - law.contention) / law.coherency));
 }
 
 }  // namespace distributed::growth

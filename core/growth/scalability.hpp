@@ -22,7 +22,7 @@ struct Scalability {
 /// C(n): the throughput of n cores as a multiple of one core's. Throws std::out_of_range unless
 /// both coefficients are 0 to 1 and n is at least 1 and finite.
 double capacity(const Scalability& law, double n);
-/// The size at which capacity() peaks; infinite if `coherency` is 0. Throws std::out_of_range
+/// The size at which capacity() peaks, at least 1; infinite if `coherency` is 0. Throws std::out_of_range
 /// unless both coefficients are 0 to 1.
 double best_size(const Scalability& law);
 

@@ -15,15 +15,16 @@ Arrivals::Arrivals(const Bursts& pattern, Generator rng, Time now) : rng_(rng) {
 }
 
 void Arrivals::change(const Bursts& pattern, Time now) {
-  rate_ = rate_in_burst(pattern);
+  const double rate = rate_in_burst(pattern);
   // Above the upper limit, practically all requests would fall into one microsecond, and the
   // caller's loop would never end. Below the lower limit, draw() would skip too many empty bursts
   // to find the next request.
-  const double each = pattern.seconds_off > 0 ? rate_ * pattern.seconds_on : 1;
-  if (rate_ > 1e9 || (rate_ > 0 && each < 1e-6)) {
-    throw_out_of_range("arrivals: ", rate_, " a second in bursts of ", pattern.seconds_on,
+  const double each = pattern.seconds_off > 0 ? rate * pattern.seconds_on : 1;
+  if (rate > 1e9 || (rate > 0 && each < 1e-6)) {
+    throw_out_of_range("arrivals: ", rate, " a second in bursts of ", pattern.seconds_on,
                        " s: must be at most 10^9, and at least one in a million bursts");
   }
+  rate_ = rate;
   pattern_ = pattern;
   clock_ = burst_began_ = burst_ends_ = static_cast<double>(now);
   if (pattern.seconds_off > 0) burst_ends_ += million * exponential(rng_, 1 / pattern.seconds_on);

@@ -3,6 +3,14 @@
 #include "text/error.hpp"
 
 namespace distributed::queueing {
+namespace {
+
+// A timeout or pause near `never` would overflow into the past.
+Time later_by(Time delay, Time now) {
+  return now > simulation::never - delay ? simulation::never : now + delay;
+}
+
+}  // namespace
 
 const Retries& validate(const Retries& retries) {
   if (retries.timeout <= 0 || retries.attempts < 1 || retries.pause < 0) {
@@ -30,26 +38,26 @@ std::uint32_t Requests::open(const Request& request) {
 }
 
 void Requests::attempt(std::uint32_t place, Time now) {
-  Request& request = requests_[place];
+  Request& request = requests_.at(place);
   ++request.attempt;
   ++request.attempts;
   if (retries_.timeout == simulation::never) return;
-  timeouts_.push_by_time({now + retries_.timeout, place, request.attempt});
+  timeouts_.push_by_time({later_by(retries_.timeout, now), place, request.attempt});
 }
 
 bool Requests::give_up_attempt(std::uint32_t place, Time now) {
-  Request& request = requests_[place];
+  Request& request = requests_.at(place);
   if (request.attempts >= retries_.attempts) {
     close(place);
     return false;
   }
   ++request.attempt;
-  retries_due_.push_by_time({now + retries_.pause, place, request.attempt});
+  retries_due_.push_by_time({later_by(retries_.pause, now), place, request.attempt});
   return true;
 }
 
 void Requests::close(std::uint32_t place) {
-  ++requests_[place].attempt;  // messages and timers of the old attempt no longer match
+  ++requests_.at(place).attempt;  // messages and timers of the old attempt no longer match
   free_.push_back(place);
 }
 

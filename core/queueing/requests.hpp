@@ -49,15 +49,15 @@ class Requests {
   /// Opens a request and returns its slot. Call attempt() to send it.
   std::uint32_t open(const Request& request);
 
-  Request& operator[](std::uint32_t place) { return requests_[place]; }
-  const Request& operator[](std::uint32_t place) const { return requests_[place]; }
+  Request& operator[](std::uint32_t place) { return requests_.at(place); }
+  const Request& operator[](std::uint32_t place) const { return requests_.at(place); }
 
   /// Starts an attempt, whose timeout runs from `now`.
   void attempt(std::uint32_t place, Time now);
 
   /// Whether the client of the request in slot `place` is still waiting for this attempt.
   bool is_current(std::uint32_t place, std::uint32_t attempt) const {
-    return requests_[place].attempt == attempt;
+    return requests_.at(place).attempt == attempt;
   }
 
   /// Marks the current attempt as failed. Returns true if the client will retry after the pause.

@@ -2,10 +2,12 @@
 
 #include "hash/mix.hpp"
 #include "random/distributions.hpp"
+#include "text/error.hpp"
 
 namespace distributed::queueing {
 
 std::size_t Router::pick(std::span<const std::size_t> lengths, std::uint32_t session) {
+  if (lengths.empty()) throw_invalid_argument("router: there must be a server");
   const auto servers = static_cast<std::uint32_t>(lengths.size());
   switch (routing_) {
     case Routing::round_robin:

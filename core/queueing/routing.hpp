@@ -34,9 +34,9 @@ class Router {
  public:
   Router(Routing routing, Generator rng) : routing_(routing), rng_(rng) {}
 
-  /// Returns the index of the chosen server. lengths[i] is the number of requests at server i, and
-  /// there must be at least one server. Only sticky uses `session`. With one_queue, returns
-  /// lengths.size() if no server is free.
+  /// Returns the index of the chosen server. lengths[i] is the number of requests at server i.
+  /// Only sticky uses `session`. With one_queue, returns lengths.size() if no server is free. Throws
+  /// std::invalid_argument if there is no server.
   std::size_t pick(std::span<const std::size_t> lengths, std::uint32_t session);
 
   void set_routing(Routing routing) { routing_ = routing; }

@@ -12,6 +12,7 @@ void Server::add(Job job, Time now) {
 }
 
 Job Server::finish() {
+  if (!serving()) throw_invalid_argument("server: no job is in service");
   const Job done = current_;
   const Time now = done_at_;
   busy_[done.kind] += now - began_;

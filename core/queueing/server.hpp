@@ -52,8 +52,8 @@ class Server {
   /// The job in service, if serving().
   const Job& current() const { return current_; }
 
-  /// Removes and returns the job in service, and starts the next job. Call it at done_at(), and
-  /// only if serving() is true.
+  /// Removes and returns the job in service, and starts the next job. Call it at done_at().
+  /// Throws std::invalid_argument unless serving().
   Job finish();
 
   /// Sets the speed for jobs that start from now on. At speed 0, no job starts. Throws

@@ -14,8 +14,9 @@ double still_old_by_law(std::uint32_t rows, double exponent, double reads) {
   const Zipf popular(rows, exponent);
   double old = 0;
   for (std::uint32_t row = 1; row <= rows; ++row) {
-    const double others = 1 - popular.probability(row);
-    old += others > 0 ? portable_exp(reads * portable_log(others)) : reads == 0;
+    // 1 - p would round to 1 for a rare row, as if it were never read.
+    const double p = popular.probability(row);
+    old += p < 1 ? portable_exp(reads * portable_log1p(-p)) : reads == 0;
   }
   return old / rows;
 }
@@ -27,7 +28,11 @@ double reads_until_none_is_old(std::uint32_t rows, double exponent) {
   double high = 1;
   while (some_are(high)) high *= 2;
   double low = high / 2;
-  while (high - low > 0.5) (some_are((low + high) / 2) ? low : high) = (low + high) / 2;
+  // Beyond 2^52, neighboring doubles are more than half a read apart.
+  while (high - low > std::max(0.5, high * 0x1p-52)) {
+    const double middle = (low + high) / 2;
+    (some_are(middle) ? low : high) = middle;
+  }
   return high;
 }
 

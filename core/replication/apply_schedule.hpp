@@ -39,7 +39,7 @@ class ApplySchedule {
   std::size_t visible(Time now) const;
 
   /// When the entry at index `entry` becomes visible; `never` while it is held up by stop().
-  Time visible_at(std::size_t entry) const { return entries_[entry].at; }
+  Time visible_at(std::size_t entry) const { return entries_.at(entry).at; }
 
   std::size_t size() const { return entries_.size(); }
 

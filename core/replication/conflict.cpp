@@ -16,6 +16,7 @@ std::string describe(const VersionVector& clock) {
 }
 
 void ConflictLog::add(const Conflict& conflict) {
+  if (conflict.second == 0) throw_out_of_range("ConflictLog: writes are numbered from 1");
   if (rivals_.size() < conflict.second) rivals_.resize(conflict.second);
   std::vector<std::uint32_t>& rivals = rivals_[conflict.second - 1];
   if (std::find(rivals.begin(), rivals.end(), conflict.first) != rivals.end()) return;

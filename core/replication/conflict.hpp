@@ -51,7 +51,7 @@ std::string describe(const VersionVector& clock);
 /// Conflicts in the order in which they were found, each pair once.
 class ConflictLog {
  public:
-  /// No effect if the pair is known.
+  /// No effect if the pair is known. Throws std::out_of_range if `second` is 0.
   void add(const Conflict& conflict);
   const std::vector<Conflict>& all() const { return conflicts_; }
 

@@ -500,20 +500,43 @@ void Leaderless::merge(NodeId node, const VersionVector& incoming) {
       writes_[own_writes_[writer][i].write - 1].arrived(node, now());
     }
   }
+  const VersionVector before = self.clock;
   self.clock.merge(incoming);
+  if (options_.policy == ConflictPolicy::last_write_wins) record_losses(node, before);
   const std::vector<Sibling> versions = versions_in(self.clock);
   self.log.push_back({versions.back().write, value_in(self.clock), now()});
   for (std::size_t second = 1; second < versions.size(); ++second) {
     for (std::size_t first = 0; first < second; ++first) {
       Conflict conflict{versions[first].write, versions[second].write, node, now(), {}};
-      if (options_.policy == ConflictPolicy::last_write_wins) {
-        conflict.winner = conflict.second;
-        writes_[conflict.first - 1].lost = true;
-      }
+      if (options_.policy == ConflictPolicy::last_write_wins) conflict.winner = conflict.second;
       conflicts_.add(conflict);
     }
   }
   compare_all_soon();
+}
+
+// Writes that arrive together never meet as siblings, so this looks at each new write, and at each
+// client's last one. Otherwise, the count of lost writes would depend on their delivery.
+void Leaderless::record_losses(NodeId node, const VersionVector& before) {
+  nodes_[node].judged.resize(clients_ * clients_);
+  for (const auto& [writer, count] : clock(node).counters()) {
+    for (std::uint64_t i = std::min(before.at(writer), count - 1); i < count; ++i) {
+      record_losses_to(node, writer, own_writes_[writer][static_cast<std::size_t>(i)].write);
+    }
+  }
+}
+
+// A write beats those that were sent before it, and that it was made without knowing of.
+void Leaderless::record_losses_to(NodeId node, ReplicaId writer, std::uint32_t later) {
+  for (const auto& [other, count] : clock(node).counters()) {
+    const auto known = static_cast<std::size_t>(write_progress_[later - 1].clock.at(other));
+    std::size_t& next = nodes_[node].judged[writer * clients_ + other];
+    for (next = std::max(next, known); next < count; ++next) {
+      const std::uint32_t write = own_writes_[other][next].write;
+      if (write > later) break;
+      writes_[write - 1].lost = true;
+    }
+  }
 }
 
 }  // namespace distributed::replication

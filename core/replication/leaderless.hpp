@@ -201,6 +201,8 @@ class Leaderless : public Cluster<LeaderlessMessage> {
     VersionVector clock;       // only grows, and includes the clock of each write that it includes
     bool compares =
         false;  // its anti-entropy timer is set, as it is while a reachable peer differs
+    // For each ordered pair of clients: how many of the second's writes record_losses() is done with.
+    std::vector<std::size_t> judged;
   };
 
   // What a client knows of its write or read.
@@ -254,6 +256,8 @@ class Leaderless : public Cluster<LeaderlessMessage> {
   LeaderlessMessage state_of(NodeId node, Kind kind, std::uint32_t operation = 0) const;
   void take(NodeId node, const LeaderlessMessage& message);
   void merge(NodeId node, const VersionVector& incoming);
+  void record_losses(NodeId node, const VersionVector& before);
+  void record_losses_to(NodeId node, ReplicaId writer, std::uint32_t later);
   std::vector<OwnWrite> last_writes_in(const VersionVector& context) const;
 
   /// A reachable replica whose version differs from the node's; the node itself if there is none.

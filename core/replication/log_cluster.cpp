@@ -209,7 +209,7 @@ void LogCluster::receive(NodeId from, NodeId to, const LogClusterMessage& messag
 void LogCluster::timer(NodeId node, std::uint64_t token) {
   Node& self = nodes_[node];
   Time& due = self.due[static_cast<std::size_t>(token)];
-  if (due != now()) return;
+  if (due > now()) return;  // it was replaced or canceled; after a pause, it may also be overdue
   due = never;
   switch (static_cast<Timer>(token)) {
     case silence_timer:

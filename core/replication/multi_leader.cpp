@@ -368,6 +368,7 @@ void MultiLeader::merge(NodeId node, const VersionVector& incoming) {
   self.clock.merge(incoming);
   self.siblings = versions_in(self.clock);
   record_conflicts(node, self.siblings);
+  if (options_.policy == ConflictPolicy::last_write_wins) record_losses(self.clock);
   if (options_.policy != ConflictPolicy::application) {
     self.siblings.erase(self.siblings.begin(), self.siblings.end() - 1);
   }
@@ -425,6 +426,30 @@ void MultiLeader::record_conflicts(NodeId node, const std::vector<Sibling>& vers
       }
       conflicts_.add(conflict);
     }
+  }
+}
+
+// Writes that arrive together never meet another leader's write as siblings, except for the last.
+// They lose to it all the same, or the count of lost writes would depend on their delivery.
+void MultiLeader::record_losses(const VersionVector& context) {
+  for (const auto& [leader, count] : context.counters()) {
+    const Sibling& last = nodes_[leader].accepted[static_cast<std::size_t>(count - 1)];
+    for (const auto& [other, its_count] : context.counters()) {
+      if (other != leader) record_losses_to(last, other, its_count);
+    }
+  }
+}
+
+// Among the first `count` writes that `leader` accepted.
+void MultiLeader::record_losses_to(const Sibling& later, NodeId leader, std::uint64_t count) {
+  for (auto i = static_cast<std::size_t>(later.clock.at(leader)); i < count; ++i) {
+    const Sibling& earlier = nodes_[leader].accepted[i];
+    if (!is_earlier(earlier, later)) return;
+    // A write that another leader has accepted since is judged by that copy.
+    if (earlier.write == winner_ || dots_[earlier.write - 1].back().leader != leader) continue;
+    const bool are_concurrent =
+        !is_in(later.clock, earlier.write) && !is_in(earlier.clock, later.write);
+    if (are_concurrent) writes_[earlier.write - 1].lost = true;
   }
 }
 

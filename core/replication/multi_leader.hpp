@@ -212,6 +212,8 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
   bool is_in(const VersionVector& context, std::uint32_t write) const;
   std::vector<Sibling> versions_in(const VersionVector& context) const;
   void record_conflicts(NodeId node, const std::vector<Sibling>& versions);
+  void record_losses(const VersionVector& context);
+  void record_losses_to(const Sibling& later, NodeId leader, std::uint64_t count);
 
   bool serves(NodeId leader, NodeId peer) const;
   bool should_ship(NodeId leader, NodeId peer) const;

@@ -47,7 +47,8 @@ enum class Remedy : std::uint8_t {
   one_replica
 };
 
-/// One client, which remembers the newest writes that it made and read.
+/// One client, which remembers the newest writes that it made and read. It takes a higher number
+/// for a later write, so pass positions in the log if one write can overtake another.
 class Session {
  public:
   /// The node to read from, and the write that it must have first; 0 for none.

@@ -1,6 +1,7 @@
 #include "replication/replica_set.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "random/distributions.hpp"
@@ -12,8 +13,8 @@ namespace distributed::replication {
 using simulation::Latency, simulation::milliseconds, simulation::never, simulation::seconds;
 
 double ReplicaSetSettings::way(NodeId a, NodeId b) const {
-  const double ways[] = {0, 0.5, 1, far ? 4 : 1.5};
-  return std::max(ways[a], ways[b]) * link_ms / 1000;
+  const std::array<double, nodes> ways{0, 0.5, 1, far ? 4 : 1.5};
+  return std::max(ways.at(a), ways.at(b)) * link_ms / 1000;
 }
 
 void ReplicaSetSettings::set_ways(SingleLeader& cluster) const {
@@ -94,10 +95,16 @@ std::uint32_t ReplicaSet::read(std::optional<NodeId> node) {
   // The read names the client's own write even if it does not wait for it: the answer then says
   // whether the node had it.
   const bool waits = plan.needs != 0;
-  asked_.push_back({acknowledged_, read_, own_.empty() ? 0 : own_.back().number});
-  unread_.push_back(
-      cluster_.read(plan.node, waits ? plan.needs : acknowledged_, waits ? patience : 0));
+  const std::uint32_t needs = waits ? newer_of(acknowledged_, read_) : acknowledged_;
+  const std::uint32_t sent = own_.empty() ? 0 : own_.back().number;
+  asked_.push_back({acknowledged_, read_, sent, sent != 0 && !own_.back().told});
+  unread_.push_back(cluster_.read(plan.node, needs, waits ? patience : 0));
   return unread_.back();
+}
+
+// A delayed write has a lower number than those that overtook it, but comes after them in the log.
+std::uint32_t ReplicaSet::newer_of(std::uint32_t a, std::uint32_t b) const {
+  return cluster_.is_newer(a, b) ? a : b;
 }
 
 void ReplicaSet::come(Time at) {
@@ -187,9 +194,11 @@ const WriteRecord* ReplicaSet::last_own() const {
 }
 
 ReplicaSet::Outcome ReplicaSet::outcome(const NodeRead& read) const {
-  const auto& [own, seen, sent, sees_last] = asked_[read.number - 1];
-  const bool missed = !read.satisfied && (read.needs == own || read.version < own);
-  return {missed, read.version<seen, sent> own && !sees_last, own, seen, sent, sees_last};
+  const auto& [own, seen, sent, is_sent_pending, sees_last] = asked_.at(read.number - 1);
+  const bool missed =
+      !read.satisfied && (read.needs == own || cluster_.is_newer(own, read.version));
+  const bool goes_back = cluster_.is_newer(seen, read.version);
+  return {missed, goes_back, is_sent_pending && !sees_last, own, seen, sent, sees_last};
 }
 
 std::vector<const NodeRead*> ReplicaSet::answered_reads() const {
@@ -220,7 +229,7 @@ std::vector<std::uint32_t> ReplicaSet::diverged() const {
 double ReplicaSet::applied_share(NodeId node, std::size_t entry) const {
   if (entry < cluster_.applied(node)) return 1;
   const std::vector<LogEntry>& log = cluster_.log(node);
-  const Time end = cluster_.visible_at(node, log[entry].write);
+  const Time end = cluster_.visible_at(node, log.at(entry).write);
   if (end == never) return 0;
   const Time before = entry > 0 ? cluster_.visible_at(node, log[entry - 1].write) : 0;
   const Time begin = std::max(before, cluster_.writes()[log[entry].write - 1].had_at[node]);
@@ -317,7 +326,7 @@ void ReplicaSet::note_write(Own& own) {
   }
   if (!own.told && write.acknowledged_at != never) {
     own.told = true;
-    acknowledged_ = std::max(acknowledged_, own.number);
+    acknowledged_ = newer_of(acknowledged_, own.number);
     client_.wrote(own.number, now());
     events_.push_back({.kind = ReplicaSetEvent::answered, .write = own.number});
   }
@@ -333,7 +342,7 @@ void ReplicaSet::note_reads() {
     }
     if (read.answered_at == never) return read.discarded_at != never;
     client_.saw(read.version);
-    read_ = std::max(read_, read.version);
+    read_ = newer_of(read_, read.version);
     events_.push_back({ReplicaSetEvent::read, read.node, number});
     return true;
   });

@@ -138,7 +138,7 @@ class ReplicaSet {
   double applied_share(NodeId node, std::size_t entry) const;
   std::size_t longest_log() const;
 
-  /// How a read turned out for the client.
+  /// How a read turned out for the client. "Older" and "newest" follow SingleLeader::is_newer().
   struct Outcome {
     bool stale = false;      ///< it missed a write that had been acknowledged to the client
     bool backwards = false;  ///< it saw an older write than an earlier read
@@ -146,7 +146,7 @@ class ReplicaSet {
     // Writes that the client knew of when it sent the read.
     std::uint32_t own = 0;   ///< the newest that had been acknowledged to the client
     std::uint32_t seen = 0;  ///< the newest that the client had read
-    std::uint32_t sent = 0;  ///< the newest that the client had sent
+    std::uint32_t sent = 0;  ///< the last that the client had sent
     bool sees_last = false;  ///< whether the node had applied `sent` when it served the read
     bool bad() const { return stale || backwards || early; }
   };
@@ -202,10 +202,12 @@ class ReplicaSet {
   };
   struct Asked {
     std::uint32_t own, seen, sent;
+    bool is_sent_pending;  // `sent` had not been acknowledged
     bool sees_last = false;
   };
 
   std::uint32_t write(Time apply);
+  std::uint32_t newer_of(std::uint32_t a, std::uint32_t b) const;
   void replace_dead_leader();
   void come(Time at);
   void take_over(const std::optional<Failover>& failover);
@@ -217,7 +219,7 @@ class ReplicaSet {
   Settings settings_;
   Generator rng_;
   SingleLeader cluster_;
-  Session client_{Remedy::none, 0, simulation::seconds(0.3)};
+  Session client_{Remedy::none, 0, simulation::seconds(0.3)};  // it only chooses the node
   Time origin_;
   std::vector<Time> coming_;       // times of the other clients' upcoming writes
   std::optional<Time> promotion_;  // when the failover is due

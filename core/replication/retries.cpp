@@ -20,7 +20,8 @@ bool Retries::is_pending(std::uint32_t id) const {
 }
 
 bool Retries::take_due(std::uint32_t id, simulation::Time now) {
-  if (id >= due_.size() || due_[id] != now) return false;  // an unknown id has no timer
+  // An unknown id has no timer. One that is overdue counts, or a pause would end the retries.
+  if (id >= due_.size() || due_[id] > now) return false;
   due_[id] = simulation::never;
   return true;
 }

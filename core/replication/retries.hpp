@@ -40,8 +40,8 @@ class Retries {
     simulation.set_timer(node, delay, tag | id);
   }
 
-  /// Whether a timer that fires now is the request's current one. If so, the request has no timer
-  /// afterward.
+  /// Whether the request's current timer is due by now, and not just one that it has replaced. If
+  /// so, the request has no timer afterward. False for an id that was never added.
   bool take_due(std::uint32_t id, simulation::Time now);
 
  private:

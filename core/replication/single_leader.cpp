@@ -66,6 +66,7 @@ std::uint32_t SingleLeader::write_from(std::size_t which, std::int64_t value, Ti
   if (apply < 0) throw_invalid_argument("SingleLeader: a write cannot take ", apply, " to apply");
   const std::uint32_t write = begin_write(value).number;
   write_requests_.push_back({from, {.write = write, .value = value, .apply = apply}});
+  log_order_.push_back(0);
   if (options_.clients_retry) retries_.add(write);
   send_write(write);
   return write;
@@ -429,6 +430,7 @@ void SingleLeader::replicate(LogEntry entry) {
   const std::size_t position = log(leader_).size();
   entry.epoch = epoch_;
   entry.written_at = now();
+  log_order_[entry.write] = ++logged_;
   append(leader_, entry);
   record_fate(entry.write);
   for (NodeId replica = 0; replica < size(); ++replica) {

@@ -207,6 +207,13 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   /// constant.
   Figures law() const;
 
+  /// Whether a leader logged write `a` after write `b`. Their numbers don't tell, because a write
+  /// can overtake another on its way to the leader. 0, and a write that no leader has logged, count
+  /// as the oldest. Throws std::out_of_range if there is no such write.
+  bool is_newer(std::uint32_t a, std::uint32_t b) const {
+    return log_order_.at(a) > log_order_.at(b);
+  }
+
   /// How many entries of its log a node's readers see.
   std::size_t applied(NodeId node) const { return nodes_.at(node).applied.visible(now()); }
 
@@ -332,6 +339,8 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   // Records for observers.
   std::vector<NodeRead> reads_;
   std::vector<Dropped> dropped_;
+  std::vector<std::uint32_t> log_order_{0};  // by write number: `logged_` after it was last logged
+  std::uint32_t logged_ = 0;                 // the entries that all leaders have written
   std::optional<Failover> last_failover_;
 };
 

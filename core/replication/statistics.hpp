@@ -7,8 +7,9 @@
 //   statistics.stale;                    // reads that missed an acknowledged write
 //
 // A write is lost if a node accepted it, and the database then discarded it in favor of writes that
-// were made without knowing of it: a failover promoted a replica that lacked it, or it lost a conflict
-// under last-write-wins. A write that is merely overwritten, or that only a crashed node has, isn't.
+// were made without knowing of it: a failover promoted a replica that lacked it, or under
+// last-write-wins, a later write was concurrent with it. That doesn't depend on whether the two ever
+// met as siblings. A write that is merely overwritten, or that only a crashed node has, isn't.
 //
 // A read is stale if it returns an older state than a write that was acknowledged, to any client,
 // before the read was sent. A write that a failover has lost by then makes no read stale.

@@ -58,7 +58,7 @@ Figures figures_of(const WriteRecord& write, const std::vector<bool>& up, std::s
   // A node that had the write before it went down counts until then.
   std::vector<Time> had_at;
   for (std::size_t node = 0; node < up.size(); ++node) {
-    const bool has = !write.lost && write.had_at[node] <= now;
+    const bool has = write.had_at.at(node) <= now && !write.lost;
     if (has) had_at.push_back(write.had_at[node]);
     figures.alive += up[node];
     figures.copies += up[node] && has;

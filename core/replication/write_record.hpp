@@ -75,11 +75,11 @@ struct WriteRecord {
   double stale_reads(double reads_per_second, Time until, std::size_t read_quorum = 1) const;
 
   /// Whether the node has received the write.
-  bool had(NodeId node) const { return had_at[node] != simulation::never; }
+  bool had(NodeId node) const { return had_at.at(node) != simulation::never; }
 
   /// Records that the node received the write at `now`, unless an earlier arrival is recorded.
   void arrived(NodeId node, Time now) {
-    if (had_at[node] == simulation::never) had_at[node] = now;
+    if (!had(node)) had_at[node] = now;
   }
 };
 

@@ -180,10 +180,13 @@ std::vector<NodeId> Placement::asked(Query::Kind kind, std::uint32_t low,
   if (kind == Query::one_key) return {owner(low)};
   // Unless neighboring values are kept together, a range may be on any shard.
   const bool few = kind == Query::key_range && scheme_.strategy == Strategy::range;
+  // A range may reach beyond the last value, or be empty.
+  high = std::min(high, static_cast<std::uint32_t>(owners_.size()));
+  const auto first = owners_.begin() + std::min(low, high);
+  const auto last = owners_.begin() + high;
   std::vector<NodeId> shards;
   for (NodeId shard = 1; shard <= shards_; ++shard) {
-    const auto from = owners_.begin() + low, to = owners_.begin() + high;
-    if (!few || std::find(from, to, shard) != to) shards.push_back(shard);
+    if (!few || std::find(first, last, shard) != last) shards.push_back(shard);
   }
   return shards;
 }

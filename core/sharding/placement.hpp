@@ -86,9 +86,9 @@ class Placement {
   /// directory or geographic, and both the value and the shard exist.
   void move_value(std::uint32_t value, NodeId shard);
 
-  /// The shard that holds a value of Scheme::column(). `value` must be below owners().size() (not
-  /// checked).
-  NodeId owner(std::uint32_t value) const { return owners_[value]; }
+  /// The shard that holds a value of Scheme::column(). Throws std::out_of_range unless `value` is
+  /// below owners().size().
+  NodeId owner(std::uint32_t value) const { return owners_.at(value); }
   /// The shard of each value of Scheme::column().
   const std::vector<NodeId>& owners() const { return owners_; }
   /// The shard of each row of `users`.
@@ -98,7 +98,8 @@ class Placement {
   /// How many rows each shard has, indexed by shard number. Index 0 is unused.
   std::vector<std::size_t> counts(const Users& users) const;
 
-  /// The shards that a query must ask for shard key values in [low, high).
+  /// The shards that a query must ask for shard key values in [low, high). For one key, throws
+  /// as owner() does.
   std::vector<NodeId> asked(Query::Kind kind, std::uint32_t low, std::uint32_t high) const;
 
   /// The expected number of rows that move if a shard joins or the last one leaves; none if the

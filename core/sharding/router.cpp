@@ -21,9 +21,9 @@ Router::Router(const Placement& placement, double cache_share, bool shards_redir
   }
   if (placement.scheme().strategy != Strategy::directory) return;
   const auto values = static_cast<double>(placement.owners().size());
-  directory_.emplace(placement.owners(),
-                     static_cast<std::size_t>(values * std::min(cache_share, 1.0)),
-                     shards_redirect);
+  // 70% of 730 is 511, but comes out a rounding error below that.
+  const double capacity = values * std::min(cache_share, 1.0) * (1 + 0x1p-50);
+  directory_.emplace(placement.owners(), static_cast<std::size_t>(capacity), shards_redirect);
 }
 
 Router::Route Router::find(const UserQuery& query, const Placement& placement) {

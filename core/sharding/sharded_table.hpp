@@ -50,7 +50,9 @@ class ShardedTable {
   /// change inserted.
   const std::vector<std::uint8_t>& owners() const { return owners_; }
   const std::vector<std::uint8_t>& before() const { return before_; }
-  bool moved(std::uint32_t row) const { return before_[row] != 0 && before_[row] != owners_[row]; }
+  bool moved(std::uint32_t row) const {
+    return before_.at(row) != 0 && before_[row] != owners_[row];
+  }
 
   /// How many rows each shard has, and how many of the next 100 inserted rows it will get. Both are
   /// indexed by shard number.

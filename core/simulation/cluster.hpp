@@ -52,6 +52,11 @@ class Cluster : public Base {
   }
   Disturbance hold(MessageId message) { return simulation_.hold(message); }
   void release(MessageId message, Time after = 0) { simulation_.release(message, after); }
+  void pause(NodeId node) { simulation_.pause(node); }
+  std::size_t resume(NodeId node, Backlog order = Backlog::in_order) {
+    return simulation_.resume(node, order);
+  }
+  void set_clock(NodeId node, const NodeClock& clock) { simulation_.set_clock(node, clock); }
   void record(bool on) { simulation_.record(on); }
   std::vector<TraceEvent<Kind>> take_trace() { return simulation_.take_trace(); }
   void limit_events_per_instant(std::uint32_t most) { simulation_.limit_events_per_instant(most); }

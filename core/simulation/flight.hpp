@@ -37,6 +37,10 @@ enum class Disturbance : std::uint8_t {
   lost,     ///< it has been lost, or is going to be
 };
 
+/// The order in which a node that resumes handles what piled up during its pause. A real event loop
+/// may use any of these. Messages keep their order among themselves, and so do timers.
+enum class Backlog : std::uint8_t { in_order, messages_first, timers_first };
+
 struct Flight {
   MessageId id = 0;
   MessageId copy_of = 0;  ///< the original if this is a duplicate; otherwise 0

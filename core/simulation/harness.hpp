@@ -11,9 +11,10 @@
 //   harness.at_rest("every write has ended", [](const auto& db) { return ...; });
 //   std::cout << harness.search(10'000).text();   // the failure, or what was and wasn't tested
 //
-// A seed decides a whole run:
+// random_runs.hpp lists the kinds of fault and the options. A seed decides a whole run:
 //
-//   1. It builds the cluster, and enables a random subset of the operations and kinds of fault.
+//   1. It builds the cluster, sets the clocks within the option `clocks`, and enables a random
+//      subset of the operations and kinds of fault.
 //   2. It takes random steps: an operation, a fault, a repair or a wait. Every always() property is
 //      checked after each step, and after each instant at which the cluster handles an event.
 //   3. The faults stop, and all links and nodes are repaired. The cluster must become settled().
@@ -26,18 +27,23 @@
 // the protocol's Recorder `history`, and then the call needs an answer. Failing both, it is one if
 // a client of a ProtocolBase sends a message that gets a reply in a run without faults.
 //
+// A pause begins between two handlers, and lasts until a later step ends it. An operation that you
+// call on a paused node runs at once, ahead of what has piled up.
+//
 // An invalid call must throw std::logic_error, and the run must go on exactly as it would have
 // without that call. Any other exception is a failure, except that a history::Undecided makes the
 // seed undecided. A failing run is shrunk until no step can be removed, and is reported with its
 // transcript. A search also fails if it checks nothing: if it has no property, if nothing happens,
-// if no recorded call is ever answered, or if the protocol ignores every fault of some kind.
+// if no recorded call is ever answered, if the protocol ignores every fault of some kind, or if it
+// reads clocks whose bounds the test doesn't state.
 //
 // If the program ends during a search, as by a failed assert, the seed is printed to stderr. The
 // search forks a child process for that, so it works only on POSIX systems.
 //
 // The cluster needs now(), next_event(), advance_to() and settled(). The harness uses the rest of
 // the interface where it exists. If the cluster has size(), the nodes from that number on are
-// clients, which never crash. To keep a model of what should happen, derive a struct from it. A
+// clients, which crash only as protocol_base.hpp says. Pauses and drift need a Cluster, and offsets
+// and disks a ProtocolBase. To keep a model of what should happen, derive a struct from it. A
 // protocol that keeps its messages in cluster() has them disturbed there, but its links are left to
 // your operations, because it has its own functions for them.
 //
@@ -70,6 +76,7 @@ class Harness {
   explicit Harness(std::function<Protocol(Draw&)> make, HarnessOptions options = {}) {
     protocol_members::check<Protocol>();
     test_.options = std::move(options);
+    test_.traits = traits();
     const std::uint32_t most_events = test_.options.most_events_per_pace;
     test_.make = [build = std::move(make),
                   most_events](Draw& draw) -> std::unique_ptr<TestedCluster> {
@@ -139,8 +146,26 @@ class Harness {
   static constexpr bool has_crashes = protocol_members::can_crash<Protocol>;
   static constexpr bool has_messages = protocol_members::has_messages<Engine>;
 
+  static constexpr bool is_cluster = protocol_members::is_cluster<Engine>;
+  static constexpr bool has_base = protocol_members::has_protocol_base<Protocol>;
+
+  static constexpr ProtocolTest::Traits traits() {
+    ProtocolTest::Traits traits{.is_cluster = is_cluster, .has_local_time = has_base};
+    if constexpr (has_base) {
+      using Base = std::remove_reference_t<decltype(protocol_members::as_protocol_base(
+          std::declval<Protocol&>()))>;
+      traits.has_disk = Base::has_disk_;
+      // Otherwise, a client would lose its timers but go on waiting for them.
+      traits.has_mortal_clients =
+          Base::has_memory_ || protocol_members::has_client_restart<Protocol>;
+    }
+    return traits;
+  }
+
   struct Adapter final : TestedCluster {
     Engine& engine() const { return protocol_members::engine_of(protocol); }
+    auto& cluster() const requires is_cluster { return protocol_members::as_cluster(engine()); }
+    auto& base() const requires has_base { return protocol_members::as_protocol_base(protocol); }
 
     Adapter(const std::function<Protocol(Draw&)>& make, Draw& draw,
             [[maybe_unused]] std::uint32_t most_events)
@@ -241,6 +266,51 @@ class Harness {
         disturb();
         return true;
       }
+    }
+
+    const Network* nodes() const override {
+      if constexpr (is_cluster) return &cluster().network();
+      return nullptr;
+    }
+    void pause([[maybe_unused]] NodeId node) override {
+      if constexpr (is_cluster) cluster().pause(node);
+    }
+    std::size_t resume([[maybe_unused]] NodeId node, [[maybe_unused]] Backlog order) override {
+      if constexpr (is_cluster) return cluster().resume(node, order);
+      return 0;
+    }
+    void set_clock([[maybe_unused]] NodeId node, [[maybe_unused]] const NodeClock& clock) override {
+      if constexpr (is_cluster) cluster().set_clock(node, clock);
+    }
+
+    Probe probe() const override {
+      if constexpr (has_base) return base().probe_;
+      return {};
+    }
+    bool has_unsynced_writes([[maybe_unused]] NodeId node) const override {
+      if constexpr (has_base) return base().states_.at(node).has_unsynced_writes;
+      return false;
+    }
+    void crash_client([[maybe_unused]] NodeId client) override {
+      if constexpr (has_base) base().crash_client(client);
+    }
+    std::optional<NodeId> advance_to_sync(Time time,
+                                          [[maybe_unused]] std::uint32_t& syncs) override {
+#ifdef __cpp_exceptions
+      if constexpr (has_base) {
+        std::optional<NodeId> interrupted;
+        base().probe_.syncs_until_crash = syncs;
+        try {
+          protocol.advance_to(time);
+        } catch (const InterruptedSync& sync) {
+          interrupted = sync.node;
+        }
+        syncs = std::exchange(base().probe_.syncs_until_crash, 0);
+        return interrupted;
+      }
+#endif
+      protocol.advance_to(time);
+      return std::nullopt;
     }
 
     std::optional<bool> has_answers() const override {

@@ -1,5 +1,7 @@
 #include "simulation/latency.hpp"
 
+#include <algorithm>
+
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -37,7 +39,8 @@ Time Latency::draw_random(Generator& rng) const {
   switch (kind_) {
     case Kind::uniform: {
       const double drawn = uniform_between(rng, first, second);
-      return static_cast<Time>(drawn);
+      // Beyond 2^53, rounding can leave the range, and even that of a Time.
+      return drawn < second ? std::max(first_, static_cast<Time>(drawn)) : second_ - 1;
     }
     case Kind::exponential:
       return microseconds(first + distributed::exponential(rng, 1.0 / second));

@@ -97,6 +97,17 @@ void Network::restart(NodeId node) {
   nodes_[node].up = true;
 }
 
+void Network::set_paused(NodeId node, bool paused) {
+  if (node >= size()) no_such_node(node, size());
+  nodes_[node].paused = paused;
+}
+
+void Network::set_clock(NodeId node, const NodeClock& clock) {
+  if (node >= size()) no_such_node(node, size());
+  clock.check();
+  nodes_[node].clock = clock;
+}
+
 bool Network::loses(NodeId from, NodeId to, Generator& rng) const {
   const double loss = link(from, to).loss;
   return loss > 0 && bernoulli(rng, loss);

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "latency.hpp"
+#include "node_clock.hpp"
 
 namespace distributed::simulation {
 
@@ -68,6 +69,12 @@ class Network {
 
   bool up(NodeId node) const { return at(node).up; }
 
+  /// Whether the node is between Simulation::pause() and resume().
+  bool paused(NodeId node) const { return at(node).paused; }
+
+  /// The clock that the node's timers run on. See Simulation::set_clock().
+  const NodeClock& clock(NodeId node) const { return at(node).clock; }
+
   /// How many times the node has crashed. The engine uses this to discard timers set before a
   /// crash.
   std::uint32_t crashes(NodeId node) const { return at(node).crashes; }
@@ -90,9 +97,17 @@ class Network {
   }
 
  private:
+  // Only the engine changes these two, because it has to reschedule the node's events.
+  template <typename Message>
+  friend class Simulation;
+  void set_paused(NodeId node, bool paused);
+  void set_clock(NodeId node, const NodeClock& clock);
+
   struct Node {
     bool up = true;
+    bool paused = false;
     std::uint32_t crashes = 0;
+    NodeClock clock;
   };
 
   struct Link {

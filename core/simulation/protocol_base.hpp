@@ -10,17 +10,38 @@
 // A Message has an enum `Kind` and a member `kind`. Give it a function describe(message) that
 // returns a std::string, and transcripts show its payload.
 //
-// A crash cancels the node's timers but keeps your members, as if they were on disk. Clear the
-// volatile ones in on_restart(). If you declare your own crash() or restart(), call the one here
-// from it, or the node never goes down or comes back.
+// Keep each node's state in two structs of your own, so that a crash loses what a real one would:
+//
+//   struct Memory { bool leads = false; };     // a crash resets it to Memory{}
+//   struct Disk { int term = 0; };             // a crash resets it to what was last synced
+//   struct Voter : ProtocolBase<Voter, Message, Memory, Disk> { ... };
+//
+//   write_disk(node).term = disk(node).term + 1;
+//   sync(node);                                // before anyone hears of the new term
+//   memory(node).leads = true;
+//
+// A crash also cancels the node's timers, so start them again in on_restart(). Your other members
+// survive it, which suits options and a test's records. examples/lease uses all of this.
+//
+// Clients have a Memory and a Disk too. A client that crashes restarts at once, and may still get
+// the replies to its earlier requests. Declare `void on_client_restart(NodeId)` to react. Clients
+// crash only in a protocol that has that function or a Memory.
+//
+// A node must read the time with local_time(). now() is the true time, which only a test can know.
+//
+// If you declare your own crash() or restart(), call the one here from it, or the node never goes
+// down or comes back.
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <type_traits>
 #include <utility>
+#include <vector>
 
 #include "client_traffic.hpp"
 #include "cluster.hpp"
+#include "node_state.hpp"
 
 namespace distributed::simulation {
 
@@ -36,7 +57,10 @@ concept misdeclares_describe =
      requires(Protocol& protocol, Message& message) { protocol.describe(message); });
 // clang-format on
 
-template <typename Self, typename Message>
+template <typename Protocol>
+class Harness;
+
+template <typename Self, typename Message, typename Memory = NoState, typename Disk = NoState>
 class ProtocolBase : public Cluster<Message> {
  public:
   /// The number of servers.
@@ -49,25 +73,54 @@ class ProtocolBase : public Cluster<Message> {
   /// What send() has sent between clients and servers.
   ClientTraffic client_traffic() const { return client_traffic_; }
 
+  /// What the node's own clock reads. It never jumps or goes back, even across a crash. The harness
+  /// sets the clocks after your constructor, so don't read them there, but in a timer with no delay.
+  Time local_time(NodeId node) const {
+    const Time time = this->network().clock(node).read(this->now());
+    probe_.has_read_clock = true;
+    return time;
+  }
+
+  /// These throw std::out_of_range if there is no such node. disk() includes unsynced writes.
+  Memory& memory(NodeId node) { return states_.at(node).memory; }
+  const Memory& memory(NodeId node) const { return states_.at(node).memory; }
+  const Disk& disk(NodeId node) const { return states_.at(node).written; }
+
   void advance_to(Time time) { this->simulation_.advance_to(time, static_cast<Self&>(*this)); }
-  void crash(NodeId node) { this->network().crash(node); }
+  void crash(NodeId node) {
+    this->network().crash(node);
+    lose_state(node);
+  }
   void restart(NodeId node) {
     if (this->up(node)) return;
+    lose_state(node);  // an operation may have changed it while the node was down
     this->network().restart(node);
     static_cast<Self&>(*this).on_restart(node);
+  }
+
+  /// Crashes a client and restarts it. Throws std::out_of_range unless the node is a client.
+  void crash_client(NodeId client) {
+    if (client < servers_) throw_out_of_range("ProtocolBase: node ", client, " isn't a client");
+    crash(client);
+    this->network().restart(client);
+    if constexpr (requires(Self & self) { self.on_client_restart(client); }) {
+      static_cast<Self&>(*this).on_client_restart(client);
+    }
   }
 
   // Defaults that a protocol replaces by declaring a public member with the same name.
 
   void timer(NodeId /*node*/, std::uint64_t /*token*/) {}
-  void on_restart(NodeId /*node*/) {}
+  void on_restart(NodeId /*server*/) {}
   /// A protocol whose timers never stop, such as one with heartbeats, must replace this.
   bool settled() const { return this->simulation_.idle(); }
 
  protected:
   /// The servers are numbered from 0, and the clients after them.
   ProtocolBase(std::size_t servers, std::size_t clients, const Latency& latency, Generator rng)
-      : Cluster<Message>(Network(servers + clients, latency), rng), servers_(servers) {
+      : Cluster<Message>(Network(servers + clients, latency), rng),
+        servers_(servers),
+        states_(servers + clients) {
     static_assert(!misdeclares_describe<Self, Message>,
                   "A message's `describe` must be a function `std::string describe(const "
                   "Message&)` in the message's namespace, not a member");
@@ -76,19 +129,66 @@ class ProtocolBase : public Cluster<Message> {
   void send(NodeId from, NodeId to, Message message) {
     this->simulation_.send(from, to, std::move(message));
     if (!this->up(from)) return;  // nothing was sent, so it mustn't count as a reply
+    last_event_with_effect_ = events_handled();
+    probe_.last_to_act = from;
     if (from >= servers_ && to < servers_) ++client_traffic_.requests;
     if (from < servers_ && to >= servers_) ++client_traffic_.replies;
   }
-  /// Calls timer(node, token) after `delay`, unless the node crashes first.
+  /// Calls timer(node, token) after `delay` on the node's clock, unless the node crashes first.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
     this->simulation_.set_timer(node, delay, token);
+    probe_.last_to_act = node;
   }
   void cancel_timer(NodeId node, std::uint64_t token) {
     this->simulation_.cancel_timer(node, token);
   }
 
+  /// The node's disk, to change. A crash undoes the change, unless sync() has returned since.
+  Disk& write_disk(NodeId node) {
+    states_.at(node).has_unsynced_writes = true;
+    return states_[node].written;
+  }
+
+  /// Makes all of the node's writes durable, at once. If the handler has already sent a message or
+  /// synced, the harness may crash the server here instead. It ends the handler with an exception,
+  /// so don't call this from a destructor or a noexcept function, or inside a `catch (...)`'s try.
+  void sync(NodeId node) {
+    NodeState<Memory, Disk>& state = states_.at(node);
+    if (!this->up(node)) return;
+    if (state.has_unsynced_writes) {
+      if (node < servers_) crash_if_due(node);
+      last_event_with_effect_ = events_handled();
+      this->transcript().add_sync(this->now(), node);
+    }
+    state.synced = state.written;
+    state.has_unsynced_writes = false;
+  }
+
  private:
+  template <typename Protocol>
+  friend class Harness;
+  static constexpr bool has_memory_ = !std::is_same_v<Memory, NoState>;
+  static constexpr bool has_disk_ = !std::is_same_v<Disk, NoState>;
+
+  void lose_state(NodeId node) {
+    NodeState<Memory, Disk>& state = states_[node];
+    state.memory = Memory{};
+    state.written = state.synced;
+    state.has_unsynced_writes = false;
+  }
+
+  // Before a handler's first effect, a crash is the same as one before the handler.
+  void crash_if_due([[maybe_unused]] NodeId node) {
+#ifdef __cpp_exceptions
+    if (probe_.syncs_until_crash == 0 || last_event_with_effect_ != events_handled()) return;
+    if (--probe_.syncs_until_crash == 0) throw InterruptedSync{node};
+#endif
+  }
+
   std::size_t servers_;
+  std::vector<NodeState<Memory, Disk>> states_;
+  mutable Probe probe_;
+  std::uint64_t last_event_with_effect_ = 0;
   ClientTraffic client_traffic_;
 };
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "../traits/declares.hpp"
+#include "protocol_base.hpp"
 #include "random_runs.hpp"
 
 namespace distributed::simulation::protocol_members {
@@ -20,6 +21,18 @@ DISTRIBUTED_DECLARES(network);
 DISTRIBUTED_DECLARES(cluster);
 DISTRIBUTED_DECLARES(transcript);
 DISTRIBUTED_DECLARES(drop);
+DISTRIBUTED_DECLARES(on_client_restart);
+
+// The harness calls some members on the base class, since a protocol's own pause() or disk() may
+// mean something else.
+template <typename Message, typename Base>
+Cluster<Message, Base>& as_cluster(Cluster<Message, Base>& cluster) {
+  return cluster;
+}
+template <typename Self, typename Message, typename Memory, typename Disk>
+auto& as_protocol_base(ProtocolBase<Self, Message, Memory, Disk>& protocol) {
+  return protocol;
+}
 
 // clang-format off
 template <typename Protocol>
@@ -64,6 +77,15 @@ concept has_transcript = requires(Engine& engine) {
 
 template <typename Engine>
 concept has_messages = requires(Engine& engine) { engine.drop(MessageId{}); };
+
+template <typename Engine>
+concept is_cluster = requires(Engine& engine) { as_cluster(engine); };
+
+template <typename Protocol>
+concept has_protocol_base = requires(Protocol& protocol) { as_protocol_base(protocol); };
+
+template <typename Protocol>
+concept has_client_restart = requires(Protocol& protocol) { protocol.on_client_restart(NodeId{}); };
 
 // A Recorder of history/recorder.hpp. The name `history` is free for other uses.
 template <typename Protocol>
@@ -110,6 +132,9 @@ constexpr void check() {
   static_assert(has_messages<Engine> || !declares_drop<Engine>,
                 "A protocol's `drop` must be a public `Disturbance drop(MessageId)`, and a "
                 "cluster() that has it must not be const");
+  static_assert(
+      has_client_restart<Protocol> || !declares_on_client_restart<Protocol>,
+      "A protocol's `on_client_restart` must be a public `void on_client_restart(NodeId)`");
   static_assert(!misdeclares_links_restored<Protocol>,
                 "A protocol's `links_restored` must be `void links_restored()`");
 }

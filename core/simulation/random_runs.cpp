@@ -91,6 +91,12 @@ void check_test(const ProtocolTest& test) {
   if (options.time_to_settle < 0 || options.time_to_settle > longest) {
     throw_invalid_argument("Harness: the time to settle must be 0 to 10^9 seconds");
   }
+  const ClockBounds clocks = options.clocks.value_or(ClockBounds{});
+  if (clocks.max_offset < 0 || clocks.max_offset > longest ||
+      !(clocks.max_drift >= 0 && clocks.max_drift <= 0.5)) {
+    throw_invalid_argument(
+        "Harness: the clocks' max_offset must be 0 to 10^9 seconds, and their max_drift 0 to 0.5");
+  }
   for (const ProtocolTest::Exemption& exemption : test.exemptions) {
     const auto is_meant = [&](const auto& operation) {
       return operation.name == exemption.operation;

@@ -14,6 +14,7 @@
 
 #include "client_traffic.hpp"
 #include "draw.hpp"
+#include "node_state.hpp"
 
 namespace distributed::simulation {
 
@@ -25,9 +26,23 @@ enum class Fault : std::uint8_t {
   loss,         ///< a message is dropped, or a link starts to lose some of its messages
   delay,        ///< a message is delayed, so that others overtake it
   duplicate,    ///< a message arrives twice
+  pause,        ///< a server or a client stops for a while, and then handles what piled up
+  /// A server crashes with unsynced writes: now if one has any, or else inside a later sync().
+  crash_before_sync,
+  client_crash,  ///< a client crashes and restarts, usually with a request in flight
+  clock_offset,  ///< the clocks start apart
+  clock_drift,   ///< the clocks, and so the timers, run fast or slow
 };
 
-constexpr std::size_t fault_kinds = static_cast<std::size_t>(Fault::duplicate) + 1;
+constexpr std::size_t fault_kinds = static_cast<std::size_t>(Fault::clock_drift) + 1;
+
+/// How wrong the clocks may be. Most of those that the harness draws are at a bound.
+struct ClockBounds {
+  /// The most that two clocks differ at the start of a run. Drift adds to that. At most 10^9 s.
+  Time max_offset = 0;
+  /// With 0.01, each clock counts 0.99 to 1.01 seconds per second. At most 0.5.
+  double max_drift = 0;
+};
 
 struct HarnessOptions {
   /// Most waits are about this long or shorter; a few are up to 100 times as long. Choose about
@@ -38,7 +53,8 @@ struct HarnessOptions {
   /// The most steps in one run. By default, that is 300 for every eighth seed, and 60 for the others,
   /// because short runs are quick and find most bugs.
   std::optional<std::uint32_t> steps{};
-  /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power losses.
+  /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power
+  /// losses and crashes before a sync.
   std::vector<Fault> without{};
   /// Whether the links between clients and servers fail too. If not, none of their messages is lost,
   /// delayed or duplicated, unless its receiver is down.
@@ -50,6 +66,8 @@ struct HarnessOptions {
   /// More events than this within one `pace`, or waiting at once, are reported as timers or
   /// messages that multiply.
   std::uint32_t most_events_per_pace = 100'000;
+  /// Without bounds, all clocks are exact. A protocol that reads local_time() must state them.
+  std::optional<ClockBounds> clocks{};
 };
 
 /// What a property returns: true, false, Check::broken("node 2 has an older value"), or an optional
@@ -102,13 +120,15 @@ struct Coverage {
   /// Whether a Recorder had an answer in any run. None if the harness saw no Recorder.
   std::optional<bool> has_answers;
   /// By Fault. A fault counts only if it changed a node, a link or a message. The harness checks
-  /// that in the protocol's network(), or else relies on up() and on each Disturbance.
+  /// that in the protocol's network(), or else relies on up() and on each Disturbance. A pause
+  /// counts only if something piled up.
   std::array<std::uint64_t, fault_kinds> faults{};
   /// By Fault: those that had a target, but left it unchanged.
   std::array<std::uint64_t, fault_kinds> ignored_faults{};
   std::uint64_t drops = 0;  ///< the losses of a single message
   std::uint64_t restarts = 0;
   std::uint64_t ignored_restarts = 0;
+  bool has_read_clock = false;  ///< whether local_time() was called in any run
 
   struct Operation {
     std::uint64_t drawn = 0;
@@ -158,6 +178,18 @@ class TestedCluster {
   virtual bool drop(MessageId message) = 0;
   virtual bool delay(MessageId message, Time by) = 0;
   virtual bool duplicate(MessageId message, Time behind) = 0;
+  /// These reach the protocol's Cluster. Its network has the clients too.
+  virtual const Network* nodes() const = 0;
+  virtual void pause(NodeId node) = 0;
+  virtual std::size_t resume(NodeId node, Backlog order) = 0;
+  virtual void set_clock(NodeId node, const NodeClock& clock) = 0;
+  /// These reach its ProtocolBase.
+  virtual Probe probe() const = 0;
+  virtual bool has_unsynced_writes(NodeId node) const = 0;
+  virtual void crash_client(NodeId client) = 0;
+  /// Like advance_to(), but counts down Probe::syncs_until_crash. If that interrupts a handler, it
+  /// stops there and returns the handler's node.
+  virtual std::optional<NodeId> advance_to_sync(Time time, std::uint32_t& syncs_until_crash) = 0;
   /// These forward to the protocol's Recorder.
   virtual std::optional<bool> has_answers() const = 0;
   virtual std::size_t recorded_calls() const = 0;
@@ -184,7 +216,16 @@ struct ProtocolTest {
     Property holds;
   };
 
+  /// What the protocol's type allows.
+  struct Traits {
+    bool is_cluster = false;
+    bool has_local_time = false;
+    bool has_disk = false;
+    bool has_mortal_clients = false;
+  };
+
   HarnessOptions options;
+  Traits traits;
   std::function<std::unique_ptr<TestedCluster>(Draw&)> make;
   std::vector<NamedAction> operations;
   std::vector<NamedAction> invalid_calls;

@@ -90,12 +90,15 @@ class Simulation {
     queue_.push(flight.arrives_at, std::move(event));
   }
 
-  /// Calls timer(node, token) after `delay` (a negative delay counts as 0), unless the node crashes
-  /// first, is still down then, or the timer is canceled. With a delay of `never`, it never fires.
+  /// Calls timer(node, token) after `delay` on the node's clock (a negative delay counts as 0),
+  /// unless the node crashes first, is still down then, or the timer is canceled. With a delay of
+  /// `never`, it never fires.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
     Flight flight;
     flight.to = node;
-    queue_.push(later(now_, delay), Event{Message{}, flight, token, network_.crashes(node)});
+    const NodeClock& clock = network_.clock(node);
+    const Time due = clock.drift == 0 ? later(now_, delay) : clock.due(now_, delay);
+    queue_.push(due, Event{Message{}, flight, token, network_.crashes(node)});
   }
 
   /// Cancels any timers of the node that have this token.
@@ -105,6 +108,43 @@ class Simulation {
   /// Cancels all of the node's timers.
   void cancel_timers(NodeId node) {
     cancel([&](const Event& event) { return event.flight.to == node; });
+  }
+
+  /// Gives a node a clock of its own, which also applies to the timers that it has set. Throws
+  /// std::logic_error once now() is past 0, because the clock would jump, and as NodeClock::check()
+  /// does.
+  void set_clock(NodeId node, const NodeClock& clock) {
+    if (now_ > 0) throw_invalid_argument("Simulation: a clock can be set only at time 0");
+    const NodeClock before = network_.clock(node);
+    network_.set_clock(node, clock);
+    for (auto& [at, event] : take_events()) {
+      if (event.is_timer() && event.flight.to == node && at < end_of_time) {
+        at = clock.due(0, before.read(at) - before.offset);
+      }
+      queue_.push(at, std::move(event));
+    }
+  }
+
+  /// Stops a node between two events, as a long garbage collection does. Its clock runs on, and its
+  /// messages and timers pile up until resume(). A crash loses them, but doesn't end the pause.
+  void pause(NodeId node) { network_.set_paused(node, true); }
+
+  /// Makes what has piled up due now, ahead of any other event. Returns how many events that is.
+  std::size_t resume(NodeId node, Backlog order = Backlog::in_order) {
+    network_.set_paused(node, false);
+    std::vector<Scheduled> events = take_events();
+    const auto backlog_end =
+        std::stable_partition(events.begin(), events.end(), [&](const Scheduled& each) {
+          return each.event.has_piled_up && each.event.flight.to == node;
+        });
+    if (order != Backlog::in_order) {
+      std::stable_partition(events.begin(), backlog_end, [&](const Scheduled& each) {
+        return each.event.is_timer() == (order == Backlog::timers_first);
+      });
+    }
+    std::for_each(events.begin(), backlog_end, [&](Scheduled& each) { each.at = now_; });
+    for (auto& [at, event] : events) queue_.push(at, std::move(event));
+    return static_cast<std::size_t>(backlog_end - events.begin());
   }
 
   /// From now on, restoring any cut link is an event, which is due at once and calls the protocol's
@@ -143,12 +183,16 @@ class Simulation {
     ++handled_;
     Event event = queue_.pop();
     Flight& flight = event.flight;
-    if (event.is_timer()) {
+    if (network_.paused(flight.to) && network_.up(flight.to) && !flight.lost()) {
+      if (event.is_in_flight()) event.epoch = network_.crashes(flight.to);
+      event.has_piled_up = true;
+      queue_.push(never, std::move(event));
+    } else if (event.is_timer()) {
       if (fires(event)) {
         if (transcript_.is_on()) transcript_.add_timer(now_, flight.to, event.token);
         protocol.timer(flight.to, event.token);
       }
-    } else if (flight.loss == Loss::none && network_.up(flight.to)) {
+    } else if (flight.loss == Loss::none && is_received(event)) {
       note(What::arrived, event);
       protocol.receive(flight.from, flight.to, event.message);
     } else if (flight.loss == Loss::none) {
@@ -175,14 +219,14 @@ class Simulation {
   std::vector<Pulse<Kind>> in_flight() const {
     std::vector<Pulse<Kind>> pulses;
     queue_.for_each([&](Time, const Event& event) {
-      if (event.is_timer()) return;
+      if (!event.is_in_flight()) return;
       pulses.push_back({event.flight, event.message.kind});
       if (cut_off(event)) pulses.back().lose(now_, Loss::cut);
     });
     return pulses;
   }
 
-  /// Whether no message is in flight.
+  /// Whether no message is in flight, or waits at a paused node.
   bool quiet() const {
     return !queue_.contains([](const Event& event) { return !event.is_timer(); });
   }
@@ -211,7 +255,7 @@ class Simulation {
     notice_cuts();
     queue_.change_each([&](Event& event) {
       const Flight& flight = event.flight;
-      if (event.is_timer() || flight.lost()) return;
+      if (!event.is_in_flight() || flight.lost()) return;
       if (flight.from == from && flight.to < among) lose(event, Loss::sender_down);
     });
   }
@@ -286,10 +330,25 @@ class Simulation {
     Message message;
     Flight flight;  // a timer uses only `to`
     std::uint64_t token;
-    std::uint32_t epoch;  // the link's cut count for a message, the node's crash count for a timer
+    std::uint32_t epoch;  // the link's cut count while in flight, or else the node's crash count
+    bool has_piled_up = false;  // it came due while its node was paused
 
     bool is_timer() const { return flight.id == 0; }
+    bool is_in_flight() const { return !is_timer() && !has_piled_up; }
   };
+
+  struct Scheduled {
+    Time at;
+    Event event;
+  };
+
+  // Empties the queue. Pushing the events back in this order keeps the order of those that tie.
+  std::vector<Scheduled> take_events() {
+    std::vector<Scheduled> events;
+    queue_.for_each([&](Time at, const Event& event) { events.push_back({at, event}); });
+    queue_.clear();
+    return events;
+  }
 
   template <typename Matches>
   void cancel(Matches matches) {
@@ -313,6 +372,11 @@ class Simulation {
 
   bool fires(const Event& timer) const {
     return network_.up(timer.flight.to) && network_.crashes(timer.flight.to) == timer.epoch;
+  }
+
+  // A message that has piled up is in the node's memory, so it is lost in a crash, as a timer is.
+  bool is_received(const Event& message) const {
+    return message.has_piled_up ? fires(message) : network_.up(message.flight.to);
   }
 
   bool has_restored_link() const { return watches_links_ && restores_seen_ != network_.restores(); }
@@ -339,7 +403,7 @@ class Simulation {
     if (cuts_seen_ == network_.cuts()) return;
     cuts_seen_ = network_.cuts();
     queue_.change_each([&](Event& event) {
-      if (!event.is_timer() && cut_off(event)) lose(event, Loss::cut);
+      if (event.is_in_flight() && cut_off(event)) lose(event, Loss::cut);
     });
   }
 
@@ -349,7 +413,7 @@ class Simulation {
     if (lost_.contains(message)) return {nullptr, Disturbance::lost};
     Event* const event =
         queue_.find([&](const Event& waiting) { return waiting.flight.id == message; });
-    if (!event) return {nullptr, Disturbance::arrived};
+    if (!event || event->has_piled_up) return {nullptr, Disturbance::arrived};
     if (event->flight.lost()) return {nullptr, Disturbance::lost};
     return {event, Disturbance::done};
   }

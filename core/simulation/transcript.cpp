@@ -63,4 +63,8 @@ void Transcript::add_timer(Time at, NodeId node, std::uint64_t token) {
   add(at, phrase({"node ", node, "'s timer fires (token ", token, ")"}));
 }
 
+void Transcript::add_sync(Time at, NodeId node) {
+  if (is_on_) add(at, phrase({"node ", node, " syncs its disk"}));
+}
+
 }  // namespace distributed::simulation

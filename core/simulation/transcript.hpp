@@ -60,6 +60,7 @@ class Transcript {
   // Called by the engine.
   void add_message(Time at, Happening what, const Flight& flight, std::string_view contents);
   void add_timer(Time at, NodeId node, std::uint64_t token);
+  void add_sync(Time at, NodeId node);
 
  private:
   std::string text_;

@@ -52,7 +52,7 @@ TEST_CASE("Counters at the end of their range are exact, or refuse", "[edges]") 
 }
 
 TEST_CASE("A study of stamps belongs to its caller", "[edges]") {
-  const auto& perfect = study_stamps(0);
+  const StampStudies perfect = study_stamps(0);
   CHECK(study_stamps(simulation::milliseconds(500))[0].reversed > perfect[0].reversed);
 }
 

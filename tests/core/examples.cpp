@@ -231,7 +231,7 @@ void examples_of_clocks() {
   }
   {
     Example example("clocks/stamp_study.hpp");
-    LINE(const StampStudies& studies = study_stamps(milliseconds(100)));
+    LINE(const StampStudies studies = study_stamps(milliseconds(100)));
     CHECK(studies[0].reversed > 0);
     FIGURE(studies[0].told);
     CHECK(studies[0].lost > 0);

@@ -36,17 +36,49 @@ std::optional<std::string> why_faults_are_ignored(const Coverage& coverage) {
   return std::nullopt;
 }
 
-void list_missing_faults(const HarnessOptions& options, const Coverage& coverage,
+// With exact clocks, a lease that has no safety margin would pass.
+std::optional<std::string> why_clocks_are_exact(const ProtocolTest& test,
+                                                const Coverage& coverage) {
+  const HarnessOptions& options = test.options;
+  const bool are_left_out =
+      is_left_out(Fault::clock_offset, options) && is_left_out(Fault::clock_drift, options);
+  if (coverage.has_read_clock && !options.clocks && !are_left_out) {
+    return "the protocol reads local_time(), but the test doesn't say how wrong a clock may be. "
+           "Set the option clocks";
+  }
+  const auto is_ignored = [&](Fault fault) {
+    return coverage.count(fault) == 0 &&
+           coverage.ignored_faults[static_cast<std::size_t>(fault)] > 0;
+  };
+  if (is_ignored(Fault::clock_offset) || is_ignored(Fault::clock_drift)) {
+    return "the clocks couldn't be set. The protocol's constructor must not advance time or read "
+           "local_time(); it can set a timer with no delay instead";
+  }
+  return std::nullopt;
+}
+
+void list_missing_faults(const ProtocolTest& test, const Coverage& coverage,
                          std::vector<std::string>& untested) {
+  const HarnessOptions& options = test.options;
   std::string left_out;
   std::string missed;
   for (const Fault fault : all_faults) {
     if (coverage.count(fault) > 0) continue;
-    std::string& list = is_enabled(fault, options) ? missed : left_out;
-    append(list, {plural_name(fault), ", "});
+    if (is_left_out(fault, options)) {
+      append(left_out, {plural_name(fault), ", "});
+    } else if (const char* missing = missing_for(fault, test)) {
+      untested.push_back(phrase({plural_name(fault), ", for lack of ", missing}));
+    } else if (fault == Fault::crash_before_sync) {
+      untested.push_back(phrase({plural_name(fault), ", which found no unsynced write to lose"}));
+    } else {
+      append(missed, {plural_name(fault), ", "});
+    }
   }
   if (!left_out.empty()) untested.push_back(left_out + "which the options leave out");
   if (!missed.empty()) untested.push_back(missed + "which were never drawn or had no effect");
+  if (coverage.count(Fault::clock_offset) > 0 && !coverage.has_read_clock) {
+    untested.emplace_back("the effect of clock offsets, because no node reads local_time()");
+  }
   if (!options.cuts_client_links) {
     untested.emplace_back("faults on the clients' links, which the options leave out");
   }
@@ -73,7 +105,9 @@ void list_missing_requests(const ProtocolTest& test, const Coverage& coverage,
 
 const char* plural_name(Fault fault) {
   constexpr const char* names[fault_kinds] = {
-      "crashes", "power losses", "partitions", "one-way cuts", "losses", "delays", "duplicates"};
+      "crashes",       "power losses", "partitions", "one-way cuts",          "losses",
+      "delays",        "duplicates",   "pauses",     "crashes before a sync", "client crashes",
+      "clock offsets", "clock drifts"};
   return names[static_cast<std::size_t>(fault)];
 }
 
@@ -99,15 +133,15 @@ std::optional<std::string> why_empty(const ProtocolTest& test, const SearchResul
     return "no call was answered in any run. Make sure that the protocol calls its Recorder's "
            "call() and answer()";
   }
+  if (std::optional<std::string> reason = why_clocks_are_exact(test, coverage)) return reason;
   return why_faults_are_ignored(coverage);
 }
 
 std::vector<std::string> list_untested(const ProtocolTest& test, const Coverage& coverage) {
   std::vector<std::string> untested;
-  list_missing_faults(test.options, coverage, untested);
+  list_missing_faults(test, coverage, untested);
   list_missing_requests(test, coverage, untested);
-  untested.emplace_back(
-      "pauses, clock skew, lost disk writes and client crashes, which the harness doesn't inject");
+  untested.emplace_back("clocks that jump and disks that corrupt data, which the harness lacks");
   return untested;
 }
 

@@ -1,8 +1,10 @@
 #include "injector.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "../../random/distributions.hpp"
+#include "../../text/number.hpp"
 #include "../../text/phrase.hpp"
 
 namespace distributed::simulation {
@@ -22,6 +24,28 @@ std::string groups_text(const std::vector<std::vector<NodeId>>& groups) {
   return text;
 }
 
+// From 0 to 1, but mostly one of those, because a margin that is too small fails only near a bound.
+double share_of_bound(Generator& rng) {
+  if (bernoulli(rng, 0.25)) return uniform_unit(rng);
+  return bernoulli(rng, 0.5) ? 1 : 0;
+}
+
+Backlog any_order(Generator& rng) {
+  return any_of<Backlog>({Backlog::in_order, Backlog::messages_first, Backlog::timers_first}, rng);
+}
+
+const char* order_text(Backlog order) {
+  switch (order) {
+    case Backlog::messages_first:
+      return ", and handles its messages before its timers";
+    case Backlog::timers_first:
+      return ", and handles its timers before its messages";
+    case Backlog::in_order:
+      break;
+  }
+  return "";
+}
+
 }  // namespace
 
 Time random_wait(Generator& rng, Time pace) {
@@ -32,10 +56,17 @@ Time random_wait(Generator& rng, Time pace) {
 
 Injector::Injector(TestedCluster& cluster, Transcript& transcript, const HarnessOptions& options,
                    Coverage& coverage)
-    : cluster_(cluster), transcript_(transcript), options_(options), coverage_(coverage) {}
+    : cluster_(cluster),
+      transcript_(transcript),
+      options_(options),
+      coverage_(coverage),
+      has_constructor_read_clock_(cluster.probe().has_read_clock) {}
 
 void Injector::inject(Fault fault, Generator& rng) {
-  const Effect effect = attempt(fault, rng);
+  count(fault, attempt(fault, rng));
+}
+
+void Injector::count(Fault fault, Effect effect) {
   const auto kind = static_cast<std::size_t>(fault);
   if (effect == Effect::done) ++coverage_.faults[kind];
   if (effect == Effect::ignored) ++coverage_.ignored_faults[kind];
@@ -55,18 +86,47 @@ Injector::Effect Injector::attempt(Fault fault, Generator& rng) {
     case Fault::delay:
     case Fault::duplicate:
       return disturb_message(fault, rng);
+    case Fault::pause:
+      return pause(rng);
+    case Fault::crash_before_sync:
+      return crash_before_sync(rng);
+    case Fault::client_crash:
+      return crash_client(rng);
+    case Fault::clock_offset:
+      return offset_clocks(rng);
+    case Fault::clock_drift:
+      return drift_clocks(rng);
   }
   return Effect::no_target;
 }
 
+// A crash or a pause does the most harm to a node that has just voted, answered or begun some work.
+NodeId Injector::pick_node(std::size_t among, Generator& rng) const {
+  const NodeId any = uniform_below(rng, static_cast<std::uint32_t>(among));
+  const std::optional<NodeId> last = cluster_.probe().last_to_act;
+  return last && *last < among && bernoulli(rng, 0.5) ? *last : any;
+}
+
 Injector::Effect Injector::crash(Fault fault, Generator& rng) {
   if (!cluster_.can_crash() || cluster_.servers() == 0) return Effect::no_target;
-  const NodeId node = uniform_below(rng, static_cast<std::uint32_t>(cluster_.servers()));
+  const NodeId node = pick_node(cluster_.servers(), rng);
+  const Effect effect = crash_server(node, fault);
+  if (effect != Effect::ignored) restart_now_and_then(node, rng);
+  return effect;
+}
+
+// A restart that the others don't notice tests what the node keeps on disk.
+void Injector::restart_now_and_then(NodeId node, Generator& rng) {
+  if (bernoulli(rng, 0.25)) restart(node);
+}
+
+Injector::Effect Injector::crash_server(NodeId node, Fault fault) {
   const bool is_listed = std::find(crashed_.begin(), crashed_.end(), node) != crashed_.end();
   const bool was_up = cluster_.up(node).value_or(!is_listed);
   const Network* network = cluster_.network();
   const std::uint32_t crashes = network ? network->crashes(node) : 0;
-  say(phrase({"* node ", node, fault == Fault::power_loss ? " loses power" : " crashes"}));
+  say(phrase({"* node ", node, fault == Fault::power_loss ? " loses power" : " crashes",
+              cluster_.has_unsynced_writes(node) ? ", and loses its unsynced writes" : ""}));
   cluster_.crash(node);
 
   // A protocol's own crash() may hide the one that takes the node down. It may also restart the
@@ -82,9 +142,133 @@ Injector::Effect Injector::crash(Fault fault, Generator& rng) {
     }
   }
   if (!is_listed) crashed_.push_back(node);
-  // A restart that the others don't notice tests what the node keeps on disk.
-  if (bernoulli(rng, 0.25)) restart(node);
+  if (sent_before_pause_.contains(node)) resume(node, Backlog::in_order);
   return was_up ? Effect::done : Effect::no_target;
+}
+
+Injector::Effect Injector::crash_before_sync(Generator& rng) {
+  std::vector<NodeId> exposed;
+  for (NodeId node = 0; node < cluster_.servers(); ++node) {
+    if (cluster_.has_unsynced_writes(node)) exposed.push_back(node);
+  }
+  // Some server may always have unsynced writes, which mustn't keep every sync from being hit.
+  if (exposed.empty() || bernoulli(rng, 0.25)) {
+    // Not always the next one, or a handler's later syncs would never be reached.
+    syncs_until_crash_ = bernoulli(rng, 0.5) ? 1 : 2 + uniform_below(rng, 3);
+    sync_crash_rng_ = rng;
+    return Effect::not_yet;
+  }
+  const NodeId node = any_of(exposed, rng);
+  const Effect effect = crash_server(node, Fault::crash);
+  if (effect != Effect::ignored) restart_now_and_then(node, rng);
+  return effect;
+}
+
+void Injector::advance_to(Time time) {
+  if (const std::optional<NodeId> node = cluster_.advance_to_sync(time, syncs_until_crash_)) {
+    say(phrase({"* node ", *node, " is about to sync its disk"}));
+    const Effect effect = crash_server(*node, Fault::crash);
+    count(Fault::crash_before_sync, effect);
+    if (effect != Effect::ignored) restart_now_and_then(*node, sync_crash_rng_);
+    cluster_.advance_to(time);
+  }
+  // The replies to an unbounded backlog would look like a message storm.
+  const std::uint64_t sent = cluster_.messages_sent().value_or(0);
+  for (auto next = sent_before_pause_.begin(); next != sent_before_pause_.end();) {
+    const auto [node, sent_before] = *next++;
+    if (sent - sent_before > options_.most_in_flight / 4) resume(node, Backlog::in_order);
+  }
+}
+
+Injector::Effect Injector::crash_client(Generator& rng) {
+  const auto servers = static_cast<NodeId>(cluster_.servers());
+  std::vector<NodeId> clients;
+  for (const Flight& flight : cluster_.in_flight()) {
+    if (flight.from >= servers) clients.push_back(flight.from);
+    if (flight.to >= servers) clients.push_back(flight.to);
+  }
+  // A client with nothing in flight may still hold a lock, or wait for a server's answer.
+  if (clients.empty() || bernoulli(rng, 0.25)) {
+    clients.clear();
+    for (NodeId node = servers; node < cluster_.nodes()->size(); ++node) clients.push_back(node);
+  }
+  if (clients.empty()) return Effect::no_target;
+  const NodeId client = any_of(clients, rng);
+  const std::uint32_t crashes = cluster_.nodes()->crashes(client);
+  say(phrase({"* client ", client, " crashes and restarts"}));
+  cluster_.crash_client(client);
+  if (sent_before_pause_.contains(client)) resume(client, Backlog::in_order);
+  return cluster_.nodes()->crashes(client) != crashes ? Effect::done : Effect::no_target;
+}
+
+Injector::Effect Injector::pause(Generator& rng) {
+  const Network& nodes = *cluster_.nodes();
+  const NodeId node = pick_node(nodes.size(), rng);
+  if (!nodes.up(node) || nodes.paused(node)) return Effect::no_target;
+  say(phrase({"* node ", node, " pauses"}));
+  cluster_.pause(node);
+  sent_before_pause_[node] = cluster_.messages_sent().value_or(0);
+  return Effect::not_yet;
+}
+
+void Injector::resume(NodeId node, Backlog order) {
+  if (cluster_.nodes()->up(node)) say(phrase({"* node ", node, " resumes", order_text(order)}));
+  const std::size_t backlog = cluster_.resume(node, order);
+  if (sent_before_pause_.erase(node) > 0 && backlog > 0) count(Fault::pause, Effect::done);
+}
+
+// An operation may have paused some of them.
+std::vector<NodeId> Injector::paused_nodes() const {
+  std::vector<NodeId> paused;
+  const Network* nodes = cluster_.nodes();
+  for (NodeId node = 0; nodes && node < nodes->size(); ++node) {
+    if (nodes->paused(node)) paused.push_back(node);
+  }
+  return paused;
+}
+
+void Injector::resume_one(Generator& rng) {
+  const std::vector<NodeId> paused = paused_nodes();
+  if (paused.empty()) return;
+  const NodeId node = any_of(paused, rng);
+  resume(node, any_order(rng));
+}
+
+void Injector::resume_all(Generator& rng) {
+  // One order for all, so that it stays the same when the shrinker removes another node's pause.
+  const Backlog order = any_order(rng);
+  for (const NodeId node : paused_nodes()) resume(node, order);
+}
+
+// No clock is behind the simulation's, so none is negative, and 0 can stand for "long ago".
+Injector::Effect Injector::offset_clocks(Generator& rng) {
+  // A clock that has been read would jump, and so might end a lease early.
+  if (has_constructor_read_clock_ || cluster_.now() > 0) return Effect::ignored;
+  const Network& nodes = *cluster_.nodes();
+  const auto bound = static_cast<double>(options_.clocks.value_or(ClockBounds{}).max_offset);
+  bool differ = false;
+  for (NodeId node = 0; node < nodes.size(); ++node) {
+    const Time offset = microseconds(bound * share_of_bound(rng));
+    cluster_.set_clock(node, {offset, nodes.clock(node).drift});
+    if (offset > 0) say(phrase({"* node ", node, "'s clock is ", time_text(offset), " ahead"}));
+    differ = differ || nodes.clock(node).offset != nodes.clock(0).offset;
+  }
+  return differ ? Effect::done : Effect::no_target;
+}
+
+Injector::Effect Injector::drift_clocks(Generator& rng) {
+  if (cluster_.now() > 0) return Effect::ignored;
+  const Network& nodes = *cluster_.nodes();
+  const double bound = options_.clocks.value_or(ClockBounds{}).max_drift;
+  bool drifts = false;
+  for (NodeId node = 0; node < nodes.size(); ++node) {
+    const double drift = bound * (2 * share_of_bound(rng) - 1);
+    cluster_.set_clock(node, {nodes.clock(node).offset, drift});
+    say(phrase({"* node ", node, "'s clock runs ", number_text(100 * std::abs(drift), 6),
+                drift < 0 ? "% slow" : "% fast"}));
+    drifts = drifts || nodes.clock(node).drift != 0;
+  }
+  return drifts ? Effect::done : Effect::no_target;
 }
 
 void Injector::restart(NodeId node) {
@@ -204,8 +388,10 @@ void Injector::heal() {
   }
 }
 
-void Injector::repair_everything() {
+void Injector::repair_everything(Generator& rng) {
   say("* the faults stop");
+  spare_syncs();
+  resume_all(rng);
   heal();
   while (!crashed_.empty()) restart(crashed_.front());
   // An operation may have crashed others. Without a network, there is no telling which.

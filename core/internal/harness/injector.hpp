@@ -1,6 +1,7 @@
 #pragma once
 // Injects the harness's faults into a cluster, and repairs them.
 
+#include <map>
 #include <vector>
 
 #include "../../simulation/random_runs.hpp"
@@ -19,14 +20,21 @@ class Injector {
   void inject(Fault fault, Generator& rng);
   /// Restarts one of the servers that it crashed.
   void restart_one(Generator& rng);
+  /// Resumes one of the paused nodes, or all of them.
+  void resume_one(Generator& rng);
+  void resume_all(Generator& rng);
+  /// Handles the cluster's events up to `time`, with the faults that strike between or inside them.
+  void advance_to(Time time);
+  /// Cancels a crash that still waits for a sync.
+  void spare_syncs() { syncs_until_crash_ = 0; }
   /// Restores every link, and its original loss.
   void heal();
-  void repair_everything();
+  void repair_everything(Generator& rng);
   /// Turns off even the loss that the protocol's own options set.
   void stop_losses();
 
  private:
-  enum class Effect : std::uint8_t { no_target, ignored, done };
+  enum class Effect : std::uint8_t { no_target, ignored, done, not_yet };
   struct LossyLink {
     NodeId from;
     NodeId to;
@@ -34,8 +42,19 @@ class Injector {
   };
 
   Effect attempt(Fault fault, Generator& rng);
+  NodeId pick_node(std::size_t among, Generator& rng) const;
   Effect crash(Fault fault, Generator& rng);
+  Effect crash_server(NodeId node, Fault fault);
+  void restart_now_and_then(NodeId node, Generator& rng);
+  Effect crash_before_sync(Generator& rng);
+  Effect crash_client(Generator& rng);
   void restart(NodeId node);
+  Effect pause(Generator& rng);
+  void resume(NodeId node, Backlog order);
+  std::vector<NodeId> paused_nodes() const;
+  Effect offset_clocks(Generator& rng);
+  Effect drift_clocks(Generator& rng);
+  void count(Fault fault, Effect effect);
   Effect partition(Generator& rng);
   Effect spoil_link(Fault fault, Generator& rng);
   Effect disturb_message(Fault fault, Generator& rng);
@@ -49,7 +68,11 @@ class Injector {
   const HarnessOptions& options_;
   Coverage& coverage_;
   std::vector<NodeId> crashed_;
-  std::vector<LossyLink> lossy_links_;  // in the order spoiled
+  std::vector<LossyLink> lossy_links_;                 // in the order spoiled
+  std::map<NodeId, std::uint64_t> sent_before_pause_;  // for each node that it has paused
+  std::uint32_t syncs_until_crash_ = 0;                // 0 unless a crash waits for a sync
+  Generator sync_crash_rng_{0};
+  bool has_constructor_read_clock_;
 };
 
 }  // namespace distributed::simulation

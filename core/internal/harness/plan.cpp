@@ -7,6 +7,8 @@
 namespace distributed::simulation {
 namespace {
 
+constexpr Fault clock_faults[] = {Fault::clock_offset, Fault::clock_drift};
+
 // The kinds of step that a run uses, each listed once for every unit of its weight. Leaving kinds
 // out finds more than mixing them all, because one kind often undoes what another has set up.
 std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
@@ -20,11 +22,17 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
     enable({Step::Kind::operation, which}, 0.8, 6);
   }
   for (const Fault fault : all_faults) {
-    if (!is_enabled(fault, test.options)) continue;
+    if (!is_enabled(fault, test) || std::count(clock_faults, std::end(clock_faults), fault) > 0) {
+      continue;
+    }
     enable({Step::Kind::fault, static_cast<std::size_t>(fault)}, 0.5, 3);
   }
   enable({Step::Kind::restart}, 0.8, 4);
   enable({Step::Kind::heal}, 0.7, 2);
+  const auto is_pause = [](const Step& step) {
+    return step.kind == Step::Kind::fault && static_cast<Fault>(step.which) == Fault::pause;
+  };
+  if (std::any_of(mix.begin(), mix.end(), is_pause)) enable({Step::Kind::resume}, 0.9, 4);
   if (bernoulli(rng, 0.25)) {  // such a run is played twice
     for (std::size_t which = 0; which < test.invalid_calls.size(); ++which) {
       enable({Step::Kind::invalid_call, which}, 0.5, 1);
@@ -36,19 +44,51 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
 
 }  // namespace
 
-bool is_enabled(Fault fault, const HarnessOptions& options) {
-  const auto is_left_out = [&](Fault kind) {
+bool is_left_out(Fault fault, const HarnessOptions& options) {
+  const auto is_listed = [&](Fault kind) {
     return std::find(options.without.begin(), options.without.end(), kind) != options.without.end();
   };
-  // A power loss is a crash too, so it would break a protocol that doesn't tolerate crashes.
-  if (fault == Fault::power_loss && is_left_out(Fault::crash)) return false;
-  return !is_left_out(fault);
+  // These are crashes too, so they would break a protocol that doesn't tolerate crashes.
+  const bool is_crash = fault == Fault::power_loss || fault == Fault::crash_before_sync;
+  return is_listed(fault) || (is_crash && is_listed(Fault::crash));
+}
+
+const char* missing_for(Fault fault, const ProtocolTest& test) {
+  constexpr const char* cluster = "a protocol that derives from Cluster";
+  const ProtocolTest::Traits& traits = test.traits;
+  const ClockBounds clocks = test.options.clocks.value_or(ClockBounds{});
+  switch (fault) {
+    case Fault::pause:
+      return traits.is_cluster ? nullptr : cluster;
+    case Fault::crash_before_sync:
+      return traits.has_disk ? nullptr : "a ProtocolBase with a Disk";
+    case Fault::client_crash:
+      return traits.has_mortal_clients ? nullptr
+                                       : "a ProtocolBase with a Memory or on_client_restart()";
+    case Fault::clock_offset:
+      if (!traits.has_local_time) return "a ProtocolBase";
+      return clocks.max_offset > 0 ? nullptr : "a max_offset in the option clocks";
+    case Fault::clock_drift:
+      if (!traits.is_cluster) return cluster;
+      return clocks.max_drift > 0 ? nullptr : "a max_drift in the option clocks";
+    default:
+      return nullptr;
+  }
+}
+
+bool is_enabled(Fault fault, const ProtocolTest& test) {
+  return !is_left_out(fault, test.options) && missing_for(fault, test) == nullptr;
 }
 
 Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   Generator rng{seed};
   Plan plan{.options_seed = rng(), .repair_seed = rng(), .steps = {}};
   const std::vector<Step> mix = draw_mix(test, rng);
+  // The clocks are set first, so that none jumps. They are steps so that the shrinker can drop them.
+  for (const Fault fault : clock_faults) {
+    if (!is_enabled(fault, test) || !bernoulli(rng, 0.75)) continue;
+    plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
+  }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
   const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : 60);
   const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);

@@ -9,14 +9,22 @@
 
 namespace distributed::simulation {
 
-inline constexpr Fault all_faults[] = {Fault::crash,       Fault::power_loss, Fault::partition,
-                                       Fault::one_way_cut, Fault::loss,       Fault::delay,
-                                       Fault::duplicate};
+inline constexpr Fault all_faults[] = {
+    Fault::crash,        Fault::power_loss,   Fault::partition,
+    Fault::one_way_cut,  Fault::loss,         Fault::delay,
+    Fault::duplicate,    Fault::pause,        Fault::crash_before_sync,
+    Fault::client_crash, Fault::clock_offset, Fault::clock_drift};
 
-bool is_enabled(Fault fault, const HarnessOptions& options);
+/// Whether the option `without` rules the fault out.
+bool is_left_out(Fault fault, const HarnessOptions& options);
+
+/// What the protocol or the test lacks for this fault, as in "a Disk". Null if nothing.
+const char* missing_for(Fault fault, const ProtocolTest& test);
+
+bool is_enabled(Fault fault, const ProtocolTest& test);
 
 struct Step {
-  enum class Kind : std::uint8_t { wait, operation, invalid_call, fault, restart, heal };
+  enum class Kind : std::uint8_t { wait, operation, invalid_call, fault, restart, heal, resume };
   Kind kind = Kind::wait;
   std::size_t which = 0;  ///< the index of the operation or call, or the Fault
   std::uint64_t seed = 0;

@@ -66,6 +66,7 @@ class Player {
     if (!thrown) thrown = thrown_by([&] { final_state = state(); });
     if (thrown) end_on(*thrown);
     coverage_.instants += instants_;
+    coverage_.has_read_clock = coverage_.has_read_clock || cluster_.probe().has_read_clock;
     note_answers(cluster_.has_answers());
     Played played{broken_, xxh64(final_state, fingerprint_), abridged(transcript_.text()),
                   is_undecided_, unreplied_};
@@ -94,6 +95,9 @@ class Player {
         break;
       case Step::Kind::heal:
         injector_.heal();
+        break;
+      case Step::Kind::resume:
+        injector_.resume_one(rng);
         break;
     }
     after_step();
@@ -164,7 +168,13 @@ class Player {
   }
 
   void come_to_rest(const Plan& plan) {
-    if (test_.options.settles_unrepaired) wait_until_settled("the cluster settles without repairs");
+    if (test_.options.settles_unrepaired) {
+      // Unlike a cut link, a pause always ends by itself.
+      Generator rng{plan.repair_seed};
+      injector_.resume_all(rng);
+      injector_.spare_syncs();
+      wait_until_settled("the cluster settles without repairs");
+    }
     if (is_over_ || !repair(plan)) return run_until(cluster_.now() + a_while());
     settle();
     // A timer that was still set mustn't undo what settled() reported.
@@ -191,7 +201,8 @@ class Player {
 
   // Returns whether the cluster promises to settle now.
   bool repair(const Plan& plan) {
-    injector_.repair_everything();
+    Generator rng{plan.repair_seed};
+    injector_.repair_everything(rng);
     if (test_.repair)
       call({"repair", test_.repair}, {.seed = plan.repair_seed, .serial = ++last_serial_});
     after_step();
@@ -302,7 +313,7 @@ class Player {
   bool handle_instant(Time limit) {
     const Time next = cluster_.next_event();
     if (is_over_ || next > limit) return false;
-    cluster_.advance_to(std::max(next, cluster_.now()));
+    injector_.advance_to(std::max(next, cluster_.now()));
     fingerprint_ ^= static_cast<std::uint64_t>(next);
     fingerprint_ = split_mix_64(fingerprint_);
     ++instants_;

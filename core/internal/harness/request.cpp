@@ -8,6 +8,9 @@ Activity activity_of(TestedCluster& cluster) {
     activity.faults = network->cuts();
     for (NodeId node = 0; node < network->size(); ++node) activity.faults += network->crashes(node);
   }
+  if (const Network* nodes = cluster.nodes()) {
+    for (NodeId node = 0; node < nodes->size(); ++node) activity.faults += nodes->paused(node);
+  }
   return activity;
 }
 

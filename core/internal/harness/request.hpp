@@ -12,7 +12,7 @@ namespace distributed::simulation {
 struct Activity {
   std::size_t calls = 0;  ///< in the Recorder
   ClientTraffic traffic;
-  std::uint64_t faults = 0;  ///< crashes and cut links
+  std::uint64_t faults = 0;  ///< crashes, cut links and paused nodes
 };
 
 Activity activity_of(TestedCluster& cluster);

@@ -11,15 +11,24 @@ std::vector<Time> three_offsets(Draw& draw) {
   return {offset(), offset(), offset()};
 }
 
+bool is_last_write_everywhere(const StampedCopies& copies) {
+  const std::size_t write = copies.events().writes().back();
+  for (const auto node : {0u, 1u, 2u}) {
+    if (copies.known(node).empty() || copies.known(node).back() != write) return false;
+  }
+  return true;
+}
+
 TEST_CASE("Stamped copies hold under random faults", "[harness]") {
   Harness harness{[](Draw& draw) {
                     return StampedCopies{three_offsets(draw), draw.rng()};
                   },
                   {.pace = milliseconds(60), .steps = 30}};
-  harness.operation("write", [](StampedCopies& copies, Draw& draw) {
-    const auto node = draw.node();
-    copies.write(node, draw.flag("broadcast"));
-  });
+  harness.operation(
+      "write", [](StampedCopies& copies, Draw& draw) { copies.write(draw.node()); },
+      is_last_write_everywhere);
+  harness.operation("write locally",
+                    [](StampedCopies& copies, Draw& draw) { copies.write(draw.node(), false); });
   harness.operation("set the clocks", [](StampedCopies& copies, Draw& draw) {
     copies.set_clocks(three_offsets(draw), {});
   });

@@ -14,9 +14,28 @@ NodeId any_worker(const LockService& service, Draw& draw) {
   return draw.number("worker", 0u, service.options().workers - 1);
 }
 
-Harness<LockService> lock_harness() {
+struct Service : LockService {
+  using LockService::LockService;
+  NodeId last_to_ask = 0;
+  std::size_t writes_before = 0;  // that worker asked
+};
+
+void take_lock(Service& service, Draw& draw) {
+  service.last_to_ask = any_worker(service, draw);
+  service.writes_before = service.writes().size();
+  service.take_lock(service.last_to_ask);
+}
+
+bool has_written(const Service& service) {
+  const auto first = service.writes().begin() + static_cast<std::ptrdiff_t>(service.writes_before);
+  return std::any_of(first, service.writes().end(), [&](const LockService::Write& write) {
+    return write.worker == service.last_to_ask && write.accepted;
+  });
+}
+
+Harness<Service> lock_harness() {
   Harness harness{[](Draw& draw) {
-    return LockService{
+    return Service{
         {.servers = draw.number("servers", 1u, 3u),
          .workers = draw.number("workers", 1u, 3u),
          .session_timeout = draw.time("session timeout", milliseconds(400), milliseconds(800)),
@@ -27,9 +46,7 @@ Harness<LockService> lock_harness() {
          .latency = draw.latency("latency", milliseconds(20))},
         draw.rng()};
   }};
-  harness.operation("take the lock", [](LockService& service, Draw& draw) {
-    service.take_lock(any_worker(service, draw));
-  });
+  harness.operation("take the lock", take_lock, has_written);
   harness.operation(
       "pause", [](LockService& service, Draw& draw) { service.pause(any_worker(service, draw)); });
   harness.operation("resume", [](LockService& service, Draw& draw) {
@@ -87,7 +104,7 @@ TEST_CASE("The lock service holds under random faults", "[harness]") {
 
 TEST_CASE("Random faults make a stalled worker overwrite a newer write, or get refused") {
   for (const bool is_accepted : {true, false}) {
-    Harness<LockService> harness = lock_harness();
+    Harness<Service> harness = lock_harness();
     harness.always("no write comes too late", [is_accepted](const LockService& service) {
       if (service.writes().empty()) return true;
       const LockService::Write& write = service.writes().back();

@@ -30,7 +30,8 @@ Harness<WrittenRaft> raft_harness(RaftRule left_out) {
          .left_out = left_out},
         draw.rng()};
   };
-  Harness<WrittenRaft> harness{make, {.pace = milliseconds(30), .steps = 100}};
+  Harness<WrittenRaft> harness{
+      make, {.pace = milliseconds(30), .steps = 100, .clocks = {{.max_drift = 0.1}}}};
   harness.operation(
       "write to every leader",
       [](WrittenRaft& raft, Draw&) {
@@ -80,6 +81,13 @@ TEST_CASE("The harness finds each rule that is left out of Raft") {
   }
 }
 
+bool have_all_elected_the_highest(const Bully& bully) {
+  for (NodeId node = 0; node < bully.size(); ++node) {
+    if (bully.coordinator(node) != bully.size() - 1) return false;
+  }
+  return true;
+}
+
 TEST_CASE("Bully holds under random faults", "[harness]") {
   struct Tested : Bully {
     Tested(const BullyOptions& options, Generator rng)
@@ -92,8 +100,9 @@ TEST_CASE("Bully holds under random faults", "[harness]") {
                    .heartbeat_interval = draw.time("heartbeats", {0, milliseconds(75)})},
                   draw.rng()};
   }};
-  harness.operation("start an election",
-                    [](Bully& bully, Draw& draw) { bully.start_election(draw.node()); });
+  harness.operation(
+      "start an election", [](Bully& bully, Draw& draw) { bully.start_election(draw.node()); },
+      have_all_elected_the_highest);
   harness.operation("time out",
                     [](Bully& bully, Draw& draw) { bully.set_timeout(draw.node(), 0); });
   harness.invalid_call("crash node 99", [](Bully& bully, Draw&) { bully.crash(99); });
@@ -110,7 +119,15 @@ TEST_CASE("Bully holds under random faults", "[harness]") {
 }
 
 TEST_CASE("Electorate holds under random faults", "[harness]") {
-  using Nodes = Electorate;
+  struct Nodes : Electorate {
+    using Electorate::Electorate;
+    std::size_t committed_before_write = 0;
+    std::size_t committed() const {
+      const Log& log = raft().promises().applied();
+      return std::count_if(log.begin(), log.end(),
+                           [](const auto& entry) { return entry.write > 0; });
+    }
+  };
   Harness harness{[](Draw& draw) {
                     return Nodes{{.algorithm = draw.one_of("algorithm", {ElectionAlgorithm::raft,
                                                                          ElectionAlgorithm::bully}),
@@ -120,7 +137,16 @@ TEST_CASE("Electorate holds under random faults", "[harness]") {
                                  static_cast<Situation>(draw.number("situation", 0, 5))};
                   },
                   {.pace = milliseconds(40), .steps = 30}};
-  harness.operation("write", [](Nodes& nodes, Draw&) { nodes.write(); });
+  harness.operation(
+      "write",
+      [](Nodes& nodes, Draw&) {
+        nodes.committed_before_write = nodes.committed();
+        nodes.write();
+      },
+      [](const Nodes& nodes) { return nodes.committed() > nodes.committed_before_write; });
+  harness.may_fail(
+      "write", "Bully has no log, and this test doesn't always repair the faults",
+      [](const Nodes& nodes) { return !nodes.is_raft() || !nodes.all_up() || !nodes.is_whole(); });
   harness.operation("crash the leader", [](Nodes& nodes, Draw&) { nodes.crash_leader(); });
   harness.operation("cut", [](Nodes& nodes, Draw& draw) {
     const NodeId a = draw.node();

@@ -15,10 +15,15 @@ Harness<Cluster> harness_with(paxos::Adoption adoption) {
                     .max_retries = draw.number("retries", 0, 5)},
                    draw.rng()};
   };
-  Harness<Cluster> harness{make, {.pace = milliseconds(60)}};
-  harness.operation("propose", [](Cluster& cluster, Draw& draw) {
-    cluster.propose(draw.number("proposer", 0u, 1u));
-  });
+  Harness<Cluster> harness{make, {.pace = milliseconds(60), .clocks = {{.max_drift = 0.5}}}};
+  for (const auto node : {0u, 1u}) {
+    harness.operation(
+        phrase({"propose at node ", node}),
+        [node](Cluster& cluster, Draw&) { cluster.propose(node); },
+        [node](const Cluster& cluster) {
+          return cluster.proposer(node).phase == paxos::Proposer::Phase::succeeded;
+        });
+  }
   harness.operation("propose by hand", [](Cluster& cluster, Draw& draw) {
     cluster.propose_by_hand(draw.number("proposer", 0u, 1u));
   });

@@ -19,6 +19,21 @@ void settle(ReplicatedRows& rows) {
 struct Rows : ReplicatedRows {
   using ReplicatedRows::ReplicatedRows;
   std::array<std::uint64_t, row_count> newest{};  // that any replica or hint has had
+  RowId last_row = 0;                             // of the last request
+  std::uint64_t version_before = 0;               // of that row, as in `newest`
+
+  RowId draw_row(Draw& draw) {
+    last_row = draw.number("row", 0u, row_count - 1);
+    version_before = newest[last_row];
+    return last_row;
+  }
+  std::uint64_t oldest_copy() const {
+    std::uint64_t oldest = UINT64_MAX;
+    for (NodeId node = 0; node < options().copies; ++node) {
+      oldest = std::min(oldest, copy(node, last_row).version);
+    }
+    return oldest;
+  }
 };
 
 Harness<Rows> rows_harness() {
@@ -33,11 +48,15 @@ Harness<Rows> rows_harness() {
                  .latency = draw.latency("latency", milliseconds(30))},
                 draw.rng()};
   };
-  Harness<Rows> harness{make, {.settles_unrepaired = true}};
-  const auto any_row = [](Draw& draw) { return draw.number("row", 0u, row_count - 1); };
-  harness.operation("write", [=](ReplicatedRows& rows, Draw& draw) { rows.write(any_row(draw)); });
-  harness.operation("delete", [=](ReplicatedRows& rows, Draw& draw) { rows.erase(any_row(draw)); });
-  harness.operation("read", [=](ReplicatedRows& rows, Draw& draw) { rows.read(any_row(draw)); });
+  Harness<Rows> harness{make, {.settles_unrepaired = true, .clocks = {{.max_drift = 0.1}}}};
+  const auto is_stored = [](const Rows& rows) { return rows.oldest_copy() > rows.version_before; };
+  harness.operation(
+      "write", [](Rows& rows, Draw& draw) { rows.write(rows.draw_row(draw)); }, is_stored);
+  harness.operation(
+      "delete", [](Rows& rows, Draw& draw) { rows.erase(rows.draw_row(draw)); }, is_stored);
+  harness.operation(
+      "read", [](Rows& rows, Draw& draw) { rows.read(rows.draw_row(draw)); },
+      [](const Rows& rows) { return rows.settled() && rows.oldest_copy() == rows.version_before; });
   harness.operation("compare", [](ReplicatedRows& rows, Draw& draw) {
     rows.compare(0, draw.number("with", 0u, rows.options().copies - 1));
   });

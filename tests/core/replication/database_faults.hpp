@@ -57,6 +57,9 @@ inline std::string state_of(const Database& database) {
 template <typename Run>
 void add_common_checks(Harness<Run>& harness) {
   harness.always("settled() says whether anything is left to do", [](const Run& run) {
+    for (NodeId node = 0; node < run.network().size(); ++node) {
+      if (run.network().paused(node)) return true;  // next_event() doesn't know when it resumes
+    }
     if (run.next_event() == never) return run.settled();
     if (!run.settled()) return true;
     Run later = run;

@@ -20,6 +20,8 @@ struct Run : Leaderless {
 
   LeaderlessOptions options;
   std::vector<std::size_t> quorums;  // of the writes
+  std::vector<std::int64_t> known;   // by write: those that it supersedes
+  std::int64_t known_by_client[3] = {};
   std::vector<Asked> asked;
 };
 
@@ -62,9 +64,17 @@ LeaderlessRequest draw_request(const Run& run, Draw& draw, std::size_t usual_quo
 void draw_write(Run& run, Draw& draw) {
   if (run.writes().size() == most_writes) return;
   LeaderlessRequest by = draw_request(run, draw, run.options.write_quorum);
-  if (draw.flag("has read a node")) by.context = run.clock(draw.node());
+  std::optional<NodeId> source;
+  if (draw.flag("has read a node")) source = draw.node();
+  if (source) by.context = run.clock(*source);
+  std::int64_t& known = run.known_by_client[by.client];
+  for (const WriteRecord& write : run.writes()) {
+    if (!source || write.had(*source)) known |= write.value;
+  }
+  const std::int64_t value = std::int64_t{1} << run.writes().size();
+  run.known.push_back(std::exchange(known, known | value));
   run.quorums.push_back(by.quorum);
-  run.write(std::int64_t{1} << run.writes().size(), by);
+  run.write(value, by);
 }
 
 void draw_read(Run& run, Draw& draw) {
@@ -119,6 +129,15 @@ bool read_is_true(const Run& run, const ReadRecord& read) {
   return run.options.policy == application || !read.stale();
 }
 
+// Whether a later write was made without knowing of this one, and some replica has both.
+bool is_beaten(const Run& run, const WriteRecord& write) {
+  return run.options.policy == last_write_wins && !all(run.writes(), [&](const WriteRecord& later) {
+           const std::int64_t known = run.known[later.number - 1];
+           if (later.number <= write.number || (known & write.value) != 0) return true;
+           return all_nodes(run, [&](NodeId node) { return !later.had(node) || !write.had(node); });
+         });
+}
+
 bool replica_is_true(const Run& run, NodeId node) {
   std::int64_t sum = 0;
   const WriteRecord* newest = nullptr;
@@ -148,7 +167,7 @@ void add_promises(Harness<Run>& harness) {
     });
   });
   harness.at_rest(
-      "conflicts are listed once, and exactly their losers are lost", [](const Run& run) {
+      "conflicts are listed once, and exactly the beaten writes are lost", [](const Run& run) {
         std::set<std::pair<std::uint32_t, std::uint32_t>> pairs;
         std::set<std::uint32_t> losers;
         for (const Conflict& each : run.conflicts()) {
@@ -157,7 +176,8 @@ void add_promises(Harness<Run>& harness) {
           if (run.options.policy == last_write_wins) losers.insert(each.first);
         }
         return all(run.writes(), [&](const WriteRecord& write) {
-          return write.lost == losers.contains(write.number);
+          return write.lost == is_beaten(run, write) &&
+                 (write.lost || !losers.contains(write.number));
         });
       });
   harness.at_rest("clients that redirect get their answers", [](const Run& run) {

@@ -133,6 +133,22 @@ bool keeps_concurrent_writes(const Run& run, NodeId node) {
   });
 }
 
+// Whether a later write was made without knowing of this one. Writes of one instant may go either way.
+std::optional<bool> is_beaten(const Run& run, const WriteRecord& write) {
+  const auto accepted_at = [&](const WriteRecord& each) {
+    return each.had_at[run.takers()[each.number - 1]];
+  };
+  std::optional<bool> verdict = false;
+  for (const WriteRecord& other : run.writes()) {
+    if (&other == &write || accepted_at(other) == never) continue;
+    const Time known_at = write.had_at[run.takers()[other.number - 1]];
+    if (accepted_at(other) < accepted_at(write) || accepted_at(other) > known_at) continue;
+    if (accepted_at(other) > accepted_at(write) && accepted_at(other) < known_at) return true;
+    verdict.reset();
+  }
+  return verdict;
+}
+
 bool read_is_true(const Run& run, const NodeRead& read) {
   if (!read.done()) return !read.stale();
   Time had_all_at = -1;
@@ -192,6 +208,12 @@ void add_promises(Harness<Run>& harness) {
         return false;
       const std::size_t copies = write.copies(run.now());
       return copies == 0 ? !write.confirmed : copies == run.size() && write.confirmed;
+    });
+  });
+  harness.at_rest("exactly the beaten writes are lost", [](const Run& run) {
+    if (run.options.policy != last_write_wins || !run.redirected.empty()) return true;
+    return all(run.writes(), [&](const WriteRecord& write) {
+      return write.lost == is_beaten(run, write).value_or(write.lost);
     });
   });
   harness.at_rest("clients that redirect get their answers", [](const Run& run) {

@@ -310,3 +310,23 @@ TEST_CASE("No law for the cost of a write is given while nodes catch up after a 
   set.write();
   CHECK(set.latency_by_law() == 10);
 }
+
+TEST_CASE("The remedies hold when a write overtakes an earlier one", "[replication]") {
+  for (const Remedy remedy : {Remedy::leader, Remedy::wait_for_position}) {
+    ReplicaSet set(1);
+    set.set_remedy(remedy);
+    const std::uint32_t delayed = set.write();
+    set.cluster().delay(set.cluster().messages_sent(), milliseconds(500));
+    const std::uint32_t overtaking = set.write();
+    for (const int wait : {300, 215, 1000}) {
+      pass(set, wait);
+      set.read(3);
+    }
+    pass(set, 5000);
+    CHECK(set.cluster().is_newer(delayed, overtaking));
+    CHECK(set.told() == delayed);
+    REQUIRE(set.answered_reads().size() == 3);
+    for (const NodeRead* read : set.answered_reads()) CHECK_FALSE(set.outcome(*read).bad());
+    CHECK(set.cluster().statistics().stale == 0);
+  }
+}

@@ -36,8 +36,11 @@ Harness<Set> harness_with(Remedy remedy) {
   };
   Harness<Set> harness{make, {.steps = 40}};
   harness.operation(
-      "write", [](Set& set, Draw& draw) { draw.flag("long") ? set.write_long() : set.write(); });
-  harness.operation("read", [](Set& set, Draw& draw) { set.read(draw.node()); });
+      "write", [](Set& set, Draw& draw) { draw.flag("long") ? set.write_long() : set.write(); },
+      [](const Set& set) { return set.last_own()->latency() != never; });
+  harness.operation(
+      "read", [](Set& set, Draw& draw) { set.read(draw.node()); },
+      [](const Set& set) { return set.cluster().reads().back().done(); });
   harness.operation("crash the leader", [](Set& set, Draw&) { set.crash_leader(); });
   harness.operation("set",
                     [](Set& set, Draw& draw) { set.cut_off_leader(draw.flag("leader cut off")); });
@@ -71,7 +74,15 @@ Harness<Set> harness_with(Remedy remedy) {
 }
 
 TEST_CASE("A replica set holds under random faults", "[harness]") {
-  check_seeds(harness_with(Remedy::wait_for_position), 200);
+  Harness<Set> harness = harness_with(Remedy::wait_for_position);
+  harness.always("a read that waited successfully is neither stale nor backwards", [](Set& set) {
+    const std::vector<const NodeRead*> reads = set.answered_reads();
+    return set.failovers() > 0 ||
+           std::none_of(reads.begin(), reads.end(), [&](const NodeRead* read) {
+             return read->satisfied && (set.outcome(*read).stale || set.outcome(*read).backwards);
+           });
+  });
+  check_seeds(harness, 200);
 }
 
 TEST_CASE("A read from the leader is stale only after a failover has lost a write", "[harness]") {
@@ -81,6 +92,9 @@ TEST_CASE("A read from the leader is stale only after a failover has lost a writ
     set.has_lost_a_write |= std::any_of(writes.begin(), writes.end(),
                                         [](const WriteRecord& write) { return write.lost; });
     return set.has_lost_a_write || set.reads_that_are(&ReplicaSet::Outcome::stale) == 0;
+  });
+  harness.always("without a failover, reads are monotonic", [](const Set& set) {
+    return set.failovers() > 0 || set.reads_that_are(&ReplicaSet::Outcome::backwards) == 0;
   });
   check_seeds(harness, 200);
 }

@@ -241,4 +241,33 @@ TEST_CASE("A leader that restarts sends again what its crash lost", "[replicatio
   }
 }
 
+TEST_CASE("Ten writes that lose to one are ten lost writes, however they are delivered") {
+  for (const bool arrive_together : {false, true}) {
+    CAPTURE(arrive_together);
+    MultiLeader leaders({}, Generator{1});
+    Leaderless replicas({.clients = 2, .policy = ConflictPolicy::last_write_wins}, Generator{1});
+    if (arrive_together) leaders.partition({{0, 1}});
+    for (int value = 1; value <= 10; ++value) {
+      leaders.write(0, value);
+      wait(leaders, milliseconds(1));
+      replicas.write(value, {.client = 0});
+      wait(replicas, milliseconds(1));
+    }
+    leaders.write(2, 99);
+    const MessageId sent_by_first_client = replicas.messages_sent();
+    replicas.write(99, {.client = 1, .context = VersionVector{}});
+    // The winner comes first, and then the first client's writes one by one.
+    for (MessageId id = 1; !arrive_together && id <= sent_by_first_client; ++id) {
+      replicas.delay(id, milliseconds(50));
+    }
+    wait(leaders, seconds(1));
+    leaders.heal();
+    for (Database* database : std::initializer_list<Database*>{&leaders, &replicas}) {
+      wait(*database, seconds(10));
+      CHECK(database->value(0) == 99);
+      CHECK(database->statistics().lost == 10);
+    }
+  }
+}
+
 }  // namespace database_statistics

@@ -40,6 +40,10 @@ bool keeps_every_acknowledged_write(const Sites& sites) {
                      });
 }
 
+bool is_last_request_ok(const Sites& sites) {
+  return sites.requests().back().outcome == SiteRequest::ok;
+}
+
 template <typename Configure>
 Harness<Sites> harness_with(Configure configure) {
   const auto make = [configure](Draw& draw) {
@@ -49,10 +53,12 @@ Harness<Sites> harness_with(Configure configure) {
     return sites;
   };
   Harness<Sites> harness{make, {.steps = 40}};
-  harness.operation("write",
-                    [](Sites& sites, Draw& draw) { sites.write(draw.number("client", 0u, 1u)); });
-  harness.operation("read",
-                    [](Sites& sites, Draw& draw) { sites.read(draw.number("client", 0u, 1u)); });
+  harness.operation(
+      "write", [](Sites& sites, Draw& draw) { sites.write(draw.number("client", 0u, 1u)); },
+      is_last_request_ok);
+  harness.operation(
+      "read", [](Sites& sites, Draw& draw) { sites.read(draw.number("client", 0u, 1u)); },
+      is_last_request_ok);
   harness.operation("cut", [](Sites& sites, Draw& draw) {
     sites.cut(draw.one_of("kind", {Cut::none, Cut::whole, Cut::one_way, Cut::partial}));
   });

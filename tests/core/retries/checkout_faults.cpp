@@ -20,8 +20,13 @@ TEST_CASE("Checkout holds under random faults", "[harness]") {
                                      .has_unique_key = draw.flag("unique key")},
                                     draw.rng()};
                   },
-                  {.pace = milliseconds(80)}};
-  harness.operation("pay", [](Checkout& checkout, Draw& draw) { checkout.pay(draw.flag("item")); });
+                  {.pace = milliseconds(80), .clocks = {{.max_drift = 0.1}}}};
+  harness.operation(
+      "pay", [](Checkout& checkout, Draw& draw) { checkout.pay(draw.flag("item")); },
+      [](const Checkout& checkout) {
+        const Order::Status status = checkout.orders().back().status;
+        return status == Order::Status::paid || status == Order::Status::refunded;
+      });
   harness.operation("lose", [](Checkout& checkout, Draw& draw) {
     checkout.set_lose(draw.one_of("kind", {Lose::request, Lose::reply}));
   });

@@ -127,7 +127,8 @@ TEST_CASE("The harness finds each planted bug, names the property and shrinks th
 
 TEST_CASE("A failure shows the options, operations, faults, messages, timers and state") {
   const HarnessOptions only_losses{.without = {Fault::crash, Fault::power_loss, Fault::partition,
-                                               Fault::one_way_cut, Fault::delay, Fault::duplicate}};
+                                               Fault::one_way_cut, Fault::delay, Fault::duplicate,
+                                               Fault::pause}};
   Harness<Mirror> lossy = harness_for(Bug::counts_duplicates, only_losses);
   const std::string text = lossy.search(500).failure.value().text();
   for (const char* part : {"Options: latency ", "> write: value ",

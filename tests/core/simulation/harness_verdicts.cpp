@@ -232,9 +232,9 @@ TEST_CASE("The options keep out every crash, and every fault of a client's messa
   const SearchResult result = harness.search(100);
   CHECK(result.passed());
   for (const char* part :
-       {"crashes, power losses, which the options leave out",
+       {"crashes, power losses, crashes before a sync, which the options leave out",
         "partitions, one-way cuts, losses, delays, duplicates, which were never drawn",
-        "faults on the clients' links", "pauses, clock skew"}) {
+        "faults on the clients' links", "client crashes, for lack of"}) {
     CHECK_THAT(result.text(), ContainsSubstring(part));
   }
 

@@ -479,3 +479,63 @@ TEST_CASE("Neither a step nor a rejected send disturbs a held message", "[simula
   CHECK(diary.simulation.sent() == 1);
   CHECK(diary.pages.empty());
 }
+
+TEST_CASE("A paused node handles what piled up when it resumes, in the order asked for",
+          "[simulation]") {
+  const auto numbers_after = [](Backlog order) {
+    Diary diary(three());
+    diary.simulation.set_timer(1, milliseconds(15), 3);
+    diary.simulation.set_timer(1, milliseconds(5), 1);
+    diary.simulation.set_timer(1, milliseconds(6), 99);
+    diary.simulation.send(0, 1, {2});
+    diary.simulation.pause(1);
+    diary.advance_to(milliseconds(10));
+    diary.simulation.send(0, 1, {4});
+    diary.advance_to(milliseconds(50));
+    CHECK(diary.pages.empty());
+    CHECK(diary.simulation.in_flight().empty());
+    CHECK(diary.simulation.drop(1) == Disturbance::arrived);
+    diary.simulation.cancel_timer(1, 99);
+    diary.simulation.network().cut(0, 1);  // the messages have arrived, so this loses none
+    diary.simulation.set_timer(1, 0, 5);
+    CHECK(diary.simulation.resume(1, order) == 4);
+    diary.advance_to(milliseconds(50));
+    std::vector<int> numbers;
+    for (const Diary::Page& page : diary.pages) numbers.push_back(std::get<4>(page));
+    return numbers;
+  };
+  CHECK(numbers_after(Backlog::in_order) == std::vector{1, 2, 3, 4, 5});
+  CHECK(numbers_after(Backlog::messages_first) == std::vector{2, 4, 1, 3, 5});
+  CHECK(numbers_after(Backlog::timers_first) == std::vector{1, 3, 2, 4, 5});
+}
+
+TEST_CASE("A crash loses what has piled up at a paused node", "[simulation]") {
+  Diary diary(three());
+  diary.simulation.pause(1);
+  diary.simulation.send(0, 1, {1});
+  diary.simulation.set_timer(1, 0, 2);
+  diary.advance_to(milliseconds(10));
+  diary.simulation.network().crash(1);
+  diary.simulation.network().restart(1);
+  diary.simulation.send(0, 1, {3});
+  diary.advance_to(milliseconds(30));
+  diary.simulation.resume(1);
+  diary.advance_to(seconds(1));
+  CHECK(diary.pages == std::vector<Diary::Page>{{30'000, "note", 0, 1, 3}});
+  CHECK(diary.simulation.quiet());
+}
+
+TEST_CASE("A node's timers run on its own clock, even those that were set before it",
+          "[simulation]") {
+  Diary diary(three());
+  diary.simulation.set_timer(0, 100, 1);
+  diary.simulation.set_timer(1, 100, 2);
+  diary.simulation.set_clock(0, {.drift = -0.5});
+  diary.simulation.set_clock(0, {.offset = 7, .drift = 0.25});
+  diary.simulation.set_timer(0, 200, 3);
+  diary.advance_to(1000);
+  CHECK(diary.pages == std::vector<Diary::Page>{{80, "timer", 0, 0, 1},
+                                                {100, "timer", 1, 1, 2},
+                                                {160, "timer", 0, 0, 3}});
+  CHECK_THROWS_AS(diary.simulation.set_clock(0, {}), std::logic_error);
+}
