@@ -259,6 +259,7 @@ double Electorate::waited(NodeId node) const {
   const Time end = is_raft() ? raft_.deadline(node) : bully_.deadline(node);
   const Time from = is_raft() ? raft_.waits_since(node) : bully_.waits_since(node);
   if (end == simulation::never || role(node) == Role::leader) return 0;
+  if (now() >= end) return 1;  // a paused node's timeout can be overdue
   return static_cast<double>(now() - from) / static_cast<double>(end - from);
 }
 

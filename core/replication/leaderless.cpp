@@ -516,11 +516,11 @@ void Leaderless::merge(NodeId node, const VersionVector& incoming) {
 }
 
 // Writes that arrive together never meet as siblings, so this looks at each new write, and at each
-// client's last one. Otherwise, the count of lost writes would depend on their delivery.
+// client's last one before those. Otherwise, the count of lost writes would depend on their delivery.
 void Leaderless::record_losses(NodeId node, const VersionVector& before) {
   nodes_[node].judged.resize(clients_ * clients_);
   for (const auto& [writer, count] : clock(node).counters()) {
-    for (std::uint64_t i = std::min(before.at(writer), count - 1); i < count; ++i) {
+    for (std::uint64_t i = std::max<std::uint64_t>(before.at(writer), 1) - 1; i < count; ++i) {
       record_losses_to(node, writer, own_writes_[writer][static_cast<std::size_t>(i)].write);
     }
   }

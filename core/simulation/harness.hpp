@@ -283,7 +283,7 @@ class Harness {
       if constexpr (is_cluster) cluster().set_clock(node, clock);
     }
 
-    Probe probe() const override {
+    node_state::Probe probe() const override {
       if constexpr (has_base) return base().probe_;
       return {};
     }
@@ -302,7 +302,7 @@ class Harness {
         base().probe_.syncs_until_crash = syncs;
         try {
           protocol.advance_to(time);
-        } catch (const InterruptedSync& sync) {
+        } catch (const node_state::InterruptedSync& sync) {
           interrupted = sync.node;
         }
         syncs = std::exchange(base().probe_.syncs_until_crash, 0);

@@ -7,13 +7,13 @@
 
 #include "network.hpp"
 
-namespace distributed::simulation {
+namespace distributed::simulation::node_state {
 
 /// The Memory or Disk of a protocol that has none.
-struct NoState {};
+struct None {};
 
 template <typename Memory, typename Disk>
-struct NodeState {
+struct State {
   Memory memory{};
   Disk written{};  ///< what the node sees on its disk
   Disk synced{};   ///< what a crash leaves there
@@ -34,4 +34,4 @@ struct InterruptedSync {
   NodeId node;
 };
 
-}  // namespace distributed::simulation
+}  // namespace distributed::simulation::node_state

@@ -60,7 +60,8 @@ concept misdeclares_describe =
 template <typename Protocol>
 class Harness;
 
-template <typename Self, typename Message, typename Memory = NoState, typename Disk = NoState>
+template <typename Self, typename Message, typename Memory = node_state::None,
+          typename Disk = node_state::None>
 class ProtocolBase : public Cluster<Message> {
  public:
   /// The number of servers.
@@ -151,9 +152,9 @@ class ProtocolBase : public Cluster<Message> {
 
   /// Makes all of the node's writes durable, at once. If the handler has already sent a message or
   /// synced, the harness may crash the server here instead. It ends the handler with an exception,
-  /// so don't call this from a destructor or a noexcept function, or inside a `catch (...)`'s try.
+  /// so don't call this from a destructor or a noexcept function, or under a `catch (...)`.
   void sync(NodeId node) {
-    NodeState<Memory, Disk>& state = states_.at(node);
+    node_state::State<Memory, Disk>& state = states_.at(node);
     if (!this->up(node)) return;
     if (state.has_unsynced_writes) {
       if (node < servers_) crash_if_due(node);
@@ -167,11 +168,11 @@ class ProtocolBase : public Cluster<Message> {
  private:
   template <typename Protocol>
   friend class Harness;
-  static constexpr bool has_memory_ = !std::is_same_v<Memory, NoState>;
-  static constexpr bool has_disk_ = !std::is_same_v<Disk, NoState>;
+  static constexpr bool has_memory_ = !std::is_same_v<Memory, node_state::None>;
+  static constexpr bool has_disk_ = !std::is_same_v<Disk, node_state::None>;
 
   void lose_state(NodeId node) {
-    NodeState<Memory, Disk>& state = states_[node];
+    node_state::State<Memory, Disk>& state = states_[node];
     state.memory = Memory{};
     state.written = state.synced;
     state.has_unsynced_writes = false;
@@ -181,13 +182,13 @@ class ProtocolBase : public Cluster<Message> {
   void crash_if_due([[maybe_unused]] NodeId node) {
 #ifdef __cpp_exceptions
     if (probe_.syncs_until_crash == 0 || last_event_with_effect_ != events_handled()) return;
-    if (--probe_.syncs_until_crash == 0) throw InterruptedSync{node};
+    if (--probe_.syncs_until_crash == 0) throw node_state::InterruptedSync{node};
 #endif
   }
 
   std::size_t servers_;
-  std::vector<NodeState<Memory, Disk>> states_;
-  mutable Probe probe_;
+  std::vector<node_state::State<Memory, Disk>> states_;
+  mutable node_state::Probe probe_;
   std::uint64_t last_event_with_effect_ = 0;
   ClientTraffic client_traffic_;
 };

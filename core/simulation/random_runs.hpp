@@ -184,7 +184,7 @@ class TestedCluster {
   virtual std::size_t resume(NodeId node, Backlog order) = 0;
   virtual void set_clock(NodeId node, const NodeClock& clock) = 0;
   /// These reach its ProtocolBase.
-  virtual Probe probe() const = 0;
+  virtual node_state::Probe probe() const = 0;
   virtual bool has_unsynced_writes(NodeId node) const = 0;
   virtual void crash_client(NodeId client) = 0;
   /// Like advance_to(), but counts down Probe::syncs_until_crash. If that interrupts a handler, it

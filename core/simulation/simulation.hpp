@@ -184,7 +184,7 @@ class Simulation {
     Event event = queue_.pop();
     Flight& flight = event.flight;
     if (network_.paused(flight.to) && network_.up(flight.to) && !flight.lost()) {
-      if (event.is_in_flight()) event.epoch = network_.crashes(flight.to);
+      if (event.is_on_link()) event.epoch = network_.crashes(flight.to);
       event.has_piled_up = true;
       queue_.push(never, std::move(event));
     } else if (event.is_timer()) {
@@ -216,17 +216,22 @@ class Simulation {
   }
 
   /// All messages in flight, in the order sent. A lost one is listed until it would have arrived.
+  /// One that has piled up at a paused node is listed too, but no fault on its link affects it.
   std::vector<Pulse<Kind>> in_flight() const {
     std::vector<Pulse<Kind>> pulses;
     queue_.for_each([&](Time, const Event& event) {
-      if (!event.is_in_flight()) return;
+      if (event.is_timer()) return;
       pulses.push_back({event.flight, event.message.kind});
-      if (cut_off(event)) pulses.back().lose(now_, Loss::cut);
+      if (event.has_piled_up) {
+        if (!fires(event)) pulses.back().lose(now_, Loss::receiver_down);
+      } else if (cut_off(event)) {
+        pulses.back().lose(now_, Loss::cut);
+      }
     });
     return pulses;
   }
 
-  /// Whether no message is in flight, or waits at a paused node.
+  /// Whether no message is in flight.
   bool quiet() const {
     return !queue_.contains([](const Event& event) { return !event.is_timer(); });
   }
@@ -255,7 +260,7 @@ class Simulation {
     notice_cuts();
     queue_.change_each([&](Event& event) {
       const Flight& flight = event.flight;
-      if (!event.is_in_flight() || flight.lost()) return;
+      if (!event.is_on_link() || flight.lost()) return;
       if (flight.from == from && flight.to < among) lose(event, Loss::sender_down);
     });
   }
@@ -330,11 +335,11 @@ class Simulation {
     Message message;
     Flight flight;  // a timer uses only `to`
     std::uint64_t token;
-    std::uint32_t epoch;  // the link's cut count while in flight, or else the node's crash count
+    std::uint32_t epoch;        // the link's cut count while on it, or else the node's crash count
     bool has_piled_up = false;  // it came due while its node was paused
 
     bool is_timer() const { return flight.id == 0; }
-    bool is_in_flight() const { return !is_timer() && !has_piled_up; }
+    bool is_on_link() const { return !is_timer() && !has_piled_up; }
   };
 
   struct Scheduled {
@@ -403,7 +408,7 @@ class Simulation {
     if (cuts_seen_ == network_.cuts()) return;
     cuts_seen_ = network_.cuts();
     queue_.change_each([&](Event& event) {
-      if (event.is_in_flight() && cut_off(event)) lose(event, Loss::cut);
+      if (event.is_on_link() && cut_off(event)) lose(event, Loss::cut);
     });
   }
 

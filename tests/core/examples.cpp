@@ -847,6 +847,15 @@ void examples_of_the_rest() {
   }
   {
     using namespace simulation;
+    Example example("simulation/node_clock.hpp");
+    LINE(const NodeClock clock{.offset = seconds(1), .drift = 0.25});
+    example.find("clock.read(seconds(4))");
+    CHECK(clock.read(seconds(4)) == seconds(6));
+    example.find("clock.due(seconds(4), seconds(5))");
+    CHECK(clock.due(seconds(4), seconds(5)) == seconds(8));
+  }
+  {
+    using namespace simulation;
     Example example("simulation/network.hpp");
     LINE(Network network(5, Latency::uniform(milliseconds(5), milliseconds(15))));
     LINE(network.partition({{0, 1}, {2, 3, 4}}));

@@ -227,17 +227,20 @@ std::vector<NodeId> Injector::paused_nodes() const {
   return paused;
 }
 
-void Injector::resume_one(Generator& rng) {
+bool Injector::resume_one(Generator& rng) {
   const std::vector<NodeId> paused = paused_nodes();
-  if (paused.empty()) return;
+  if (paused.empty()) return false;
   const NodeId node = any_of(paused, rng);
   resume(node, any_order(rng));
+  return true;
 }
 
-void Injector::resume_all(Generator& rng) {
+bool Injector::resume_all(Generator& rng) {
   // One order for all, so that it stays the same when the shrinker removes another node's pause.
   const Backlog order = any_order(rng);
-  for (const NodeId node : paused_nodes()) resume(node, order);
+  const std::vector<NodeId> paused = paused_nodes();
+  for (const NodeId node : paused) resume(node, order);
+  return !paused.empty();
 }
 
 // No clock is behind the simulation's, so none is negative, and 0 can stand for "long ago".
@@ -298,6 +301,11 @@ std::uint32_t Injector::linked_nodes() const {
 // their messages were among them.
 std::vector<Flight> Injector::exposed_flights() const {
   std::vector<Flight> flights = cluster_.in_flight();
+  if (const Network* nodes = cluster_.nodes()) {
+    std::erase_if(flights, [&](const Flight& flight) {
+      return nodes->paused(flight.to) && flight.arrives_at <= cluster_.now();  // it has piled up
+    });
+  }
   if (options_.cuts_client_links) return flights;
   const std::size_t servers = cluster_.servers();
   std::erase_if(flights, [&](const Flight& flight) {
@@ -388,10 +396,9 @@ void Injector::heal() {
   }
 }
 
-void Injector::repair_everything(Generator& rng) {
+void Injector::repair_everything() {
   say("* the faults stop");
   spare_syncs();
-  resume_all(rng);
   heal();
   while (!crashed_.empty()) restart(crashed_.front());
   // An operation may have crashed others. Without a network, there is no telling which.

@@ -20,16 +20,17 @@ class Injector {
   void inject(Fault fault, Generator& rng);
   /// Restarts one of the servers that it crashed.
   void restart_one(Generator& rng);
-  /// Resumes one of the paused nodes, or all of them.
-  void resume_one(Generator& rng);
-  void resume_all(Generator& rng);
+  /// Resumes one of the paused nodes, or all of them. False if there is none.
+  bool resume_one(Generator& rng);
+  bool resume_all(Generator& rng);
   /// Handles the cluster's events up to `time`, with the faults that strike between or inside them.
   void advance_to(Time time);
   /// Cancels a crash that still waits for a sync.
   void spare_syncs() { syncs_until_crash_ = 0; }
   /// Restores every link, and its original loss.
   void heal();
-  void repair_everything(Generator& rng);
+  /// Everything but the pauses.
+  void repair_everything();
   /// Turns off even the loss that the protocol's own options set.
   void stop_losses();
 

@@ -97,7 +97,7 @@ class Player {
         injector_.heal();
         break;
       case Step::Kind::resume:
-        injector_.resume_one(rng);
+        if (injector_.resume_one(rng)) run_until(cluster_.now());
         break;
     }
     after_step();
@@ -169,10 +169,8 @@ class Player {
 
   void come_to_rest(const Plan& plan) {
     if (test_.options.settles_unrepaired) {
-      // Unlike a cut link, a pause always ends by itself.
-      Generator rng{plan.repair_seed};
-      injector_.resume_all(rng);
       injector_.spare_syncs();
+      end_pauses(plan);  // unlike a cut link, a pause always ends by itself
       wait_until_settled("the cluster settles without repairs");
     }
     if (is_over_ || !repair(plan)) return run_until(cluster_.now() + a_while());
@@ -199,10 +197,16 @@ class Player {
     return 100 * test_.options.pace;
   }
 
+  // The nodes catch up at once, or a cluster with overdue timers might be taken to be at rest.
+  void end_pauses(const Plan& plan) {
+    Generator rng{plan.repair_seed};
+    if (injector_.resume_all(rng)) run_until(cluster_.now());
+  }
+
   // Returns whether the cluster promises to settle now.
   bool repair(const Plan& plan) {
-    Generator rng{plan.repair_seed};
-    injector_.repair_everything(rng);
+    injector_.repair_everything();
+    end_pauses(plan);
     if (test_.repair)
       call({"repair", test_.repair}, {.seed = plan.repair_seed, .serial = ++last_serial_});
     after_step();

@@ -23,6 +23,8 @@ Harness<Cluster> harness_with(paxos::Adoption adoption) {
         [node](const Cluster& cluster) {
           return cluster.proposer(node).phase == paxos::Proposer::Phase::succeeded;
         });
+    harness.may_fail(phrase({"propose at node ", node}), "without retries, one rejection is final",
+                     [](const Cluster& cluster) { return cluster.options.max_retries == 0; });
   }
   harness.operation("propose by hand", [](Cluster& cluster, Draw& draw) {
     cluster.propose_by_hand(draw.number("proposer", 0u, 1u));

@@ -151,11 +151,12 @@ bool has_no_pending_write(const Watched& cluster) {
                       [&](const LogCluster::Write& write) { return cluster.pending(write); });
 }
 
-// A copy runs on with the links and nodes as they are, but without random loss.
+// A copy runs on with the links and nodes as they are, but without random loss or pauses.
 void settle_a_copy(Watched& cluster, Draw&) {
   Watched copy = cluster;
   for (NodeId from = 0; from <= copy.client(); ++from) {
     for (NodeId to = 0; to <= copy.client(); ++to) copy.network().set_loss(from, to, 0);
+    if (copy.network().paused(from)) copy.resume(from);
   }
   copy.advance_to(copy.now() + seconds(60));
   if (!copy.settled()) throw std::runtime_error("the cluster doesn't settle without repairs");

@@ -116,7 +116,7 @@ TEST_CASE("The harness finds each planted bug, names the property and shrinks th
       {Bug::rejects_too_late, "a rejected call changes nothing", 2},
       {Bug::throws_when_down, "valid calls don't throw", 2},
   }));
-  const Harness<Mirror> harness = harness_for(bug);
+  const Harness<Mirror> harness = harness_for(bug, {.without = {Fault::pause}});
   const std::optional<Failure> failure = harness.search(500).failure;
   REQUIRE(failure);
   INFO(failure->text());

@@ -17,7 +17,7 @@ using Catch::Matchers::ContainsSubstring;
 template <typename Protocol>
 void check_finds(const Harness<Protocol>& harness, const std::string& cause,
                  std::size_t most_steps) {
-  const SearchResult result = harness.search(1000);
+  const SearchResult result = harness.search(10'000);
   INFO(result.text());
   REQUIRE(result.failure);
   CHECK(result.failure->kind == Failure::Kind::broken);

@@ -493,7 +493,7 @@ TEST_CASE("A paused node handles what piled up when it resumes, in the order ask
     diary.simulation.send(0, 1, {4});
     diary.advance_to(milliseconds(50));
     CHECK(diary.pages.empty());
-    CHECK(diary.simulation.in_flight().empty());
+    CHECK(diary.simulation.in_flight().size() == 2);
     CHECK(diary.simulation.drop(1) == Disturbance::arrived);
     diary.simulation.cancel_timer(1, 99);
     diary.simulation.network().cut(0, 1);  // the messages have arrived, so this loses none
