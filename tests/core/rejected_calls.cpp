@@ -31,6 +31,7 @@
 #include "queueing/requests.hpp"
 #include "queueing/routing.hpp"
 #include "queueing/server.hpp"
+#include "random/elementary.hpp"
 #include "repair/hash_tree.hpp"
 #include "replication/apply_schedule.hpp"
 #include "replication/conflict.hpp"

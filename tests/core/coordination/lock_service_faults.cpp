@@ -33,8 +33,8 @@ bool has_written(const Service& service) {
   });
 }
 
-Harness<Service> lock_harness() {
-  Harness harness{[](Draw& draw) {
+Harness<Service> lock_harness(simulation::HarnessOptions options = {}) {
+  const auto make = [](Draw& draw) {
     return Service{
         {.servers = draw.number("servers", 1u, 3u),
          .workers = draw.number("workers", 1u, 3u),
@@ -45,7 +45,8 @@ Harness<Service> lock_harness() {
          .check_tokens = draw.flag("fencing"),
          .latency = draw.latency("latency", milliseconds(20))},
         draw.rng()};
-  }};
+  };
+  Harness harness{make, std::move(options)};
   harness.operation("take the lock", take_lock, has_written);
   harness.operation(
       "pause", [](LockService& service, Draw& draw) { service.pause(any_worker(service, draw)); });
@@ -104,7 +105,8 @@ TEST_CASE("The lock service holds under random faults", "[harness]") {
 
 TEST_CASE("Random faults make a stalled worker overwrite a newer write, or get refused") {
   for (const bool is_accepted : {true, false}) {
-    Harness<Service> harness = lock_harness();
+    // The service's own pause() is what stalls a worker here.
+    Harness<Service> harness = lock_harness({.without = {simulation::Fault::pause}});
     harness.always("no write comes too late", [is_accepted](const LockService& service) {
       if (service.writes().empty()) return true;
       const LockService::Write& write = service.writes().back();
