@@ -231,7 +231,7 @@ void examples_of_clocks() {
   }
   {
     Example example("clocks/stamp_study.hpp");
-    LINE(const StampStudies& studies = study_stamps(milliseconds(100)));
+    LINE(const StampStudies studies = study_stamps(milliseconds(100)));
     CHECK(studies[0].reversed > 0);
     FIGURE(studies[0].told);
     CHECK(studies[0].lost > 0);
@@ -844,6 +844,15 @@ void examples_of_the_rest() {
     FIGURE(heap.push(seconds(1)));
     FIGURE(heap.pop());
     FIGURE(heap.push(seconds(3)));
+  }
+  {
+    using namespace simulation;
+    Example example("simulation/node_clock.hpp");
+    LINE(const NodeClock clock{.offset = seconds(1), .drift = 0.25});
+    example.find("clock.read(seconds(4))");
+    CHECK(clock.read(seconds(4)) == seconds(6));
+    example.find("clock.due(seconds(4), seconds(5))");
+    CHECK(clock.due(seconds(4), seconds(5)) == seconds(8));
   }
   {
     using namespace simulation;
