@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "order/counter.hpp"
-#include "order/stable_sort.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
 namespace {
 
-using simulation::Happening;
+using simulation::Latency;
 using simulation::MessageId;
+using simulation::NodeId;
 using simulation::Time;
 using Leg = Trip::Leg;
 
@@ -30,10 +30,17 @@ bool has_left(const Request& request) {
                      [](const Trip& trip) { return trip.leg != Leg::waiting; });
 }
 
-void check_replicas(const std::vector<Trip>& trips, std::size_t count) {
-  for (const Trip& trip : trips) {
-    if (trip.node < 0 || static_cast<std::size_t>(trip.node) >= count)
-      throw_out_of_range("quorum: replica ", trip.node, " is unknown, there are ", count);
+// Whether it goes on by itself.
+bool is_moving(const Trip& trip) {
+  return trip.travels() && !trip.held;
+}
+
+// Calls visit(trip) for each trip that goes on by itself.
+void for_each_moving(auto& requests, const auto& visit) {
+  for (auto& request : requests) {
+    for (auto& trip : request.trips) {
+      if (is_moving(trip)) visit(trip);
+    }
   }
 }
 
@@ -66,22 +73,38 @@ std::vector<int> Request::answered() const {
   return nodes_of(trips, [](const Trip& trip) { return trip.leg == Leg::done; });
 }
 
+// Each trip brings its own times, so the engine draws no random numbers.
 QuorumClient::QuorumClient(int count)
-    : replicas(static_cast<std::size_t>(count)), is_up_(replicas.size(), true) {}
+    : replicas(static_cast<std::size_t>(count)),
+      simulation_({replicas.size() + 1, Latency::constant(0)}, Generator{0}) {
+  simulation_.record(true);
+}
+
+NodeId QuorumClient::node_of(int replica) const {
+  if (replica < 0 || replica >= std::ssize(replicas))
+    throw_out_of_range("quorum: replica ", replica, " is unknown, there are ", replicas.size());
+  return static_cast<NodeId>(replica);
+}
 
 bool QuorumClient::settled() const {
-  return std::none_of(requests_.begin(), requests_.end(),
-                      [](const Request& request) { return request.travels(); });
+  return std::none_of(requests_.begin(), requests_.end(), [](const Request& request) {
+    return std::any_of(request.trips.begin(), request.trips.end(), is_moving);
+  });
 }
 
 void QuorumClient::start_over() {
+  for (const auto& message : in_flight()) {
+    simulation_.drop(message.id);
+    simulation_.release(message.id);
+  }
+  simulation_.take_trace();
   requests_.clear();
   latest_ = confirmed_ = 1;
   for (Replica& replica : replicas) replica.version = 1;
 }
 
 void QuorumClient::write(int needed, std::vector<Trip> trips) {
-  check_replicas(trips, replicas.size());
+  for (const Trip& trip : trips) node_of(trip.node);  // throws before anything has changed
   add({.is_write = true,
        .needed = needed,
        .version = count_up(latest_, "quorum: the version"),
@@ -89,7 +112,7 @@ void QuorumClient::write(int needed, std::vector<Trip> trips) {
 }
 
 void QuorumClient::read(int needed, std::vector<Trip> trips) {
-  check_replicas(trips, replicas.size());
+  for (const Trip& trip : trips) node_of(trip.node);
   add({.is_write = false, .needed = needed, .trips = std::move(trips)});
 }
 
@@ -102,89 +125,111 @@ void QuorumClient::add(Request request) {
   requests.push_back(std::move(request));
   requests_ = std::move(requests);
 
-  // No answer will come to decide a request that asks nobody, or that needs none.
   Request& added = requests_.back();
+  for (Trip& trip : added.trips) reschedule(trip);
+  // No answer will come to decide a request that asks nobody, or that needs none.
   if (added.needed > 0 && added.travels()) return;
   added.confirmed = confirmed_;
-  decide(added, Trip{}, now_);
+  decide(added, Trip{});
 }
 
 void QuorumClient::advance_to(Time until) {
-  while (true) {
-    Request* request = nullptr;
-    Trip* trip = nullptr;
-    for (Request& r : requests_) {
-      for (Trip& t : r.trips) {
-        if (!t.travels() || t.next() > until || (trip && trip->next() <= t.next())) continue;
-        request = &r;
-        trip = &t;
-      }
-    }
-    if (!trip) break;
-    step(*request, *trip);
+  while (next_event() <= until && simulation_.step(*this)) follow_trace();
+  simulation_.advance_to(until, *this);
+}
+
+// Each waiting trip has a timer, and each timer sends the first trip that is due.
+void QuorumClient::timer(NodeId node, std::uint64_t token) {
+  // A read that leaves just as a write is acknowledged must come after that write.
+  bool is_message_due = false;
+  for_each_moving(requests_, [&](const Trip& trip) {
+    is_message_due |= trip.is_in_flight() && trip.next() <= now();
+  });
+  if (is_message_due) {
+    simulation_.set_timer(node, 0, token);
+    return;
   }
-  now_ = std::max(now_, until);
+  for (Request& request : requests_) {
+    for (Trip& trip : request.trips) {
+      if (trip.leg != Leg::waiting || trip.sent > now()) continue;
+      if (!has_left(request)) request.confirmed = confirmed_;
+      send(request, trip, Leg::there);
+      return;
+    }
+  }
+}
+
+void QuorumClient::send(const Request& request, Trip& trip, Leg leg) {
+  trip.leg = leg;
+  trip.arrived = std::max(trip.arrived, now());
+  trip.answered = std::max(trip.answered, trip.arrived);
+  const bool is_response = leg == Leg::back;
+  const NodeId from = is_response ? node_of(trip.node) : own_node();
+  const NodeId to = is_response ? own_node() : node_of(trip.node);
+  simulation_.network().set_latency(from, to, Latency::constant(trip.next() - now()));
+  simulation_.send(from, to, {static_cast<Kind>((request.is_write ? 0 : 2) + is_response)});
+  trip.message = simulation_.sent();
+}
+
+void QuorumClient::receive(NodeId, NodeId to, const Message& message) {
+  const auto [request, trip] = carrying(follow_trace());
+  if (to == own_node()) {
+    trip.leg = Leg::done;
+    decide(request, trip);
+    return;
+  }
+  Replica& replica = replicas[to];
+  // A write that comes late must not overwrite a newer one.
+  if (message.kind == Kind::write) replica.version = std::max(replica.version, request.version);
+  trip.version = replica.version;
+  send(request, trip, Leg::back);
+}
+
+// Ends the trips whose messages the engine has lost. Returns the message of the latest event.
+MessageId QuorumClient::follow_trace() {
+  MessageId latest = 0;
+  for (const TraceEvent& event : simulation_.take_trace()) {
+    latest = event.message.id;
+    if (records_) trace_.push_back(event);
+    if (event.what != simulation::Happening::lost) continue;
+    const auto [request, trip] = carrying(latest);
+    trip.leg = Leg::lost;
+    trip.held = false;
+    decide(request, trip);
+  }
+  return latest;
+}
+
+// Gives the engine the trip's new time.
+void QuorumClient::reschedule(Trip& trip) {
+  if (!is_moving(trip)) return;
+  const Time wait = std::max(trip.next(), now()) - now();
+  if (trip.leg == Leg::waiting) {
+    simulation_.set_timer(own_node(), wait, 0);
+    return;
+  }
+  simulation_.hold(trip.message);
+  simulation_.release(trip.message, wait);
+  follow_trace();
 }
 
 void QuorumClient::deliver(MessageId message, Time back) {
-  const auto [request, trip] = carrying(message);
-  if (trip.leg == Leg::there) trip.answered = trip.arrived + back;
-  now_ = std::max(now_, trip.next());
-  step(request, trip);
+  Trip& chosen = carrying(message).second;
+  if (chosen.held) release(message, 0);
+  if (chosen.leg == Leg::there) chosen.answered = chosen.arrived + back;
+  const Time at = std::max(chosen.next(), now());
+  for (const auto& other : in_flight()) {
+    if (other.id != message && other.arrives_at <= at) delay(other.id, at + 1 - other.arrives_at);
+  }
+  advance_to(at);
 }
 
 void QuorumClient::give_up(bool write) {
   const Request* const last = write ? last_write() : last_read();
-  if (last && !last->over)
-    close(requests_[static_cast<std::size_t>(last - requests_.data())], now_);
+  if (last && !last->over) close(requests_[static_cast<std::size_t>(last - requests_.data())]);
 }
 
-void QuorumClient::step(Request& request, Trip& trip) {
-  const Time at = trip.next();
-  if (trip.leg == Leg::waiting) {
-    if (!has_left(request)) request.confirmed = confirmed_;
-    return send(request, trip, Leg::there);
-  }
-  Replica& replica = replicas[static_cast<std::size_t>(trip.node)];
-  const bool arrives = trip.leg == Leg::back || is_up(trip.node);
-  note(arrives ? Happening::arrived : Happening::lost, at, request, trip,
-       {.loss = arrives ? simulation::Loss::none : simulation::Loss::receiver_down});
-  if (arrives && trip.leg == Leg::there) {
-    if (request.is_write) replica.version = std::max(replica.version, request.version);
-    trip.version = replica.version;
-    return send(request, trip, Leg::back);
-  }
-  trip.leg = arrives ? Leg::done : Leg::lost;
-  decide(request, trip, at);
-}
-
-void QuorumClient::send(const Request& request, Trip& trip, Leg leg) {
-  const Time at = trip.next();
-  trip.leg = leg;
-  trip.message = ++sent_;
-  note(Happening::sent, at, request, trip);
-}
-
-void QuorumClient::note(Happening what, Time at, const Request& request, const Trip& trip,
-                        simulation::Flight flight) {
-  if (records_) trace_.push_back({what, at, pulse_of(request, trip, flight)});
-}
-
-simulation::Pulse<QuorumClient::Kind> QuorumClient::pulse_of(const Request& request,
-                                                             const Trip& trip,
-                                                             simulation::Flight flight) const {
-  const bool back = trip.leg == Leg::back;
-  const auto node = static_cast<simulation::NodeId>(trip.node),
-             client = static_cast<simulation::NodeId>(replicas.size());
-  flight.id = trip.message;
-  flight.from = back ? node : client;
-  flight.to = back ? client : node;
-  flight.sent_at = back ? trip.arrived : trip.sent;
-  flight.arrives_at = trip.next();
-  return {flight, static_cast<Kind>((request.is_write ? 0 : 2) + back)};
-}
-
-void QuorumClient::decide(Request& request, const Trip& ended, Time at) {
+void QuorumClient::decide(Request& request, const Trip& ended) {
   if (request.over) return;
   std::vector<int>& counted = request.counted;
   if (ended.leg == Leg::done && std::count(counted.begin(), counted.end(), ended.node) == 0) {
@@ -197,23 +242,22 @@ void QuorumClient::decide(Request& request, const Trip& ended, Time at) {
       if (trip.leg == Leg::done) request.version = std::max(request.version, trip.version);
     }
   }
-  if (request.succeeded || !request.travels()) close(request, at);
+  if (request.succeeded || !request.travels()) close(request);
 }
 
-void QuorumClient::close(Request& request, Time at) {
+void QuorumClient::close(Request& request) {
   request.over = true;
-  if (records_) decisions_.push_back({request, at});
+  if (records_) decisions_.push_back({request, now()});
+}
+
+Time QuorumClient::end_of(const Trip& trip) const {
+  const bool will_be_lost = trip.leg != Leg::back && !is_up(trip.node);
+  return will_be_lost ? trip.arrived : trip.answered;
 }
 
 Time QuorumClient::end() const {
   Time end = 0;
-  for (const Request& request : requests_) {
-    for (const Trip& trip : request.trips) {
-      if (!trip.travels()) continue;
-      const bool lost = trip.leg != Leg::back && !is_up(trip.node);
-      end = std::max(end, lost ? trip.arrived : trip.answered);
-    }
-  }
+  for_each_moving(requests_, [&](const Trip& trip) { end = std::max({end, now(), end_of(trip)}); });
   return end;
 }
 
@@ -224,16 +268,28 @@ QuorumClient QuorumClient::decided() const {
   return copy;
 }
 
+void QuorumClient::hurry(Trip& trip, Time now) {
+  trip.sent = std::min(trip.sent, now);
+  trip.arrived = std::min(trip.arrived, now);
+  trip.answered = std::min(trip.answered, now);
+  reschedule(trip);
+}
+
 void QuorumClient::hurry(Time now) {
-  for (Request& request : requests_) {
-    for (Trip& trip : request.trips) {
-      if (trip.unhurried || !trip.travels()) continue;
-      trip.sent = std::min(trip.sent, now);
-      trip.arrived = std::min(trip.arrived, now);
-      trip.answered = std::min(trip.answered, now);
-      if (trip.leg != Leg::waiting) note(Happening::delayed, now, request, trip);
-    }
-  }
+  for_each_moving(requests_, [&](Trip& trip) {
+    if (!trip.unhurried) hurry(trip, now);
+  });
+}
+
+bool QuorumClient::finish_next_trip() {
+  Trip* first = nullptr;
+  for_each_moving(requests_, [&](Trip& trip) {
+    if (!first || end_of(trip) < end_of(*first)) first = &trip;
+  });
+  if (!first) return false;
+  hurry(*first, now());
+  advance_to(now());
+  return true;
 }
 
 const Request* QuorumClient::last_write() const {
@@ -250,8 +306,7 @@ std::optional<QuorumClient::Place> QuorumClient::place_of(MessageId message) con
   for (std::size_t i = 0; i < requests_.size(); ++i) {
     for (std::size_t j = 0; j < requests_[i].trips.size(); ++j) {
       const Trip& trip = requests_[i].trips[j];
-      const bool under_way = trip.leg == Leg::there || trip.leg == Leg::back;
-      if (under_way && trip.message == message) return Place{i, j};
+      if (trip.is_in_flight() && trip.message == message) return Place{i, j};
     }
   }
   return std::nullopt;
@@ -259,19 +314,14 @@ std::optional<QuorumClient::Place> QuorumClient::place_of(MessageId message) con
 
 std::pair<Request&, Trip&> QuorumClient::carrying(MessageId message) {
   const auto place = place_of(message);
-  if (!place) throw_out_of_range("quorum: message ", message, " is not on its way");
+  if (!place) throw_out_of_range("quorum: message ", message, " is not in flight");
   return {requests_[place->request], requests_[place->request].trips[place->trip]};
 }
 
 std::vector<simulation::Pulse<QuorumClient::Kind>> QuorumClient::in_flight() const {
-  std::vector<simulation::Pulse<Kind>> pulses;
-  for (const Request& request : requests_) {
-    for (const Trip& trip : request.trips) {
-      if (trip.travels() && trip.leg != Leg::waiting) pulses.push_back(pulse_of(request, trip));
-    }
-  }
-  stable_sort(pulses, [](const auto& a, const auto& b) { return a.id < b.id; });
-  return pulses;
+  std::vector<simulation::Pulse<Kind>> messages = simulation_.in_flight();
+  std::erase_if(messages, [](const auto& message) { return message.lost(); });
+  return messages;
 }
 
 const Trip* QuorumClient::find(MessageId message) const {
@@ -280,18 +330,16 @@ const Trip* QuorumClient::find(MessageId message) const {
 }
 
 void QuorumClient::drop(MessageId message) {
-  const auto [request, trip] = carrying(message);
-  note(Happening::lost, now_, request, trip, {.loss = simulation::Loss::dropped});
-  trip.leg = Leg::lost;
-  decide(request, trip, now_);
+  carrying(message);  // throws unless it is in flight
+  simulation_.drop(message);
+  simulation_.release(message);  // a held message would otherwise stay in the engine's queue
+  follow_trace();
 }
 
 void QuorumClient::delay(MessageId message, Time by) {
-  const auto [request, trip] = carrying(message);
-  Trip later = trip;  // hold_up() throws if a time overflows
-  hold_up(later, by);
-  trip = later;
-  note(Happening::delayed, now_, request, trip);
+  Trip& trip = carrying(message).second;
+  hold_up(trip, std::max(by, now() - trip.next()));
+  reschedule(trip);
 }
 
 void QuorumClient::duplicate(MessageId message, Time behind) {
@@ -299,10 +347,27 @@ void QuorumClient::duplicate(MessageId message, Time behind) {
   if (behind < 0) throw_out_of_range("quorum: behind is ", behind, ", must not be negative");
   Trip copy = trip;
   hold_up(copy, behind);
-  copy.message = ++sent_;
+  simulation_.duplicate(message, behind);
+  copy.message = simulation_.sent();
   copy.twin = trip.twin = true;
-  note(Happening::duplicated, now_, request, copy, {.copy_of = message});
   request.trips.push_back(copy);
+  follow_trace();
+}
+
+void QuorumClient::hold(MessageId message) {
+  carrying(message).second.held = true;
+  simulation_.hold(message);
+}
+
+void QuorumClient::release(MessageId message, Time after) {
+  Trip& trip = carrying(message).second;
+  if (after < 0) throw_out_of_range("quorum: after is ", after, ", must not be negative");
+  if (!trip.held) return;
+  Time arrival = now();
+  count_up(arrival, "quorum: the time of the arrival", after);
+  hold_up(trip, arrival - trip.next());
+  trip.held = false;
+  reschedule(trip);
 }
 
 }  // namespace distributed

@@ -15,8 +15,8 @@
 // that arrives twice is stored once, and its replica counts once. An older version that arrives
 // late never overwrites a newer one. A read returns the newest of the answers that made it succeed.
 //
-// Each message has an id, by which it can be traced, dropped, delayed or duplicated, as in the
-// simulation engine (simulation/cluster.hpp).
+// It runs on the simulation engine (simulation/simulation.hpp), so each message has an id, by which
+// it can be traced, dropped, delayed, duplicated or held.
 //
 // Source: the coordinator of G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value
 // Store", SOSP 2007, section 4.5, without retries. Stale reads are defined as in replica_group.hpp.
@@ -26,7 +26,7 @@
 #include <utility>
 #include <vector>
 
-#include "../simulation/trace.hpp"
+#include "../simulation/simulation.hpp"
 
 namespace distributed {
 
@@ -41,8 +41,10 @@ struct Trip {
   bool twin = false;                  // it was duplicated, or is the duplicate
   int version = 0;                    // the replica's version once the request arrived
   simulation::MessageId message = 0;  // id of the current leg's message; 0 until sent
+  bool held = false;                  // that message waits for release(), whatever the times say
 
   bool travels() const { return leg < Leg::done; }
+  bool is_in_flight() const { return leg == Leg::there || leg == Leg::back; }
   /// When the request leaves or, once it has left, when the message in flight arrives. Valid only
   /// while travels() is true.
   simulation::Time next() const;
@@ -94,11 +96,11 @@ class QuorumClient {
 
   /// Messages that reach a crashed replica are lost. All three throw std::out_of_range for an unknown
   /// replica.
-  void crash(int replica) { is_up_.at(static_cast<std::size_t>(replica)) = false; }
-  void restart(int replica) { is_up_.at(static_cast<std::size_t>(replica)) = true; }
-  bool is_up(int replica) const { return is_up_.at(static_cast<std::size_t>(replica)); }
+  void crash(int replica) { simulation_.network().crash(node_of(replica)); }
+  void restart(int replica) { simulation_.network().restart(node_of(replica)); }
+  bool is_up(int replica) const { return simulation_.network().up(node_of(replica)); }
 
-  /// Whether every round trip has ended.
+  /// Whether every round trip has ended or is held.
   bool settled() const;
 
   /// Resets all replicas to version 1 and discards the messages in flight.
@@ -112,20 +114,24 @@ class QuorumClient {
 
   /// Advances the simulation to `until`.
   void advance_to(simulation::Time until);
-  /// Delivers one message in flight, for callers that choose the order themselves. If a replica
-  /// responds to it, the response takes `back` to arrive.
+  /// Advances to the arrival of one message in flight, for callers that choose the order themselves.
+  /// Those that it overtakes are delayed until just after it. If a replica responds to it, the
+  /// response takes `back` to arrive.
   void deliver(simulation::MessageId message, simulation::Time back);
   /// Fails the last write (if `write` is true) or the last read, unless that request is already
   /// over. Its messages stay in flight.
   void give_up(bool write);
-  /// When the last unfinished round trip will end; 0 if there is none.
+  /// When the last unfinished round trip that isn't held will end; 0 if there is none.
   simulation::Time end() const;
-  /// A copy with all messages delivered, which shows the outcome if no more faults occur.
+  /// A copy with all but the held messages delivered, which shows the outcome if no more faults occur.
   QuorumClient decided() const;
 
   /// Reschedules all pending messages to arrive by `now`, so that advance_to(now) delivers them. Skips
-  /// trips that delay() held up or duplicate() created.
+  /// trips that are held, that delay() held up or that duplicate() created.
   void hurry(simulation::Time now);
+  /// Completes the round trip that would end next, without moving the clock. Returns false if the
+  /// client has settled.
+  bool finish_next_trip();
 
   /// Turns the recording of trace events and decisions on or off. It is off by default.
   void record(bool on) { records_ = on; }
@@ -138,14 +144,16 @@ class QuorumClient {
   int latest() const { return latest_; }
   /// The newest version whose write has succeeded; 1 before the first.
   int confirmed() const { return confirmed_; }
-  simulation::Time now() const { return now_; }
+  simulation::Time now() const { return simulation_.now(); }
+  simulation::Time next_event() const { return simulation_.next_event(); }
+  std::uint64_t messages_sent() const { return simulation_.sent(); }
   /// The most recent write or read; null if there is none. last_read() ignores reads added before
   /// the last write.
   const Request* last_write() const;
   const Request* last_read() const;
   const std::vector<Request>& requests() const { return requests_; }
 
-  /// The messages in flight, in the order sent. Lost ones are excluded.
+  /// The messages in flight, in the order sent. Lost ones are excluded, and a held one arrives `never`.
   std::vector<simulation::Pulse<Kind>> in_flight() const;
   /// The trip that this message belongs to; null if the message is not in flight.
   const Trip* find(simulation::MessageId message) const;
@@ -154,28 +162,38 @@ class QuorumClient {
   void delay(simulation::MessageId message, simulation::Time by);
   /// Duplicates the message. The copy arrives `behind` microseconds after the original.
   void duplicate(simulation::MessageId message, simulation::Time behind);
+  /// Keeps the message in flight until release(), which makes it arrive `after` from now.
+  void hold(simulation::MessageId message);
+  void release(simulation::MessageId message, simulation::Time after);
 
  private:
+  struct Message {
+    using Kind = QuorumClient::Kind;
+    Kind kind = Kind::write;
+  };
+  friend class simulation::Simulation<Message>;
+  void receive(simulation::NodeId from, simulation::NodeId to, const Message& message);
+  void timer(simulation::NodeId node, std::uint64_t token);
+
   struct Place {
     std::size_t request, trip;
   };
   std::optional<Place> place_of(simulation::MessageId message) const;
   std::pair<Request&, Trip&> carrying(simulation::MessageId message);
-  simulation::Pulse<Kind> pulse_of(const Request& request, const Trip& trip,
-                                   simulation::Flight flight = {}) const;
+  simulation::NodeId node_of(int replica) const;
+  simulation::NodeId own_node() const { return static_cast<simulation::NodeId>(replicas.size()); }
+  simulation::Time end_of(const Trip& trip) const;
   void add(Request request);
-  void step(Request& request, Trip& trip);
   void send(const Request& request, Trip& trip, Trip::Leg leg);
-  void decide(Request& request, const Trip& ended, simulation::Time at);
-  void close(Request& request, simulation::Time at);
-  void note(simulation::Happening what, simulation::Time at, const Request& request,
-            const Trip& trip, simulation::Flight flight = {});
+  void reschedule(Trip& trip);
+  void hurry(Trip& trip, simulation::Time now);
+  simulation::MessageId follow_trace();
+  void decide(Request& request, const Trip& ended);
+  void close(Request& request);
 
-  std::vector<bool> is_up_;
+  simulation::Simulation<Message> simulation_;
   std::vector<Request> requests_;
   int latest_ = 1, confirmed_ = 1;
-  simulation::Time now_ = 0;
-  simulation::MessageId sent_ = 0;
   std::vector<TraceEvent> trace_;
   std::vector<Decision> decisions_;
   bool records_ = false;

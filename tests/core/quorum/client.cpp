@@ -275,3 +275,28 @@ TEST_CASE("A caller may deliver messages itself, and give a request up", "[quoru
   CHECK(client.last_write()->counted == std::vector<int>{1});
   CHECK(client.confirmed() == 1);
 }
+
+TEST_CASE("A held message waits until it is released", "[quorum-client]") {
+  Followed client{2};
+  client.write(2, trips_to({0, 1}, 0));
+  client.advance_to(0);
+  client.hold(2);
+  client.hurry(5);
+  client.advance_to(1000);
+  CHECK(client.settled());
+  CHECK(client.replicas[1].version == 1);
+  CHECK_FALSE(client.last_write()->over);
+  CHECK_THROWS_AS(client.release(2, -1), std::out_of_range);
+  client.release(2, 30);
+  client.advance_to(long_enough);
+  CHECK(client.successes == std::vector<simulation::Time>{1040});
+}
+
+TEST_CASE("Trips finish in the order of their answers, while the clock stands still",
+          "[quorum-client]") {
+  QuorumClient client{3};
+  client.write(2, trips_to({2, 0, 1}, 0));
+  while (client.finish_next_trip()) CHECK(client.now() == 0);
+  CHECK(client.last_write()->counted == std::vector<int>{0, 1});
+  CHECK(client.in_flight().empty());
+}

@@ -24,15 +24,6 @@ template <typename Client>
 struct Watched : Client {
   using Client::Client;
 
-  Time next_event() const {
-    Time next = simulation::never;
-    for (const Request& request : this->requests()) {
-      for (const Trip& trip : request.trips) {
-        if (trip.travels()) next = std::min(next, trip.next());
-      }
-    }
-    return next;
-  }
   void advance_to(Time time) {
     Client::advance_to(time);
     for (auto& decision : this->take_decisions()) decisions.push_back(std::move(decision));
@@ -110,8 +101,11 @@ void add_promises(Harness<Run>& harness) {
     copy.advance_to(copy.now());
     return copy.decisions.size() == run.requests_made;
   });
-  harness.always("decided() leaves nothing in flight",
-                 [](const Run& run) { return run.decided().in_flight().empty(); });
+  harness.always("decided() leaves only held messages in flight", [](const Run& run) {
+    const auto left = run.decided().in_flight();
+    return std::all_of(left.begin(), left.end(),
+                       [&run](const auto& message) { return run.find(message.id)->held; });
+  });
   harness.invalid_call("drop message 0", [](Run& run, Draw&) { run.drop(0); });
   harness.invalid_call("duplicate ahead of the original", [](Run& run, Draw&) {
     run.duplicate(run.in_flight().empty() ? 0 : run.in_flight()[0].id, -1);
@@ -136,6 +130,10 @@ std::vector<Trip> draw_trips(const Client& client, Draw& draw) {
   return trips;
 }
 
+void release_all(Client& client, Time after) {
+  for (const auto& message : client.in_flight()) client.release(message.id, after);
+}
+
 TEST_CASE("A quorum client keeps its promises under random faults", "[harness]") {
   Harness<Client> harness{[](Draw& draw) {
     Client client{draw.number("replicas", 1, 5)};
@@ -154,6 +152,14 @@ TEST_CASE("A quorum client keeps its promises under random faults", "[harness]")
   });
   harness.operation("give up",
                     [](Client& client, Draw& draw) { client.give_up(draw.flag("write")); });
+  harness.operation("hold", [](Client& client, Draw&) {
+    if (!client.in_flight().empty()) client.hold(client.in_flight().back().id);
+  });
+  harness.operation("release", [](Client& client, Draw& draw) {
+    release_all(client, draw.time("after", {0, milliseconds(5)}));
+  });
+  harness.operation("finish a trip", [](Client& client, Draw&) { client.finish_next_trip(); });
+  harness.repair([](Client& client, Draw&) { release_all(client, 0); });
   harness.invalid_call("write to replica 9",
                        [](Client& client, Draw&) { client.write(1, {{.node = 9}}); });
   harness.invalid_call("read from replica -1",
