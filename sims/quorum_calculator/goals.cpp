@@ -11,11 +11,6 @@ namespace {
 namespace texts = quorum_calculator_texts;
 using namespace tasks;
 
-// Whether the scene shows a successful read from the replicas that are up now.
-bool has_current_read(const Outcome& outcome) {
-  return outcome.sale && !outcome.last_read->is_earlier;
-}
-
 // Wins with the sizes that the last read and its write really used.
 Status won_by_quorums(Text reason, const Outcome& outcome) {
   const Request& read = *outcome.last_read;
@@ -23,27 +18,32 @@ Status won_by_quorums(Text reason, const Outcome& outcome) {
 }
 
 Status read_back_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
-  const bool has_written = outcome.write == Progress::succeeded;
-  if (has_written && has_current_read(outcome)) {
-    if (outcome.sale->is_stale) return miss(texts::goal_missed_write);
-    return won_by_quorums(outcome.must_overlap ? texts::goal_overlapped : texts::goal_unguaranteed,
-                          outcome);
+  const Outcome& outcome = model.outcome();
+  if (outcome.write != Progress::succeeded) return {};
+  if (!outcome.has_current_read()) return note(texts::goal_now_read);
+  if (outcome.sale->is_stale) return miss(texts::goal_missed_write);
+  // The panel's verdict is about the next write, so the reason must say which W it means.
+  if (outcome.awaits_next_write) {
+    return won(outcome.must_overlap ? texts::goal_overlapped_earlier : texts::goal_lucky_earlier,
+               {{"earlier", outcome.acknowledged_w}, {"w", outcome.quorum.w}});
   }
-  return has_written ? note(texts::goal_now_read) : Status{};
+  return won_by_quorums(outcome.must_overlap ? texts::goal_overlapped : texts::goal_unguaranteed,
+                        outcome);
 }
 
 Status old_price_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto& [n, w, r] = outcome.quorum;
-  if (has_current_read(outcome) && outcome.sale->is_stale)
+  if (outcome.has_current_read() && outcome.sale->is_stale) {
+    if (!outcome.journal.is_read_picked) return note(texts::goal_pick_yourself);
     return won_by_quorums(w + r > n ? texts::goal_stale_earlier : texts::goal_stale, outcome);
+  }
   if (outcome.write == Progress::waiting) return {};
   const bool can_miss = outcome.lagging >= r;
   const int left_out = outcome.up - w;  // by the next write
   const bool would_write_help = left_out >= r || (left_out > 0 && outcome.lagging == 0);
   if (!can_miss && would_write_help) return note(texts::goal_write_again);
-  if (!has_current_read(outcome)) return {};
+  if (!outcome.has_current_read()) return {};
   const int version = outcome.last_read->confirmed;
   if (can_miss) return miss(texts::goal_pick_others, {{"price", price_of(outcome.sale->version)}});
   const auto holders =
@@ -53,7 +53,7 @@ Status old_price_goal(const Attempt&, const QuorumCalculator& model) {
 }
 
 Status survive_two_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto& [n, w, r] = outcome.quorum;
   const auto& write = outcome.last_write;
   if (outcome.down < goal_crashes) return write ? note(texts::goal_crash_first) : Status{};
@@ -66,7 +66,7 @@ Status survive_two_goal(const Attempt&, const QuorumCalculator& model) {
   if (blocks_read) return miss(texts::goal_no_reads, {{"r", r}, {"spare", n - r}});
   if (!has_tried_write || !write->succeeded)
     return note(texts::goal_now_write, {{"down", outcome.down}});
-  if (!has_current_read(outcome)) return note(texts::goal_now_read);
+  if (!outcome.has_current_read()) return note(texts::goal_now_read);
   if (outcome.quorum.consistent()) return won(texts::goal_survived, {{"up", outcome.up}});
   return n > 2 * goal_crashes ? miss(texts::goal_no_guarantee)
                               : miss(texts::goal_too_small, {{"n", n}});

@@ -19,7 +19,7 @@ constexpr int crashes_to_survive = 3;
 
 // Keeps the write quorum that the learner chose in the first step.
 std::string same_write_quorum(const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto& write = outcome.last_write;
   if (model.quorum().n != 5 || !write || write->answered.size() != 3) return {};
   std::vector<int> nodes = write->answered;
@@ -48,28 +48,31 @@ Status asked_fresh_replica(const Outcome& outcome) {
 }
 
 Status write_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto& write = outcome.last_write;
   if (!write || (write->over && !write->succeeded)) return {};
   const int w = write->needed, n = model.quorum().n;
   if (!write->succeeded)
-    return note(texts::write_waiting, {{"answers", write->answered.size()}, {"w", w}});
-  return won(w == n ? texts::write_result_all : texts::write_result, {{"w", w}, {"n", n}});
+    return note(texts::write_waiting,
+                {{"dev", texts::dev}, {"answers", write->answered.size()}, {"w", w}});
+  return won(w == n ? texts::write_result_all : texts::write_result,
+             {{"dev", texts::dev}, {"w", w}, {"n", n}});
 }
 
 Status read_goal(const Attempt& attempt, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (!has_read(outcome)) return {};
   const Request& read = *outcome.last_read;
   const int n = model.quorum().n, w = read.waited_for, r = read.needed;
   if (w + r <= n) return miss(texts::read_changed, {{"sum", w + r}, {"n", n}});
-  const bool is_worst_case = std::ssize(fresh_replicas(outcome)) == least_overlap({n, w, r});
+  const bool is_worst_case =
+      std::ssize(fresh_replicas(outcome)) == distributed::Quorum{n, w, r}.least_overlap();
   if (!is_worst_case && attempt.count("fresh-read") < 3) return asked_fresh_replica(outcome);
   return won(texts::read_result, {{"w", w}, {"r", r}, {"n", n}});
 }
 
 Status shrink_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (!has_read(outcome)) return {};
   const Request& read = *outcome.last_read;
   const int sum = read.waited_for + read.needed;
@@ -84,7 +87,7 @@ Status shrink_goal(const Attempt&, const QuorumCalculator& model) {
 }
 
 Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto& write = outcome.last_write;
   const int down = outcome.down, tolerance = model.quorum().write_tolerance();
   if (write && !write->over) return {};
@@ -99,14 +102,16 @@ Status crash_goal(const Attempt& attempt, const QuorumCalculator& model) {
 }
 
 Status failed_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto &write = outcome.last_write, &read = outcome.last_read;
-  if (!write) return read && read->over ? miss(texts::failed_no_write) : Status{};
+  if (!write)
+    return read && read->over ? miss(texts::failed_no_write, {{"dev", texts::dev}}) : Status{};
   if (!write->over) return {};
   if (write->succeeded) return lost(texts::failed_succeeded);
-  if (!read || !read->succeeded) return note(texts::failed_now_read);
+  if (!read || !read->succeeded) return note(texts::failed_now_read, {{"dev", texts::dev}});
   if (read->version != write->version) return {};
-  return won(texts::failed_result, {{"name", customer_name(outcome.journal.sales.back().customer)},
+  return won(texts::failed_result, {{"dev", texts::dev},
+                                    {"name", customer_name(outcome.journal.sales.back().customer)},
                                     {"price", price_of(read->version)}});
 }
 
@@ -126,7 +131,7 @@ std::string attack_design(const QuorumCalculator& model) {
 }
 
 Status survive_goal(const Attempt& attempt, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const auto& [n, w, r] = model.quorum();
   const int up = outcome.up;
   if (attempt.count("stale-read") > 0)
@@ -150,7 +155,7 @@ Status resize_goal(const Attempt& attempt, const QuorumCalculator& model) {
 }
 
 Status rewind_goal(const Attempt&, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const std::vector<Sale>& sales = outcome.journal.sales;
   if (sales.size() == 2 && sales[1].went_back()) return won(texts::rewind_result);
   if (outcome.last_write->succeeded) return lost(texts::rewind_finished);
@@ -234,7 +239,7 @@ const tasks::Story& story() {
       .fill =
           [](Text sentence, const QuorumCalculator& model) {
             const auto& [n, w, r] = model.quorum();
-            return fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
+            return fill(sentence, {{"dev", texts::dev}, {"n", n}, {"w", w}, {"r", r}});
           },
       .unrelated_controls = "latency,node-availability,quorum-kind",
       .drawn_controls = "n,w,r,simulate-write"};

@@ -128,7 +128,6 @@ test('the second and third goals are won with taps on the replicas', async ({ pa
   await expect(card).toHaveAttribute('data-state', 'won');
 
   await page.evaluate(() => microsim.press('goal-survive'));
-  await page.getByRole('slider', { name: texts.n, exact: true }).fill('5');
   await page.getByRole('slider', { name: texts.r, exact: true }).fill('3');
   await tap('node-1-down', 'node-4-down');
   await pressAndAdvance(page, 'simulate-write', 10);
@@ -160,7 +159,7 @@ test('the second and third goals are won by keyboard', async ({ page }) => {
 
   await page.evaluate(() => microsim.press('goal-survive'));
   await activate('node-1-down', 'node-2-down');
-  for (const name of [texts.n, texts.r]) await page.getByRole('slider', { name, exact: true }).press('ArrowRight');
+  await page.getByRole('slider', { name: texts.r, exact: true }).press('ArrowRight');
   expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3 });
   for (const name of [texts.simulate_write, texts.simulate_read]) {
     const before = await commands(page);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "quorum_calculator/texts.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -14,9 +15,7 @@ namespace {
 constexpr FaultDelays fault_delays{.delayed = distributed::simulation::seconds(2),
                                    .copied = distributed::simulation::seconds(0.3)};
 
-// A delayed write has no arrival time, so its due time keeps moving to show it halfway there.
-constexpr Microseconds least_late = 3s;
-
+constexpr int most_replicas = Store::most_replicas;
 constexpr int clients_lane = 0;
 constexpr int none_quick = 0;  // for a write that the reader delivers
 
@@ -29,8 +28,8 @@ constexpr Named quorum_kinds[] = {{"strict", texts::strict}, {"sloppy", texts::s
 }  // namespace
 
 QuorumCalculator::QuorumCalculator(std::uint64_t seed)
-    : store_(most_replicas, distributed::Generator{seed}) {
-  store_.start_over(quorum().n);
+    : ProtocolModelOf({1}, Store{Settings{}.quorum.n, distributed::Generator{seed}}, fault_delays),
+      outcome_(outcome_of(quorum(), store(), journal_)) {
   declare();
 }
 
@@ -69,8 +68,10 @@ void QuorumCalculator::declare_requests() {
       .button("simulate-write", texts::simulate_write, MarkKind::write,
               [this] { write(quorum().w); })
       .shown(Shown::main);
-  controls_.button("simulate-read", texts::simulate_read, MarkKind::read, [this] { read(); })
-      .shown(Shown::main);
+  const auto read = [this] {
+    if (try_to_read()) act([this] { protocol_.read(quorum().r); });
+  };
+  controls_.button("simulate-read", texts::simulate_read, MarkKind::read, read).shown(Shown::main);
   controls_
       .button("simulate-stale-read", texts::simulate_stale_read, MarkKind::read,
               [this] { read_stale(); })
@@ -80,14 +81,16 @@ void QuorumCalculator::declare_requests() {
               return quorum().consistent() ? texts::no_read_can_miss : texts::too_few_for_two_sets;
             });
   const auto has_delayed_writes = [this] {
-    return store_.late() > 0 && (store_.last_write()->over || store_.last_write()->is_held);
+    return outcome_.delayed_writes > 0 &&
+           (outcome_.last_write->over || outcome_.last_write->is_held);
   };
   controls_.button("let-them-arrive", texts::let_arrive, MarkKind::write, [this] { let_arrive(); })
       .shown(Shown::never)
       .when(has_delayed_writes, texts::nothing_in_flight);
-  controls_
-      .button("simulate-worst-read", texts::simulate_worst_read, MarkKind::read,
-              [this] { read_worst_case(); })
+  const auto read_oldest = [this] {
+    if (try_to_read()) act([this] { protocol_.read_oldest(quorum().r); });
+  };
+  controls_.button("simulate-worst-read", texts::simulate_worst_read, MarkKind::read, read_oldest)
       .shown(Shown::never);
 }
 
@@ -96,8 +99,8 @@ void QuorumCalculator::declare_requests_by_hand() {
       .shown(Shown::never);
   for (int node = 0; node < most_replicas; ++node) {
     const auto can_deliver = [this, node] {
-      if (store_.last_write()) return store_.waiting_for(node).has_value();
-      return node < quorum().n && store_.up(node);
+      if (store().last_write()) return store().held_for(node) != 0;
+      return node < quorum().n && store().up(node);
     };
     controls_
         .button(phrase({"deliver-", node + 1}), fill(texts::deliver_to, {{"number", node + 1}}),
@@ -116,9 +119,8 @@ void QuorumCalculator::declare_requests_by_hand() {
         .when([this, node] { return node < quorum().n; }, texts::no_such_node);
     const auto why_not_ask = [this, node] {
       if (node >= quorum().n) return texts::no_such_node;
-      if (!store_.up(node)) return texts::cannot_ask;
-      const std::vector<int>& picked = journal_.picked;
-      return std::count(picked.begin(), picked.end(), node) > 0 ? texts::already_picked : Text{};
+      if (!store().up(node)) return texts::cannot_ask;
+      return contains(journal_.picked, node) ? texts::already_picked : Text{};
     };
     controls_
         .button(phrase({"ask-", node + 1}), fill(texts::ask_replica, {{"number", node + 1}}),
@@ -145,7 +147,7 @@ void QuorumCalculator::declare_crashes() {
         .toggle(
             phrase({node_id(node), "-down"}),
             fill(texts::node_is_down, {{"node", node_name(node)}}),
-            [this, node] { return !store_.up(node); },
+            [this, node] { return !store().up(node); },
             [this, node](bool is_down) { set_down(node, is_down); })
         .in_scene(MarkKind::cut, MarkKind::heal)
         .when([this, node] { return node < quorum().n; }, texts::no_such_node);
@@ -159,7 +161,7 @@ void QuorumCalculator::fit_quorums() {
 }
 
 void QuorumCalculator::forget_picks() {
-  journal_.rejection.reset();
+  journal_.is_read_rejected = false;
   journal_.picked.clear();
 }
 
@@ -167,7 +169,7 @@ void QuorumCalculator::forget_picks() {
 void QuorumCalculator::change_quorum() {
   forget_picks();
   if (has_begun()) note_event(Event::quorum_change);
-  store_.forget_read();
+  act([this] { protocol_.forget_read(); });
 }
 
 void QuorumCalculator::reset_scene() {
@@ -175,83 +177,80 @@ void QuorumCalculator::reset_scene() {
   journal_.last_version_read = 1;
   journal_.sales.clear();
   if (has_begun()) note_event(Event::resize);
-  catch_up();
-  journal_.has_discarded_state |= store_.latest() > 1 || std::ssize(store_.live()) < store_.size();
-  store_.start_over(quorum().n);
-  // Crashes that a URL parameter sets before the run starts stay, and so do those that a goal asks for.
-  const int first = goal() == Goal::survive ? quorum().n : 0;
-  for (int node = first; node < most_replicas && has_begun(); ++node) store_.set_up(node, true);
-  note_store({.origin = -ahead_});
+  journal_.has_discarded_state |= outcome_.latest_version > 1 || outcome_.down > 0;
+  act([this] {
+    protocol_.start_over(quorum().n);
+    // Crashes that a URL parameter sets before the run starts stay, and so do those that a goal asks for.
+    const int first = goal() == Goal::survive ? quorum().n : 0;
+    for (int node = first; node < most_replicas && has_begun(); ++node)
+      protocol_.set_up(node, true);
+  });
   record_.end_all(Delivery::lost, now());
 }
 
-// The second and third goals start from quorums that can't meet them.
+// A goal keeps N, W and R, unless they already meet it.
 void QuorumCalculator::enter_goal() {
-  if (goal() == Goal::none) {
-    note_event(Event::none);
-    return;
+  Event event = Event::none;
+  if (goal() != Goal::none) {
+    event = Event::goal_start;
+    auto& [n, w, r] = settings_.quorum;
+    if (goal() == Goal::survive && quorum().consistent() && std::max(w, r) <= n - goal_crashes) {
+      event = Event::goal_start_with_other_quorums;
+      w = n;
+      r = 1;
+    }
+    act([this] {
+      for (int node = 0; node < most_replicas; ++node) protocol_.set_up(node, true);
+    });
+    reset_scene();
   }
-  if (goal() == Goal::old_price) settings_.quorum = {5, 3, 3};
-  if (goal() == Goal::survive) settings_.quorum = {4, 3, 2};
-  for (int node = 0; node < most_replicas; ++node) store_.set_up(node, true);
-  reset_scene();
   if (goal() == Goal::old_price) {
     write(quorum().w);
-    finish_request();
+    begin_request();
   }
-  note_event(Event::goal_start);
+  act([this, event] { note_event(event); });
 }
 
 void QuorumCalculator::set_down(int node, bool is_down) {
-  journal_.has_crashed_replica |= is_down;
-  store_.set_up(node, !is_down);
   std::erase(journal_.picked, node);
   if (has_begun()) note_event(Event::crash_or_restart, node);
+  act([this, node, is_down] { protocol_.set_up(node, !is_down); });
 }
 
+// Completes the previous request instantly.
 void QuorumCalculator::begin_request() {
-  finish_request();
+  act([this] { protocol_.finish(); });
   note_event(Event::request);
   forget_picks();
+  journal_.is_read_picked = false;
 }
 
 // Returns false if it rejected the read instead, because too few replicas are up.
 bool QuorumCalculator::try_to_read() {
   begin_request();
-  if (std::ssize(store_.live()) >= quorum().r) return true;
-  journal_.rejection = Rejection{quorum().r};
-  record_.mark(now(), MarkKind::lost, "read-refused",
-               fill(texts::read_refused_mark,
-                    {{"up", store_.live().size()}, {"n", quorum().n}, {"needed", quorum().r}}),
-               clients_lane);
+  if (outcome_.up >= quorum().r) return true;
+  act([this] { journal_.is_read_rejected = true; });
+  mark(MarkKind::lost, "read-refused",
+       fill(texts::read_refused_mark,
+            {{"up", outcome_.up}, {"n", quorum().n}, {"needed", quorum().r}}),
+       clients_lane);
   return false;
-}
-
-void QuorumCalculator::clear_previous_write() {
-  if (store_.late() > 0) {
-    store_.let_arrive();
-    finish_request();
-  }
-  journal_.sales.clear();
 }
 
 // See Store::write().
 void QuorumCalculator::write(int quick_count) {
   begin_request();
-  clear_previous_write();
-  store_.write(quorum().w, quick_count);
-  sync_clocks({.origin = -ahead_});
+  journal_.sales.clear();
+  act([this, quick_count] { protocol_.write(quorum().w, quick_count); });
 }
 
 // Before the first write, this sends one.
 void QuorumCalculator::deliver(int node) {
-  if (!store_.last_write()) write(none_quick);
-  if (!store_.waiting_for(node)) return;
-  if (store_.last_read() || store_.read_follows()) finish_request();
-  catch_up();
-  store_.release(node, store_.now());
+  if (!store().last_write()) write(none_quick);
+  if (store().last_read() || store().read_follows()) act([this] { protocol_.finish(); });
+  if (store().held_for(node) == 0) return;
   note_event(Event::delivery, node);
-  sync_clocks({.origin = -ahead_});
+  act([this, node] { protocol_.release(node); });
 }
 
 void QuorumCalculator::ask(int node) {
@@ -259,74 +258,31 @@ void QuorumCalculator::ask(int node) {
   picked.push_back(node);
   const bool is_complete = std::ssize(picked) == quorum().r;
   // Choosing a replica doesn't hurry a write along, but the read does.
-  const bool can_wait = !is_complete && !store_.last_read() && !store_.read_follows() &&
-                        std::ssize(store_.live()) >= quorum().r;
+  const bool can_wait =
+      !is_complete && !store().last_read() && !store().read_follows() && outcome_.up >= quorum().r;
   if (!can_wait && !try_to_read()) return;
-  store_.forget_read();
-  journal_.rejection.reset();
   note_event(Event::request);
-  if (!is_complete) {
-    journal_.picked = std::move(picked);
-    return;
-  }
-  store_.read_from(picked);
-  sync_clocks({.origin = -ahead_});
-}
-
-void QuorumCalculator::read() {
-  if (!try_to_read()) return;
-  store_.read(quorum().r);
-  sync_clocks({.origin = -ahead_});
-}
-
-void QuorumCalculator::read_worst_case() {
-  if (!try_to_read()) return;
-  store_.read_oldest(quorum().r);
-  sync_clocks({.origin = -ahead_});
+  journal_.is_read_rejected = false;
+  journal_.is_read_picked = true;
+  if (!is_complete) journal_.picked = picked;
+  act([&] { is_complete ? protocol_.read_from(picked) : protocol_.forget_read(); });
 }
 
 // If too few replicas lack the last write, this sends a new one first.
 void QuorumCalculator::read_stale() {
   begin_request();
-  if (std::ssize(store_.missed()) >= quorum().r) {
-    store_.read_past(quorum().r);
-  } else {
-    clear_previous_write();
-    store_.write_and_read_past(quorum().w, quorum().r);
+  if (outcome_.lagging >= quorum().r) {
+    act([this] { protocol_.read_past(quorum().r); });
+    return;
   }
-  sync_clocks({.origin = -ahead_});
+  journal_.sales.clear();
+  act([this] { protocol_.write_and_read_past(quorum().w, quorum().r); });
 }
 
 void QuorumCalculator::let_arrive() {
-  finish_request();
+  act([this] { protocol_.finish(); });
   note_event(Event::delivery);
-  store_.let_arrive();
-  sync_clocks({.origin = now() - store_now()});
-  for (const auto& copy : store_.in_flight()) {
-    record_.postpone(static_cast<MessageNumber>(copy.id), Microseconds{copy.arrives_at} - ahead_);
-  }
-}
-
-// Completes the current request instantly.
-void QuorumCalculator::finish_request() {
-  catch_up();
-  store_.finish();
-  sync_clocks({.origin = now(), .slow_motion = 0});
-}
-
-void QuorumCalculator::sync_clocks(const RunMapping& run) {
-  ahead_ = store_now() - now();
-  note_store(run);
-}
-
-Milliseconds QuorumCalculator::busy_for() const {
-  return std::max<Milliseconds>(0ms,
-                                ceil_milliseconds(Microseconds{store_.end()} - ahead_) - now());
-}
-
-void QuorumCalculator::simulate(Milliseconds time) {
-  store_.run((now() + time + ahead_).count());
-  note_store({.origin = -ahead_});
+  act([this] { protocol_.release_all(); });
 }
 
 void QuorumCalculator::note_event(Event event, int node) {
@@ -334,39 +290,20 @@ void QuorumCalculator::note_event(Event event, int node) {
   journal_.last_node = node;
 }
 
-// Copies the store's messages and results into the run's record.
-void QuorumCalculator::note_store(const RunMapping& run) {
-  record_trace(record_, run, store_.take_trace(), [](auto node) {
-    return node == most_replicas ? clients_lane : static_cast<int>(node) + 1;
-  });
-  const Microseconds now = store_now() - ahead_;
-  for (const auto& message : store_.in_flight()) {
-    const auto number = static_cast<MessageNumber>(message.id);
-    const Message* noted = record_.find(number);
-    if (!noted || !store_.is_late(message)) continue;
-    record_.postpone(number, std::max(noted->sent + least_late, 2 * now - noted->sent));
-  }
-  for (const Store::News& news : store_.take_news()) {
-    const Milliseconds at = ceil_milliseconds(run.at(news.at));
-    if (news.request) {
-      note_result(*news.request, at);
-    } else {
-      record_.mark(at, MarkKind::write, "copies-arrived",
-                   fill(texts::copies_arrived, {{"price", price_of(store_.latest())}}),
-                   clients_lane);
-    }
-  }
+void QuorumCalculator::record_new_events(Milliseconds) {
+  for (const Request& request : protocol_.take_results()) note_result(request);
+  outcome_ = outcome_of(quorum(), store(), journal_);
 }
 
-void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
-  const auto mark = [&](MarkKind kind, const char* id, Text words) {
-    record_.mark(at, kind, id, describe_with(words, request, request.answered), clients_lane);
+void QuorumCalculator::note_result(const Request& request) {
+  const auto note = [&](MarkKind kind, const char* id, Text words) {
+    mark(kind, id, describe_with(words, request, request.answered), clients_lane);
   };
   note_event(Event::request);
   if (request.is_write && request.succeeded)
-    return mark(MarkKind::settled, "write-acknowledged", texts::write_acknowledged);
-  if (request.is_write) return mark(MarkKind::lost, "write-failed", texts::write_failed_mark);
-  if (!request.succeeded) return mark(MarkKind::lost, "read-failed", texts::read_failed_mark);
+    return note(MarkKind::settled, "write-acknowledged", texts::write_acknowledged);
+  if (request.is_write) return note(MarkKind::lost, "write-failed", texts::write_failed_mark);
+  if (!request.succeeded) return note(MarkKind::lost, "read-failed", texts::read_failed_mark);
 
   std::vector<Sale>& sales = journal_.sales;
   const Sale sale{.customer = journal_.customers++,
@@ -376,8 +313,12 @@ void QuorumCalculator::note_result(const Request& request, Milliseconds at) {
                   .earlier_version = std::exchange(journal_.last_version_read, request.version)};
   if (sales.size() == 2) sales.erase(sales.begin());
   sales.push_back(sale);
-  if (sale.is_stale) return mark(MarkKind::conflict, "stale-read", texts::read_stale);
-  mark(MarkKind::settled, "fresh-read", texts::read_fresh);
+  if (sale.is_stale) return note(MarkKind::conflict, "stale-read", texts::read_stale);
+  note(MarkKind::settled, "fresh-read", texts::read_fresh);
+}
+
+int QuorumCalculator::lane_of(NodeId node, NodeId) const {
+  return node == most_replicas ? clients_lane : static_cast<int>(node) + 1;
 }
 
 std::vector<Lane> QuorumCalculator::lanes() const {
@@ -398,24 +339,14 @@ std::vector<MessageKind> QuorumCalculator::message_kinds() const {
 
 std::optional<std::string> QuorumCalculator::why_fault_not_allowed(const Message& message,
                                                                    Fault fault) const {
-  const auto& all = record_.messages();
-  const bool twice =
-      fault == Fault::duplicate &&
-      (message.copy_of || std::any_of(all.begin(), all.end(), [&](const auto& other) {
-         return other.copy_of == message.number;
-       }));
-  if (!twice) return std::nullopt;
-  return fill(texts::two_are_enough, {{"number", message.number}});
+  if (fault == Fault::drop || store().held_for(message.to - 1) != message.number) return {};
+  return stage_texts::message_is_held;
 }
 
 void QuorumCalculator::inject_fault(const Message& message, Fault fault) {
-  catch_up();
   const int replica = message.to - 1;  // the first lane is the clients'
-  const auto waiting = store_.waiting_for(replica);
-  if (fault == Fault::drop && waiting && waiting->id == message.number)
-    note_event(Event::drop, replica);
-  microsims::inject_fault(store_, message.number, fault, fault_delays);
-  note_store({.origin = -ahead_});
+  if (store().held_for(replica) == message.number) note_event(Event::drop, replica);
+  ProtocolModelOf::inject_fault(message, fault);
 }
 
 }  // namespace microsims::quorum_sim

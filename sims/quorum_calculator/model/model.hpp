@@ -2,7 +2,7 @@
 // A price stored on N replicas. A write goes to all of them and waits for W acknowledgments. A read
 // asks R of them and takes the newest version.
 //
-// Once a write has its quorum, the model goes idle with the remaining messages still in flight, so
+// Once a write has its quorum, the model goes idle with the remaining messages still held, so
 // that reads can miss them. They arrive when the user delivers them or writes again. state() reports
 // the outcome that a request will have if nobody interferes with its messages, and starting a new
 // request first completes the previous one.
@@ -10,15 +10,13 @@
 // model.cpp has the controls and what they do, store.hpp the requests and their messages, outcome.hpp what
 // happened, and report.cpp the metrics and state().
 
-#include <optional>
 #include <vector>
 
 #include "quorum/measured_wars.hpp"
 #include "quorum/replica_group.hpp"
 #include "quorum_calculator/model/names.hpp"
 #include "quorum_calculator/model/store.hpp"
-#include "stage/model/model.hpp"
-#include "stage/protocol/messages.hpp"
+#include "stage/protocol/protocol_model.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -37,25 +35,24 @@ enum class Goal { none, read_back, old_price, survive };
 /// How many crashes Goal::survive asks for.
 constexpr int goal_crashes = 2;
 
-class QuorumCalculator : public ModelOf<QuorumCalculator> {
+class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
  public:
   explicit QuorumCalculator(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
   const distributed::Quorum& quorum() const { return settings_.quorum; }
   Goal goal() const { return static_cast<Goal>(goal_number()); }
-  Outcome outcome() const { return outcome_of(quorum(), store_, journal_); }
+  const Outcome& outcome() const { return outcome_; }
   /// For drawing the messages in flight. Everything else is in outcome().
-  const Store& store() const { return store_; }
+  const Store& store() const { return protocol_; }
 
   /// Trials of the WARS model for the current quorum and latency model.
   const distributed::Wars& wars() const { return measured_.of(quorum(), settings_.latency); }
   /// The latencies from wars(), and the time until reads are fresh.
   std::vector<Metric> waits() const;
 
-  Milliseconds busy_for() const override;
   /// A write and a read in a row would otherwise be a long wait.
-  double time_scale() const override { return store_.read_follows() ? 2 : 1; }
+  double time_scale() const override { return outcome_.is_read_planned ? 2 : 1; }
   void state(Json& json) const override;
   std::vector<Metric> metrics() const override;
 
@@ -67,13 +64,12 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
 
  protected:
   void declare() override;
-  void simulate(Milliseconds time) override;
+  int lane_of(NodeId node, NodeId other) const override;
+  void record_new_events(Milliseconds at) override;
   void reset_scene() override;
   void enter_goal() override;
 
  private:
-  static constexpr int most_replicas = 7;
-
   void declare_quorum();
   void declare_requests();
   void declare_requests_by_hand();
@@ -86,31 +82,20 @@ class QuorumCalculator : public ModelOf<QuorumCalculator> {
   void set_down(int node, bool is_down);
   bool try_to_read();
   void begin_request();
-  void clear_previous_write();
   void write(int quick_count);
   void deliver(int node);
   void ask(int node);
-  void read();
-  void read_worst_case();
   void read_stale();
   void let_arrive();
-
-  // The store's clock skips ahead of the run's whenever a request is completed instantly.
-  Microseconds store_now() const { return Microseconds{store_.now()}; }
-  void catch_up() { store_.run((now() + ahead_).count()); }
-  void finish_request();
-  void sync_clocks(const RunMapping& run);
 
   /// False while a URL's settings are being applied.
   bool has_begun() const { return !record_.marks().empty(); }
   void note_event(Event event, int node = nobody);
-  void note_store(const RunMapping& run);
-  void note_result(const Request& request, Milliseconds at);
+  void note_result(const Request& request);
 
   Settings settings_;
-  Store store_;
   Journal journal_;
-  Microseconds ahead_ = 0us;  // how far the store's clock has skipped ahead of the run's
+  Outcome outcome_;  // worked out again after each act() and each event
   inline static distributed::MeasuredWars measured_;  // a cache that all runs share
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "quorum_calculator/texts.hpp"
+#include "stage/texts.hpp"
 
 namespace microsims::quorum_sim {
 
@@ -34,12 +35,13 @@ Text customer_name(std::size_t customer) {
   return names[customer % std::size(names)];
 }
 
-std::string label_for(const Metric& metric) {
-  if (metric.id.ends_with("Tolerance")) {
-    return fill(texts::can_lose,
-                {{"fact", metric.label}, {"count", static_cast<int>(*metric.value)}});
-  }
-  return fill(texts::tells, {{"fact", metric.label}, {"value", value_text(metric)}});
+std::string guarantee_text(const distributed::Quorum& quorum) {
+  const Text answer = quorum.consistent() ? stage_texts::yes : stage_texts::no;
+  return fill(texts::tells, {{"fact", texts::consistent}, {"value", answer}});
+}
+
+std::string tolerance_text(Text label, int nodes) {
+  return fill(texts::can_lose, {{"fact", label}, {"count", nodes}});
 }
 
 }  // namespace microsims::quorum_sim

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "quorum_calculator/model/outcome.hpp"
-#include "stage/model/metric.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::quorum_sim {
@@ -19,7 +18,9 @@ std::string node_numbers(std::vector<int> nodes);
 std::string describe_with(Text sentence, const Request& request, const std::vector<int>& nodes);
 /// Ann, Ben and Cleo take turns as the customer.
 Text customer_name(std::size_t customer);
-/// The guarantee or a fault tolerance in words: "Write fault tolerance: can lose 2 nodes".
-std::string label_for(const Metric& metric);
+/// "Consistency guaranteed: YES"
+std::string guarantee_text(const distributed::Quorum& quorum);
+/// "Write fault tolerance: can lose 2 nodes"
+std::string tolerance_text(Text label, int nodes);
 
 }  // namespace microsims::quorum_sim

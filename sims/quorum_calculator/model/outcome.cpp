@@ -1,21 +1,11 @@
 #include "quorum_calculator/model/outcome.hpp"
 
-#include <algorithm>
-
 #include "quorum_calculator/model/store.hpp"
 
 namespace microsims::quorum_sim {
 namespace {
 
-bool contains(const std::vector<int>& nodes, int node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
-Progress progress_of(Operation operation, const Store& store, const Journal& journal) {
-  const auto& rejection = journal.rejection;
-  if (rejection && operation == Operation::read && std::ssize(store.live()) < rejection->needed)
-    return Progress::rejected;
-  const auto& request = operation == Operation::write ? store.last_write() : store.last_read();
+Progress progress_of(const std::optional<Request>& request) {
   if (!request) return Progress::none;
   if (!request->over) return Progress::waiting;
   return request->succeeded ? Progress::succeeded : Progress::failed;
@@ -27,7 +17,7 @@ Replica replica_of(int node, const Store& store, const Journal& journal) {
   Replica replica{
       .version = store.version(node),
       .is_up = store.up(node),
-      .is_awaiting_write = store.waiting_for(node).has_value(),
+      .is_awaiting_write = store.held_for(node) != 0,
       .has_received_write = write && contains(write->received, node),
       .has_acknowledged = write && contains(write->answered, node),
       .is_asked = contains(journal.picked, node) || (read && contains(read->asked, node)),
@@ -48,18 +38,20 @@ Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const 
   outcome.journal = journal;
   outcome.last_write = store.last_write();
   outcome.last_read = store.last_read();
-  outcome.is_busy = store.busy();
   outcome.is_read_planned = store.read_follows();
   outcome.latest_version = store.latest();
   outcome.acknowledged_w = store.waited_for();
-  outcome.delayed_writes = store.late();
-  outcome.are_delayed_writes_arriving = store.letting_arrive();
 
-  outcome.write = progress_of(Operation::write, store, journal);
-  outcome.read = progress_of(Operation::read, store, journal);
-  for (int node = 0; node < quorum.n; ++node)
+  outcome.write = progress_of(store.last_write());
+  outcome.read = progress_of(store.last_read());
+  outcome.is_busy = outcome.write == Progress::waiting || outcome.read == Progress::waiting ||
+                    outcome.is_read_planned;
+  for (int node = 0; node < quorum.n; ++node) {
     outcome.replicas.push_back(replica_of(node, store, journal));
+    outcome.delayed_writes += outcome.replicas.back().is_awaiting_write;
+  }
   outcome.up = static_cast<int>(store.live().size());
+  if (journal.is_read_rejected && outcome.up < quorum.r) outcome.read = Progress::rejected;
   outcome.down = quorum.n - outcome.up;
   outcome.lagging = static_cast<int>(store.missed().size());
   outcome.overlap = outcome.replicas_where([](const Replica& each) { return each.is_in_overlap; });

@@ -3,7 +3,9 @@
 // and work none of it out again. Record a fact where it happens: on its Request in store.cpp, or in the Journal in
 // model.cpp.
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -15,6 +17,7 @@ namespace microsims::quorum_sim {
 enum class Event {
   none,
   goal_start,
+  goal_start_with_other_quorums,
   request,
   resize,
   quorum_change,
@@ -22,8 +25,6 @@ enum class Event {
   delivery,
   drop
 };
-
-enum class Operation { write, read };
 
 /// Why a successful read returned what it did.
 enum class Verdict {
@@ -56,9 +57,12 @@ struct Request {
   bool unacknowledged() const { return !is_write && succeeded && version > confirmed; }
 };
 
-/// A read that wasn't sent, because too few replicas were up.
-struct Rejection {
-  int needed;
+/// A write to one of the replicas that the writer doesn't wait for.
+struct DelayedWrite {
+  std::uint64_t message;
+  int node;
+  bool is_held;
+  float progress;  // from 0 at the writer, to 1 where it is held, to 2 at the replica
 };
 
 /// What a customer paid after a successful read.
@@ -75,13 +79,13 @@ struct Sale {
 /// What the model notes as the reader plays. The Store has the rest.
 struct Journal {
   Event last_event = Event::none;
-  int last_node = -1;  // the replica that the event happened to, if there is just one
-  std::optional<Rejection> rejection;  // of the last request
-  std::vector<int> picked;             // for the next read, which starts once there are R of them
-  std::vector<Sale> sales;             // the last two since the last write
-  std::size_t customers = 0;           // how many sales there have been in all
-  bool has_discarded_state = false;    // a write or a crash, by changing N
-  bool has_crashed_replica = false;
+  int last_node = -1;             // the replica that the event happened to, if there is just one
+  bool is_read_rejected = false;  // the last request wasn't sent, because too few replicas were up
+  bool is_read_picked = false;    // the reader chose the replicas of the last read
+  std::vector<int> picked;        // for the next read, which starts once there are R of them
+  std::vector<Sale> sales;        // the last two since the last write
+  std::size_t customers = 0;      // how many sales there have been in all
+  bool has_discarded_state = false;  // a write or a crash, by changing N
   int last_version_read = 1;
 };
 
@@ -110,7 +114,7 @@ struct Outcome {
   distributed::Quorum quorum{};
   Journal journal;
 
-  /// The last write that was sent, and the last read since that write or the delivery of its delayed messages.
+  /// The last write that was sent, and the last read since that write or the release of one of its messages.
   std::optional<Request> last_write;
   std::optional<Request> last_read;
   bool is_busy = false;          // a request isn't over
@@ -118,7 +122,6 @@ struct Outcome {
   int latest_version = 1;
   int acknowledged_w = 0;  // the W of the last acknowledged write, or 0
   int delayed_writes = 0;
-  bool are_delayed_writes_arriving = false;
 
   Progress write = Progress::none;
   Progress read = Progress::none;
@@ -142,6 +145,13 @@ struct Outcome {
   /// Whether a read can be made to miss a write.
   bool can_read_stale = false;
 
+  /// Whether the scene shows a successful read from the replicas that are up now.
+  bool has_current_read() const { return sale && !last_read->is_earlier; }
+  /// Whether it shows an acknowledged write, and such a read or one that is being picked or in flight.
+  bool has_both_quorums() const {
+    const bool is_reading = !journal.picked.empty() || read == Progress::waiting;
+    return write == Progress::succeeded && (is_reading || has_current_read());
+  }
   bool has_write_failed() const { return write == Progress::failed; }
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.
@@ -157,9 +167,8 @@ struct Outcome {
 class Store;
 Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal);
 
-/// How many replicas any write quorum and any read quorum share.
-inline int least_overlap(const distributed::Quorum& quorum) {
-  return quorum.consistent() ? quorum.w + quorum.r - quorum.n : 0;
+inline bool contains(const std::vector<int>& nodes, int node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
 }  // namespace microsims::quorum_sim

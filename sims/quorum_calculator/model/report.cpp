@@ -12,7 +12,7 @@ namespace texts = quorum_calculator_texts;
 namespace {
 
 const char* result_id(const Outcome& outcome) {
-  if (outcome.journal.rejection) return "read-refused";
+  if (outcome.journal.is_read_rejected) return "read-refused";
   const auto& last = outcome.last_read ? outcome.last_read : outcome.last_write;
   if (!last) return "none";
   if (!last->over) return "write-waiting";
@@ -25,7 +25,7 @@ const char* result_id(const Outcome& outcome) {
 std::vector<Metric> QuorumCalculator::metrics() const {
   const distributed::Quorum& sizes = quorum();
   const Tone tone = sizes.consistent() ? Tone::good : Tone::bad;
-  const int down = sizes.n - static_cast<int>(store_.live().size());
+  const int down = outcome_.down;
   const auto tolerance = [down](const char* id, Text label, int nodes) {
     return Metric{id, label, nodes, nodes_unit, {}, down > nodes ? Tone::bad : Tone::plain};
   };
@@ -56,7 +56,9 @@ std::vector<Metric> QuorumCalculator::waits() const {
 }
 
 void QuorumCalculator::state(Json& json) const {
-  const Outcome outcome = outcome_of(quorum(), store_.decided(), journal_);
+  Store finished = store();
+  finished.finish();
+  const Outcome outcome = outcome_of(quorum(), finished, journal_);
   json.member("n", quorum().n);
   json.member("w", quorum().w);
   json.member("r", quorum().r);

@@ -13,27 +13,23 @@ namespace {
 
 constexpr distributed::TravelTime travel{.least = 0.5, .most = 0.9};
 constexpr Store::Time pause_before_read = seconds(0.4);
-
-// The delay of a delayed write, which is far longer than any run.
-constexpr Store::Time far = seconds(1e7);
-// How long the first delayed write takes once released, and the gap between the others.
-constexpr Store::Time last_part = seconds(0.6), between_copies = seconds(0.15);
-// How long a delayed write moves before it stops to wait.
+// How long a delayed write takes to where it is held, and from there to its replica.
 constexpr Store::Time first_part = seconds(1.2);
+constexpr Store::Time last_part = seconds(0.6);
+constexpr Store::Time between_releases = seconds(0.15);
 
 }  // namespace
 
-Store::Store(int most, distributed::Generator rng)
-    : client_(most, {most, 1, 1}, travel, rng), way_back_(most), answered_versions_(most, 1) {
+// Each request brings its own W or R.
+Store::Store(int replicas, distributed::Generator rng)
+    : client_(most_replicas, {replicas, 1, 1}, travel, rng) {
   client_.record(true);
 }
 
 void Store::start_over(int replicas) {
-  for (const Packet& packet : client_.in_flight()) keep_lost(packet);
-  client_.change({replicas, 1, 1});  // each request brings its own W or R
+  client_.change({replicas, 1, 1});
   waited_for_ = 0;
   write_.reset();
-  let_go_.reset();
   forget_read();
 }
 
@@ -50,50 +46,48 @@ std::vector<int> Store::missed() const {
   return nodes;
 }
 
-void Store::send(Request& request, const Trips& trips) {
-  for (const Trip& trip : trips) {
-    request.asked.push_back(trip.node);
-    way_back_[trip.node] = trip.answered - trip.arrived;
-  }
-  distributed::QuorumClient& engine = client_;
-  request.is_write ? engine.write(request.needed, trips) : engine.read(request.needed, trips);
-  engine.advance_to(now());
-}
-
-Store::Trips Store::write(int needed, int quick_count) {
+void Store::write(int needed, int quick_count) {
+  release_all();
+  finish();
   const std::vector<int> nodes = client_.some_of(live(), client_.live());
-  const int count = std::min(quick_count, client_.live());
-  const Trips quick = client_.trips({nodes.begin(), nodes.begin() + count}, now());
-  Trips all = quick;
-  const auto copy = [&](int node, Time wait) {
-    all.push_back({node, now(), now() + wait + last_part, now() + wait + 2 * last_part});
+  const auto first_slow = nodes.begin() + std::min(quick_count, client_.live());
+  slow_.assign(first_slow, nodes.end());
+  Trips trips = client_.trips({nodes.begin(), first_slow}, now());
+  const auto add_trip = [&](int node) {
+    trips.push_back({node, now(), now() + last_part, now() + 2 * last_part});
   };
-  for (int i = count; i < client_.live(); ++i) copy(nodes[i], far + (i - count) * between_copies);
+  for (const int node : slow_) add_trip(node);
   for (int node = 0; node < size(); ++node) {
-    if (!up(node)) copy(node, 0);
+    if (!up(node)) add_trip(node);
   }
   read_.reset();
-  released_.clear();
-  write_ = Request{
-      .is_write = true, .needed = needed, .version = latest() + 1, .is_held = quick_count == 0};
-  send(*write_, all);
-  return quick;
+  write_ = Request{.is_write = true, .needed = needed, .is_held = quick_count == 0};
+  client_.QuorumClient::write(needed, std::move(trips));
+  client_.advance_to(now());
+  for (const Trip& trip : write_trips()) {
+    if (contains(slow_, trip.node)) client_.hold(trip.message);
+  }
+  observe();
 }
 
-void Store::send_read(const Trips& trips) {
+void Store::write_and_read_past(int written, int needed) {
+  write(written, written);
+  std::vector<int> others = slow_;
+  std::sort(others.begin(), others.end());
+  planned_ = client_.trips(client_.some_of(others, needed), client_.end() + pause_before_read);
+}
+
+void Store::send_read(Trips trips) {
   read_ = Request{.needed = static_cast<int>(trips.size()),
                   .confirmed = client_.confirmed(),
                   .waited_for = waited_for_,
                   .by_luck = missed().size() >= trips.size()};
-  send(*read_, trips);
-}
-
-void Store::read_from(const std::vector<int>& replicas) {
-  send_read(client_.trips(replicas, now()));
-}
-
-void Store::read(int needed) {
-  read_from(client_.some_of(live(), needed));
+  for (Trip& trip : trips) {
+    read_->asked.push_back(trip.node);
+    trip.sent = now();  // finish() sends a planned read early
+  }
+  client_.QuorumClient::read(read_->needed, std::move(trips));
+  client_.advance_to(now());
 }
 
 void Store::read_oldest(int needed) {
@@ -103,25 +97,72 @@ void Store::read_oldest(int needed) {
   read_from({nodes.begin(), nodes.begin() + needed});
 }
 
-void Store::read_past(int needed) {
-  read_from(client_.some_of(missed(), needed));
+void Store::forget_read() {
+  read_.reset();
+  planned_.clear();
 }
 
-void Store::write_and_read_past(int written, int needed) {
-  std::vector<int> others = live();
-  Time answered = 0;
-  for (const Trip& trip : write(written, written)) {
-    std::erase(others, trip.node);
-    answered = std::max(answered, trip.answered);
+const Store::Trips& Store::write_trips() const {
+  static const Trips none;
+  return write_ ? client_.last_write()->trips : none;
+}
+
+std::vector<DelayedWrite> Store::delayed_writes() const {
+  const auto share_of = [this](Time start, Time duration) {
+    return std::min(1.f, static_cast<float>(now() - start) / static_cast<float>(duration));
+  };
+  std::vector<DelayedWrite> writes;
+  for (const Trip& trip : write_trips()) {
+    if (trip.leg != Trip::Leg::there || !contains(slow_, trip.node)) continue;
+    const Time sets_off = trip.arrived - last_part;
+    float progress = write_->is_held || write_->over ? 1 : share_of(trip.sent, first_part);
+    if (!trip.held && now() >= sets_off) progress = 1 + share_of(sets_off, last_part);
+    writes.push_back({trip.message, trip.node, trip.held, progress});
   }
-  planned_ = client_.trips(client_.some_of(others, needed), answered + pause_before_read);
+  return writes;
 }
 
-// Excludes delayed writes.
-bool Store::any_in_flight(Kind kind) const {
-  const auto packets = client_.in_flight();
-  return std::any_of(packets.begin(), packets.end(),
-                     [&](const Packet& packet) { return packet.kind == kind && !is_late(packet); });
+Store::MessageId Store::held_for(int replica) const {
+  for (const Trip& trip : write_trips()) {
+    if (trip.held && trip.node == replica) return trip.message;
+  }
+  return 0;
+}
+
+void Store::release(int replica, Time wait) {
+  client_.release(held_for(replica), wait + last_part);
+  forget_read();
+}
+
+void Store::release_all() {
+  Time wait = 0;
+  for (const int node : slow_) {
+    if (held_for(node) != 0) release(node, std::exchange(wait, wait + between_releases));
+  }
+}
+
+// Requires a write, one of whose messages a crashed replica has just lost.
+void Store::wait_for_slower_replica() {
+  if (write_->over || write_->is_held) return;
+  auto expected = std::ssize(write_->received);
+  const Trip* slower = nullptr;
+  for (const Trip& trip : write_trips()) {
+    if (trip.leg != Trip::Leg::there || !up(trip.node)) continue;
+    if (trip.held) slower = &trip;
+    expected += !trip.held;
+  }
+  if (slower && expected < write_->needed)
+    release(slower->node, std::max<Time>(0, slower->sent + first_part - now()));
+}
+
+// Sends the read again, with other replicas in place of those that are down.
+void Store::ask_instead_of(int crashed) {
+  if (!read_ || read_->over || client_.live() < read_->needed) return;
+  const auto was_asked = [this](int node) { return contains(read_->asked, node); };
+  if (!was_asked(crashed)) return;
+  std::vector<int> nodes = live();
+  distributed::stable_sort(nodes, [&](int a, int b) { return was_asked(a) && !was_asked(b); });
+  read_from({nodes.begin(), nodes.begin() + read_->needed});
 }
 
 // Requires a read that has just succeeded.
@@ -135,171 +176,64 @@ Verdict Store::verdict_of(const Request& read) const {
                                                           : Verdict::nothing_newer;
 }
 
-// Copies the engine's result. Only a held write waits for delayed messages.
-void Store::update(std::optional<Request>& shown, Kind there, Kind back) {
+void Store::update(std::optional<Request>& shown, const distributed::Request* request) {
   if (!shown || shown->over) return;
-  const bool waits = shown->is_held && late() > 0;
-  if (!waits && !any_in_flight(there) && !any_in_flight(back)) client_.give_up(shown->is_write);
-  const auto& request = shown->is_write ? *client_.last_write() : *client_.last_read();
-  shown->answered = request.counted;
-  shown->version = request.version;
-  shown->succeeded = request.succeeded;
-  shown->over = request.over;
-  if (request.succeeded && request.is_write) waited_for_ = request.needed;
-  if (request.succeeded && !request.is_write) shown->verdict = verdict_of(*shown);
-  if (request.over) news_.push_back({shown, now()});
+  shown->answered = request->counted;
+  shown->version = request->version;
+  shown->succeeded = request->succeeded;
+  shown->over = request->over;
+  if (shown->succeeded && shown->is_write) waited_for_ = shown->needed;
+  if (shown->succeeded && !shown->is_write) shown->verdict = verdict_of(*shown);
+  if (shown->over) results_.push_back(*shown);
 }
 
+// Reacts to what has happened to the messages since the last call.
 void Store::observe() {
-  update(write_, Kind::write, Kind::acknowledgement);
-  update(read_, Kind::read, Kind::answer);
+  for (const auto& event : client_.take_trace()) {
+    trace_.push_back(event);
+    const Kind kind = event.message.kind;
+    const auto node = static_cast<int>(event.message.to);
+    if (event.what == distributed::simulation::Happening::arrived) {
+      if (kind == Kind::write) write_->received.push_back(node);
+      if (kind == Kind::read) answered_versions_[node] = version(node);
+    } else if (event.message.loss == distributed::simulation::Loss::receiver_down) {
+      kind == Kind::write ? wait_for_slower_replica() : ask_instead_of(node);
+    }
+  }
+  // The writer times out once only held messages are left, unless the reader is to deliver them.
+  if (write_ && !write_->is_held && client_.settled()) client_.give_up(true);
+  update(write_, client_.last_write());
+  update(read_, client_.last_read());
   client_.take_decisions();  // they would pile up
-  if (!let_go_ || any_in_flight(Kind::write)) return;
-  let_go_.reset();
-  news_.push_back({std::nullopt, now()});
 }
 
-// Requires a write, one of whose messages a crashed replica has just lost.
-void Store::wait_for_slower_replica() {
-  if (write_->over || write_->is_held) return;
-  auto expected = std::ssize(write_->received);
-  std::optional<Packet> slower;
-  for (const Packet& packet : client_.in_flight()) {
-    if (packet.kind != Kind::write || !up(static_cast<int>(packet.to))) continue;
-    if (is_late(packet)) {
-      slower = packet;
-    } else {
-      ++expected;
-    }
-  }
-  if (slower && expected < write_->needed)
-    release(static_cast<int>(slower->to), std::max(now(), slower->sent_at + first_part));
+Store::Time Store::next_event() const {
+  return read_follows() ? std::min(planned_[0].sent, client_.next_event()) : client_.next_event();
 }
 
-// Sends the read again, with other replicas in place of those that are down.
-void Store::ask_instead_of(int crashed) {
-  if (!read_ || read_->over || client_.live() < read_->needed) return;
-  const auto was_asked = [this](int node) {
-    return std::count(read_->asked.begin(), read_->asked.end(), node) > 0;
-  };
-  if (!was_asked(crashed)) return;
-  std::vector<int> nodes = live();
-  distributed::stable_sort(nodes, [&](int a, int b) { return was_asked(a) && !was_asked(b); });
-  read_from({nodes.begin(), nodes.begin() + read_->needed});
-}
-
-// Messages that are due at the same instant arrive in the order of sending.
-void Store::run(Time until) {
-  while (true) {
-    Packet next;
-    next.arrives_at = read_follows() ? planned_[0].sent : distributed::simulation::never;
-    for (const Packet& packet : client_.in_flight()) {
-      if (packet.arrives_at < next.arrives_at) next = packet;
-    }
-    if (next.arrives_at > until) break;
-    if (next.id != 0) {
-      const int node = client_.find(next.id)->node;
-      if (next.kind == Kind::write && up(node)) write_->received.push_back(node);
-      if (next.kind == Kind::read) answered_versions_[node] = version(node);
-      client_.deliver(next.id, way_back_[node]);
-      if (next.kind == Kind::write && !up(node)) wait_for_slower_replica();
-      if (next.kind == Kind::read && !up(node)) ask_instead_of(node);
-    } else {
-      client_.advance_to(next.arrives_at);
-      send_read(std::exchange(planned_, {}));
-    }
+void Store::advance_to(Time time) {
+  while (!settled() && next_event() <= time) {
+    client_.advance_to(next_event());
     observe();
+    if (read_follows() && planned_[0].sent == now()) send_read(std::exchange(planned_, {}));
   }
-  client_.advance_to(until);
-  std::erase_if(lost_, [this](const Packet& packet) { return packet.arrives_at <= now(); });
-}
-
-Store::Time Store::end() const {
-  Time end = read_follows() ? planned_[0].sent : 0;
-  for (const Packet& packet : client_.in_flight()) {
-    if (!is_late(packet)) end = std::max(end, packet.arrives_at);
-  }
-  return end;
+  client_.advance_to(time);
 }
 
 void Store::finish() {
-  while (end() > now()) run(end());
-}
-
-Store Store::decided() const {
-  Store copy = *this;
-  copy.client_.record(false);
-  copy.finish();
-  return copy;
-}
-
-std::vector<Store::Packet> Store::in_flight() const {
-  std::vector<Packet> packets = client_.in_flight();
-  for (const Packet& packet : lost_) packets.push_back(packet);
-  return packets;
-}
-
-void Store::keep_lost(Packet packet) {
-  packet.lose(now(), distributed::simulation::Loss::dropped);
-  lost_.push_back(packet);
-}
-
-bool Store::is_late(const Packet& packet) const {
-  return packet.arrives_at > now() + far / 2;
-}
-
-int Store::late() const {
-  const auto packets = in_flight();
-  return static_cast<int>(
-      std::count_if(packets.begin(), packets.end(),
-                    [this](const Packet& packet) { return !packet.lost() && is_late(packet); }));
-}
-
-void Store::let_arrive() {
-  Time first = distributed::simulation::never;
-  for (const Packet& packet : in_flight()) {
-    if (!packet.lost() && is_late(packet)) first = std::min(first, packet.arrives_at);
+  while (!settled()) {
+    if (!client_.finish_next_trip()) send_read(std::exchange(planned_, {}));
+    observe();
   }
-  run(first - last_part);
-  read_.reset();
-  let_go_ = now();
 }
 
-std::optional<Store::Packet> Store::waiting_for(int replica) const {
-  for (const Packet& packet : client_.in_flight()) {
-    if (is_late(packet) && static_cast<int>(packet.to) == replica) return packet;
-  }
-  return std::nullopt;
+std::vector<distributed::QuorumClient::TraceEvent> Store::take_trace() {
+  observe();
+  return std::exchange(trace_, {});
 }
 
-void Store::release(int replica, Time start) {
-  const Packet packet = *waiting_for(replica);
-  client_.delay(packet.id, start + last_part - packet.arrives_at);
-  released_.push_back(packet.id);
-  forget_read();
-}
-
-std::optional<float> Store::delayed_progress(const Packet& packet) const {
-  const bool late = is_late(packet);
-  const bool is_released = std::count(released_.begin(), released_.end(), packet.id) > 0;
-  if (packet.kind != Kind::write || packet.lost() || !(late || is_released || let_go_))
-    return std::nullopt;
-  if (late && write_ && write_->is_held) return 0.5f;
-  const auto half_done = [this](Time from, Time to) {
-    const double share = static_cast<double>(now() - from) / static_cast<double>(to - from);
-    return static_cast<float>(std::clamp(share, 0.0, 1.0)) / 2;
-  };
-  const Time sets_off = is_released || late ? packet.arrives_at - last_part : *let_go_;
-  if (now() < sets_off) return half_done(packet.sent_at, packet.sent_at + first_part);
-  return 0.5f + half_done(sets_off, packet.arrives_at);
-}
-
-void Store::drop(distributed::simulation::MessageId message) {
-  for (const Packet& packet : client_.in_flight()) {
-    if (packet.id != message) continue;
-    keep_lost(packet);
-    client_.drop(message);
-  }
+void Store::drop(MessageId message) {
+  client_.drop(message);
   observe();
 }
 

@@ -1,14 +1,12 @@
 #pragma once
-// Runs this sim's requests on the core's quorum engine (quorum/client.hpp).
+// The protocol that the model runs: the core's quorum client (quorum/client.hpp), on a network that holds a
+// write's messages to all but W replicas.
 //
-//   Store store{7, Generator{42}};
-//   store.write(3, 3);   // goes to every replica, and three of them respond promptly
-//   store.finish();      // those three have version 2, and the other writes are still in flight
+//   Store store{5, Generator{42}};
+//   store.write(3, 3);   // goes to every replica, and three of them, chosen at random, respond promptly
+//   store.finish();      // those three have version 2, and the other writes are held
 //   store.read(2);       // may miss version 2
-//   store.let_arrive();  // delivers the delayed writes
-//
-// W replicas, chosen at random, are fast. The writes to the others are scheduled so far ahead that they
-// never arrive by themselves, and let_arrive() skips the clock forward to deliver them.
+//   store.release_all();
 //
 // A crash fails a request only if too few replicas are left: a write then waits for a slower replica, and a
 // read asks another.
@@ -28,23 +26,17 @@ namespace microsims::quorum_sim {
 class Store {
  public:
   using Time = distributed::simulation::Time;
+  using MessageId = distributed::simulation::MessageId;
   using Kind = distributed::QuorumClient::Kind;
-  using Trips = std::vector<distributed::Trip>;
-  using Packet = distributed::simulation::Pulse<Kind>;
 
-  /// A request has ended or, if `request` is empty, the delayed writes have arrived.
-  struct News {
-    std::optional<Request> request;
-    Time at;
-  };
+  /// Replicas are counted from 0, and the clients' node comes after this many.
+  static constexpr int most_replicas = 7;
 
-  /// Starts with `most` replicas, which is also the maximum.
-  Store(int most, distributed::Generator rng);
+  Store(int replicas, distributed::Generator rng);
 
   /// Resets to this many replicas, all at version 1, with nothing in flight.
   void start_over(int replicas);
 
-  // Replicas are counted from 0.
   int size() const { return client_.quorum().n; }
   int version(int replica) const { return client_.replicas[replica].version; }
   /// The version in the replica's latest response to a read.
@@ -59,88 +51,70 @@ class Store {
   /// The replicas that are up and lack the newest acknowledged version.
   std::vector<int> missed() const;
 
-  // These require that only delayed writes are in flight. A read also needs enough replicas that are up.
-  /// At most `quick_count` replicas answer soon, and this returns the trips to them. With none, the write is
-  /// held: it waits for its delayed messages to be released.
-  Trips write(int needed, int quick_count);
-  void read_from(const std::vector<int>& replicas);
-  void read(int needed);
-  /// Reads from the replicas with the oldest versions, preferring high numbers in a tie.
-  void read_oldest(int needed);
-  /// Reads only from replicas in missed(), which must have at least `needed`.
-  void read_past(int needed);
+  /// Completes the previous write, and sends one that at most `quick_count` replicas answer soon. With none,
+  /// it waits for its messages to be released.
+  void write(int needed, int quick_count);
   /// Writes, pauses, and then reads from other replicas. Both sets must fit in live().
   void write_and_read_past(int written, int needed);
+  // These require settled(), and enough replicas that are up.
+  void read_from(const std::vector<int>& replicas) { send_read(client_.trips(replicas, now())); }
+  void read(int needed) { read_from(client_.some_of(live(), needed)); }
+  /// Reads only from replicas in missed(), which must have at least `needed`.
+  void read_past(int needed) { read_from(client_.some_of(missed(), needed)); }
+  /// Reads from the replicas with the oldest versions, preferring high numbers in a tie.
+  void read_oldest(int needed);
+  void forget_read();
 
-  /// Delivers the delayed writes, and forgets the read that may have missed them.
-  void let_arrive();
-  /// The delayed write that waits in front of this replica, if there is one.
-  std::optional<Packet> waiting_for(int replica) const;
-  /// Lets that one write travel on from the time `start`, and forgets the read.
-  void release(int replica, Time start);
-  void forget_read() {
-    read_.reset();
-    planned_.clear();
-  }
-  /// The number of delayed writes.
-  int late() const;
-  bool is_late(const Packet& packet) const;
-  /// How far a delayed write has come, from 0 to 1. It waits at 0.5. Other messages give nullopt.
-  std::optional<float> delayed_progress(const Packet& packet) const;
-
-  Time now() const { return client_.now(); }
-  void run(Time until);
-  /// When everything but the delayed writes will have arrived.
-  Time end() const;
-  /// Skips ahead to end().
+  /// The writes to slow replicas that are held, or have been released and are still in flight.
+  std::vector<DelayedWrite> delayed_writes() const;
+  /// The write that is held in front of this replica, or 0.
+  MessageId held_for(int replica) const;
+  /// Lets that write travel on after `wait`, and forgets the read that may have missed it.
+  void release(int replica, Time wait = 0);
+  void release_all();
+  /// Delivers everything but the held writes, without moving the clock.
   void finish();
-  /// The state at end(), if nobody interferes.
-  Store decided() const;
 
-  /// The last write, and the last read since that write or the delivery of its delayed messages.
+  /// The last write, and the last read since that write or the release of one of its messages.
   const std::optional<Request>& last_write() const { return write_; }
   const std::optional<Request>& last_read() const { return read_; }
-  /// Whether the last request is not over.
-  bool busy() const {
-    return (write_ && !write_->over) || (read_ && !read_->over) || read_follows();
-  }
   /// Whether a read will follow the write by itself.
   bool read_follows() const { return !planned_.empty(); }
-  bool letting_arrive() const { return let_go_.has_value(); }
+  /// The requests that have ended since the last call.
+  std::vector<Request> take_results() { return std::exchange(results_, {}); }
 
-  // Message ids, traces and faults are the engine's.
-  std::vector<Packet> in_flight() const;
-  auto take_trace() { return client_.take_trace(); }
-  std::vector<News> take_news() { return std::exchange(news_, {}); }
-  void drop(distributed::simulation::MessageId message);
-  void delay(distributed::simulation::MessageId message, Time by) {
-    if (client_.find(message)) client_.delay(message, by);
-  }
-  void duplicate(distributed::simulation::MessageId message, Time behind) {
-    if (client_.find(message)) client_.duplicate(message, behind);
-  }
+  // What ProtocolModelOf needs. See core's simulation/cluster.hpp.
+  Time now() const { return client_.now(); }
+  Time next_event() const;
+  void advance_to(Time time);
+  bool settled() const { return client_.settled() && !read_follows(); }
+  std::uint64_t messages_sent() const { return client_.messages_sent(); }
+  auto in_flight() const { return client_.in_flight(); }
+  void record(bool) {}  // the store always traces, because it follows the messages itself
+  std::vector<distributed::QuorumClient::TraceEvent> take_trace();
+  void drop(MessageId message);
+  void delay(MessageId message, Time by) { client_.delay(message, by); }
+  void duplicate(MessageId message, Time behind) { client_.duplicate(message, behind); }
 
  private:
-  void send_read(const Trips& trips);
-  void send(Request& request, const Trips& trips);
+  using Trips = std::vector<distributed::Trip>;
+
+  const Trips& write_trips() const;
+  void send_read(Trips trips);
   void wait_for_slower_replica();
   void ask_instead_of(int crashed);
-  void keep_lost(Packet packet);
-  bool any_in_flight(Kind kind) const;
-  void update(std::optional<Request>& shown, Kind there, Kind back);
   Verdict verdict_of(const Request& read) const;
+  void update(std::optional<Request>& shown, const distributed::Request* request);
   void observe();
 
   distributed::Coordinator client_;
-  std::vector<Time> way_back_;  // each replica's response time, set by the last request to it
-  std::vector<int> answered_versions_;
-  std::vector<Packet> lost_;  // shown until they would have arrived
+  std::vector<int> answered_versions_ = std::vector<int>(most_replicas, 1);
+  std::vector<int> slow_;  // the replicas whose messages the last write began by holding
   int waited_for_ = 0;
   std::optional<Request> write_, read_;
-  Trips planned_;               // of the read that comes after a write
-  std::optional<Time> let_go_;  // when the delayed writes were released
-  std::vector<distributed::simulation::MessageId> released_;  // one by one, since the last write
-  std::vector<News> news_;
+  Trips planned_;  // of the read that follows a write
+  std::vector<Request> results_;
+  std::vector<distributed::QuorumClient::TraceEvent> trace_;
 };
 
 }  // namespace microsims::quorum_sim

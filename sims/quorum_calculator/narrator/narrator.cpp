@@ -21,6 +21,7 @@ enum class Situation {
 
   // The last move changed the cluster or a setting.
   goal_started,
+  goal_changed_quorums,
   node_crashed,
   node_restarted,
   replicas_down,
@@ -42,7 +43,6 @@ enum class Situation {
   // Its delayed messages.
   delayed_write_dropped,
   delivered_to_crashed_node,
-  delayed_writes_arriving,
 
   // A read.
   read_rejected,
@@ -61,7 +61,7 @@ enum class Situation {
 // Whether the last thing that happened was the end of a write.
 bool has_just_written(const Outcome& outcome) {
   return outcome.journal.last_event == Event::request && outcome.last_write && !outcome.last_read &&
-         !outcome.is_busy && !outcome.journal.rejection && outcome.journal.picked.empty();
+         !outcome.is_busy && !outcome.journal.is_read_rejected && outcome.journal.picked.empty();
 }
 
 Situation situation_before_writes(const Outcome& outcome) {
@@ -118,6 +118,8 @@ std::optional<Situation> situation_after_move(const Outcome& outcome) {
   switch (outcome.journal.last_event) {
     case Event::goal_start:
       return Situation::goal_started;
+    case Event::goal_start_with_other_quorums:
+      return Situation::goal_changed_quorums;
     case Event::crash_or_restart:
       return outcome.replicas[node].is_up ? Situation::node_restarted : Situation::node_crashed;
     case Event::drop:
@@ -138,9 +140,8 @@ std::optional<Situation> situation_after_move(const Outcome& outcome) {
 
 Situation situation_in(const Outcome& outcome) {
   if (const auto situation = situation_after_move(outcome)) return *situation;
-  if (outcome.journal.rejection && outcome.journal.last_event == Event::request)
+  if (outcome.journal.is_read_rejected && outcome.journal.last_event == Event::request)
     return Situation::read_rejected;
-  if (outcome.are_delayed_writes_arriving) return Situation::delayed_writes_arriving;
   if (outcome.is_read_planned) return Situation::write_before_stale_read;
   if (!outcome.journal.picked.empty()) return Situation::picking_replicas;
   if (const auto& read = outcome.last_read)
@@ -204,9 +205,9 @@ std::string write_quorum_by_name(const Outcome& outcome) {
   return as_sentence(describe_with(texts::write_acknowledged, write, write.answered));
 }
 
-Narration start_of_goal(const Outcome& outcome) {
+Narration start_of_goal(Text sentence, const Outcome& outcome) {
   const auto& [n, w, r] = outcome.quorum;
-  const std::string sizes = fill(texts::new_cluster, {{"n", n}, {"w", w}, {"r", r}});
+  const std::string sizes = fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
   return plain(outcome.last_write ? joined(sizes, write_quorum_by_name(outcome)) : sizes);
 }
 
@@ -260,7 +261,9 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return cluster_news(outcome.down > 0 ? texts::price_reset : texts::new_store, outcome);
 
     case Situation::goal_started:
-      return start_of_goal(outcome);
+      return start_of_goal(texts::new_cluster, outcome);
+    case Situation::goal_changed_quorums:
+      return start_of_goal(texts::new_quorums, outcome);
     case Situation::node_crashed:
       return node_news(texts::node_crashed, outcome, availability(outcome));
     case Situation::node_restarted:
@@ -299,8 +302,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return node_news(texts::write_dropped, outcome);
     case Situation::delivered_to_crashed_node:
       return node_news(texts::delivered_to_crashed, outcome);
-    case Situation::delayed_writes_arriving:
-      return plain(texts::copies_arrive);
 
     case Situation::read_rejected:
       return plain(texts::read_refused);
@@ -341,13 +342,6 @@ std::string response_to_quorum(const Outcome& outcome, std::string_view status) 
                                                     {"reads", outcome.quorum.read_tolerance()}}));
 }
 
-// Whether the last move changed a setting other than N, W and R, which has no result until the next request.
-bool has_changed_option(const Model& model) {
-  const std::vector<Mark>& marks = model.record().marks();
-  const Control* last = marks.empty() ? nullptr : model.controls().find(marks.back().id);
-  return last && last->declared_effect && !last->is_main;
-}
-
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
   Situation situation_of(const QuorumCalculator& model) const override {
@@ -355,15 +349,13 @@ class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
   }
 
   Narration narrate(Situation situation, const QuorumCalculator& model) const override {
-    const Outcome outcome = model.outcome();
+    const Outcome& outcome = model.outcome();
     const Event event = outcome.journal.last_event;
     Narration narration = words_for(situation, outcome);
     narration.status.control = outcome.last_write ? "simulate-read" : "simulate-write";
     // Playback would otherwise slow a request down again for each new sentence.
     if (outcome.is_busy && situation != Situation::write_held) narration.status.id = "request";
-    if (has_changed_option(model)) {
-      narration.spoken.reset();
-    } else if (model.moving() || event == Event::none) {
+    if (model.moving() || event == Event::none) {
       narration.spoken = "";
     } else if (event == Event::resize || event == Event::quorum_change) {
       narration.spoken = response_to_quorum(outcome, narration.status.news);
@@ -373,7 +365,9 @@ class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
     return narration;
   }
 
-  SceneSummary summary_of(const QuorumCalculator& model) const override { return summarize(model); }
+  SceneSummary summary_of(const QuorumCalculator& model) const override {
+    return summarize(model.outcome());
+  }
 
   std::string experiment_results_of(const QuorumCalculator& model) const override {
     const auto metrics = model.metrics();

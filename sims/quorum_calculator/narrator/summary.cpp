@@ -55,17 +55,12 @@ std::string about_last_write(const Outcome& outcome) {
   return joined(describe_with(result, write, write.answered), about_delayed_writes(outcome));
 }
 
-SceneSummary summarize(const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
-  const std::vector<Metric> metrics = model.metrics();
-  const auto readout = [&](const char* id) {
-    return as_sentence(label_for(find_metric(metrics, id)));
-  };
+SceneSummary summarize(const Outcome& outcome) {
   SceneSummary scene;
   const auto add = [&scene](std::string item) {
     if (!item.empty()) scene.items.push_back(std::move(item));
   };
-  if (outcome.journal.rejection) add(texts::read_refused);
+  if (outcome.journal.is_read_rejected) add(texts::read_refused);
   add(about_replicas(texts::told_picked, outcome.journal.picked));
   if (const auto& read = outcome.last_read)
     add(describe_with(sentence_about_read(*read), *read, read->asked));
@@ -74,10 +69,11 @@ SceneSummary summarize(const QuorumCalculator& model) {
   add(about_contents(outcome));
   add(joined(fill(outcome.quorum.consistent() ? texts::told_more : texts::told_not_more,
                   {{"n", outcome.quorum.n}, {"sum", outcome.quorum.w + outcome.quorum.r}}),
-             readout("consistent")));
+             as_sentence(guarantee_text(outcome.quorum))));
   if (outcome.awaits_next_write)
     add(fill(texts::verdict_from_next_write, {{"needed", outcome.acknowledged_w}}));
-  add(joined(readout("writeTolerance"), readout("readTolerance")));
+  add(joined(as_sentence(tolerance_text(texts::write_tolerance, outcome.quorum.write_tolerance())),
+             as_sentence(tolerance_text(texts::read_tolerance, outcome.quorum.read_tolerance()))));
   return scene;
 }
 

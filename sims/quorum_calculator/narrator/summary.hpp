@@ -1,12 +1,12 @@
 #pragma once
 // The scene for screen readers. It names the nodes that the picture marks with colors.
 
-#include "quorum_calculator/model/model.hpp"
+#include "quorum_calculator/model/names.hpp"
 #include "stage/model/summary.hpp"
 
 namespace microsims::quorum_sim {
 
-SceneSummary summarize(const QuorumCalculator& model);
+SceneSummary summarize(const Outcome& outcome);
 
 // Spoken responses share these sentences. Each is empty if no replica fits.
 std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version = 0);

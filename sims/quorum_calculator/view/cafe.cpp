@@ -204,12 +204,12 @@ float draw_checkouts(Board& board, const Outcome& outcome, const CafePlan& plan,
 }
 
 // W, N and R, and what they guarantee.
-void draw_rule(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-               const CafePlan& plan, const CheckoutPlan& checkout) {
+void draw_rule(Board& board, const Outcome& outcome, const CafePlan& plan,
+               const CheckoutPlan& checkout) {
   Box area{0.4f * board.em(), plan.quorums_top, checkout.quorums_width,
            board.bounds().height - plan.quorums_top};
   const Box caption = cut_bottom(area, plan.caption_ems * board.em());
-  draw_quorums(board, outcome, area, board.shows(Part::bars));
+  draw_quorums(board, outcome, area);
   if (!board.shows(Part::bars)) return;
 
   const distributed::Quorum& quorum = outcome.quorum;
@@ -219,7 +219,7 @@ void draw_rule(Board& board, const QuorumCalculator& model, const Outcome& outco
   std::string words = fill(quorum.consistent() ? texts::least_overlap : texts::no_overlap,
                            {{"sum", quorum.w + quorum.r}});
   if (is_unfinished) words = texts::no_write_quorum.view();
-  if (board.shows(Part::guarantee)) words = label_for(find_metric(model.metrics(), "consistent"));
+  if (board.shows(Part::guarantee)) words = guarantee_text(quorum);
   draw_text(board, inside(caption, Side::below, 0.2f, Flush::start), words, color,
             {checkout.caption});
 }
@@ -233,7 +233,7 @@ void draw_cafe(Board& board, const QuorumCalculator& model, const Outcome& outco
   const bool has_customers = board.has_layout(Layout::cafe);
   const CafePlan::Office& office = has_customers ? plan.above_customers : plan.alone;
   if (board.shows(Part::bars) || board.shows(Part::steppers))
-    draw_rule(board, model, outcome, plan, checkout);
+    draw_rule(board, outcome, plan, checkout);
   const Point reader =
       has_customers ? Point{draw_checkouts(board, outcome, plan, checkout), plan.receipts_top - 2}
                     : Point{board.bounds().bottom_middle()};

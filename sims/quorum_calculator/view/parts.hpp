@@ -16,9 +16,16 @@ struct Shelf {
 void draw_replicas(cast::Board& board, const QuorumCalculator& model, const Outcome& outcome,
                    const Shelf& shelf);
 
-/// A row of N cells each for W, N and R. The two quorums are pushed to opposite ends, which shows the least
-/// that they can overlap. In the figure, crashes use up the cells that each quorum can spare.
-void draw_quorums(cast::Board& board, const Outcome& outcome, Box box, bool has_bars);
+/// A row each for W, N and R. Once the scene has both quorums, their columns are its replicas. Otherwise,
+/// they are bars at opposite ends, which shows the least that the quorums can overlap.
+void draw_quorums(cast::Board& board, const Outcome& outcome, Box box);
+
+/// A rejected read takes the place of the one before it, which is then no longer drawn.
+inline bool shows_read(const Outcome& outcome) {
+  return outcome.read != Progress::rejected;
+}
+
+cast::Color color_of(const Outcome& outcome, int node);
 
 inline cast::Color verdict_color(const Outcome& outcome) {
   return outcome.quorum.consistent() ? cast::Color::good : cast::Color::bad;

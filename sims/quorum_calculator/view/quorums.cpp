@@ -1,4 +1,4 @@
-// The rule as a diagram: W cells counted from the left, and R cells from the right.
+// The rule as a diagram, with a row each for W, N and R.
 
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/view/parts.hpp"
@@ -8,76 +8,115 @@ namespace {
 
 using namespace cast;
 
-// The space between two cells, in board units.
+// The space between two rows or cells, in board units.
 constexpr float cell_gap = 5;
 
-// One of the `all` cells of a row.
-Box cell_of(const Box& row, int all, int index) {
-  const float width = row.width / static_cast<float>(all);
-  return {row.x + static_cast<float>(index) * width + cell_gap / 2, row.y + cell_gap / 2,
-          width - cell_gap, row.height - cell_gap};
-}
-
-void draw_cell(Board& board, const Box& cell, Color color, Icon icon = Icon::none) {
-  const Pen::Scope piece = board.piece(cell, color);
-  board.box(cell, 4, {board.hue(color).fill});
-  if (icon == Icon::none) return;
-  draw_icon(board, icon, cell.center(), std::min(0.8f * board.em(), 0.6f * cell.height),
-            board.hue(color).ink);
-}
-
+// A row that is divided into N columns.
 struct QuorumRow {
-  Color color;
-  Side starts_at;
-  int needed;
-  int met;  // the story's write can fall short of its quorum
+  Board& board;
+  Box box;
+  int n;
+
+  Box span(int first, int count) const {
+    const float width = box.width / static_cast<float>(n);
+    return Box{box.x + static_cast<float>(first) * width, box.y, static_cast<float>(count) * width,
+               box.height}
+        .inset_by(cell_gap / 2);
+  }
+
+  void outline(int first, int count, ImU32 color) const {
+    board.box(span(first, count).inset_by(1), 4, {0, color});
+  }
+
+  // The notches let the reader count columns, which stand for no replica in particular.
+  void fill(int first, int count, Color color) const {
+    if (count <= 0) return;
+    const Box bar = span(first, count);
+    const Pen::Scope piece = board.piece(bar, color);
+    board.box(bar, 4, {board.hue(color).fill});
+    for (int column = first + 1; column < first + count; ++column) {
+      const float x = span(column, 1).x - cell_gap / 2;
+      board.box({x - 1, bar.bottom() - 0.3f * bar.height, 2, 0.3f * bar.height}, 0,
+                {board.theme().region});
+    }
+  }
+
+  void cell(int column, bool is_member, Color color) const {
+    is_member ? fill(column, 1, color) : outline(column, 1, board.theme().board_edge);
+  }
 };
 
-void draw_quorum(Board& board, const Box& row, int n, const QuorumRow& quorum) {
-  for (int i = 0; i < n; ++i) {
-    const Box cell = cell_of(row, n, quorum.starts_at == Side::left ? i : n - 1 - i);
-    const bool is_needed = i < quorum.needed;
-    if (i < quorum.met) {
-      draw_cell(board, cell, quorum.color);
-    } else {
-      const ImU32 outline = is_needed ? board.hue(quorum.color).fill : board.theme().board_edge;
-      board.box(cell.inset_by(1), 4, {0, outline});
-    }
+// The quorums pushed to opposite ends. The story's write can fall short of its quorum.
+void draw_worst_case(Board& board, const distributed::Quorum& quorum, int written,
+                     const QuorumRow& writes, const QuorumRow& replicas, const QuorumRow& reads) {
+  const auto [n, w, r] = quorum;
+  writes.outline(0, n, board.theme().board_edge);
+  reads.outline(0, n, board.theme().board_edge);
+  if (written < w) writes.outline(0, w, board.hue(Color::write).fill);
+  writes.fill(0, written, Color::write);
+  reads.fill(n - r, r, Color::read);
+  replicas.fill(0, n, Color::idle);
+  const int shared = distributed::Quorum{n, written, r}.least_overlap();
+  if (shared > 0) {
+    replicas.fill(n - r, shared, Color::good);
+    const Box bar = replicas.span(n - r, shared);
+    draw_icon(board, Icon::check, bar.center(), std::min(0.8f * board.em(), 0.6f * bar.height),
+              board.hue(Color::good).ink);
+    return;
+  }
+  const float seam = replicas.span(written, 1).x - cell_gap / 2;
+  const float em = board.em();
+  board.dashes({{seam, writes.box.y}, {seam, reads.box.bottom()}}, board.hue(Color::bad).text,
+               0.15f * em, 0.25f * em, 0.35f * em);
+}
+
+// A column for each replica, with its number and its color.
+void draw_members(Board& board, const Outcome& outcome, const QuorumRow& writes,
+                  const QuorumRow& replicas, const QuorumRow& reads) {
+  for (int node = 0; node < outcome.quorum.n; ++node) {
+    const Replica& replica = outcome.replicas[node];
+    writes.cell(node, replica.has_acknowledged, Color::write);
+    reads.cell(node, replica.is_asked, Color::read);
+    const Color color = replica.is_up ? color_of(outcome, node) : Color::down;
+    const Box column = replicas.span(node, 1);
+    const Box cell = Box::around(column.center(), column.width, column.height + cell_gap / 2);
+    const Pen::Scope piece = board.piece(cell, color);
+    board.box(cell, cell.height / 2, {board.hue(color).fill});
+    board.text(cell.center(), number_text(node + 1), {.color = board.hue(color).ink});
   }
 }
 
 }  // namespace
 
-void draw_quorums(Board& board, const Outcome& outcome, Box box, bool has_bars) {
+void draw_quorums(Board& board, const Outcome& outcome, Box box) {
   const auto [n, w, r] = outcome.quorum;
-  const float em = board.em(), height = box.height / 3;
+  const float em = board.em();
+  const float height = box.height / 3;
+  const bool is_figure = board.has_layout(Layout::calculator);
+  // If the write used another W, the figure has that number beside its writer, and the story in its bar.
+  const bool has_other_w = outcome.acknowledged_w != w;
+  const bool shows_members = outcome.has_both_quorums() && (is_figure || !has_other_w);
   const bool has_steppers = board.shows(Part::steppers) && board.canvas().offers("r");
-  const auto start_row = [&](const char* id, const char* name, int value, Color color) {
+  const auto start_row = [&](const char* id, std::string_view name, Color color) {
     Box row = cut_top(box, height);
     const Box heading = cut_left(row, 3.4f * em);
     const Box stepper = cut_left(row, 5.2f * em * board.phase("steppers", has_steppers));
     if (has_steppers) draw_stepper(board, {stepper.x + 2.6f * em, row.center().y}, id, color);
-    draw_text(board, inside(heading, Side::left, 0), phrase({name, " = ", value}), color);
-    return row;
+    draw_text(board, inside(heading, Side::left, 0), name, color);
+    return QuorumRow{board, row, outcome.quorum.n};
   };
-  const Box writes = start_row("w", "W", w, Color::write);
-  const Box replicas = start_row("n", "N", n, Color::idle);
-  const Box reads = start_row("r", "R", r, Color::read);
-  if (!has_bars) return;
-
-  // The figure's cells explain the verdict beside them, so they too follow from the settings alone.
-  const bool is_figure = board.has_layout(Layout::calculator);
-  const int written = is_figure ? w : outcome.write_quorum_met;
-  draw_quorum(board, writes, n, {Color::write, Side::left, w, written});
-  draw_quorum(board, reads, n, {Color::read, Side::right, r, r});
-  for (int i = 0; i < n; ++i) {
-    const Color color = i < written && i >= n - r ? Color::good : Color::idle;
-    draw_cell(board, cell_of(replicas, n, i), color, verdict_icon(color));
+  const QuorumRow writes =
+      start_row("w", shows_members && has_other_w ? "W" : phrase({"W = ", w}), Color::write);
+  const QuorumRow replicas = start_row("n", phrase({"N = ", n}), Color::idle);
+  const QuorumRow reads = start_row("r", phrase({"R = ", r}), Color::read);
+  if (!is_figure && !board.shows(Part::bars)) return;
+  if (shows_members) {
+    draw_members(board, outcome, writes, replicas, reads);
+  } else {
+    // The figure's bars explain the verdict beside them, so they too follow from the settings alone.
+    draw_worst_case(board, outcome.quorum, is_figure ? w : outcome.write_quorum_met, writes,
+                    replicas, reads);
   }
-  if (written + r > n) return;
-  const float seam = cell_of(replicas, n, written).x - cell_gap / 2;
-  board.dashes({{seam, writes.y}, {seam, reads.bottom()}}, board.hue(Color::bad).text, 0.15f * em,
-               0.25f * em, 0.35f * em);
 }
 
 }  // namespace microsims::quorum_sim

@@ -21,8 +21,7 @@ struct Replicas {
   const Outcome& outcome;
   const Shelf& shelf;
 
-  const Store& store = model.store();
-  std::vector<Store::Packet> packets = store.in_flight();
+  std::vector<DelayedWrite> delayed = model.store().delayed_writes();
   int count = outcome.quorum.n;
   float pitch = 0.94f * board.bounds().width / static_cast<float>(std::max(count, 5));
   bool is_figure = board.has_layout(Layout::calculator);
@@ -43,22 +42,15 @@ struct Replicas {
                       shelf.reader.y - 1.4f * board.em());
   }
 
-  // A rejected read takes the place of the one before it, which is then no longer drawn.
-  bool shows_read = outcome.read != Progress::rejected;
-
   const Replica& replica(int node) const { return outcome.replicas[node]; }
-  bool is_asked(int node) const { return shows_read && replica(node).is_asked; }
-  bool has_answered(int node) const { return shows_read && replica(node).has_answered; }
+  bool is_asked(int node) const { return shows_read(outcome) && replica(node).is_asked; }
+  bool has_answered(int node) const { return shows_read(outcome) && replica(node).has_answered; }
   bool is_earlier(const std::optional<Request>& request) const {
     return is_figure && request && request->is_earlier;
   }
   bool has_write(int node) const { return replica(node).has_received_write; }
 
-  Color color_of(int node) const {
-    if (shows_read && replica(node).is_in_overlap) return Color::good;
-    if (is_asked(node)) return Color::read;
-    return replica(node).has_acknowledged ? Color::write : Color::idle;
-  }
+  Color color_of(int node) const { return quorum_sim::color_of(outcome, node); }
 
   // The cast's own glow is too wide for a row this tight.
   void draw_halo(int node) const {
@@ -294,33 +286,25 @@ struct Replicas {
   void draw_delayed_writes() const {
     for (int node = 0; node < count && board.shows(Part::draft) && !outcome.last_write; ++node)
       draw_waiting_write(node, outcome.latest_version + 1, {});
-    for (const Store::Packet& packet : packets) {
-      const auto progress = store.delayed_progress(packet);
-      if (!progress) continue;
-      const auto node = static_cast<int>(packet.to);
-      const bool has_stopped =
-          *progress >= 0.5f || board.canvas().reduced_motion() || !model.moving();
-      if (store.is_late(packet) && has_stopped) {
-        if (store.waiting_for(node)->id != packet.id) continue;  // a duplicate waits behind it
-        draw_waiting_write(node, outcome.latest_version, {"drop", phrase({"m", packet.id})});
+    for (const auto& [message, node, is_held, progress] : delayed) {
+      if (is_held && (progress >= 1 || board.canvas().reduced_motion())) {
+        draw_waiting_write(node, outcome.latest_version, {"drop", phrase({"m", message})});
         continue;
       }
       const Point stop{seats[node].x, envelopes_y};
       const Route there = write_route(node).trimmed(0, shelf.y - radius - 2 - stop.y);
-      draw_flying_envelope(board,
-                           *progress < 0.5f
-                               ? there.at(ease_in_out(2 * *progress))
-                               : between(stop, seats[node], ease_in_out(2 * *progress - 1)),
-                           price_of(outcome.latest_version), Color::write);
+      const Point at = progress < 1 ? there.at(ease_in_out(progress))
+                                    : between(stop, seats[node], ease_in_out(progress - 1));
+      draw_flying_envelope(board, at, price_of(outcome.latest_version), Color::write);
     }
   }
 
   std::optional<Flight> flight_of(const Message& message) const {
     const int node = std::max(message.from, message.to) - 1;
-
-    const bool is_delayed = std::any_of(packets.begin(), packets.end(), [&](const auto& packet) {
-      return packet.id == message.number && store.delayed_progress(packet);
-    });
+    const auto is_message = [&](const DelayedWrite& each) {
+      return each.message == message.number;
+    };
+    const bool is_delayed = std::any_of(delayed.begin(), delayed.end(), is_message);
     if (is_delayed || node >= count) return std::nullopt;
     // An envelope stops short of the reader, whose label it would cover, and beside the other replies.
     const float seats_away = std::abs(seats[node].x - shelf.reader.x) / pitch;
@@ -354,6 +338,13 @@ struct Replicas {
 };
 
 }  // namespace
+
+Color color_of(const Outcome& outcome, int node) {
+  const Replica& replica = outcome.replicas[node];
+  if (shows_read(outcome) && replica.is_in_overlap) return Color::good;
+  if (shows_read(outcome) && replica.is_asked) return Color::read;
+  return replica.has_acknowledged ? Color::write : Color::idle;
+}
 
 void draw_replicas(Board& board, const QuorumCalculator& model, const Outcome& outcome,
                    const Shelf& shelf) {

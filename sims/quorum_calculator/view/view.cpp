@@ -53,75 +53,72 @@ struct Condition {
 };
 
 Condition condition_of(const Outcome& outcome) {
-  if (!outcome.quorum.consistent()) return {texts::condition_can_miss};
   if (outcome.awaits_next_write) return {texts::condition_current_w, true};
+  if (!outcome.quorum.consistent()) return {texts::condition_can_miss};
   if (outcome.write == Progress::failed || (outcome.sale && outcome.write == Progress::waiting))
     return {texts::condition_unacknowledged, true};
   return {texts::condition_acknowledged};
 }
 
 // The two fault tolerances, the verdict and its condition. A phone has the condition only while it is unmet.
-void draw_guarantees(Board& board, const QuorumCalculator& model, const Outcome& outcome, Box box) {
-  const std::vector<Metric> metrics = model.metrics();
+void draw_guarantees(Board& board, const Outcome& outcome, Box box) {
   const Condition condition = condition_of(outcome);
   const bool has_condition = condition.is_unmet || board.pick(true, false);
   const float height = has_condition ? box.height : box.height / 0.8f;
   // Both lines get the same size, which a count of nodes doesn't change.
   const Type tolerance =
-      board.shrunk_to_fit(fill(texts::can_lose, {{"fact", texts::write_tolerance}, {"count", 0}}),
-                          0.96f * box.width, {.size = Size::subhead, .is_bold = false});
-  for (const char* id : {"writeTolerance", "readTolerance"}) {
-    const Metric& metric = find_metric(metrics, id);
-    Type type = tolerance;
-    if (metric.tone == Tone::bad) type = {tolerance.size, board.hue(Color::bad).text};
-    draw_readout(board, cut_top(box, 0.235f * height), label_for(metric), type);
-  }
+      board.shrunk_to_fit(tolerance_text(texts::write_tolerance, 0), 0.96f * box.width,
+                          {.size = Size::subhead, .is_bold = false});
+  const auto draw_tolerance = [&](Text label, int nodes) {
+    const Type exceeded{tolerance.size, board.hue(Color::bad).text};
+    draw_readout(board, cut_top(box, 0.235f * height), tolerance_text(label, nodes),
+                 outcome.down > nodes ? exceeded : tolerance);
+  };
+  draw_tolerance(texts::write_tolerance, outcome.quorum.write_tolerance());
+  draw_tolerance(texts::read_tolerance, outcome.quorum.read_tolerance());
   // The guarantee says nothing about availability, so it mustn't drown out a failure.
   const bool is_unavailable = outcome.up < outcome.quorum.w || outcome.up < outcome.quorum.r;
   Type verdict{Size::heading, board.hue(verdict_color(outcome)).text};
   if (outcome.quorum.consistent() && (is_unavailable || condition.is_unmet))
     verdict = {.size = tolerance.size, .is_bold = false};
-  draw_readout(board, cut_top(box, 0.3f * height), label_for(find_metric(metrics, "consistent")),
-               verdict);
+  draw_readout(board, cut_top(box, 0.3f * height), guarantee_text(outcome.quorum), verdict);
   if (!has_condition) return;
   Type note{.color = board.theme().text_soft, .is_bold = false};
   if (condition.is_unmet) note = {.color = board.hue(Color::write).text};
   draw_readout(board, box, board.fitting({condition.words, ""}, box.width, note), note);
 }
 
-// A note that is left out if it would take more than two lines.
-void draw_short_note(Board& board, const Anchor& at, std::string_view words, Align align,
-                     float width) {
-  if (board.measure(words, {.width = width, .is_bold = false}).y < 3 * board.em())
-    draw_note(board, at, words, align, width);
-}
-
-std::string caption_of_cells(const distributed::Quorum& quorum) {
-  if (!quorum.consistent()) return texts::worst_miss;
-  return fill(texts::worst_overlap, {{"count", least_overlap(quorum)}});
+std::string caption_of_quorums(const Outcome& outcome) {
+  if (outcome.has_both_quorums()) {
+    if (outcome.overlap.empty()) return texts::actual_miss;
+    return fill(texts::actual_overlap, {{"count", outcome.overlap.size()}});
+  }
+  if (!outcome.quorum.consistent()) return texts::worst_miss;
+  return fill(texts::worst_overlap, {{"count", outcome.quorum.least_overlap()}});
 }
 
 // What follows from N, W and R.
-void draw_panel(Board& board, const QuorumCalculator& model, const Outcome& outcome,
-                const CalculatorPlan& plan, Box box) {
+void draw_panel(Board& board, const Outcome& outcome, const CalculatorPlan& plan, Box box) {
   board.line({box.top_left(), {box.right(), box.y}}, board.theme().board_edge, 2);
   cut_top(box, 0.3f * board.em());
   if (plan.has_lines_under_bars) {
     Box top = cut_top(box, 0.45f * box.height);
-    draw_quorums(board, outcome, cut_left(top, plan.bars_width), true);
+    draw_quorums(board, outcome, cut_left(top, plan.bars_width));
     cut_left(top, 0.7f * board.em());
     draw_sum(board, outcome, cut_top(top, 0.42f * top.height));
-    draw_short_note(board, inside(top, Side::left, 0), caption_of_cells(outcome.quorum),
-                    Align::left, top.width);
+    // A translation that would take more than two lines is left out.
+    const std::string caption = caption_of_quorums(outcome);
+    if (board.measure(caption, {.width = top.width, .is_bold = false}).y < 3 * board.em())
+      draw_note(board, inside(top, Side::left, 0), caption, Align::left, top.width);
   } else {
     Box bars = cut_left(box, plan.bars_width);
     const Box caption = cut_bottom(bars, 0.18f * bars.height);
-    draw_quorums(board, outcome, bars, true);
-    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_cells(outcome.quorum));
+    draw_quorums(board, outcome, bars);
+    draw_note(board, inside(caption, Side::right, 0.1f), caption_of_quorums(outcome));
     cut_left(box, 1.3f * board.em());
     draw_sum(board, outcome, cut_top(box, 0.26f * box.height));
   }
-  draw_guarantees(board, model, outcome, box);
+  draw_guarantees(board, outcome, box);
 }
 
 // The result of a request, beside its client. One from before a crash or a restart is gray.
@@ -194,22 +191,14 @@ Box draw_reader(Board& board, const Outcome& outcome, const Box& area) {
   return client;
 }
 
-// After the first read, fault tolerance is the half of the panel that the reader hasn't tried.
-void invite_crash(Board& board, const Outcome& outcome, const Box& reader) {
-  if (!outcome.sale || outcome.journal.has_crashed_replica) return;
-  if (!board.offers({"node-1-down", true})) return;
-  draw_short_note(board, left_of(reader, 0.8f), texts::invite_crash, Align::right,
-                  reader.x - board.em());
-}
-
 void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome& outcome) {
   const CalculatorPlan& plan = board.pick(wide_calculator, narrow_calculator);
   const float em = board.em();
   Box area = board.bounds();
-  draw_panel(board, model, outcome, plan,
+  draw_panel(board, outcome, plan,
              cut_bottom(area, board.stretch(plan.panel_height)).middle(area.width, 0.8f * em));
-  const Box writer = draw_writer(board, outcome, area), reader = draw_reader(board, outcome, area);
-  if (model.goal() == Goal::none) invite_crash(board, outcome, reader);
+  const Box writer = draw_writer(board, outcome, area);
+  const Box reader = draw_reader(board, outcome, area);
   draw_replicas(board, model, outcome,
                 {.writer = writer.bottom_middle(),
                  .reader = reader.top_middle(),
@@ -220,7 +209,7 @@ void draw_calculator(Board& board, const QuorumCalculator& model, const Outcome&
 }  // namespace
 
 void QuorumCalculatorView::draw(Canvas& canvas, const Box& area, const QuorumCalculator& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   cast::Board board{canvas, area, model};
   board.has_layout(Layout::calculator) ? draw_calculator(board, model, outcome)
                                        : draw_cafe(board, model, outcome);

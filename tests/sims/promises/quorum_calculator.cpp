@@ -22,6 +22,9 @@ std::string broken(const QuorumCalculator& sim) {
   int with_latest = 0;
   for (int replica = 0; replica < n; ++replica) {
     if (store.version(replica) > store.latest()) return "a replica has what nobody wrote";
+    const quorum_sim::Replica& drawn = sim.outcome().replicas[replica];
+    if (drawn.version != store.version(replica) || drawn.is_up != store.up(replica))
+      return "the outcome is out of date";
     with_latest += store.version(replica) == store.latest();
   }
   const auto& write = store.last_write();
@@ -29,13 +32,15 @@ std::string broken(const QuorumCalculator& sim) {
     return "an acknowledged copy is gone";
   if (write && static_cast<int>(write->answered.size()) > write->needed)
     return "too many are orange";
-  if (store.late() > 0 && with_latest == n) return "a write is in flight to a replica that has it";
+  if (sim.outcome().delayed_writes > 0 && with_latest == n)
+    return "a write is in flight to a replica that has it";
   const StatusLine status = play::narrated(sim).status_line();
   namespace key = quorum_calculator_texts;
   if (says(status.news, key::stale) && !(read && read->stale())) return "the read is not stale";
   if (says(status.news, key::written_all) && !store.missed().empty())
     return "a node lacks the price";
-  if (says(status.news, key::written_some) && store.late() == 0) return "no write is delayed";
+  if (says(status.news, key::written_some) && sim.outcome().delayed_writes == 0)
+    return "no write is delayed";
   if (says(status.news, key::opening) && store.latest() > 1) return "the price has changed";
   return {};
 }

@@ -108,18 +108,14 @@ TEST_CASE("From the first screen, taps choose the replicas of a write and of a r
   }
 }
 
-TEST_CASE("After a write and a read, the scene invites a crash, and takes one",
+TEST_CASE("After a write and a read, a tap brings out the chip that crashes a replica",
           "[quorum-calculator]") {
   for (const ImVec2 size : both_boards) {
     QuorumByHand figure{size};
-    const auto invites = [&] { return figure.shows(hand_words::invite_crash); };
-    CHECK_FALSE(invites());
     figure.use("simulate-write,simulate-read");
-    CHECK(invites());
     figure.tap_replicas({4});
     figure.tap("node-4-down");
     CHECK(figure.outcome().down == 1);
-    CHECK_FALSE(invites());
     CHECK(figure.shows(hand_words::read_earlier));
   }
 }
@@ -143,7 +139,6 @@ TEST_CASE("A tap reads a replica during the second goal, and crashes it during t
 
     figure.use("goal-survive");
     CHECK(figure.shows_hand());
-    figure.use("n=5");
     figure.tap_replicas({1, 2, 5, 1});
     CHECK(figure.outcome().down == 2);
     figure.use("leave-goal");

@@ -50,6 +50,8 @@ TEST_CASE("The first goal takes a write and a read that returns it", "[quorum-ca
       "goal-read-back",
       {{"simulate-write,simulate-read", goal_words::goal_overlapped, Kind::won},
        {"w=1,r=1,write-2,ask-2", goal_words::goal_unguaranteed, Kind::won},
+       {"simulate-write,w=2,simulate-read", goal_words::goal_overlapped_earlier, Kind::won},
+       {"w=1,write-1,w=3,ask-1,ask-2,ask-3", goal_words::goal_lucky_earlier, Kind::won},
        {"simulate-write", goal_words::goal_now_read, Kind::note},
        {"simulate-write,simulate-read,r=4", goal_words::goal_now_read, Kind::note},
        {"simulate-write,simulate-read,node-1-down=true", goal_words::goal_now_read, Kind::note},
@@ -65,8 +67,8 @@ TEST_CASE("The second goal takes a stale read, and says what prevents one", "[qu
   check_routes("goal-old-price",
                {{"r=2,ask-3,ask-5", goal_words::goal_stale, Kind::won},
                 {"w=5,r=1,ask-3", goal_words::goal_stale_earlier, Kind::won},
-                {"r=1,simulate-stale-read", goal_words::goal_stale, Kind::won},
-                {"w=2,simulate-write,simulate-worst-read", goal_words::goal_stale, Kind::won},
+                {"r=1,simulate-stale-read", goal_words::goal_pick_yourself, Kind::note},
+                {"w=2,write-1,deliver-2,ask-3,ask-4,ask-5", goal_words::goal_stale, Kind::won},
                 {"simulate-worst-read", goal_words::goal_cannot_miss, Kind::miss},
                 {"w=5,simulate-write,simulate-read", goal_words::goal_cannot_miss, Kind::miss},
                 {"r=2,ask-1,ask-5", goal_words::goal_pick_others, Kind::miss},
@@ -99,21 +101,38 @@ TEST_CASE("The third goal is won by exactly the quorums that overlap and spare t
 TEST_CASE("The third goal counts only requests that met the crashes", "[quorum-calculator]") {
   using Kind = tasks::Status::Kind;
   check_routes("goal-survive",
-               {{"node-1-down=true,node-2-down=true,n=5,r=3,simulate-write,simulate-read",
+               {{"node-1-down=true,node-2-down=true,n=6,w=4,r=3,simulate-write,simulate-read",
                  goal_words::goal_survived, Kind::won},
                 {"node-1-down=true,node-4-down=true,n=3,n=5,simulate-write",
                  goal_words::goal_crash_first, Kind::note},
-                {"n=5,r=3,simulate-write,simulate-read,node-1-down=true,node-2-down=true",
+                {"w=3,r=3,simulate-write,simulate-read,node-1-down=true,node-2-down=true",
                  goal_words::goal_now_write, Kind::note},
-                {"n=5,r=3,node-1-down=true,node-2-down=true,node-3-down=true,simulate-write",
+                {"w=3,r=3,node-1-down=true,node-2-down=true,node-3-down=true,simulate-write",
                  goal_words::goal_two_are_enough, Kind::miss}});
+}
+
+TEST_CASE("A goal keeps N, W and R unless they already meet it, and then says why",
+          "[quorum-calculator]") {
+  for (const distributed::Quorum quorum :
+       {distributed::Quorum{3, 2, 2}, {5, 2, 2}, {5, 3, 3}, {7, 4, 4}}) {
+    for (int goal = 1; goal <= 3; ++goal) {
+      CAPTURE(quorum.n, quorum.w, goal);
+      play::Figure figure{"quorum-calculator",
+                          phrase({"?n=", quorum.n, "&w=", quorum.w, "&r=", quorum.r})};
+      figure.start_goal(goal);
+      const bool is_met = goal == 3 && quorum.n >= 5 && quorum.consistent();
+      CHECK(play::model_of<quorum_sim::QuorumCalculator>(figure.session()).quorum() ==
+            (is_met ? distributed::Quorum{quorum.n, quorum.n, 1} : quorum));
+      CHECK(play::HasSentence(goal_words::new_quorums).match(figure.said()) == is_met);
+    }
+  }
 }
 
 TEST_CASE("No result or win outlives a change of the cluster, and each goal can be won afterward",
           "[quorum-calculator][at-random]") {
   constexpr std::string_view solutions[] = {
-      "w=3,r=3,simulate-write,simulate-read", "r=2,simulate-stale-read",
-      "n=6,r=4,node-2-down=true,node-6-down=true,simulate-write,simulate-read"};
+      "w=3,r=3,simulate-write,simulate-read", "w=1,r=1,write-1,ask-2",
+      "n=6,w=3,r=4,node-2-down=true,node-6-down=true,simulate-write,simulate-read"};
   for (std::uint32_t seed = 1; seed <= (MICROSIMS_SANITIZED ? 3 : 12); ++seed) {
     play::Figure figure{"quorum-calculator", phrase({"?seed=", seed})};
     figure.controls.emplace_back("clear-run");

@@ -25,6 +25,11 @@ void set(QuorumCalculator& sim, int n, int w, int r) {
   play::set(sim, "r", std::to_string(r));
 }
 
+Store finished(Store store) {
+  store.finish();
+  return store;
+}
+
 // The outcome if nobody interferes.
 struct ReplicaRole {
   int version;
@@ -34,7 +39,7 @@ struct ReplicaRole {
 };
 
 std::vector<ReplicaRole> replicas(const QuorumCalculator& sim) {
-  const Store last = sim.store().decided();
+  const Store last = finished(sim.store());
   const auto is_in = [](const std::optional<Request>& request, int node) {
     return request && std::count(request->answered.begin(), request->answered.end(), node) > 0;
   };
@@ -53,7 +58,7 @@ int count(const QuorumCalculator& sim, bool ReplicaRole::*in) {
 
 // Empty unless a read has succeeded.
 std::optional<Request> last_read(const QuorumCalculator& sim) {
-  const Store last = sim.store().decided();
+  const Store last = finished(sim.store());
   return last.last_read() && last.last_read()->succeeded ? last.last_read() : std::nullopt;
 }
 
@@ -227,7 +232,7 @@ TEST_CASE("Changing W or R keeps the data", "[quorum-calculator]") {
     press_and_wait(sim, "simulate-read", long_enough);
     CHECK(count(sim, &ReplicaRole::read) == static_cast<int>(r));
     CHECK(sim.store().latest() == 2);
-    CHECK(sim.store().late() == 2);
+    CHECK(sim.outcome().delayed_writes == 2);
   }
   press(sim, "simulate-stale-read");
   CHECK(last_read(sim)->stale());
@@ -242,13 +247,13 @@ TEST_CASE("A write goes to all nodes and waits for W, and then the model goes id
   CHECK(sim.record().messages().size() == 5);
   sim.advance(long_enough);
   CHECK_FALSE(sim.moving());
-  CHECK(sim.store().late() == 2);
+  CHECK(sim.outcome().delayed_writes == 2);
   for (int i = 0; i < 5; ++i) press(sim, "simulate-read");
   sim.advance(long_enough);
-  CHECK(sim.store().late() == 2);
+  CHECK(sim.outcome().delayed_writes == 2);
   press(sim, "let-them-arrive");
   CHECK(sim.moving());
-  CHECK(sim.store().late() == 0);
+  CHECK(sim.outcome().delayed_writes == 0);
   sim.advance(long_enough);
   const Outcome outcome = sim.outcome();
   for (const Replica& replica : outcome.replicas) CHECK(replica.version == outcome.latest_version);
@@ -334,11 +339,11 @@ TEST_CASE("As many nodes may be down as the tolerances say, and one more is too 
   play::press_and_wait(sim, "simulate-write", 10);
   CHECK(sim.outcome().has_write_failed());
   press(sim, "simulate-read");
-  CHECK_FALSE(sim.outcome().journal.rejection);
+  CHECK_FALSE(sim.outcome().journal.is_read_rejected);
   REQUIRE_FALSE(sim.controls().set("node-3-down", true));
   REQUIRE_FALSE(sim.controls().set("node-4-down", true));
   press(sim, "simulate-read");
-  CHECK(sim.outcome().journal.rejection);
+  CHECK(sim.outcome().journal.is_read_rejected);
   CHECK_FALSE(sim.moving());
 }
 

@@ -106,7 +106,7 @@ TEST_CASE("A write is sent even if too few replicas are up", "[quorum-calculator
   const auto session = play::open(calculator_sim(), "?story=0");
   play::moves(*session, "node-1-down=true node-2-down=true node-3-down=true simulate-write ...");
   const QuorumCalculator& shop = shop_in(session->model());
-  CHECK((shop.outcome().has_write_failed() && !shop.outcome().journal.rejection));
+  CHECK((shop.outcome().has_write_failed() && !shop.outcome().journal.is_read_rejected));
   CHECK(shop.store().version(4) == 2);
 }
 

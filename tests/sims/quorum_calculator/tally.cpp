@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
+#include <cmath>
 #include <set>
 #include <tuple>
 
@@ -49,6 +50,17 @@ std::vector<DrawnReplica> drawn_replicas(play::Figure& figure) {
   return replicas;
 }
 
+// The colors of the panel's numbered cells, from the left. Unlike the replicas, they aren't round.
+std::vector<ImU32> numbered_cells(play::Figure& figure) {
+  std::vector<ImU32> fills;
+  for (const auto& area : figure.drawn()) {
+    const Box& cell = area.piece;
+    if (area.words == std::to_string(fills.size() + 1) && std::abs(cell.width - cell.height) > 0.1f)
+      fills.push_back(figure.color_at({cell.x + 3, cell.center().y}));
+  }
+  return fills;
+}
+
 // Follows the commands, and asks the model for nothing.
 class QuorumTally {
  public:
@@ -63,8 +75,8 @@ class QuorumTally {
   bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
 
   void start_goal(std::string_view id) {
-    if (id == "goal-old-price") std::tie(n_, w_, r_) = std::tuple{5, 3, 3};
-    if (id == "goal-survive") std::tie(n_, w_, r_) = std::tuple{4, 3, 2};
+    if (id == "goal-survive" && w_ + r_ > n_ && n_ - w_ >= 2 && n_ - r_ >= 2)
+      std::tie(w_, r_) = std::tuple{n_, 1};
     version_ = id == "goal-old-price" ? 2 : 1;
     written_w_ = w_;
     down_.clear();
@@ -156,6 +168,12 @@ class QuorumTally {
     if (!is_acknowledged()) return;
     CHECK(figure_.shows(quorum_words::stale_stamp) == (newest < version_));
     CHECK(std::ssize(green) >= written_w_ + r_ - n_);
+    std::vector<ImU32> fills;
+    for (const DrawnReplica& replica : replicas) fills.push_back(replica.fill);
+    CHECK(numbered_cells(figure_) == fills);
+    CHECK(figure_.shows(green.empty()
+                            ? std::string{quorum_words::actual_miss.view()}
+                            : fill(quorum_words::actual_overlap, {{"count", green.size()}})));
     if (!says(quorum_words::fresh_by_rule)) return;
     std::vector<int> price_and_nodes{dollars()};
     for (const int node : green) price_and_nodes.push_back(node);
@@ -316,25 +334,34 @@ TEST_CASE("A write that reached no replica has nothing to roll back", "[quorum-c
   CHECK(figure.said() == quorum_words::write_reached_nobody.view());
 }
 
-TEST_CASE("The cells count the quorums and their least overlap, whatever is down",
+TEST_CASE("The bars are as long as the quorums and their least overlap, whatever is down",
           "[quorum-calculator]") {
   for (const auto& [w, r] : {std::pair{2, 2}, {3, 3}, {4, 3}, {5, 1}}) {
     for (const int down : {0, 1}) {
       CAPTURE(w, r, down);
       play::Figure figure{"quorum-calculator", phrase({"?w=", w, "&r=", r, "&node-2-down=", down})};
-      const auto cells = [&](cast::Color color) {
-        const auto is_cell = [&](const Canvas::OccupiedArea& area) {
+      const auto length_of = [&](cast::Color color) {
+        float length = 0;
+        for (const Canvas::OccupiedArea& area : figure.drawn()) {
           const Box& box = area.box;
-          return area.words.empty() && box.width > 1.3f * box.height &&
-                 DrawnReplica{.face = box, .fill = figure.color_at({box.x + 4, box.center().y})}.is(
-                     color);
-        };
-        return std::count_if(figure.drawn().begin(), figure.drawn().end(), is_cell);
+          if (area.words.empty() && box.width > 1.3f * box.height &&
+              DrawnReplica{.face = box, .fill = figure.color_at({box.x + 4, box.center().y})}.is(
+                  color))
+            length = std::max(length, box.width);
+        }
+        return length;
       };
-      CHECK(cells(cast::Color::write) == w);
-      CHECK(cells(cast::Color::read) == r);
-      CHECK(cells(cast::Color::good) == std::max(0, w + r - 5));
-      CHECK(cells(cast::Color::bad) == 0);
+      const float column = (length_of(cast::Color::write) + length_of(cast::Color::read)) /
+                           static_cast<float>(w + r);
+      const auto columns = [&](cast::Color color) {
+        return std::lround(length_of(color) / column);
+      };
+      CHECK(columns(cast::Color::idle) == 5);
+      CHECK(columns(cast::Color::write) == w);
+      CHECK(columns(cast::Color::read) == r);
+      CHECK(columns(cast::Color::good) == std::max(0, w + r - 5));
+      CHECK(columns(cast::Color::bad) == 0);
+      CHECK(numbered_cells(figure).empty());
     }
   }
 }

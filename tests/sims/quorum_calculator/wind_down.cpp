@@ -7,7 +7,7 @@ namespace quorum_calculator_ending {
 using SimModel = microsims::quorum_sim::QuorumCalculator;
 
 bool has_waiting_request(const SimModel& sim) {
-  return sim.store().busy();
+  return sim.outcome().is_busy;
 }
 
 const play::WindDownOf<SimModel> ending{

@@ -286,4 +286,35 @@ TEST_CASE("A lowered W takes nothing from the write before it", "[quorum-calcula
       play::open(*find_sim("quorum-calculator"), "?do=simulate-write@0,w=2@5&at=6");
   CHECK_THAT(play::narrated(*session).prompt(), HasSentence(texts::next_write, {{"earlier", 3}}));
   CHECK(play::model_of<QuorumCalculator>(*session).outcome().must_overlap);
+  CHECK(play::scene_shows(*session, texts::condition_current_w));
+}
+
+TEST_CASE("A held write can be dropped, but not delayed or duplicated", "[quorum-calculator]") {
+  QuorumCalculator model{1};
+  play::press(model, "simulate-write");
+  for (const Message& message : model.record().messages()) {
+    const bool is_held = model.outcome().replicas[message.to - 1].is_awaiting_write;
+    CHECK_FALSE(model.why_fault_not_allowed(message, Fault::drop));
+    for (const Fault fault : {Fault::delay, Fault::duplicate})
+      CHECK(model.why_fault_not_allowed(message, fault).has_value() == is_held);
+  }
+}
+
+TEST_CASE("A stored link's goal starts from the quorums that it had", "[quorum-calculator]") {
+  const auto quorum_after = [](const char* moves) {
+    const auto session = play::open(*find_sim("quorum-calculator"),
+                                    phrase({"?n=3&w=2&r=2&link-version=0.12.0&do=", moves}));
+    return play::model_of<QuorumCalculator>(*session).quorum();
+  };
+  CHECK(quorum_after("goal-old-price@0") == distributed::Quorum{5, 3, 3});
+  CHECK(quorum_after("goal-survive@0") == distributed::Quorum{4, 3, 2});
+}
+
+TEST_CASE("No sentence spells out a name that an author can reword", "[quorum-calculator]") {
+  for (const Text name : {texts::ann, texts::ben, texts::cleo, texts::dev}) {
+    int uses = 0;
+    for (const auto& entry : texts::all_texts())
+      uses += std::string_view{entry.english}.find(name.view()) != std::string_view::npos;
+    CHECK(uses == 1);
+  }
 }
