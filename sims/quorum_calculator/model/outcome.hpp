@@ -32,8 +32,8 @@ enum class Verdict {
   stale,
   unacknowledged,  ///< it found a write that has failed or is still waiting
   lucky,           ///< it could have missed the write
-  nothing_newer,   ///< no replica that it could have asked lacks the newest acknowledged version
-  overlap          ///< some lack it, but it shares a replica with the write quorum
+  nothing_newer,   ///< it had to find the newest acknowledged version, with or without an overlap
+  overlap          ///< some replicas lack it, but the read shares a replica with the write quorum
 };
 
 /// A write or a read, as the Store records it.

@@ -171,9 +171,12 @@ Verdict Store::verdict_of(const Request& read) const {
   if (read.unacknowledged()) return Verdict::unacknowledged;
   if (read.by_luck && !distributed::Quorum{size(), read.waited_for, read.needed}.consistent())
     return Verdict::lucky;
-  // Otherwise the read has the newest acknowledged version, which need not be the last write's.
-  return write_ && write_->succeeded && !missed().empty() ? Verdict::overlap
-                                                          : Verdict::nothing_newer;
+  // Otherwise the read has the newest acknowledged version, which need not be the last write's. It
+  // can also have found it on a replica that got it too late to be in the write's quorum.
+  if (!write_ || !write_->succeeded || missed().empty()) return Verdict::nothing_newer;
+  const bool overlaps = std::any_of(read.answered.begin(), read.answered.end(),
+                                    [this](int node) { return contains(write_->answered, node); });
+  return overlaps ? Verdict::overlap : Verdict::nothing_newer;
 }
 
 void Store::update(std::optional<Request>& shown, const distributed::Request* request) {

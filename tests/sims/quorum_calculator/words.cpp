@@ -318,3 +318,13 @@ TEST_CASE("No sentence spells out a name that an author can reword", "[quorum-ca
     CHECK(uses == 1);
   }
 }
+
+TEST_CASE("A read that finds the write outside its quorum claims no overlap",
+          "[quorum-calculator]") {
+  QuorumCalculator model{1};
+  play::set(model, "r", "2");
+  for (const char* id : {"deliver-1", "deliver-2", "deliver-3", "deliver-4", "ask-4", "ask-5"})
+    play::press_and_wait(model, id, 5);
+  CHECK(play::narrated(model).status_line().news ==
+        fill(texts::fresh_among_confirmed, {{"price", dollars(5)}}));
+}
