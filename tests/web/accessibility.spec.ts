@@ -148,7 +148,7 @@ test('each new sentence of a story is announced once, and the first one is not a
   const heard = await listen(page);
   await takeTurn(page);
   await page.waitForTimeout(1000); // the sim's own announcements follow within half a second
-  for (const text of [plain(texts.write_waiting, { answers: 0, w: 3 }), plain(texts.write_result, { w: 3, n: 5 })])
+  for (const text of [plain(texts.write_waiting, { dev: texts.dev, answers: 0, w: 3 }), plain(texts.write_result, { dev: texts.dev, w: 3, n: 5 })])
     expect((await heard()).filter((each) => each.includes(text)), text).toHaveLength(1);
   await expect(page.getByRole('table', { name: reader.figures }).getByRole('row', { name: texts.write_tolerance })).toContainText('2');
 });

@@ -77,7 +77,7 @@ test('the story’s button works before the module has loaded, and nothing moves
   const come = await holdBack(page, MODULE);
   await page.setViewportSize({ width: 1366, height: 700 });
   await begin(page, `${QUORUM}?story=1`);
-  await expect(page.locator('#sentence')).toContainText(plain(texts.write_setup, { n: 5 }));
+  await expect(page.locator('#sentence')).toContainText(plain(texts.write_setup, { dev: texts.dev, n: 5 }));
   const places = () => page.locator('.stage, #canvas, .card, .controls').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
   await storyAction(page).dblclick();
   const before = await places();

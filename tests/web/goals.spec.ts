@@ -34,10 +34,15 @@ test("a book's column offers one goal at a time, and the last leads to the puzzl
   await cardButton(page, texts.goal_next).click();
   await finish(page);
   await page.evaluate(() => microsim.set('r', 2));
-  await widget(page, 'simulate-stale-read').click();
+  const { nodes } = await page.evaluate(() => microsim.state() as unknown as { nodes: { wrote: boolean }[] });
+  for (const [index, { wrote }] of nodes.entries()) {
+    if (wrote) continue;
+    await settle(page);
+    await target(page, `ask-${index + 1}`).click();
+  }
   await finish(page);
   await cardButton(page, texts.goal_next).click();
-  await page.evaluate(() => ['n', 'r'].forEach((id, i) => microsim.set(id, [5, 3][i]!)));
+  await page.evaluate(() => microsim.set('r', 3));
   for (const node of [1, 2]) {
     await settle(page);
     await target(page, `node-${node}-down`).click();

@@ -236,6 +236,25 @@ void migrate_quorum(StoredLink& link) {
   });
 }
 
+void migrate_quorum_goals(StoredLink& link) {
+  if (!link.has("link-version")) return;
+  constexpr std::string_view random_reads = "simulate-read,simulate-stale-read,simulate-worst-read";
+  const std::string reads = phrase({random_reads, ",ask-*"});
+  // A held write could be delayed or duplicated, and kept its turn when the others had gone. Its
+  // acknowledgment took as long as the replica's last response to a read.
+  const bool had_other_timing =
+      link.has_move("delay,duplicate") ||
+      has_move_after(link, "deliver-*,write-*,drop,node-*", "let-them-arrive") ||
+      (link.has_move("deliver-*,write-*,send-write,let-them-arrive") &&
+       has_move_after(link, reads,
+                      "deliver-*,write-*,let-them-arrive,simulate-write,simulate-stale-read"));
+  // Any stale read won this goal.
+  const bool had_easier_goal = has_move_after(link, "goal-old-price", random_reads);
+  if (had_other_timing || had_easier_goal) link.mark_as_differing();
+  link.replace_move("goal-old-price", "n=5,w=3,r=3,goal-old-price");
+  link.replace_move("goal-survive", "n=4,w=3,r=2,goal-survive");
+}
+
 void migrate_read_replicas(StoredLink& link) {
   forget(link, "guess");
   Tracked rate{link, "rate", "8000"};
@@ -420,6 +439,7 @@ constexpr Migration all_migrations[] = {
     {"grow-a-database", "2", migrate_growth},
     {"leader-election", "2", migrate_election},
     {"quorum-calculator", "2", migrate_quorum},
+    {"quorum-calculator", "0.12.0", migrate_quorum_goals},
     {"read-replica-load", "2", migrate_read_replicas},
     {"replica-repair", "2", migrate_repair},
     {"replication-lag", "2", migrate_lag},

@@ -384,7 +384,7 @@ TEST_CASE("A fault that cannot be says why", "[session]") {
   CHECK(why("drop", "m1") == "taken");
   CHECK_THAT(why("delay", "m1"), ContainsSubstring("already been lost"));
   CHECK(why("duplicate", "m2") == "taken");
-  CHECK_THAT(why("duplicate", "m2"), play::HasSentence(quorum_calculator_texts::two_are_enough));
+  CHECK_THAT(why("duplicate", "m5"), play::HasSentence(stage_texts::message_is_held));
   advance(session, 10);
   CHECK_THAT(why("drop", "m2"), ContainsSubstring("already arrived"));
 }
