@@ -18,8 +18,8 @@ using tasks::Status;
 constexpr int outlive_crashes = 2;
 
 bool was_reset(const Attempt& attempt) {
-  return attempt.count("replication,conflicts,w,r,write-to-all,hold-copies,regions,test*,goal-*") >
-         0;
+  return attempt.count("replication,conflicts,w,r,write-to-all,hold-copies,regions") > 0 ||
+         attempt.count("deposit,second-deposit,test*,goal-*") > 0;
 }
 
 // What to say instead of judging a step that is about one bank, if anything.
@@ -120,7 +120,7 @@ Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyCom
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
   return banks.has_finished_race() &&
-                 banks.outcome(Topology::leaderless).kind == TopologyOutcome::overwritten &&
+                 banks.outcome(Topology::leaderless) == TopologyOutcome::overwritten &&
                  banks.ledger(Topology::leaderless).acknowledged_losses() > 0
              ? tasks::won(texts::last_write_wins_result)
              : Status{};
@@ -206,7 +206,7 @@ Status ocean_goal(const Attempt& attempt, const ReplicationTopologyComparison& b
     return tasks::note(banks.clusters().up(0) ? texts::ocean_cut : texts::ocean_destroyed);
   if (attempt.count("sync") == 0 || banks.clusters().moving(topology))
     return tasks::note(texts::ocean_repaired);
-  switch (banks.outcome(topology).kind) {
+  switch (banks.outcome(topology)) {
     case TopologyOutcome::merged:
       return tasks::won(texts::ocean_result);
     case TopologyOutcome::overwritten:

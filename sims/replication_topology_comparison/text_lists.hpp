@@ -19,6 +19,7 @@ constexpr Named policies[] = {
     {"last-write-wins", policy_last_write_wins}, {"merge", policy_merge}, {"ask", policy_ask}};
 constexpr Text descriptions[] = {idle_single, idle_multi, idle_leaderless};
 constexpr Text flows[] = {flow_single, flow_multi, flow_leaderless};
+constexpr Text usual_answers[] = {waited_for_none, waited_locally, quorum_then_synced};
 constexpr Named read_guarantees[] = {{"own-writes", switch_own}, {"stale", switch_stale}};
 constexpr Named cities[] = {{"tokyo", tokyo}, {"new-york", new_york}};
 /// These two follow the order of Clusters::Rejection, without `none`.
@@ -72,12 +73,11 @@ constexpr Text rating_conditions[][3] = {
 struct RowSwitch {
   const char* test;
   const char* id;
-  std::size_t positions;  // any further options are only in Settings
 };
-inline constexpr RowSwitch row_switches[] = {{"latency", "replication", 4},
-                                             {"reads", "reads-see", 2},
-                                             {"conflicts", "conflicts", 2},
-                                             {"geography", "ben-in", 2}};
+inline constexpr RowSwitch row_switches[] = {{"latency", "replication"},
+                                             {"reads", "reads-see"},
+                                             {"conflicts", "conflicts"},
+                                             {"geography", "ben-in"}};
 constexpr const RowSwitch& switch_of(TrialKind kind) {
   return row_switches[static_cast<std::size_t>(kind)];
 }

@@ -228,19 +228,19 @@ void Clusters::write(Topology topology) {
     from = world_.regions ? 0 : multi_.writes().size() % 2;
     if (!up(leaders[from]) && up(leaders[1 - from])) from = 1 - from;
   }
-  deposit(topology, {.amount = amounts[0], .client = from, .is_from_home = world_.regions});
+  deposit(topology, {.amount = rules_.amounts[0], .client = from, .is_from_home = world_.regions});
 }
 
 void Clusters::write_nearby(Topology topology, std::size_t from) {
   std::vector<NodeId> targets = nodes_by_distance(from);
   targets.resize(write_targets());
-  deposit(topology, {amounts[from], from}, std::move(targets));
+  deposit(topology, {rules_.amounts[from], from}, std::move(targets));
 }
 
 // Ann writes to the lowest-numbered nodes, and Ben to the highest.
 void Clusters::write_concurrently(Topology topology) {
   write_nearby(topology, 0);
-  const Deposit bens{.amount = amounts[1], .client = 1, .is_concurrent = true};
+  const Deposit bens{.amount = rules_.amounts[1], .client = 1, .is_concurrent = true};
   if (topology != Topology::leaderless) return deposit(topology, bens);
   const auto count = static_cast<std::ptrdiff_t>(write_targets());
   write_to_peers(bens, last_read_, {World::all.end() - count, World::all.end()});
@@ -276,13 +276,13 @@ Clusters::Rejection Clusters::rejection(Topology topology, std::size_t from, Nod
 }
 
 void Clusters::carry(Topology topology, std::size_t from, NodeId node) {
-  if (topology == Topology::single_leader) return deposit(topology, {amounts[from], from});
+  if (topology == Topology::single_leader) return deposit(topology, {rules_.amounts[from], from});
   if (topology == Topology::leaderless) return carry_to_peer(from, node);
   const bool is_far = world_.regions && node != leaders[from];
   set_link_latency(multi_, multi_.client(from), node,
                    is_far ? world_.link(leaders[from], node) : milliseconds(World::beside_ms));
-  multi_.write_from(from, node, amounts[from]);
-  deposits_[static_cast<std::size_t>(topology)].push_back({amounts[from], from});
+  multi_.write_from(from, node, rules_.amounts[from]);
+  deposits_[static_cast<std::size_t>(topology)].push_back({rules_.amounts[from], from});
 }
 
 // The client reads R nodes, starting with this one, and misses the other client's latest write
@@ -292,7 +292,7 @@ void Clusters::carry_to_peer(std::size_t from, NodeId node) {
     return leaderless_.extend(static_cast<std::uint32_t>(write), node);
   const bool misses = can_miss_last_write(from, node);
   const std::size_t target_count = rules_.holds_copies ? 1 : write_targets();
-  Deposit made{amounts[from], from};
+  Deposit made{rules_.amounts[from], from};
   std::vector<NodeId> targets;
   std::size_t asked = 0;
   for (const NodeId offset : World::all) {

@@ -47,9 +47,10 @@ struct Rules {
   bool write_to_all = false;        // whether a leaderless write goes to all nodes instead of W
   bool holds_copies = false;        // whether nodes update each other only on request
   bool allows_stale_reads = false;  // only in the read test
+  std::array<std::int64_t, 2> amounts{100,
+                                      200};  // Ann's and Ben's. A lone client deposits the first.
 
   bool do_quorums_overlap() const { return w + r > World::nodes; }
-  bool operator==(const Rules&) const = default;
 };
 
 /// How the application combines two versions of the balance.
@@ -98,9 +99,7 @@ class Clusters {
   static constexpr int failover_ms = 2000;
   static constexpr int redirect_ms = 50;
   static constexpr std::size_t majority = 3;
-  static constexpr int reads = 10;  // in the read test
-  static constexpr std::int64_t amounts[] = {
-      100, 200};  // Ann's and Ben's. A lone client deposits the first.
+  static constexpr int reads = 10;                // in the read test
   static constexpr NodeId client = World::nodes;  // clients are numbered after the nodes
   static constexpr NodeId leaders[] = {0, 2};     // in the multi-leader database
 

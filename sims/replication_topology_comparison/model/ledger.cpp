@@ -24,6 +24,7 @@ void Ledger::enter_deposits() {
     const Deposit& deposit = clusters_.deposits(topology_)[write - 1];
     entries_[write].amount = deposit.amount;
     entries_[write].second_parent = deposit.second_parent;
+    entries_[write].is_merge = deposit.merge.has_value();
     if (deposit.parent > 0) entries_[write].parent = deposit.parent;
   }
   for (const NodeId node : World::all) find_holdings(node);
@@ -140,14 +141,14 @@ std::int64_t Ledger::balance_after(std::size_t write) const {
 
 std::int64_t Ledger::total() const {
   std::int64_t sum = 0;
-  for (const Entry& entry : entries_) sum += entry.amount;
+  for (const Entry& entry : entries_) sum += entry.is_merge ? 0 : entry.amount;
   return sum;
 }
 
 std::int64_t Ledger::total(DepositFate fate) const {
   std::int64_t sum = 0;
   for (const Entry& entry : entries_) {
-    if (entry.fate == fate) sum += entry.amount;
+    if (entry.fate == fate && !entry.is_merge) sum += entry.amount;
   }
   return sum;
 }
@@ -156,7 +157,7 @@ int Ledger::acknowledged_losses() const {
   int losses = 0;
   for (const WriteRecord& write : database_.writes())
     losses += write.confirmed && fate(write.number) == DepositFate::lost &&
-              !clusters_.deposits(topology_)[write.number - 1].merge;
+              !entries_[write.number].is_merge;
   return losses;
 }
 

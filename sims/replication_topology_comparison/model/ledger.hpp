@@ -61,6 +61,7 @@ class Ledger {
     std::int64_t amount = 0;
     std::size_t parent = 0;
     std::size_t second_parent = 0;
+    bool is_merge = false;  // whatever it counts twice is in a balance, but nobody deposited it
     std::array<bool, World::nodes> is_held_by{};
     DepositFate fate = DepositFate::in_flight;
   };

@@ -35,7 +35,8 @@ ReplicationTopologyComparison::ReplicationTopologyComparison(const World& world,
 
 // Old measurements would be misleading under new settings, so any change resets all three databases.
 void ReplicationTopologyComparison::reset_scene() {
-  if (trial_) return start_trial(trial_->kind, health());
+  if (drill() != Drill::none) return start_drill();
+  if (trial_) return start_test(trial_->kind, health());
   // URL parameters come in any order, so a node that is down before the run starts stays down.
   const bool has_started = !record_.marks().empty();
   const bool was_cut = protocol_.is_cable_cut();
@@ -43,22 +44,13 @@ void ReplicationTopologyComparison::reset_scene() {
   if (!has_started && was_cut) protocol_.set_cable_cut(true);
 }
 
-Clusters ReplicationTopologyComparison::clusters_for(const World& world, const Rules& rules,
-                                                     const Health& health,
-                                                     distributed::Generator& rng) {
-  Clusters clusters{world, rules, {rng(), rng(), rng()}, health.leader};
-  for (const NodeId node : World::all) clusters.set_up(node, !health.down[node]);
-  return clusters;
-}
-
 void ReplicationTopologyComparison::use_clusters(const World& world, const Rules& rules,
                                                  const Health& health) {
-  // A trial that is cut short is finished out of sight.
-  if (trial_ && !trial_->is_drill()) tested_rows_.set(static_cast<std::size_t>(trial_->kind));
+  Clusters clusters{world, rules, {rng_(), rng_(), rng_()}, health.leader};
+  for (const NodeId node : World::all) clusters.set_up(node, !health.down[node]);
   trial_.reset();
-  replace(clusters_for(world, rules, health, rng_));
+  replace(std::move(clusters));
   logged_ = {.leader = health.leader};
-  measure_tested_rows();
 }
 
 void ReplicationTopologyComparison::act_on_clusters(Callback<void()> action) {
@@ -68,6 +60,7 @@ void ReplicationTopologyComparison::act_on_clusters(Callback<void()> action) {
 
 void ReplicationTopologyComparison::declare() {
   controls_.choice("topology", texts::topology, topology_, texts::topologies)
+      .when([this] { return drill() == Drill::none; }, texts::goal_judges_single)
       .shown(Shown::main)
       .effect(Effect::changes_view);
   declare_writes();
@@ -77,36 +70,33 @@ void ReplicationTopologyComparison::declare() {
         .toggle(
             node_id(node), node_name(node), [this, node] { return is_up(node); },
             [this, node](bool on) { set_up(node, on); })
-        .when([this] { return !is_drill_starting(); }, texts::wait_for_ack)
+        .when([this] { return !is_awaiting_ack(); }, texts::wait_for_ack)
         .in_scene(MarkKind::heal, MarkKind::cut);
   }
   declare_hands_on();
   declare_trials();
 }
 
-Control& ReplicationTopologyComparison::write_button(
-    const char* id, Text label, void (*write)(ReplicationTopologyComparison&)) {
-  return controls_
-      .button(id, label, MarkKind::write, [this, write] { act_on_clusters([&] { write(*this); }); })
-      .when([this] { return !full(); }, full_run);
-}
-
 void ReplicationTopologyComparison::declare_writes() {
-  using Self = ReplicationTopologyComparison;
   const auto write = [this] {
-    if (has_drill_goal()) return start_trial(TrialKind::latency, {});
+    if (has_drill_goal()) return start_drill();
     act_on_clusters([this] { protocol_.write(topology_); });
   };
   controls_.button("simulate-write", texts::simulate_write, MarkKind::write, write)
       .when([this] { return !full(); }, full_run)
       .shown(Shown::main);
-  write_button("write-all", texts::write_all, [](Self& self) {
-    for (const Topology topology : all_topologies) self.protocol_.write(topology);
-  });
-  const auto race = [](Self& self) {
-    for (const Topology topology : all_topologies) self.protocol_.write_concurrently(topology);
+  const auto in_all = [this](void (Clusters::*send)(Topology)) {
+    act_on_clusters([&] {
+      for (const Topology topology : all_topologies) (protocol_.*send)(topology);
+    });
   };
-  write_button("concurrent-all", texts::concurrent_all, race)
+  controls_
+      .button("write-all", texts::write_all, MarkKind::write,
+              [in_all] { in_all(&Clusters::write); })
+      .when([this] { return !full(); }, full_run);
+  controls_
+      .button("concurrent-all", texts::concurrent_all, MarkKind::write,
+              [in_all] { in_all(&Clusters::write_concurrently); })
       .when(
           [this] { return is_up(Clusters::leaders[0]) && is_up(Clusters::leaders[1]) && !full(); },
           [this] { return full() ? full_run : texts::leader_is_down; })
@@ -155,10 +145,7 @@ void ReplicationTopologyComparison::declare_hands_on() {
   controls_
       .toggle(
           "cable-cut", texts::cable_cut, [this] { return protocol_.is_cable_cut(); },
-          [this](bool is_cut) {
-            act_on_clusters([&] { protocol_.set_cable_cut(is_cut); });
-            measure_tested_rows();
-          })
+          [this](bool is_cut) { act_on_clusters([&] { protocol_.set_cable_cut(is_cut); }); })
       .in_scene(MarkKind::cut, MarkKind::heal);
   for (const MergeRule rule : {MergeRule::larger, MergeRule::sum, MergeRule::per_writer}) {
     const auto& [id, label] = texts::merge_rules[static_cast<int>(rule)];
@@ -196,10 +183,14 @@ bool ReplicationTopologyComparison::is_usual_receiver(Topology topology, NodeId 
   if (topology == Topology::multi_leader && client) return node == Clusters::leaders[*client];
   if (topology != Topology::leaderless)
     return database.role(node) == distributed::replication::Role::leader;
+  if (!database.writes().empty()) {
+    const std::vector<NodeId>& last = protocol_.leaderless().targets();
+    return !client && std::find(last.begin(), last.end(), node) != last.end();
+  }
   const std::size_t count = rules_.write_to_all ? World::nodes : rules_.w;
   const std::size_t spare = World::nodes - count;
   const std::size_t first = client ? *client * spare : spare / 2;
-  return database.writes().empty() && node >= first && node < first + count;
+  return node >= first && node < first + count;
 }
 
 bool ReplicationTopologyComparison::has_only_the_race() const {
@@ -211,7 +202,7 @@ bool ReplicationTopologyComparison::has_only_the_race() const {
 
 bool ReplicationTopologyComparison::has_finished_race() const {
   return has_only_the_race() && !moving() &&
-         outcome(Topology::single_leader).kind == TopologyOutcome::ordered &&
+         outcome(Topology::single_leader) == TopologyOutcome::ordered &&
          !protocol_.conflicts(Topology::multi_leader).empty() &&
          !protocol_.conflicts(Topology::leaderless).empty();
 }
@@ -245,6 +236,15 @@ void ReplicationTopologyComparison::declare_settings() {
   setting(controls_.toggle("hold-copies", texts::hold_copies, rules_.holds_copies))
       .shown(Shown::never);
   setting(controls_.toggle("regions", texts::regions, world_.regions)).shown(Shown::never);
+
+  // Two deposits have to add up to three digits, which is what fits on a node.
+  controls_.group(texts::deposits_group);
+  for (const std::size_t client : {0U, 1U}) {
+    setting(controls_.slider(client == 0 ? "deposit" : "second-deposit",
+                             fill(texts::bill, {{"name", name_of_client(client)}}),
+                             rules_.amounts[client], {1, 499, 1}))
+        .shown(Shown::never);
+  }
 }
 
 // A hop between a client and a nearby node would otherwise be over in 75 ms, and a leader takes
@@ -259,7 +259,7 @@ double ReplicationTopologyComparison::time_scale() const {
   for (const Message& message : record_.messages()) {
     if (!message.is_in_flight() || is_hidden(message)) continue;
     const Kind kind{message.kind};
-    if (kind == Kind::anti_entropy || drill() == Drill::continued) {
+    if (kind == Kind::anti_entropy) {
       scale = std::min(scale, 1.0);
     } else if (kind == Kind::read || kind == Kind::reply) {
       scale = std::min(scale, 0.5);
@@ -310,6 +310,8 @@ void ReplicationTopologyComparison::log_writes(Topology topology, Milliseconds a
                               int lane) {
       if (milestones & milestone) return;
       milestones |= milestone;
+      if (milestone == answered && !trial_)
+        has_acknowledged_.set(static_cast<std::size_t>(topology));
       record_.mark(at, kind, id,
                    fill(words, {{"topology", title_of(topology)},
                                 {"write", write_text(protocol_, topology, write.number)}}),
@@ -354,7 +356,6 @@ void ReplicationTopologyComparison::log_failover(Milliseconds at) {
   const auto& failover = protocol_.failover();
   if (!failover || failover->new_leader == logged_.leader) return;
   logged_.leader = failover->new_leader;
-  measure_tested_rows();
   const int lane = Clusters::lane(Topology::single_leader, logged_.leader);
   record_.mark(at, MarkKind::elected, "elected",
                fill(texts::elected, {{"node", node_name(logged_.leader)}}), lane);
@@ -368,7 +369,6 @@ void ReplicationTopologyComparison::log_failover(Milliseconds at) {
 }
 
 void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
-  crash_if_due();
   for (const Topology topology : all_topologies) log_writes(topology, at);
   for (const Topology topology : all_topologies) log_conflicts(topology, at);
   const bool undecided = protocol_.has_undecided();
@@ -377,7 +377,7 @@ void ReplicationTopologyComparison::record_new_events(Milliseconds at) {
   }
   logged_.undecided = undecided;
   log_failover(at);
-  if (trial_) results_[static_cast<std::size_t>(trial_->kind)] = results_of(*trial_, protocol_);
+  advance_drill();
 }
 
 }  // namespace microsims

@@ -65,18 +65,18 @@ class ReplicationTopologyComparison
   const Clusters& clusters() const { return protocol_; }
   /// The trial that the clusters are running, if any.
   const std::optional<Trial>& trial() const { return trial_; }
-  /// The results of the trial on screen, or what a row that was tested earlier measures now.
-  const std::optional<TrialResults>& results(TrialKind row) const {
-    return results_[static_cast<std::size_t>(row)];
+  /// Only while there is a trial.
+  TrialResults results() const { return results_of(*trial_, protocol_); }
+  /// Whether it has acknowledged one of the reader's own writes since a goal was started or left.
+  bool has_acknowledged(Topology topology) const {
+    return has_acknowledged_[static_cast<std::size_t>(topology)];
   }
-  /// A drill doesn't test its row's ratings, so its results take their place.
-  bool is_in_drill(TrialKind row) const { return drill() != Drill::none && trial_->kind == row; }
-  bool has_tested(TrialKind row) const;
-  bool contradicts_rating(TrialKind row) const;
   TopologyGoal goal() const { return static_cast<TopologyGoal>(goal_number()); }
   Drill drill() const { return trial_ ? trial_->drill : Drill::none; }
   /// Whether the third goal has yet to crash this node.
   bool is_doomed(NodeId node) const;
+  /// Whether a drill's write is in flight. A crash then would make the client resend it, and prove nothing.
+  bool is_awaiting_ack() const;
   bool is_up(NodeId node) const { return protocol_.up(node); }
   /// Whether all nodes are up and can reach each other.
   bool is_healthy() const;
@@ -90,7 +90,7 @@ class ReplicationTopologyComparison
   /// Why this node of the highlighted topology turned down a deposit, if that was the last event.
   Clusters::Rejection rejection_by(NodeId node) const;
   /// Whether a write would go to this node, from either client if none is given. For Leaderless, that
-  /// is a typical quorum, and only until the first write.
+  /// is a typical quorum until the first write.
   bool is_usual_receiver(Topology topology, NodeId node, std::optional<std::size_t> client) const;
   /// Whether every bank has had no deposits, or only two concurrent ones.
   bool has_only_the_race() const;
@@ -127,7 +127,6 @@ class ReplicationTopologyComparison
   ReplicationTopologyComparison(const World& world, distributed::Generator rng);
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
-  Control& write_button(const char* id, Text label, void (*write)(ReplicationTopologyComparison&));
   void declare_writes();
   void declare_settings();
   void use_clusters(const World& world, const Rules& rules, const Health& health);
@@ -138,16 +137,13 @@ class ReplicationTopologyComparison
 
   void declare_trials();
   Health health() const;
-  static Clusters clusters_for(const World& world, const Rules& rules, const Health& health,
-                               distributed::Generator& rng);
   bool has_drill_goal() const { return goal() >= TopologyGoal::lose; }
-  bool is_drill_starting() const;
   void set_up(NodeId node, bool up);
-  void crash_if_due();
-  void advance_drill(NodeId toggled);
-  void start_trial(TrialKind kind, Health health);
+  void start_test(TrialKind kind, const Health& health);
+  void start_drill();
+  void start_trial(const Trial& trial, const Health& health);
+  void advance_drill();
   void leave_trial();
-  void measure_tested_rows();
 
   /// What has already been logged about the current clusters.
   struct Logged {
@@ -164,8 +160,7 @@ class ReplicationTopologyComparison
   Logged logged_;
   std::optional<Trial> trial_;
   std::array<SwitchPosition, all_trials.size()> switches_{};
-  std::bitset<all_trials.size()> tested_rows_;
-  std::array<std::optional<TrialResults>, all_trials.size()> results_;
+  std::bitset<all_topologies.size()> has_acknowledged_;
 };
 
 }  // namespace microsims

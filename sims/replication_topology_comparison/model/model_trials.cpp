@@ -1,5 +1,7 @@
 // The part of the model that runs the scorecard's trials and the goals' crash drill.
 
+#include <utility>
+
 #include "replication_topology_comparison/model/model.hpp"
 #include "stage/model/words.hpp"
 
@@ -18,21 +20,22 @@ void ReplicationTopologyComparison::declare_trials() {
     tests.push_back({texts::switch_of(kind).test, name});
     controls_
         .button(trial_button(kind), fill(texts::test_row, {{"row", name}}),
-                [this, kind] { start_trial(kind, health()); })
+                [this, kind] { start_test(kind, health()); })
         .shown(Shown::in_scene);
   }
-  const auto declare_switch = [this](TrialKind kind, Text label, const Named(&positions)[2]) {
+  const auto declare_switch = [this](TrialKind kind, std::string_view label,
+                                     const Named(&positions)[2]) {
     controls_
         .choice(texts::switch_of(kind).id, label, switches_[static_cast<std::size_t>(kind)],
                 positions)
         .shown(Shown::in_scene)
         .on_change([this, kind] {
-          if (trial_ && trial_->kind == kind) return start_trial(kind, health());
-          if (has_tested(kind)) measure_tested_rows();
+          if (trial_ && trial_->kind == kind) start_test(kind, health());
         });
   };
   declare_switch(TrialKind::reads, texts::switch_reads, texts::read_guarantees);
-  declare_switch(TrialKind::geography, texts::switch_geography, texts::cities);
+  declare_switch(TrialKind::geography, fill(texts::switch_geography, {{"name", texts::ben}}),
+                 texts::cities);
 
   declare_goals({{{"goal-compare", texts::goal_compare},
                   {"goal-lose", texts::goal_lose},
@@ -50,7 +53,7 @@ void ReplicationTopologyComparison::declare_trials() {
   };
   const auto choose = [this](std::string_view id) {
     for (const TrialKind kind : all_trials) {
-      if (id == texts::switch_of(kind).test) return start_trial(kind, health());
+      if (id == texts::switch_of(kind).test) return start_test(kind, health());
     }
     leave_trial();
   };
@@ -58,17 +61,9 @@ void ReplicationTopologyComparison::declare_trials() {
 }
 
 void ReplicationTopologyComparison::enter_goal() {
-  if (has_drill_goal()) {
-    rules_.replication = Replication::asynchronous;
-    return start_trial(TrialKind::latency, {});
-  }
-  if (goal() == TopologyGoal::compare) {
-    trial_.reset();
-    tested_rows_.reset();
-  } else if (drill() == Drill::none) {
-    return;
-  }
-  use_clusters(world_, rules_, {});
+  has_acknowledged_.reset();
+  if (has_drill_goal()) return start_drill();
+  if (goal() == TopologyGoal::compare || drill() != Drill::none) use_clusters(world_, rules_, {});
 }
 
 ReplicationTopologyComparison::Health ReplicationTopologyComparison::health() const {
@@ -77,89 +72,60 @@ ReplicationTopologyComparison::Health ReplicationTopologyComparison::health() co
   return now;
 }
 
-bool ReplicationTopologyComparison::has_tested(TrialKind row) const {
-  if (tested_rows_[static_cast<std::size_t>(row)]) return true;
-  return trial_ && trial_->kind == row && !trial_->is_drill() && are_decided(*results(row));
-}
-
-bool ReplicationTopologyComparison::contradicts_rating(TrialKind row) const {
-  const auto [single, multi, leaderless] = results(row).value_or(TrialResults{});
-  return single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating;
-}
-
 bool ReplicationTopologyComparison::is_doomed(NodeId node) const {
   return goal() == TopologyGoal::survive && drill() == Drill::held && node < 2 && is_up(node);
 }
 
-// A crash this early would make the client resend the write, and prove nothing.
-bool ReplicationTopologyComparison::is_drill_starting() const {
-  return drill() == Drill::held && !protocol_.has_had_crash() && moving();
+bool ReplicationTopologyComparison::is_awaiting_ack() const {
+  return drill() != Drill::none && !are_decided(results());
 }
 
 void ReplicationTopologyComparison::set_up(NodeId node, bool up) {
-  if (trial_ && !trial_->is_drill()) {
-    Health changed = health();
-    changed.down[node] = !up;
-    return start_trial(trial_->kind, changed);
-  }
-  act([&] {
-    protocol_.set_up(node, up);
-    if (trial_) advance_drill(node);
-    measure_tested_rows();
-  });
+  if (!trial_ || trial_->is_drill()) return act([&] { protocol_.set_up(node, up); });
+  Health changed = health();
+  changed.down[node] = !up;
+  start_test(trial_->kind, changed);
 }
 
-void ReplicationTopologyComparison::crash_if_due() {
-  if (!trial_ || !trial_->is_crash_due || is_drill_starting()) return;
-  trial_->is_crash_due = false;
-  for (const NodeId node : World::all) {
-    if (is_doomed(node)) set_up(node, false);
-  }
-  record_messages();
+void ReplicationTopologyComparison::start_test(TrialKind kind, const Health& health) {
+  start_trial({kind, switches_[static_cast<std::size_t>(kind)]}, health);
 }
 
-void ReplicationTopologyComparison::advance_drill(NodeId toggled) {
-  if (drill() != Drill::held || (toggled == 0 && is_up(0))) {
-    trial_->drill = Drill::over;
-    protocol_.release_copies();
-  } else if (goal() == TopologyGoal::survive && !is_up(0) && !is_up(1)) {
-    trial_->drill = Drill::continued;
-    protocol_.release_copies();
-    send_requests(*trial_, protocol_);
-  }
+void ReplicationTopologyComparison::start_drill() {
+  topology_ = Topology::single_leader;
+  start_trial({.drill = Drill::held}, {});
 }
 
-void ReplicationTopologyComparison::start_trial(TrialKind kind, Health health) {
-  Trial trial{kind, switches_[static_cast<std::size_t>(kind)]};
-  if (kind == TrialKind::latency && has_drill_goal()) {
-    trial.drill = Drill::held;
-    health = {};
-  }
+void ReplicationTopologyComparison::start_trial(const Trial& trial, const Health& health) {
   use_clusters(world_for(trial, world_), rules_for(trial, rules_), health);
   trial_ = trial;
   act([&] { send_requests(trial, protocol_); });
+}
+
+// The second write waits for the failover, so that it can't be mistaken for a first one that was lost.
+void ReplicationTopologyComparison::advance_drill() {
+  if (drill() != Drill::held || is_awaiting_ack()) return;
+  const bool are_both_down = !is_up(0) && !is_up(1);
+  if (std::exchange(trial_->is_crash_due, false)) {
+    for (const NodeId node : {NodeId{0}, NodeId{1}}) set_up(node, false);
+  } else if (protocol_.single().writes().front().lost) {
+    trial_->drill = Drill::lost;
+    act([this] { protocol_.release_copies(); });
+  } else if (goal() == TopologyGoal::survive && are_both_down &&
+             protocol_.has_live_leader(Topology::single_leader)) {
+    trial_->drill = Drill::continued;
+    act([this] {
+      protocol_.release_copies();
+      send_requests(*trial_, protocol_);
+    });
+  }
+  record_messages();
 }
 
 void ReplicationTopologyComparison::leave_trial() {
   if (!trial_) return;
   use_clusters(world_, rules_, health());
   act([] {});
-}
-
-// No test has a cut cable, a failover is about to change every result, and a drill's crash is its own.
-void ReplicationTopologyComparison::measure_tested_rows() {
-  const bool is_measurable =
-      !protocol_.is_cable_cut() && !protocol_.is_failover_pending() && drill() == Drill::none;
-  for (const TrialKind kind : all_trials) {
-    if (trial_ && trial_->kind == kind) continue;
-    const auto row = static_cast<std::size_t>(kind);
-    results_[row].reset();
-    if (!tested_rows_[row] || !is_measurable) continue;
-    const Trial trial{kind, switches_[row]};
-    distributed::Generator rng = rng_;
-    results_[row] = measure(
-        trial, clusters_for(world_for(trial, world_), rules_for(trial, rules_), health(), rng));
-  }
 }
 
 std::optional<std::string> ReplicationTopologyComparison::why_fault_not_allowed(const Message&,

@@ -15,40 +15,18 @@ bool is_gone(DepositFate fate) {
   return fate == DepositFate::lost || fate == DepositFate::stranded;
 }
 
-std::string loss_text(const Ledger& ledger) {
-  return fill(texts::fate_lost, {{"amount", dollars_text(ledger.total(DepositFate::lost))}});
-}
-
-Text cause_of_loss(const Clusters& clusters, Topology topology) {
-  if (topology != Topology::single_leader) return texts::fate_superseded;
-  const bool is_acknowledged = clusters.single().writes().back().acknowledged_at <= clusters.now();
-  return is_acknowledged ? texts::fate_in_failover : texts::fate_never_acknowledged;
-}
-
-std::string vector_text(const BalanceVersion& version) {
-  return phrase({"[", version.clock[0], ",", version.clock[1], "]"});
-}
-
-std::string balance_text(std::int64_t dollars) {
-  return fill(texts::fate_balance, {{"balance", dollars_text(dollars)}});
-}
-
 std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, Topology topology,
                                                 const Ledger& ledger) {
-  if (const auto versions = clusters.undecided(topology); !versions.empty()) {
-    return TopologyOutcome{TopologyOutcome::conflict, Tone::bad, texts::fate_conflict,
-                           fill(texts::fate_vectors, {{"first", vector_text(versions[0])},
-                                                      {"second", vector_text(versions[1])}})};
-  }
-  const auto& deposits = clusters.deposits(topology);
+  if (!clusters.undecided(topology).empty()) return TopologyOutcome::conflict;
+  const Deposit& last = clusters.deposits(topology).back();
+  if (last.merge == MergeRule::larger) return TopologyOutcome::resolved;
+  if (last.merge) return last.amount > 0 ? TopologyOutcome::counted_twice : TopologyOutcome::merged;
   const auto* conflict = clusters.last_conflict(topology);
-  if (!conflict || conflict->second != deposits.size()) return std::nullopt;
-
-  const std::string balance = balance_text(ledger.balance(conflict->found_by));
+  if (!conflict || conflict->second != clusters.deposits(topology).size()) return std::nullopt;
   if (conflict->winner && ledger.fate(conflict->loser()) == DepositFate::lost)
-    return TopologyOutcome{TopologyOutcome::overwritten, Tone::bad, loss_text(ledger), balance};
-  if (clusters.rules().policy != ConflictPolicy::crdt) return std::nullopt;
-  return TopologyOutcome{TopologyOutcome::merged, Tone::good, texts::fate_merged, balance};
+    return TopologyOutcome::overwritten;
+  if (clusters.rules().policy == ConflictPolicy::crdt) return TopologyOutcome::merged;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -87,7 +65,8 @@ int live_copies(const Clusters& clusters, Topology topology) {
 
 Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client) {
   const std::size_t number = clusters.last_write_of(topology, client);
-  if (number == 0) return {.amount = Clusters::amounts[client], .remark = texts::says_please};
+  if (number == 0)
+    return {.amount = clusters.rules().amounts[client], .remark = texts::says_please};
   const WriteRecord& write = clusters.of(topology).writes()[number - 1];
   const std::int64_t amount = clusters.deposits(topology)[number - 1].amount;
   const bool is_leaderless = topology == Topology::leaderless;
@@ -144,7 +123,7 @@ Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node) {
   return write.lost && is_only_copy && has_taken_over ? texts::took_over_without : Text{};
 }
 
-TopologyOutcome verdict_of(const Clusters& clusters, Topology topology) {
+DepositVerdict verdict_of(const Clusters& clusters, Topology topology) {
   const Ledger ledger{clusters, topology};
   std::int64_t missing = 0;
   for (const WriteRecord& write : clusters.of(topology).writes()) {
@@ -154,61 +133,41 @@ TopologyOutcome verdict_of(const Clusters& clusters, Topology topology) {
   }
   if (missing > 0 &&
       (receipt_of(clusters, topology, 0).is_gone || receipt_of(clusters, topology, 1).is_gone))
-    return {TopologyOutcome::lost, Tone::bad,
-            fill(texts::fate_lost, {{"amount", dollars_text(missing)}})};
-  if (const auto& all = clusters.deposits(topology); !all.empty() && all.back().merge) {
-    if (all.back().amount == 0) return {TopologyOutcome::merged, Tone::good, texts::no_loss};
-    return {TopologyOutcome::resolved, Tone::bad,
-            fill(texts::counted_twice, {{"amount", dollars_text(all.back().amount)}})};
+    return {TopologyOutcome::lost, fill(texts::fate_lost, {{"amount", dollars_text(missing)}})};
+  const TopologyOutcome outcome = outcome_of(clusters, topology);
+  if (outcome == TopologyOutcome::counted_twice) {
+    const std::int64_t amount = clusters.deposits(topology).back().amount;
+    return {outcome, fill(texts::counted_twice, {{"amount", dollars_text(amount)}})};
   }
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
     const std::int64_t first = ledger.balance_after(versions[0].write);
     const std::int64_t second = ledger.balance_after(versions[1].write);
     const Text question = first == second ? texts::fate_conflict : texts::either_balance;
-    return {TopologyOutcome::conflict, Tone::bad,
+    return {outcome,
             fill(question, {{"first", dollars_text(first)}, {"second", dollars_text(second)}})};
   }
-  if (outcome_of(clusters, topology).kind != TopologyOutcome::merged || clusters.moving(topology))
-    return {};
-  return {TopologyOutcome::merged, Tone::good, texts::no_loss};
+  if (outcome != TopologyOutcome::merged || clusters.moving(topology)) return {};
+  return {outcome, texts::no_loss};
 }
 
 TopologyOutcome outcome_of(const Clusters& clusters, Topology topology) {
   const auto& writes = clusters.of(topology).writes();
-  if (writes.empty()) return {};
+  if (writes.empty()) return TopologyOutcome::none;
   const Ledger ledger{clusters, topology};
   if (const auto outcome = conflict_outcome(clusters, topology, ledger)) return *outcome;
 
   const auto& write = writes.back();
   const Deposit& deposit = clusters.deposits(topology).back();
-  if (ledger.fate(write.number) == DepositFate::lost)
-    return {TopologyOutcome::lost, Tone::bad, loss_text(ledger), cause_of_loss(clusters, topology)};
-  const int copies = live_copies(clusters, topology);
-  const std::string where = fill(texts::fate_copies, {{"copies", copies}});
-  if (ledger.is_unanswered()) {
-    return {TopologyOutcome::unanswered, Tone::bad, texts::fate_unanswered, where};
-  }
-  if (write.copies(clusters.now()) == 0) return {};
-  if (copies == 0)
-    return {TopologyOutcome::stranded, Tone::plain, texts::fate_stranded, texts::fate_on_dead};
-  if (deposit.amount == 0 || deposit.merge) {
-    return {
-        TopologyOutcome::resolved, Tone::plain, texts::fate_resolved,
-        fill(texts::fate_kept, {{"balance", dollars_text(ledger.balance_after(write.number))}})};
-  }
-  if (deposit.is_concurrent) {
-    // Elsewhere, it is too early to say: no node has seen both writes yet.
-    if (topology != Topology::single_leader) return {};
-    if (ledger.fate(write.number - 1) == DepositFate::kept) {
-      return {TopologyOutcome::ordered, Tone::good, texts::fate_no_conflict,
-              balance_text(ledger.balance_after(write.number))};
-    }
-  }
-  if (copies == 1) {
-    return {TopologyOutcome::one_copy, Tone::plain, texts::fate_one_copy,
-            texts::fate_not_replicated};
-  }
-  return {TopologyOutcome::replicated, Tone::good, texts::fate_replicated, where};
+  if (ledger.fate(write.number) == DepositFate::lost) return TopologyOutcome::lost;
+  if (ledger.is_unanswered()) return TopologyOutcome::unanswered;
+  if (write.copies(clusters.now()) == 0) return TopologyOutcome::none;
+  if (live_copies(clusters, topology) == 0) return TopologyOutcome::stranded;
+  if (deposit.amount == 0) return TopologyOutcome::resolved;
+  if (!deposit.is_concurrent) return TopologyOutcome::replicated;
+  // Elsewhere, it is too early to say: no node has seen both writes yet.
+  if (topology != Topology::single_leader) return TopologyOutcome::none;
+  const bool has_both = ledger.fate(write.number - 1) == DepositFate::kept;
+  return has_both ? TopologyOutcome::ordered : TopologyOutcome::replicated;
 }
 
 }  // namespace microsims

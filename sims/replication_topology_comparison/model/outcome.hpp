@@ -5,26 +5,28 @@
 #include <string>
 
 #include "replication_topology_comparison/model/ledger.hpp"
-#include "stage/model/metric.hpp"
+#include "stage/text/text.hpp"
 
 namespace microsims {
 
-struct TopologyOutcome {
-  enum Kind : std::uint8_t {
-    none,        // no write has reached a node yet
-    one_copy,    // exactly one live node has it
-    replicated,  // several live nodes have it
-    stranded,    // it can't spread until a crashed node restarts
-    lost,        // a failover discarded it
-    unanswered,  // the client will never get an acknowledgment
-    ordered,     // the single leader applied two concurrent writes one after the other
-    conflict,    // two versions are waiting for the application
-    overwritten,
-    merged,
-    resolved  // the application picked a version
-  } kind = none;
-  Tone tone = Tone::plain;
-  std::string headline{}, detail{};  // each short enough for a phone's column
+enum class TopologyOutcome : std::uint8_t {
+  none,        // no write has reached a node yet
+  replicated,  // at least one live node has it
+  stranded,    // it can't spread until a crashed node restarts
+  lost,        // a failover discarded it
+  unanswered,  // the client will never get an acknowledgment
+  ordered,     // the single leader applied two concurrent writes one after the other
+  conflict,    // two versions are waiting for the application
+  overwritten,
+  merged,
+  counted_twice,  // the application added two balances that share a deposit
+  resolved        // the application picked a version
+};
+
+/// The stamp on a story's scene.
+struct DepositVerdict {
+  TopologyOutcome kind = TopologyOutcome::none;
+  std::string headline{};
 };
 
 /// A client's last deposit, as that client sees it.
@@ -43,7 +45,7 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
 /// What a node had to do with losing or keeping Ann's deposit, if anything.
 Text part_in_deposit(const Clusters& clusters, Topology topology, NodeId node);
 /// Whether the two clients' money is lost, in conflict or merged. Otherwise its kind is `none`.
-TopologyOutcome verdict_of(const Clusters& clusters, Topology topology);
+DepositVerdict verdict_of(const Clusters& clusters, Topology topology);
 
 TopologyOutcome outcome_of(const Clusters& clusters, Topology topology);
 

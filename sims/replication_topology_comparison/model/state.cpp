@@ -69,7 +69,7 @@ void ReplicationTopologyComparison::state(Json& json) const {
           for (const Metric& metric : metrics) json.member(metric.id, metric.expected);
         });
         if (!trial_) return;
-        const TrialResult& result = (*results(trial_->kind))[static_cast<std::size_t>(topology)];
+        const TrialResult result = results()[static_cast<std::size_t>(topology)];
         json.member("result", texts::endings[result.ending]);
         json.member("contradictsRating", result.contradicts_rating);
       });

@@ -18,7 +18,8 @@ TrialResult::Ending ending_without_answer(const Clusters& clusters, Topology top
 }
 
 TrialResult::Ending ending_of_writes(const Trial& trial, const Clusters& clusters,
-                                     Topology topology, const Ledger& ledger) {
+                                     Topology topology) {
+  const Ledger ledger{clusters, topology};
   const bool has_lost = ledger.total(DepositFate::lost) > 0;
   if (has_lost && topology == Topology::single_leader) return TrialResult::lost;
   for (const WriteRecord& write : clusters.of(topology).writes()) {
@@ -45,13 +46,9 @@ TrialResult result_of(const Trial& trial, const Clusters& clusters, Topology top
                         : ending_without_answer(clusters, topology);
     return result;
   }
-  const Ledger ledger{clusters, topology};
-  result.ending = ending_of_writes(trial, clusters, topology, ledger);
-  result.balance = ledger.total(DepositFate::kept);
-  result.missing = ledger.total() - result.balance;
+  result.ending = ending_of_writes(trial, clusters, topology);
   if (!trial.is_timed()) return result;
   const std::vector<WriteRecord>& writes = clusters.of(topology).writes();
-  result.is_after_crash = trial.is_drill() && clusters.has_had_crash();
   result.wait = clusters.now() - writes.back().sent_at;
   if (writes.front().acknowledged_at == never) return result;
   result.latency = writes.front().latency();
@@ -134,14 +131,6 @@ TrialResults results_of(const Trial& trial, const Clusters& clusters) {
         contradicts_rating(trial, results, topology);
   }
   return results;
-}
-
-TrialResults measure(const Trial& trial, Clusters clusters) {
-  clusters.record(true);
-  send_requests(trial, clusters);
-  while (clusters.next_event() != never) clusters.advance_to(clusters.next_event());
-  clusters.take_trace();  // counts the reads that each node has served
-  return results_of(trial, clusters);
 }
 
 }  // namespace microsims

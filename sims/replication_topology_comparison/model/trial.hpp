@@ -21,9 +21,9 @@ enum class SwitchPosition : std::uint8_t { first, second };
 /// A crash drill is the latency test with a slow network. The reader's crashes act on its write.
 enum class Drill : std::uint8_t {
   none,
-  held,       // only the copies that the acknowledgment needed have arrived
-  continued,  // nodes 1 and 2 have crashed, and a second write has followed
-  over        // other moves have let the copies go, or changed the nodes since then
+  held,      // only the copies that the acknowledgment needed have arrived
+  lost,      // a failover has discarded the write
+  continued  // it has outlived nodes 1 and 2, and a second write has followed
 };
 
 struct Trial {
@@ -57,13 +57,10 @@ struct TrialResult {
     merged,
     two_versions
   } ending = pending;
-  Time latency = 0;          // of the first timed write, once it is acknowledged
-  Time wait = 0;             // the same, or how long a pending write has taken so far
-  int busiest = 0;           // how many reads the busiest node has served
-  std::int64_t balance = 0;  // of the deposits that were kept
-  std::int64_t missing = 0;  // the others
+  Time latency = 0;  // of the first timed write, once it is acknowledged
+  Time wait = 0;     // the same, or how long a pending write has taken so far
+  int busiest = 0;   // how many reads the busiest node has served
   bool has_waited_for_failover = false;
-  bool is_after_crash = false;  // in a drill, so the latency is of an earlier cluster
   bool contradicts_rating = false;
 
   bool is_answered() const { return ending >= answered; }
@@ -76,7 +73,5 @@ using TrialResults = std::array<TrialResult, 3>;
 
 TrialResults results_of(const Trial& trial, const Clusters& clusters);
 bool are_decided(const TrialResults& results);
-/// Runs a whole trial out of sight.
-TrialResults measure(const Trial& trial, Clusters clusters);
 
 }  // namespace microsims

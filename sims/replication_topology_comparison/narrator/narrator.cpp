@@ -3,9 +3,9 @@
 
 #include "replication_topology_comparison/narrator/narrator.hpp"
 
+#include "replication_topology_comparison/narrator/panel_words.hpp"
 #include "replication_topology_comparison/narrator/situation.hpp"
 #include "replication_topology_comparison/narrator/summary.hpp"
-#include "replication_topology_comparison/narrator/trial_words.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -14,10 +14,6 @@ namespace {
 
 namespace texts = replication_topology_comparison_texts;
 using Comparison = ReplicationTopologyComparison;
-
-const TrialResults& current_results(const Comparison& model) {
-  return *model.results(model.trial()->kind);
-}
 
 // A node crashes in all three panels, so this covers them all, whichever is highlighted.
 std::string news_of_crashes(const Clusters& clusters) {
@@ -32,7 +28,7 @@ std::string news_of_crashes(const Clusters& clusters) {
 std::string news_of_blocked(const Comparison& model) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < all_topologies.size(); ++i) {
-    if (current_results(model)[i].is_blocked()) names.push_back(title_of(all_topologies[i]));
+    if (model.results()[i].is_blocked()) names.push_back(title_of(all_topologies[i]));
   }
   return fill(texts::found_blocked,
               {{"count", model.clusters().single().live()}, {"names", list_of(names)}});
@@ -41,7 +37,7 @@ std::string news_of_blocked(const Comparison& model) {
 // What the first contradicted rating assumes. Only geography's sentences are short enough for two.
 std::string conditions_of_ratings(const Comparison& model) {
   const TrialKind kind = model.trial()->kind;
-  const auto& [single, multi, leaderless] = current_results(model);
+  const auto [single, multi, leaderless] = model.results();
   const auto& [of_single, of_multi, of_leaderless] =
       texts::rating_conditions[static_cast<int>(kind)];
   Text of_others;
@@ -62,70 +58,57 @@ Text confirmation_of_ratings(const Comparison& model) {
   if (kind == TrialKind::reads)
     return rules.do_quorums_overlap() ? texts::found_own_writes : texts::found_no_overlap;
   if (model.clusters().world().site == World::Site::tokyo) return texts::found_tokyo;
-  return texts::found_as_rated;
+  return model.clusters().has_undecided() ? texts::decide : texts::found_as_rated;
 }
 
 std::string news_of(Situation situation, const Comparison& model) {
   const Clusters& clusters = model.clusters();
   const auto topology = static_cast<std::size_t>(model.topology());
   const auto with_values = [&](Text sentence) {
-    const std::size_t writes = clusters.leaderless().writes().size();
     return fill(sentence, {{"topology", title_of(model.topology())},
                            {"description", texts::descriptions[topology]},
                            {"node", clusters.single().leader() + 1},
                            {"w", model.rules().w},
+                           {"amount", dollars_text(model.rules().amounts[0])},
                            {"mode", replication_label(model.rules())},
                            {"copies", clusters.copies_needed(Topology::single_leader)},
-                           {"count", clusters.leaderless().targets().size()},
-                           {"acks", writes == 0 ? 0 : clusters.acknowledgments(writes)}});
+                           {"count", clusters.leaderless().targets().size()}});
   };
   switch (situation) {
     case Situation::opening:
-      return texts::opening;
+      return with_values(texts::opening);
     case Situation::run_full:
-      return full_run;
-    case Situation::deposit_rejected:
-      return as_sentence(model.record().marks().back().words);
-    case Situation::nodes_down:
-      return news_of_crashes(clusters);
-    case Situation::trial_blocked:
-      return news_of_blocked(model);
-    case Situation::trial_contradicts_rating:
-      return conditions_of_ratings(model);
-    case Situation::trial_confirms_ratings:
-      return confirmation_of_ratings(model);
-    case Situation::trial_running:
-      return texts::trial_tasks[static_cast<int>(model.trial()->kind)];
-    case Situation::single_leader_answered:
-      return texts::waited_for_none;
-    case Situation::answered_after_copies:
-      return with_values(texts::waited_for_copies);
-    case Situation::failed_over:
-      return with_values(texts::took_over);
-    case Situation::write_flowing:
-      return with_values(texts::flows[topology]);
+      return with_values(full_run);
     case Situation::started_over:
       return with_values(texts::started_over);
+    case Situation::deposit_rejected:
+      return as_sentence(model.record().marks().back().words);
     case Situation::all_down:
       return with_values(texts::all_down);
     case Situation::cable_cut:
       return with_values(texts::cable_is_cut);
     case Situation::failing_over:
       return with_values(texts::leader_missing);
+    case Situation::failed_over:
+      return with_values(texts::took_over);
     case Situation::failover_lacks_majority:
       return with_values(texts::no_failover);
+    case Situation::nodes_down:
+      return news_of_crashes(clusters);
     case Situation::no_write_yet:
       return with_values(texts::status_idle);
+    case Situation::write_flowing:
+      return with_values(texts::flows[topology]);
     case Situation::messages_in_flight:
       return with_values(texts::write_goes);
     case Situation::anti_entropy_running:
       return with_values(texts::quorum_is_spreading);
     case Situation::copies_held:
       return with_values(texts::copies_wait);
-    case Situation::multi_leader_answered:
-      return with_values(texts::waited_locally);
-    case Situation::quorum_answered:
-      return with_values(texts::quorum_then_synced);
+    case Situation::answered_as_usual:
+      return with_values(texts::usual_answers[topology]);
+    case Situation::answered_after_copies:
+      return with_values(texts::waited_for_copies);
     case Situation::answered_with_nodes_down:
       return with_values(texts::one_answered);
     case Situation::answered_with_orphans:
@@ -134,8 +117,6 @@ std::string news_of(Situation situation, const Comparison& model) {
       return with_values(texts::answered_after_failover);
     case Situation::too_few_nodes_up:
       return with_values(texts::too_few_up);
-    case Situation::too_few_acks:
-      return with_values(texts::too_few_acks);
     case Situation::reached_no_leader:
       return with_values(texts::reached_no_leader);
     case Situation::waiting_for_crashed_replica:
@@ -158,25 +139,34 @@ std::string news_of(Situation situation, const Comparison& model) {
       return with_values(texts::leaders_overlapped);
     case Situation::conflict_merged:
       return with_values(texts::conflict_merged_news);
+    case Situation::conflict_counted_twice:
+      return with_values(texts::conflict_twice);
     case Situation::conflict_resolved:
       return with_values(texts::conflict_kept);
-    case Situation::trial_repeating:
-      return with_values(texts::testing_again);
+    case Situation::trial_running:
+      return trial_question(model);
     case Situation::trial_without_leaders:
       return with_values(texts::found_no_leaders);
+    case Situation::trial_blocked:
+      return news_of_blocked(model);
     case Situation::trial_stalled:
       return with_values(texts::found_stalled);
+    case Situation::trial_contradicts_rating:
+      return conditions_of_ratings(model);
+    case Situation::trial_confirms_ratings:
+      return with_values(confirmation_of_ratings(model));
     case Situation::drill_starting:
       return with_values(texts::drill_starting);
     case Situation::drill_acknowledged:
-      return with_values(clusters.copies_needed(Topology::single_leader) == 1 ? texts::drill_alone
-                                                                              : texts::drill_some);
-    case Situation::drill_leader_up:
-      return with_values(texts::drill_leader_up);
+      return with_values(model.rules().replication == Replication::asynchronous
+                             ? texts::drill_alone
+                             : texts::drill_some);
     case Situation::drill_lost:
-      return with_values(model.is_up(0) ? texts::found_lost_for_good : texts::found_lost);
+      return with_values(texts::found_lost);
     case Situation::drill_survived:
       return with_values(texts::drill_survived);
+    case Situation::drill_writing_again:
+      return with_values(texts::drill_next_write);
     case Situation::drill_continued:
       return with_values(texts::drill_continued);
   }
@@ -184,15 +174,12 @@ std::string news_of(Situation situation, const Comparison& model) {
 }
 
 std::string spoken_results(const Comparison& model) {
-  const TrialKind kind = model.trial()->kind;
-  const auto value = [&](std::size_t i) {
-    const TrialResult& result = current_results(model)[i];
-    if (kind == TrialKind::reads && result.is_answered()) return number_text(result.busiest);
-    if (result.is_after_crash) return result_words(model, all_topologies[i]).headline.in_full;
-    return cell_text(kind, result).in_full;
+  const auto result = [&](Topology topology) {
+    return panel_words(model, topology).headline.in_short;
   };
-  return fill(kind == TrialKind::reads ? texts::spoken_reads : texts::spoken_results,
-              {{"single", value(0)}, {"multi", value(1)}, {"leaderless", value(2)}});
+  return fill(texts::spoken_results, {{"single", result(Topology::single_leader)},
+                                      {"multi", result(Topology::multi_leader)},
+                                      {"leaderless", result(Topology::leaderless)}});
 }
 
 // A row's finding refers to its ratings and its setup, so they are spoken while its test runs.
@@ -202,7 +189,7 @@ std::string spoken_setup(const Comparison& model) {
   const auto& ratings = texts::scores[static_cast<std::size_t>(kind)].ratings;
   return joined(fill(texts::spoken_ratings,
                      {{"single", ratings[0]}, {"multi", ratings[1]}, {"leaderless", ratings[2]}}),
-                joined(texts::trial_tasks[static_cast<int>(kind)], crashes_in_words(model)));
+                joined(trial_question(model), crashes_in_words(model)));
 }
 
 // The new leader, if one has taken over since the last command.
@@ -229,7 +216,7 @@ std::string spoken_trial(const Comparison& model, const std::string& news) {
   if (model.moving()) return spoken_setup(model);
   if (model.record().last_command_id() == "topology")
     return as_sentence(texts::descriptions[static_cast<std::size_t>(model.topology())]);
-  if (model.trial()->is_drill()) return joined(news, spoken_results(model));
+  if (model.trial()->is_drill()) return news;
   return joined(spoken_results(model), joined(spoken_promotion(model.record()), news));
 }
 
@@ -244,16 +231,12 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
     // Playback needn't slow down again for the end of a failover.
     const bool is_failover =
         situation == Situation::failing_over || situation == Situation::failed_over;
-    if (model.trial()) {
-      // The line is the footnote to a cell's asterisk.
-      const char* mark = model.contradicts_rating(model.trial()->kind) ? "* " : "";
-      return {{.news = mark + news, .id = is_failover ? "failover" : ""},
-              spoken_trial(model, news)};
-    }
+    if (model.trial())
+      return {{.news = news, .id = is_failover ? "failover" : ""}, spoken_trial(model, news)};
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     // A quorum's answer is the result, so a listener needn't wait for anti-entropy.
     if (situation == Situation::anti_entropy_running) {
-      news = news_of(Situation::quorum_answered, model);
+      news = news_of(Situation::answered_as_usual, model);
     } else if (model.moving()) {
       return narration;
     }

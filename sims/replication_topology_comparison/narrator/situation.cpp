@@ -21,7 +21,7 @@ bool has_orphaned_replica(const Clusters& clusters) {
 
 // The leaders take turns, so even one client's writes can conflict there.
 bool have_leaders_overlapped(const Comparison& model) {
-  return model.outcome(Topology::multi_leader).kind == TopologyOutcome::overwritten &&
+  return model.outcome(Topology::multi_leader) == TopologyOutcome::overwritten &&
          !model.clusters().deposits(Topology::multi_leader).back().is_concurrent;
 }
 
@@ -51,14 +51,13 @@ Situation situation_after_loss(const Comparison& model) {
 
 Situation situation_with_ack(const Comparison& model) {
   const Clusters& clusters = model.clusters();
-  if (model.topology() == Topology::leaderless) return Situation::quorum_answered;
+  if (model.topology() == Topology::leaderless) return Situation::answered_as_usual;
   const bool is_multi = model.topology() == Topology::multi_leader;
   if (is_multi && has_orphaned_replica(clusters)) return Situation::answered_with_orphans;
   if (clusters.deposits(model.topology()).back().has_waited_for_failover)
     return Situation::answered_after_failover;
   if (clusters.copies_needed(model.topology()) > 1) return Situation::answered_after_copies;
-  if (!model.is_healthy()) return Situation::answered_with_nodes_down;
-  return is_multi ? Situation::multi_leader_answered : Situation::single_leader_answered;
+  return model.is_healthy() ? Situation::answered_as_usual : Situation::answered_with_nodes_down;
 }
 
 Situation situation_without_ack(const Comparison& model) {
@@ -66,7 +65,7 @@ Situation situation_without_ack(const Comparison& model) {
   const Topology topology = model.topology();
   if (topology == Topology::leaderless) {
     return clusters.leaderless().live() < model.rules().w ? Situation::too_few_nodes_up
-                                                          : Situation::too_few_acks;
+                                                          : Situation::unanswered;
   }
   const std::vector<Deposit>& deposits = clusters.deposits(topology);
   if (model.ledger(topology).fate(deposits.size()) == DepositFate::failed)
@@ -80,7 +79,7 @@ Situation situation_of_write(const Comparison& model) {
   const Topology topology = model.topology();
   if (model.clusters().deposits(topology).empty()) return Situation::no_write_yet;
   if (model.clusters().moving(topology)) return situation_in_flight(model);
-  switch (model.outcome(topology).kind) {
+  switch (model.outcome(topology)) {
     case TopologyOutcome::conflict:
       return Situation::conflict_open;
     case TopologyOutcome::lost:
@@ -90,6 +89,8 @@ Situation situation_of_write(const Comparison& model) {
       return Situation::applied_in_turn;
     case TopologyOutcome::merged:
       return Situation::conflict_merged;
+    case TopologyOutcome::counted_twice:
+      return Situation::conflict_counted_twice;
     case TopologyOutcome::resolved:
       return Situation::conflict_resolved;
     case TopologyOutcome::stranded:
@@ -109,7 +110,7 @@ bool acts_on_run(std::string_view command) {
 // After a crash, an earlier write is news only if it didn't get to the live nodes.
 Situation situation_with_nodes_down(const Comparison& model) {
   const Clusters& clusters = model.clusters();
-  const TopologyOutcome::Kind kind = model.outcome(model.topology()).kind;
+  const TopologyOutcome kind = model.outcome(model.topology());
   const bool is_unaffected =
       kind == TopologyOutcome::replicated || kind >= TopologyOutcome::ordered;
   const bool follows_crash = is_node_toggle(model.record().last_command(acts_on_run));
@@ -131,35 +132,31 @@ Situation situation_with_nodes_down(const Comparison& model) {
 
 Situation situation_of_drill(const Comparison& model) {
   const Clusters& clusters = model.clusters();
-  const TrialResults& results = *model.results(TrialKind::latency);
-  const TrialResult& single = results.front();
   if (!clusters.has_had_crash())
-    return are_decided(results) ? Situation::drill_acknowledged : Situation::drill_starting;
+    return model.is_awaiting_ack() ? Situation::drill_starting : Situation::drill_acknowledged;
   if (clusters.is_failover_pending()) return Situation::failing_over;
   if (!clusters.has_live_leader(Topology::single_leader)) return Situation::failover_lacks_majority;
-  if (single.ending == TrialResult::lost) return Situation::drill_lost;
-  if (single.ending == TrialResult::pending) return Situation::failed_over;
-  if (single.is_blocked()) return Situation::trial_blocked;
-  if (model.drill() == Drill::continued) return Situation::drill_continued;
-  return clusters.failover() ? Situation::drill_survived : Situation::drill_leader_up;
+  if (model.drill() == Drill::lost) return Situation::drill_lost;
+  if (model.drill() == Drill::held) return Situation::drill_survived;
+  const TrialResult single = model.results().front();
+  if (single.ending == TrialResult::pending) return Situation::drill_writing_again;
+  return single.is_blocked() ? Situation::trial_blocked : Situation::drill_continued;
 }
 
 Situation situation_of_trial(const Comparison& model) {
-  const TrialResults& results = *model.results(model.trial()->kind);
+  const TrialResults results = model.results();
   const auto& [single, multi, leaderless] = results;
   if (model.clusters().is_failover_pending()) return Situation::failing_over;
-  if (!are_decided(results)) {
-    if (model.clusters().failover()) return Situation::failed_over;
-    return is_node_toggle(model.record().last_command()) ? Situation::trial_repeating
-                                                         : Situation::trial_running;
-  }
+  if (!are_decided(results))
+    return model.clusters().failover() ? Situation::failed_over : Situation::trial_running;
   if (multi.ending == TrialResult::no_leader && single.is_answered())
     return Situation::trial_without_leaders;
   if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
     return Situation::trial_blocked;
   if (single.has_waited_for_failover && model.trial()->is_timed()) return Situation::trial_stalled;
-  return model.contradicts_rating(model.trial()->kind) ? Situation::trial_contradicts_rating
-                                                       : Situation::trial_confirms_ratings;
+  if (single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating)
+    return Situation::trial_contradicts_rating;
+  return Situation::trial_confirms_ratings;
 }
 
 }  // namespace

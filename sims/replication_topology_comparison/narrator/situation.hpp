@@ -23,16 +23,13 @@ enum class Situation {
   anti_entropy_running,
   copies_held,
   // A write that was acknowledged
-  single_leader_answered,
+  answered_as_usual,
   answered_after_copies,
-  multi_leader_answered,
-  quorum_answered,
   answered_with_nodes_down,
   answered_with_orphans,
   answered_after_failover,
   // One that wasn't
   too_few_nodes_up,
-  too_few_acks,
   reached_no_leader,
   waiting_for_crashed_replica,
   unanswered,
@@ -46,10 +43,10 @@ enum class Situation {
   conflict_overwritten,
   leaders_overlapped,
   conflict_merged,
+  conflict_counted_twice,
   conflict_resolved,
   // A trial
   trial_running,
-  trial_repeating,
   trial_without_leaders,
   trial_blocked,
   trial_stalled,
@@ -58,9 +55,9 @@ enum class Situation {
   // A crash drill
   drill_starting,
   drill_acknowledged,
-  drill_leader_up,
   drill_lost,
   drill_survived,
+  drill_writing_again,
   drill_continued,
 };
 

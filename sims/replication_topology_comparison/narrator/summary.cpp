@@ -1,6 +1,6 @@
 #include "replication_topology_comparison/narrator/summary.hpp"
 
-#include "replication_topology_comparison/narrator/trial_words.hpp"
+#include "replication_topology_comparison/narrator/panel_words.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -17,49 +17,42 @@ std::string panel_summary(const ReplicationTopologyComparison& model, Topology t
     if (database.role(node) == distributed::replication::Role::leader && model.is_up(node))
       leaders.push_back(static_cast<int>(node) + 1);
   }
-  TopologyOutcome outcome = model.outcome(topology);
-  if (model.trial()) {
-    const ResultWords words = result_words(model, topology);
-    outcome.headline = words.headline.in_full;
-    outcome.detail = words.reason.in_full;
-  }
+  const PanelWords words = panel_words(model, topology);
   std::string text;
   const auto add = [&](Text sentence) {
     text = joined(text, fill(sentence, {{"topology", title_of(topology)},
                                         {"w", model.rules().w},
                                         {"numbers", list_of_numbers(leaders)},
                                         {"count", leaders.size()},
-                                        {"headline", outcome.headline},
-                                        {"detail", outcome.detail}}));
+                                        {"headline", words.headline.in_full},
+                                        {"detail", words.reason.in_full}}));
   };
   const Text leadership = leaders.empty() ? texts::nobody_leads : texts::who_leads;
   add(topology == Topology::leaderless ? texts::all_equal : leadership);
-  if (!outcome.headline.empty() && !outcome.detail.empty()) add(texts::told_outcome);
+  if (!words.headline.in_full.empty())
+    add(words.reason.in_full.empty() ? texts::told_headline : texts::told_outcome);
   const auto figures = database.figures();
   if (figures && !figures->latency_ms) add(texts::told_no_answer_yet);
   return text;
 }
 
-SummaryTable scorecard_table(const ReplicationTopologyComparison& model) {
+SummaryTable scorecard_table() {
   SummaryTable table{texts::table_caption, {texts::table_criterion}};
   for (const Topology topology : all_topologies) table.headings.push_back(title_of(topology));
-  for (const TrialKind kind : all_trials) {
-    const texts::Score& score = texts::scores[static_cast<std::size_t>(kind)];
-    auto& row = table.rows.emplace_back();
-    row.push_back(score.label);
-    for (std::size_t i = 0; i < all_topologies.size(); ++i) {
-      const TrialResult result = model.results(kind).value_or(TrialResults{})[i];
-      const std::string measured = cell_text(kind, result).in_full;
-      row.push_back(model.is_in_drill(kind) ? measured : std::string{score.ratings[i]});
-      if (measured.empty() || model.is_in_drill(kind)) continue;
-      row.back() = fill(result.contradicts_rating ? texts::table_differs : texts::table_agrees,
-                        {{"rating", score.ratings[i]}, {"result", measured}});
-    }
-  }
+  for (const auto& [id, label, ratings] : texts::scores)
+    table.rows.push_back({label, ratings[0], ratings[1], ratings[2]});
   return table;
 }
 
 }  // namespace
+
+std::string trial_question(const ReplicationTopologyComparison& model) {
+  return fill(texts::trial_tasks[static_cast<int>(model.trial()->kind)],
+              {{"ann", texts::ann},
+               {"ben", texts::ben},
+               {"first", dollars_text(model.rules().amounts[0])},
+               {"second", dollars_text(model.rules().amounts[1])}});
+}
 
 std::string crashes_in_words(const ReplicationTopologyComparison& model) {
   std::string text;
@@ -70,9 +63,8 @@ std::string crashes_in_words(const ReplicationTopologyComparison& model) {
 }
 
 SceneSummary scene_summary(const ReplicationTopologyComparison& model) {
-  SceneSummary summary{.table = scorecard_table(model)};
-  if (model.trial() && !model.trial()->is_drill())
-    summary.items.push_back(texts::trial_tasks[static_cast<int>(model.trial()->kind)]);
+  SceneSummary summary{.table = scorecard_table()};
+  if (model.trial() && !model.trial()->is_drill()) summary.items.push_back(trial_question(model));
   const std::string crashes = crashes_in_words(model);
   if (!crashes.empty()) summary.items.push_back(crashes);
   for (const Topology topology : all_topologies)

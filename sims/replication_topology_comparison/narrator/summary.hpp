@@ -7,6 +7,8 @@
 namespace microsims::topology_sim {
 
 SceneSummary scene_summary(const ReplicationTopologyComparison& model);
+/// What the test on screen does.
+std::string trial_question(const ReplicationTopologyComparison& model);
 /// Empty if no node is down.
 std::string crashes_in_words(const ReplicationTopologyComparison& model);
 

@@ -430,7 +430,7 @@ class Bank : Diagram {
     }
   }
 
-  Anchor place_of(const TopologyOutcome& verdict) const {
+  Anchor place_of(const DepositVerdict& verdict) const {
     if (is_alone_) return below(deposit_box(0), client_.stamp_gap);
     if (board_.shows(Part::merges))
       return Point{floor_.center().x, (nodes_.leader_y + nodes_.row_y) / 2};
@@ -441,9 +441,10 @@ class Bank : Diagram {
   }
 
   void draw_verdict() const {
-    const TopologyOutcome verdict = verdict_of(clusters_, topology_);
+    const DepositVerdict verdict = verdict_of(clusters_, topology_);
     if (verdict.kind == TopologyOutcome::none) return;
-    draw_stamp(board_, place_of(verdict), verdict.headline, tone_color(verdict.tone, Color::down));
+    draw_stamp(board_, place_of(verdict), verdict.headline,
+               verdict.kind == TopologyOutcome::merged ? Color::good : Color::bad);
   }
 
   Box deposit_box(std::size_t client) const {

@@ -1,6 +1,6 @@
 // The three topologies get the same two deposits, and ledgers show what each did with them.
 
-#include "replication_topology_comparison/view/panel.hpp"
+#include "replication_topology_comparison/view/figure.hpp"
 
 namespace microsims::topology_scene {
 namespace {
@@ -9,67 +9,27 @@ namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
 struct RacePlan {
-  PanelPlan panel;
   Box panels;
   float people_height, people_pitch;
   float witness_height;  // Ann's, beside the ledgers
-  bool shows_details;    // for names, and for a balance on each node
+  Text ordered_entry;
 };
-constexpr RacePlan wide_race{.panel = {.gap = 12,
-                                       .margin = 13,
-                                       .radius = 34,
-                                       .radii = 6.4f,
-                                       .shoulder = 0.75f,
-                                       .neck = 0.24f,
-                                       .title = Size::subhead},
-                             .panels = {8, 4, 984, 366},
-                             .people_height = 135,
+constexpr RacePlan wide_race{.panels = {8, 4, 984, 392},
+                             .people_height = 125,
                              .people_pitch = 460,
-                             .witness_height = 125,
-                             .shows_details = true};
-constexpr RacePlan narrow_race{.panel = {.gap = 3,
-                                         .margin = 6,
-                                         .radius = 14,
-                                         .radii = 6.4f,
-                                         .shoulder = 0.75f,
-                                         .neck = 0.24f,
-                                         .title = Size::label},
-                               .panels = {2, 2, 386, 230},
+                             .witness_height = 115,
+                             .ordered_entry = texts::entry_named};
+constexpr RacePlan narrow_race{.panels = {2, 2, 386, 256},
                                .people_height = 95,
                                .people_pitch = 300,
                                .witness_height = 62,
-                               .shows_details = false};
-
-class RacingPanel : Panel {
- public:
-  using Panel::Panel;
-
-  void draw(bool shows_details) {
-    // A race has too many wires to put the W label on them.
-    const Box title = draw_frame(shows_details && topology_ == Topology::leaderless
-                                     ? fill(texts::title_with_w, {{"w", model_.rules().w}})
-                                     : std::string{title_of(topology_)});
-    seat_two_clients(title);
-    lay_out(outlets_[0].y, box_.bottom() - (shows_details ? 0.4f : 2) * em_);
-    draw_copy_wires(false);
-    draw_write_wires();
-    draw_messages();
-    for (const NodeId node : World::all) draw_server(board_, server_for(node));
-    for (const std::size_t client : {0U, 1U}) draw_client_deposit(client);
-    if (!shows_details)
-      board_.text(inside(box_, Side::below, 0.45f), balances_text(clusters_, topology_));
-  }
-};
+                               .ordered_entry = texts::entry_bare};
 
 // How each kind of bank dealt with the two deposits.
 void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, const RacePlan& plan) {
-  const TopologyOutcome outcome = model.outcome(Topology::leaderless);
-  const bool is_merged = outcome.kind == TopologyOutcome::merged;
-  Box rest = moved(plan.panels, {0, plan.panels.height + 2.5f * board.em()});
-  const Box left = cut_left(rest, third_of(rest, Topology::single_leader, plan.panel.gap).width);
-  draw_label(board, above(left, 0.5f), texts::no_loss, Color::good);
-  draw_stamp(board, above(rest, 0.1f), is_merged ? std::string{texts::no_loss} : outcome.headline,
-             tone_color(outcome.tone, Color::down));
+  const bool is_merged = model.outcome(Topology::leaderless) == TopologyOutcome::merged;
+  Box rest = moved(plan.panels, {0, plan.panels.height + board.em()});
+  const Box left = cut_left(rest, third_of(rest, Topology::single_leader, 0.4f * board.em()).width);
   const Box corner = cut_right(rest, 0.9f * plan.witness_height);
   cut_left(rest, 0.6f * board.em());
   Log ordered{.top = left.top_middle(), .width = left.width, .title = texts::ledger_ordered};
@@ -86,8 +46,7 @@ void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, cons
            receipt.is_gone ? Color::bad : client_colors[client],
            receipt.is_gone ? Icon::cross : Icon::none});
     };
-    add(ordered, Topology::single_leader,
-        plan.shows_details ? texts::entry_named : texts::entry_bare);
+    add(ordered, Topology::single_leader, plan.ordered_entry);
     add(concurrent, Topology::leaderless,
         receipt_of(model.clusters(), Topology::leaderless, client).entry);
   }
@@ -104,8 +63,7 @@ void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, cons
 
 void draw_race(Board& board, const ReplicationTopologyComparison& model) {
   const RacePlan& plan = board.pick(wide_race, narrow_race);
-  for (const Topology topology : all_topologies)
-    RacingPanel{board, model, topology, plan.panel, plan.panels, true}.draw(plan.shows_details);
+  draw_panels(board, model, plan.panels);
   if (model.has_finished_race()) return draw_ledgers(board, model, plan);
 
   const bool has_started = !model.clusters().single().writes().empty();

@@ -15,7 +15,7 @@ TEST_CASE("Every write that a failover loses is logged", "[replication-topology-
     const auto finished = seen.copy();
     if (seen.clusters().is_failover_pending()) finished->advance(play::long_enough);
     const auto& sim = static_cast<const Comparison&>(*finished);
-    if (sim.outcome(Topology::single_leader).kind != TopologyOutcome::lost) return;
+    if (sim.outcome(Topology::single_leader) != TopologyOutcome::lost) return;
     ++losses;
     const std::string write = write_text(sim.clusters(), Topology::single_leader,
                                          sim.clusters().single().writes().size());

@@ -279,7 +279,7 @@ TEST_CASE("An asynchronous leader that dies before a replica has an acknowledged
   CHECK(sim.clusters().of(single_leader).role(0) == Role::replica);
   CHECK(sim.clusters().of(single_leader).role(sim.clusters().failover()->new_leader) ==
         Role::leader);
-  CHECK(sim.outcome(single_leader).kind == TopologyOutcome::lost);
+  CHECK(sim.outcome(single_leader) == TopologyOutcome::lost);
   press(sim, "simulate-write");
   set(sim, "node-1", "true");
   sim.advance(long_enough);
@@ -311,14 +311,14 @@ TEST_CASE("Two concurrent writes at both leaders are a conflict, found by their 
   CHECK(sim.clusters().of(multi_leader).writes()[0].confirmed);
   CHECK(sim.clusters().of(multi_leader).writes()[0].lost);
   check_values(sim, "200");
-  CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::overwritten);
+  CHECK(sim.outcome(multi_leader) == TopologyOutcome::overwritten);
 }
 
 TEST_CASE("Merging counts both concurrent writes", "[replication-topology-comparison]") {
   auto sim = model_with<Comparison>("conflicts", "merge", 8);
   press_and_wait(sim, "concurrent-all", long_enough);
   check_values(sim, "300");
-  CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::merged);
+  CHECK(sim.outcome(multi_leader) == TopologyOutcome::merged);
 }
 
 TEST_CASE("Asking the application keeps both values until it has chosen one",
@@ -333,7 +333,7 @@ TEST_CASE("Asking the application keeps both values until it has chosen one",
     CHECK(sim.clusters().undecided(multi_leader).empty());
     check_values(sim, value);
     CHECK(all_have(sim, multi_leader, 3));
-    CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::resolved);
+    CHECK(sim.outcome(multi_leader) == TopologyOutcome::resolved);
   }
 }
 
@@ -344,7 +344,7 @@ TEST_CASE("A crashed replica blocks synchronous writes until it is back",
   press_and_wait(sim, "simulate-write", long_enough);
   CHECK_FALSE(sim.moving());
   CHECK_FALSE(sim.clusters().of(single_leader).figures()->latency_ms);
-  CHECK(sim.outcome(single_leader).kind == TopologyOutcome::unanswered);
+  CHECK(sim.outcome(single_leader) == TopologyOutcome::unanswered);
   set(sim, "node-4", "true");
   sim.advance(long_enough);
   CHECK(sim.clusters().of(single_leader).figures()->latency_ms);
@@ -420,7 +420,7 @@ TEST_CASE("A leaderless write has no outcome while it is in flight",
   Comparison sim{1};
   choose(sim, Topology::leaderless);
   press(sim, "simulate-write");
-  CHECK(sim.outcome(leaderless).kind == TopologyOutcome::none);
+  CHECK(sim.outcome(leaderless) == TopologyOutcome::none);
 }
 
 TEST_CASE("The reasons for the latency ratings hold", "[replication-topology-comparison]") {
@@ -455,7 +455,7 @@ TEST_CASE("Concurrent writes conflict in Leaderless just as in Multi-Leader",
       choose(sim, leaderless);
       press_and_wait(sim, "simulate-write", long_enough);
       press_and_wait(sim, "concurrent-all", long_enough);
-      CHECK(sim.outcome(leaderless).kind == sim.outcome(multi_leader).kind);
+      CHECK(sim.outcome(leaderless) == sim.outcome(multi_leader));
       REQUIRE(sim.clusters().conflicts(leaderless).size() == 1);
       CHECK(sim.clusters().conflicts(leaderless)[0].found_by == 2);
       for (const NodeId node : World::all) CHECK(sim.clusters().value(leaderless, node) == balance);
@@ -478,8 +478,9 @@ TEST_CASE("The description gives the outcomes", "[replication-topology-compariso
   Comparison sim{14};
   CHECK_THAT(play::narrated(sim).describe(), !HasSentence(texts::told_outcome));
   press_and_wait(sim, "write-all", long_enough);
-  CHECK_THAT(play::narrated(sim).describe(),
-             HasSentence(texts::told_outcome, {{"headline", texts::fate_replicated}}));
+  CHECK_THAT(
+      play::narrated(sim).describe(),
+      HasSentence(texts::told_outcome, {{"detail", fill(texts::why_survived, {{"copies", 5}})}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::explain_overlap, {{"sum", 6}}));
   set(sim, "w", "1");
@@ -537,9 +538,9 @@ TEST_CASE("One crash has three outcomes", "[replication-topology-comparison]") {
     press_and_wait(sim, "write-all", 0.18);
     set(sim, "node-1", "false");
     sim.advance(long_enough);
-    CHECK(sim.outcome(single_leader).kind == TopologyOutcome::lost);
-    CHECK(sim.outcome(multi_leader).kind == TopologyOutcome::stranded);
-    CHECK(sim.outcome(leaderless).kind == TopologyOutcome::replicated);
+    CHECK(sim.outcome(single_leader) == TopologyOutcome::lost);
+    CHECK(sim.outcome(multi_leader) == TopologyOutcome::stranded);
+    CHECK(sim.outcome(leaderless) == TopologyOutcome::replicated);
     set(sim, "node-1", "true");
     sim.advance(long_enough);
     CHECK(live_copies(sim.clusters(), multi_leader) == 5);

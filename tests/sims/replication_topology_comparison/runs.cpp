@@ -8,8 +8,8 @@ using namespace microsims;
 
 namespace {
 
-TopologyOutcome::Kind fate(const Session& session, Topology topology) {
-  return play::model_of<ReplicationTopologyComparison>(session).outcome(topology).kind;
+TopologyOutcome fate(const Session& session, Topology topology) {
+  return play::model_of<ReplicationTopologyComparison>(session).outcome(topology);
 }
 
 }  // namespace

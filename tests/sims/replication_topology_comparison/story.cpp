@@ -17,7 +17,7 @@ namespace {
 
 constexpr ImVec2 topology_boards[] = {{1000, 560}, {390, 410}};
 
-const Sim& topology_sim() {
+const Sim& comparison_sim() {
   return *find_sim("replication-topology-comparison");
 }
 
@@ -54,7 +54,7 @@ void check_balances(const Model& model, Topology topology, std::string_view bala
 
 TEST_CASE("Only the single leader takes the first deposit",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   CHECK(play::moves(session, "ann-to-4 ...") == texts::write_replica);
   CHECK(session.tasks().status().sentence == fill(texts::write_replica, {{"node", 4}}));
   check_balances(session.model(), Topology::single_leader, "0");
@@ -64,7 +64,7 @@ TEST_CASE("Only the single leader takes the first deposit",
 
 TEST_CASE("The first step shows one bank, and no ratings",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   check_labels(session, dollars_text(0), 5);
   CHECK_FALSE(play::scene_shows(session, texts::score_write_latency));
   play::moves(session, "ann-to-4");
@@ -73,7 +73,7 @@ TEST_CASE("The first step shows one bank, and no ratings",
 
 TEST_CASE("The first step's result is about the topology that took the deposit",
           "[replication-topology-comparison][tasks]") {
-  play::check_outcomes(topology_sim().id,
+  play::check_outcomes(comparison_sim().id,
                        {{"write", "topology=multi-leader ann-to-3 ...", texts::write_multi},
                         {"write", "topology=leaderless ann-to-1 ...", texts::write_leaderless},
                         {"write", "simulate-write ...", texts::write_result}});
@@ -81,7 +81,7 @@ TEST_CASE("The first step's result is about the topology that took the deposit",
 
 TEST_CASE("A failover loses the deposit only if no live replica has a copy",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "crash");
   check_labels(session, stage_texts::crash_chip, 5);
   CHECK(play::moves(session, "deliver-4 ...") == texts::crash_delivered);
@@ -101,7 +101,7 @@ TEST_CASE("A failover loses the deposit only if no live replica has a copy",
 
 TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   const auto attempt = [&](std::string_view moves) {
     play::open_task(session, "conflict");
     session.navigator().act_in_task(&TaskPlayer::restart);
@@ -119,14 +119,14 @@ TEST_CASE("Two leaders conflict only if neither has seen the other's deposit",
 
 TEST_CASE("A second leader helps Ben only if he uses it",
           "[replication-topology-comparison][tasks]") {
-  play::check_outcomes(topology_sim().id,
+  play::check_outcomes(comparison_sim().id,
                        {{"conflict", "ben-to-1 ...", texts::conflict_far, {ms_text(282)}},
                         {"conflict", "ben-to-3 ...", texts::conflict_near, {ms_text(10)}}});
 }
 
 TEST_CASE("One merge rule loses money, one counts it twice, and one is right",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "crdt");
   check_balances(session.model(), Topology::multi_leader, "200 | 300");
   for (const auto& [rule, sentence, balance] :
@@ -139,16 +139,31 @@ TEST_CASE("One merge rule loses money, one counts it twice, and one is right",
   }
 }
 
+TEST_CASE("A screen reader hears what each merge rule did",
+          "[replication-topology-comparison][tasks]") {
+  Session session{comparison_sim(), 1};
+  play::open_task(session, "crdt");
+  for (const auto& [rule, news, headline] :
+       {std::tuple{"merge-sum ...", texts::conflict_twice, "Counted twice"},
+        {"merge-larger ...", texts::conflict_kept, "$100 of $400 lost"},
+        {"merge-per-writer ...", texts::conflict_merged_news, "Both kept: $400"}}) {
+    play::moves(session, rule);
+    CHECK(play::narrated(session).status_line().news == news.view());
+    CHECK_THAT(play::narrated(session).describe(),
+               play::HasSentence(texts::told_headline, {{"headline", headline}}));
+  }
+}
+
 TEST_CASE("The hand doesn't point at the crash that loses the deposit",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "crash");
   CHECK_FALSE(session.tasks().hand());
 }
 
 TEST_CASE("A leaderless deposit needs three live nodes and no failover",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "quorum");
   CHECK(play::moves(session, "ann-to-1") == texts::quorum_down);
   CHECK(play::moves(session, "ann-to-5 ... ann-to-2 ...") == texts::quorum_waiting);
@@ -163,13 +178,14 @@ TEST_CASE("A leaderless deposit needs three live nodes and no failover",
 TEST_CASE("The race costs two banks a deposit, which a CRDT keeps",
           "[replication-topology-comparison][tasks]") {
   for (std::uint32_t seed = 1; seed <= play::story_seeds; ++seed) {
-    Session session{topology_sim(), seed};
+    Session session{comparison_sim(), seed};
     play::open_task(session, "last-write-wins");
     CHECK(play::moves(session, "concurrent-all ...") == texts::last_write_wins_result);
     check_balances(session.model(), Topology::single_leader, "300");
     check_balances(session.model(), Topology::multi_leader, "200");
     check_balances(session.model(), Topology::leaderless, "200");
-    check_labels(session, hundred_lost(), 1);  // one stamp for both
+    CHECK(label_count(session, "$100 of $300 lost", topology_boards[0]) == 2);
+    CHECK(label_count(session, hundred_lost(), topology_boards[1]) == 2);
     CHECK(play::scene_shows(session, texts::ledger_concurrent));
 
     play::moves(session, "conflicts=merge concurrent-all ...");
@@ -179,14 +195,14 @@ TEST_CASE("The race costs two banks a deposit, which a CRDT keeps",
 
 TEST_CASE("A step says so when a setting has reset the banks",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "crash");
   CHECK(play::moves(session, "replication=synchronous") == texts::changed_settings);
 }
 
 TEST_CASE("Semi-sync loses an acknowledged deposit only with both nodes that have it",
           "[replication-topology-comparison][puzzles]") {
-  play::search_puzzle(topology_sim(), "outlive", [](const auto& ending) {
+  play::search_puzzle(comparison_sim(), "outlive", [](const auto& ending) {
     const auto& bank = banks_in(ending.model).clusters().single();
     if (ending.status.key == texts::outlive_survived) {
       CHECK((bank.up(bank.leader()) && bank.value(bank.leader()) == 100));
@@ -199,7 +215,7 @@ TEST_CASE("Semi-sync loses an acknowledged deposit only with both nodes that hav
 
 TEST_CASE("The deposit that sticks is the later one, and never had a quorum",
           "[replication-topology-comparison][puzzles]") {
-  play::search_puzzle(topology_sim(), "ghost", [](const auto& ending) {
+  play::search_puzzle(comparison_sim(), "ghost", [](const auto& ending) {
     if (!ending.is_won()) return;
     const auto& bank = banks_in(ending.model).clusters().leaderless();
     CHECK((bank.writes()[0].confirmed && bank.writes()[0].lost));
@@ -210,7 +226,7 @@ TEST_CASE("The deposit that sticks is the later one, and never had a quorum",
 
 TEST_CASE("Only one design survives the cut cable and the crash",
           "[replication-topology-comparison][puzzles]") {
-  const play::Proof proof = play::search_puzzle(topology_sim(), "ocean", [](const auto& ending) {
+  const play::Proof proof = play::search_puzzle(comparison_sim(), "ocean", [](const auto& ending) {
     const ReplicationTopologyComparison& banks = banks_in(ending.model);
     const auto& writes = banks.clusters().of(banks.topology()).writes();
     if (ending.status.key == texts::ocean_one_copy) {
@@ -228,7 +244,7 @@ TEST_CASE("Only one design survives the cut cable and the crash",
 
 TEST_CASE("An attempt that can no longer succeed says so at once",
           "[replication-topology-comparison][tasks]") {
-  play::check_outcomes(topology_sim().id,
+  play::check_outcomes(comparison_sim().id,
                        {{"conflict", "ann-to-1 ... deliver-3 ...", texts::conflict_too_soon},
                         {"outlive", "node-2=false ...", texts::outlive_too_early},
                         {"outlive", "node-1=false ...", texts::outlive_too_early},
@@ -242,7 +258,7 @@ TEST_CASE("The status line says when a lost deposit was never acknowledged",
   for (const auto& [task, moves, news] :
        {std::tuple{"ghost", "ann-to-1 ... ben-to-4 ... sync ...", texts::lost_unacknowledged},
         {"crash", "node-1=false ...", texts::lost_for_good}}) {
-    Session session{topology_sim(), 1};
+    Session session{comparison_sim(), 1};
     play::open_task(session, task);
     play::moves(session, moves);
     CHECK(play::narrated(session).status_line().news == news.view());
@@ -251,15 +267,15 @@ TEST_CASE("The status line says when a lost deposit was never acknowledged",
 
 TEST_CASE("Equal balances in conflict aren't stamped as a choice",
           "[replication-topology-comparison][tasks]") {
-  play::check_outcomes(topology_sim().id, {{"conflict",
-                                            "ann-to-1 ... ann-to-3 ... deliver-3 ...",
-                                            texts::conflict_result,
-                                            {texts::fate_conflict}}});
+  play::check_outcomes(comparison_sim().id, {{"conflict",
+                                              "ann-to-1 ... ann-to-3 ... deliver-3 ...",
+                                              texts::conflict_result,
+                                              {texts::fate_conflict}}});
 }
 
 TEST_CASE("Each panel gives its total, so that unequal balances don't look like losses",
           "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   session.navigator().play_freely();
   play::moves(session, "simulate-write ... write-all ...");
   check_labels(session, fill(texts::sum_deposited, {{"total", dollars_text(200)}}), 1);
@@ -267,16 +283,16 @@ TEST_CASE("Each panel gives its total, so that unequal balances don't look like 
 }
 
 TEST_CASE("The board shows what decides each puzzle", "[replication-topology-comparison][tasks]") {
-  play::check_outcomes(topology_sim().id, {{"ghost",
-                                            "ann-to-2 ... ben-to-1 ...",
-                                            texts::ghost_progress_both,
-                                            {fill(texts::read_nodes, {{"name", texts::ben}}),
-                                             fill(texts::ticket_time, {{"minute", 1}}),
-                                             fill(texts::ticket_time, {{"minute", 2}})}},
-                                           {"ocean", "", {}, {texts::cable}}});
+  play::check_outcomes(comparison_sim().id, {{"ghost",
+                                              "ann-to-2 ... ben-to-1 ...",
+                                              texts::ghost_progress_both,
+                                              {fill(texts::read_nodes, {{"name", texts::ben}}),
+                                               fill(texts::ticket_time, {{"minute", 1}}),
+                                               fill(texts::ticket_time, {{"minute", 2}})}},
+                                             {"ocean", "", {}, {texts::cable}}});
 
   // Ben's read passes over the one node that has Ann's deposit, and the one that is down.
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "ghost");
   play::moves(session, "ann-to-2 ... ben-to-4 ...");
   const auto bens_read = [&](NodeId node) {
@@ -295,7 +311,7 @@ TEST_CASE("The board shows what decides each puzzle", "[replication-topology-com
 
 TEST_CASE("A beaten design can be changed on the narrow board",
           "[replication-topology-comparison][tasks]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   play::open_task(session, "ocean");
   CHECK(play::attack(session) == texts::ocean_no_leader);
   CHECK(play::scene_shows(session, texts::redesign, topology_boards[1]));
@@ -305,7 +321,7 @@ TEST_CASE("A beaten design can be changed on the narrow board",
 
 TEST_CASE("The Simulation view shows all that is specified, whichever panel is highlighted",
           "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   session.navigator().play_freely();
   for (const Topology topology : all_topologies) {
     INFO(id_of(topology));
@@ -333,7 +349,7 @@ TEST_CASE("The Simulation view shows all that is specified, whichever panel is h
 
 TEST_CASE("The status line follows writes and crashes in each topology",
           "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   const auto status_after = [&](std::string_view moves, Text sentence, NamedValues values = {}) {
     play::moves(session, moves);
     INFO(moves << ": " << play::narrated(session).status_line().news);
@@ -360,7 +376,7 @@ TEST_CASE("The status line follows writes and crashes in each topology",
 
 TEST_CASE("A client whose leader is down pays for the round trip to the other region",
           "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   session.navigator().play_freely();
   play::moves(session, "topology=multi-leader regions=true node-1=false ... simulate-write ...");
   const Time link = banks_in(session.model()).world().link(0, 2);
@@ -382,37 +398,46 @@ TEST_CASE("The status line explains a write during an outage, and a reset by a s
          texts::too_few_up},
         {"replication=synchronous node-2=false write-all ...", texts::waits_for_crashed},
         {"write-all ... w=2", texts::started_over}}) {
-    Session session{topology_sim(), 1};
+    Session session{comparison_sim(), 1};
     session.navigator().play_freely();
     play::moves(session, moves);
     CHECK_THAT(play::narrated(session).status_line().news, play::HasSentence(sentence));
   }
 }
 
-TEST_CASE("The arrows pulse once when the figure comes into view, unless motion is reduced",
+TEST_CASE("The arrows pulse on first view and in a chosen panel, unless motion is reduced",
           "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
-  session.navigator().play_freely();
   for (const bool is_reduced : {false, true}) {
+    Session session{comparison_sim(), 1};
+    session.navigator().play_freely();
     Watched watched{session};
     watched.options.reduced_motion = is_reduced;
     const auto vertices_after = [&](float seconds) {
       watched.frame(seconds);
       return watched.context.draw_list().VtxBuffer.Size;
     };
-    const int at_rest = vertices_after(1);
+    const auto check_pulses = [&] {
+      watched.frame();
+      const int at_first = vertices_after(0.7f);
+      const int later = vertices_after(2.7f);
+      const int at_rest = vertices_after(1);
+      CHECK((at_first > at_rest) == !is_reduced);
+      CHECK((later > at_rest) == !is_reduced);
+      CHECK(vertices_after(0.7f) == at_rest);
+      CHECK_FALSE(watched.scene.moving());
+    };
+    watched.frame(1);
     CHECK_FALSE(watched.scene.moving());
     watched.scene.has_been_seen = true;
-    watched.frame();
-    CHECK((vertices_after(1) > at_rest) == !is_reduced);
-    CHECK(vertices_after(2) == at_rest);
-    CHECK_FALSE(watched.scene.moving());
+    check_pulses();
+    play::set(session, "topology", "multi-leader");
+    check_pulses();
   }
 }
 
 TEST_CASE("A tap on any node crashes it, and a tap beside one highlights its panel",
           "[replication-topology-comparison]") {
-  Session session{topology_sim(), 1};
+  Session session{comparison_sim(), 1};
   session.navigator().play_freely();
   const ImVec2 size = Watched{session}.options.size;
   int nodes = 0;

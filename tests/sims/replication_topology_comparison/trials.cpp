@@ -10,7 +10,7 @@
 #include "../narrated.hpp"
 #include "../set_up.hpp"
 #include "replication_topology_comparison/model/model.hpp"
-#include "replication_topology_comparison/narrator/trial_words.hpp"
+#include "replication_topology_comparison/narrator/panel_words.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -162,13 +162,17 @@ void check_against_run(const ReplicationTopologyComparison& sim, const Condition
     const bool is_replica =
         sim.clusters().of(topology).role(node) == distributed::replication::Role::replica;
     if (given.row == TrialKind::conflicts && result.is_answered() && sim.is_up(node) && !is_replica)
-      CHECK(sim.clusters().value(topology, node) == phrase({300 - result.missing}));
+      CHECK(sim.clusters().value(topology, node) ==
+            phrase({sim.ledger(topology).total(DepositFate::kept)}));
   }
   if (given.row == TrialKind::reads && given.is_up(1)) CHECK(result.busiest == busiest);
 }
 
 void check_words(const ReplicationTopologyComparison& sim, const Conditions& given) {
-  const auto& [single, multi, peers] = *sim.results(given.row);
+  const auto [single, multi, peers] = sim.results();
+  const auto kept = [&](Topology topology) {
+    return sim.ledger(topology).total(DepositFate::kept);
+  };
   const std::string news = play::narrated(sim).status_line().news;
   INFO(news);
   const std::array endings{single.ending, multi.ending, peers.ending};
@@ -186,12 +190,14 @@ void check_words(const ReplicationTopologyComparison& sim, const Conditions& giv
       {texts::assumes_leaders_wait, single.latency == multi.latency},
       {texts::assumes_leader_reads, given.is_switched && single.busiest == peers.busiest},
       {texts::assumes_shared_reads, std::max(multi.busiest, peers.busiest) >= 10},
-      {texts::assumes_two_writers, multi.balance == 300 && !(given.is_up(1) && given.is_up(3))},
-      {texts::assumes_merge, peers.balance == 200 && multi.balance == 200},
+      {texts::assumes_two_writers,
+       kept(Topology::multi_leader) == 300 && !(given.is_up(1) && given.is_up(3))},
+      {texts::assumes_merge,
+       kept(Topology::leaderless) == 200 && kept(Topology::multi_leader) == 200},
       {texts::assumes_far_leader, single.latency < 80000},
       {texts::assumes_local_nodes, multi.has_crossed_ocean() || peers.has_crossed_ocean()},
       {texts::found_own_writes, single.busiest == 10 && multi.busiest < 10},
-      {texts::found_merged, peers.balance == 300},
+      {texts::found_merged, kept(Topology::leaderless) == 300},
       {texts::found_tokyo, single.has_crossed_ocean() && !peers.has_crossed_ocean()}};
   int made = 0;
   for (const auto& [sentence, is_true] : claims) {
@@ -207,11 +213,26 @@ const ReplicationTopologyComparison& comparison_in(const play::Figure& figure) {
   return play::model_of<ReplicationTopologyComparison>(figure.session());
 }
 
-std::vector<bool> marks_in(const play::Figure& figure, TrialKind row) {
+std::vector<bool> marks_in(const play::Figure& figure) {
   std::vector<bool> marks;
-  for (const TrialResult& result : *comparison_in(figure).results(row))
+  for (const TrialResult& result : comparison_in(figure).results())
     marks.push_back(result.contradicts_rating);
   return marks;
+}
+
+// The lines of text from the scorecard's first row down.
+std::vector<std::string> scorecard_labels(const play::Figure& figure) {
+  const auto first = std::ranges::find(figure.drawn(), texts::score_write_latency.view(),
+                                       &Canvas::OccupiedArea::words);
+  REQUIRE(first != figure.drawn().end());
+  return figure.labels({0, first->box.y, 10000, 10000});
+}
+
+std::vector<std::string> textbook_scorecard() {
+  std::vector<std::string> words;
+  for (const auto& [id, label, ratings] : texts::scores)
+    words.insert(words.end(), {label, ratings[0], ratings[1], ratings[2]});
+  return words;
 }
 
 std::string heard_from(const play::Figure& figure) {
@@ -236,7 +257,7 @@ TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metr
       for (const Topology topology : all_topologies) {
         INFO(id_of(topology));
         const auto index = static_cast<std::size_t>(topology);
-        const TrialResult& result = (*sim.results(given.row))[index];
+        const TrialResult result = sim.results()[index];
         check_against_run(sim, given, topology, result);
         if (result.ending == TrialResult::overwritten) ++losses;
         state.erase(0, state.find("\"result\":") + 1);
@@ -245,14 +266,15 @@ TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metr
         const Tally tally = is_timed ? writes[index] : tally_availability(given, topology);
         CHECK(std::string{texts::endings[result.ending]} == texts::endings[tally.ending]);
         if (!result.is_answered()) continue;
-        if (given.row == TrialKind::conflicts) CHECK(result.missing == tally.missing);
+        if (given.row == TrialKind::conflicts)
+          CHECK(sim.ledger(topology).total(DepositFate::kept) == 300 - tally.missing);
         if (given.row == TrialKind::reads) CHECK(result.busiest == tally_busiest(given, topology));
         if (!is_timed) continue;
         CHECK(result.latency == distributed::simulation::milliseconds(tally.latency));
         CHECK(find_metric(sim.measured(topology), "clientLatencyMs").value == tally.latency);
       }
       // With a design blocked, one acknowledged deposit can still lose to an unacknowledged one.
-      const auto& results = *sim.results(given.row);
+      const TrialResults results = sim.results();
       if (results[0].is_answered() && results[1].is_answered() && results[2].is_answered())
         CHECK(find_metric(sim.metrics(), "lostWrites").value == losses);
       check_words(sim, given);
@@ -260,8 +282,10 @@ TEST_CASE("All 1,024 runs of the scorecard match a tally, in the state, the metr
   }
 }
 
-TEST_CASE("The smallest and largest boards show each result and reason, and each cell's result",
-          "[replication-topology-comparison][trials]") {
+TEST_CASE(
+    "The smallest and largest boards show each result and reason, and only the twelve ratings in "
+    "the scorecard",
+    "[replication-topology-comparison][trials]") {
   for (const Conditions& given : all_conditions()) {
     if (given.count() < 5 && given.live != std::vector{3, 5} &&
         given.live != std::vector{2, 3, 4, 5})
@@ -272,29 +296,21 @@ TEST_CASE("The smallest and largest boards show each result and reason, and each
       INFO(given.query() << " at " << size.x);
       CHECK(figure.shows(texts::scores[static_cast<int>(given.row)].label));
       const texts::RowSwitch& control = texts::switch_of(given.row);
-      for (std::size_t i = 0; i < control.positions; ++i)
-        CHECK(figure.shows(figure.session().find(control.id)->options[i].label));
+      for (const Option& option : figure.session().find(control.id)->options)
+        CHECK(figure.shows(option.label));
+      CHECK(scorecard_labels(figure) == textbook_scorecard());
       for (const Topology topology : all_topologies) {
-        const auto& model = comparison_in(figure);
-        const topology_sim::ResultWords words = topology_sim::result_words(model, topology);
-        const TrialResult& result = (*model.results(given.row))[static_cast<std::size_t>(topology)];
+        const auto words = topology_sim::panel_words(comparison_in(figure), topology);
         for (const auto& part : {words.headline, words.reason}) {
           INFO(part.in_short);
           CHECK((figure.shows(part.in_full) || figure.shows(part.in_short)));
         }
-        // A whole label, because the panel's headline contains the same value.
-        const auto cell = topology_sim::cell_text(given.row, result);
-        INFO(cell.in_short);
-        CHECK(std::ranges::any_of(figure.labels(), [&](const std::string& label) {
-          const char* mark = result.contradicts_rating ? "*" : "";
-          return label == cell.in_full + mark || label == cell.in_short + mark;
-        }));
       }
     }
   }
 }
 
-TEST_CASE("A cell is marked where the run contradicts its rating, and the status line says why",
+TEST_CASE("Where a run contradicts a rating, the status line says when the rating holds",
           "[replication-topology-comparison][trials]") {
   using Marks = std::vector<bool>;
   play::Figure figure{scorecard_sim};
@@ -315,17 +331,17 @@ TEST_CASE("A cell is marked where the run contradicts its rating, and the status
     INFO(moves);
     figure.use(moves);
     figure.settle();
-    CHECK(marks_in(figure, row) == marks);
+    CHECK(comparison_in(figure).trial()->kind == row);
+    CHECK(marks_in(figure) == marks);
     CHECK_THAT(figure.said(), play::HasSentence(sentence));
   }
-  for (const TrialKind row : all_trials) CHECK(comparison_in(figure).results(row));
 }
 
 TEST_CASE("A crash repeats the test on screen, and its failover happens only once",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim, "?test=latency"};
   const auto latency_in = [&](Topology topology) {
-    const TrialResults& results = *comparison_in(figure).results(TrialKind::latency);
+    const TrialResults results = comparison_in(figure).results();
     return results[static_cast<std::size_t>(topology)].latency / 1000;
   };
   figure.settle();
@@ -333,10 +349,10 @@ TEST_CASE("A crash repeats the test on screen, and its failover happens only onc
   figure.wait(1);
   CHECK(figure.said() == texts::leader_missing.view());
   figure.settle();
-  CHECK(figure.said() == phrase({"* ", texts::found_stalled}));
+  CHECK(figure.said() == texts::found_stalled.view());
   CHECK(latency_in(Topology::single_leader) == 2024);
   CHECK_THAT(heard_from(figure), play::HasSentence(texts::elected, {{"node", "Node 2"}}));
-  for (const auto& [move, latency] : {std::pair{"test-reads", 24},
+  for (const auto& [move, latency] : {std::pair{"test-latency", 24},
                                       {"replication=majority", 56},
                                       {"test-latency", 56},
                                       {"node-1=true", 52}}) {
@@ -345,12 +361,12 @@ TEST_CASE("A crash repeats the test on screen, and its failover happens only onc
     figure.settle();
     CHECK(latency_in(Topology::single_leader) == latency);
   }
-  figure.use("test-reads,node-1=false,node-3=false,node-4=false");
-  for (const TrialResult& result : *comparison_in(figure).results(TrialKind::latency))
-    CHECK(result.is_blocked());
+  figure.use("node-1=false,node-3=false,node-4=false");
+  figure.settle();
+  for (const TrialResult& result : comparison_in(figure).results()) CHECK(result.is_blocked());
 }
 
-TEST_CASE("A row's switch also applies to Simulate Write, and stays named",
+TEST_CASE("A row's switch also applies to Simulate Write",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim, "?test=latency"};
   figure.tap("replication=majority");
@@ -358,7 +374,6 @@ TEST_CASE("A row's switch also applies to Simulate Write, and stays named",
   figure.wait(0.3);
   figure.tap("node-1");
   figure.settle();
-  CHECK(figure.shows(labeled(texts::score_write_latency, texts::mode_majority)));
   CHECK(comparison_in(figure).ledger(Topology::single_leader).balance(1) == 100);
 }
 
@@ -406,15 +421,40 @@ TEST_CASE("The tests and Simulate Write follow the same settings",
   CHECK(siblings.shows(fill(texts::why_copies, {{"count", 5}})));
 }
 
-TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the table has its results",
+TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the summary has its results",
           "[replication-topology-comparison][trials]") {
   play::Figure figure{scorecard_sim};
   figure.use("test-conflicts");
   CHECK_THAT(heard_from(figure), play::HasSentence(texts::spoken_ratings, {{"multi", "Required"}}));
-  CHECK(heard_from(figure).ends_with(texts::testing_conflicts.view()));
+  CHECK_THAT(heard_from(figure), play::HasSentence(texts::testing_conflicts));
   figure.settle();
   const SummaryTable table = play::narrated(figure.session()).summary().table;
   REQUIRE(table.rows.size() == 4);
-  CHECK(table.rows[2][1] == "None needed; measured: no loss");
-  CHECK(table.rows[2][3] == "Quorum-based, but measured: $100 lost");
+  CHECK(table.rows[2] ==
+        std::vector<std::string>{"Conflict handling", "None needed", "Required", "Quorum-based"});
+  CHECK_THAT(play::narrated(figure.session()).describe(),
+             play::HasSentence(texts::told_outcome, {{"topology", texts::topology_leaderless},
+                                                     {"headline", "$100 of $300 lost"}}));
+}
+
+TEST_CASE("Every amount follows the deposits that a URL sets",
+          "[replication-topology-comparison][trials]") {
+  play::Figure figure{scorecard_sim, "?deposit=35&second-deposit=460"};
+  figure.check = [&] {
+    const std::string words = figure.said() + play::narrated(figure.session()).describe();
+    for (const char* amount : {"$100", "$200", "$300"}) {
+      CHECK(words.find(amount) == std::string::npos);
+      CHECK_FALSE(figure.shows(amount));
+    }
+  };
+  for (const auto& [moves, label] : {std::pair{"simulate-write", "$35 deposited"},
+                                     {"test-conflicts", "$35 of $495 lost"},
+                                     {"goal-lose,node-1=false", "$35 lost"},
+                                     {"goal-survive,replication=majority,crash-two", "$70 kept"}}) {
+    figure.use(moves);
+    figure.settle();
+    CHECK(figure.shows(label));
+  }
+  CHECK(figure.session().model().controls().validate_text("deposit", "0"));
+  CHECK(figure.session().model().controls().validate_text("second-deposit", "500"));
 }
