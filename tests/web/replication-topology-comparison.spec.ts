@@ -72,8 +72,8 @@ test('the leaders are gold and the leaderless nodes are teal', async ({ page }) 
 test('the arrows pulse on first view, and then rest without having written anything', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await open(page);
-  // A frame covers at most a tenth of a second, and the pulse takes two seconds.
-  await page.waitForFunction(() => microsim.frames >= 20);
+  // A frame covers at most a tenth of a second, and the pulses take four seconds.
+  await page.waitForFunction(() => microsim.frames >= 40);
   await settle(page);
   expect(await page.evaluate(() => microsim.now)).toBe(0);
 });

@@ -102,9 +102,12 @@ std::shared_ptr<bool> prepare_random_play(play::Figure& figure) {
     check_judged_panel(figure);
   };
   const auto is_attempt = std::make_shared<bool>(true);
-  figure.after_command = [is_attempt](const Command& command) {
+  figure.after_command = [&figure, is_attempt, toggles = 0](const Command& command) mutable {
     if (matches_any(command.id, "simulate-write,clear-run")) *is_attempt = true;
     if (matches_any(command.id, "test-*,cable-cut,ann-to-*")) *is_attempt = false;
+    // A failover outlasts the pauses between random moves, so every other crash gets the time for one.
+    if (matches_any(command.id, "node-*,crash-two") && toggles++ % 2 == 0)
+      figure.wait(play::long_enough);
   };
   return is_attempt;
 }
