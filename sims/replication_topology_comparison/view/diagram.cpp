@@ -155,7 +155,7 @@ std::optional<Flight> Diagram::flight_of(const Message& message) const {
   const NodeId to = node_at(message.to);
   if (model_.trial() && !clusters_.up(to)) return {};
   if (!is_drawn(from) || !is_drawn(to)) return {};
-  // In a panel these pass over the peers, so they can't share their color.
+  // In a panel these run among the peers, so they can't share their color.
   if (kind == DatabaseMessageKind::anti_entropy)
     return Flight{node_route(from, to), "", style_.is_large ? Color::peer : Color::down};
   if (kind == DatabaseMessageKind::ack) {

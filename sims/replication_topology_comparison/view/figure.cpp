@@ -17,7 +17,7 @@ constexpr PanelPlan wide_figure{.gap = 14,
                                 .shoulder = 1,
                                 .neck = 0,
                                 .title = Size::subhead,
-                                .foot = {3.2f, 3.6f}};
+                                .foot = {3.1f, 3.6f}};
 constexpr PanelPlan narrow_figure{.gap = 4,
                                   .margin = 5,
                                   .radius = 19,
@@ -31,12 +31,13 @@ constexpr PanelPlan narrow_figure{.gap = 4,
 constexpr PanelPlan judged_panel{.gap = 4,
                                  .margin = 10,
                                  .radius = 27,
-                                 .radii = 6.6f,
+                                 .radii = 7.4f,
                                  .least_radius = 22,
                                  .shoulder = 1,
                                  .neck = 0,
                                  .title = Size::subhead,
-                                 .foot = {3.1f, 3.4f}};
+                                 .foot = {3.1f, 3.4f},
+                                 .client = PanelPlan::Client::beside_title};
 constexpr PanelPlan side_panel{.gap = 4,
                                .margin = 5,
                                .radius = 14,
@@ -46,7 +47,7 @@ constexpr PanelPlan side_panel{.gap = 4,
                                .neck = 0.26f,
                                .title = Size::label,
                                .foot = {1.5f, 1.7f},
-                               .shows_client = false};
+                               .client = PanelPlan::Client::hidden};
 
 // The arrows pulse when the figure first comes into view, and in a panel that was just chosen.
 float pulse_in(const Canvas& canvas, const ReplicationTopologyComparison& model,

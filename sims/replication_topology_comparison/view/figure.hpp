@@ -13,7 +13,7 @@ struct PanelPlan {
   float neck;      // how far apart the wires to the lower peers run; 0 for straight wires
   cast::Size title;
   cast::Stretch foot;  // the room for a result, in ems
-  bool shows_client = true;
+  enum class Client { under_title, beside_title, hidden } client = Client::under_title;
 };
 
 /// The third of `all` that belongs to a topology.

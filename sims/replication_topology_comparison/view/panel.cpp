@@ -29,19 +29,24 @@ class Panel : Diagram {
 
   void draw(float pulse) {
     draw_ground(board_, box_, 0.9f * em_);
-    const Box title = board_.text(inside(box_, Side::above, 0.45f), heading(), {plan_.title});
+    const Flush flush = has_client_aside_ ? Flush::start : Flush::center;
+    const Box title =
+        board_.text(inside(inner_, Side::above, 0.45f, flush), heading(), {plan_.title});
     draw_highlight(title);
-    const float ceiling = title.bottom() + (plan_.shows_client ? 2.1f : -0.6f) * em_;
+    const float ceiling =
+        title.bottom() + (plan_.client == PanelPlan::Client::under_title ? 2.1f : -0.6f) * em_;
     seat_nodes(ceiling, foot().y - board_.stretch({0, 0.3f}) * em_);
     Box client = draw_clients(title);
     if (!trial_) draw_usual_wires();
     pulse > 0 ? draw_pulse(pulse) : draw_wires();
+    // Messages between peers cross other nodes, so they pass behind them.
+    if (topology_ == Topology::leaderless) draw_messages();
     for (const NodeId node : World::all) draw_node(node);
     if (style_.shows_whose) {
       client = draw_client_deposit(0);
       draw_client_deposit(1);
     }
-    draw_messages();
+    if (topology_ != Topology::leaderless) draw_messages();
     trial_ ? draw_waiting_copies() : draw_held_copies(is_highlighted_);
     if (trial_ || !draw_choices()) draw_result();
     if (trial_ || !is_highlighted_) return;
@@ -58,7 +63,7 @@ class Panel : Diagram {
 
   // The room for a result. It is always kept, so that no node moves when one appears.
   Box foot() const {
-    Box rest = box_.middle(box_.width, plan_.margin);
+    Box rest = inner_;
     return cut_bottom(rest, board_.stretch(plan_.foot) * em_);
   }
 
@@ -146,7 +151,8 @@ class Panel : Diagram {
     const float neck = is_fan ? plan_.neck : std::max(plan_.neck, 0.24f);
     if (is_low && is_tree) {
       const float aside = std::max(1.3f * radius_, 0.75f * std::abs(across));
-      route.add({middle + std::copysign(aside, across), seats_[0].y - 0.7f * radius_});
+      const float above_root = (has_client_aside_ ? 1.5f : 0.7f) * radius_;
+      route.add({middle + std::copysign(aside, across), seats_[0].y - above_root});
     } else if (is_low && neck > 0) {
       route.add({middle + neck * across + 0.14f * offset, seats_[0].y + 0.3f * radius_});
     }
@@ -177,7 +183,7 @@ class Panel : Diagram {
   Box draw_clients(const Box& title) {
     const Rules& rules = clusters_.rules();
     outlets_[0] = title.bottom_middle();
-    if (!plan_.shows_client) return title;
+    if (is_miniature_) return title;
     if (is_testing(TrialKind::geography)) return draw_cities(title);
     if (style_.shows_whose) {
       const Seats seats =
@@ -191,7 +197,9 @@ class Panel : Diagram {
       name = fill(texts::read_count, {{"count", Clusters::reads}});
       quorum = fill(texts::badge_r, {{"r", rules.allows_stale_reads ? 1 : rules.r}});
     }
-    const Box client = draw_client(board_, below(title, 0.15f), name);
+    const Anchor at =
+        has_client_aside_ ? inside(inner_, Side::above, 0.45f, Flush::end) : below(title, 0.15f);
+    const Box client = draw_client(board_, at, name);
     Box outlet = client;
     // The leaderless wires start at their label, so that it covers none of them.
     if (topology_ == Topology::leaderless)
@@ -230,7 +238,7 @@ class Panel : Diagram {
 
   void draw_wires() const {
     if (!is_testing(TrialKind::reads)) draw_copy_wires(!style_.shows_whose);
-    if (plan_.shows_client) draw_write_wires();
+    if (!is_miniature_) draw_write_wires();
     for (const NodeId node : World::all) {
       if (clusters_.reads_served(topology_, node) > 0)
         draw_arrow(client_route(0, node), Color::read, clusters_.up(node));
@@ -322,7 +330,7 @@ class Panel : Diagram {
   void draw_waiting_copies() const {
     for (const NodeId node : World::all) {
       const std::optional<NodeId> source = clusters_.copy_waits_at(topology_, node);
-      if (!source || database_.version(*source) == 0 || !plan_.shows_client) continue;
+      if (!source || database_.version(*source) == 0 || is_miniature_) continue;
       constexpr float scale = 0.7f;  // so that four fit under one leader
       const Point at = node_route(*source, node).at(0.55f);
       const Pen::Scope smaller = board_.place(at * (1 - scale), scale);
@@ -398,12 +406,12 @@ class Panel : Diagram {
       const Box line = cut_top(rest, 1.2f * em_);
       const Box strip = cut_top(rest, (has_bar || tone != Tone::plain ? 0.65f : 0.1f) * em_);
       if (tone != Tone::plain) {
-        draw_tag(board_, inside(line, Side::above, plan_.shows_client ? 0.1f : -0.2f),
+        draw_tag(board_, inside(line, Side::above, is_miniature_ ? -0.2f : 0.1f),
                  board_.fitting({headline.in_full, headline.in_short}, line.width - 0.9f * em_),
                  tone_color(tone), box_.width - 1.2f * em_);
       } else {
         draw_words(line, headline, {});
-        if (has_bar && plan_.shows_client)
+        if (has_bar && !is_miniature_)
           draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
       }
     }
@@ -418,6 +426,9 @@ class Panel : Diagram {
                              : model_.world().regions || clusters_.is_cable_cut();
   const PanelPlan& plan_;
   Box box_;
+  Box inner_ = box_.middle(box_.width, plan_.margin);
+  bool has_client_aside_ = plan_.client == PanelPlan::Client::beside_title;
+  bool is_miniature_ = plan_.client == PanelPlan::Client::hidden;
   Point outlets_[2];  // where each client's wires start
 };
 

@@ -29,8 +29,8 @@ void draw_score_row(Board& board, TrialKind kind, const Box& row, bool is_chosen
   if (is_chosen) paint = {mixed(theme.region, accent, 0.1f), accent, 0.12f * em};
   board.box(row, 0.5f * em, paint);
 
-  Box lines = Box::around(row.center(), row.width, board.stretch({2.2f, 2.4f}) * em);
-  const Point start = Point{cut_top(lines, 1.1f * em).left_middle()} + Point{1.5f * em, 0};
+  Box lines = Box::around(row.center(), row.width, board.stretch({2.1f, 2.4f}) * em);
+  const Point start = Point{cut_top(lines, 1.05f * em).left_middle()} + Point{1.5f * em, 0};
   draw_note(board, start, score.label, Align::left);
   draw_in_columns(board, lines, score.ratings, {});
   if (!board.offers(test.command)) return;
@@ -70,7 +70,7 @@ void draw_segments(Board& board, const Control& control, const Box& strip) {
 }  // namespace
 
 void draw_scorecard(Board& board, const ReplicationTopologyComparison& model, Box& area) {
-  const float pitch = board.stretch(board.pick(Stretch{47, 58}, Stretch{34, 41}));
+  const float pitch = board.stretch(board.pick(Stretch{45, 58}, Stretch{34, 41}));
   Box rest = cut_bottom(area, pitch * static_cast<float>(all_trials.size()));
   const std::optional<Trial>& trial = model.trial();
   for (const TrialKind kind : all_trials) {
@@ -89,7 +89,7 @@ void draw_column_headings(Board& board, Box& area) {
 
 // The strip is always there, so that no node moves when a test starts.
 void draw_trial_switch(Board& board, const ReplicationTopologyComparison& model, Box& area) {
-  const Box strip = cut_bottom(area, board.stretch(board.pick(Stretch{36, 48}, Stretch{30, 38})));
+  const Box strip = cut_bottom(area, board.stretch(board.pick(Stretch{34, 48}, Stretch{30, 38})));
   if (const std::optional<Trial>& trial = model.trial()) {
     draw_segments(board, *model.controls().find(texts::switch_of(trial->kind).id), strip);
   } else if (board.offers({trial_button(TrialKind::latency), {}})) {
