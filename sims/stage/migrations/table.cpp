@@ -367,6 +367,20 @@ void migrate_topology(StoredLink& link) {
   migrate_scorecard(link);
 }
 
+void migrate_topology_goals(StoredLink& link) {
+  if (!link.has("link-version") || link.has("deposit")) return;
+  if (!link.has_move("goal-lose,goal-survive")) return;
+  // These goals chose Async. They also let the reader highlight any panel, and sent the second write sooner.
+  if (link.uses("replication=s*,replication=majority")) {
+    link.replace_move("goal-lose", "replication=asynchronous,goal-lose");
+    link.replace_move("goal-survive", "replication=asynchronous,goal-survive");
+  }
+  const bool has_other_panel =
+      link.has_move("topology") || link.has("topology=multi-*,topology=leaderless");
+  if (has_other_panel || link.has_move("goal-survive,node-1=true,test-latency,test=latency"))
+    link.mark_as_differing();
+}
+
 void migrate_retries(StoredLink& link) {
   require_start(link, "profit", "deliver@0,deliver@2.307");
   require_start(link, "overlap", "deliver@0,deliver@2.341");
@@ -444,6 +458,7 @@ constexpr Migration all_migrations[] = {
     {"replica-repair", "2", migrate_repair},
     {"replication-lag", "2", migrate_lag},
     {"replication-topology-comparison", "2", migrate_topology},
+    {"replication-topology-comparison", "0.12.0", migrate_topology_goals},
     {"retries-and-idempotency", "2", migrate_retries},
     {"sharding-strategies", "2", migrate_sharding},
     {"split-brain-scenario", "2", migrate_split_brain},
