@@ -286,6 +286,17 @@ test('an entry of the wording outlasts a release that rewords its text or rename
   }
 });
 
+test('a person’s new name reaches every sentence, and no other word', () => {
+  const id = 'replication-topology-comparison';
+  const site = newBook(`--add=${id}`);
+  site.write('wording.json', JSON.stringify({ [id]: { Ann: 'Priya' } }));
+  assert.doesNotMatch(site.copy(), /Skipped|still appears/);
+  const reworded = JSON.parse(/id="wording-en">(.*?)<\/script>/s.exec(site.read(`${id}/main.html`))[1])[id];
+  for (const [key, english] of Object.entries(json(`dist/sims/shared/languages/en/${id}.json`)))
+    assert.equal(reworded[key] ?? english, english.replace(/\bAnn\b/g, 'Priya'), key);
+  assert.doesNotMatch(site.read(`${id}/index.md`).replace(/^---\n.*?\n---\n/s, ''), /\bAnn\b/);
+});
+
 test('a record that exceeds a limit is refused, with the limit', () => {
   const site = newBook();
   for (const [record, limit] of [
@@ -309,7 +320,7 @@ test('a mistake in the wording is named', () => {
     ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
     ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],
     [Buffer.from('{\n"paxos": {"title": "Café"}}', 'latin1'), 1, /not in UTF-8 \(line 2\)/],
-    ['{"split-brain-scenario": {"Ann": "Priya"}}', 0, /"Ann" still appears in/],
+    ['{"split-brain-scenario": {"Heal Partition": "Mend"}}', 0, /"Heal Partition" still appears in/],
     ['{\n“paxos”: {}}', 1, /line 2 has the wrong kind of quotation mark/],
   ]) {
     site.write('wording.json', wording);

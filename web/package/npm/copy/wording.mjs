@@ -15,6 +15,7 @@ import { sectionId } from './wording-targets.mjs';
  *   `current` is our text in the section's language.
  */
 
+const PEOPLE = ['Ann', 'Ben', 'Cleo', 'Dev'];
 const MAX_SUGGESTIONS = 3;
 /** Each search reads every text. */
 const MAX_SEARCHES = 20;
@@ -66,11 +67,16 @@ export function applyWording(files, sections, { source, ids, earlier }) {
     for (const [id, texts] of textsBySim) {
       const changed = texts.filter(({ reworded }) => reworded);
       for (const { current, reworded } of changed) changes.add(`"${current}" -> "${reworded}"`);
-      for (const mention of outdatedMentions(texts)) changes.add(mention);
-      addToPages(files, id, language, changed);
       const replacements = new Map(changed.map(({ current, reworded = '' }) => [current, reworded]));
+      const people = changed.filter(({ english }) => PEOPLE.includes(english)).map(({ current }) => current);
+      for (const mention of outdatedMentions(texts, people)) changes.add(mention);
+      const renamed = texts.flatMap((text) => {
+        const reworded = renamedIn(text.current, people, (name) => replacements.get(name) ?? name);
+        return text.reworded || reworded === text.current ? [] : [{ ...text, reworded }];
+      });
+      addToPages(files, id, language, [...changed, ...renamed]);
       for (const path of lessonsOf(files, id, language)) {
-        files.set(path, rewordLesson(`${files.get(path)}`, replacements));
+        files.set(path, rewordLesson(`${files.get(path)}`, replacements, people));
         labels.set(path, [...replacements.keys()]);
       }
     }
@@ -94,8 +100,17 @@ const lessonsOf = (files, id, language) =>
 const MENTION =
   /(?<=<(?:strong|span|td|h1)\b[^<>]*>)[^<>]+(?=<)|(?<=\*\*)[^*\n]+(?=\*\*)|(?<=[“„«])[^“”»<\n]+(?=[“”»])/g;
 
-/** @type {(lesson: string, replacements: Map<string, string>) => string} */
-function rewordLesson(lesson, replacements) {
+/**
+ * Replaces each of these names where it is a whole word. German adds an s for the genitive.
+ * @type {(text: string, names: string[], rename: (name: string) => string) => string}
+ */
+const renamedIn = (text, names, rename) =>
+  names.length
+    ? text.replace(new RegExp(`(?<!\\p{sc=Latin})(?:${names.join('|')})(?=s?(?!\\p{sc=Latin}))`, 'gu'), rename)
+    : text;
+
+/** @type {(lesson: string, replacements: Map<string, string>, people: string[]) => string} */
+function rewordLesson(lesson, replacements, people) {
   /** @param {string} html */
   const decoded = (html) => html.replaceAll('&#39;', "'").replaceAll('&amp;', '&').replaceAll('\u00a0', ' ');
   // Character references are plain text in both HTML and Markdown.
@@ -106,10 +121,12 @@ function rewordLesson(lesson, replacements) {
     const replacement = replacements.get(decoded(mention));
     return replacement ? escaped(replacement) : mention;
   };
+  /** A name is replaced only once, in case two people have swapped theirs. @param {string} mention */
+  const rewordedLabel = (mention) => (people.includes(mention) ? mention : reworded(mention));
   // The odd parts are scripts and front matter, where a character reference would show.
   return lesson
     .split(/(<script.*?<\/script>|^---\n.*?\n---\n)/s)
-    .map((part, i) => (i % 2 ? part : part.replace(MENTION, reworded)))
+    .map((part, i) => (i % 2 ? part : renamedIn(part.replace(MENTION, rewordedLabel), people, reworded)))
     .join('');
 }
 
@@ -208,12 +225,13 @@ function suggestions(texts, name) {
 }
 
 /**
- * Finds the sentences that still use the old label of a control, or the old name of a person.
- * @type {(texts: Text[]) => string[]}
+ * Finds the sentences that still use the old label of a control. The names of `people` are replaced everywhere.
+ * @type {(texts: Text[], people: string[]) => string[]}
  */
-function outdatedMentions(texts) {
+function outdatedMentions(texts, people) {
   const labels = new Set(texts.filter(({ reworded }) => reworded).map(({ current }) => current));
-  /** Puts a space on both sides of each word, so that "Ann" isn't found in "Announce". @param {string} text */
+  for (const name of people) labels.delete(name);
+  /** Puts a space on both sides of each word, so that "Reset" isn't found in "Resets". @param {string} text */
   const words = (text) => ` ${text.replace(/\{\w+|[^\p{L}\p{N}]/gu, ' ')} `.replace(/ +/g, ' ');
   const unchanged = texts.filter(({ reworded }) => !reworded).map((text) => ({ ...text, words: words(text.current) }));
   return [...labels].flatMap((label) =>
