@@ -1,4 +1,4 @@
-// The figure's goals: add a node, balance the load by hand, and survive a loss with the fewest virtual nodes.
+// The figure's goals: add a node, balance the load by hand, and survive any loss with virtual nodes.
 
 #include "consistent_hash_ring/goals.hpp"
 
@@ -13,11 +13,14 @@ using namespace tasks;
 
 Status join_goal(const Attempt&, const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
-  if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
-  if (outcome.change.kind != Kind::joined || outcome.is_migrating()) return {};
-  const auto [moved, all] = model.turnover();
-  if (moved == 0) return note(texts::goal_join_empty);
-  return won(texts::goal_join_won, {{"kept", all - moved}, {"all", all}});
+  if (outcome.is_migrating()) return {};
+  const bool has_joined = outcome.change.kind == Kind::joined;
+  if (const auto [moved, all] = model.turnover(); has_joined && moved > 0) {
+    return won(model.settings().has_limit() ? texts::goal_join_won_in_limits : texts::goal_join_won,
+               {{"kept", all - moved}, {"all", all}});
+  }
+  if (!model.can_add()) return note(texts::goal_join_full);
+  return has_joined ? note(texts::goal_join_empty) : Status{};
 }
 
 // Whether the last change took one node from the ring that the goal is about.
@@ -43,20 +46,27 @@ Status balance_goal(const Attempt&, const ConsistentHashRing& model) {
   return model.is_within_goal() ? note(texts::goal_balance_even) : Status{};
 }
 
-Status any_loss_goal(const Attempt&, const ConsistentHashRing& model) {
+Status verdict_on_loss(const ConsistentHashRing& model) {
   const Change& change = model.outcome().change;
+  const Sample& sample = model.sample();
+  if (change.was_within_goal) {
+    const bool has_two = model.settings().vnodes == 2;
+    return won(has_two ? texts::goal_survive_won_with_two : texts::goal_survive_won);
+  }
+  if (!model.exceeds_goal(sample.busiest))
+    return miss(texts::goal_survive_lucky, {{"node", node_label(change.worst_loss)}});
+  return lost(texts::goal_survive_over,
+              {{"node", node_label(sample.busiest)}, {"count", number_text(sample.most, 0)}});
+}
+
+Status any_loss_goal(const Attempt&, const ConsistentHashRing& model) {
   const int vnodes = model.settings().vnodes;
   if (model.settings().has_limit()) return note(texts::goal_needs_no_limit);
-  if (has_lost_one(model)) {
-    if (!change.was_within_goal) return lost(texts::goal_survive_early);
-    if (change.had_spare_vnodes) return lost(texts::goal_survive_costly);
-    return won(vnodes > 2 ? texts::goal_survive_won : texts::goal_survive_won_with_two);
-  }
+  if (has_lost_one(model)) return verdict_on_loss(model);
   if (model.nodes().size() != goal_nodes) return wrong_size(model);
-  if (model.is_within_goal())
-    return note(texts::goal_survive_safe, {{"count", model.ring().table().size()}});
-  const bool has_only_dragged = vnodes == 1 && change.kind == Kind::placed;
-  return has_only_dragged ? miss(texts::goal_survive_one_arc) : Status{};
+  if (model.is_within_goal()) return note(texts::goal_survive_safe);
+  if (vnodes == 1) return note(texts::goal_survive_one_arc);
+  return vnodes > 2 ? note(texts::goal_survive_random) : Status{};
 }
 
 }  // namespace

@@ -142,20 +142,7 @@ Status replicas_goal(const Attempt&, const ConsistentHashRing& model) {
 
 // Removes the node that leaves the most keys on one survivor.
 std::string worst_failure(const ConsistentHashRing& model) {
-  NodeId worst = 0;
-  int highest = 0;
-  for (const distributed::Node& node : model.nodes()) {
-    distributed::Ring rest = model.ring();
-    rest.leave(node.id);
-    int loads[max_nodes + 1] = {};
-    for (const auto& key : model.outcome().keys) {
-      const int load = ++loads[rest.next(key.point).owner];
-      if (load <= highest) continue;
-      highest = load;
-      worst = node.id;
-    }
-  }
-  return phrase({"remove-node-", worst, " ..."});
+  return phrase({removal_id(losses_of(model.ring(), model.outcome().keys).worst), " ..."});
 }
 
 Status survive_goal(const Attempt&, const ConsistentHashRing& model) {

@@ -10,9 +10,7 @@ namespace microsims::ring_sim {
 
 namespace {
 
-double sample_keys_in(const distributed::Share& share) {
-  return std::round(share.share * max_keys);
-}
+constexpr int most_drawn_keys = 1500;
 
 }  // namespace
 
@@ -26,16 +24,18 @@ Sample ConsistentHashRing::measure_sample() const {
   Sample sample;
   sample.keys.resize(max_nodes + 1);
   sample.gains.resize(max_nodes + 1);
-  const std::vector<Key> keys = placed_keys(ring_, bound_, max_keys);
+  std::vector<Key> keys = placed_keys(ring_, bound_, max_keys);
   const std::vector<Key> earlier =
       change.kind == Kind::none ? keys : placed_keys(earlier_ring_, earlier_bound_, max_keys);
   for (std::size_t i = 0; i < keys.size(); ++i) {
     ++sample.keys[keys[i].owner];
-    sample.moved += keys[i].owner != earlier[i].owner;
+    keys[i].from = earlier[i].owner;
+    sample.moved += keys[i].owner != keys[i].from;
     if (!change.is_membership()) continue;
     ++sample.gains[keys[i].owner];
-    --sample.gains[earlier[i].owner];
+    --sample.gains[keys[i].from];
   }
+  sample.drawn.assign(keys.begin(), keys.begin() + most_drawn_keys);
   const auto most = std::max_element(sample.keys.begin(), sample.keys.end());
   sample.busiest = static_cast<NodeId>(most - sample.keys.begin());
   sample.most = *most;
@@ -51,53 +51,17 @@ Sample ConsistentHashRing::measure_sample() const {
 
   if (settings_.has_limit()) return sample;
   if (goal() == Goal::survive && nodes().size() == goal_nodes) {
-    outline_worst_losses(sample, keys);
-  } else if (change.kind == Kind::vnodes && settings_.vnodes > 1) {
-    outline_without_vnodes(sample);
+    sample.outlines = Sample::Outlines::worst_loss;
+    sample.losses = losses_of(ring_, keys);
+    for (Pile& pile : sample.piles) pile.outline = sample.losses.peaks[pile.node];
+  } else if (change.kind == Kind::vnodes && settings_.vnodes > 1 && !is_load_goal()) {
+    sample.outlines = Sample::Outlines::without_vnodes;
+    for (Pile& pile : sample.piles)
+      pile.outline = std::round(spread_with(1).shares[nodes().index(pile.node)].share * max_keys);
   }
-  return sample;
-}
-
-void ConsistentHashRing::outline_without_vnodes(Sample& sample) const {
-  sample.outlines = Sample::Outlines::without_vnodes;
-  for (Pile& pile : sample.piles) {
-    pile.outline = sample_keys_in(spread_with(1).shares[nodes().index(pile.node)]);
+  for (const Pile& pile : sample.piles)
     sample.tallest_outline = std::max(sample.tallest_outline, pile.outline);
-  }
-}
-
-void ConsistentHashRing::outline_worst_losses(Sample& sample, const std::vector<Key>& keys) const {
-  sample.outlines = Sample::Outlines::worst_loss;
-  for (const Node& gone : nodes()) {
-    Ring rest = ring_;
-    rest.leave(gone.id);
-    std::vector<double> loads = sample.keys;
-    for (const Key& key : keys) {
-      if (key.owner == gone.id) ++loads[rest.owner_of_hash(key.point)];
-    }
-    for (Pile& pile : sample.piles) {
-      pile.outline = std::max(pile.outline, loads[pile.node]);
-      if (pile.node == gone.id || loads[pile.node] <= sample.tallest_outline) continue;
-      sample.tallest_outline = loads[pile.node];
-      sample.worst_loss = gone.id;
-      sample.worst_heir = pile.node;
-    }
-  }
-}
-
-// Tries every smaller number, because a ring can be luckier with 5 than with 15.
-bool ConsistentHashRing::is_within_goal_with_fewer_vnodes() const {
-  ConsistentHashRing trial{*this};
-  while (--trial.settings_.vnodes > 1) {
-    trial.rebuild_ring(Kind::vnodes);
-    if (trial.is_within_goal()) return true;
-  }
-  return false;
-}
-
-double ConsistentHashRing::share_of_ring(NodeId node) const {
-  if (!nodes().contains(node)) return 0;
-  return distributed::arc_balance(ring_).shares[nodes().index(node)].share;
+  return sample;
 }
 
 const ConsistentHashRing& ConsistentHashRing::preview(NodeId node, unsigned token,

@@ -31,7 +31,9 @@ constexpr Placements layout_placements[] = {
     {{{{30}, {110}, {160}, {270}, {310}}}},
     {{{{310, 330}, {10, 110}, {70, 200}, {30, 270}, {130, 250}}}}};
 constexpr Placements bunched_in_threes{{{{20}, {50}, {90}, {200}, {230}, {260}}}};
-constexpr Placements evenly_spaced{{{{30}, {90}, {150}, {210}, {270}, {330}}}};
+// C and F each have their two tokens side by side. Any loss is safe once they split the two long arcs.
+constexpr Placements nearly_safe{
+    {{{360, 120}, {300, 60}, {90, 80}, {210, 30}, {270, 150}, {180, 170}}}};
 constexpr double limits[] = {0, 1.25, 2};
 constexpr Milliseconds settle_time = 400ms;  // after the last key has landed
 
@@ -120,7 +122,10 @@ void ConsistentHashRing::declare_options() {
       .on_change([this] {
         slider_chose_sample_ = false;
         preview_.reset();
-      });
+      })
+      .why_irrelevant = [this] {
+    return is_load_goal() || !outcome_.has_named_keys() ? texts::keys_are_given : Text{};
+  };
 }
 
 // These have no Effect, because Reset would then keep their values, and with them the nodes that were added.
@@ -128,7 +133,10 @@ void ConsistentHashRing::declare_starting_ring() {
   const auto start_again = [this] { restart(); };
   controls_.slider("nodes", texts::nodes, settings_.nodes, {fixed_nodes, max_nodes, 1})
       .shown(Shown::never)
-      .on_change(start_again);
+      .on_change([this] {
+        starting_nodes_ = settings_.nodes;
+        restart();
+      });
   controls_.slider("keys", texts::keys, settings_.keys, {8, max_keys, 1})
       .shown(Shown::never)
       .on_change(start_again);
@@ -190,15 +198,20 @@ void ConsistentHashRing::enter_goal() {
     forget_change();  // it may have been counted in keys that the ring no longer shows
     return;
   }
-  outcome_.has_dropped_options = settings_.has_limit() || settings_.replicas() > 1;
-  settings_ = {.keys = settings_.keys};
-  slider_chose_sample_ = false;
-  if (!shows_sample()) {
+  outcome_.has_dropped_options = false;
+  if (goal() == Goal::join) {
+    settings_.nodes = starting_nodes_;
+    settings_.followed_key = 0;
     restart();
     return;
   }
-  settings_.nodes = goal_nodes;
-  restart_with(goal() == Goal::balance ? bunched_in_threes : evenly_spaced);
+  outcome_.has_dropped_options = settings_.has_limit() || settings_.replicas() > 1;
+  settings_ = {.vnodes = goal() == Goal::balance ? 1 : 2,
+               .nodes = goal_nodes,
+               .keys = settings_.keys,
+               .positions = settings_.positions};
+  slider_chose_sample_ = false;
+  restart_with(goal() == Goal::balance ? bunched_in_threes : nearly_safe);
 }
 
 void ConsistentHashRing::restart() {
@@ -257,8 +270,13 @@ void ConsistentHashRing::join_at_hash(NodeId node) {
   change_nodes(Kind::joined, node);
 }
 
-// Picks a random node that is not fixed. Those sort after the fixed ones.
+// Picks a random node that is not fixed. Those sort after the fixed ones. The last goal is about any
+// loss, so a lucky pick would leave a ring that looks fine beside a failed attempt.
 void ConsistentHashRing::remove_node() {
+  if (goal() == Goal::survive && sample().losses.worst != 0) {
+    remove(sample().losses.worst);
+    return;
+  }
   const auto first = std::find_if(nodes().begin(), nodes().end(),
                                   [](const Node& node) { return !is_fixed(node.id); });
   const auto count = static_cast<std::uint32_t>(nodes().end() - first);
@@ -267,11 +285,11 @@ void ConsistentHashRing::remove_node() {
 
 void ConsistentHashRing::remove(NodeId node) {
   const bool was_within_goal = is_within_goal();
-  const bool had_spare_vnodes = was_within_goal && is_within_goal_with_fewer_vnodes();
+  const NodeId worst_loss = goal() == Goal::survive ? sample().losses.worst : 0;
   has_left_[node] = true;
   change_nodes(Kind::left, node);
   outcome_.change.was_within_goal = was_within_goal;
-  outcome_.change.had_spare_vnodes = had_spare_vnodes;
+  outcome_.change.worst_loss = worst_loss;
 }
 
 void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
@@ -340,15 +358,14 @@ void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
                                         : distributed::MembershipChange{ring_, node, false}.heirs();
   change.by_hash_mod =
       static_cast<int>(compared_.moved_by_hash_mod(key_names(outcome_.keys.size())));
-  for (const Key& key : outcome_.keys)
-    change.already_leaving += outcome_.is_moving(key) && key.from == number;
   outcome_.change = change;
   start_migration();
 }
 
 void ConsistentHashRing::rebuild_ring(Kind why) {
   Change& change = outcome_.change;
-  change = {.kind = why, .vnodes_before = static_cast<int>(ring_.scheme().vnodes)};
+  // A setting that the page opens with has moved no keys.
+  change = {.kind = record_.total_marks() == 0 ? Kind::none : why};
   note_earlier_ring();
   ring_ = ring_with(settings_.vnodes);
   // Keep the experiments in step with the slider.
@@ -414,7 +431,7 @@ void ConsistentHashRing::start_migration() {
   spreads_.clear();
   change.moved = place_keys();
   outcome_.total_migrated += change.moved;
-  if (!shows_sample()) schedule_moves();  // the sample's keys change owners at once
+  if (!is_load_goal()) schedule_moves();  // the sample's keys change owners at once
   note_handover();
   note_piles();
 }
@@ -550,27 +567,15 @@ Probe ConsistentHashRing::probe(int found) const {
   return {index, point, token, owner};
 }
 
-bool ConsistentHashRing::compares_evenness() const {
-  return outcome_.change.kind == Kind::vnodes && settings_.vnodes > 1 && counts_sample() &&
-         !settings_.has_limit();
-}
-
-bool ConsistentHashRing::has_moved_slider() const {
-  const auto is_slide = [](const Mark& mark) { return mark.id == "vnodes"; };
-  return outcome_.change.kind == Kind::vnodes &&
-         std::any_of(record_.marks().begin(), record_.marks().end(), is_slide);
-}
-
 Turnover ConsistentHashRing::turnover() const {
   const Change& change = outcome_.change;
-  if (shows_sample()) return {sample().moved, max_keys};
+  if (counts_sample()) return {sample().moved, max_keys};
   const auto all = static_cast<int>(outcome_.keys.size());
-  if (change.kind == Kind::vnodes && !has_moved_slider()) return {0, all};
   return {change.node == 0 ? change.reassigned : outcome_.arrived, all};
 }
 
 bool ConsistentHashRing::is_within_goal() const {
-  if (!shows_sample()) return false;
+  if (!is_load_goal()) return false;
   if (goal() == Goal::balance) return sample().most <= goal_load();
   return sample().outlines == Sample::Outlines::worst_loss &&
          sample().tallest_outline <= goal_load();
@@ -581,14 +586,11 @@ bool ConsistentHashRing::is_overloaded(NodeId node, int limit) const {
          outcome_.stored_at(node) > limit;
 }
 
-std::optional<int> ConsistentHashRing::capacity_for(std::size_t keys) const {
-  if (!settings_.has_limit()) return std::nullopt;
-  return static_cast<int>(std::ceil(settings_.bound() * static_cast<double>(keys) /
-                                    static_cast<double>(nodes().size())));
-}
-
 std::optional<int> ConsistentHashRing::capacity() const {
-  return capacity_for(counts_sample() ? max_keys : outcome_.keys.size());
+  if (!settings_.has_limit()) return std::nullopt;
+  const auto keys = static_cast<double>(counts_sample() ? max_keys : outcome_.keys.size());
+  return static_cast<int>(
+      std::ceil(settings_.bound() * keys / static_cast<double>(nodes().size())));
 }
 
 }  // namespace microsims::ring_sim

@@ -39,8 +39,8 @@ struct Settings {
   int vnodes = 1;
   Copies copies = Copies::one;
   Limit limit = Limit::none;
-  Counted counted = Counted::shown;  // by the histogram
-  int followed_key = 0;              // 1 for the first key, 0 for none
+  Counted counted = Counted::shown;
+  int followed_key = 0;  // 1 for the first key, 0 for none
 
   // A link or a step of the story starts the ring from these.
   NodeId nodes = 5;  // it follows each join and removal
@@ -71,10 +71,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   // The ring's geometry.
 
   const Ring& ring() const { return ring_; }
-  /// The ring before the last change.
-  const Ring& earlier_ring() const { return earlier_ring_; }
   const distributed::Nodes& nodes() const { return ring_.nodes(); }
-  const Placements& placements() const { return placements_; }
   /// The position of one of a node's tokens. The node is drawn at its first.
   Hash home_of(const Node& node, unsigned token = 0) const {
     return placements_.point_of(node, token);
@@ -88,48 +85,39 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   /// The key to find after `found` correct picks. The first is just past a node, and the second is
   /// just before 0°, so that neither belongs to the nearest fixed node.
   Probe probe(int found) const;
-  /// The fraction of the ring that a node owns, or 0 if it has left.
-  double share_of_ring(NodeId node) const;
 
-  // What the histogram is about, for the picture and the words to agree on.
+  // Which keys are counted. The counter, the histogram and the words all count the same ones.
 
-  /// Whether it counts the sample instead of the keys on the ring.
+  /// Whether that is the sample. Keys that are too many to label need none.
   bool counts_sample() const {
-    return shows_sample() || settings_.counted == Settings::Counted::background;
+    return is_load_goal() ||
+           (settings_.counted == Settings::Counted::background && outcome_.has_named_keys());
   }
   const std::vector<Pile>& piles() const {
     return counts_sample() ? sample().piles : outcome_.piles;
   }
-  /// The last change in the keys that the ring shows. One that migrates is counted when it lands.
+  /// The last change in those keys. Outside the sample, a key is counted when it lands.
   Turnover turnover() const;
-  /// Whether the bars are compared with those for one virtual node.
-  bool compares_evenness() const;
-  /// Whether the last change was to the virtual nodes, and not just as an initial setting.
-  bool has_moved_slider() const;
   /// Whether a node stores more than `limit` keys once they have all landed. 0 means no limit.
   bool is_overloaded(NodeId node, int limit) const;
-  /// The most that a node may own of this many keys, if there is a load limit.
-  std::optional<int> capacity_for(std::size_t keys) const;
-  /// The same for the keys that the bars count.
+  /// The most of them that a node may own, if there is a load limit.
   std::optional<int> capacity() const;
 
   // The figure's goals.
 
   Goal goal() const { return static_cast<Goal>(goal_number()); }
-  /// Whether the goal is about the sample, which then takes the place of the keys on the ring.
-  bool shows_sample() const { return goal() == Goal::balance || goal() == Goal::survive; }
+  /// Whether the goal is about the sample, which then takes the place of the labeled keys.
+  bool is_load_goal() const { return goal() == Goal::balance || goal() == Goal::survive; }
   /// The most that such a goal lets a node have.
   int goal_load() const { return goal() == Goal::balance ? balanced_load : survivable_load; }
   bool exceeds_goal(NodeId node) const {
-    return shows_sample() && sample().keys[node] > goal_load();
+    return is_load_goal() && sample().keys[node] > goal_load();
   }
   /// Whether no node exceeds it, and in the last goal, whether none would after any one loss.
   bool is_within_goal() const;
 
   // Previews of a move.
 
-  /// The ring as it would be with another number of virtual nodes.
-  Ring ring_with(int vnodes) const { return placements_.ring_of(nodes(), vnodes); }
   /// The model as it would be with this token at `degrees`, once the keys have landed. The node joins
   /// if it has to. The preview has no controls, and lasts until the next call.
   const ConsistentHashRing& preview(NodeId node, unsigned token, int degrees) const;
@@ -185,6 +173,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void start_demo(Demo demo);
   void end_comparison();
 
+  Ring ring_with(int vnodes) const { return placements_.ring_of(nodes(), vnodes); }
   void note_earlier_ring();
   void change_nodes(Kind kind, NodeId number);
   void rebuild_ring(Kind why);
@@ -202,9 +191,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // measurements.cpp
   Sample measure_sample() const;
-  bool is_within_goal_with_fewer_vnodes() const;
-  void outline_without_vnodes(Sample& sample) const;
-  void outline_worst_losses(Sample& sample, const std::vector<Key>& keys) const;
 
   Settings settings_;
   Outcome outcome_;
@@ -214,6 +200,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   distributed::Generator name_rng_{0};
   std::vector<std::string> names_;  // indexed by node number
   std::bitset<max_nodes + 2> has_left_;
+  NodeId starting_nodes_ = settings_.nodes;
   NodeId node_limit_ = default_max_nodes;
   bool slider_chose_sample_ = false;
   Placements placements_;

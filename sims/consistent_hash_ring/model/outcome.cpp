@@ -26,4 +26,23 @@ float Outcome::demo_progress(Demo which) const {
   return static_cast<float>(1 - seconds_of(demo_left) / seconds_of(duration_of(demo)));
 }
 
+Losses losses_of(const distributed::Ring& ring, const std::vector<Key>& keys) {
+  Losses losses{.peaks = std::vector<double>(max_nodes + 1)};
+  for (const distributed::Node& gone : ring.nodes()) {
+    distributed::Ring rest = ring;
+    rest.leave(gone.id);
+    double loads[max_nodes + 1] = {};
+    for (const Key& key : keys)
+      ++loads[key.owner == gone.id ? rest.owner_of_hash(key.point) : key.owner];
+    for (const distributed::Node& node : rest.nodes()) {
+      if (loads[node.id] > losses.peaks[losses.heir]) {
+        losses.worst = gone.id;
+        losses.heir = node.id;
+      }
+      losses.peaks[node.id] = std::max(losses.peaks[node.id], loads[node.id]);
+    }
+  }
+  return losses;
+}
+
 }  // namespace microsims::ring_sim

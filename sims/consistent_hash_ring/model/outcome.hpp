@@ -77,15 +77,13 @@ struct Change {
   NodeId neighbor = 0;
 
   // If it joined or left.
-  std::size_t neighbors = 0;      // how many nodes gave up or inherited its arcs
-  int by_hash_mod = 0;            // how many of the same keys hash % N would have moved
-  int already_leaving = 0;        // keys that were in flight from the node when it was removed
-  bool was_within_goal = false;   // just before the node left
-  bool had_spare_vnodes = false;  // the goal would have been met with fewer
+  std::size_t neighbors = 0;     // how many nodes gave up or inherited its arcs
+  int by_hash_mod = 0;           // how many of the same keys hash % N would have moved
+  bool was_within_goal = false;  // just before the node left
+  NodeId worst_loss = 0;         // at that time, in the last goal
 
   // If the ring was rebuilt.
-  int reassigned = 0;  // keys that got a new owner, relative to vnodes_before
-  int vnodes_before = 0;
+  int reassigned = 0;  // keys that got a new owner
 
   bool is_membership() const { return kind == Kind::joined || kind == Kind::left; }
 };
@@ -166,8 +164,16 @@ struct Turnover {
   int all;
 };
 
-/// The last change's outcome for 10,000 keys, which are enough to show how even the load is. They don't
-/// migrate, and they aren't replicated.
+/// What losing any one node would do to the others.
+struct Losses {
+  std::vector<double> peaks{};  // the most keys that each node could end up with, by node number
+  NodeId worst = 0;             // the node whose loss leaves the highest of these on `heir`
+  NodeId heir = 0;
+};
+Losses losses_of(const distributed::Ring& ring, const std::vector<Key>& keys);
+
+/// The last change's outcome for 10,000 keys, which are enough to show how even the load is. They change
+/// owners at once, and they aren't replicated.
 struct Sample {
   /// What each pile's outline stands for.
   enum class Outlines {
@@ -180,14 +186,14 @@ struct Sample {
   /// How many each gained in a join or a removal. A loss is negative.
   std::vector<double> gains;
   std::vector<Pile> piles;  // for the same nodes as Outcome::piles
+  std::vector<Key> drawn;   // the first of the keys, which the ring shows as dots
   int moved = 0;            // keys that changed owners
   NodeId busiest = 0;
   double most = 0;       // the busiest node's keys
   double peak_load = 0;  // the same, as a multiple of the average
   Outlines outlines = Outlines::none;
   double tallest_outline = 0;
-  NodeId worst_loss = 0;  // the node whose loss leaves that many keys on `worst_heir`
-  NodeId worst_heir = 0;
+  Losses losses;  // only with those outlines
 };
 
 /// A key's owners before and after a change.

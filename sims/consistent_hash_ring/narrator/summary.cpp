@@ -1,7 +1,6 @@
 #include "consistent_hash_ring/narrator/summary.hpp"
 
 #include <algorithm>
-#include <cmath>
 
 #include "consistent_hash_ring/texts.hpp"
 #include "stage/model/words.hpp"
@@ -38,9 +37,13 @@ std::string describe_order(const distributed::Ring& ring) {
   return fill(texts::clockwise_order, {{"nodes", list_of(labels)}});
 }
 
+int load_of(const ConsistentHashRing& model, NodeId node) {
+  if (model.counts_sample()) return static_cast<int>(model.sample().keys[node]);
+  return model.outcome().owned_by(node);
+}
+
 std::string load_text(const ConsistentHashRing& model, NodeId node) {
-  if (model.counts_sample()) return number_text(model.sample().keys[node], 0);
-  return phrase({model.outcome().owned_by(node)});
+  return number_text(load_of(model, node), 0);
 }
 
 std::string keys_text(const ConsistentHashRing& model, NodeId node) {
@@ -59,8 +62,7 @@ std::string positions_text(const ConsistentHashRing& model, NodeId node) {
 }
 
 SummaryTable table_of_nodes(const ConsistentHashRing& model) {
-  SummaryTable table{.caption = model.counts_sample() ? texts::per_node_of_10000 : texts::per_node,
-                     .headings = {texts::node_axis}};
+  SummaryTable table{.caption = texts::per_node, .headings = {texts::node_axis}};
   const std::vector<NodeId> order = nodes_clockwise(model.ring());
   for (const NodeId node : order) table.rows.push_back({node_label(node)});
   const auto add_column = [&](Text heading, auto cell_of) {
@@ -82,30 +84,17 @@ std::string describe_nodes(const ConsistentHashRing& model) {
     if (lists_keys(model)) {
       for (const std::size_t key : model.outcome().keys_at(node)) keys.push_back(key_label(key));
     }
-    Text part = keys.empty() ? texts::owns : texts::owns_these;
-    if (model.counts_sample()) part = texts::sample_bar;
+    const Text part = keys.empty() ? texts::owns : texts::owns_these;
     parts.push_back(fill(
         part,
-        {{"node", node_label(node)}, {"count", load_text(model, node)}, {"keys", list_of(keys)}}));
+        {{"node", node_label(node)}, {"count", load_of(model, node)}, {"keys", list_of(keys)}}));
   }
-  if (model.counts_sample()) return fill(texts::sample_bars, {{"bars", list_of(parts)}});
   return as_sentence(list_of(parts));
 }
 
 Text sentence_for(Kind kind) {
   if (kind == Kind::joined) return texts::node_joined;
   return kind == Kind::left ? texts::node_left : texts::node_moved;
-}
-
-std::string describe_sample_change(const ConsistentHashRing& model) {
-  if (model.sample().outlines == Sample::Outlines::worst_loss) return describe_worst_loss(model);
-  if (model.outcome().change.kind == Kind::placed) return describe_placement(model);
-  if (model.compares_evenness()) return describe_evenness(model);
-  const double gain = model.sample().gains[model.outcome().change.node];
-  if (gain == 0) return "";
-  return fill(gain > 0 ? texts::sample_joined : texts::sample_left,
-              {{"node", node_label(model.outcome().change.node)},
-               {"count", number_text(std::abs(gain), 0)}});
 }
 
 std::vector<std::string> summary_items(const ConsistentHashRing& model) {
@@ -116,15 +105,16 @@ std::vector<std::string> summary_items(const ConsistentHashRing& model) {
   if (model.outcome().is_comparing() && model.can_show_hash_mod())
     add(fill(texts::told_comparing, {{"count", model.outcome().change.by_hash_mod},
                                      {"all", model.outcome().keys.size()}}));
-  // The story draws the sample in place of the keys on the ring, so their counts would mislead.
-  add(model.counts_sample() ? describe_sample_change(model) : describe_change(model));
-  if (!model.counts_sample() || model.shows_sample())
-    add(as_sentence(counter_text(model.turnover())));
-  if (model.shows_sample()) add(fill(texts::line_is_at, {{"count", model.goal_load()}}));
+  add(describe_change(model));
+  add(as_sentence(counter_text(model.turnover())));
+  const auto outlines = model.counts_sample() ? model.sample().outlines : Sample::Outlines::none;
+  if (outlines == Sample::Outlines::worst_loss) add(describe_worst_loss(model));
+  if (outlines == Sample::Outlines::without_vnodes) add(describe_evenness(model));
+  if (model.is_load_goal()) add(fill(texts::line_is_at, {{"count", model.goal_load()}}));
   if (const auto key = model.settings().followed()) add(describe_key(model, *key));
-  add(joined(fill(model.counts_sample() ? texts::ring_of_sample : texts::ring_now,
-                  {{"nodes", model.nodes().size()}, {"keys", model.outcome().keys.size()}}),
-             fill(texts::vnodes_now, {{"count", model.settings().vnodes}})));
+  add(joined(
+      fill(texts::ring_now, {{"nodes", model.nodes().size()}, {"keys", model.turnover().all}}),
+      fill(texts::vnodes_now, {{"count", model.settings().vnodes}})));
   add(lists_nodes(model) && model.settings().vnodes <= 2 ? describe_order(model.ring())
                                                          : describe_range(model));
   return items;
@@ -185,27 +175,16 @@ std::string describe_change(const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
   const Change& change = outcome.change;
   if (change.kind == Kind::none) return "";
-  const int reassigned = change.reassigned;
-  if (change.kind == Kind::vnodes) {
-    return fill(reassigned ? texts::vnodes_moved_some : texts::vnodes_moved_none,
-                {{"vnodes", model.settings().vnodes},
-                 {"count", reassigned},
-                 {"before", change.vnodes_before}});
-  }
-  if (change.kind == Kind::bound && !model.settings().has_limit()) {
-    return fill(reassigned ? texts::no_limit_moved_some : texts::no_limit_moved_none,
-                {{"count", reassigned}});
-  }
-  if (change.kind == Kind::bound) {
-    return fill(reassigned ? texts::limit_moved_some : texts::limit_moved_none,
-                {{"times", model.settings().bound()}, {"count", reassigned}});
+  if (change.node == 0) {
+    return fill(change.kind == Kind::vnodes ? texts::vnodes_migrated : texts::limit_migrated,
+                {{"count", model.turnover().moved}});
   }
   const std::string event = fill(sentence_for(change.kind), {{"node", node_label(change.node)}});
-  if (change.moved == 0) return fill(texts::no_key_moves, {{"change", event}});
-  if (outcome.is_migrating())
-    return fill(texts::under_way, {{"change", event}, {"count", change.moved}});
-  if (change.moved > max_named_keys)
-    return fill(texts::many_moves, {{"change", event}, {"count", change.moved}});
+  const int moved = model.counts_sample() ? model.sample().moved : change.moved;
+  if (moved == 0) return fill(texts::no_key_moves, {{"change", event}});
+  if (model.counts_sample() || (moved > max_named_keys && !outcome.is_migrating()))
+    return fill(texts::many_moves, {{"change", event}, {"count", moved}});
+  if (outcome.is_migrating()) return fill(texts::under_way, {{"change", event}, {"count", moved}});
   std::vector<std::string> moves;
   for (std::size_t i = 0; i < outcome.keys.size(); ++i) {
     if (outcome.keys[i].migrates()) moves.push_back(describe_move(texts::move_in_list, outcome, i));
@@ -222,24 +201,14 @@ std::string describe_range(const ConsistentHashRing& model) {
     fewest = std::min(fewest, pile.owned());
     most = std::max(most, pile.owned());
   }
-  return fill(model.counts_sample() ? texts::sample_between : texts::owns_between,
+  return fill(texts::owns_between,
               {{"fewest", number_text(fewest, 0)}, {"most", number_text(most, 0)}});
-}
-
-std::string describe_placement(const ConsistentHashRing& model) {
-  const Turnover keys = model.turnover();
-  Text sentence = keys.moved > 0 ? texts::placed : texts::placed_past_none;
-  if (model.settings().vnodes > 1) sentence = texts::placed_one_of_many;
-  return fill(sentence, {{"node", node_label(model.outcome().change.node)},
-                         {"vnodes", model.settings().vnodes},
-                         {"count", keys.moved},
-                         {"all", keys.all}});
 }
 
 std::string describe_worst_loss(const ConsistentHashRing& model) {
   const Sample& sample = model.sample();
-  return fill(texts::worst_loss, {{"gone", node_label(sample.worst_loss)},
-                                  {"node", node_label(sample.worst_heir)},
+  return fill(texts::worst_loss, {{"gone", node_label(sample.losses.worst)},
+                                  {"node", node_label(sample.losses.heir)},
                                   {"most", number_text(sample.tallest_outline, 0)}});
 }
 

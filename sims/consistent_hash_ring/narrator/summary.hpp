@@ -18,15 +18,13 @@ std::string describe_findings(const ConsistentHashRing& model);
 
 /// The way from a key's hash to its owner and its replicas.
 std::string describe_key(const ConsistentHashRing& model, std::size_t index);
-/// The last change, and the keys on the ring that it moved.
+/// The last change, and the keys that it moved.
 std::string describe_change(const ConsistentHashRing& model);
 /// The lowest and the tallest bar.
 std::string describe_range(const ConsistentHashRing& model);
-/// The move that a node made by hand, once its keys have landed.
-std::string describe_placement(const ConsistentHashRing& model);
 /// Requires a sample whose outlines are of the worst losses.
 std::string describe_worst_loss(const ConsistentHashRing& model);
-/// Requires compares_evenness().
+/// Requires a sample whose outlines are of the ring without virtual nodes.
 std::string describe_evenness(const ConsistentHashRing& model);
 
 // The experiments show these as their findings.

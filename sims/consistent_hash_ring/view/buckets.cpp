@@ -12,13 +12,13 @@ namespace texts = consistent_hash_ring_texts;
 namespace {
 
 struct BucketsPlan {
-  float heading, finding, example, remainders, servers;  // the heights of the rows around the piles
+  float heading, finding, remainders, servers;  // the heights of the rows around the piles
   float radius;
 };
 constexpr BucketsPlan wide_buckets{
-    .heading = 50, .finding = 38, .example = 36, .remainders = 38, .servers = 86, .radius = 34};
+    .heading = 50, .finding = 38, .remainders = 38, .servers = 86, .radius = 34};
 constexpr BucketsPlan narrow_buckets{
-    .heading = 36, .finding = 44, .example = 44, .remainders = 30, .servers = 54, .radius = 22};
+    .heading = 36, .finding = 44, .remainders = 30, .servers = 54, .radius = 22};
 
 // How far the keys are from their old piles to their new ones, from 0 to 1.
 float rehash_progress(const ConsistentHashRing& model) {
@@ -58,27 +58,6 @@ void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from)
   board.text(lines[1], origin, plain);
 }
 
-// "hash % 5 = 4 (E)", which never wraps.
-std::string division_text(const distributed::Nodes& nodes, NodeId owner) {
-  return fill(
-      texts::division,
-      {{"count", nodes.size()}, {"remainder", nodes.index(owner)}, {"node", node_label(owner)}});
-}
-
-// The arithmetic for the first key that moves. The hash itself has too many digits to read.
-std::string worked_example(const ConsistentHashRing& model, std::span<const Owners> all) {
-  std::size_t key = 0;
-  while (key + 1 < all.size() && all[key].before == all[key].after) ++key;
-  const auto owners = all[key];
-  const auto& change = model.compared_change();
-  std::string words = fill(
-      texts::worked_example,
-      {{"key", key_label(key)}, {"division", division_text(change.before.nodes(), owners.before)}});
-  if (model.outcome().has_changed_nodes)
-    append(words, {" →\u00a0", division_text(change.after.nodes(), owners.after)});
-  return words;
-}
-
 void draw_heading(Board& board, const ConsistentHashRing& model, Box row) {
   const std::string title = fill(texts::hash_mod, {{"count", model.nodes().size()}});
   if (model.outcome().is_comparing()) {
@@ -97,7 +76,6 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
   const BucketsPlan& plan = board.pick(wide_buckets, narrow_buckets);
   Box piles = board.bounds();
   const Box heading = cut_top(piles, plan.heading), finding = cut_top(piles, plan.finding);
-  const Box example = cut_top(piles, plan.example);
   const Box servers = cut_bottom(piles, plan.servers),
             remainders = cut_bottom(piles, plan.remainders);
   const auto& change = model.compared_change();
@@ -177,7 +155,6 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
 
   draw_heading(board, model, heading);
   const float width = board.bounds().width - em;
-  draw_note(board, example.center(), worked_example(model, owners), Align::center, width);
   // A count that is still rising would disagree with the status line.
   if (!model.outcome().has_changed_nodes || progress < 0.9f) {
     draw_note(board, finding.center(), texts::remainder_picks, Align::center, width);

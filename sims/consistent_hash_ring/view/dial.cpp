@@ -31,10 +31,6 @@ float angle_of(Hash hash) {
   return static_cast<float>(hash) * (full_turn / 4294967296.f);
 }
 
-float sweep_between(float from, float to) {
-  return to >= from ? to - from : to - from + full_turn;
-}
-
 void spread_out(std::vector<float>& angles, float radius, Point size) {
   std::vector<float*> sorted;
   sorted.reserve(angles.size());
@@ -94,12 +90,6 @@ bool Outskirts::is_free(const Box& box) const {
          board_.canvas().is_free(board_.to_canvas(padded)) &&
          std::none_of(taken_.begin(), taken_.end(),
                       [&](const Box& other) { return other.overlaps(padded); });
-}
-
-bool Outskirts::is_clear(std::span<const Point> points) const {
-  return std::all_of(points.begin(), points.end(), [&](Point point) {
-    return board_.canvas().is_free(board_.to_canvas(Box::around(point, 2, 2)));
-  });
 }
 
 std::optional<Box> Outskirts::claim(Point anchor, Point size, float least, float most) {

@@ -31,8 +31,6 @@ struct Dial {
 };
 
 float angle_of(Hash hash);
-/// The angle from one position clockwise to another.
-float sweep_between(float from, float to);
 
 /// Pushes things on a circle apart until boxes of this size around them don't overlap.
 void spread_out(std::vector<float>& angles, float radius, cast::Point size);
@@ -59,8 +57,6 @@ class Outskirts {
   /// Leaves this much more room around the band from now on.
   void widen_band(float by) { dial_.radius += by; }
   bool is_free(const Box& box) const;
-  /// Whether a line through these points crosses no text and no piece.
-  bool is_clear(std::span<const cast::Point> points) const;
 
  private:
   cast::Board& board_;

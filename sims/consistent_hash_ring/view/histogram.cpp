@@ -3,7 +3,6 @@
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view/labels.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
 
 namespace microsims::ring_sim {
@@ -29,11 +28,14 @@ Outlines outlines_of(const Board& board, const ConsistentHashRing& model) {
 
 Reference reference_of(const Board& board, const ConsistentHashRing& model, double mean) {
   const ImU32 red = board.hue(Color::bad).text;
-  if (const auto capacity = model.capacity())
-    return {static_cast<double>(*capacity), capacity_text(model), red};
+  if (const auto capacity = model.capacity()) {
+    const bool has_copies = model.settings().replicas() > 1 && !model.counts_sample();
+    const Text name = has_copies ? texts::most_without_copies : texts::most;
+    return {static_cast<double>(*capacity), fill(name, {{"count", *capacity}}), red};
+  }
   if (const int limit = key_limit(board); limit > 0 && !model.counts_sample())
     return {static_cast<double>(limit), fill(texts::most, {{"count", limit}}), red};
-  if (const int most = model.goal_load(); model.shows_sample())
+  if (const int most = model.goal_load(); model.is_load_goal())
     return {static_cast<double>(most), fill(texts::goal, {{"count", most}}), red};
   if (mean == 0 || outlines_of(board, model) != Outlines::none) return {};
   return {mean, fill(texts::average, {{"count", number_text(mean, mean < 100 ? 1 : 0)}}),
@@ -100,8 +102,6 @@ struct Histogram {
 
   bool has_room_for_counts() const { return pitch >= 2.6f * em; }
 
-  Box outline_of(const Pile& pile, float x) const { return span(x, 0, pile.outline); }
-
   void draw_outline(const Pile& pile, float x, const Hue& own) const {
     const double excess = pile.outline - pile.stored();
     if (outlines == Outlines::worst_loss && excess > 0) {
@@ -112,24 +112,18 @@ struct Histogram {
     if (excess > 0) {
       draw_dashed_cap(board, span(x, pile.stored(), excess).inset_by(1), board.theme().text);
     } else {
-      const Box outline = outline_of(pile, x);
+      const Box outline = span(x, 0, pile.outline);
       draw_dashed_cap(board, Box::around(outline.center(), width - 4, outline.height), own.ink);
     }
   }
 
   // The count goes inside the outline, or above it if the bar is in the way and no node is.
-  void label_outline(const Pile& pile, float x, double before) const {
+  void label_outline(const Pile& pile, float x) const {
+    const double before = pile.outline;
     const Box emptied = span(x, pile.stored(), before - pile.stored());
     const std::string count = number_text(before, 0);
     const Type type{.color = board.theme().text_soft, .is_bold = false};
     if (emptied.height <= 0 || !has_room_for_counts()) return;
-    if (outlines == Outlines::worst_loss) {
-      const double clear_of_line = std::max<double>(before, model.goal_load());
-      const Color color = before > model.goal_load() ? Color::bad : Color::good;
-      draw_if_free(board, above(span(x, 0, clear_of_line), 0.25f),
-                   fill(texts::worst, {{"count", count}}), {.color = board.hue(color).text});
-      return;
-    }
     const bool fits_inside =
         emptied.height >= 1.2f * em && span(x, 0, pile.stored()).height >= 1.15f * em;
     if (fits_inside) {
@@ -153,7 +147,7 @@ struct Histogram {
     draw_up_to("kept ", pile.kept, own.fill, Color::idle);
   }
 
-  // In the figure, the count goes below the axis, clear of the dashes. If the node's name doesn't fit
+  // The count goes below the axis, clear of the dashes. If the node's name doesn't fit
   // beside it, the name goes on the bar.
   void label_below(const Pile& pile, float x, const Hue& own) const {
     const std::string node = node_label(pile.node);
@@ -176,18 +170,6 @@ struct Histogram {
     board.text(plate.center(), node, {.color = base.ink});
   }
 
-  // Inside a bar, the dashed line can't run through the number.
-  void label_inside(const Pile& pile, float x, const Hue& own) const {
-    const std::string count = number_text(pile.stored(), 0);
-    const bool is_new = pile.kept == 0;
-    const Box all = span(x, 0, pile.stored()), base = is_new ? all : span(x, 0, pile.kept);
-    if (base.height >= 1.15f * em && board.fits(count, width - 2)) {
-      board.text(inside(base, Side::below, 0), count, {.color = is_new ? ink : own.ink});
-    } else if (model.nodes().contains(pile.node)) {
-      write(above(all, 0.15f), count, own.text);
-    }
-  }
-
   ImU32 label_color(NodeId node, const Hue& own) const {
     if (model.is_overloaded(node, key_limit(board))) return board.hue(Color::bad).text;
     return model.nodes().contains(node) ? own.text : board.theme().text_soft;
@@ -205,11 +187,10 @@ struct Histogram {
     }
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
     if (outlines != Outlines::none) draw_outline(pile, x, own);
-    if (!has_blocks && is_figure && has_room_for_counts()) {
+    if (!has_blocks && has_room_for_counts()) {
       label_below(pile, x, own);
       return;
     }
-    if (!has_blocks) label_inside(pile, x, own);
     const std::string node = node_label(pile.node);
     const std::string label =
         has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node;
@@ -218,9 +199,8 @@ struct Histogram {
 };
 
 Text histogram_title(const Board& board, const ConsistentHashRing& model) {
-  if (model.shows_sample()) return texts::per_node;
   if (model.counts_sample())
-    return board.shows(Part::sample) ? texts::per_node_of_10000 : texts::sample_of_10000;
+    return board.has_layout(Layout::specified) ? texts::per_node : texts::per_node_of_10000;
   return model.settings().replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
 }
 
@@ -263,13 +243,10 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
     last.draw(board, box.left_middle(), box.width);
     return;
   }
-  LegendEntry& first = entries[entries.size() - 2];
+  const LegendEntry& first = entries[entries.size() - 2];
   const float em = board.em();
   const Point size = last.size(board, box.width);
   if (const bool is_row = box.height < 2 * em; is_row) {
-    if (first.swatch == LegendEntry::Swatch::none && model.counts_sample())
-      first.name = board.fitting({first.name, texts::keys_10000}, box.width - size.x - 1.2f * em,
-                                 {.is_bold = false});
     first.draw(board, box.left_middle(), box.width);
     last.draw(board, Point{box.right_middle()} - Point{size.x + 0.6f * em, 0}, box.width);
     return;
@@ -285,16 +262,10 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
 }  // namespace
 
 void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& legend, Box plot) {
-  std::vector<Pile> piles = model.piles();
-  // In the figure, a new node's bar takes the node's color once its keys have landed.
-  if (board.has_layout(Layout::specified) && !model.outcome().is_migrating()) {
-    for (Pile& pile : piles) {
-      if (pile.kept == 0) std::swap(pile.kept, pile.gained);
-    }
-  }
+  const std::vector<Pile>& piles = model.piles();
   double total = 0, tallest = 0;
-  const bool has_outlines = outlines_of(board, model) != Outlines::none;
-  const double tallest_outline = has_outlines ? model.sample().tallest_outline : 0;
+  const Outlines outlines = outlines_of(board, model);
+  const double tallest_outline = outlines != Outlines::none ? model.sample().tallest_outline : 0;
   for (const Pile& pile : piles) {
     total += pile.stored();
     tallest = std::max(tallest, pile.stored() + pile.lost);
@@ -312,8 +283,7 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
   double top = std::max({tallest, tallest_outline, reference.keys});
   if (has_headroom && !has_blocks) top = std::max(top, 0.47 * total);
   // A goal's line holds still while a drag changes the bars, unless one outgrows the chart.
-  if (model.shows_sample()) top = std::max(top, 0.35 * total);
-  if (model.shows_sample() && has_outlines) cut_top(plot, 1.35f * em);  // for the tallest's count
+  if (model.is_load_goal()) top = std::max(top, 0.35 * total);
   const auto count = static_cast<int>(piles.size());
   const Histogram histogram{.board = board,
                             .model = model,
@@ -326,19 +296,16 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
     const float y = histogram.span(0, 0, reference.keys).y;
     board.dashes({{plot.x, y}, {plot.right(), y}}, reference.color, width, 0.2f * em, 0.3f * em);
   };
-  if (reference.keys > 0 && !model.shows_sample()) draw_reference(1.5f);
+  if (reference.keys > 0 && !model.is_load_goal()) draw_reference(1.5f);
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
     histogram.draw(piles[i], middle.x, has_blocks);
     // The status line quotes the tallest outline.
-    if (has_outlines && piles[i].outline == tallest_outline)
-      histogram.label_outline(piles[i], middle.x, tallest_outline);
-    touch::explain(board.canvas(),
-                   board.to_canvas(Box::around(middle, histogram.pitch, whole.height)),
-                   node_tooltip(model, piles[i].node));
+    if (outlines == Outlines::without_vnodes && piles[i].outline == tallest_outline)
+      histogram.label_outline(piles[i], middle.x);
   }
   // A goal goes over the bars, to show which ones it cuts.
-  if (model.shows_sample()) draw_reference(2.5f);
+  if (model.is_load_goal()) draw_reference(2.5f);
   board.line({{plot.x, plot.bottom() + 1}, {plot.right(), plot.bottom() + 1}},
              board.theme().text_soft, 1.5f);
 }

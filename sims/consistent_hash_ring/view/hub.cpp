@@ -71,6 +71,15 @@ Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float
   return box;
 }
 
+void write_worst_loss(Board& board, const ConsistentHashRing& model, const Box& counter) {
+  const Losses& losses = model.sample().losses;
+  const Type type{.color = board.hue(model.is_within_goal() ? Color::good : Color::bad).text};
+  const std::string load = fill(texts::heir_would_have, {{"node", node_label(losses.heir)},
+                                                         {"count", losses.peaks[losses.heir]}});
+  const Box line = board.text(above(counter, 0.3f), load, type);
+  board.text(above(line, 0), fill(texts::worst, {{"node", node_label(losses.worst)}}), type);
+}
+
 bool invites_comparison(const ConsistentHashRing& model) {
   const Settings& settings = model.settings();
   return model.outcome().change.is_membership() && !model.outcome().is_migrating() &&
@@ -101,7 +110,7 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
       draw_stamp(board, below(hash, 0.1f), fill(texts::not_owner, {{"node", node_label(missed)}}));
   } else if (const auto key = model.settings().followed()) {
     write_hash(board, dial, *key, model.outcome().keys[*key].point);
-  } else if (picture.shows_sample() && change.kind == Kind::left) {
+  } else if (model.counts_sample() && change.kind == Kind::left) {
     const std::size_t heirs = change.neighbors;
     write(board, dial, phrase({heirs}), Side::below,
           fill(texts::heirs, {{"count", heirs}, {"node", node_label(change.node)}}),
@@ -118,8 +127,7 @@ void draw_hub(Board& board, const ConsistentHashRing& model, const RingPicture& 
                {.is_bold = false});
   } else if (change.kind != Kind::none && change.kind != Kind::vnodes) {
     write_count(board, dial,
-                {static_cast<int>(picture.migrated_keys().size()),
-                 static_cast<int>(model.outcome().keys.size())},
+                {picture.migrated_keys(), static_cast<int>(model.outcome().keys.size())},
                 model.settings().replicas() > 1 ? texts::changed_owners : texts::keys_migrated);
   } else {
     write(board, dial, "0–360°", Side::above, texts::hash_space);
@@ -130,7 +138,7 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   // During a drag, it counts what the drop would move.
   const ConsistentHashRing& shown = picture.shown();
   const Dial& dial = picture.dial();
-  const float keys = (picture.shows_sample() ? 4.5f : 8.2f) * board.em();  // on both sides
+  const float keys = (model.is_load_goal() ? 4.5f : 8.2f) * board.em();  // on both sides
   const float width = 2 * dial.radius - keys;
   const Box box = write_counter(board, shown, dial.center - Point{0, 0.2f * board.em()}, width);
   if (const NodeId node = picture.waiting()) {
@@ -139,11 +147,13 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   } else if (!picture.preview() && invites_comparison(model)) {
     offer_comparison(board, box);
   }
-  if (const auto key = model.settings().followed()) {
+  if (model.is_load_goal() && shown.sample().losses.worst != 0) {
+    write_worst_loss(board, shown, box);
+  } else if (const auto key = model.settings().followed()) {
     const std::string hash = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
                                      degrees_text(model.outcome().keys[*key].point)});
     draw_note(board, above(box, 0.2f), hash, Align::center, width);
-  } else if (!picture.shows_sample()) {
+  } else if (!model.counts_sample()) {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");

@@ -24,9 +24,8 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
       model_(model),
       outcome_(model.outcome()),
       dial_(dial),
-      shows_sample_(model.shows_sample() || (model.counts_sample() && board.shows(Part::sample))),
-      labels_keys_(!shows_sample_ && outcome_.has_named_keys()),
-      marks_reassigned_(outcome_.change.node == 0 && model.turnover().moved > 0) {
+      labels_keys_(outcome_.has_named_keys() && !model.is_load_goal() &&
+                   !(model.counts_sample() && board.shows(Part::sample))) {
   if (board.shows(Part::lookup)) {
     // A key stays until its walk has ended, and the second one stays for good.
     probe_ = model.probe(outcome_.found - (outcome_.demo_progress(Demo::pick) < 1));
@@ -112,25 +111,15 @@ void RingPicture::offer_drag(Token& token) {
   if (drag.degrees) preview_ = &model_.preview(token.node, token.index, *drag.degrees);
 }
 
-const Token* RingPicture::token_of(NodeId node) const {
-  const auto found = std::find_if(tokens_.begin(), tokens_.end(),
-                                  [&](const Token& token) { return token.node == node; });
-  return found == tokens_.end() ? nullptr : &*found;
-}
-
 bool RingPicture::has_migrated(const Key& key) const {
-  if (marks_reassigned_ && !preview_) return key.from != key.owner;
-  if (preview_ || !board_.shows(Part::newcomer)) return key.migrates();
+  if (preview_ || !board_.shows(Part::newcomer)) return key.from != key.owner;
   return key.owner == outcome_.change.node;
 }
 
-std::vector<std::string> RingPicture::migrated_keys() const {
-  std::vector<std::string> labels;
-  for (std::size_t i = 0; i < outcome_.keys.size(); ++i) {
-    const Key& key = outcome_.keys[i];
-    if (has_migrated(key) && !outcome_.is_moving(key)) labels.push_back(key_label(i));
-  }
-  return labels;
+int RingPicture::migrated_keys() const {
+  int count = 0;
+  for (const Key& key : outcome_.keys) count += has_migrated(key) && !outcome_.is_moving(key);
+  return count;
 }
 
 std::optional<Handover> RingPicture::handover() const {
@@ -200,6 +189,15 @@ void RingPicture::draw_band() const {
     const Key& key = outcome_.keys[*index];
     draw_glow(angle_of(key.point), angle_of(key.distance()), Color::read);
   }
+  // The arcs that the worst loss would hand over, while they are few enough to drag.
+  if (model_.is_load_goal() && model_.settings().vnodes <= 2 && !shown().is_within_goal()) {
+    const auto& table = shown().ring().table();
+    for (std::size_t i = 0; i < table.size(); ++i) {
+      if (table.owner(i) != shown().sample().losses.worst) continue;
+      const Hash start = table.points()[(i + table.size() - 1) % table.size()];
+      draw_glow(angle_of(start), angle_of(table.points()[i] - start), Color::bad);
+    }
+  }
   const Pen::Scope noun = board_.as_noun(Color::idle);
   // Colored arcs would give away the rule that the learner is about to find.
   if (probe_ && !board_.shows(Part::rule))
@@ -222,27 +220,26 @@ Point RingPicture::flight_position(const Key& key, float angle, float distance) 
 
 // Too many keys to label become dots, and of thousands only the first are drawn.
 void RingPicture::draw_key_dots() const {
-  const auto most = static_cast<std::size_t>((model_.shows_sample() ? 3 : 7) * dial_.radius);
-  const auto names = key_names(shows_sample_ ? most : std::min(most, outcome_.keys.size()));
-  const float size = (names.size() > 200 ? 0.11f : 0.2f) * board_.em();
-  const Outcome& outcome = shown().outcome();
-  const auto& now = shown().ring();
-  const auto& before = outcome.change.is_membership() ? shown().earlier_ring() : now;
+  const std::vector<Key>& keys =
+      model_.counts_sample() ? shown().sample().drawn : shown().outcome().keys;
   // The figure's counter needs more room than a step's number.
-  const float band = (model_.shows_sample() ? 0.09f : 0.22f) * dial_.radius;
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    const Key* key = shows_sample_ ? nullptr : &outcome.keys[i];
-    const Hash hash = key ? key->point : now.scheme().of_key(names[i]);
-    const NodeId owner = key ? key->owner : now.next(hash).owner;
-    const bool moves = key ? key->migrates() : before.next(hash).owner != owner;
+  const bool is_thin = model_.counts_sample() && board_.has_layout(Layout::specified);
+  const float band = (is_thin ? 0.09f : 0.22f) * dial_.radius;
+  const auto count = std::min(keys.size(), static_cast<std::size_t>(32 * band));
+  const float size = (count > 200 ? 0.11f : 0.2f) * board_.em();
+  for (std::size_t i = 0; i < count; ++i) {
+    const Key& key = keys[i];
+    // New virtual nodes move most keys, and orange would hide how evenly they are spread.
+    const bool moves = key.from != key.owner && shown().outcome().change.node != 0;
     // Golden-ratio steps scatter the dots evenly.
     const float depth = static_cast<float>(i * 40503U % 65536U) / 65536.f;
     const float distance = dial_.radius - 1.2f * dial_.band() - band * depth;
     const Pen::Scope noun = board_.as_noun(moves ? Color::write : Color::idle);
-    board_.disc(key && is_in_flight(*key) ? flight_position(*key, angle_of(hash), distance)
-                                          : dial_.at(angle_of(hash), distance),
-                moves ? 1.3f * size : size,
-                {moves ? board_.hue(Color::write).fill : owner_hue(board_.theme(), owner).fill});
+    const float angle = angle_of(key.point);
+    board_.disc(
+        is_in_flight(key) ? flight_position(key, angle, distance) : dial_.at(angle, distance),
+        moves ? 1.3f * size : size,
+        {moves ? board_.hue(Color::write).fill : owner_hue(board_.theme(), key.owner).fill});
   }
 }
 
@@ -349,18 +346,17 @@ void RingPicture::draw() {
                  dial_.at(token.angle, dial_.orbit())},
                 is_here ? board_.theme().text : board_.theme().rail, 0.3f * dial_.band());
   }
-  labels_keys_ ? draw_keys() : draw_key_dots();
+  if (!labels_keys_ || model_.counts_sample()) draw_key_dots();
+  if (labels_keys_) draw_keys();
   if (probe_) draw_probe();
   for (Token& token : tokens_) {
     token.bounds =
         token.is_lifted ? dial_.face(dial_.at(token.angle, dial_.orbit())) : draw_node(token);
   }
   if (!spare_ || spare_->is_lifted) return;
-  const bool is_back = outcome_.change.kind == Kind::left && outcome_.change.node == spare_->node;
   const float room = 2 * (board_.bounds().width - spare_->at.x);
   draw_note(board_, below(draw_node(*spare_), 0.1f),
-            is_back ? std::string{texts::rejoin}
-                    : board_.fitting({texts::new_node, texts::is_new}, 0.8f * room));
+            board_.fitting({texts::new_node, texts::is_new}, 0.8f * room));
 }
 
 void RingPicture::draw_moving_things() const {

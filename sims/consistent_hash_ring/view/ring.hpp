@@ -37,7 +37,6 @@ class RingPicture {
   const Dial& dial() const { return dial_; }
   /// Includes the node that was removed last. Empty if there are too many to draw.
   const std::vector<Token>& tokens() const { return tokens_; }
-  const Token* token_of(NodeId node) const;
   /// The node that was tapped and waits for a spot, or 0.
   NodeId waiting() const { return spots_.empty() ? 0 : lifted_; }
   bool has_spare() const { return spare_.has_value(); }
@@ -47,9 +46,8 @@ class RingPicture {
   const ConsistentHashRing& shown() const { return preview_ ? *preview_ : model_; }
   /// The key whose owner the learner is looking for.
   const std::optional<Probe>& probe() const { return probe_; }
-  bool shows_sample() const { return shows_sample_; }
-  /// The labels of the keys that the scene counts as moved by the last change.
-  std::vector<std::string> migrated_keys() const;
+  /// How many keys a story's scene counts as moved by the last change.
+  int migrated_keys() const;
   /// The arc to highlight.
   std::optional<Handover> handover() const;
 
@@ -78,8 +76,7 @@ class RingPicture {
   const ConsistentHashRing& model_;
   const Outcome& outcome_;
   Dial dial_;
-  bool shows_sample_, labels_keys_;
-  bool marks_reassigned_;  // a setting has given keys new owners, and the counter counts them
+  bool labels_keys_;
   NodeId lifted_ = 0;
   std::vector<int> spots_;  // of a node that was tapped, in degrees
   std::vector<Token> tokens_;

@@ -2,7 +2,7 @@
 
 #include "consistent_hash_ring/view/view.hpp"
 
-#include <cmath>
+#include <algorithm>
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
@@ -19,16 +19,14 @@ struct ScenePlan {
   Dial dial;
   Box zone;               // where chips and labels may go
   Point dock;             // where the next node waits
-  float margin = 0;       // the width of a caption beside the ring, if there is room for one
-  Box caption{};          // where it goes otherwise, if anywhere
+  Box caption{};          // says why something happened
   Box legend{}, piles{};  // the histogram
 };
 
 struct FigurePlan {
   Stretch radius;
-  Stretch sampled_radius;  // while the bars count 10,000 keys
-  Stretch goal_radius;     // while the ring shows them too
-  float token, margin = 0;
+  Stretch sampled_radius;  // while free play counts 10,000 keys
+  float token;
   float left, legend_width, right;  // across the histogram, around its piles
   float legend_row =
       0;  // if not 0, the legend of 10,000 keys goes below the bars, in a row this tall
@@ -41,17 +39,15 @@ struct Plans {
 
 constexpr Plans wide_plans{
     .figure = {.radius = {172, 256},
-               .sampled_radius = {170, 196},
-               .goal_radius = {140, 190},
+               .sampled_radius = {172, 216},
                .token = 23,
-               .margin = 180,
                .left = 12,
                .legend_width = 156,
                .right = 168},
     .alone = {.dial = {.center = {500, 277}, .radius = 201, .token = 31},
               .zone = wide_board,
               .dock = {500, 262},
-              .margin = 216},
+              .caption = {.x = 792, .y = 200, .width = 204, .height = 160}},
     .with_load = {.dial = {.center = {318, 276}, .radius = 203, .token = 29},
                   .zone = {.width = 636, .height = 560},
                   .dock = {318, 262},
@@ -59,9 +55,8 @@ constexpr Plans wide_plans{
                   .legend = {.x = 654, .y = 502, .width = 342, .height = 56},
                   .piles = {.x = 650, .y = 108, .width = 348, .height = 394}}};
 constexpr Plans narrow_plans{
-    .figure = {.radius = {120, 180},
-               .sampled_radius = {118, 144},
-               .goal_radius = {102, 136},
+    .figure = {.radius = {120, 170},
+               .sampled_radius = {120, 160},
                .token = 15,
                .left = 4,
                .legend_width = 84,
@@ -77,18 +72,30 @@ constexpr Plans narrow_plans{
                   .legend = {.x = 6, .y = 314, .width = 82, .height = 96},
                   .piles = {.x = 88, .y = 330, .width = 300, .height = 80}}};
 
+// In a goal, the reader drags on the ring and compares bars with a line, so both need room.
+ScenePlan side_by_side_plan(const Board& board, const FigurePlan& plan) {
+  Box rest = board.bounds();
+  Dial dial{
+      .center = {}, .radius = std::max(board.stretch(plan.radius), 208.f), .token = plan.token};
+  const Box zone = cut_left(rest, 2 * (dial.reach() + 0.45f * plan.token));
+  dial.center = zone.center();
+  rest = Box::around(rest.center(), rest.width - board.em(), 2 * dial.reach());
+  const Box legend = cut_bottom(rest, 3.2f * board.em());
+  return {.dial = dial, .zone = zone, .dock = {}, .legend = legend, .piles = rest};
+}
+
 // The ring is as large as the board allows, and the histogram gets the rest. With 10,000 keys the bars
-// are the result, so the ring makes room for them.
+// are the result, so the ring makes room for them, unless a goal has the reader drag on it.
 ScenePlan figure_plan(const Board& board, const FigurePlan& plan, const ConsistentHashRing& model) {
+  if (model.is_load_goal() && board.pick(true, false)) return side_by_side_plan(board, plan);
   const bool is_sampled = model.counts_sample();
   Box rest = board.bounds();
   Dial dial{.center = {}, .radius = 0, .token = plan.token};
-  const float in_goal = board.phase("goal", model.shows_sample());
-  const float rim = dial.reach() + 2 + 0.45f * plan.token * in_goal;  // for a hot node's badge
+  const float rim = dial.reach() + 2;
   dial.radius = std::min(board.stretch(plan.radius), rest.width / 2 - rim);
-  dial.radius +=
-      (board.stretch(plan.sampled_radius) - dial.radius) * board.phase("sampled", is_sampled);
-  dial.radius += (board.stretch(plan.goal_radius) - dial.radius) * in_goal;
+  const float shrinkage = std::max(0.f, dial.radius - board.stretch(plan.sampled_radius));
+  dial.radius -= shrinkage * board.phase("sampled", is_sampled && !model.is_load_goal());
+  if (model.is_load_goal()) cut_top(rest, 0.45f * plan.token);  // for a hot node's badge
   const Box zone = cut_top(rest, 2 * (dial.radius + rim));
   dial.center = zone.center();
   cut_left(rest, plan.left);
@@ -100,7 +107,6 @@ ScenePlan figure_plan(const Board& board, const FigurePlan& plan, const Consiste
   return {.dial = dial,
           .zone = zone,
           .dock = {zone.right() - 3 * plan.token, 1.5f * plan.token},
-          .margin = plan.margin,
           .legend = legend,
           .piles = rest};
 }
@@ -173,8 +179,8 @@ struct RingScene {
     if (!token.is_movable && !board.offers(chip.action.command)) board.explain_inert(home);
   }
 
-  // Gives each node its action. If there is no room for chips, returns what touching a node does.
-  Text offer_actions() {
+  // Gives each node its action. If there is no room for chips, touching the node does it.
+  void offer_actions() {
     std::vector<const Token*> tokens;
     for (const Token& token : picture.tokens()) {
       const Chip chip = chip_of(token.node);
@@ -189,7 +195,7 @@ struct RingScene {
         if (token.index == 0 && model.nodes().contains(token.node)) tokens.push_back(&token);
       }
     }
-    if (tokens.empty() || hang_chips_on(tokens)) return {};
+    if (tokens.empty() || hang_chips_on(tokens)) return;
     for (const Token* token : tokens) {
       const Box face = board.to_canvas(dial.face(token->at));
       const touch::Action action = chip_of(token->node).action;
@@ -199,103 +205,36 @@ struct RingScene {
         touch::tap(board.canvas(), model, face, action);
       }
     }
-    if (tokens[0]->is_movable || !board.allows(chip_of(tokens[0]->node).action.command)) return {};
-    return board.shows(Part::lookup) ? texts::select_to_pick : texts::select_to_remove;
   }
 
-  void write_in_corner(Text words) const {
-    for (const Side side : {Side::right, Side::left}) {
-      const Box corner =
-          board.box_at(inside(plan.zone, side, 0.4f, Flush::end), {6 * em, 3.7f * em});
-      if (!outskirts.is_free(corner)) continue;
-      draw_note(board, inside(corner, Side::below, 0), words, Align::left, corner.width);
-      return;
-    }
-  }
-
-  // A wire from the arc's old owner to its new one, with the keys that went along it.
-  void draw_transfer(const Handover& arc) {
-    const Token *from = picture.token_of(arc.from), *to = picture.token_of(arc.to);
-    const std::vector<std::string> keys = picture.migrated_keys();
-    if (!from || !to || keys.empty() || model.outcome().is_migrating()) return;
-    const bool is_clockwise = arc.from == change.node;
-    if (!is_clockwise) std::swap(from, to);
-    const Route way = dial.arc(from->angle, sweep_between(from->angle, to->angle), dial.orbit())
-                          .trimmed(1.5f * dial.token, 1.5f * dial.token);
-    if (way.length() < 4 * wire_width(board) || !outskirts.is_clear(way.points())) return;
-    draw_wire(board, is_clockwise ? way : way.reversed(), Color::write);
-
-    std::string label = fill(texts::count_keys, {{"count", keys.size()}});
-    if (keys.size() == 1) label = keys[0];
-    if (keys.size() == 2) label = phrase({keys[0], ", ", keys[1]});
-    const Point size = envelope_size(board, label);
-    // On a short wire the envelope would hide the arrowhead, so it goes beside the wire.
-    std::optional<Box> envelope;
-    if (way.length() > 1.8f * size.x)
-      envelope = outskirts.claim(way.at(0.5f), size, -0.4f * size.y, 0.2f * em);
-    for (const Point point : way.points()) outskirts.take(Box::around(point, em, em));
-    if (!envelope) envelope = outskirts.claim(way.at(0.5f), size, 0.5f * em, 1.5f * em);
-    if (envelope) draw_flying_envelope(board, envelope->center(), label, Color::write);
-  }
-
-  // Says why something happened. From a margin, a line leads to the place on the ring.
-  void draw_caption(float angle, std::string_view headline, std::string_view reason,
-                    ImU32 color = 0) const {
-    const Point spot = dial.at(angle, dial.radius + 1.3f * dial.band());
-    Box box = plan.caption;
-    if (plan.margin > 0) {
-      // As near to the place as the circle of nodes allows.
-      const float height = (reason.empty() ? 2.6f : 6.2f) * em, clear = dial.reach() + 1.5f * em;
-      const float y = std::clamp(spot.y - 0.6f * em, 5 * em, plan.zone.bottom() - height);
-      const float rise = std::clamp(dial.center.y, y, y + height) - dial.center.y;
-      const float x = dial.center.x + std::sqrt(clear * clear - rise * rise);
-      box = Mirror{plan.zone, spot.x < dial.center.x}(
-          Box{.x = std::min(x, plan.zone.right() - plan.margin - 2), .y = y, .width = plan.margin});
-    }
+  void draw_caption(std::string_view headline, std::string_view reason) const {
+    const Box& box = plan.caption;
     if (box.width == 0) return;
-    const float side = box.center().x - dial.center.x;
     // Beside the ring, the lines are flush on the side that faces it.
-    Align align = Align::center;
-    Flush flush = Flush::center;
-    if (std::abs(side) > 1) {
-      align = side > 0 ? Align::left : Align::right;
-      flush = side > 0 ? Flush::start : Flush::end;
-    }
-    const Anchor at = inside(box, Side::above, 0, flush);
-    const Type type{.color = color, .align = align, .width = box.width};
-    const Box top = board.box_at(at, board.measure(headline, type));
-    const Point end = nearest_in(top.inset_by(-0.3f * em), spot);
-    const Point along[] = {between(spot, end, 0.1f), between(spot, end, 0.25f),
-                           between(spot, end, 0.5f), between(spot, end, 0.75f)};
-    const bool leads_outward = (along[0] - dial.center).length() > (spot - dial.center).length();
-    const bool has_line = plan.margin > 0 && leads_outward && outskirts.is_clear(along);
-    if (is_figure && !has_line) return;  // the words alone wouldn't say which arc they mean
-    if (has_line) board.line({spot, end}, color ? color : board.theme().text, 2);
-    board.text(at, headline, type);
+    const bool is_beside = box.x > dial.center.x;
+    const Align align = is_beside ? Align::left : Align::center;
+    const Flush flush = is_beside ? Flush::start : Flush::center;
+    const Box top = board.text(inside(box, Side::above, 0, flush), headline,
+                               {.align = align, .width = box.width});
     // A strip of one line has no room for a reason that would wrap.
-    if (plan.margin > 0 || box.height > 3 * em ||
-        (top.height < 2 * em && board.fits(reason, box.width)))
+    if (box.height > 3 * em || (top.height < 2 * em && board.fits(reason, box.width)))
       draw_note(board, below(top, 0, flush), reason, align, box.width);
   }
 
   void explain() const {
     if (const auto& probe = picture.probe()) {
       if (!board.shows(Part::rule)) return;
-      const std::string key = key_label(probe->index);
       const std::string node = node_label(probe->owner);
-      draw_caption(angle_of(probe->token), fill(texts::belongs_to, {{"key", key}, {"node", node}}),
+      draw_caption(fill(texts::belongs_to, {{"key", key_label(probe->index)}, {"node", node}}),
                    fill(texts::first_clockwise, {{"node", node}}));
     } else if (const auto arc = picture.handover()) {
-      draw_caption(angle_of(arc->start + (arc->end - arc->start) / 2),
-                   fill(plan.margin > 0 ? texts::this_arc_was : texts::orange_arc_was,
-                        {{"node", node_label(arc->from)}}),
-                   is_figure ? "" : fill(texts::now_next, {{"node", node_label(arc->to)}}),
-                   is_figure ? board.hue(Color::write).text : 0);
-    } else if (picture.shows_sample() && change.kind == Kind::left) {
-      draw_caption(0, fill(texts::orange_keys_were, {{"node", node_label(change.node)}}),
+      draw_caption(fill(texts::orange_arc_was, {{"node", node_label(arc->from)}}),
+                   fill(texts::now_next, {{"node", node_label(arc->to)}}));
+    } else if (model.counts_sample() && change.kind == Kind::left) {
+      draw_caption(fill(texts::orange_keys_were, {{"node", node_label(change.node)}}),
                    texts::each_arc_passes);
-    } else if (picture.shows_sample()) {
-      draw_caption(0, fill(texts::busiest, {{"times", number_text(model.sample().peak_load, 2)}}),
+    } else if (model.counts_sample()) {
+      draw_caption(fill(texts::busiest, {{"times", number_text(model.sample().peak_load, 2)}}),
                    fill(texts::arcs_each, {{"count", model.settings().vnodes}}));
     }
   }
@@ -328,13 +267,13 @@ struct RingScene {
       // In the figure, the piles reach up to the ring, or to a node that stands below it. A goal's line
       // has to hold still while the nodes move.
       Box piles = plan.piles;
-      if (is_figure && !model.shows_sample()) cut_top(piles, lowest + 0.5f * em - piles.y);
+      if (is_figure && !model.is_load_goal()) cut_top(piles, lowest + 0.5f * em - piles.y);
       // A puzzle's bars wait for the drop, or a drag around the ring would solve it.
       draw_histogram(board, is_figure ? picture.shown() : model, plan.legend, piles);
     }
-    if (picture.probe() || picture.handover() || (picture.shows_sample() && !is_figure)) explain();
+    explain();
     draw_zero();
-    const Text instruction = offer_actions();
+    offer_actions();
     if (chip_in_hub != 0) {
       const Box chip = draw_chip(board, dial.center, chip_of(chip_in_hub));
       board.text(above(chip, 0.2f), fill(texts::node_name, {{"node", node_label(chip_in_hub)}}));
@@ -342,9 +281,7 @@ struct RingScene {
       draw_counter(board, model, picture);
     } else {
       draw_hub(board, model, picture);
-      if (const auto arc = picture.handover()) draw_transfer(*arc);
     }
-    if (!instruction.view().empty()) write_in_corner(instruction);
     picture.draw_moving_things();
   }
 };

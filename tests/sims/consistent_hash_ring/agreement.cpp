@@ -27,7 +27,7 @@ TEST_CASE("Hints about virtual nodes match the arcs and the keys", "[consistent-
     ++shared;
     int moved = 0;
     for (const auto& each : sim.outcome().keys) moved += each.from != each.owner;
-    if (sim.shows_sample()) {
+    if (sim.counts_sample()) {
       const distributed::Ring& before = sim.compared_change().before;
       moved = 0;
       for (const std::string& name : key_names())

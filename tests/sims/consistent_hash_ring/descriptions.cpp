@@ -5,13 +5,13 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
+#include "../figure_play.hpp"
 #include "../has_sentence.hpp"
 #include "../keys.hpp"
 #include "../narrated.hpp"
 #include "../play.hpp"
 #include "consistent_hash_ring/narrator/summary.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view/labels.hpp"
 #include "random/distributions.hpp"
 
 using namespace microsims;
@@ -101,8 +101,7 @@ TEST_CASE("The status line says where a removed node's keys went", "[consistent-
   const auto had = static_cast<int>(sim.sample().keys[3]);
   press_and_wait(sim, "remove-node-3", long_enough);
   CHECK_THAT(play::narrated(sim).status_line().news,
-             HasSentence(sentence::shared_out, {{"heirs", 4}, {"all", 10}}) &&
-                 HasSentence(sentence::in_sample, {{"count", had}}));
+             HasSentence(sentence::shared_out, {{"heirs", 4}, {"count", had}, {"all", max_keys}}));
 }
 
 TEST_CASE("With virtual nodes, the status line says how many nodes gave up arcs",
@@ -123,17 +122,7 @@ TEST_CASE("With virtual nodes, the bars and a selected key are described",
   set(sim, "follow-key", "3");
   CHECK_THAT(play::narrated(sim).describe(), ContainsSubstring(describe_key(sim, 2)));
   CHECK_THAT(play::narrated(sim).describe(),
-             HasSentence(sentence::sample_bar,
-                         {{"node", "A"}, {"count", number_text(sim.piles()[0].owned(), 0)}}));
-}
-
-TEST_CASE("A node's tooltip has the number on its bar", "[consistent-hash-ring]") {
-  ConsistentHashRing sim{1};
-  CHECK_THAT(node_tooltip(sim, 1), !HasSentence(sentence::node_tip_sample));
-  set(sim, "vnodes", "50");
-  CHECK_THAT(node_tooltip(sim, 1),
-             ContainsSubstring(fill(sentence::node_tip_sample,
-                                    {{"count", number_text(sim.piles()[0].owned(), 0)}})));
+             HasSentence(sentence::owns, {{"node", "A"}, {"count", sim.piles()[0].owned()}}));
 }
 
 TEST_CASE("A node whose keys were already leaving it is not said to have had none",
@@ -142,7 +131,8 @@ TEST_CASE("A node whose keys were already leaving it is not said to have had non
   for (const char* id : {"add-node", "add-node", "remove-node-5"}) press(sim, id);
   REQUIRE(sim.outcome().change.moved == 0);
   sim.advance(long_enough);
-  CHECK(play::narrated(sim).status_line().news == fill(sentence::left_before, {{"node", "E"}}));
+  CHECK(play::narrated(sim).status_line().news ==
+        fill(sentence::none_left, {{"node", "E"}, {"all", 10}}));
 }
 
 TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-ring]") {
@@ -159,22 +149,23 @@ TEST_CASE("Every hint is short enough and true of the ring", "[consistent-hash-r
       const std::string news = play::narrated(sim).status_line().news;
       std::set<distributed::NodeId> from, to;
       for (const Key& key : sim.outcome().keys) {
-        if (!key.migrates()) continue;
+        if (!key.migrates() || sim.counts_sample()) continue;
         from.insert(key.from);
         to.insert(key.owner);
       }
-      // The status line counts the keys that the ring shows.
-      for (NodeId node = 1; sim.shows_sample() && node <= max_nodes; ++node) {
+      // The status line counts the sample if the bars do.
+      for (NodeId node = 1; sim.counts_sample() && node <= max_nodes; ++node) {
         if (sim.sample().gains[node] < 0) from.insert(node);
         if (sim.sample().gains[node] > 0) to.insert(node);
       }
       const std::set changed{sim.outcome().change.node};
-      const bool landed = sim.shows_sample() || sim.outcome().arrived == sim.outcome().change.moved;
+      const bool landed =
+          sim.counts_sample() || sim.outcome().arrived == sim.outcome().change.moved;
       for (const auto& [claim, holds] :
            {std::pair{sentence::few_joined, landed && to == changed},
             {sentence::many_joined, landed && (to == changed || to.empty())},
             {sentence::none_joined, landed && from.empty()},
-            {sentence::leaves, sim.moving() && from == changed},
+            {sentence::leaves, sim.moving() && sim.outcome().change.kind == Kind::left},
             {sentence::all_left, from == changed && to.size() == 1},
             {sentence::none_left, from.empty()},
             {sentence::moved_in_limits, landed}}) {
@@ -206,14 +197,14 @@ TEST_CASE("The hint admits it when virtual nodes happen to make things worse",
 }
 
 TEST_CASE("The load limit's label says that replicas don't count", "[consistent-hash-ring]") {
-  ConsistentHashRing sim{1};
-  CHECK(capacity_text(sim).empty());
-  set(sim, "bound", "1.25");
-  CHECK(capacity_text(sim) == fill(sentence::most, {{"count", 3}}));
-  set(sim, "replicas", "3");
-  CHECK(capacity_text(sim) == fill(sentence::most_without_copies, {{"count", 3}}));
-  set(sim, "histogram", "background");  // background keys aren't replicated
-  CHECK(capacity_text(sim) == fill(sentence::most, {{"count", 2500}}));
+  Figure ring{"consistent-hash-ring"};
+  CHECK_FALSE(ring.shows(fill(sentence::most, {{"count", 3}})));
+  ring.use("bound=1.25");
+  CHECK(ring.shows(fill(sentence::most, {{"count", 3}})));
+  ring.use("replicas=3");
+  CHECK(ring.shows(fill(sentence::most_without_copies, {{"count", 3}})));
+  ring.use("histogram=background");  // background keys aren't replicated
+  CHECK(ring.shows(fill(sentence::most, {{"count", 2500}})));
 }
 
 TEST_CASE("The experiments are described for screen readers", "[consistent-hash-ring]") {
@@ -230,10 +221,10 @@ TEST_CASE("The experiments are described for screen readers", "[consistent-hash-
 }
 
 TEST_CASE("Setting and removing a load limit are both described", "[consistent-hash-ring]") {
-  ConsistentHashRing sim{1};
-  set(sim, "bound", "2");
-  CHECK_THAT(play::narrated(sim).describe(),
-             HasSentence(sentence::limit_moved_none, {{"times", 2}}));
-  set(sim, "bound", "none");
-  CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence::no_limit_moved_none));
+  Figure ring{"consistent-hash-ring", "?seed=1"};
+  for (const char* setting : {"bound=2", "bound=none"}) {
+    ring.use(setting);
+    CHECK_THAT(play::narrated(ring.session()).describe(),
+               HasSentence(sentence::limit_migrated, {{"count", 0}}));
+  }
 }

@@ -73,7 +73,7 @@ TEST_CASE("The histogram shows how many keys each node owns", "[consistent-hash-
   // A node that leaves keeps its place, which is empty once its keys have gone.
   press(sim, "remove-node");
   CHECK(sim.piles().size() == 6);
-  CHECK(sim.share_of_ring(sim.outcome().change.node) == 0);
+  CHECK_FALSE(sim.nodes().contains(sim.outcome().change.node));
   sim.advance(long_enough);
   CHECK(sim.piles().size() == 6);
   CHECK(sim.outcome().stored_at(sim.outcome().change.node) == 0);
@@ -116,7 +116,7 @@ TEST_CASE("The histogram can be switched to a background of 10,000 keys",
   CHECK(std::accumulate(loads.begin(), loads.end(), 0.0) == 10000);
   for (std::size_t i = 0; i < loads.size(); ++i) {
     CHECK_THAT(loads[i] / 10000,
-               WithinAbs(sim.share_of_ring(static_cast<distributed::NodeId>(i + 1)), 0.02));
+               WithinAbs(distributed::arc_balance(sim.ring()).shares[i].share, 0.02));
   }
   CHECK(sim.outcome().keys.size() == 10);
 }

@@ -1,4 +1,4 @@
-// How each of the figure's goals is won and missed. tally.cpp checks the verdicts in random play.
+// How each of the figure's goals is won and missed. verdicts.cpp checks the verdicts in random play.
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -18,7 +18,7 @@ using GoalState = tasks::Status::Kind;
 // Each ends in the middle of a migration.
 constexpr const char* earlier_moves[] = {"add-node", "add-node,add-node,add-node,place-1=100",
                                          "vnodes=30,replicas=3,bound=1.25,remove-node",
-                                         "goal-survive,vnodes=2,leave-goal,add-node"};
+                                         "goal-survive,leave-goal,add-node"};
 
 void expect_verdict(int goal, std::string_view moves, GoalState state, Text sentence) {
   for (const char* earlier : earlier_moves) {
@@ -26,6 +26,7 @@ void expect_verdict(int goal, std::string_view moves, GoalState state, Text sent
     play::Figure figure{"consistent-hash-ring"};
     figure.use(earlier);
     figure.start_goal(goal);
+    if (goal == 1) figure.use("vnodes=1,bound=none");  // it keeps the reader's settings
     figure.use(moves);
     figure.settle();
     CHECK(figure.goals().status.kind == state);
@@ -39,7 +40,7 @@ TEST_CASE("A join that moves keys meets the ring's first goal", "[consistent-has
   expect_verdict(1, "add-node", GoalState::won, goal_words::goal_join_won);
   expect_verdict(1, "vnodes=3,remove-node,add-node", GoalState::won, goal_words::goal_join_won);
   expect_verdict(1, "place-6=110", GoalState::note, goal_words::goal_join_empty);
-  expect_verdict(1, "bound=1.25,add-node", GoalState::note, goal_words::goal_needs_no_limit);
+  expect_verdict(1, "bound=1.25,add-node", GoalState::won, goal_words::goal_join_won_in_limits);
 }
 
 TEST_CASE("The ring's second goal takes a balance by hand, and then a removal",
@@ -54,31 +55,26 @@ TEST_CASE("The ring's second goal takes a balance by hand, and then a removal",
   expect_verdict(2, "add-node,add-node", GoalState::note, goal_words::goal_needs_six);
 }
 
-TEST_CASE("The ring's third goal takes the fewest virtual nodes that survive, and then a removal",
+TEST_CASE("The ring's third goal takes any design that survives, and then a removal",
           "[consistent-hash-ring]") {
-  expect_verdict(3, "vnodes=22,remove-node", GoalState::won, goal_words::goal_survive_won);
   expect_verdict(3, "vnodes=50", GoalState::note, goal_words::goal_survive_safe);
-  expect_verdict(3, "vnodes=23,remove-node-2", GoalState::lost, goal_words::goal_survive_costly);
-  expect_verdict(3, "vnodes=21,remove-node", GoalState::lost, goal_words::goal_survive_early);
-  expect_verdict(3,
-                 "vnodes=2,place-4b=60,place-5b=120,place-6b=180,place-1b=240,place-2b=300,"
-                 "place-3b=360,remove-node",
-                 GoalState::won, goal_words::goal_survive_won_with_two);
-  expect_verdict(3, "place-1=40", GoalState::miss, goal_words::goal_survive_one_arc);
-  expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_early);
-  expect_verdict(
-      3, "place-1=20,place-2=60,place-3=110,place-4=190,place-5=250,place-6=320,remove-node-2",
-      GoalState::lost, goal_words::goal_survive_early);
+  expect_verdict(3, "vnodes=50,remove-node", GoalState::won, goal_words::goal_survive_won);
+  expect_verdict(3, "vnodes=40,remove-node-2", GoalState::won, goal_words::goal_survive_won);
+  expect_verdict(3, "place-3b=240,place-6b=330,remove-node", GoalState::won,
+                 goal_words::goal_survive_won_with_two);
+  expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_over);
+  expect_verdict(3, "vnodes=20,remove-node", GoalState::lost, goal_words::goal_survive_over);
+  expect_verdict(3, "place-3b=240,remove-node-3", GoalState::miss, goal_words::goal_survive_lucky);
+  expect_verdict(3, "vnodes=4", GoalState::note, goal_words::goal_survive_random);
+  expect_verdict(3, "vnodes=1", GoalState::note, goal_words::goal_survive_one_arc);
   expect_verdict(3, "add-node,vnodes=25", GoalState::note, goal_words::goal_needs_six);
+  expect_verdict(3, "bound=2", GoalState::note, goal_words::goal_needs_no_limit);
 }
 
 TEST_CASE("Sliding through every number of virtual nodes earns no tick", "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
   figure.start_goal(3);
   for (int vnodes = 2; vnodes <= max_vnodes; ++vnodes) figure.use(phrase({"vnodes=", vnodes}));
-  CHECK_THAT(figure.goals().status.sentence,
-             play::HasSentence(goal_words::goal_survive_safe, {{"count", 300}}));
-  figure.use("remove-node");
   CHECK_FALSE(figure.goals().goals[2].is_done);
 }
 
@@ -87,6 +83,7 @@ TEST_CASE("From the default ring, more virtual nodes never lose the third goal a
   ConsistentHashRing ring{find_sim("consistent-hash-ring")->default_seed};
   play::press(ring, "goal-survive");
   for (int vnodes = 2; vnodes <= max_vnodes; ++vnodes) {
+    INFO(vnodes);
     const bool was_safe = ring.is_within_goal();
     play::set(ring, "vnodes", std::to_string(vnodes));
     CHECK((ring.is_within_goal() || !was_safe));
@@ -94,22 +91,21 @@ TEST_CASE("From the default ring, more virtual nodes never lose the third goal a
   CHECK(ring.is_within_goal());
 }
 
-TEST_CASE("With other seeds, the first safe number of virtual nodes wins, and the next doesn't",
-          "[consistent-hash-ring]") {
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-    INFO(seed);
-    ConsistentHashRing ring{seed};
-    play::press(ring, "goal-survive");
-    std::vector<bool> had_spare;
-    for (int vnodes = 2; vnodes <= max_vnodes && had_spare.size() < 2; ++vnodes) {
-      play::set(ring, "vnodes", std::to_string(vnodes));
-      if (!ring.is_within_goal()) continue;
-      play::press(ring, "remove-node");
-      had_spare.push_back(ring.outcome().change.had_spare_vnodes);
-      play::press(ring, "goal-survive");
-    }
-    CHECK(had_spare == std::vector{false, true});
-  }
+TEST_CASE("The ring's first goal keeps the author's example", "[consistent-hash-ring]") {
+  play::Figure figure{"consistent-hash-ring", "?nodes=7&keys=200&vnodes=3&replicas=2"};
+  const std::string opening = play::state(figure.session().model());
+  figure.use("remove-node,goal-join");
+  CHECK(play::state(figure.session().model()) == opening);
+  figure.accept_invitation();
+  CHECK_THAT(figure.goals().status.sentence,
+             play::HasSentence(goal_words::goal_join_won, {{"all", 200}}));
+
+  play::Figure full{"consistent-hash-ring", "?nodes=8"};
+  full.start_goal(1);
+  CHECK_THAT(full.goals().status.sentence, play::HasSentence(goal_words::goal_join_full));
+  full.use("remove-node,add-node");
+  full.settle();
+  CHECK(full.has_won());
 }
 
 TEST_CASE("After Reset, Add Node repeats its position, so that two runs can be compared",
@@ -134,12 +130,27 @@ TEST_CASE("A goal of the ring says so if it turns options off", "[consistent-has
   CHECK_THAT(figure.said(), !play::HasSentence(goal_words::options_off));
 }
 
-TEST_CASE("The status line says that Remove Node chose the node", "[consistent-hash-ring]") {
+TEST_CASE("The status line says whether a loss was the worst", "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
-  figure.use("goal-balance,remove-node");
-  CHECK_THAT(figure.said(), play::HasSentence(goal_words::picks_at_random));
-  figure.use("goal-balance,remove-node-5");
-  CHECK_THAT(figure.said(), !play::HasSentence(goal_words::picks_at_random));
+  figure.use("goal-survive,remove-node");
+  CHECK_THAT(figure.said(), play::HasSentence(goal_words::was_worst_loss));
+  figure.use("goal-survive,remove-node-3");
+  CHECK_THAT(figure.said(), !play::HasSentence(goal_words::was_worst_loss));
+}
+
+TEST_CASE("A stored link warns if its goal now starts from another ring",
+          "[consistent-hash-ring]") {
+  for (const auto& [run, differs] : {std::pair{"do=goal-survive@0", true},
+                                     {"vnodes=9&do=goal-join@0", true},
+                                     {"do=vnodes=9@0,goal-join@0", true},
+                                     {"vnodes=1&do=goal-join@0", false},
+                                     {"vnodes=9&do=goal-balance@0", false}}) {
+    INFO(run);
+    std::vector<std::string> warnings;
+    play::open(*find_sim("consistent-hash-ring"), phrase({"?link-version=0.12.0&", run}),
+               &warnings);
+    CHECK(warnings.empty() != differs);
+  }
 }
 
 TEST_CASE("In a stored link, Add Node brings a removed node back", "[consistent-hash-ring]") {

@@ -266,21 +266,19 @@ TEST_CASE("Changing the virtual nodes reassigns keys at once, which isn't a migr
   CHECK(sim.outcome().change.reassigned > 0);
   CHECK_FALSE(sim.moving());
   CHECK_THAT(state(sim), ContainsSubstring("\"migratedInAll\":2,"));
-  // Without a session, this is an initial setting and not a move.
-  CHECK(counter_text(sim.turnover()) == fill(sentence::counter, {{"moved", 0}, {"all", 10}}));
   for (const Key& key : sim.outcome().keys) CHECK_FALSE(sim.outcome().is_moving(key));
   set(sim, "histogram", "shown");
-  CHECK_THAT(play::narrated(sim).describe(), HasSentence(sentence::vnodes_moved_some));
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(sentence::vnodes_migrated, {{"count", sim.outcome().change.reassigned}}));
 }
 
 TEST_CASE("Sliding back reassigns as many keys as sliding there did", "[consistent-hash-ring]") {
-  ConsistentHashRing sim{1};
-  set(sim, "vnodes", "50");
-  const int there = sim.outcome().change.reassigned;
+  const auto session = play::open(*find_sim("consistent-hash-ring"), "?seed=1");
+  set(*session, "vnodes", "50");
+  const int there = model_of<ConsistentHashRing>(*session).outcome().change.reassigned;
   REQUIRE(there > 0);
-  set(sim, "vnodes", "1");
-  CHECK(sim.outcome().change.reassigned == there);
-  CHECK(sim.outcome().change.vnodes_before == 50);
+  set(*session, "vnodes", "1");
+  CHECK(model_of<ConsistentHashRing>(*session).outcome().change.reassigned == there);
 }
 
 TEST_CASE("Nodes, up to 64, and keys, up to 10,000, are parameters", "[consistent-hash-ring]") {
@@ -402,8 +400,8 @@ TEST_CASE("A node can be placed by hand, and rejoins at its hash", "[consistent-
   CHECK(sim.outcome().keys_at(6).empty());  // still in flight
   sim.advance(long_enough);
   CHECK(sim.outcome().keys_at(6) == std::vector<std::size_t>{9});
-  CHECK(std::abs(static_cast<double>(sim.methods().front().moved) / 10000 - sim.share_of_ring(6)) <
-        0.02);
+  CHECK(std::abs(static_cast<double>(sim.methods().front().moved) / 10000 -
+                 distributed::arc_balance(sim.ring()).shares[5].share) < 0.02);
   for (const char* vnodes : {"7", "2"}) {
     set(sim, "vnodes", vnodes);
     CHECK(std::abs(Ring::degrees(sim.home_of(sim.nodes().at(6))) - 150) < 0.001);

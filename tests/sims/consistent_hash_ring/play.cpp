@@ -181,8 +181,8 @@ TEST_CASE("The keyboard's spots are enough to balance the load after any first m
         for (const Canvas::Target& spot : ring_spots_for(figure, placement_id(node, 0))) {
           const auto& preview = model().preview(node, 0, play::whole_numbers_in(spot.id).back());
           double squares = 0;
-          for (const auto& each : preview.nodes())
-            squares += preview.share_of_ring(each.id) * preview.share_of_ring(each.id);
+          const distributed::Balance balance = distributed::arc_balance(preview.ring());
+          for (const auto& arc : balance.shares) squares += arc.share * arc.share;
           if (squares >= least) continue;
           least = squares;
           best = {spot.control, spot.id};
@@ -226,7 +226,8 @@ TEST_CASE("A listener hears the sample's size and where the busiest arc is",
   play::Figure figure{"consistent-hash-ring"};
   figure.use("add-node,vnodes=50");
   figure.settle();
-  CHECK_THAT(heard_from_ring(figure), play::HasSentence(figure_words::heard_sample));
+  CHECK_THAT(heard_from_ring(figure),
+             play::HasSentence(figure_words::peak_load) && ContainsSubstring("10,000"));
   figure.start_goal(2);
   figure.settle();
   CHECK_THAT(heard_from_ring(figure),
@@ -238,8 +239,7 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
   for (const ImVec2 size :
        {ImVec2{335, 352}, {358, 450}, {390, 560}, {600, 336}, {688, 490}, {1000, 760}}) {
     play::Figure figure{"consistent-hash-ring", "", size};
-    for (const char* moves :
-         {"add-node,vnodes=50", "goal-balance", "goal-survive,vnodes=2", "vnodes=50"}) {
+    for (const char* moves : {"add-node,vnodes=50", "goal-balance", "goal-survive", "vnodes=50"}) {
       figure.use(moves);
       figure.settle();
       INFO(size.x << " x " << size.y << ": " << figure.said());
@@ -254,19 +254,21 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
   }
 }
 
-TEST_CASE("A listener hears which keys moved and why, once they have landed",
+TEST_CASE("A listener hears how many keys moved and why, once they have landed",
           "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
   figure.use("add-node");
   CHECK(heard_from_ring(figure).empty());
   figure.settle();
-  CHECK(heard_from_ring(figure) ==
-        fill(figure_words::heard_joined,
-             {{"node", "F"}, {"keys", "k5 and k10"}, {"neighbor", "C"}, {"count", 2}}));
+  CHECK_THAT(
+      heard_from_ring(figure),
+      play::HasSentence(figure_words::few_joined, {{"node", "F"}, {"count", 2}, {"giver", "C"}}) &&
+          play::HasSentence(figure_words::why_owner));
   figure.use("remove-node-4");
   figure.settle();
-  CHECK(heard_from_ring(figure) ==
-        fill(figure_words::heard_left, {{"node", "D"}, {"keys", "k1 and k8"}, {"neighbor", "A"}}));
+  CHECK_THAT(heard_from_ring(figure),
+             play::HasSentence(figure_words::all_left, {{"node", "D"}, {"heir", "A"}}) &&
+                 play::HasSentence(figure_words::why_owner));
   figure.use("follow-key=1");
   CHECK_THAT(heard_from_ring(figure),
              play::HasSentence(figure_words::way_of_key, {{"owner", "A"}}));
@@ -287,22 +289,29 @@ TEST_CASE("The summary has the last change first, and the nodes in clockwise ord
   CHECK(rows == "A 28° 2; E 76° 2; B 106° 1; F 214° 2; C 272° 1; D 353° 2; ");
 }
 
-TEST_CASE("The worked example of hash % N is a key that moves", "[consistent-hash-ring]") {
-  play::Figure figure{"consistent-hash-ring", "?seed=1"};
-  figure.use("add-node,remove-node-1");
-  figure.settle();
-  figure.tap("compare-hash-mod");
-  figure.settle();
-  const auto owners =
-      static_cast<const ConsistentHashRing&>(figure.session().model()).hash_mod_owners();
-  REQUIRE(owners[0].before == owners[0].after);
-  int examples = 0;
-  for (std::size_t key = 0; key < owners.size(); ++key) {
-    if (!figure.shows(
-            fill(figure_words::worked_example, {{"key", key_label(key)}, {"division", ""}})))
-      continue;
-    CHECK(owners[key].before != owners[key].after);
-    ++examples;
+TEST_CASE("No goal shrinks the ring", "[consistent-hash-ring]") {
+  for (const ImVec2 size : {ImVec2{335, 352}, {358, 450}, {600, 336}, {688, 490}, {1000, 760}}) {
+    HeldRing ring{"", size};
+    const auto width = [&] { return ring.watched.scene.place_of("follow-key")->width; };
+    const float at_first = width();
+    for (const char* goal : {"goal-balance", "goal-survive"}) {
+      ring.give({{goal, {}}});
+      CHECK(width() >= at_first - 0.01f);
+    }
   }
-  CHECK(examples == 1);
+}
+
+TEST_CASE("Two drags of virtual nodes make any loss safe, and the ring names the worst one",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    figure.start_goal(3);
+    CHECK(figure.shows(fill(figure_words::worst, {{"node", "A"}})));
+    CHECK(figure.shows(fill(figure_words::heir_would_have, {{"node", "D"}, {"count", 3451}})));
+    // These are among the spots that a tap or the keyboard offers.
+    for (const char* target : {"place-3b", "place-3b=240", "place-6b", "place-6b=330"})
+      figure.tap(target);
+    figure.use("remove-node");
+    CHECK(figure.has_won());
+  }
 }

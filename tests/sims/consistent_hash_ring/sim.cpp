@@ -86,16 +86,12 @@ TEST_CASE("The figure calls no node a hot spot", "[consistent-hash-ring]") {
   CHECK_FALSE(play::scene_shows(session, texts::hot_spot));
 }
 
-TEST_CASE("Selecting a key traces it, and selecting a bar describes its node",
-          "[consistent-hash-ring]") {
+TEST_CASE("Selecting a key traces it", "[consistent-hash-ring]") {
   Session session{*find_sim("consistent-hash-ring"), 1};
   session.navigator().play_freely();
   Watched watched{session};
   CHECK(watched.click(ring_label(watched, "k5").center()) ==
         std::vector<Command>{{"follow-key", 5.0}});
-  watched.click(ring_label(watched, "C: 3").center());
-  CHECK_THAT(watched.scene.hover_info().words,
-             play::HasSentence(consistent_hash_ring_texts::node_tip, {{"node", "C"}}));
 }
 
 TEST_CASE("No node stands on the band, where it could hide a key's position",

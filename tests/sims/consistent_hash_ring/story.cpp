@@ -212,7 +212,6 @@ TEST_CASE("Virtual nodes even out the bars roughly, and the step says why 5 beat
   CHECK(task_words(session.tasks()).sentence ==
         fill(ring_texts::virtual_nodes_result,
              {{"times", number_text(with_50, 2)}, {"before", number_text(with_one, 2)}}));
-  // The counter is about ten keys, and the bars are not.
   CHECK_FALSE(play::scene_shows(session, counter_text(ring_in(session.model()).turnover())));
 }
 
@@ -248,15 +247,15 @@ TEST_CASE("The steps with 10,000 keys describe the counts that they draw",
     for (const bool has_moved : {false, true}) {
       if (has_moved) play::moves(session, move);
       const ConsistentHashRing& ring = ring_in(session.model());
-      CHECK_THAT(play::narrated(ring).describe(),
-                 !ContainsSubstring("k1") && !ContainsSubstring(counter_text(ring.turnover())));
+      CHECK_THAT(play::narrated(ring).describe(), !ContainsSubstring("k1"));
+      CHECK(ring.turnover().all == max_keys);
       for (const auto& load : ring.piles()) {
         if (!ring.nodes().contains(load.node)) continue;
         const std::string count = number_text(load.owned(), 0);
         CHECK(play::scene_shows(session, count));
         CHECK_THAT(play::narrated(ring).describe(),
-                   ContainsSubstring(fill(ring_texts::sample_bar,
-                                          {{"node", node_label(load.node)}, {"count", count}})));
+                   ContainsSubstring(fill(ring_texts::owns, {{"node", node_label(load.node)},
+                                                             {"count", load.owned()}})));
       }
     }
   }

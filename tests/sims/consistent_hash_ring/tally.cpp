@@ -39,8 +39,7 @@ class RingTally {
     std::string nodes;
     Owners on_ring;
     Owners by_remainder;
-    int worst = 0;           // the heaviest load after any one loss, if the goal is about that
-    bool has_spare = false;  // fewer virtual nodes would meet that goal too
+    int worst = 0;  // the heaviest load after any one loss, if the goal is about that
   };
   enum class Screen { ring, slider, remainders };
 
@@ -68,11 +67,7 @@ class RingTally {
     for (const auto& node : model().nodes()) now_.nodes += node_label(node.id);
     for (const std::string& key : key_names(shown))
       now_.by_remainder += now_.nodes[distributed::xxh64(key) % now_.nodes.size()];
-    if (goal_ != "goal-survive") return;
-    now_.worst = worst_with(vnodes_);
-    if (now_.worst > 2800) return;
-    for (unsigned fewer = vnodes_ - 1; fewer > 0 && !now_.has_spare; --fewer)
-      now_.has_spare = worst_with(fewer) <= 2800;
+    if (goal_ == "goal-survive") now_.worst = worst_with(vnodes_);
   }
 
   int worst_with(unsigned vnodes) const {
@@ -112,7 +107,8 @@ class RingTally {
 
   void note_goal(std::string_view id) {
     if (id != "clear-run") goal_ = id;
-    if (goal_.starts_with("goal-")) vnodes_ = 1;
+    if (goal_ == "goal-balance") vnodes_ = 1;
+    if (goal_ == "goal-survive") vnodes_ = 2;
     screen_ = Screen::ring;
     recount();
     before_ = now_;
@@ -150,7 +146,7 @@ class RingTally {
   }
 
   bool has_dots() const { return goal_ == "goal-balance" || goal_ == "goal-survive"; }
-  // The legend says which keys are counted.
+  // The counter says which keys are counted.
   bool is_sampled() const { return figure_.shows("10,000"); }
 
   void check_bars() const {
@@ -177,9 +173,10 @@ class RingTally {
     const std::size_t now = now_.nodes.size();
     if (goal_ == "goal-join")
       return now > before && !model().outcome().is_migrating() &&
-             differences(before_.on_ring, now_.on_ring) > 0;
+             differences(before_.on_ring, now_.on_ring, model().counts_sample() ? sampled : shown) >
+                 0;
     const bool has_lost_one = before == 6 && now == 5;
-    if (goal_ == "goal-survive") return has_lost_one && before_.worst <= 2800 && !before_.has_spare;
+    if (goal_ == "goal-survive") return has_lost_one && before_.worst <= 2800;
     const auto is_light = [&](char node) { return held(before_.on_ring, node) <= 2000; };
     return goal_ == "goal-balance" && has_lost_one && vnodes_ == 1 &&
            std::ranges::all_of(before_.nodes, is_light);
@@ -191,14 +188,18 @@ class RingTally {
     const std::size_t nodes = now_.nodes.size();
     const bool has_lost_one = before_.nodes.size() == 6 && nodes == 5;
     const bool has_survived = has_lost_one && before_.worst <= 2800;
+    const int most = busiest(now_.on_ring);
     const std::pair<std::string, bool> claims[] = {
-        {fill(ring_words::goal_survive_safe, {{"count", 6 * vnodes_}}),
-         nodes == 6 && now_.worst <= 2800},
+        {std::string{ring_words::goal_survive_safe}, nodes == 6 && now_.worst <= 2800},
         {fill(ring_words::goal_needs_six, {{"count", nodes}}), nodes != 6},
         {std::string{ring_words::goal_survive_one_arc}, vnodes_ == 1 && now_.worst > 2800},
-        {std::string{ring_words::goal_survive_early}, has_lost_one && !has_survived},
-        {std::string{ring_words::goal_survive_costly}, has_survived && before_.has_spare},
-        {std::string{ring_words::goal_survive_won}, has_survived && !before_.has_spare},
+        {std::string{ring_words::goal_survive_random}, vnodes_ > 2 && now_.worst > 2800},
+        {fill(ring_words::goal_survive_over, {{"node", busiest_node()}, {"count", most}}),
+         has_lost_one && most > 2800},
+        {fill(ring_words::goal_survive_lucky,
+              {{"node", node_label(model().outcome().change.worst_loss)}}),
+         has_lost_one && !has_survived && most <= 2800},
+        {std::string{ring_words::goal_survive_won}, has_survived},
         {std::string{ring_words::goal_survive_won_with_two}, has_survived && vnodes_ == 2},
         {"", nodes == 6 && now_.worst > 2800}};
     INFO(card);
@@ -227,10 +228,10 @@ class RingTally {
   void check_ring() const {
     const Owners tags = tagged_owners();
     if (!model().moving()) CHECK(tags == now_.on_ring.substr(0, shown));
-    check_counter(differences(before_.on_ring, tags), shown);
-    if (play::HasSentence(ring_words::in_sample).match(figure_.said())) {
-      const int moved = differences(before_.on_ring, now_.on_ring, sampled);
-      CHECK_THAT(figure_.said(), play::HasSentence(ring_words::in_sample, {{"count", moved}}));
+    if (is_sampled()) {
+      check_counter(differences(before_.on_ring, now_.on_ring, sampled), sampled);
+    } else {
+      check_counter(differences(before_.on_ring, tags), shown);
     }
     check_bars();
   }
@@ -253,17 +254,6 @@ class RingTally {
                                 {"all", shown}};
     CHECK(figure_.said() == fill(ring_words::versus_hash_mod, counts));
     CHECK_THAT(play::narrated(model()).describe(), play::HasSentence(ring_words::told_comparing));
-    // The worked example is about the first key that moves, or the last key if none does.
-    std::size_t key = 0;
-    while (key + 1 < shown && before_.by_remainder[key] == now_.by_remainder[key]) ++key;
-    const std::uint64_t hash = distributed::xxh64(key_names(shown)[key]);
-    CHECK(figure_.shows(
-        fill(ring_words::worked_example, {{"key", key_label(key)}, {"division", ""}})));
-    for (const Cluster* cluster : {&before_, &now_}) {
-      const std::size_t count = cluster->nodes.size();
-      CHECK(figure_.shows(phrase({count, "\u00a0=\u00a0", static_cast<int>(hash % count), "\u00a0(",
-                                  cluster->by_remainder.substr(key, 1)})));
-    }
     if (!model().moving()) CHECK(figure_.shows(fill(ring_words::new_remainders, counts)));
   }
 
@@ -315,10 +305,15 @@ TEST_CASE(
   }
 }
 
-TEST_CASE("A ring that opens with virtual nodes has migrated no keys", "[consistent-hash-ring]") {
-  play::Figure figure{"consistent-hash-ring", "?vnodes=50"};
-  const std::string counter = fill(ring_words::counter, {{"moved", 0}, {"all", 10}});
-  CHECK(figure.shows(counter));
-  figure.tap("follow-key=1");
-  CHECK(figure.shows(counter));
+TEST_CASE("A setting that the ring opens with has migrated no keys", "[consistent-hash-ring]") {
+  for (const auto& [setting, all] :
+       {std::pair{"vnodes=50", 10'000}, {"bound=1.25", 10}, {"keys=1000&vnodes=50", 1000}}) {
+    INFO(setting);
+    play::Figure figure{"consistent-hash-ring", phrase({"?seed=2&", setting})};
+    const std::string counter = fill(ring_words::counter, {{"moved", 0}, {"all", all}});
+    CHECK(figure.shows(counter));
+    // A drag that ends where it began gives such a command.
+    figure.use(phrase({"follow-key=1,vnodes=", figure.session().find("vnodes")->number()}));
+    CHECK(figure.shows(counter));
+  }
 }

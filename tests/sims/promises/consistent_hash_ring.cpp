@@ -2,7 +2,6 @@
 
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view/labels.hpp"
 #include "keys.hpp"
 #include "narrated.hpp"
 #include "promises.hpp"
@@ -21,9 +20,8 @@ std::string untrue(const ConsistentHashRing& sim) {
   namespace key = consistent_hash_ring_texts;
   const auto& change = sim.outcome().change;
   if (change.kind == Kind::vnodes && !sim.capacity()) {
-    const distributed::Ring before = sim.ring_with(change.vnodes_before);
     int others = 0;
-    for (const auto& key : sim.outcome().keys) others += before.next(key.point).owner != key.owner;
+    for (const auto& key : sim.outcome().keys) others += key.from != key.owner;
     if (others != change.reassigned) return "reassigned keys are miscounted";
   }
   const std::string news = play::narrated(sim).status_line().news;
@@ -40,10 +38,8 @@ std::string untrue(const ConsistentHashRing& sim) {
       return "a key came from a node other than the neighbor";
     }
   }
-  const bool of_copies = !says(capacity_text(sim), key::most_without_copies);
   for (const auto& load : sim.piles()) {
-    const double all = load.owned() + (of_copies ? load.copies : 0);
-    if (sim.capacity() && !sim.moving() && all > *sim.capacity()) {
+    if (sim.capacity() && !sim.moving() && load.owned() > *sim.capacity()) {
       return "a bar exceeds the load limit";
     }
   }
@@ -62,7 +58,7 @@ std::string broken(const ConsistentHashRing& sim) {
   int moved = 0;
   for (const auto& key : sim.outcome().keys) {
     // The keys that a goal hides change owners without a migration.
-    const bool is_hidden_move = sim.shows_sample() && change.node != 0 && key.from != key.owner;
+    const bool is_hidden_move = sim.is_load_goal() && change.node != 0 && key.from != key.owner;
     moved += key.migrates() || is_hidden_move;
     if (!sim.nodes().contains(key.owner)) return "a key belongs to a node that is gone";
     if (!key.migrates() || sim.capacity()) continue;
