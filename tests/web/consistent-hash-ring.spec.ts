@@ -154,15 +154,29 @@ test('the three goals can be met with the keyboard', async ({ page }) => {
   await target(page, 'remove-node-3').press('Enter');
   await expect(card).toContainText(sentence(texts.goal_balance_won, { node: 'E' }));
 
-  await open(page, '?seed=30689'); // the default seed, which needs 22 virtual nodes
   await start(texts.goal_survive);
   await expect(card).toContainText(texts.goal_survive_aim);
-  await page.getByRole('slider', { name: texts.vnodes, exact: true }).press('End');
-  await expect(card).toContainText(sentence(texts.goal_survive_safe, { count: 300 }));
-  for (let vnodes = 50; vnodes > 22; vnodes--) await page.keyboard.press('ArrowLeft');
-  await expect(card).toContainText(sentence(texts.goal_survive_safe, { count: 132 }));
+  for (const [token, degrees] of [['5b', 240], ['4b', 330]] as const) {
+    await target(page, `place-${token}`).press('Enter');
+    await target(page, `place-${token}=${degrees}`).press('Enter');
+    await expect.poll(async () => (await controls(page)).find(({ id }) => id === `place-${token}`)!.value).toBe(degrees);
+  }
+  await expect(card).toContainText(texts.goal_survive_safe);
   await button(page, texts.remove_node).press('Enter');
-  await expect(card).toContainText(texts.goal_survive_won);
+  await expect(card).toContainText(texts.goal_survive_won_with_two);
+});
+
+test('a drag of the slider counts from the ring before it, so out and back counts nothing', async ({ page }) => {
+  await open(page);
+  const box = (await page.getByRole('slider', { name: texts.vnodes, exact: true }).boundingBox())!;
+  const y = box.y + box.height / 2;
+  await page.mouse.move(box.x + 8, y);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width, y, { steps: 8 });
+  await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 7424, all: '10,000' }));
+  await page.mouse.move(box.x, y, { steps: 8 });
+  await page.mouse.up();
+  await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 0, all: 10 }));
 });
 
 test.describe('with a finger', () => {

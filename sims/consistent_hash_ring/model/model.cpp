@@ -31,9 +31,9 @@ constexpr Placements layout_placements[] = {
     {{{{30}, {110}, {160}, {270}, {310}}}},
     {{{{310, 330}, {10, 110}, {70, 200}, {30, 270}, {130, 250}}}}};
 constexpr Placements bunched_in_threes{{{{20}, {50}, {90}, {200}, {230}, {260}}}};
-// C and F each have their two tokens side by side. Any loss is safe once they split the two long arcs.
+// D and E each have their two tokens side by side. Any loss is safe once they split the two long arcs.
 constexpr Placements nearly_safe{
-    {{{360, 120}, {300, 60}, {90, 80}, {210, 30}, {270, 150}, {180, 170}}}};
+    {{{360, 120}, {210, 30}, {270, 150}, {180, 170}, {90, 80}, {300, 60}}}};
 constexpr double limits[] = {0, 1.25, 2};
 constexpr Milliseconds settle_time = 400ms;  // after the last key has landed
 

@@ -112,9 +112,7 @@ std::string about_busiest_arc(const ConsistentHashRing& model) {
 
 // What the last move has done, ahead of how the goal stands.
 std::string about_move_in_goal(const ConsistentHashRing& model) {
-  const Change& change = model.outcome().change;
-  if (change.kind == Kind::placed) return about_placement(model);
-  if (change.kind != Kind::none) return describe_change(model);
+  if (model.outcome().change.kind != Kind::none) return describe_change(model);
   if (model.outcome().has_dropped_options) return std::string{texts::options_off};
   return fill(texts::goal_ring,
               {{"count", model.nodes().size()}, {"vnodes", model.settings().vnodes}});
@@ -136,9 +134,9 @@ Narration words_for(Situation situation, const ConsistentHashRing& model) {
     case Situation::load_limited:
       return explained(texts::limited);
     case Situation::keys_reassigned:
-      return explained(joined(describe_change(model), rule));
+      return explained(describe_change(model), rule);
     case Situation::load_evened:
-      return explained(joined(describe_evenness(model), texts::why_even));
+      return explained(describe_evenness(model), texts::why_even);
 
     case Situation::joining:
       return explained(about_change(texts::joins, model));

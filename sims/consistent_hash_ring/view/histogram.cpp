@@ -51,6 +51,7 @@ struct Histogram {
   Board& board;
   const ConsistentHashRing& model;
   float floor, pitch, unit;  // `unit` is the height of one key
+  bool has_blocks;
 
   float em = board.em();
   float width = std::min(0.84f * pitch, 4.4f * em);
@@ -149,10 +150,10 @@ struct Histogram {
 
   // The count goes below the axis, clear of the dashes. If the node's name doesn't fit
   // beside it, the name goes on the bar.
-  void label_below(const Pile& pile, float x, const Hue& own) const {
+  void label_below(const Pile& pile, float x, const Hue& own, bool is_lowered) const {
     const std::string node = node_label(pile.node);
     const std::string count = number_text(pile.stored(), 0);
-    const Anchor foot = below(span(x, 0, 0), 0.25f);
+    const Anchor foot = below(span(x, 0, 0), is_lowered ? 1.35f : 0.25f);
     const ImU32 color = model.exceeds_goal(pile.node) ? board.hue(Color::bad).text : own.text;
     if (pitch >= 4.3f * em) {
       board.text(foot, phrase({node, ": ", count}), {.color = color});
@@ -175,7 +176,7 @@ struct Histogram {
     return model.nodes().contains(node) ? own.text : board.theme().text_soft;
   }
 
-  void draw(const Pile& pile, float x, bool has_blocks) const {
+  void draw(const Pile& pile, float x, bool is_odd) const {
     const Hue own = owner_hue(board.theme(), pile.node);
     if (pile.lost > 0) {
       // Tinted like the arc that these keys were on.
@@ -187,8 +188,9 @@ struct Histogram {
     }
     has_blocks ? draw_blocks(pile, x, own) : draw_bar(pile, x, own);
     if (outlines != Outlines::none) draw_outline(pile, x, own);
-    if (!has_blocks && has_room_for_counts()) {
-      label_below(pile, x, own);
+    // Beside the ring, the counts of a goal's narrow bars take two rows.
+    if (!has_blocks && (has_room_for_counts() || model.is_load_goal())) {
+      label_below(pile, x, own, is_odd && !has_room_for_counts());
       return;
     }
     const std::string node = node_label(pile.node);
@@ -289,7 +291,8 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
                             .model = model,
                             .floor = plot.bottom(),
                             .pitch = plot.width / static_cast<float>(count),
-                            .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em)};
+                            .unit = std::min(plot.height / static_cast<float>(top), 2.8f * em),
+                            .has_blocks = has_blocks};
 
   draw_legend(board, model, legend, reference);
   const auto draw_reference = [&](float width) {
@@ -299,7 +302,7 @@ void draw_histogram(Board& board, const ConsistentHashRing& model, const Box& le
   if (reference.keys > 0 && !model.is_load_goal()) draw_reference(1.5f);
   for (int i = 0; i < count; ++i) {
     const Point middle = row(count, whole.center(), histogram.pitch)[i];
-    histogram.draw(piles[i], middle.x, has_blocks);
+    histogram.draw(piles[i], middle.x, i % 2 == 1);
     // The status line quotes the tallest outline.
     if (outlines == Outlines::without_vnodes && piles[i].outline == tallest_outline)
       histogram.label_outline(piles[i], middle.x);

@@ -138,8 +138,9 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   // During a drag, it counts what the drop would move.
   const ConsistentHashRing& shown = picture.shown();
   const Dial& dial = picture.dial();
-  const float keys = (model.is_load_goal() ? 4.5f : 8.2f) * board.em();  // on both sides
-  const float width = 2 * dial.radius - keys;
+  float keys = model.counts_sample() ? 9.2f : 8.2f;  // their room on both sides, in ems
+  if (model.is_load_goal()) keys = 4.5f;
+  const float width = 2 * dial.radius - keys * board.em();
   const Box box = write_counter(board, shown, dial.center - Point{0, 0.2f * board.em()}, width);
   if (const NodeId node = picture.waiting()) {
     draw_note(board, below(box, 0.2f), fill(texts::pick_spot, {{"node", node_label(node)}}),

@@ -47,7 +47,7 @@ constexpr Plans wide_plans{
     .alone = {.dial = {.center = {500, 277}, .radius = 201, .token = 31},
               .zone = wide_board,
               .dock = {500, 262},
-              .caption = {.x = 792, .y = 200, .width = 204, .height = 160}},
+              .caption = {.x = 792, .y = 30, .width = 204, .height = 160}},
     .with_load = {.dial = {.center = {318, 276}, .radius = 203, .token = 29},
                   .zone = {.width = 636, .height = 560},
                   .dock = {318, 262},
@@ -80,7 +80,8 @@ ScenePlan side_by_side_plan(const Board& board, const FigurePlan& plan) {
   const Box zone = cut_left(rest, 2 * (dial.reach() + 0.45f * plan.token));
   dial.center = zone.center();
   rest = Box::around(rest.center(), rest.width - board.em(), 2 * dial.reach());
-  const Box legend = cut_bottom(rest, 3.2f * board.em());
+  const Box legend = cut_bottom(rest, 3 * board.em());
+  cut_bottom(rest, board.em());  // for a second row of counts
   return {.dial = dial, .zone = zone, .dock = {}, .legend = legend, .piles = rest};
 }
 

@@ -60,11 +60,11 @@ TEST_CASE("The ring's third goal takes any design that survives, and then a remo
   expect_verdict(3, "vnodes=50", GoalState::note, goal_words::goal_survive_safe);
   expect_verdict(3, "vnodes=50,remove-node", GoalState::won, goal_words::goal_survive_won);
   expect_verdict(3, "vnodes=40,remove-node-2", GoalState::won, goal_words::goal_survive_won);
-  expect_verdict(3, "place-3b=240,place-6b=330,remove-node", GoalState::won,
+  expect_verdict(3, "place-5b=240,place-4b=330,remove-node", GoalState::won,
                  goal_words::goal_survive_won_with_two);
   expect_verdict(3, "remove-node", GoalState::lost, goal_words::goal_survive_over);
   expect_verdict(3, "vnodes=20,remove-node", GoalState::lost, goal_words::goal_survive_over);
-  expect_verdict(3, "place-3b=240,remove-node-3", GoalState::miss, goal_words::goal_survive_lucky);
+  expect_verdict(3, "remove-node-4", GoalState::miss, goal_words::goal_survive_lucky);
   expect_verdict(3, "vnodes=4", GoalState::note, goal_words::goal_survive_random);
   expect_verdict(3, "vnodes=1", GoalState::note, goal_words::goal_survive_one_arc);
   expect_verdict(3, "add-node,vnodes=25", GoalState::note, goal_words::goal_needs_six);

@@ -307,9 +307,9 @@ TEST_CASE("Two drags of virtual nodes make any loss safe, and the ring names the
     play::Figure figure{"consistent-hash-ring", "", size};
     figure.start_goal(3);
     CHECK(figure.shows(fill(figure_words::worst, {{"node", "A"}})));
-    CHECK(figure.shows(fill(figure_words::heir_would_have, {{"node", "D"}, {"count", 3451}})));
+    CHECK(figure.shows(fill(figure_words::heir_would_have, {{"node", "B"}, {"count", 3451}})));
     // These are among the spots that a tap or the keyboard offers.
-    for (const char* target : {"place-3b", "place-3b=240", "place-6b", "place-6b=330"})
+    for (const char* target : {"place-5b", "place-5b=240", "place-4b", "place-4b=330"})
       figure.tap(target);
     figure.use("remove-node");
     CHECK(figure.has_won());

@@ -305,6 +305,24 @@ TEST_CASE(
   }
 }
 
+TEST_CASE("A drag of the ring's slider counts from the ring as it was before it",
+          "[consistent-hash-ring]") {
+  const auto after_drag = [](std::initializer_list<int> values) {
+    const auto session = play::open(*find_sim("consistent-hash-ring"), "");
+    session->run().begin_gesture();
+    for (const double value : values) {
+      REQUIRE_FALSE(session->change_setting("vnodes", value));
+      REQUIRE_FALSE(session->advance(0.5));
+    }
+    session->run().end_gesture();
+    const play::Narrated run = play::narrated(*session);
+    return run.status_line().text() + run.describe();
+  };
+  CHECK(after_drag({2, 9, 30, 50}) == after_drag({50}));
+  CHECK(after_drag({2, 30, 9, 1}) == after_drag({}));
+  CHECK_THAT(after_drag({2, 30, 9, 1}), play::HasSentence(ring_words::counter, {{"moved", 0}}));
+}
+
 TEST_CASE("A setting that the ring opens with has migrated no keys", "[consistent-hash-ring]") {
   for (const auto& [setting, all] :
        {std::pair{"vnodes=50", 10'000}, {"bound=1.25", 10}, {"keys=1000&vnodes=50", 1000}}) {

@@ -70,7 +70,7 @@ struct RingDesign {
 class RingWitness {
  public:
   explicit RingWitness(play::Figure& figure) : figure_(figure) {
-    for (const char* id : {"place-2", "place-6", "place-3b", "remove-node-1", "remove-node-5",
+    for (const char* id : {"place-2", "place-6", "place-5b", "remove-node-1", "remove-node-5",
                            "bound", "replicas", "histogram", "clear-run"})
       figure.controls.emplace_back(id);
     figure.after_command = [this](const Command& command) { follow(command.id); };
@@ -205,7 +205,7 @@ TEST_CASE("The ring's second goal is won exactly when a node leaves a ring balan
 TEST_CASE("The ring's third goal is won exactly when a node leaves a ring that any loss spares",
           "[consistent-hash-ring][at-random]") {
   check_ring_goal(3,
-                  {"", "vnodes=50,remove-node", "vnodes=2,place-3b=240,place-6b=330",
+                  {"", "vnodes=50,remove-node", "vnodes=2,place-5b=240,place-4b=330",
                    "vnodes=12,remove-node-3", "vnodes=20,remove-node"},
                   &RingWitness::has_lost_node_when_any_loss_was_safe);
 }
