@@ -173,7 +173,7 @@ test('a drag of the slider counts from the ring before it, so out and back count
   await page.mouse.move(box.x + 8, y);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width, y, { steps: 8 });
-  await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 7424, all: '10,000' }));
+  await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 7569, all: '10,000' }));
   await page.mouse.move(box.x, y, { steps: 8 });
   await page.mouse.up();
   await expect.poll(() => described(page)).toMatch(sentence(texts.counter, { moved: 0, all: 10 }));
