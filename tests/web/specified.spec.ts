@@ -113,23 +113,22 @@ test('the ring plays as specified, and its status line stays true', async ({ pag
     const left = earlier.nodes.find(({ id }) => labelIn(state, id) === '?')?.label;
     if (joined) {
       return [
-        !isSettled && sentence(count ? ring.joins : ring.node_joins, { node: joined }),
+        !isSettled && sentence(ring.joins, { node: joined }),
         count ? sentence(ring.few_joined, { count, all, node: joined, giver: labelIn(state, moved[0]!.from) }) : sentence(ring.none_joined, { node: joined, all }),
       ];
     }
     if (left) {
       return [
-        !isSettled && sentence(count ? ring.leaves : ring.node_leaves, { node: left }),
+        !isSettled && sentence(ring.leaves, { node: left }),
         count ? sentence(ring.all_left, { count, node: left, heir: labelIn(state, moved[0]!.to) }) : sentence(ring.none_left, { node: left, all }),
-        sentence(nodes.length === 4 ? ring.at_minimum : ring.picks_at_random),
+        nodes.length === 4 && sentence(ring.at_minimum),
       ];
     }
     return [
       sentence(ring.why_owner),
       sentence(ring.opening),
-      vnodes === 1 && sentence(ring.arc_per_vnode, { count: 1 }),
+      vnodes === 1 && sentence(ring.vnodes_migrated),
       vnodes > 1 && sentence(ring.peak_load),
-      vnodes > 1 && sentence(ring.spread_and_theory),
     ];
   });
   expect([sim.opening.nodes.length, sim.opening.keys.length]).toEqual([5, 10]);

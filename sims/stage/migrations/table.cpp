@@ -145,6 +145,17 @@ void migrate_ring(StoredLink& link) {
   });
 }
 
+// The first goal started from the default ring, and the third from one position per node.
+void migrate_ring_goals(StoredLink& link) {
+  bool has_own_ring = link.has_move("vnodes,replicas,bound,nodes,layout");
+  for (const char* setting : {"vnodes=1", "replicas=1", "bound=none", "nodes=5", "layout=hashed"}) {
+    std::string_view rest = setting;
+    has_own_ring |= link.has(take_until(rest, '=')) && !link.has(setting);
+  }
+  if (link.has_move("goal-survive") || (link.has_move("goal-join") && has_own_ring))
+    link.mark_as_differing();
+}
+
 void migrate_locks(StoredLink& link) {
   if (fix_setting(link, "timeout=4")) link.mark_as_differing();
   // The store applied a duplicated write again.
@@ -447,6 +458,7 @@ constexpr Migration all_migrations[] = {
     {"clocks-and-order", "2", migrate_clocks},
     {"consistency-levels", "2", migrate_levels},
     {"consistent-hash-ring", "2", migrate_ring},
+    {"consistent-hash-ring", "0.12.0", migrate_ring_goals},
     {"coordination-service", "2", migrate_locks},
     {"gossip-protocol-spread", "2", migrate_gossip},
     {"gossip-protocol-spread", "0.12.0", migrate_gossip_goals},
