@@ -62,7 +62,8 @@ TEST_CASE("A drag of any slider leaves one command, which a link replays and one
       CHECK(session->timeline().commands().size() == earlier_count + 1);
       CHECK_FALSE(session->timeline().other_run());
       CHECK(play::history(*play::open(*sim, play::link_to(*session))) == play::history(*session));
-      const Milliseconds began = session->timeline().commands()[earlier_count].at;
+      const TimedCommand drag = session->timeline().commands()[earlier_count];
+      const Milliseconds began = drag.at - drag.dragged_for;
       session->simulation().undo();
       CHECK(session->timeline().end() == Timeline::Position{began, earlier_count});
     }

@@ -66,13 +66,17 @@ std::optional<Error> Session::execute(Command command) {
     return error;
   const ControlKind kind = find(command.id)->kind;
   bool continues_gesture = simulation_.prepare_for_move();
+  Milliseconds dragged_for = 0ms;
   if (continues_gesture && replaces_passing_value(command)) {
-    continues_gesture = timeline().commands().back().continues_gesture;
+    const TimedCommand& passing = timeline().commands().back();
+    continues_gesture = passing.continues_gesture;
+    dragged_for = passing.dragged_for + timeline().now() - passing.at;
     timeline().take_back_last_command();
     (void)run_.add_to_gesture();  // the jump has interrupted it
     if (auto error = validate_command(model(), command)) return error;
   }
   playback().execute(std::move(command), kind, continues_gesture);
+  timeline().set_dragged_for(dragged_for);
   navigator_.note_move();
   return std::nullopt;
 }

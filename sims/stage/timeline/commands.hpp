@@ -14,6 +14,7 @@ struct TimedCommand {
   Command command;
   bool continues_gesture = false;  // Undo takes it back together with what came before
   std::string message{};           // for a fault, the lasting_name() of its message
+  Milliseconds dragged_for = 0ms;  // for the last value of a slider's drag, how long ago that began
 };
 
 /// A move of a link that today's model can't make. It stays with the run, so that sharing doesn't lose it.

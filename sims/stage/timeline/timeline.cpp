@@ -49,7 +49,7 @@ Timeline::Position Timeline::next_stop() const {
 Timeline::Position Timeline::before_last_move(std::size_t kept, std::size_t count) const {
   std::size_t first = count - 1;
   while (first > kept && commands_[first].continues_gesture) --first;
-  return {commands_[first].at, first};
+  return {std::max(beginning_, commands_[first].at - commands_[first].dragged_for), first};
 }
 
 std::vector<UnmadeMove> Timeline::unmade_until(Position position) const {

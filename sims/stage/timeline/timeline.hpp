@@ -81,6 +81,8 @@ class Timeline {
   void append(Command command, bool continues_gesture = false);
   /// Removes the last command, and plays on to end() without it. This is a jump.
   void take_back_last_command();
+  /// Says that the last command ended a drag of this length, so that Undo returns to its start.
+  void set_dragged_for(Milliseconds time) { commands_.back().dragged_for = time; }
   /// Keeps a move with the run without making it. Moves must be kept in order.
   void keep_unmade(UnmadeMove move) { unmade_.push_back(std::move(move)); }
   /// Moves forward, replaying logged commands and then extending the run. Time in which the model
