@@ -9,61 +9,66 @@ namespace {
 
 using namespace tasks;
 
-bool allows_two_leaders(const Outcome& outcome) {
-  return outcome.has_policy(Promotion::timeout_only) || outcome.has_policy(Promotion::bully);
+Status judge_resolution(const Outcome& outcome) {
+  if (outcome.journal.resolution == Resolution::manual && outcome.surplus == 0)
+    return won(texts::goal_split_merged);
+  return outcome.journal.has_kept_a_side ? won(texts::goal_split_dropped)
+                                         : miss(texts::goal_split_miscounted);
+}
+
+// After the first wait the timer is too short for reading, so the hint comes before it starts.
+bool can_write_early(const Outcome& outcome) {
+  if (!outcome.has_policy(Promotion::timeout_only) || outcome.settings.by_hand) return false;
+  if (outcome.is_fresh) return outcome.has_waited;
+  return outcome.awaits_writes && outcome.is_electing() && outcome.writes.size() < 2;
 }
 
 Status judge_split(const Attempt&, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
-  if (!allows_two_leaders(outcome)) return miss(texts::goal_split_prevented);
-  if (outcome.is_resolved()) {
-    if (outcome.result.lost == 0) return won(texts::goal_split_merged);
-    const bool has_winner = !outcome.clients[0].is_lost || !outcome.clients[1].is_lost;
-    return has_winner ? won(texts::goal_split_dropped) : miss(texts::goal_split_miscounted);
-  }
+  const Outcome& outcome = model.outcome();
+  const NamedValues names = {{"ann", texts::ann}, {"ben", texts::ben}};
+  if (!outcome.settings.allows_two_leaders()) return miss(texts::goal_split_prevented);
+  if (outcome.is_fresh && outcome.journal.has_changed_policy) return note(texts::goal_split_policy);
+  if (outcome.is_resolved()) return judge_resolution(outcome);
   if (outcome.in_conflict()) return note(texts::goal_split_decide);
-  if (outcome.awaits_writes && outcome.is_electing() && outcome.writes.size() < 2)
-    return note(texts::goal_split_wait);
+  if (can_write_early(outcome)) return note(texts::goal_split_wait, names);
   if (outcome.awaits_writes || !outcome.is_split) return {};
   if (outcome.has_diverged) return note(texts::goal_split_heal);
-  return outcome.leaders.size() > 1 ? note(texts::goal_split_write) : Status{};
+  return outcome.leaders.size() > 1 ? note(texts::goal_split_write, names) : Status{};
 }
 
 Status judge_prevention(const Attempt&, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
-  const Journal& journal = outcome.journal;
+  const Outcome& outcome = model.outcome();
   if (outcome.is_fresh && outcome.has_policy(Promotion::majority)) return note(texts::try_majority);
   if (outcome.is_fresh && outcome.has_policy(Promotion::bully)) return note(texts::try_bully);
   if (outcome.is_fresh && outcome.has_policy(Promotion::fencing)) return note(texts::try_fencing);
-  if (allows_two_leaders(outcome)) {
-    if (journal.most_leaders == 1) return {};
+  if (outcome.settings.allows_two_leaders()) {
     const bool is_bully = outcome.has_policy(Promotion::bully);
-    return miss(is_bully ? texts::goal_prevent_bully : texts::goal_prevent_timeout);
+    if (outcome.journal.most_leaders > 1)
+      return miss(is_bully ? texts::goal_prevent_bully : texts::goal_prevent_timeout);
+  } else if (outcome.has_left_node_1_out) {
+    if (outcome.has_policy(Promotion::majority)) return won(texts::goal_prevent_voted);
+    const bool has_lost_write = outcome.stored_balance != outcome.correct_balance;
+    return won(has_lost_write ? texts::goal_prevent_lossy : texts::goal_prevent_fenced);
   }
-  const bool has_failed_over = journal.has_ousted && journal.elected && outcome.leaders.size() == 1;
-  if (!has_failed_over || outcome.awaits_writes) return {};
-  if (journal.has_fenced_majority) return miss(texts::goal_prevent_backfired);
-  if (outcome.has_policy(Promotion::majority)) return won(texts::goal_prevent_voted);
-  const bool has_lost_write = outcome.stored_balance != outcome.correct_balance;
-  return won(has_lost_write ? texts::goal_prevent_lossy : texts::goal_prevent_fenced);
+  if (outcome.has_fenced_majority) return miss(texts::goal_prevent_backfired);
+  return outcome.is_split && !outcome.is_moving ? note(texts::goal_prevent_untested) : Status{};
 }
 
-// The reader has made the case once they have moved the crown, and both nodes reach a majority.
+// Only the links decide, because the overlap rules out a second leader whoever holds the crown.
 Status judge_rivals(const Attempt&, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (outcome.goal != Goal::rivals || outcome.is_fresh) return {};
   for (const NodeId node : {1U, 0U}) {
     const NodeState& state = outcome.nodes[node];
     if (!state.lacks_majority) continue;
-    if (node == 0 && outcome.nodes[1].leads()) return note(texts::goal_rivals_swapped);
     return note(texts::goal_rivals_short,
                 {{"node", node_name(node)}, {"count", 3 - state.reaches.size()}});
   }
-  if (outcome.leaders.size() != 1) return {};
-  if (!outcome.journal.elected) return miss(texts::goal_rivals_loyal);
-  NodeId shared = 2;
-  while (!outcome.is_shared(shared)) ++shared;
-  return won(texts::goal_rivals_overlap, {{"node", node_name(shared)}});
+  std::vector<NodeId> shared = outcome.all_nodes();
+  std::erase_if(shared, [&](NodeId node) { return !outcome.is_shared(node); });
+  if (shared.size() > 1) return note(texts::goal_rivals_shared, {{"nodes", names_of(shared)}});
+  if (outcome.leaders.size() > 1) return {};  // the older one is about to be deposed
+  return won(texts::goal_rivals_overlap, {{"node", names_of(shared)}});
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ Status wrong_policy(Promotion wanted) {
 }
 
 Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (outcome.result.leaders > 1) {
     return won(outcome.cuts.size() == 1 ? texts::split_result_partial : texts::split_result,
                {{"leader", new_leader(outcome)}});
@@ -49,21 +49,22 @@ Status split_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 // Repeats the learner's partition, if it cut off a node other than Node 1. The wait is in place of
 // the start's "...", and a little longer.
 std::string same_partition(const SplitBrainScenario& model, std::string_view wait) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const std::vector<NodeId> side =
-      outcome.is_split ? outcome.nodes[0].reaches : outcome.settings.sides().with_node_1();
+      outcome.is_split ? outcome.nodes[0].reaches : outcome.settings.sides().members(true);
   if (outcome.settings.nodes() != 3 || side.size() != 2) return {};
   return phrase({"beside-", side[1] + 1, "=true partition ", wait});
 }
 
 Status diverge_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
-  if (outcome.nodes[0].balance == balance_a && outcome.node_of(1).balance == balance_b &&
-      outcome.clients[0].fate == Fate::confirmed && outcome.clients[1].fate == Fate::confirmed)
-    return won(texts::diverge_result);
+  const Outcome& outcome = model.outcome();
+  if (outcome.has_diverged) {
+    return won(texts::diverge_result, {{"first", money(outcome.node_of(0).balance)},
+                                       {"second", money(outcome.node_of(1).balance)}});
+  }
   if (outcome.leaders.size() < 2) return lost(texts::diverge_no_rival);
   for (const ClientWrite& write : outcome.writes) {
-    const Text name = texts::transactions[write.client];
+    const std::string name = transaction_of(write.client);
     if (is_failure(write.fate)) return miss(texts::diverge_failed, {{"write", name}});
     if (outcome.clients[write.client].fate == Fate::confirmed && outcome.is_split) {
       return note(
@@ -75,18 +76,21 @@ Status diverge_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 }
 
 Status resolve_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
-  if (outcome.in_conflict()) return note(texts::resolve_choose);
+  const Outcome& outcome = model.outcome();
+  if (outcome.in_conflict())
+    return {Status::Kind::note, texts::resolve_choose,
+            about_example(texts::resolve_choose, outcome.settings)};
   if (outcome.is_split && !attempt.marks.empty())
     return note(texts::still_cut, {{"count", outcome.cuts.size()}});
   if (!outcome.is_resolved()) return progress(attempt, model, outcome);
-  const std::int64_t balance = outcome.stored_balance;
-  if (balance == balance_of_both) return won(texts::resolve_result);
-  if (outcome.journal.resolution == Resolution::manual)
-    return miss(texts::resolve_wrong, {{"balance", money(balance)}});
+  if (outcome.surplus == 0) return won(texts::resolve_result);
+  const std::string balance = money(outcome.stored_balance);
+  if (outcome.journal.resolution == Resolution::manual) {
+    const std::string reminder = about_example(texts::resolve_reminder, outcome.settings);
+    return miss(texts::resolve_wrong, {{"balance", balance}, {"reminder", reminder}});
+  }
   return miss(texts::resolve_dropped,
-              {{"balance", money(balance)},
-               {"write", texts::transactions[outcome.first_loser.value_or(0)]}});
+              {{"balance", balance}, {"write", transaction_of(outcome.first_loser.value_or(0))}});
 }
 
 // Whether the election that a client's write came too early for is over.
@@ -97,7 +101,7 @@ bool must_write_again(int client, const Outcome& outcome) {
 }
 
 Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (!outcome.has_policy(Promotion::majority)) return wrong_policy(Promotion::majority);
   for (const int served : {0, 1}) {
     const ClientState& winner = outcome.clients[served];
@@ -117,14 +121,16 @@ Status majority_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 }
 
 Status fence_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (!outcome.has_policy(Promotion::fencing)) return wrong_policy(Promotion::fencing);
   if (outcome.nodes[0].is_up() || outcome.clients[0].fate != Fate::unanswered) {
     if (must_write_again(0, outcome)) return note(texts::write_again, {{"client", texts::ann}});
     return progress(attempt, model, outcome);
   }
   return won(texts::fence_result,
-             {{"leader", new_leader(outcome)}, {"nodes", names_of(outcome.nodes_in(Role::down))}});
+             {{"leader", new_leader(outcome)},
+              {"nodes", names_of(outcome.nodes_fenced_by(outcome.leaders.front()))},
+              {"ann", texts::ann}});
 }
 
 // Once the cuts are spent and can't win, the learner may still run them to see why.
@@ -134,7 +140,7 @@ Status warn_if_out_of_cuts(const Outcome& outcome, Status warning) {
 }
 
 Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (outcome.journal.elected) return won(texts::depose_result, {{"leader", new_leader(outcome)}});
   const std::size_t reached = outcome.nodes[0].reaches.size();
   if (is_election_over(outcome)) {
@@ -147,7 +153,7 @@ Status depose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 }
 
 Status triple_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   const std::vector<NodeId>& leaders = outcome.leaders;
   if (leaders.size() > 2) return won(texts::triple_result, {{"leaders", names_of(leaders)}});
   // The cuts must form a triangle between Node 1 and two replicas.
@@ -162,21 +168,23 @@ Status triple_goal(const Attempt& attempt, const SplitBrainScenario& model) {
 }
 
 Status lose_goal(const Attempt& attempt, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   if (attempt.count("write-lost") > 0) {
     std::vector<NodeId> nodes = outcome.all_nodes();
     std::erase_if(nodes, [&](NodeId node) { return !outcome.nodes[node].has_rolled_back; });
-    return won(texts::lose_result, {{"leader", new_leader(outcome)}, {"nodes", names_of(nodes)}});
+    return won(texts::lose_result,
+               {{"leader", new_leader(outcome)}, {"nodes", names_of(nodes)}, {"ann", texts::ann}});
   }
   if (!outcome.nodes[1].log.empty() && !outcome.nodes[2].log.empty())
-    return lost(texts::lose_replicated);
+    return lost(texts::lose_replicated, {{"ann", texts::ann}});
   if (outcome.is_split && !outcome.journal.elected && outcome.election == Election::none)
     return lost(texts::lose_wasted);
   if (attempt.count("powered-off") == 0)
     return attempt.count("heal") > 0 ? lost(texts::lose_healed) : progress(attempt, model, outcome);
   if (attempt.count("write-confirmed") == 0) return lost(texts::lose_too_late);
-  return outcome.is_split ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}})
-                          : progress(attempt, model, outcome);
+  return outcome.is_split
+             ? note(texts::lose_now_heal, {{"leader", new_leader(outcome)}, {"ann", texts::ann}})
+             : progress(attempt, model, outcome);
 }
 
 }  // namespace
@@ -248,6 +256,8 @@ const tasks::Story& story() {
                    .depth = 5}},
       .recap = {texts::recap_rule, texts::recap_trade_off, texts::recap_fine_print,
                 texts::recap_real_systems, texts::recap_question, texts::recap_answer},
+      .fill = [](Text text,
+                 const SplitBrainScenario& model) { return about_example(text, model.settings()); },
       .drawn_controls = "heal,resolve-lww,resolve-manual,manual-balance"};
   return story;
 }

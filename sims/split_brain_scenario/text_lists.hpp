@@ -11,9 +11,7 @@ constexpr Named promotions[] = {{"timeout", promotion_timeout},
                                 {"bully", promotion_bully},
                                 {"fencing", promotion_fencing}};
 constexpr Named sizes[] = {{"3", size_3}, {"5", size_5}};
-/// The names of the clients, and the story's names for their writes.
 constexpr Text people[] = {ann, ben};
-constexpr Text transactions[] = {withdrawal, deposit};
 constexpr Text retries[] = {retry_a, retry_b};
 constexpr MessageKind messages[] = {{"write", message_write, MarkKind::write},
                                     {"done", message_done, MarkKind::settled},

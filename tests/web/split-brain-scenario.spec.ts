@@ -24,7 +24,7 @@ test.beforeEach(({ page }) => open(page, '?paused=1'));
 
 test('the last goal can be won by keyboard, on the links alone', async ({ page }) => {
   await page.evaluate(() => microsim.press('goal-rivals'));
-  for (const link of ['heal-2-5', 'heal-2-4', 'cut-1-5', 'cut-1-4', 'heal-1-4']) {
+  for (const link of ['heal-2-5', 'heal-2-4', 'cut-1-5']) {
     await expect(page.locator('.goals')).not.toHaveAttribute('data-state', 'won');
     const before = await commands(page);
     await target(page, link).press('Enter');
@@ -32,6 +32,12 @@ test('the last goal can be won by keyboard, on the links alone', async ({ page }
     await advance(page, 60);
   }
   await expect(page.locator('.goals[data-state=won]')).toContainText(fill(texts.goal_rivals_overlap, { node: 'Node 4' }));
+});
+
+test('an author sets the balance in the URL', async ({ page }) => {
+  await open(page, '?paused=1&balance=1000');
+  await pressAndAdvance(page, 'partition', 20);
+  expect((await state(page)).nodes).toMatchObject([{ balance: 900 }, { balance: 1150 }, { balance: 1150 }]);
 });
 
 test('one stroke across both of the links of Node 1 partitions the network', async ({ page }) => {

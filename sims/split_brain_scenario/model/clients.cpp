@@ -25,7 +25,7 @@ NodeId SplitBrainScenario::home_of(int client) const {
   return std::max<NodeId>(anns, 1);
 }
 
-// A replica that hears a leader redirects its client there.
+// A replica that hears a leader passes its client's writes on to it.
 NodeId SplitBrainScenario::recipient_of(int client) const {
   const NodeId home = home_of(client);
   return protocol_.leader_of(home).value_or(home);
@@ -34,9 +34,10 @@ NodeId SplitBrainScenario::recipient_of(int client) const {
 // A leader applies a write after every entry that it has logged, committed or not.
 std::int64_t SplitBrainScenario::next_balance(int client) const {
   const NodeId node = recipient_of(client);
-  if (protocol_.role(node) != Role::leader) return protocol_.value(node) + change_by(client);
   const LogCluster::Log& log = protocol_.log(node);
-  return (log.empty() ? initial_balance : log.back().value) + change_by(client);
+  const bool builds_on_log = protocol_.role(node) == Role::leader && !log.empty();
+  return (builds_on_log ? log.back().value : protocol_.value(node)) +
+         settings_.account.change_by(client);
 }
 
 std::optional<std::size_t> SplitBrainScenario::latest_write_of(int client) const {
@@ -71,23 +72,39 @@ Text SplitBrainScenario::why_not_write(int client) const {
   return next_balance(client) < 0 ? texts::account_is_empty : Text{};
 }
 
+// A client's writes are Write A, Write A2 and so on, and a retry has the number of its write.
 void SplitBrainScenario::write(int client, Cause cause) {
+  int number = cause == Cause::retry ? 0 : 1;
+  for (const Request& request : run_.requests)
+    number += request.client == client && request.cause != Cause::retry;
+  const Text name = cause == Cause::retry ? texts::retries[client] : texts::writes[client].label;
   protocol_.write(recipient_of(client), next_balance(client));
-  run_.requests.push_back({client, cause});
+  run_.requests.push_back({client, cause, number == 1 ? phrase({name}) : phrase({name, number})});
+}
+
+// The cluster sends a write straight to the leader, so it can't tell that a replica is passing it on.
+void SplitBrainScenario::drop_writes_across(const std::vector<NodePair>& cuts) {
+  for (const auto& message : protocol_.in_flight()) {
+    if (message.kind != LogClusterMessage::Kind::write) continue;
+    const NodeId home = home_of(run_.requests[latest_write_to(message.to)].client);
+    const NodePair link = std::minmax(home, message.to);
+    if (std::count(cuts.begin(), cuts.end(), link) > 0) (void)protocol_.drop(message.id);
+  }
 }
 
 void SplitBrainScenario::schedule_writes(Time first) {
   run_.writes_due = {first, first + pause_between_writes};
 }
 
-// A client skips its turn if the reader has already had a write of its logged.
+// A client skips its turn if the reader has already had a write of its logged on its side.
 void SplitBrainScenario::send_due_writes() {
   for (const int client : {0, 1}) {
     if (protocol_.now() < run_.writes_due[client]) continue;
     run_.writes_due[client] = never;
     const auto last = latest_write_of(client);
-    const bool is_served =
-        last && protocol_.writes()[*last].arrived && fate_of(*last) != Fate::refused;
+    const bool is_served = last && protocol_.writes()[*last].arrived &&
+                           fate_of(*last) != Fate::refused &&
+                           protocol_.writes()[*last].at == recipient_of(client);
     if (!is_served && why_not_write(client).empty()) write(client, Cause::partition);
   }
 }

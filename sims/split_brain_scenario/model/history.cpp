@@ -10,6 +10,7 @@
 namespace microsims::split_brain {
 
 void SplitBrainScenario::record_new_events(Milliseconds) {
+  outcome_.reset();
   std::optional<Countdown>& countdown = run_.countdown;
   if (countdown && !countdown->has_expired && protocol_.now() >= countdown->timeout.due_at) {
     countdown->has_expired = true;
@@ -21,11 +22,13 @@ void SplitBrainScenario::record_new_events(Milliseconds) {
   note_election();
   note_countdown();
   note_writes();
+  note_isolation();
   note_recovery();
 }
 
 void SplitBrainScenario::mark_node(MarkKind kind, const char* id, Text words, NodeId node) {
-  mark(kind, id, fill(words, {{"node", node_name(node)}}), lane_of_node(node));
+  mark(kind, id, fill(words, {{"node", node_name(node)}, {"timeout", settings_.timeout}}),
+       lane_of_node(node));
 }
 
 void SplitBrainScenario::note_roles() {
@@ -36,7 +39,6 @@ void SplitBrainScenario::note_roles() {
     const Role before = std::exchange(run_.roles[node], role);
     if (role == before) continue;
     age_writes();
-    if (before == Role::leader && protocol_.split()) journal.has_ousted = true;
     if (role == Role::down) {
       mark_node(MarkKind::cut, "powered-off", texts::powered_off, node);
     } else if (before == Role::down) {
@@ -52,8 +54,6 @@ void SplitBrainScenario::note_roles() {
     }
   }
   journal.most_leaders = std::max(journal.most_leaders, leaders.size());
-  const auto down = std::count(run_.roles.begin(), run_.roles.end(), Role::down);
-  if (2 * static_cast<std::size_t>(down) > settings_.nodes()) journal.has_fenced_majority = true;
 }
 
 void SplitBrainScenario::note_election() {
@@ -71,11 +71,17 @@ void SplitBrainScenario::note_election() {
 // The timer stays with a node until its election is over, and then goes to the one that will time out next.
 void SplitBrainScenario::note_countdown() {
   std::optional<Countdown>& countdown = run_.countdown;
-  if (countdown && countdown->has_expired) {
-    if (protocol_.electing()) return;
-    if (!protocol_.leader_of(countdown->node))
-      mark_node(MarkKind::lost, "not-elected", texts::was_not_elected, countdown->node);
+  const bool has_expired = countdown && countdown->has_expired;
+  if (has_expired && protocol_.electing()) {
+    // A heal can give that node a leader while another one is still taking over.
+    for (const NodeId node : nodes_up_to(settings_.nodes())) {
+      if (protocol_.leader_of(countdown->node) && protocol_.silence(node) > 0)
+        run_.timed_node = countdown->node = node;
+    }
+    return;
   }
+  if (has_expired && !protocol_.leader_of(countdown->node))
+    mark_node(MarkKind::lost, "not-elected", texts::was_not_elected, countdown->node);
   countdown.reset();
   for (const NodeId node : nodes_up_to(settings_.nodes())) {
     const auto next = protocol_.timeout(node);
@@ -110,6 +116,16 @@ void SplitBrainScenario::note_writes() {
   }
 }
 
+// Node 1 may yet take over or power the leader off, so this waits until no timer is left.
+void SplitBrainScenario::note_isolation() {
+  const std::vector<NodeId> leaders = protocol_.leaders();
+  if (leaders.size() != 1 || run_.countdown || protocol_.electing()) return;
+  const std::vector<NodeId> side = reach_of(leaders.front());
+  if (2 * side.size() <= settings_.nodes() || has_specified_write_to_come()) return;
+  const auto is_cut_off = [this](NodeId node) { return is_cut({0, node}); };
+  if (std::all_of(side.begin(), side.end(), is_cut_off)) run_.has_left_node_1_out = true;
+}
+
 void SplitBrainScenario::note_recovery() {
   const bool was_in_conflict = std::exchange(run_.was_in_conflict, in_conflict());
   if (in_conflict() && !was_in_conflict) {
@@ -126,12 +142,6 @@ void SplitBrainScenario::note_recovery() {
          fill(texts::agree_on, {{"nodes", names_of(nodes_up_to(settings_.nodes()))},
                                 {"balance", money(stored_balance())}}));
   }
-  // A merge by hand says nothing about the policy.
-  if (journal.resolution == Resolution::manual) return;
-  const auto is_specified = [](const Request& request) { return request.cause != Cause::reader; };
-  const auto first = run_.requests.begin() + static_cast<std::ptrdiff_t>(journal.first_write);
-  if (run_.requests.end() - first >= 2 && std::all_of(first, run_.requests.end(), is_specified))
-    past_results_[static_cast<std::size_t>(settings_.promotion)] = result();
 }
 
 // A node takes one write at a time, so this is the one that its messages are about. Requires a write to it.

@@ -25,11 +25,13 @@ SplitBrainScenario::SplitBrainScenario(std::uint64_t seed)
 
 SplitBrainScenario::SplitBrainScenario(distributed::Generator rng)
     : ProtocolModelOf({1}, cluster_of({}, rng.split()), {seconds(2), seconds(0.3)}), rng_(rng) {
+  run_.journal.opening_balance = settings_.account.balance;
   declare();
 }
 
 void SplitBrainScenario::declare() {
   declare_partition();
+  declare_example();
   declare_decision();
   declare_settings();
   declare_links();
@@ -39,7 +41,7 @@ void SplitBrainScenario::declare() {
                   {"goal-rivals", texts::goal_rivals}}});
   // Reset keeps the model, so that the ten seconds pass in real time only once.
   const auto clear_run = [this] {
-    settings_.manual_balance = initial_balance;
+    settings_.manual_balance = settings_.account.balance;
     reset_scene();
   };
   controls_.button("clear-run", texts::clear_run, clear_run)
@@ -47,66 +49,73 @@ void SplitBrainScenario::declare() {
       .when([this] { return !run_.is_fresh; }, texts::nothing_to_clear);
 }
 
+// Every setting starts a new run, and the last goal fixes them all.
+Control& SplitBrainScenario::setting(Control& control, Shown place) const {
+  return control.shown(place)
+      .when([this] { return !run_.has_rivals; }, texts::fixed_by_goal)
+      .effect(Effect::resets_scene);
+}
+
+// An author's own numbers. The balance limits the withdrawal and the manual balance, so it comes first.
+void SplitBrainScenario::declare_example() {
+  Account& account = settings_.account;
+  setting(controls_.slider("balance", texts::opening_balance, account.balance, {100, 10'000, 1}))
+      .on_change([this, &account] {
+        account.withdrawal = std::min(account.withdrawal, account.balance);
+        settings_.manual_balance = account.balance;
+      });
+  const auto up_to_balance = [&account] { return Range{1, double(account.balance), 1}; };
+  setting(controls_.slider("withdrawal", texts::withdrawal_amount, account.withdrawal, {})).range =
+      up_to_balance;
+  setting(controls_.slider("deposit", texts::deposit_amount, account.deposit, {1, 10'000, 1}));
+  setting(controls_.slider("timeout", texts::heartbeat_timeout, settings_.timeout, {3, 30, 1}));
+}
+
 // Links apply their values in this order, so the cluster size must come before the sides.
 void SplitBrainScenario::declare_settings() {
-  const auto is_free = [this] { return !run_.has_rivals; };
-  controls_.choice("promotion", texts::rule, settings_.promotion, texts::promotions)
-      .shown(Shown::main)
-      .when(is_free, texts::fixed_by_goal)
-      .effect(Effect::resets_scene);
-  controls_.choice("nodes", texts::nodes, settings_.size, texts::sizes)
-      .in_experiment(texts::ask_rules)
-      .shown(Shown::in_settings)
-      .when(is_free, texts::fixed_by_goal)
-      .effect(Effect::resets_scene)
-      .on_change([this] { forget_results(); });
+  setting(controls_.choice("promotion", texts::rule, settings_.promotion, texts::promotions),
+          Shown::main);
+  Control& size = controls_.choice("nodes", texts::nodes, settings_.size, texts::sizes);
+  setting(size.in_experiment(texts::ask_rules), Shown::in_settings);
   for (NodeId node = 1; node < max_nodes; ++node) {
-    const auto why_not = [this, node] { return why_not_change_sides(node); };
-    controls_
-        .toggle(phrase({"beside-", node + 1}),
-                fill(texts::beside_node_1, {{"node", node_name(node)}}), settings_.beside[node])
-        .shown(Shown::never)
-        .when([why_not] { return why_not().empty(); }, why_not)
-        .effect(Effect::resets_scene)
-        .on_change([this] { forget_results(); });
+    const std::string label = fill(texts::beside_node_1, {{"node", node_name(node)}});
+    Control& side = controls_.toggle(phrase({"beside-", node + 1}), label, settings_.beside[node]);
+    allow_unless(setting(side), [this, node] {
+      if (run_.has_rivals) return texts::fixed_by_goal;
+      return node >= settings_.nodes() ? texts::no_such_node : Text{};
+    });
   }
-  controls_.toggle("by-hand", texts::by_hand, settings_.by_hand)
-      .when(is_free, texts::fixed_by_goal)
-      .effect(Effect::resets_scene);
-}
-
-Text SplitBrainScenario::why_not_change_sides(NodeId node) const {
-  if (run_.has_rivals) return texts::fixed_by_goal;
-  return node >= settings_.nodes() ? texts::no_such_node : Text{};
-}
-
-void SplitBrainScenario::forget_results() {
-  past_results_ = {};
-  comparison_.reset();
+  setting(controls_.toggle("by-hand", texts::by_hand, settings_.by_hand), Shown::in_settings);
 }
 
 // Free play continues from a goal's scene, unless that lacks Ann, Ben and some of the links.
 void SplitBrainScenario::enter_goal() {
   if (goal() == Goal::none && !run_.has_rivals) return;
-  Settings next;
-  if (goal() == Goal::none) next.promotion = settings_.promotion;
-  if (goal() == Goal::rivals) next = {Promotion::majority, Settings::Size::five};
-  if (next.sides() != settings_.sides()) forget_results();
-  settings_ = next;
+  if (run_.has_rivals) settings_ = settings_before_goal_;
+  settings_.manual_balance = settings_.account.balance;
+  settings_before_goal_ = settings_;
+  const bool needs_other_policy = goal() == Goal::split && !settings_.allows_two_leaders();
+  if (needs_other_policy) settings_.promotion = Promotion::timeout_only;
+  if (goal() == Goal::rivals) {
+    settings_.promotion = Promotion::majority;
+    settings_.size = Settings::Size::five;
+    settings_.by_hand = false;
+  }
   reset_scene();
+  run_.journal.has_changed_policy = needs_other_policy;
 }
 
 LogCluster SplitBrainScenario::cluster_of(const Settings& settings, distributed::Generator rng) {
   return {{.nodes = settings.nodes(),
            .promotion = settings.promotion,
-           .heartbeat_timeout = timeout,
+           .heartbeat_timeout = seconds(settings.timeout),
            .stagger = stagger,
            .answer_timeout = answer_timeout,
            .repeat_after = repeat_after,
            .fencing_delay = fencing_delay,
            .link = simulation::Latency::uniform(shortest_link, longest_link),
            .client_link = simulation::Latency::uniform(shortest_client_link, longest_client_link),
-           .initial_value = initial_balance},
+           .initial_value = settings.account.balance},
           rng};
 }
 
@@ -115,7 +124,10 @@ void SplitBrainScenario::start_over(distributed::Generator rng) {
   for (NodeId node = 0; node < protocol_.size(); ++node) {
     if (!protocol_.up(node)) mark_node(MarkKind::heal, "powered-on", texts::powered_on, node);
   }
-  run_ = {.has_rivals = goal() == Goal::rivals};
+  run_ = {.has_rivals = goal() == Goal::rivals,
+          .journal = {.opening_balance = settings_.account.balance}};
+  outcome_.reset();
+  comparison_.reset();
   LogCluster cluster = cluster_of(settings_, rng);
   if (run_.has_rivals) set_up_rivals(cluster);
   replace(std::move(cluster));
@@ -148,14 +160,16 @@ void SplitBrainScenario::record_messages() {
 PolicyResult SplitBrainScenario::simulate_policy(Promotion policy,
                                                  distributed::Generator rng) const {
   SplitBrainScenario other{0};
-  other.settings_ = {.promotion = policy, .size = settings_.size, .beside = settings_.beside};
+  other.settings_ = settings_;
+  other.settings_.promotion = policy;
+  other.settings_.by_hand = false;
   other.start_over(rng);
   other.partition();
-  other.run(1min);
+  other.run(5min);
   other.rewire({});
-  other.run(1min);
+  other.run(5min);
   if (other.in_conflict()) other.resolve();
-  other.run(1min);
+  other.run(5min);
   return other.result();
 }
 

@@ -28,13 +28,20 @@ using distributed::replication::LogCluster;
 using distributed::replication::LogClusterEntry;
 using distributed::replication::LogClusterMessage;
 
+/// Enables a control only while `why_not` gives no reason against it.
+template <typename Reason>
+Control& allow_unless(Control& control, Reason why_not) {
+  return control.when([why_not] { return why_not().empty(); }, why_not);
+}
+
 class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster> {
  public:
   explicit SplitBrainScenario(std::uint64_t seed);
 
   const Settings& settings() const { return settings_; }
   Goal goal() const { return static_cast<Goal>(goal_number()); }
-  Outcome outcome() const;
+  /// Valid until the model changes.
+  const Outcome& outcome() const;
   /// How every policy handles the chosen partition, which must have a node on each side.
   const Comparison& comparison() const;
   /// Tests check outcome() against this.
@@ -66,6 +73,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   struct Request {
     int client;
     Cause cause;
+    std::string name;
     std::bitset<max_nodes> holders{};    // the nodes whose log has ever held it
     Fate marked_fate = Fate::under_way;  // as the history last told it
     bool is_marked_lost = false;
@@ -82,6 +90,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   struct Run {
     bool is_fresh = true;
     bool has_rivals = false;  // it was set up for Goal::rivals
+    bool has_left_node_1_out = false;
     Journal journal{};
     std::vector<Request> requests{};  // one for each of the cluster's writes()
     std::size_t first_current = 0;    // the first write for which ClientWrite::is_current holds
@@ -108,9 +117,9 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   explicit SplitBrainScenario(distributed::Generator rng);
 
   // model.cpp
+  Control& setting(Control& control, Shown place = Shown::never) const;
+  void declare_example();
   void declare_settings();
-  Text why_not_change_sides(NodeId node) const;
-  void forget_results();
   static LogCluster cluster_of(const Settings& settings, distributed::Generator rng);
   void start_over(distributed::Generator rng);
   bool is_timer_held() const;
@@ -130,8 +139,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Range balance_range() const;
   void begin_move();
   void partition();
-  void cut_link(NodePair link);
-  void heal_link(NodePair link);
+  void toggle_link(NodePair link);
   /// Makes these the links that are cut.
   void rewire(const std::vector<NodePair>& cuts);
   void set_cuts(const std::vector<NodePair>& cuts);
@@ -149,6 +157,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Fate fate_of(std::size_t write) const;
   Text why_not_write(int client) const;
   void write(int client, Cause cause);
+  void drop_writes_across(const std::vector<NodePair>& cuts);
   void schedule_writes(Time first);
   void send_due_writes();
   bool has_specified_write_to_come() const;
@@ -161,6 +170,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void note_election();
   void note_countdown();
   void note_writes();
+  void note_isolation();
   void note_recovery();
   void mark_node(MarkKind kind, const char* id, Text words, NodeId node);
   std::size_t latest_write_to(NodeId node) const;
@@ -173,27 +183,28 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   Phase phase() const;
   Election election() const;
   double timer() const;
+  std::vector<NodeId> reach_of(NodeId node) const;
   bool lacks_majority(NodeId node) const;
   std::vector<NodePair> cuts() const;
   bool holds(NodeId node, std::size_t write) const;
-  Text name_of(std::size_t write) const;
   std::vector<ClientWrite> writes() const;
   std::int64_t stored_balance() const { return protocol_.value(protocol_.leaders().front()); }
   std::int64_t correct_balance() const;
   PolicyResult result() const;
   LogEntry entry_of(const LogClusterEntry& entry, const std::vector<ClientWrite>& writes) const;
   NodeState node_state(NodeId node, const std::vector<ClientWrite>& writes) const;
-  void add_election(Outcome& outcome) const;
   void add_clients(Outcome& outcome) const;
   void add_recovery(Outcome& outcome) const;
+  Outcome read_cluster() const;
 
   distributed::Generator rng_;
   Settings settings_;
+  Settings settings_before_goal_;  // for the way back from Goal::rivals
   Run run_;
   int specified_partitions_ = 0;                   // only the first counts down in real time
   std::shared_ptr<const Conflict> last_conflict_;  // shared, because checkpoints copy the model
-  PastResults past_results_;
-  mutable std::optional<Comparison> comparison_;  // a cache
+  mutable std::optional<Outcome> outcome_;         // a cache, until the cluster's next step
+  mutable std::optional<Comparison> comparison_;   // a cache, until the next run
 };
 
 }  // namespace microsims::split_brain

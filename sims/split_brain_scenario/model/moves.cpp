@@ -8,12 +8,13 @@
 namespace microsims::split_brain {
 
 void SplitBrainScenario::declare_partition() {
-  controls_.button("partition", texts::partition, MarkKind::cut, [this] { partition(); })
-      .shown(Shown::main)
-      .when([this] { return why_not_partition().empty(); }, [this] { return why_not_partition(); });
-  controls_.button("heal", texts::heal, MarkKind::heal, [this] { rewire({}); })
-      .shown(Shown::main)
-      .when([this] { return why_not_heal().empty(); }, [this] { return why_not_heal(); });
+  allow_unless(
+      controls_.button("partition", texts::partition, MarkKind::cut, [this] { partition(); }),
+      [this] { return why_not_partition(); })
+      .shown(Shown::main);
+  allow_unless(controls_.button("heal", texts::heal, MarkKind::heal, [this] { rewire({}); }),
+               [this] { return why_not_heal(); })
+      .shown(Shown::main);
 }
 
 void SplitBrainScenario::declare_decision() {
@@ -29,12 +30,12 @@ void SplitBrainScenario::declare_decision() {
   manual.shown(Shown::main).when(undecided, texts::no_conflict).prompt = prompt;
   // The default balance is a valid answer, so the button asks instead of refusing it.
   manual.warning = [this] {
-    return in_conflict() && settings_.manual_balance == initial_balance ? texts::balance_not_chosen
-                                                                        : Text{};
+    const bool is_default = settings_.manual_balance == settings_.account.balance;
+    return in_conflict() && is_default ? texts::balance_not_chosen : Text{};
   };
   // Also enabled before the partition, so that a URL parameter can set it.
-  Control& balance = controls_.slider("manual-balance", texts::manual_balance,
-                                      settings_.manual_balance, {balance_a, balance_b, 1});
+  Control& balance =
+      controls_.slider("manual-balance", texts::manual_balance, settings_.manual_balance, {});
   balance.shown(Shown::main)
       .when([this] { return (run_.is_fresh && settings_.sides().splits()) || in_conflict(); },
             texts::no_conflict);
@@ -60,22 +61,13 @@ void SplitBrainScenario::declare_links() {
   for (const NodePair& link : links_among(max_nodes)) {
     const NodeId a = link.first;
     const NodeId b = link.second;
-    const auto why_not = [this, a, b] { return why_not_cut({a, b}); };
-    const auto why_stays_cut = [this, a, b] { return why_not_restore({a, b}); };
-    controls_
-        .button(cut_id(a, b), about_link(texts::cut_link, link), MarkKind::cut,
-                [this, a, b] {
-                  cut_link({a, b});
-                })
-        .shown(Shown::in_scene)
-        .when([why_not] { return why_not().empty(); }, why_not);
-    controls_
-        .button(heal_id(a, b), about_link(texts::heal_link, link), MarkKind::heal,
-                [this, a, b] {
-                  heal_link({a, b});
-                })
-        .shown(Shown::in_scene)
-        .when([why_stays_cut] { return why_stays_cut().empty(); }, why_stays_cut);
+    const auto toggle = [this, a, b] { toggle_link({a, b}); };
+    Control& cut =
+        controls_.button(cut_id(a, b), about_link(texts::cut_link, link), MarkKind::cut, toggle);
+    allow_unless(cut.shown(Shown::in_scene), [this, a, b] { return why_not_cut({a, b}); });
+    Control& heal =
+        controls_.button(heal_id(a, b), about_link(texts::heal_link, link), MarkKind::heal, toggle);
+    allow_unless(heal.shown(Shown::in_scene), [this, a, b] { return why_not_restore({a, b}); });
   }
   controls_.button("start-timeout", texts::start_timeout, [this] { start_timer(); })
       .shown(Shown::in_scene)
@@ -85,13 +77,10 @@ void SplitBrainScenario::declare_links() {
 
 void SplitBrainScenario::declare_writes() {
   for (const int client : {0, 1}) {
-    controls_
-        .button(texts::send_ids[client],
-                fill(texts::send_write, {{"write", texts::writes[client].label}}), MarkKind::write,
-                [this, client] { send_write(client); })
-        .shown(Shown::in_scene)
-        .when([this, client] { return why_not_write(client).empty(); },
-              [this, client] { return why_not_write(client); });
+    const std::string label = fill(texts::send_write, {{"write", texts::writes[client].label}});
+    Control& send = controls_.button(texts::send_ids[client], label, MarkKind::write,
+                                     [this, client] { send_write(client); });
+    allow_unless(send.shown(Shown::in_scene), [this, client] { return why_not_write(client); });
   }
 }
 
@@ -126,8 +115,9 @@ Text SplitBrainScenario::why_not_restore(NodePair link) const {
 
 // More writes can lead to a right balance that lies outside the two specified ones.
 Range SplitBrainScenario::balance_range() const {
-  const auto [least, most] =
-      std::minmax({balance_a, balance_b, correct_balance(), settings_.manual_balance});
+  const auto& [balance, withdrawal, deposit] = settings_.account;
+  const auto [least, most] = std::minmax(
+      {balance - withdrawal, balance + deposit, correct_balance(), settings_.manual_balance});
   return {static_cast<double>(least), static_cast<double>(most), 1};
 }
 
@@ -144,24 +134,18 @@ void SplitBrainScenario::partition() {
   act([this] {
     set_cuts(settings_.sides().cuts());
     run_.is_timer_started = true;
-    run_.journal.has_timed_out =
-        false;  // the journal goes on if the last partition was still healing
+    run_.journal.has_timed_out = false;  // the last partition may still have been healing
     if (!settings_.by_hand)
-      schedule_writes(protocol_.now() + longest_election + pause_after_election);
+      schedule_writes(protocol_.now() + seconds(settings_.timeout) + longest_election +
+                      pause_after_election);
   });
   if (is_specified_scene()) ++specified_partitions_;
 }
 
-void SplitBrainScenario::cut_link(NodePair link) {
-  std::vector<NodePair> more = cuts();
-  more.push_back(link);
-  rewire(more);
-}
-
-void SplitBrainScenario::heal_link(NodePair link) {
-  std::vector<NodePair> rest = cuts();
-  std::erase(rest, link);
-  rewire(rest);
+void SplitBrainScenario::toggle_link(NodePair link) {
+  std::vector<NodePair> links = cuts();
+  if (std::erase(links, link) == 0) links.push_back(link);
+  rewire(links);
 }
 
 void SplitBrainScenario::rewire(const std::vector<NodePair>& cuts) {
@@ -177,11 +161,13 @@ void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
     protocol_.heal();
     return;
   }
+  drop_writes_across(cuts);
   for (const NodePair& link : links_among(settings_.nodes())) {
-    if (std::count(cuts.begin(), cuts.end(), link) > 0) {
-      protocol_.cut(link.first, link.second);
-    } else {
+    if (std::count(cuts.begin(), cuts.end(), link) == 0) {
       protocol_.restore(link.first, link.second);
+    } else if (!is_cut(link)) {
+      protocol_.cut(link.first, link.second);
+      run_.has_left_node_1_out = false;
     }
   }
   run_.journal.is_recovering = true;
@@ -201,6 +187,10 @@ void SplitBrainScenario::send_write(int client) {
 void SplitBrainScenario::resolve(std::optional<std::int64_t> balance) {
   last_conflict_ = std::make_shared<Conflict>(Conflict{protocol_, run_});
   act([this, &balance] {
+    const std::vector<NodeId> leaders = protocol_.leaders();
+    const auto has_balance = [&](NodeId leader) { return protocol_.value(leader) == balance; };
+    run_.journal.has_kept_a_side =
+        !balance || std::any_of(leaders.begin(), leaders.end(), has_balance);
     if (balance) {
       protocol_.keep(*balance);
       run_.journal.resolution = Resolution::manual;
@@ -219,6 +209,7 @@ void SplitBrainScenario::reopen_conflict() {
   (void)cluster.take_trace();
   replace(std::move(cluster));
   run_ = last_conflict_->run;
+  outcome_.reset();
 }
 
 }  // namespace microsims::split_brain

@@ -2,11 +2,11 @@
 
 #include <cmath>
 
-#include "stage/texts.hpp"
-
 namespace microsims::split_brain {
 
 namespace {
+
+constexpr Text transactions[] = {texts::withdrawal, texts::deposit};
 
 constexpr Tone good_if(bool good) {
   return good ? Tone::good : Tone::bad;
@@ -31,17 +31,31 @@ std::string tenths_text(double seconds) {
   return fill(texts::seconds_with_tenth, {{"seconds", tenths / 10}, {"tenth", tenths % 10}});
 }
 
-std::string listed(const std::string& before, const std::string& next) {
-  return before.empty() ? next : fill(stage_texts::list, {{"before", before}, {"next", next}});
-}
-
 std::string names_of(const std::vector<NodeId>& nodes) {
   return node_names({nodes.begin(), nodes.end()});
 }
 
+std::string transaction_of(int client) {
+  return fill(transactions[client], {{"client", texts::people[client]}});
+}
+
+std::string about_example(Text sentence, const Settings& settings) {
+  return fill(sentence, {{"ann", texts::ann},
+                         {"ben", texts::ben},
+                         {"balance", money(settings.account.balance)},
+                         {"out", money(settings.account.withdrawal)},
+                         {"in", money(settings.account.deposit)},
+                         {"timeout", settings.timeout}});
+}
+
+std::string about_client(Text sentence, int client, const Account& account) {
+  return fill(sentence, {{"client", texts::people[client]},
+                         {"amount", money(std::abs(account.change_by(client)))}});
+}
+
 std::string about_sides(Text sentence, const Sides& sides) {
   return fill(sentence,
-              {{"here", names_of(sides.with_node_1())}, {"there", names_of(sides.across())}});
+              {{"here", names_of(sides.members(true))}, {"there", names_of(sides.members(false))}});
 }
 
 std::string about_link(Text sentence, NodePair link) {
@@ -51,17 +65,17 @@ std::string about_link(Text sentence, NodePair link) {
 std::string full_entry(const LogEntry& entry) {
   const Text decision =
       entry.resolution == Resolution::manual ? texts::manual_resolution : texts::last_write_wins;
-  return fill(texts::write_of,
-              {{"write", entry.client ? entry.name : decision}, {"balance", money(entry.balance)}});
+  return fill(texts::write_of, {{"write", entry.client ? entry.name : decision.view()},
+                                {"balance", money(entry.balance)}});
 }
 
 std::string brief_entry(const LogEntry& entry) {
   const Text decision =
       entry.resolution == Resolution::manual ? texts::manual_brief : texts::last_write_wins_brief;
-  return brief_entry(entry.client ? entry.name : decision, entry.balance);
+  return brief_entry(entry.client ? entry.name : decision.view(), entry.balance);
 }
 
-std::string brief_entry(Text name, std::int64_t balance) {
+std::string brief_entry(std::string_view name, std::int64_t balance) {
   return fill(texts::write_brief, {{"write", name}, {"balance", money(balance)}});
 }
 

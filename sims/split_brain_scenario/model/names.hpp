@@ -24,10 +24,14 @@ constexpr Text text_of(Promotion policy) {
 std::string money(std::int64_t balance);
 /// "10.0 s". It always has one decimal, so that a running timer keeps its width.
 std::string tenths_text(double seconds);
-/// Appends to a comma-separated list.
-std::string listed(const std::string& before, const std::string& next);
 /// "Nodes 1 and 2"
 std::string names_of(const std::vector<NodeId>& nodes);
+/// "Ann's withdrawal"
+std::string transaction_of(int client);
+/// Fills in whichever of the two names and the author's four numbers a sentence has.
+std::string about_example(Text sentence, const Settings& settings);
+/// Fills in a sentence about a client, and the amount of each of its writes.
+std::string about_client(Text sentence, int client, const Account& account);
 /// Fills in a sentence about the nodes on each side.
 std::string about_sides(Text sentence, const Sides& sides);
 /// Fills in a sentence about the ends of a link.
@@ -37,7 +41,7 @@ std::string about_link(Text sentence, NodePair link);
 std::string full_entry(const LogEntry& entry);
 /// "Write A: $500"
 std::string brief_entry(const LogEntry& entry);
-std::string brief_entry(Text name, std::int64_t balance);
+std::string brief_entry(std::string_view name, std::int64_t balance);
 
 /// A result as the metrics leaders, electedAfter, a, b and lost.
 std::vector<Metric> metrics_of(const PolicyResult& result);

@@ -3,8 +3,10 @@
 #include "split_brain_scenario/model/outcome.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 
+#include "replication/log_divergence.hpp"
 #include "split_brain_scenario/model/model.hpp"
 
 namespace microsims::split_brain {
@@ -28,14 +30,24 @@ std::optional<NodeId> fencer_of(NodeId node, const LogCluster& cluster) {
 void add_ending(Outcome& outcome) {
   for (const int client : {0, 1}) {
     ClientState& state = outcome.clients[client];
-    state.is_wronged = state.has_failed() || (state.is_lost && outcome.surplus < 0);
-    if (state.is_lost && !outcome.first_loser) outcome.first_loser = client;
+    state.is_wronged = state.has_failed() || (state.lost > 0 && outcome.surplus < 0);
+    if (state.lost > 0 && !outcome.first_loser) outcome.first_loser = client;
     if (state.is_wronged && !outcome.first_victim) outcome.first_victim = client;
   }
+  for (const NodeId leader : outcome.leaders)
+    outcome.has_fenced_majority |=
+        2 * outcome.nodes_fenced_by(leader).size() > outcome.nodes.size();
   if (!outcome.is_over) return;
   outcome.has_changed_history = outcome.result.lost > 0 || outcome.is_resolved();
   outcome.has_failed_safely =
       outcome.retrier && !outcome.is_moving && !outcome.first_victim && outcome.surplus == 0;
+}
+
+template <typename Condition>
+std::vector<NodeId> nodes_for_which(NodeId count, Condition holds) {
+  std::vector<NodeId> nodes = nodes_up_to(count);
+  std::erase_if(nodes, std::not_fn(holds));
+  return nodes;
 }
 
 }  // namespace
@@ -54,16 +66,8 @@ std::vector<NodePair> links_among(NodeId count) {
   return links;
 }
 
-std::vector<NodeId> Sides::with_node_1() const {
-  std::vector<NodeId> members = nodes_up_to(nodes);
-  std::erase_if(members, [this](NodeId node) { return !beside[node]; });
-  return members;
-}
-
-std::vector<NodeId> Sides::across() const {
-  std::vector<NodeId> members = nodes_up_to(nodes);
-  std::erase_if(members, [this](NodeId node) { return beside[node]; });
-  return members;
+std::vector<NodeId> Sides::members(bool is_beside_node_1) const {
+  return nodes_for_which(nodes, [&](NodeId node) { return beside[node] == is_beside_node_1; });
 }
 
 std::vector<NodePair> Sides::cuts() const {
@@ -73,15 +77,17 @@ std::vector<NodePair> Sides::cuts() const {
 }
 
 std::vector<NodeId> Outcome::nodes_in(Role role) const {
-  std::vector<NodeId> members = all_nodes();
-  std::erase_if(members, [&](NodeId node) { return nodes[node].role != role; });
-  return members;
+  return nodes_for_which(settings.nodes(), [&](NodeId id) { return nodes[id].role == role; });
 }
 
 std::vector<NodeId> Outcome::leaderless_nodes() const {
-  std::vector<NodeId> members = all_nodes();
-  std::erase_if(members, [this](NodeId node) { return !nodes[node].is_leaderless(); });
-  return members;
+  return nodes_for_which(settings.nodes(), [this](NodeId id) { return nodes[id].is_leaderless(); });
+}
+
+std::vector<NodeId> Outcome::nodes_fenced_by(NodeId leader) const {
+  return nodes_for_which(settings.nodes(), [&](NodeId id) {
+    return !nodes[id].is_up() && nodes[id].fencer == leader;
+  });
 }
 
 bool Outcome::are_linked(NodeId a, NodeId b) const {
@@ -96,8 +102,7 @@ Phase SplitBrainScenario::phase() const {
 
 Election SplitBrainScenario::election() const {
   if (!run_.countdown) return Election::none;
-  if (is_timer_held()) return Election::held;
-  return run_.countdown->has_expired ? Election::voting : Election::counting;
+  return is_timer_held() ? Election::held : Election::running;
 }
 
 double SplitBrainScenario::timer() const {
@@ -106,15 +111,18 @@ double SplitBrainScenario::timer() const {
   return run_.journal.elected ? run_.journal.elected_after : 0;
 }
 
+std::vector<NodeId> SplitBrainScenario::reach_of(NodeId node) const {
+  return nodes_for_which(settings_.nodes(), [&](NodeId other) { return !is_cut({node, other}); });
+}
+
 bool SplitBrainScenario::lacks_majority(NodeId node) const {
-  NodeId reached = 0;
-  for (NodeId other = 0; other < protocol_.size(); ++other)
-    reached += other == node || protocol_.connected(node, other);
-  return settings_.promotion == Promotion::majority && 2 * reached <= settings_.nodes();
+  return settings_.promotion == Promotion::majority &&
+         2 * reach_of(node).size() <= settings_.nodes();
 }
 
 bool SplitBrainScenario::is_cut(NodePair link) const {
-  return link.second < protocol_.size() && !protocol_.connected(link.first, link.second);
+  const auto [a, b] = link;
+  return a != b && b < protocol_.size() && !protocol_.connected(a, b);
 }
 
 std::vector<NodePair> SplitBrainScenario::cuts() const {
@@ -129,12 +137,6 @@ bool SplitBrainScenario::holds(NodeId node, std::size_t write) const {
                      [write](const LogClusterEntry& entry) { return entry.write == write + 1; });
 }
 
-Text SplitBrainScenario::name_of(std::size_t write) const {
-  const Request& request = run_.requests[write];
-  if (request.cause == Cause::retry) return texts::retries[request.client];
-  return texts::writes[request.client].label;
-}
-
 std::vector<ClientWrite> SplitBrainScenario::writes() const {
   // The cluster can't know that a balance which the reader has worked out includes every write.
   const bool all_count =
@@ -145,7 +147,7 @@ std::vector<ClientWrite> SplitBrainScenario::writes() const {
     all.push_back({.index = index,
                    .client = run_.requests[index].client,
                    .cause = run_.requests[index].cause,
-                   .name = name_of(index),
+                   .name = run_.requests[index].name,
                    .at = write.at,
                    .balance = write.value,
                    .fate = fate_of(index),
@@ -158,7 +160,8 @@ std::vector<ClientWrite> SplitBrainScenario::writes() const {
 std::int64_t SplitBrainScenario::correct_balance() const {
   std::int64_t balance = run_.journal.opening_balance;
   for (std::size_t index = run_.journal.first_write; index < run_.requests.size(); ++index) {
-    if (protocol_.writes()[index].confirmed) balance += change_by(run_.requests[index].client);
+    if (protocol_.writes()[index].confirmed)
+      balance += settings_.account.change_by(run_.requests[index].client);
   }
   return balance;
 }
@@ -182,7 +185,7 @@ LogEntry SplitBrainScenario::entry_of(const LogClusterEntry& entry,
   const std::size_t index = entry.write - 1;
   const std::size_t first = run_.journal.first_write;
   return {.client = run_.requests[index].client,
-          .name = name_of(index),
+          .name = run_.requests[index].name,
           .balance = entry.value,
           .is_lost = index >= first && writes[index - first].lost,
           .is_committed = protocol_.writes()[index].committed};
@@ -193,6 +196,7 @@ NodeState SplitBrainScenario::node_state(NodeId node,
   NodeState state{.role = protocol_.role(node),
                   .balance = protocol_.value(node),
                   .term = protocol_.epoch(node),
+                  .reaches = reach_of(node),
                   .leader = protocol_.leader_of(node),
                   .lacks_majority = lacks_majority(node),
                   .fencer = fencer_of(node, protocol_)};
@@ -202,27 +206,16 @@ NodeState SplitBrainScenario::node_state(NodeId node,
     if (run_.requests[write.index].holders[node] && !holds(node, write.index))
       state.has_rolled_back = true;
   }
-  for (NodeId other = 0; other < protocol_.size(); ++other) {
-    if (other == node || protocol_.connected(node, other)) state.reaches.push_back(other);
-  }
   return state;
-}
-
-void SplitBrainScenario::add_election(Outcome& outcome) const {
-  outcome.election = election();
-  outcome.timed_node = run_.timed_node;
-  outcome.timer = timer();
-  if (run_.journal.elected)
-    outcome.since_election = simulation::to_seconds(protocol_.now() - protocol_.elected_at());
-  outcome.leaders = protocol_.leaders();
 }
 
 void SplitBrainScenario::add_clients(Outcome& outcome) const {
   for (const ClientWrite& write : outcome.writes) {
     ClientState& state = outcome.clients[write.client];
     state.write = write;
-    state.is_lost = state.is_lost || write.lost;
-    if (write.fate == Fate::confirmed) state.total += change_by(write.client);
+    const std::int64_t amount = std::abs(settings_.account.change_by(write.client));
+    if (write.fate == Fate::confirmed) state.total += amount;
+    if (write.lost) state.lost += amount;
     if (write.is_current) outcome.latest_writer = write.client;
   }
   outcome.awaits_writes = has_specified_write_to_come();
@@ -247,53 +240,57 @@ void SplitBrainScenario::add_recovery(Outcome& outcome) const {
   outcome.is_syncing = is_syncing();
   outcome.conflicting = protocol_.contradiction();
   Time latest = 0;
+  std::vector<const LogCluster::Log*> logs;
   for (const NodeId leader : outcome.conflicting) {
+    logs.push_back(&protocol_.log(leader));
     if (protocol_.log(leader).empty()) continue;
     const LogClusterEntry& entry = protocol_.log(leader).back();
     if (!entry.write || entry.written_at < latest) continue;
     latest = entry.written_at;
     outcome.last_writer = run_.requests[entry.write - 1].client;
   }
+  if (!logs.empty()) outcome.agreed_entries = distributed::replication::common_length(logs);
   if (outcome.latest_writer && outcome.writes.back().cause == Cause::retry)
     outcome.retrier = outcome.latest_writer;
   outcome.is_over = is_over();
   outcome.correct_balance = correct_balance();
-  if (!outcome.leaders.empty()) outcome.stored_balance = stored_balance();
+  outcome.stored_balance = outcome.leaders.empty() ? outcome.correct_balance : stored_balance();
   if (outcome.is_over) outcome.surplus = outcome.stored_balance - outcome.correct_balance;
 }
 
-Outcome SplitBrainScenario::outcome() const {
+Outcome SplitBrainScenario::read_cluster() const {
   Outcome outcome;
   outcome.settings = settings_;
-  outcome.goal = goal();
   outcome.journal = run_.journal;
   outcome.phase = phase();
   outcome.is_fresh = run_.is_fresh;
   outcome.is_moving = moving();
+  outcome.has_waited = specified_partitions_ > 0;
+  outcome.has_left_node_1_out = run_.has_left_node_1_out;
+  outcome.election = election();
+  outcome.timed_node = run_.timed_node;
+  outcome.leaders = protocol_.leaders();
   outcome.cuts = cuts();
   outcome.is_split = protocol_.split();
   outcome.writes = writes();
   outcome.result = result();
   for (NodeId node = 0; node < protocol_.size(); ++node)
     outcome.nodes.push_back(node_state(node, outcome.writes));
-  add_election(outcome);
   add_clients(outcome);
   add_recovery(outcome);
   add_ending(outcome);
   return outcome;
 }
 
-bool Outcome::is_disputed(std::size_t entry) const {
-  if (!in_conflict() || conflicting.empty()) return false;
-  const std::vector<LogEntry>& first = nodes[conflicting.front()].log;
-  for (const NodeId node : conflicting) {
-    const std::vector<LogEntry>& log = nodes[node].log;
-    if (entry >= log.size() || entry >= first.size()) return true;
-    for (std::size_t i = 0; i <= entry; ++i) {
-      if (log[i].client != first[i].client || log[i].balance != first[i].balance) return true;
-    }
-  }
-  return false;
+// A frame asks many times, and only these change between the cluster's steps.
+const Outcome& SplitBrainScenario::outcome() const {
+  if (!outcome_) outcome_ = read_cluster();
+  outcome_->settings.manual_balance = settings_.manual_balance;
+  outcome_->goal = goal();
+  outcome_->timer = timer();
+  if (run_.journal.elected)
+    outcome_->since_election = simulation::to_seconds(protocol_.now() - protocol_.elected_at());
+  return *outcome_;
 }
 
 }  // namespace microsims::split_brain

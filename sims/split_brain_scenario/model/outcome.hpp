@@ -7,6 +7,7 @@
 #include <array>
 #include <limits>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -21,12 +22,6 @@ using Role = distributed::replication::LogCluster::Role;
 
 constexpr NodeId max_nodes = 5;
 constexpr std::size_t policy_count = 4;
-constexpr std::int64_t initial_balance = 600;
-constexpr std::int64_t balance_a = 500;
-constexpr std::int64_t balance_b = 750;
-/// The correct balance after both the withdrawal and the deposit.
-constexpr std::int64_t balance_of_both = balance_a + balance_b - initial_balance;
-constexpr double heartbeat_timeout = 10;  // seconds
 constexpr double not_yet = std::numeric_limits<double>::infinity();
 
 /// The ends of a link, the lower one first.
@@ -46,12 +41,20 @@ struct Sides {
   NodeId nodes = 3;
   std::array<bool, max_nodes> beside{true, false, false, false, true};  // on Node 1's side
 
-  std::vector<NodeId> with_node_1() const;
-  std::vector<NodeId> across() const;
+  std::vector<NodeId> members(bool is_beside_node_1) const;
   /// The links between the two sides.
   std::vector<NodePair> cuts() const;
-  bool splits() const { return !across().empty(); }
+  bool splits() const { return !members(false).empty(); }
   friend bool operator==(const Sides&, const Sides&) = default;
+};
+
+/// The shared account, in dollars. Ann withdraws from it, and Ben deposits into it.
+struct Account {
+  std::int64_t balance = 600;
+  std::int64_t withdrawal = 100;  // at most the balance
+  std::int64_t deposit = 150;
+
+  std::int64_t change_by(int client) const { return client == 0 ? -withdrawal : deposit; }
 };
 
 struct Settings {
@@ -59,13 +62,18 @@ struct Settings {
   Promotion promotion = Promotion::timeout_only;
   Size size = Size::three;
   std::array<bool, max_nodes> beside = Sides{}.beside;
-  std::int64_t manual_balance = initial_balance;
+  Account account{};
+  int timeout = 10;  // seconds without a heartbeat
+  std::int64_t manual_balance = account.balance;
   /// After the reader cuts a link, its timeout waits until they start the timer. During a partition, each client
   /// writes only when asked, and only once. The puzzles and one step of the story are played this way.
   bool by_hand = false;
 
   NodeId nodes() const { return size == Size::three ? 3 : 5; }
   Sides sides() const { return {nodes(), beside}; }
+  bool allows_two_leaders() const {
+    return promotion == Promotion::timeout_only || promotion == Promotion::bully;
+  }
 };
 
 enum class Phase : std::uint8_t { healthy, partitioned, elected, conflict, resolved };
@@ -81,55 +89,47 @@ enum class Cause : std::uint8_t {
 
 /// How far the replicas without a leader have come.
 enum class Election : std::uint8_t {
-  none,      ///< there are none, or none that could win
-  held,      ///< a timeout waits for the reader to start the timer
-  counting,  ///< a timeout is running
-  voting     ///< it has expired, and its node waits for votes, answers or a power cut
+  none,    ///< there are none, or none that could win
+  held,    ///< a timeout waits for the reader to start the timer
+  running  ///< a timeout is running, or its node waits for votes, answers or a power cut
 };
 
 constexpr bool is_failure(Fate fate) {
   return fate == Fate::refused || fate == Fate::unanswered;
 }
 
-/// What a client adds to the balance.
-constexpr std::int64_t change_by(int client) {
-  return (client == 0 ? balance_a : balance_b) - initial_balance;
-}
-
 /// What has happened since the last move that found the cluster whole and done with its work. Each such move
 /// opens a new journal, as a bank opens a new statement, so that a conflict counts only the writes since then.
 struct Journal {
-  std::int64_t opening_balance = initial_balance;
-  std::size_t first_write = 0;  // the index in the cluster's writes() from which they count
+  std::int64_t opening_balance = 0;
+  std::size_t first_write = 0;      // the index in the cluster's writes() from which they count
+  bool has_changed_policy = false;  // the goal that opened it had to replace the failover policy
 
-  bool is_recovering =
-      false;  // from a cut until one leader's nodes agree, or a conflict is resolved
+  bool is_recovering = false;       // from a cut until the nodes agree, or a conflict is resolved
   bool has_timed_out = false;       // some replica's timeout has expired
-  bool has_ousted = false;          // a leader has stepped down or been fenced while a link was cut
   std::optional<NodeId> elected{};  // the latest winner of an election
   double elected_after = not_yet;   // the seconds on the timer when it won
   std::size_t most_leaders = 1;     // at any one time
   bool was_deposed = false;  // since that election, a leader with a majority has met a higher term
-  bool has_fenced_majority = false;  // more than half of the nodes have been off at once
   Resolution resolution = Resolution::none;
+  bool has_kept_a_side = false;  // the resolution chose the balance of one of the leaders
 };
 
 struct ClientWrite {
   std::size_t index;  ///< in the cluster's writes()
   int client;
   Cause cause;
-  Text name;  ///< "Write A" or "Retry A"
+  std::string name;  ///< "Write A", "Write A2" or "Retry A"
   NodeId at;
   std::int64_t balance;
   Fate fate;
-  bool lost;  ///< acknowledged, but no longer reflected in the balance
-  bool
-      is_current;  ///< since it was sent, no link or role has changed, and the timer hasn't been started or run out
+  bool lost;        ///< acknowledged, but no longer reflected in the balance
+  bool is_current;  ///< since it was sent, no link, role or timer has changed
 };
 
 struct LogEntry {
   std::optional<int> client;  ///< none for the entry that resolves a conflict
-  Text name;                  ///< of the client's write
+  std::string name;           ///< of the client's write
   std::int64_t balance;
   Resolution resolution = Resolution::none;
   bool is_lost = false;
@@ -138,7 +138,7 @@ struct LogEntry {
 
 struct NodeState {
   Role role = Role::replica;
-  std::int64_t balance = initial_balance;  // as a read would return it, without uncommitted writes
+  std::int64_t balance = 0;  // as a read would return it, without uncommitted writes
   std::uint32_t term = 1;
   std::vector<LogEntry> log{};
   std::vector<NodeId> reaches{};   // over a working link; it also reaches itself
@@ -156,8 +156,8 @@ struct ClientState {
   NodeId target = 0;                   // the node that it is at, which may redirect it to a leader
   std::optional<ClientWrite> write{};  // its latest
   Fate fate = Fate::unsent;            // as far as it knows, which lags by the reply's latency
-  bool is_lost = false;                // at least one of its acknowledged writes is
-  std::int64_t total = 0;              // of its acknowledged writes, which is negative for Ann
+  std::int64_t total = 0;              // the dollars that its acknowledged writes have moved
+  std::int64_t lost = 0;               // those of them that the balance no longer counts
   /// Whether its node leads during a partition without the other client's acknowledged write.
   bool has_missed = false;
   /// Whether its write has failed, or the loss of its write has left the account short.
@@ -178,8 +178,6 @@ struct PolicyResult {
 
 /// One result for each failover policy, in the order of Promotion.
 using Comparison = std::array<PolicyResult, policy_count>;
-/// How each policy last fared with the two writes of Partition Network, with the current nodes and sides.
-using PastResults = std::array<std::optional<PolicyResult>, policy_count>;
 
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): a run has only one
 struct Outcome {
@@ -189,6 +187,7 @@ struct Outcome {
   Phase phase = Phase::healthy;
   bool is_fresh = true;  // no move has been made on this cluster
   bool is_moving = false;
+  bool has_waited = false;  // the reader has sat through the specified timeout, in any run
   std::vector<NodeState> nodes;
   std::array<ClientState, 2> clients;
 
@@ -202,42 +201,41 @@ struct Outcome {
   double timer = 0;                 // its seconds without a heartbeat, which stop when it wins
   double since_election = not_yet;  // seconds
   std::vector<NodeId> leaders;
+  bool has_fenced_majority = false;  // the leader has powered off more than half of the nodes
+  /// Whether, since the latest cut, a majority has had the only leader, out of Node 1's reach.
+  bool has_left_node_1_out = false;
 
   // The writes.
   std::vector<ClientWrite> writes;   // the journal's, in order
   std::optional<int> latest_writer;  // the sender of the last one, while that is current
-  bool awaits_writes =
-      false;                  // the two that follow Partition Network have yet to get their replies
+  bool awaits_writes = false;        // the two of Partition Network have yet to get their replies
   bool has_diverged = false;  // each client's leader lacks the other client's acknowledged write
 
   // The recovery.
   bool is_syncing = false;          // the partition has healed, and its leaders have yet to agree
   std::vector<NodeId> conflicting;  // the leaders, while their logs conflict
+  std::size_t agreed_entries = 0;   // how many those logs have in common
   int last_writer = 1;              // in a conflict, the client with the later timestamp
   bool is_over = false;             // the cluster is whole, has one leader, and isn't recovering
   std::optional<int> retrier;  // the client that sent the latest write, if that is a current retry
 
   // The result so far, which is final once `is_over`.
-  std::int64_t stored_balance = initial_balance;   // the leader's
-  std::int64_t correct_balance = initial_balance;  // what the acknowledged writes add up to
-  std::int64_t surplus = 0;                        // the difference, which is the bank's loss
-  std::optional<int> first_loser;                  // a client whose write was lost; Ann if both
-  std::optional<int> first_victim;                 // a client who was wronged; Ann if both
-  bool has_changed_history = false;                // a write was lost or a conflict resolved
-  bool has_failed_safely =
-      false;  // every write that failed has been retried, and the balance is right
+  std::int64_t stored_balance = 0;   // the leader's
+  std::int64_t correct_balance = 0;  // what the acknowledged writes add up to
+  std::int64_t surplus = 0;          // the difference, which is the bank's loss
+  std::optional<int> first_loser;    // a client whose write was lost; Ann if both
+  std::optional<int> first_victim;   // a client who was wronged; Ann if both
+  bool has_changed_history = false;  // a write was lost or a conflict resolved
+  bool has_failed_safely = false;    // each failed write was retried, and the balance is right
 
   PolicyResult result;
 
   bool has_policy(Promotion policy) const { return settings.promotion == policy; }
   bool in_conflict() const { return phase == Phase::conflict; }
-  /// Whether the conflicting logs differ at this index or before it.
-  bool is_disputed(std::size_t entry) const;
+  bool is_disputed(std::size_t entry) const { return in_conflict() && entry >= agreed_entries; }
   bool is_resolved() const { return journal.resolution != Resolution::none; }
-  bool is_electing() const {
-    return election == Election::counting || election == Election::voting;
-  }
-  bool is_timer_full() const { return timer >= heartbeat_timeout; }
+  bool is_electing() const { return election == Election::running; }
+  bool is_timer_full() const { return timer >= settings.timeout; }
   /// Whether the latest news is the writes that followed Partition Network.
   bool has_specified_writes() const {
     return latest_writer && writes.back().cause == Cause::partition;
@@ -246,12 +244,15 @@ struct Outcome {
   std::vector<NodeId> all_nodes() const { return nodes_up_to(settings.nodes()); }
   std::vector<NodeId> nodes_in(Role role) const;
   std::vector<NodeId> leaderless_nodes() const;
+  std::vector<NodeId> nodes_fenced_by(NodeId leader) const;
   bool are_linked(NodeId a, NodeId b) const;
   /// Whether a node is within reach of both Node 1 and Node 2.
   bool is_shared(NodeId node) const { return are_linked(0, node) && are_linked(1, node); }
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
+  /// A replica that reaches two leaders hears both, although it follows only the newer one.
   bool has_heartbeat(NodeId from, NodeId to) const {
-    return !is_syncing && from != to && nodes[to].leader == from;
+    const bool is_follower = nodes[to].leader && !nodes[to].leads();
+    return !is_syncing && nodes[from].leads() && is_follower && are_linked(from, to);
   }
 };
 

@@ -39,7 +39,7 @@ void write_result(Json& json, const char* policy, const PolicyResult& result) {
 }  // namespace
 
 std::vector<Metric> SplitBrainScenario::metrics() const {
-  const Outcome outcome = this->outcome();
+  const Outcome& outcome = this->outcome();
   std::vector<Metric> metrics = metrics_of(outcome.result);
   metrics.insert(metrics.begin(), {"timer", texts::without_heartbeat, outcome.timer, seconds_unit});
   for (const NodeId node : outcome.all_nodes()) {
@@ -51,7 +51,7 @@ std::vector<Metric> SplitBrainScenario::metrics() const {
 }
 
 void SplitBrainScenario::state(Json& json) const {
-  const Outcome outcome = this->outcome();
+  const Outcome& outcome = this->outcome();
   const Resolution resolution = outcome.journal.resolution;
   json.member("phase", phases[static_cast<int>(outcome.phase)]);
   json.member("timer", outcome.timer);
@@ -76,10 +76,9 @@ void SplitBrainScenario::state(Json& json) const {
     json.member("lost", write.lost);
   });
   json.key("rules").array([&] {
-    for (std::size_t policy = 0; policy < policy_count; ++policy) {
-      if (const auto& result = past_results_[policy])
-        write_result(json, texts::promotions[policy].id, *result);
-    }
+    if (!settings_.sides().splits()) return;
+    for (std::size_t policy = 0; policy < policy_count; ++policy)
+      write_result(json, texts::promotions[policy].id, comparison()[policy]);
   });
 }
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "split_brain_scenario/model/model.hpp"
 #include "split_brain_scenario/narrator/summary.hpp"
 #include "stage/text/sentences.hpp"
 
@@ -85,10 +84,6 @@ Situation situation_of_failure(const ClientWrite& write, const Outcome& outcome)
                                              : Situation::write_unanswered;
 }
 
-bool is_majority_off(const Outcome& outcome) {
-  return 2 * outcome.nodes_in(Role::down).size() > outcome.nodes.size();
-}
-
 Situation situation_of_writes(const Outcome& outcome) {
   const auto& [ann, ben] = outcome.clients;
   if (outcome.has_specified_writes() && ann.has_failed() && ben.has_failed())
@@ -123,11 +118,6 @@ NodeId oldest_leader(const Outcome& outcome) {
   });
 }
 
-Situation situation_of_two_leaders(const Outcome& outcome) {
-  if (outcome.are_linked(outcome.leaders[0], outcome.leaders[1])) return Situation::partly_healed;
-  return Situation::two_leaders;
-}
-
 Situation situation_of_leaders(const Outcome& outcome) {
   const std::size_t leaders = outcome.leaders.size();
   if (leaders == 0) return Situation::no_leader;
@@ -136,8 +126,11 @@ Situation situation_of_leaders(const Outcome& outcome) {
     return loyal_voter(outcome) ? Situation::vote_refused : Situation::sole_leader;
   }
   if (leaders > 2) return Situation::many_leaders;
-  if (leaders == 2) return situation_of_two_leaders(outcome);
-  if (is_majority_off(outcome)) return Situation::majority_fenced;
+  if (leaders == 2) {
+    const bool are_linked = outcome.are_linked(outcome.leaders[0], outcome.leaders[1]);
+    return are_linked ? Situation::partly_healed : Situation::two_leaders;
+  }
+  if (outcome.has_fenced_majority) return Situation::majority_fenced;
   if (!outcome.nodes_in(Role::down).empty()) return Situation::leader_fenced;
   return outcome.leaderless_nodes().empty() ? Situation::all_follow : Situation::bully_deferred;
 }
@@ -152,12 +145,12 @@ Situation situation_while_split(const Outcome& outcome) {
   if (!outcome.latest_writer) return situation_of_election(outcome);
   if (!outcome.has_specified_writes()) return situation_of_writes(outcome);
   // A fenced majority matters more than any write.
-  const bool is_about_leaders = outcome.awaits_writes || is_majority_off(outcome);
+  const bool is_about_leaders = outcome.awaits_writes || outcome.has_fenced_majority;
   return is_about_leaders ? situation_of_election(outcome) : situation_of_writes(outcome);
 }
 
 Situation situation_of_changed_history(const Outcome& outcome) {
-  if (outcome.clients[0].is_lost && outcome.clients[1].is_lost) return Situation::both_lost;
+  if (outcome.clients[0].lost > 0 && outcome.clients[1].lost > 0) return Situation::both_lost;
   if (outcome.result.lost > 0) return Situation::write_lost;
   if (outcome.journal.resolution == Resolution::manual) return Situation::merged_by_hand;
   return outcome.is_moving ? Situation::catching_up : Situation::whole_again;
@@ -198,17 +191,13 @@ Narration pending(const std::string& status) {
   return {.status = {status}, .spoken = ""};
 }
 
-Narration new_run(Text sentence, const Outcome& outcome) {
-  return plain(fill(sentence, {{"balance", money(initial_balance)},
-                               {"count", outcome.nodes.size()},
-                               {"policy", text_of(outcome.settings.promotion)}}));
-}
-
 // A listener who didn't choose the links also hears where the network is cut.
 Narration countdown(const Outcome& outcome) {
-  std::string status = fill(texts::no_longer_hears, {{"first", node_name(outcome.timed_node)}});
+  std::string status = fill(texts::no_longer_hears, {{"first", node_name(outcome.timed_node)},
+                                                     {"timeout", outcome.settings.timeout}});
   if (!outcome.awaits_writes) return plain(status);
-  if (outcome.writes.empty()) status = joined(status, texts::writes_follow);
+  if (outcome.writes.empty())
+    status = joined(status, about_example(texts::writes_follow, outcome.settings));
   return {.status = {status}, .spoken = joined(about_network(outcome), status)};
 }
 
@@ -225,7 +214,7 @@ Narration new_leader_news(Text sentence, const Outcome& outcome) {
                                        {"old", node_name(old)},
                                        {"reached", outcome.nodes[leader].reaches.size()},
                                        {"count", outcome.nodes.size()},
-                                       {"nodes", names_of(outcome.nodes_in(Role::down))}}),
+                                       {"nodes", names_of(outcome.nodes_fenced_by(leader))}}),
                        outcome);
 }
 
@@ -259,7 +248,7 @@ Narration write_news(Text sentence, const Outcome& outcome) {
                                {"count", fenced.size()},
                                {"balance", money(write.balance)},
                                {"client", texts::people[write.client]},
-                               {"write", texts::transactions[write.client]}}));
+                               {"write", transaction_of(write.client)}}));
 }
 
 // A listener hears the two balances, which the status line leaves to the picture.
@@ -267,7 +256,9 @@ Narration conflict_news(const Outcome& outcome) {
   const auto& [ann, ben] = outcome.clients;
   const std::string status =
       fill(texts::ben_wrote_last, {{"balance", money(outcome.journal.opening_balance)},
-                                   {"out", money(-ann.total)},
+                                   {"ann", texts::ann},
+                                   {"out", money(ann.total)},
+                                   {"ben", texts::ben},
                                    {"in", money(ben.total)},
                                    {"client", texts::people[outcome.last_writer]}});
   const std::string balances =
@@ -281,8 +272,10 @@ Narration conflict_news(const Outcome& outcome) {
 // A listener hears the statement instead.
 Narration loss_news(const Outcome& outcome) {
   const int client = *outcome.first_loser;
-  const std::string loss = fill(texts::heard_loss, {{"write", texts::writes[client].label},
-                                                    {"purpose", texts::transactions[client]},
+  const auto is_lost = [](const ClientWrite& write) { return write.lost; };
+  const ClientWrite& write = *std::find_if(outcome.writes.begin(), outcome.writes.end(), is_lost);
+  const std::string loss = fill(texts::heard_loss, {{"write", write.name},
+                                                    {"purpose", transaction_of(client)},
                                                     {"balance", money(outcome.stored_balance)},
                                                     {"correct", money(outcome.correct_balance)}});
   const std::string cost = about_cost(outcome);
@@ -291,23 +284,23 @@ Narration loss_news(const Outcome& outcome) {
   return {.status = {joined(status, cost)}, .spoken = joined(loss, cost)};
 }
 
-// A node that reaches a majority stays leaderless only if its voters have followed a later leader.
-std::string about_rivals_leader(const Outcome& outcome) {
-  if (!outcome.leaders.empty())
-    return fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}});
-  for (const NodeId node : {0U, 1U}) {
-    if (!outcome.is_moving && !outcome.nodes[node].lacks_majority)
-      return fill(texts::too_far_behind, {{"node", node_name(node)}});
-  }
-  return texts::nobody_leads;
+Narration rivals_news(const Outcome& outcome) {
+  const std::string reach = fill(
+      texts::rivals_reach,
+      {{"first", outcome.nodes[0].reaches.size()}, {"second", outcome.nodes[1].reaches.size()}});
+  if (outcome.leaders.empty()) return plain(joined(reach, texts::nobody_leads));
+  return plain(
+      joined(reach, fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}})));
 }
 
 Narration words_for(Situation situation, const Outcome& outcome) {
   switch (situation) {
     case Situation::opening:
-      return new_run(texts::one_account, outcome);
+      return plain(about_example(texts::one_account, outcome.settings));
     case Situation::new_policy:
-      return new_run(texts::new_policy, outcome);
+      return plain(fill(texts::new_policy, {{"balance", money(outcome.settings.account.balance)},
+                                            {"count", outcome.nodes.size()},
+                                            {"policy", text_of(outcome.settings.promotion)}}));
     case Situation::new_sides:
       return plain(about_sides(texts::next_partition, outcome.settings.sides()));
     case Situation::nothing_to_partition:
@@ -350,7 +343,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::write_acknowledged:
       return write_news(texts::write_taken_at, outcome);
     case Situation::both_acknowledged:
-      return plain(texts::both_confirmed);
+      return plain(about_example(texts::both_confirmed, outcome.settings));
     case Situation::write_unanswered:
       return write_news(texts::not_answered, outcome);
     case Situation::write_uncommitted:
@@ -394,40 +387,9 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::rivals_opening:
       return plain(texts::rivals_opening);
     case Situation::rivals:
-      return plain(joined(fill(texts::rivals_reach, {{"first", outcome.nodes[0].reaches.size()},
-                                                     {"second", outcome.nodes[1].reaches.size()}}),
-                          about_rivals_leader(outcome)));
+      return rivals_news(outcome);
   }
   return {};
-}
-
-// Whether the two writes of Partition Network have their replies, and the partition waits to be healed.
-bool is_failover_over(const Outcome& outcome) {
-  return outcome.has_specified_writes() && !outcome.awaits_writes;
-}
-
-Text reply_text(Fate fate) {
-  if (fate == Fate::confirmed) return texts::write_taken;
-  return fate == Fate::refused ? texts::event_refused : texts::not_answered;
-}
-
-std::string replies_of(const Outcome& outcome) {
-  if (outcome.has_diverged) return texts::both_confirmed;
-  std::string replies;
-  for (const ClientWrite& write : outcome.writes) {
-    if (!write.is_current) continue;
-    const std::string reply =
-        fill(reply_text(write.fate),
-             {{"node", node_name(write.at)}, {"write", texts::transactions[write.client]}});
-    replies = joined(replies, as_sentence(reply));
-  }
-  return replies;
-}
-
-// The status line shows the election and the writes in turn. A listener hears both at the end.
-std::string response_to_failover(const Outcome& outcome) {
-  const Narration election = words_for(situation_of_leaders(outcome), outcome);
-  return joined(election.status.news, replies_of(outcome));
 }
 
 const char* next_control(const Controls& controls) {
@@ -444,7 +406,7 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
   }
 
   Narration narrate(Situation situation, const SplitBrainScenario& model) const override {
-    const Outcome outcome = model.outcome();
+    const Outcome& outcome = model.outcome();
     Narration narration = words_for(situation, outcome);
     if (!outcome.is_moving) narration.status.control = next_control(model.controls());
     // Playback would otherwise hold up the result for each sentence on the way to it.
@@ -452,8 +414,11 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
     if (model.record().last_command_id() == "manual-balance") {
       narration.spoken =
           as_sentence(labeled(texts::manual_balance, money(outcome.settings.manual_balance)));
-    } else if (is_failover_over(outcome)) {
-      narration.spoken = response_to_failover(outcome);
+    } else if (outcome.has_specified_writes() && !outcome.awaits_writes) {
+      // The status line shows the election and the writes in turn. A listener hears both at the end.
+      const Situation election = situation_of_leaders(outcome);
+      if (election != situation)
+        narration.spoken = joined(words_for(election, outcome).status.news, narration.status.news);
     }
     return narration;
   }
@@ -463,8 +428,7 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
   }
 
   std::string experiment_results_of(const SplitBrainScenario& model) const override {
-    if (!model.settings().sides().splits()) return texts::all_beside_node_1;
-    return summarize(model.comparison());
+    return finding_of(model);
   }
 };
 

@@ -24,7 +24,7 @@ std::string roles_in_words(const Outcome& outcome) {
 std::string write_in_words(const ClientWrite& write) {
   return fill(write.lost ? texts::lost_write_in_words : texts::write_in_words,
               {{"write", write.name},
-               {"purpose", texts::transactions[write.client]},
+               {"purpose", transaction_of(write.client)},
                {"balance", money(write.balance)},
                {"node", node_name(write.at)},
                {"fate", text_of(write.fate)}});
@@ -43,10 +43,10 @@ std::string conflict_in_words(const Outcome& outcome) {
 }
 
 std::string balances_in_words(const Outcome& outcome) {
-  std::string balances;
+  std::vector<std::string> balances;
   for (const NodeId node : outcome.all_nodes())
-    balances = listed(balances, balance_in(texts::balance_in_list, outcome, node));
-  return fill(texts::balances, {{"balances", balances}});
+    balances.push_back(balance_in(texts::balance_in_list, outcome, node));
+  return fill(texts::balances, {{"balances", list_of(balances)}});
 }
 
 // The items about the writes say which of them were lost.
@@ -75,37 +75,23 @@ SceneSummary summarize(const Outcome& outcome) {
   return {.items = std::move(items)};
 }
 
-std::string summarize(const Comparison& comparison) {
-  std::string text = texts::table_note;
-  for (std::size_t policy = 0; policy < comparison.size(); ++policy) {
-    std::string cells;
-    for (const Metric& metric : metrics_of(comparison[policy]))
-      cells = listed(cells, cell_text(metric));
-    append(text, {" ", fill(texts::policy_outcome,
-                            {{"policy", texts::promotions[policy].label}, {"outcome", cells}})});
+std::string finding_of(const SplitBrainScenario& model) {
+  if (!model.settings().sides().splits()) return texts::all_beside_node_1;
+  std::vector<std::string> safe;
+  for (std::size_t rule = 0; rule < policy_count; ++rule) {
+    if (model.comparison()[rule].leaders == 1) safe.emplace_back(texts::promotions[rule].label);
   }
-  return text;
-}
-
-std::string cell_text(const Metric& metric) {
-  if (!metric.words.empty()) {
-    return fill(texts::cell_write_fate, {{"write", metric.label}, {"fate", metric.words}});
-  }
-  if (metric.id == "electedAfter") {
-    return metric.value ? fill(texts::cell_new_after, {{"seconds", tenths_text(*metric.value)}})
-                        : texts::cell_nobody_new;
-  }
-  return metric.value == 0.0 ? texts::cell_nothing_lost : value_text(metric);
+  return fill(texts::rules_finding, {{"rules", list_of(safe)}, {"count", safe.size()}});
 }
 
 std::string about_network(const Outcome& outcome) {
   if (outcome.cuts.empty()) return texts::is_whole;
   const Sides sides = outcome.settings.sides();
   if (outcome.cuts == sides.cuts()) return about_sides(texts::network_split, sides);
-  std::string cuts;
-  for (const NodePair& link : outcome.cuts)
-    cuts = listed(cuts, about_link(texts::link_in_list, link));
-  return fill(texts::cuts_in_words, {{"links", cuts}});
+  std::vector<std::string> cuts;
+  cuts.reserve(outcome.cuts.size());
+  for (const NodePair& link : outcome.cuts) cuts.push_back(about_link(texts::link_in_list, link));
+  return fill(texts::cuts_in_words, {{"links", list_of(cuts)}});
 }
 
 std::string about_cost(const Outcome& outcome) {
@@ -119,12 +105,11 @@ std::string about_retries(const Outcome& outcome) {
   if (ann.has_failed() || ben.has_failed()) return texts::retry_failed;
   const std::string balance = money(outcome.stored_balance);
   if (ann.has_retried() && ben.has_retried())
-    return fill(texts::both_retried, {{"balance", balance}});
+    return fill(texts::both_retried,
+                {{"ann", texts::ann}, {"ben", texts::ben}, {"balance", balance}});
   std::string retried =
       fill(texts::retried, {{"client", texts::people[*outcome.retrier]}, {"balance", balance}});
-  if (outcome.result.leaders > 1) return retried;
-  if (outcome.journal.has_fenced_majority) return joined(retried, texts::fencing_needs_quorum);
-  return joined(texts::no_split_brain, retried);
+  return outcome.result.leaders > 1 ? retried : joined(texts::no_split_brain, retried);
 }
 
 }  // namespace microsims::split_brain

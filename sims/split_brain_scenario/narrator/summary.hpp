@@ -1,7 +1,7 @@
 #pragma once
 // The scene and the comparison of policies, for screen readers.
 
-#include "split_brain_scenario/model/names.hpp"
+#include "split_brain_scenario/model/model.hpp"
 #include "stage/model/summary.hpp"
 
 namespace microsims::split_brain {
@@ -9,9 +9,8 @@ namespace microsims::split_brain {
 /// Newest first.
 SceneSummary summarize(const Outcome& outcome);
 
-std::string summarize(const Comparison& comparison);
-/// One of a result's metrics as a phrase: "2 leaders", "failover after 10.0 s", "1 write lost".
-std::string cell_text(const Metric& metric);
+/// What the comparison of policies comes down to.
+std::string finding_of(const SplitBrainScenario& model);
 
 // The status line and the spoken responses share these sentences.
 std::string about_network(const Outcome& outcome);

@@ -23,7 +23,7 @@ Reason reason_under_majority(NodeId node, const Outcome& outcome) {
 
 Reason reason_for_loss(NodeId node, const Outcome& outcome) {
   const ClientState& client = outcome.clients[node == 0 ? 0 : 1];
-  if (!client.is_lost || client.write->at != node) return {};
+  if (client.lost == 0 || client.write->at != node) return {};
   if (outcome.journal.resolution == Resolution::manual) return {};
   return {outcome.is_resolved() ? texts::why_discarded : texts::why_rolled_back, Tone::bad};
 }
@@ -35,6 +35,10 @@ Reason reason_for_leader(NodeId node, const Outcome& outcome, Wording wording) {
   if (outcome.has_policy(Promotion::fencing)) return {};  // the fenced nodes name it
   if (wording == Wording::story && outcome.nodes[node].term > 1) return {texts::why_took_over};
   if (outcome.leaders.size() != 2) return {};
+  for (const NodeId other : outcome.nodes[node].reaches) {
+    if (outcome.has_heartbeat(node, other) && outcome.nodes[other].leader != node)
+      return {fill(texts::why_ignored, {{"node", node_name(other)}})};
+  }
   return {texts::why_still_leads};
 }
 
@@ -62,8 +66,6 @@ Reason reason_for(NodeId node, const Outcome& outcome, Wording wording) {
 }
 
 Reason audit_of(const Outcome& outcome) {
-  if (outcome.surplus == 0 && outcome.journal.has_fenced_majority)
-    return {texts::had_no_quorum, Tone::bad};
   if (outcome.surplus == 0) return {texts::is_correct, Tone::good};
   // Whoever merged the writes by hand will want another try.
   if (outcome.journal.resolution == Resolution::manual) return {texts::is_wrong, Tone::bad};

@@ -31,7 +31,6 @@ struct ClientPlan {
   Spot wire_start{}, wire_bend{};
   Spot reply{};           // without one, the reply goes above the bubble
   float reply_width = 0;  // a check mark stands in for a longer word
-  Stretch cash_scale{1, 1.3f};
 };
 
 struct Plan {
@@ -102,7 +101,7 @@ constexpr ClientPlan narrow_clients{
     .feet = {28, {60, 92}}, .height = {50, 78}, .is_bust = true,
     .bubble_side = Side::right, .bubble_width = 96,
     .wire_start = {7, {84, 116}}, .wire_bend = {7, {184, 218}},
-    .reply = {118, {82, 104}}, .reply_width = 120, .cash_scale = {0.45f, 0.5f}};
+    .reply = {118, {82, 104}}, .reply_width = 120};
 constexpr Plans narrow_plans{
     .three = {.node_1 = {108, 118}, .node_3 = {282, 276}, .radius = {44, 44},
               .label_x = 100, .label_width = 160, .low_label_width = 160, .lowest_label = Side::left,

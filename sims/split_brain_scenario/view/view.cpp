@@ -9,6 +9,7 @@
 #include "split_brain_scenario/staging.hpp"
 #include "split_brain_scenario/view/labels.hpp"
 #include "split_brain_scenario/view/plan.hpp"
+#include "stage/text/sentences.hpp"
 
 namespace microsims::split_brain {
 namespace {
@@ -16,20 +17,16 @@ namespace {
 using namespace cast;
 using Kind = LogClusterMessage::Kind;
 
-// What one press of the stepper adds to the manual balance.
-constexpr std::int64_t balance_step = 25;
-static_assert((balance_of_both - initial_balance) % balance_step == 0);
 // How long a new leader flashes. The clients write only after that.
 constexpr double flash_seconds = 1.4;
 
 // For Ann, and for Ben.
 constexpr Text sends[] = {texts::ann_sends, texts::ben_sends};
-constexpr Text tap_names[] = {texts::ann_tap, texts::ben_tap};
 constexpr Text amounts[] = {texts::amount_out, texts::amount_in};
 constexpr Text receipts[] = {texts::ann_withdrew, texts::ben_deposited};
+constexpr Text claims[] = {texts::ann_claims, texts::ben_claims};
 constexpr Text complaints[] = {texts::ann_complains, texts::ben_complains};
 constexpr Color side_colors[] = {Color::peer, Color::conflict};
-constexpr Text missed[] = {texts::missed_ann, texts::missed_ben};
 
 const Plan& plan_for(const Board& board, const Outcome& outcome) {
   const Plans& plans = board.pick(wide_plans, narrow_plans);
@@ -51,6 +48,7 @@ struct Picture {
   bool& asks_balance;
   const Plan& plan = plan_for(board, outcome);
   const float em = board.em(), radius = board.stretch(plan.radius);
+  const Account& account = outcome.settings.account;
   const bool has_rivals = outcome.goal == Goal::rivals;
   const bool is_bare = has_rivals || board.has_layout(Layout::nodes);
   const bool five = outcome.nodes.size() > 3;
@@ -123,6 +121,7 @@ struct Picture {
   std::optional<Route> relay_route(int client) const {
     const ClientState& state = outcome.clients[client];
     if (!state.write || state.write->at == state.target) return {};
+    if (!outcome.are_linked(state.target, state.write->at)) return {};  // it has been cut since
     const Route link = link_route(state.target, state.write->at);
     const Point normal = (link.at(1) - link.at(0)).unit().normal();
     const Point aside = normal * std::copysign(1.1f * em, normal.y);
@@ -274,7 +273,7 @@ struct Picture {
     const int client = node == 0 ? 0 : 1;
     const Reason why =
         shows_damage && node == outcome.clients[client].target && outcome.clients[client].has_missed
-            ? Reason{missed[1 - client], Tone::bad}
+            ? Reason{about_client(texts::missed_write, 1 - client, account), Tone::bad}
             : reason_for(node, outcome, wording);
     if (!why.words.empty()) draw_reason(node, token, why);
   }
@@ -338,10 +337,11 @@ struct Picture {
   }
 
   void draw_countdown() const {
+    const double timeout = outcome.settings.timeout;
     if (shows_countdown()) {
-      const double seconds = std::min(outcome.timer, heartbeat_timeout);
-      const Box dial = draw_timer(board, timer_place(), em,
-                                  static_cast<float>(seconds / heartbeat_timeout), Color::bad);
+      const double seconds = std::min(outcome.timer, timeout);
+      const Box dial =
+          draw_timer(board, timer_place(), em, static_cast<float>(seconds / timeout), Color::bad);
       draw_text(board, right_of(dial, 0.3f), tenths_text(seconds), Color::bad, {Size::subhead});
       if (plan.has_low_logs && shows_write_of(1)) return;  // Ben's wire takes the label's room
       draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0}, timer_label(), Align::center,
@@ -349,7 +349,7 @@ struct Picture {
     } else if (board.offers({"start-timeout", {}}) &&
                (outcome.election == Election::held ||
                 (outcome.settings.by_hand && outcome.is_fresh))) {
-      const auto elapsed = static_cast<float>(outcome.timer / heartbeat_timeout);
+      const auto elapsed = static_cast<float>(outcome.timer / timeout);
       offer(draw_timer(board, at(plan.idle_timer), em, elapsed, Color::bad),
             {texts::start_timeout, {{"start-timeout", {}}}}, Side::below);
     }
@@ -377,7 +377,7 @@ struct Picture {
     Log log{.top = side_of(client)(at(plan.log)),
             .width = plan.log_width,
             .title = fill(texts::log_of, {{"node", node_name(node)}}),
-            .entries = {{brief_entry(texts::start, initial_balance)}}};
+            .entries = {{brief_entry(texts::start, account.balance)}}};
     std::size_t most = shows_countdown() ? 2 : plan.log_entries;
     if (plan.logs_replace_writes && outcome.in_conflict()) most = 1;             // for the banner
     if (plan.has_low_logs && client == 1 && outcome.nodes[2].leads()) most = 1;  // for its crown
@@ -416,11 +416,10 @@ struct Picture {
   }
 
   void draw_wires_of(int client) const {
-    const std::optional<Route> relay = relay_route(client);
-    // The link that a write took may have been cut since.
-    if (relay && !outcome.clients[client].write->is_current) return;
     draw_wire(board, client_route(client), Color::write, is_write_past(client));
-    if (relay) draw_wire(board, *relay, Color::write, is_write_past(client));
+    const std::optional<Route> relay = relay_route(client);
+    if (relay && outcome.clients[client].write->is_current)
+      draw_wire(board, *relay, Color::write, is_write_past(client));
   }
 
   void draw_writer(int client) const {
@@ -442,10 +441,12 @@ struct Picture {
                                                    .is_bust = plan.client.is_bust});
     if (is_figure) offer_write(client, person.bounds);
     if (is_figure) board.text(below(person.bounds, 0.35f), texts::people[client]);
-    if (client == 0 && fate == Fate::confirmed) draw_cash(person);
     if (plan.logs_replace_writes) return;
     if (offers_chip(client)) {
-      offer(person.bounds, {sends[client], {{texts::send_ids[client], {}}}, Color::write},
+      offer(person.bounds,
+            {about_client(sends[client], client, account),
+             {{texts::send_ids[client], {}}},
+             Color::write},
             side(plan.client.bubble_side));
     } else if (is_sent && shows_write) {
       draw_write(client, person);
@@ -464,37 +465,24 @@ struct Picture {
 
   // A client has only one action, so a tap takes it at once, without a chip.
   void offer_write(int client, const Box& person) const {
-    const touch::Action write{{texts::send_ids[client], {}}, tap_names[client]};
+    const std::string action = about_client(sends[client], client, account);
+    const touch::Action write{{texts::send_ids[client], {}},
+                              labeled(texts::people[client], action)};
     touch::tap(board.canvas(), board.model(), board.to_canvas(person), write);
     board.invite(write.command, person);
-  }
-
-  // Ann keeps her cash, whatever becomes of her write.
-  void draw_cash(const DrawnPerson& person) const {
-    // A bubble beside her would cover it.
-    if (plan.client.bubble_side != Side::above && !plan.logs_replace_writes) return;
-    const Hue& green = board.hue(Color::good);
-    const Pen::Scope held = board.place(person.hand, board.stretch(plan.client.cash_scale), -0.5f);
-    board.box({-6, -13, 46, 26}, 3, {green.fill, board.theme().region, 2});
-    board.path("M21 -4C14 -8 10 -1 17 0C24 1 20 8 13 4M17 -8L17 8", {0, green.ink, 1.8f});
   }
 
   // How a write turned out, in its client's words. At most one of them has something to say.
   std::string remark_of(int client) const {
     const Fate fate = outcome.clients[client].fate;
     if (outcome.surplus > 0) {
-      if (client == 1 || !outcome.clients[0].is_lost || outcome.clients[1].is_lost) return {};
+      if (client == 1 || outcome.first_loser != 0 || outcome.clients[1].lost > 0) return {};
       return fill(texts::ann_gains, {{"amount", money(outcome.surplus)}});
     }
     if (outcome.first_victim != client) return {};
     if (fate == Fate::unanswered) return texts::wonders;
     if (fate == Fate::refused) return complaints[client];
-    if (client == 0) return fill(texts::ann_claims, {{"amount", money(-outcome.clients[0].total)}});
-    std::int64_t lost_deposits = 0;
-    for (const ClientWrite& write : outcome.writes) {
-      if (write.client == client && write.lost) lost_deposits += change_by(client);
-    }
-    return fill(texts::ben_claims, {{"amount", money(lost_deposits)}});
+    return fill(claims[client], {{"amount", money(outcome.clients[client].lost)}});
   }
 
   // Returns the bubble's bounds or, if there are no words, the person's.
@@ -511,7 +499,7 @@ struct Picture {
     const Mirror side = side_of(client);
     const Fate fate = outcome.clients[client].fate;
     if (!is_figure && fate == Fate::under_way) return;
-    const auto write = outcome.clients[client].write;
+    const auto& write = outcome.clients[client].write;
     const std::string request =
         fill(texts::write_request, {{"write", write->name}, {"balance", money(write->balance)}});
     const Box bubble = draw_speech(client, person, is_figure ? request : remark_of(client));
@@ -522,11 +510,12 @@ struct Picture {
   void draw_reply(int client, const Anchor& reply) const {
     const Fate fate = outcome.clients[client].fate;
     // The specified request gives only the new balance, so the reply says what the money did.
-    const Text receipt = is_figure ? receipts[client] : texts::screen_confirmed;
+    const std::string receipt =
+        about_client(is_figure ? receipts[client] : texts::screen_confirmed, client, account);
     if (outcome.clients[client].has_failed()) {
       draw_stamp(board, reply,
                  fate == Fate::refused ? texts::screen_refused : texts::screen_unanswered);
-    } else if (outcome.clients[client].is_lost && !has_receipt) {
+    } else if (outcome.clients[client].lost > 0 && !has_receipt) {
       draw_stamp(board, reply, texts::screen_lost);
     } else if (board.fits(receipt, plan.client.reply_width)) {
       draw_tag(board, reply, receipt, Color::good);
@@ -550,17 +539,14 @@ struct Picture {
                 .items = {{texts::start, money(outcome.journal.opening_balance)}},
                 .value = texts::unknown_balance};
     // A client's acknowledged writes take one line, or two if only some of them were lost.
-    std::int64_t sums[2][2] = {};
-    for (const ClientWrite& write : outcome.writes) {
-      if (write.fate == Fate::confirmed)
-        sums[write.client][write.lost] += std::abs(change_by(write.client));
-    }
-    for (const ClientWrite& write : outcome.writes) {
-      const Text name = texts::people[write.client];
-      if (write.fate != Fate::confirmed) continue;
-      if (const std::int64_t sum = std::exchange(sums[write.client][write.lost], 0); sum > 0)
+    for (const int client : {0, 1}) {
+      const ClientState& state = outcome.clients[client];
+      for (const auto& [sum, is_lost] :
+           {std::pair{state.total - state.lost, false}, {state.lost, true}}) {
+        if (sum == 0) continue;
         paper.items.push_back(
-            {name, fill(amounts[write.client], {{"amount", money(sum)}}), write.lost});
+            {texts::people[client], fill(amounts[client], {{"amount", money(sum)}}), is_lost});
+      }
     }
     if (!outcome.is_over) {
       draw_paper(board, paper);
@@ -573,6 +559,14 @@ struct Picture {
     paper.color = outcome.surplus == 0 ? Color::good : Color::bad;
     draw_stamp(board, draw_paper(board, paper).bottom_middle(), audit.words,
                tone_color(audit.tone));
+  }
+
+  // Ten presses go from one client's balance to the other's, and none skips the right one.
+  double balance_step() const {
+    const std::int64_t step =
+        std::max<std::int64_t>((account.withdrawal + account.deposit) / 10, 1);
+    const std::int64_t error = std::abs(outcome.settings.manual_balance - outcome.correct_balance);
+    return static_cast<double>(error > 0 ? std::min(step, error) : step);
   }
 
   void draw_prompt() const {
@@ -596,7 +590,7 @@ struct Picture {
     const std::string balance = money(outcome.settings.manual_balance);
     const Box stepper = below(newest, 1.9f).box_for({3.6f * em, 1.9f * em}, em);
     if (draw_stepper(board, stepper.center(), "manual-balance", Color::idle, stepper.width,
-                     balance_step)) {
+                     balance_step())) {
       draw_note(board, above(stepper, 0.2f), texts::choose_balance);
       board.text(stepper.center(), balance, {Size::subhead});
     }
@@ -650,7 +644,7 @@ struct Picture {
 }  // namespace
 
 void SceneView::draw(Canvas& canvas, const Box& area, const SplitBrainScenario& model) {
-  const Outcome outcome = model.outcome();
+  const Outcome& outcome = model.outcome();
   asks_balance_ = asks_balance_ && outcome.in_conflict();
   Board board{canvas, area, model};
   Picture{board, outcome, asks_balance_}.draw();

@@ -219,7 +219,7 @@ TEST_CASE("A write before the partition doesn't shorten the timeout, and the nex
   sim.run(1min);
   CHECK(sim.outcome().result.elected_after == 10);
   press_and_wait(sim, "write-b", 30);
-  CHECK(sim.cluster().value(1) == balance_of_both);
+  CHECK(sim.cluster().value(1) == 650);
 }
 
 TEST_CASE("Any cuts come to rest under every policy, and healing them leaves one leader",

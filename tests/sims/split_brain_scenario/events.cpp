@@ -21,8 +21,10 @@ Lines new_marks(const SplitBrainScenario& sim, std::size_t& noted) {
 }
 
 std::string of_node(const char* start, Text sentence, int node, Text write = "") {
-  return start +
-         fill(sentence, {{"node", node_name(node - 1)}, {"write", write}, {"balance", money(750)}});
+  return start + fill(sentence, {{"node", node_name(node - 1)},
+                                 {"write", write},
+                                 {"balance", money(750)},
+                                 {"timeout", 10}});
 }
 
 }  // namespace

@@ -1,18 +1,11 @@
 #include <set>
 
 #include "played.hpp"
-#include "split_brain_scenario/narrator/summary.hpp"
 
 using namespace microsims;
 using namespace microsims::split_brain;
 
 namespace {
-
-std::vector<std::string> cells(const PolicyResult& outcome) {
-  std::vector<std::string> cells;
-  for (const Metric& metric : metrics_of(outcome)) cells.push_back(cell_text(metric));
-  return cells;
-}
 
 std::string seconds_and_tenth(int seconds, int tenth) {
   return fill(texts::seconds_with_tenth, {{"seconds", seconds}, {"tenth", tenth}});
@@ -25,27 +18,6 @@ std::string json_of(const PolicyResult& outcome) {
 }
 
 }  // namespace
-
-TEST_CASE("An outcome is formatted with its units", "[split-brain-scenario]") {
-  using Cells = std::vector<std::string>;
-  const auto after = [](int seconds) {
-    return fill(texts::cell_new_after, {{"seconds", seconds_and_tenth(seconds, 0)}});
-  };
-  const auto cell = [](Text write, Text fate) {
-    return fill(texts::cell_write_fate, {{"write", write}, {"fate", fate}});
-  };
-  CHECK(cells({2, 10, Fate::confirmed, Fate::confirmed, 1}) ==
-        Cells{counted(2, texts::unit_leaders), after(10),
-              cell(texts::write_a, texts::fate_confirmed),
-              cell(texts::write_b, texts::fate_confirmed), counted(1, texts::unit_writes_lost)});
-  CHECK(cells({1, not_yet, Fate::unanswered, Fate::refused, 0}) ==
-        Cells{counted(1, texts::unit_leaders), texts::cell_nobody_new,
-              cell(texts::write_a, texts::fate_unanswered),
-              cell(texts::write_b, texts::fate_refused), texts::cell_nothing_lost});
-  CHECK(cells({1, 11.96, Fate::under_way, Fate::unsent, 2})[1] == after(12));
-  CHECK(cells({1, 11.96, Fate::under_way, Fate::unsent, 2})[4] ==
-        counted(2, texts::unit_writes_lost));
-}
 
 TEST_CASE("An outcome is written as JSON", "[split-brain-scenario]") {
   CHECK(json_of({2, 10.5, Fate::confirmed, Fate::under_way, 1}) ==

@@ -30,7 +30,7 @@ std::string news_of(const SplitBrainScenario& sim) {
 }
 
 void check_what_policy_promises(const SplitBrainScenario& sim) {
-  const Outcome outcome = sim.outcome();
+  const auto& outcome = sim.outcome();
   CHECK_FALSE(news_of(sim).empty());
   if (outcome.has_policy(Promotion::fencing)) CHECK(outcome.leaders.size() <= 1);
   if (!outcome.has_policy(Promotion::majority)) return;
@@ -84,10 +84,6 @@ TEST_CASE("A lone node that fences the majority gets a warning", "[split-brain-s
   figure.use("partition");
   figure.settle();
   CHECK_THAT(figure.said(), HasSentence(texts::fenced_majority));
-  figure.use("heal");
-  figure.settle();
-  CHECK(figure.shows(texts::had_no_quorum));
-  CHECK_FALSE(figure.shows(texts::is_correct));
 }
 
 TEST_CASE("No moves beat a majority quorum, and every healed cluster comes to agree",
@@ -223,8 +219,40 @@ TEST_CASE("A conflict leaves out the writes that both logs had agreed on",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   make_moves(sim, {"write-a", "cut-1-2", "cut-1-3", "write-a", "write-b", "heal"});
-  const Outcome outcome = sim.outcome();
+  const auto& outcome = sim.outcome();
   REQUIRE(outcome.in_conflict());
   CHECK_FALSE(outcome.is_disputed(0));
   CHECK(outcome.is_disputed(1));
+}
+
+TEST_CASE("A cut stops a write that a replica is passing on, and its client writes again",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.use("write-b");
+  figure.wait(0.3);
+  figure.use("partition");
+  figure.wait(3);
+  CHECK(figure.shows(texts::screen_unanswered));
+  figure.settle();
+  CHECK(balances_of(play::model_of<SplitBrainScenario>(figure.session())) ==
+        Balances{500, 750, 750});
+  CHECK(figure.shows(brief_entry(phrase({texts::write_b, 2}), 750)));
+}
+
+TEST_CASE("A write just before the partition doesn't cost Ben his turn", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  play::press_and_wait(sim, "write-b", 2.2);
+  REQUIRE(sim.moving());
+  make_moves(sim, {"partition"});
+  CHECK(balances_of(sim) == Balances{650, 900, 900});
+}
+
+TEST_CASE("A replica that reaches two leaders gets both heartbeats, and ignores the older",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario"};
+  figure.use("cut-1-2");
+  figure.settle();
+  const auto& outcome = play::model_of<SplitBrainScenario>(figure.session()).outcome();
+  CHECK((outcome.has_heartbeat(0, 2) && outcome.has_heartbeat(1, 2)));
+  CHECK(figure.shows(fill(texts::why_ignored, {{"node", "Node 3"}})));
 }

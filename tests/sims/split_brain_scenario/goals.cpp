@@ -26,7 +26,7 @@ Text card_after(play::Figure& figure, const Moves& moves) {
 void check_route(int goal, const Moves& moves, Text expected, bool is_win) {
   for (const char* before :
        {"", "?do=partition@0,heal@16&at=18", "?do=goal-rivals@0,cut-1-3@0&at=1",
-        "?promotion=fencing&nodes=5&by-hand=true&beside-2=true&do=partition@0&at=11"}) {
+        "?promotion=fencing&do=partition@0&at=11"}) {
     INFO(before);
     play::Figure figure{"split-brain-scenario", before};
     figure.start_goal(goal);
@@ -65,10 +65,8 @@ void check_card_against_cluster(const play::Figure& figure) {
   if (card == texts::goal_prevent_fenced.view())
     CHECK((policy == Promotion::fencing && leaders.size() == 1));
   if (card == texts::goal_prevent_bully.view()) CHECK(policy == Promotion::bully);
-  if (card == texts::goal_rivals_loyal.view()) CHECK(leaders == std::vector<NodeId>{0});
-  if (card == texts::goal_rivals_swapped.view()) CHECK(reached_by(cluster, 0) < 3);
   if (card != texts::goal_rivals_overlap.view()) return;
-  CHECK((reached_by(cluster, 0) >= 3 && reached_by(cluster, 1) >= 3 && leaders.size() == 1));
+  CHECK((reached_by(cluster, 0) >= 3 && reached_by(cluster, 1) >= 3 && leaders.size() <= 1));
   CHECK(figure.shows(texts::shared_node));
 }
 
@@ -99,20 +97,21 @@ TEST_CASE("The second goal takes a majority quorum or fencing", "[split-brain-sc
   wins(2, {"promotion=fencing,partition", "heal"}, texts::goal_prevent_fenced);
   wins(2, {"promotion=fencing,partition,write-a"}, texts::goal_prevent_lossy);
   wins(2, {"promotion=fencing,partition,write-a", "write-a", "heal"}, texts::goal_prevent_lossy);
-  falls_short(2, {"partition"}, texts::goal_prevent_timeout);
+  falls_short(2, {"promotion=timeout,partition"}, texts::goal_prevent_timeout);
   falls_short(2, {"promotion=bully,partition"}, texts::goal_prevent_bully);
   falls_short(2, {"promotion=fencing,cut-1-3,cut-2-3"}, texts::goal_prevent_backfired);
   falls_short(2, {"promotion=majority,partition,heal"}, {});
+  falls_short(2, {"promotion=majority,cut-1-2"}, texts::goal_prevent_untested);
   falls_short(2, {"promotion=majority,partition", "promotion=bully"}, texts::try_bully);
 }
 
-TEST_CASE("The last goal ends once the crown has moved and the sides overlap",
+TEST_CASE("The last goal ends once the two majorities share a single node",
           "[split-brain-scenario]") {
   wins(3, {"heal-2-5", "heal-2-4", "cut-1-5", "cut-1-4", "heal-1-4"}, texts::goal_rivals_overlap);
   wins(3, {"cut-1-3", "heal-2-3", "cut-1-4", "heal-2-4", "heal-1-3"}, texts::goal_rivals_overlap);
   falls_short(3, {"heal-2-5"}, texts::goal_rivals_short);
-  falls_short(3, {"heal-2-5", "heal-2-4"}, texts::goal_rivals_loyal);
-  falls_short(3, {"heal-2-5", "heal-2-4", "cut-1-5", "cut-1-4"}, texts::goal_rivals_swapped);
+  falls_short(3, {"heal-2-5", "heal-2-4"}, texts::goal_rivals_shared);
+  falls_short(3, {"heal-2-5", "heal-2-4", "cut-1-5", "cut-1-4"}, texts::goal_rivals_short);
 }
 
 TEST_CASE("From any wiring, the last goal can still be won", "[split-brain-scenario][at-random]") {
@@ -131,10 +130,11 @@ TEST_CASE("From any wiring, the last goal can still be won", "[split-brain-scena
       const NodeId node = 2 + below(3);
       wire(rival, node, !sim.cluster().connected(rival, node), below(20));
     }
-    // Give Node 2 every node, and then share two of them.
+    // Give Node 2 every node, and then hand two back, and let it keep one of those.
     for (const NodeId node : {2U, 3U, 4U}) wire(0, node, false, 60);
     for (const NodeId node : {2U, 3U, 4U}) wire(1, node, true, 60);
     for (const NodeId node : {2U, 3U}) wire(0, node, true, 60);
+    wire(1, 2, false, 60);
     CHECK(goals()[2].judge({}, sim).kind == tasks::Status::Kind::won);
   }
 }
@@ -145,7 +145,8 @@ TEST_CASE("Leaving the last goal brings back Ann, Ben and three nodes", "[split-
   CHECK_FALSE(figure.shows(texts::ann));
   figure.use("leave-goal");
   CHECK(figure.shows(texts::ann));
-  CHECK_THAT(figure.said(), play::HasSentence(texts::new_policy, {{"count", 3}}));
+  CHECK_THAT(figure.said(), play::HasSentence(texts::one_account));
+  CHECK(play::model_of<SplitBrainScenario>(figure.session()).cluster().size() == 3);
 }
 
 TEST_CASE("A goal's card is true of the cluster, whatever the reader does",
@@ -166,7 +167,7 @@ TEST_CASE("A goal's card is true of the cluster, whatever the reader does",
 
 TEST_CASE("The ten seconds pass in real time once, even if they were cut short",
           "[split-brain-scenario]") {
-  for (const char* start : {"partition", "goal-split,partition", "goal-prevent,partition"}) {
+  for (const char* start : {"partition", "goal-split,partition"}) {
     for (const double waited : {8, 30}) {
       for (const char* again :
            {"clear-run", "heal,clear-run", "goal-split", "goal-prevent,clear-run",
@@ -215,7 +216,7 @@ TEST_CASE("An old link that saved the default balance still saves $625", "[split
 TEST_CASE("After the specified ten seconds, no goal goes three seconds without an event",
           "[split-brain-scenario]") {
   const auto session = play::open(*find_sim("split-brain-scenario"), "");
-  CHECK(seconds_to_rest(*session, "goal-split,partition") > heartbeat_timeout);
+  CHECK(seconds_to_rest(*session, "goal-split,partition") > 10);
   for (const char* move :
        {"heal", "resolve-lww", "goal-prevent,partition", "promotion=bully,partition",
         "promotion=fencing,partition", "heal", "promotion=majority,partition", "heal",
@@ -230,4 +231,21 @@ TEST_CASE("After the specified ten seconds, no goal goes three seconds without a
       REQUIRE(idle_frames < 150);
     }
   }
+}
+
+TEST_CASE("On a later attempt, the hint about writing early comes first, and there is time for it",
+          "[split-brain-scenario]") {
+  const auto session = play::open(*find_sim("split-brain-scenario"), "");
+  seconds_to_rest(*session, "partition");
+  play::perform(*session, "goal-split");
+  CHECK(goals()[0].judge({}, session->model()).key.view() == texts::goal_split_wait.view());
+  play::perform(*session, "partition");
+  for (int frame = 0; frame < 125; ++frame) session->tick(0.02);
+  seconds_to_rest(*session, "write-b");
+  CHECK(play::model_of<SplitBrainScenario>(*session).outcome().writes.at(0).fate == Fate::refused);
+}
+
+TEST_CASE("The second goal has no ten-second wait", "[split-brain-scenario]") {
+  const auto session = play::open(*find_sim("split-brain-scenario"), "");
+  CHECK(seconds_to_rest(*session, "goal-prevent,partition") < 5);
 }

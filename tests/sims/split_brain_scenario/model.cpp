@@ -257,7 +257,7 @@ TEST_CASE("With a majority rule, Bully or fencing the same split ends as their r
   };
   const HasSentence refused{texts::without_majority, {{"node", "Node 1"}, {"client", texts::ann}}};
   const HasSentence off{texts::was_off,
-                        {{"nodes", "Node 1"}, {"count", 1}, {"write", texts::withdrawal}}};
+                        {{"nodes", "Node 1"}, {"count", 1}, {"write", transaction_of(0)}}};
   for (const Expected& expected :
        {Expected{"majority", 1, 1, Fate::refused, Fate::confirmed, false, refused},
         {"bully", 2, 2, Fate::confirmed, Fate::confirmed, true, HasSentence{texts::both_confirmed}},
@@ -421,7 +421,7 @@ TEST_CASE("A dropped vote leaves the cluster without a leader until the next ele
 TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brain-scenario]") {
   const auto session = play::open(played_split_brain, "?seed=1&do=partition@0,drop=m3@12&at=30");
   CHECK_THAT(play::narrated(*session).prompt(),
-             HasSentence(texts::not_answered, {{"write", texts::withdrawal}}));
+             HasSentence(texts::not_answered, {{"write", transaction_of(0)}}));
   press(*session, "heal");
   REQUIRE_FALSE(session->advance(30));
   CHECK_THAT(play::narrated(*session).describe(),

@@ -22,7 +22,3 @@ inline std::string log_line(microsims::Text write, int balance,
                             microsims::Text form = texts::write_of) {
   return fill(form, {{"write", write}, {"balance", microsims::split_brain::money(balance)}});
 }
-
-inline std::string counted(int count, microsims::Text unit) {
-  return microsims::phrase({count, "\u00a0", fill(unit, {{"count", count}})});
-}

@@ -87,10 +87,10 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
   CHECK(SceneAfter{"", "partition +10000"}.boards_with(tenths_text(10)) == 1);
   SceneAfter{"", "partition ..."}.shows(
       {log_line(texts::write_a, 500, texts::write_request),
-       log_line(texts::write_b, 750, texts::write_request), texts::ann_withdrew,
-       texts::ben_deposited, fill(texts::log_of, {{"node", "Node 1"}}),
-       brief_entry(texts::write_a, 500), fill(texts::log_of, {{"node", "Node 2"}}),
-       brief_entry(texts::write_b, 750)});
+       log_line(texts::write_b, 750, texts::write_request),
+       about_client(texts::ann_withdrew, 0, {}), about_client(texts::ben_deposited, 1, {}),
+       fill(texts::log_of, {{"node", "Node 1"}}), brief_entry(texts::write_a, 500),
+       fill(texts::log_of, {{"node", "Node 2"}}), brief_entry(texts::write_b, 750)});
   SceneAfter{"", "partition ... heal ..."}.shows(
       {texts::conflict_detected, texts::which_wins, texts::last_write_wins,
        texts::manual_resolution, brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750),
@@ -116,10 +116,10 @@ TEST_CASE("Manual Resolution asks for the balance before it stores one", "[split
     CHECK_FALSE(scene.has_target("manual-balance+"));
     scene.activate("resolve-manual", 0);
     CHECK((scene.model().outcome().in_conflict() && scene.has_target("resolve-lww")));
-    CHECK(scene.model().settings().manual_balance == initial_balance);
+    CHECK(scene.model().settings().manual_balance == 600);
     for (int press = 0; press < 2; ++press) scene.activate("manual-balance+");
     scene.activate("resolve-manual");
-    CHECK(scene.model().outcome().stored_balance == balance_of_both);
+    CHECK(scene.model().outcome().stored_balance == 650);
   }
 }
 
@@ -139,9 +139,10 @@ TEST_CASE("The figure names the timer of any node but Node 2", "[split-brain-sce
 
 TEST_CASE("Nothing gives away the right balance before the conflict is resolved",
           "[split-brain-scenario]") {
-  const std::string answer = money(balance_of_both);
+  const std::string answer = money(650);
   const SceneAfter diverged{"diverge", "write-a write-b ..."};
-  diverged.shows({texts::right_balance, texts::missed_ann, texts::missed_ben});
+  diverged.shows({texts::right_balance, about_client(texts::missed_write, 0, {}),
+                  about_client(texts::missed_write, 1, {})});
   CHECK(diverged.boards_with(answer) == 0);
   CHECK(SceneAfter{"resolve", "heal ..."}.boards_with(answer) == 0);
   CHECK(SceneAfter{"resolve", "heal ... resolve-manual ..."}.boards_with(answer) == 0);
@@ -155,9 +156,9 @@ TEST_CASE("The stepper reaches the right balance and both writes", "[split-brain
   SceneAfter scene{"resolve", "heal ..."};
   scene.activate("resolve-manual", 0);
   for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
-  CHECK(scene.model().settings().manual_balance == balance_a);
+  CHECK(scene.model().settings().manual_balance == 500);
   for (int press = 0; press < 10; ++press) scene.activate("manual-balance+");
-  CHECK(scene.model().settings().manual_balance == balance_b);
+  CHECK(scene.model().settings().manual_balance == 750);
   for (int press = 0; press < 4; ++press) scene.activate("manual-balance-");
   scene.activate("resolve-manual");
   CHECK(scene.status() == texts::resolve_result);
@@ -183,10 +184,10 @@ TEST_CASE("Each result is labeled with its cause", "[split-brain-scenario]") {
       {fill(texts::why_follows, {{"node", "Node 2"}})});
   for (const char* cut : {"cut-1-2", "cut-1-3"}) {
     const SceneAfter lost{"lose", phrase({cut, " write-a ... start-timeout ..."})};
-    lost.shows({texts::why_rolled_back, texts::missed_ann});
+    lost.shows({texts::why_rolled_back, about_client(texts::missed_write, 0, {})});
   }
   SceneAfter{"lose", "cut-1-2 write-a ... start-timeout ... heal ..."}.shows(
-      {texts::why_rolled_back, fill(texts::should_be, {{"balance", money(balance_a)}})});
+      {texts::why_rolled_back, fill(texts::should_be, {{"balance", money(500)}})});
 }
 
 TEST_CASE("In the story, only the client whose write was lost speaks", "[split-brain-scenario]") {

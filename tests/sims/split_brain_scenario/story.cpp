@@ -306,7 +306,7 @@ TEST_CASE("Fencing keeps one leader and still loses an acknowledged write",
     CHECK(bank.outcome().result.leaders == 1);
     CHECK((bank.outcome().writes[0].fate == Fate::confirmed && bank.outcome().writes[0].lost));
     for (const NodeId node : bank.outcome().all_nodes()) {
-      CHECK(bank.cluster().value(node) == initial_balance);
+      CHECK(bank.cluster().value(node) == 600);
       CHECK(bank.outcome().nodes[node].has_rolled_back == (node != bank.cluster().elected()));
     }
   });

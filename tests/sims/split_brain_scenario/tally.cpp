@@ -37,8 +37,9 @@ struct BankTally {
     const std::string& id = command.id;
     if (command.value) return count_setting(id, text_of(*command.value));
     if (id == "leave-goal" && !has_rivals) return;
-    if (id == "reset" || id.starts_with("goal-")) *this = {};
-    if (id == "leave-goal" || id == "goal-rivals") *this = {.policy = "majority"};
+    if (id == "reset") *this = {};
+    if (id.starts_with("goal-") || id == "leave-goal") *this = {.policy = policy};
+    if (id == "goal-split" && policy != "bully") policy = "timeout";
     if (id == "goal-rivals") {
       has_rivals = true;
       is_specified = false;
@@ -104,8 +105,8 @@ int sum_of_acknowledged(const play::Figure& figure) {
     if (figure.shows(deposit())) balance += 150;
     return balance;
   }
-  if (figure.shows(texts::ann_withdrew)) balance -= 100;
-  if (figure.shows(texts::ben_deposited)) balance += 150;
+  if (figure.shows(about_client(texts::ann_withdrew, 0, {}))) balance -= 100;
+  if (figure.shows(about_client(texts::ben_deposited, 1, {}))) balance += 150;
   return balance;
 }
 
@@ -153,7 +154,7 @@ void check_bank(const play::Figure& figure, const BankTally& tally) {
     CHECK((std::set{500, 600, 750}.contains(balance) || (balance == 650 && tally.cuts.empty())));
   if (leaders.size() == 3) std::erase(leaders, 600);  // nobody writes to a third leader
   const bool is_conflict = figure.shows(texts::conflict_detected);
-  if (is_conflict || figure.said() == texts::both_confirmed.view()) {
+  if (is_conflict || figure.said() == about_example(texts::both_confirmed, {})) {
     CHECK((tally.policy == "timeout" || tally.policy == "bully"));
     CHECK(tally.cuts.empty() == is_conflict);
     CHECK(leaders == std::vector{500, 750});
@@ -225,8 +226,8 @@ TEST_CASE("Split-Brain's proof is in the picture at every width and height",
           "[split-brain-scenario]") {
   const std::pair<const char*, std::vector<std::string>> tour[] = {
       {"partition",
-       {texts::ann_withdrew, texts::ben_deposited, texts::why_still_leads,
-        texts::elected_new_leader}},
+       {about_client(texts::ann_withdrew, 0, {}), about_client(texts::ben_deposited, 1, {}),
+        texts::why_still_leads, texts::elected_new_leader}},
       {"heal",
        {texts::which_wins, brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750)}},
       {"resolve-lww", {withdrawal(), fill(texts::should_be, {{"balance", money(650)}})}},

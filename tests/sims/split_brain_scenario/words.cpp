@@ -28,7 +28,7 @@ TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
   const Control& manual = *sim.controls().find("resolve-manual");
-  CHECK(manual.warning().view().find(money(initial_balance)) != std::string_view::npos);
+  CHECK(manual.warning().view() == texts::balance_not_chosen.view());
   play::set(sim, "manual-balance", "650");
   CHECK(manual.warning().empty());
   press(sim, "resolve-manual");
@@ -44,8 +44,10 @@ TEST_CASE("The comparison is ready without a command, and follows the partition"
   const auto majority = static_cast<std::size_t>(Promotion::majority);
   CHECK(sim.comparison()[0].leaders == 2);
   CHECK(sim.comparison()[majority].a == Fate::refused);
-  CHECK_THAT(play::narrated(sim).describe_experiments(),
-             HasSentence(texts::policy_outcome, {{"policy", texts::promotion_fencing}}));
+  CHECK_THAT(
+      play::narrated(sim).describe_experiments(),
+      HasSentence(texts::rules_finding,
+                  {{"rules", list_of({texts::promotion_majority, texts::promotion_fencing})}}));
   play::set(sim, "beside-2", "true");
   CHECK(sim.comparison()[majority].a == Fate::confirmed);
 }
@@ -99,7 +101,7 @@ TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
   press_and_wait(minority, "partition", 30);
   CHECK(play::narrated(minority).status_line().news ==
         fill(texts::was_off,
-             {{"nodes", "Nodes 1 and 5"}, {"count", 2}, {"write", texts::withdrawal}}));
+             {{"nodes", "Nodes 1 and 5"}, {"count", 2}, {"write", transaction_of(0)}}));
 }
 
 TEST_CASE("The model says who was wronged, and whether the stored balance is correct",
@@ -149,7 +151,7 @@ TEST_CASE("Both writes finish within 13 seconds of playback, and a second try is
   }
   Session session{*find_sim("split-brain-scenario"), 1};
   session.navigator().play_freely();
-  CHECK(seconds_for_writes(session) > heartbeat_timeout);
+  CHECK(seconds_for_writes(session) > 10);
   for (const char* id : {"heal", "resolve-manual"}) {
     press(session, id);
     REQUIRE_FALSE(session.advance(30));
@@ -175,10 +177,10 @@ TEST_CASE("A listener hears both balances, the chosen amount and which write was
   CHECK_THAT(
       response_to("resolve-lww"),
       HasSentence(texts::heard_loss,
-                  {{"purpose", texts::withdrawal}, {"balance", "$750"}, {"correct", "$650"}}));
+                  {{"purpose", transaction_of(0)}, {"balance", "$750"}, {"correct", "$650"}}));
   CHECK(response_to("choose-again,manual-balance=500").find("$500") != std::string::npos);
   CHECK_THAT(response_to("resolve-manual"),
-             HasSentence(texts::heard_loss, {{"purpose", texts::deposit}, {"balance", "$500"}}));
+             HasSentence(texts::heard_loss, {{"purpose", transaction_of(1)}, {"balance", "$500"}}));
 }
 
 TEST_CASE("If Ann's write is delayed, hers has the later timestamp", "[split-brain-scenario]") {
