@@ -417,8 +417,11 @@ class SplitBrainNarrator final : public NarratorOf<SplitBrainScenario, Situation
     } else if (outcome.has_specified_writes() && !outcome.awaits_writes) {
       // The status line shows the election and the writes in turn. A listener hears both at the end.
       const Situation election = situation_of_leaders(outcome);
+      const bool repeats_fencing = situation == Situation::write_to_fenced_node;
+      const Narration writes =
+          repeats_fencing ? write_news(texts::not_answered, outcome) : narration;
       if (election != situation)
-        narration.spoken = joined(words_for(election, outcome).status.news, narration.status.news);
+        narration.spoken = joined(words_for(election, outcome).status.news, writes.status.news);
     }
     return narration;
   }

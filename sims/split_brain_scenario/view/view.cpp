@@ -416,9 +416,11 @@ struct Picture {
   }
 
   void draw_wires_of(int client) const {
+    const ClientState& state = outcome.clients[client];
+    // A leader passes nothing on, so the client must have moved here since that write.
+    if (outcome.node_of(client).leads() && state.write->at != state.target) return;
     draw_wire(board, client_route(client), Color::write, is_write_past(client));
-    const std::optional<Route> relay = relay_route(client);
-    if (relay && outcome.clients[client].write->is_current)
+    if (const auto relay = relay_route(client); relay && state.write->is_current)
       draw_wire(board, *relay, Color::write, is_write_past(client));
   }
 
