@@ -187,6 +187,10 @@ void SplitBrainScenario::send_write(int client) {
 void SplitBrainScenario::resolve(std::optional<std::int64_t> balance) {
   last_conflict_ = std::make_shared<Conflict>(Conflict{protocol_, run_});
   act([this, &balance] {
+    // A write that is still in flight builds on one side's balance, and would overwrite the decision.
+    for (const auto& message : protocol_.in_flight()) {
+      if (message.kind == LogClusterMessage::Kind::write) (void)protocol_.drop(message.id);
+    }
     const std::vector<NodeId> leaders = protocol_.leaders();
     const auto has_balance = [&](NodeId leader) { return protocol_.value(leader) == balance; };
     run_.journal.has_kept_a_side =

@@ -256,3 +256,13 @@ TEST_CASE("A replica that reaches two leaders gets both heartbeats, and ignores 
   CHECK((outcome.has_heartbeat(0, 2) && outcome.has_heartbeat(1, 2)));
   CHECK(figure.shows(fill(texts::why_ignored, {{"node", "Node 3"}})));
 }
+
+TEST_CASE("A late write doesn't overwrite the decision", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  make_moves(sim, {"partition"});
+  play::press(sim, "write-a");
+  sim.inject_fault(sim.record().messages().back(), Fault::delay);
+  play::press_and_wait(sim, "heal", 1);
+  make_moves(sim, {"resolve-lww"});
+  CHECK(balances_of(sim) == Balances{750, 750, 750});
+}
