@@ -259,8 +259,7 @@ test('Split-Brain plays as specified, and its status line stays true', async ({ 
       await sim.watch(10);
     }
     expect(await sim.settled(0)).toMatchObject({ phase: 'resolved', nodes: Array(3).fill({ balance }) });
-    // Reset keeps the policy's result, for comparison.
-    expect(await sim.press('reset')).toEqual({ ...sim.opening, rules: [expect.objectContaining({ rule: 'timeout', leaders: 2 })] });
+    expect(await sim.press('reset')).toEqual(sim.opening);
   }
 });
 

@@ -437,6 +437,22 @@ void migrate_split_brain(StoredLink& link) {
     link.mark_as_differing();
 }
 
+// Goals discarded the reader's settings, the last one had another verdict, and a write that a replica was
+// passing on survived the cut of that link. Share now lists the balance, so a link with one needs nothing.
+void migrate_split_brain_goals(StoredLink& link) {
+  if (!is_spelled_out(link, "manual-balance") || link.has("balance")) return;
+  constexpr std::string_view other_settings =
+      "promotion=majority,promotion=bully,promotion=fencing,nodes=5,by-hand=true,beside-2=true,"
+      "beside-3=true";
+  const bool lost_settings = (link.has(other_settings) && link.has_move("goal-*")) ||
+                             has_move_after(link, other_settings, "goal-*");
+  const bool cut_a_relay = has_move_after(link, "write-b", "partition,cut-*") ||
+                           (has_move_after(link, "heal*", "write-a") &&
+                            has_move_after(link, "write-a", "partition,cut-*"));
+  if (lost_settings || cut_a_relay || has_move_after(link, "goal-rivals", "heal-*,leave-goal"))
+    link.mark_as_differing();
+}
+
 void migrate_two_phase_commit(StoredLink& link) {
   link.retire("reset-accounts");
   require_start(link, "silence", "deliver-1@0.001,");
@@ -474,6 +490,7 @@ constexpr Migration all_migrations[] = {
     {"retries-and-idempotency", "2", migrate_retries},
     {"sharding-strategies", "2", migrate_sharding},
     {"split-brain-scenario", "2", migrate_split_brain},
+    {"split-brain-scenario", "0.12.0", migrate_split_brain_goals},
     {"two-phase-commit", "2", migrate_two_phase_commit},
     {"write-a-node", "2", migrate_write_a_node},
 };
