@@ -297,6 +297,14 @@ test('a person’s new name reaches every sentence, and no other word', () => {
   assert.doesNotMatch(site.read(`${id}/index.md`).replace(/^---\n.*?\n---\n/s, ''), /\bAnn\b/);
 });
 
+test('an entry of the wording needn’t show every value of our sentence', () => {
+  const site = newBook();
+  const [key] = Object.entries(json('sims/paxos/texts.json')).find(([, english]) => /\{\w+\}/.test(english));
+  site.write('wording.json', JSON.stringify({ paxos: { [key]: 'My own words' } }));
+  assert.doesNotMatch(site.copy(), /Skipped/);
+  assert.ok(site.read('paxos/main.html').includes(`"${key}":"My own words"`));
+});
+
 test('a record that exceeds a limit is refused, with the limit', () => {
   const site = newBook();
   for (const [record, limit] of [

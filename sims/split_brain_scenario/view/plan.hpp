@@ -63,7 +63,7 @@ struct Plans {
 
 // clang-format off
 constexpr ClientPlan wide_clients{
-    .feet = {104, {508, 702}}, .height = {110, 210}, .bubble_width = 184,
+    .feet = {104, {508, 702}}, .height = {130, 176}, .bubble_width = 184,
     .wire_start = {202, {300, 394}}, .wire_bend = {202, {266, 330}}, .reply_width = 240};
 constexpr Plans wide_plans{
     .three = {.node_1 = {330, 186}, .node_3 = {670, 416}, .radius = {70, 70},

@@ -21,7 +21,7 @@ const boldPhrases = (sentence) => splitAtBold(sentence).filter((_, i) => i % 2);
  * Why a translated sentence is invalid, or '' if it is fine. `labels` comes from labelTranslations().
  * @param {Map<string, string[]>} labels
  */
-export function translationError(sentence, english, labels = new Map()) {
+export function translationError(sentence, english, labels = new Map(), mayOmitValues = false) {
   if (typeof sentence !== 'string') return 'must be a text between quotation marks';
   if (!sentence) return '';
   const strayBraces = (text) => text.replace(PLACEHOLDER, '').replace(/[^{}]/g, '');
@@ -31,7 +31,7 @@ export function translationError(sentence, english, labels = new Map()) {
   const unknown = [...placeholderNames(sentence)].find((name) => !known.has(name));
   if (unknown) return `has no value {${unknown}}; it has ${[...known].map((name) => `{${name}}`).join(' ') || 'none'}`;
   const omitted = [...placeholderNames(english, true)].find((name) => !placeholderNames(sentence, true).has(name));
-  if (omitted) return `does not show {${omitted}}`;
+  if (omitted && !mayOmitValues) return `does not show {${omitted}}`;
   if (linkTargets(sentence) !== linkTargets(english))
     return `must link to the same addresses: ${linkTargets(english) || 'none'}`;
   for (const names of boldPhrases(english).map((label) => labels.get(label))) {

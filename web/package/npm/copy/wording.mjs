@@ -196,7 +196,8 @@ function finderOf(texts) {
 function reword(matches, sentence) {
   if (!sentence.trim()) return 'the new text is empty.';
   if (/(?!\n)\p{Cc}/u.test(sentence)) return 'the new text has a control character. For a backslash, write \\\\.';
-  const error = matches.map(({ english }) => translationError(sentence, english)).find(Boolean);
+  // An entry must keep working when a release adds a value to our sentence.
+  const error = matches.map(({ english }) => translationError(sentence, english, new Map(), true)).find(Boolean);
   if (error) return `the new text ${error}.`;
   for (const text of matches) text.reworded = sentence;
   return '';
