@@ -147,6 +147,7 @@ void migrate_ring(StoredLink& link) {
 
 // The first goal started from the default ring, and the third from one position per node.
 void migrate_ring_goals(StoredLink& link) {
+  if (!link.has("link-version")) return;
   bool has_own_ring = link.has_move("vnodes,replicas,bound,nodes,layout");
   for (const char* setting : {"vnodes=1", "replicas=1", "bound=none", "nodes=5", "layout=hashed"}) {
     std::string_view rest = setting;
@@ -182,8 +183,8 @@ void migrate_gossip(StoredLink& link) {
 
 void migrate_gossip_goals(StoredLink& link) {
   forget(link, "trace");
-  // Two goals used to begin from the default cluster. Links have had `round-time` since then.
-  if (!link.has("link-version") || link.has("round-time")) return;
+  // Two goals used to begin from the default cluster.
+  if (!link.has("link-version")) return;
   const auto is_changed = [&](std::string_view id, std::string_view by_default) {
     return link.has_move(id) || Tracked{link, id, by_default}.text() != by_default;
   };
@@ -379,8 +380,7 @@ void migrate_topology(StoredLink& link) {
 }
 
 void migrate_topology_goals(StoredLink& link) {
-  if (!link.has("link-version") || link.has("deposit")) return;
-  if (!link.has_move("goal-lose,goal-survive")) return;
+  if (!link.has("link-version") || !link.has_move("goal-lose,goal-survive")) return;
   // These goals chose Async. They also let the reader highlight any panel, and sent the second write sooner.
   if (link.uses("replication=s*,replication=majority")) {
     link.replace_move("goal-lose", "replication=asynchronous,goal-lose");
@@ -438,9 +438,9 @@ void migrate_split_brain(StoredLink& link) {
 }
 
 // Goals discarded the reader's settings, the last one had another verdict, and a write that a replica was
-// passing on survived the cut of that link. Share now lists the balance, so a link with one needs nothing.
+// passing on survived the cut of that link.
 void migrate_split_brain_goals(StoredLink& link) {
-  if (!is_spelled_out(link, "manual-balance") || link.has("balance")) return;
+  if (!is_spelled_out(link, "manual-balance")) return;
   constexpr std::string_view other_settings =
       "promotion=majority,promotion=bully,promotion=fencing,nodes=5,by-hand=true,beside-2=true,"
       "beside-3=true";
