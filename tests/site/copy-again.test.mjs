@@ -328,7 +328,7 @@ test('a mistake in the wording is named', () => {
     ['{"Reset": "a"}', 1, /"Reset" must be a sim/],
     ['{"paxos": {},\n"paxos": {}}', 1, /again in line 2/],
     [Buffer.from('{\n"paxos": {"title": "Café"}}', 'latin1'), 1, /not in UTF-8 \(line 2\)/],
-    ['{"split-brain-scenario": {"Heal Partition": "Mend"}}', 0, /"Heal Partition" still appears in/],
+    ['{"split-brain-scenario": {"Reset": "Clear"}}', 0, /"Reset" still appears in/],
     ['{\n“paxos”: {}}', 1, /line 2 has the wrong kind of quotation mark/],
   ]) {
     site.write('wording.json', wording);

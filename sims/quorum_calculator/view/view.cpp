@@ -89,7 +89,9 @@ void draw_guarantees(Board& board, const Outcome& outcome, Box box) {
 }
 
 std::string caption_of_quorums(const Outcome& outcome) {
-  if (outcome.has_both_quorums()) {
+  // Part of a read quorum may well miss the write.
+  const bool is_read_whole = outcome.journal.picked.empty() && outcome.read != Progress::waiting;
+  if (outcome.has_both_quorums() && is_read_whole) {
     if (outcome.overlap.empty()) return texts::actual_miss;
     return fill(texts::actual_overlap, {{"count", outcome.overlap.size()}});
   }

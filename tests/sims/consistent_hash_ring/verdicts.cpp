@@ -163,8 +163,9 @@ class RingWitness {
              now_.peak() <= 2800 && before_.without(gone).peak() > 2800;
     });
     for (const auto& [node, keys] : now_.loads) {
-      const NamedValues bar = {{"node", node_label(node)}, {"count", keys}};
-      CHECK(described.find(fill(verdict_words::owns, bar)) != described.npos);
+      const std::string bar =
+          fill(verdict_words::owns, {{"node", node_label(node)}, {"count", keys}});
+      CHECK(described.find(bar) != described.npos);
     }
     if (before_.loads.size() == now_.loads.size()) return;
     const bool has_joined = now_.loads.size() > before_.loads.size();

@@ -178,5 +178,6 @@ TEST_CASE("An old link warns only if its goal now keeps a setting that it used t
   CHECK(warns("down-node=7&do=goal-scale@0"));
   CHECK_FALSE(warns("nodes=12&loss=0&down-node=4&do=goal-stop@0"));
   CHECK_FALSE(warns("nodes=16&loss=30&do=goal-scale@0"));
-  CHECK_FALSE(warns("round-time=1.5&loss=30&do=goal-stop@0"));
+  CHECK(migrate("gossip-protocol-spread", "loss=30&do=goal-stop@0&link-version=0.13.0")
+            .warnings.empty());
 }

@@ -127,7 +127,7 @@ test('the message has all mistakes at once', () => {
 // PLAYS=100 plays a hundred times as long.
 test('a random change in the file still gives pages, or a message with its place', () => {
   const plays = Number(process.env.PLAYS ?? 1);
-  const sim = { id: 'some-sim', title: 'Some Sim', height: 700, controls: [], version: '1' };
+  const sim = { id: 'some-sim', title: 'Some Sim', view: 'story', height: 700, controls: [], version: '1' };
   const values = [0, -1, 1.5, true, null, '', ' ', 'x', '?n=5', [], {}, [[]], { path: 'w' }, 'y'.repeat(5000)];
   let state = 1;
   const below = (bound) => (state = (state * 48271) % 2147483647) % bound;
