@@ -66,7 +66,11 @@ void Figure::change(std::string_view setting) {
 
 void Figure::tap(std::string_view target) {
   watched_.scene.pointer(scene_pane).activate(std::string{target});
+  // A tap needs a scene with an area, even in a figure that isn't drawn otherwise.
+  const ImVec2 size = watched_.options.size;
+  if (!is_drawn()) watched_.options.size = laptop_figure;
   const std::vector<Command> commands = watched_.frame();
+  watched_.options.size = size;
   if (!commands.empty()) finish_animation_before(commands.front().id);
   for (const Command& command : commands) (void)give(command);
   look();

@@ -8,7 +8,7 @@
 //     return [&figure] { return has_read_stale_value(figure.session().model()); };
 //   });
 //
-// GOAL_SEEDS=10000 plays more seeds. Only the first few are drawn, so the rest can't tap the scene:
+// GOAL_SEEDS=10000 plays more seeds. Only the first few are drawn after every move, so
 // list the commands that the scene gives in `controls`, and look at labels only if is_drawn().
 
 #include <functional>
