@@ -66,6 +66,7 @@ export class GoalCard {
     const hadFocus = this.buttons.contains(document.activeElement);
     this.element.dataset.state = goals.started?.state ?? (shown === undefined ? 'finished' : 'offer');
     this.element.classList.toggle('started', !!goals.started);
+    this.element.classList.toggle('unasked', !!goals.started && !page.goals.started);
     this.showList(goals, shown);
     this.showWords(goals, shown);
     this.showButtons(buttons);
