@@ -33,11 +33,15 @@ export function reportScore(id: string, state: Score): void {
   postToHost({ subject: 'SPLICE.reportScoreAndState', activity_id: activity, score, state });
 }
 
+/** The parameters of a link to this moment, still encoded. There are none if the run is too long for a link. */
+export function parametersOfMoment(engine: Engine): Record<string, string> {
+  const { query = '' } = JSON.parse(engine.link('moment')) as { query?: string };
+  return Object.fromEntries(query.split('&').map((parameter) => parameter.split(/=(.*)/, 2)));
+}
+
 /** Saves the sim's run along with the guide's `place`. */
 export function saveProgress(key: string, engine: Engine, place: object): void {
-  const { query = '' } = JSON.parse(engine.link('moment')) as { query?: string };
-  // `run` and `instant` are the `do` and `at` parameters of a link to this moment.
-  const [run, instant] = ['do', 'at'].map((name) => new RegExp(`(?:^|&)${name}=([^&]*)`).exec(query)?.[1] ?? '');
+  const { do: run = '', at: instant = '' } = parametersOfMoment(engine);
   saveBookmark(key, { place, run, instant });
 }
 

@@ -2,12 +2,7 @@
 
 import { clearBookmark, loadBookmark, saveBookmark } from '../../common/bookmark';
 import type { Engine, Page } from '../../module/engine';
-
-/** The parameters of a link to this moment, still encoded. There are none if the run is too long for a link. */
-function parametersOfMoment(engine: Engine): Record<string, string> {
-  const { query = '' } = JSON.parse(engine.link('moment')) as { query?: string };
-  return Object.fromEntries(query.split('&').map((parameter) => parameter.split(/=(.*)/, 2)));
-}
+import { parametersOfMoment } from '../guide/progress';
 
 function resume(engine: Engine, saved: Record<string, string>): void {
   engine.reset();
