@@ -32,7 +32,9 @@ export function repairedQuery({ search, hash }: { search: string; hash: string }
   // Append the fragment if it holds parameters, or if it is really the rest of the query: the "#" in an "&" that was
   // escaped as "&#38;" starts a fragment by accident, and so does a color's.
   const continuesQuery = /^#(38|x26);/i.test(hash) || /accent=$/i.test(search);
-  let text = search.slice(1) + (continuesQuery ? hash : hash.includes('=') ? `&${hash.slice(1)}` : '');
+  let text = search.slice(1);
+  if (continuesQuery) text += hash;
+  else if (hash.includes('=')) text += `&${hash.slice(1)}`;
   const replace = (pattern: RegExp, by: string) => (text = text.replace(pattern, by));
   replace(/%(25)+(?=[0-9A-F]{2})/gi, '%');
   if (!text.includes('=')) text = text.replace(/%3D/gi, '=').replace(/%26/g, '&');

@@ -4,7 +4,7 @@ type Rgb = number[];
 
 const BLACK: Rgb = [0, 0, 0];
 const WHITE: Rgb = [255, 255, 255];
-/** An outline with at most the first luminance has a contrast of 3:1 on the light theme's tray, and with at least the second on the dark one's. */
+/** The luminance limits that give an outline 3:1 contrast: `lightest` in the light theme, `darkest` in the dark one. */
 const OUTLINE = { lightest: 0.24, darkest: 0.2 };
 /** Above this luminance, black text has more contrast than white. Either way, it has at least 4.5:1. */
 const NEEDS_BLACK_TEXT = 0.179;

@@ -25,6 +25,13 @@ const markOf = (index: number, result?: keyof typeof SIGNS): HTMLElement =>
     result ? SIGNS[result] : `${index + 1}`,
   );
 
+/** While a goal is being played, its mark shows how this attempt stands, not whether an earlier one won. */
+function resultOf(started: Goals['started'], isDone: boolean): keyof typeof SIGNS | undefined {
+  if (!started) return isDone ? 'done' : undefined;
+  if (started.state === 'open') return undefined;
+  return started.state === 'won' ? 'done' : 'failed';
+}
+
 function nameOf({ all }: Goals, index: number): string {
   const { title, isDone } = all[index]!;
   const name = say('goal_name', { number: index + 1, title });
@@ -106,11 +113,7 @@ export class GoalCard {
     }
     const { title, isDone } = goals.all[shown]!;
     const label = goals.started ? title : say('goal_offer', { title });
-    const state = goals.started?.state;
-    // While a goal is played again, its mark is about this attempt.
-    const hasWon = state ? state === 'won' : isDone;
-    const hasFailed = state === 'lost' || state === 'missed';
-    const mark = markOf(shown, hasFailed ? 'failed' : hasWon ? 'done' : undefined);
+    const mark = markOf(shown, resultOf(goals.started, isDone));
     this.heading.replaceChildren(mark, element('span', { className: 'goal-title' }, label));
     this.heading.ariaLabel = nameOf(goals, shown);
   }

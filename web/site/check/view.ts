@@ -56,7 +56,8 @@ function dateOf({ date, time }: HandIn): string {
 function twinView({ name, age, hasTwin }: HandIn): HTMLElement | string {
   if (age === 'older') return warning(say('check.script.older'));
   if (age === 'newest') return remark(say('check.script.newest'));
-  return hasTwin ? remark(say(name ? 'check.script.same_name' : 'check.script.same_work')) : '';
+  if (!hasTwin) return '';
+  return remark(say(name ? 'check.script.same_name' : 'check.script.same_work'));
 }
 
 export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {

@@ -20,7 +20,8 @@ export function iframes({ site, choices, earlier, repeatsSnippets }, { sims }, i
     const script = `Also paste this once into that page or your layout. It fits the frames to a phone's screen.
 
 <script src="${prefix}sims/shared/embed.js" defer></script>`;
-    return frames.length ? [advice, ...frames, ...(choices.markdown ? [] : [script])] : [];
+    if (!frames.length) return [];
+    return choices.markdown ? [advice, ...frames] : [advice, ...frames, script];
   });
   return site.doubt && paragraphs.length ? [...paragraphs, site.doubt] : paragraphs;
 }
