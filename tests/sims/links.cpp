@@ -3,6 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "play.hpp"
+#include "stage/migrations/migrate.hpp"
 #include "stage/session/link.hpp"
 
 using namespace microsims;
@@ -14,4 +15,32 @@ TEST_CASE("A link to settings opens whole, also where one setting depends on a l
   const auto linked = play::open(sim, settings_query(*session));
   CHECK(play::state(linked->model()) == play::state(session->model()));
   CHECK_FALSE(linked->find("server-5")->flag());
+}
+
+TEST_CASE("No migration touches a handwritten link that has only today's names",
+          "[links][all-sims]") {
+  for (const Sim* sim : all_sims()) {
+    const Session session{*sim, 1};
+    std::string settings = "seed=1&speed=1";
+    std::string moves;
+    for (const Control* control : session.controls()) {
+      if (!session.model().controls().find(control->id)) continue;
+      if (control->kind == ControlKind::button) {
+        append(moves, {control->id, "@1,"});
+        continue;
+      }
+      const std::string setting = phrase({control->id, "=", text_of(control->value())});
+      append(settings, {"&", setting});
+      append(moves, {setting, "@1,"});
+    }
+    // Twice over, so that each move also comes after every other.
+    const std::string run = phrase({"do=", moves, moves, "drop=m1@1,duplicate=m2@1&at=2"});
+    for (const std::string& query : {run, phrase({settings, "&", run})}) {
+      const MigratedLink link = migrate(sim->id, query);
+      CAPTURE(sim->id);
+      CHECK(link.query == query);
+      CHECK(link.warnings.empty());
+      CHECK(link.retired_moves.empty());
+    }
+  }
 }

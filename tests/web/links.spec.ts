@@ -97,6 +97,13 @@ test('a link from an earlier release is migrated, and says if its result may dif
   await expect(notice(page)).toContainText(stage.link_may_differ);
 });
 
+test('the notice names each stored move that can’t be made, and Share keeps it', async ({ page }) => {
+  const moves = 'write-anyway=false@0,node-1-down=true@0,shake@0';
+  await openSim(page, `?link-version=2&seed=1&do=${moves}&at=1`);
+  await expect(notice(page)).toContainText('write-anyway=false, shake');
+  expect(await link(page)).toContain(moves);
+});
+
 for (const bad of ['-1', 'soon', '1.2345', '1e3', '86401', '%20']) {
   test(`a warning names at=${bad}, which is left out`, async ({ page }) => {
     await openSim(page, `?do=w=2@0&at=${bad}`);

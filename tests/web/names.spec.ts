@@ -18,7 +18,7 @@ const FILES = [
 
 /** Each set has parameters that work together. They are attributes of <micro-sim> too. */
 const PARAMETER_SETS: Record<string, string>[] = [
-  { w: '2', seed: '7', theme: 'dark', paused: '1', timeline: '1', guide: '0', scale: '1.5', renderer: 'software' },
+  { w: '2', seed: '7', theme: 'dark', paused: '1', timeline: '1', guide: '0', scale: '1.5', renderer: 'auto' },
   { do: 'simulate-write@0', at: '1', play: '0', diagram: 'true', explore: 'true' },
   { only: 'first' },
   { goals: '0', accent: '1565c0' },

@@ -1,17 +1,7 @@
 // The module draws every pixel itself.
 
 import { expect, test } from '@playwright/test';
-import { frames, openPlain, openSim, picture, settle } from './sim';
-
-test('renderer=webgl is accepted and changes nothing', async ({ page }) => {
-  const drawnWith = async (query: string) => {
-    await openSim(page, query);
-    await settle(page);
-    return picture(page);
-  };
-  expect((await drawnWith('')).equals(await drawnWith('?renderer=webgl'))).toBe(true);
-  await expect(page.locator('.notice')).toHaveCount(0);
-});
+import { frames, openPlain, openSim } from './sim';
 
 test.describe('a large window', () => {
   test.use({ viewport: { width: 1920, height: 1080 }, deviceScaleFactor: 2 });

@@ -134,7 +134,18 @@ std::string open_run(const std::string& query) {
   return json.text();
 }
 
-/// Returns the members of an OpenedUrl.
+/// As a link writes them, such as "w=2".
+std::vector<std::string> unmade_moves() {
+  const Timeline& timeline = session->timeline();
+  std::vector<std::string> moves;
+  for (const UnmadeMove& move : timeline.unmade_until(timeline.end())) {
+    const auto& [id, value] = move.command;
+    moves.push_back(value ? phrase({id, "=", text_of(*value)}) : id);
+  }
+  return moves;
+}
+
+/// Returns the members of an OpenedUrl, and the moves that couldn't be made.
 std::string open_page(const std::string& query, bool trusts_program) {
   // Indexed by UrlWarning::Kind.
   constexpr const char* kinds[] = {"general", "ignored", "bad_comma", "bad_progress"};
@@ -144,6 +155,7 @@ std::string open_page(const std::string& query, bool trusts_program) {
   json.object([&] {
     json.member("query", opened.query);
     json.member("settings", opened.settings);
+    json.member("unmadeMoves", unmade_moves());
     json.key("warnings").array([&] {
       for (const UrlWarning& warning : opened.warnings) {
         json.object([&] {

@@ -228,6 +228,7 @@ export type EngineFactory<Callbacks = unknown> = (
 export interface OpenedUrl {
   query: string;
   settings: string[];
+  unmadeMoves: string[];
   /** Each kind but 'general' is the key of a sentence in page/api/warnings.texts.json. */
   warnings: { kind: 'general' | 'ignored' | 'bad_comma' | 'bad_progress'; parameter: string; reason: string }[];
 }

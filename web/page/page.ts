@@ -64,7 +64,7 @@ let onCommand = () => {};
 initFirstScreen();
 followMinimumFontSize();
 let isVisible = true;
-const screen = new Screen(parameters.renderer, parameters.scale);
+const screen = new Screen(parameters.isTextOnly, parameters.scale);
 // The <meta> tag holds two heights: on screen, then in print.
 let getPrintHeight = () => Number(meta('microsim-height').split(' ')[1]);
 const main = requireElement('main');
@@ -177,7 +177,7 @@ function keepUpToDate(engine: Engine, ui: PageUi, workbench: Workbench | undefin
     ui.update();
     workbench?.show();
     if (!isTypeset) return;
-    if (!isReady && (engine.frames() > 0 || !isVisible || parameters.renderer === 'none')) markReadyOnceDrawn();
+    if (!isReady && (engine.frames() > 0 || !isVisible || parameters.isTextOnly)) markReadyOnceDrawn();
     notifyWatcher(api);
   };
   update();
@@ -225,7 +225,7 @@ async function startMonkey(seed: string): Promise<void> {
 /** Runs the sim in the text-only view, with a notice unless the URL asked for that view. */
 function startTextOnly(engine: Engine, why: string): void {
   startTextOnlyClock(engine);
-  if (parameters.renderer === 'none') return;
+  if (parameters.isTextOnly) return;
   showNotice([say('no_canvas'), say('in_words')]);
   api.markFailed(new Error(why));
 }

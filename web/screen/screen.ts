@@ -9,13 +9,6 @@ import { glyphRenderer } from './letters';
 import { applyScale, scaleThatHoldsBoard } from './scale';
 import { AdaptiveResolution } from './adaptive-resolution';
 
-/**
- * The values of the `renderer` parameter. 'none' selects the text-only view. The others all behave the same, and are
- * accepted because existing links use them.
- */
-export const RENDERERS = ['auto', 'webgl', 'software', 'none'] as const;
-export type Renderer = (typeof RENDERERS)[number];
-
 /** The smallest height that every scene can be laid out in. In a shorter canvas, the scene is scaled down. */
 const MIN_SCENE_HEIGHT = 220;
 const OUTER_SIZE_DELAY_MS = 250;
@@ -61,11 +54,11 @@ export class Screen implements Surface {
 
   /** `urlScale` is 0 if the URL sets no scale. */
   constructor(
-    renderer: Renderer,
+    isTextOnly: boolean,
     private readonly urlScale: number,
   ) {
     this.unavailable =
-      renderer !== 'none' && contextOf(requireElement('#canvas')) ? '' : 'This browser can’t draw on a canvas.';
+      !isTextOnly && contextOf(requireElement('#canvas')) ? '' : 'This browser can’t draw on a canvas.';
   }
 
   /** Starts drawing the scene, and keeps its size in sync with the window. */

@@ -1,6 +1,6 @@
 #pragma once
 // Rewrites a link from an earlier release into one that means the same today. This happens before a model
-// is built, so nothing else knows about those releases. table.cpp has the changes themselves.
+// is built, so no model knows about those releases. table.cpp has the changes themselves.
 //
 //   migrate("gossip-protocol-spread", "fanout=3&topic=many-runs&link-version=2").query
 //       == "fanout=3&link-version=2"
@@ -19,7 +19,7 @@ struct MigratedLink {
   std::vector<std::string> retired_moves;
 };
 
-/// A link that names no release goes through every migration of its sim.
+/// A handwritten link that uses only today's names stays as it is.
 MigratedLink migrate(std::string_view sim_id, std::string_view query);
 
 }  // namespace microsims

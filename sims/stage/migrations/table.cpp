@@ -1,7 +1,8 @@
 // What has changed since links were stored. Each function takes one sim's links past one release.
 //
-// A link from Share spells out every setting that its sim had. So if it has an obscure one but lacks a later
-// one, it was played without that. A handwritten link gets today's defaults instead.
+// A handwritten link means what the manual says today. So each rule needs a sign of an earlier release: a name
+// that is gone, or is_generated(). A link from Share also spells out every setting that its sim had, so if it has
+// an obscure one but lacks a later one, it was played without that.
 
 #include "stage/migrations/table.hpp"
 
@@ -64,18 +65,21 @@ bool has_move_after(const StoredLink& link, std::string_view earlier, std::strin
   return false;
 }
 
+// Whether a release wrote this link. The oldest links to settings have no link-version, but a speed and a seed.
+bool is_generated(const StoredLink& link) {
+  return link.has("link-version") || (link.has("speed") && link.has("seed") && !link.has_run());
+}
+
 // Whether Share wrote this link, with all of its settings.
 bool is_spelled_out(const StoredLink& link, std::string_view obscure_setting) {
-  // The oldest links to settings have a speed, but no link-version.
-  return link.has("link-version,speed") && link.has("seed") && link.has(obscure_setting);
+  return is_generated(link) && link.has("seed") && link.has(obscure_setting);
 }
 
 // Like fix_setting(), for a switch that is now always on, and was off in the links that were shared before it existed.
 bool fix_switch(StoredLink& link, std::string_view id, std::string_view obscure_setting) {
   const bool predates_it = is_spelled_out(link, obscure_setting) && !link.has(id);
-  const bool was_off = predates_it || link.uses(phrase({id, "=false"}));
-  forget(link, id);
-  return was_off;
+  const bool was_turned_off = fix_setting(link, phrase({id, "=true"}));
+  return predates_it || was_turned_off;
 }
 
 void drop_questions(StoredLink& link, std::string_view ids) {
@@ -93,8 +97,8 @@ void move_scenario_end(StoredLink& link, std::string_view moves, std::string_vie
 
 // For a puzzle whose start has changed. A run that begins otherwise is no longer an attempt at it.
 void require_start(StoredLink& link, std::string_view task, std::string_view moves) {
-  if (link.value_of("task") == task && link.has_run() && !link.value_of("do").starts_with(moves))
-    link.mark_as_differing();
+  const bool is_attempt = is_generated(link) && link.value_of("task") == task && link.has_run();
+  if (is_attempt && !link.value_of("do").starts_with(moves)) link.mark_as_differing();
 }
 
 void migrate_any_sim(StoredLink& link) {
@@ -105,7 +109,7 @@ void migrate_cap(StoredLink& link) {
   if (fix_setting(link, "cp-reads=majority")) link.mark_as_differing();
   // A withdrawal now builds on what the core says that it follows, and merges end.
   const bool had_other_balances = link.uses("at-heal=keep-both,cut-kind=partial,cut-kind=one-way");
-  if (link.has("link-version") && had_other_balances && link.has_move("write-*"))
+  if (is_generated(link) && had_other_balances && link.has_move("write-*"))
     link.mark_as_differing();
   link.retire("steady");
   drop_questions(link, "corners,heal,news");
@@ -134,9 +138,11 @@ void migrate_levels(StoredLink& link) {
 }
 
 void migrate_ring(StoredLink& link) {
+  const bool is_earlier = is_generated(link) || link.uses("look-up");
   forget(link, "look-up");
   drop_questions(link, "limit,copies");
   move_scenario_end(link, "add-node@0", "3.2", "3.6");
+  if (!is_earlier) return;
   // Add Node brought a removed node back at its old position.
   bool has_removal = false;
   link.rewrite_moves([&](const Move& move) {
@@ -147,7 +153,7 @@ void migrate_ring(StoredLink& link) {
 
 // The first goal started from the default ring, and the third from one position per node.
 void migrate_ring_goals(StoredLink& link) {
-  if (!link.has("link-version")) return;
+  if (!is_generated(link)) return;
   bool has_own_ring = link.has_move("vnodes,replicas,bound,nodes,layout");
   for (const char* setting : {"vnodes=1", "replicas=1", "bound=none", "nodes=5", "layout=hashed"}) {
     std::string_view rest = setting;
@@ -160,7 +166,7 @@ void migrate_ring_goals(StoredLink& link) {
 void migrate_locks(StoredLink& link) {
   if (fix_setting(link, "timeout=4")) link.mark_as_differing();
   // The store applied a duplicated write again.
-  if (link.has("link-version") && link.has_move("duplicate")) link.mark_as_differing();
+  if (is_generated(link) && link.has_move("duplicate")) link.mark_as_differing();
   link.retire("new-run,try-again,oversleep");
   drop_questions(link, "servers,store");
 }
@@ -178,13 +184,13 @@ void migrate_gossip(StoredLink& link) {
   drop_questions(link, "rumors,anti-entropy");
   // A crash paused the rounds, and choosing a source after a run began a new one.
   const bool had_pauses = link.has_move("crash-*") || has_move_after(link, "*", "start-at-*");
-  if (link.has("link-version") && had_pauses) link.mark_as_differing();
+  if (is_generated(link) && had_pauses) link.mark_as_differing();
 }
 
 void migrate_gossip_goals(StoredLink& link) {
   forget(link, "trace");
   // Two goals used to begin from the default cluster.
-  if (!link.has("link-version")) return;
+  if (!is_generated(link)) return;
   const auto is_changed = [&](std::string_view id, std::string_view by_default) {
     return link.has_move(id) || Tracked{link, id, by_default}.text() != by_default;
   };
@@ -196,7 +202,7 @@ void migrate_gossip_goals(StoredLink& link) {
 
 void migrate_growth(StoredLink& link) {
   drop_questions(link, "without,claims");
-  if (!link.has("task=forum") || !link.has("core-price=0.0408")) return;
+  if (!is_generated(link) || !link.has("task=forum") || !link.has("core-price=0.0408")) return;
   link.set("core-price", "0.02");
   link.mark_as_differing();
 }
@@ -221,7 +227,7 @@ void migrate_election(StoredLink& link) {
   });
   // An even number of nodes was split in half.
   const bool had_halves = link.uses("nodes=4,nodes=6") && link.has_move("two-sides");
-  if (link.has("link-version") && had_halves) link.mark_as_differing();
+  if (is_generated(link) && had_halves) link.mark_as_differing();
   // That experiment drew random numbers.
   if (link.has_move("crashes")) link.mark_as_differing();
   forget(link, "link,cut-link");
@@ -249,7 +255,7 @@ void migrate_quorum(StoredLink& link) {
 }
 
 void migrate_quorum_goals(StoredLink& link) {
-  if (!link.has("link-version")) return;
+  if (!is_generated(link)) return;
   constexpr std::string_view random_reads = "simulate-read,simulate-stale-read,simulate-worst-read";
   const std::string reads = phrase({random_reads, ",ask-*"});
   // A held write could be delayed or duplicated, and kept its turn when the others had gone. Its
@@ -305,7 +311,7 @@ void migrate_repair(StoredLink& link) {
   });
   forget(link, "photo=0");
   // A lost hint is now sent again, and a duplicated answer counts once.
-  if (link.has("link-version") && link.has_move("drop,duplicate")) link.mark_as_differing();
+  if (is_generated(link) && link.has_move("drop,duplicate")) link.mark_as_differing();
   drop_questions(link, "mechanisms");
   move_scenario_end(link, "node-2-down=true@0,write@0.2,node-2-down=false@3", "3.4", "4");
   move_scenario_end(
@@ -315,7 +321,8 @@ void migrate_repair(StoredLink& link) {
 }
 
 void migrate_lag(StoredLink& link) {
-  if (link.has("task=unsaved") && link.has("mode=semi-synchronous")) link.mark_as_differing();
+  if (is_generated(link) && link.has("task=unsaved") && link.has("mode=semi-synchronous"))
+    link.mark_as_differing();
   drop_questions(link, "waits");
 }
 
@@ -332,7 +339,7 @@ void migrate_scorecard(StoredLink& link) {
   // Multi-Leader waited for no replica.
   const bool had_quicker_writes =
       link.uses("replication=s*") && link.uses("write-all,concurrent-all,topology=multi-leader");
-  if (link.has("link-version") && link.has_run() && (had_other_test || had_quicker_writes))
+  if (is_generated(link) && link.has_run() && (had_other_test || had_quicker_writes))
     link.mark_as_differing();
   if (tests_latency) {
     if (link.has("leader-waits=yes")) link.set("replication", "majority");
@@ -358,7 +365,7 @@ void migrate_topology(StoredLink& link) {
     if (link.has("task=crash,task=outlive,task=ocean")) link.extend(28s);
   }
   // Clients now resend what was dropped.
-  if (link.has("link-version") && link.has_move("drop")) link.mark_as_differing();
+  if (is_generated(link) && link.has_move("drop")) link.mark_as_differing();
   if (fix_setting(link, "link=40")) link.mark_as_differing();
   const bool had_regions = link.uses("regions=true");
   if (fix_setting(link, "between=120") && had_regions) link.mark_as_differing();
@@ -380,7 +387,7 @@ void migrate_topology(StoredLink& link) {
 }
 
 void migrate_topology_goals(StoredLink& link) {
-  if (!link.has("link-version") || !link.has_move("goal-lose,goal-survive")) return;
+  if (!is_generated(link) || !link.has_move("goal-lose,goal-survive")) return;
   // These goals chose Async. They also let the reader highlight any panel, and sent the second write sooner.
   if (link.uses("replication=s*,replication=majority")) {
     link.replace_move("goal-lose", "replication=asynchronous,goal-lose");
@@ -407,15 +414,16 @@ void migrate_sharding(StoredLink& link) {
 void migrate_split_brain(StoredLink& link) {
   constexpr std::string_view switches =
       "free-play,retry-writes,replay-cuts,hold-writes,eager-timer";
+  if (link.has("question=promises")) link.set("question", "rules");
+  if (!is_generated(link) && !link.uses(switches) && !link.uses("compare-rules")) return;
   const bool is_by_hand = link.uses("by-hand=true");
   const bool held_writes = link.uses("hold-writes=true");
   const bool had_trials = link.uses("replay-cuts=true");
   const bool switched_midway = has_move_after(link, "*", switches);
   const bool had_script = fix_switch(link, "free-play", "manual-balance");
   const bool had_no_retries = fix_switch(link, "retry-writes", "manual-balance");
-  forget(link, switches);
+  link.retire(switches);
   forget(link, "compare-rules");
-  if (link.has("question=promises")) link.set("question", "rules");
   // The manual balance started at $625, which a task would now take for a changed setting.
   if (link.has("task")) {
     link.drop("manual-balance=625");

@@ -61,14 +61,6 @@ OpenedUrl SessionBuilder::open(std::string_view stored_query, UrlOptions options
 }
 
 void SessionBuilder::migrate_query(std::string_view stored_query) {
-  const Query query{stored_query};
-  // The oldest links to settings have no link-version, but they all have a speed and a seed.
-  const bool may_be_stored =
-      query.has("link-version") || has_run(query) || (query.has("speed") && query.has("seed"));
-  if (!may_be_stored) {
-    opened_.query = stored_query.substr(stored_query.starts_with('?') ? 1 : 0);
-    return;
-  }
   MigratedLink link = migrate(session_->sim().id, stored_query);
   opened_.query = std::move(link.query);
   warn(std::move(link.warnings));

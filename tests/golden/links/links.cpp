@@ -1,13 +1,16 @@
 // Opens the links that a release handed out, and says which no longer open with all their inputs.
 //
-//   links open RELEASE/SIM.txt
-//   links record SIM               prints such a file
+//   links open NOTICES RELEASE/SIM.txt
+//   links notices RELEASE/SIM.txt...   prints the NOTICES of these files
+//   links record SIM                   prints such a file
 //
 // After its migrations, each of a link's settings must apply. Each move must be made, or else be kept for a reason that
 // the migrations know of. Sharing the run must lose nothing. A solution must win, or warn that it needs a look by hand.
+// NOTICES lists the links that warn or lose, so that no other can begin to.
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <fstream>
 #include <string>
 #include <string_view>
@@ -67,47 +70,87 @@ void check_sharing(const Session& session, Problems& problems) {
   if (!is_same) problems.push_back("it opens differently once shared as ?" + shared);
 }
 
-Problems problems_of(const Sim& sim, std::string_view line) {
+struct Opened {
+  Problems problems;
+  std::string notice;  // empty if the link opens silently, and wins where it should
+};
+
+Opened open_line(const Sim& sim, std::string_view line) {
   const bool is_solution = take_until(line, '?') == solution_prefix;
   const MigratedLink link = migrate(sim.id, line);
   std::vector<std::string> warnings;
   const auto session = open_link(sim, line, warnings);
+  const std::size_t unmade = unmade_moves(*session).size();
 
   Problems problems = settings_without_effect(*session, link.query);
-  if (warnings.size() != link.warnings.size() + unmade_moves(*session).size())
+  if (warnings.size() != link.warnings.size() + unmade)
     problems.insert(problems.end(), warnings.begin(), warnings.end());
   check_moves(*session, link, problems);
   if (StoredLink{link.query}.has_run()) check_sharing(*session, problems);
-  const bool wins = session->tasks().screen() == TaskPlayer::Screen::result;
-  if (is_solution && !wins && warnings.empty())
-    problems.emplace_back("it no longer wins, and has no warning");
-  return problems;
+  const bool loses = is_solution && session->tasks().screen() != TaskPlayer::Screen::result;
+  if (loses && warnings.empty()) problems.emplace_back("it no longer wins, and has no warning");
+
+  std::string notice;
+  if (!link.warnings.empty()) notice += " may-differ";
+  if (unmade > 0) append(notice, {" unmade=", unmade});
+  if (loses) notice += " loses";
+  return {problems, notice};
 }
 
-int open_links(const Sim& sim, const std::string& file) {
-  std::ifstream lines{file};
-  int count = 0;
+std::vector<std::string> lines_in(const std::filesystem::path& file) {
+  std::ifstream stream{file};
+  std::vector<std::string> lines;
+  for (std::string line; std::getline(stream, line);) lines.push_back(line);
+  return lines;
+}
+
+// Such as "0.4.0 line 12:".
+std::string label_of(const std::filesystem::path& file, std::size_t index) {
+  return phrase({file.parent_path().filename().string(), " line ", index + 1, ":"});
+}
+
+int open_links(const Sim& sim, const std::filesystem::path& file,
+               const std::vector<std::string>& notices) {
+  const std::vector<std::string> links = lines_in(file);
   int failed = 0;
-  for (std::string line; std::getline(lines, line); ++count) {
-    const Problems problems = problems_of(sim, line);
+  for (std::size_t i = 0; i < links.size(); ++i) {
+    auto [problems, notice] = open_line(sim, links[i]);
+    const std::string label = label_of(file, i);
+    std::string listed;
+    for (const std::string& line : notices) {
+      if (line.starts_with(label)) listed = line.substr(label.size());
+    }
+    if (notice != listed)
+      problems.push_back(phrase({label, " its notice is '", notice, "', not '", listed, "'"}));
     if (problems.empty()) continue;
     ++failed;
-    std::printf("%s\n", line.c_str());
+    std::printf("%s\n", links[i].c_str());
     for (const std::string& problem : problems) std::printf("  %s\n", problem.c_str());
   }
-  return count > 0 && failed == 0 ? 0 : 1;
+  return !links.empty() && failed == 0 ? 0 : 1;
+}
+
+void print_notices(const Sim& sim, const std::filesystem::path& file) {
+  const std::vector<std::string> links = lines_in(file);
+  for (std::size_t i = 0; i < links.size(); ++i) {
+    const std::string notice = open_line(sim, links[i]).notice;
+    if (!notice.empty()) std::puts((label_of(file, i) + notice).c_str());
+  }
 }
 
 }  // namespace
 
 int main(int count, char** arguments) {
-  if (count != 3) return 2;
+  if (count < 3) return 2;
   const std::string what = arguments[1];
-  const std::string file = arguments[2];
-  const std::string stem = file.substr(0, file.rfind('.'));
-  const Sim* sim = find_sim(stem.substr(stem.rfind('/') + 1));
+  const std::filesystem::path last = arguments[count - 1];
+  const Sim* sim = find_sim(last.stem().string());
   if (!sim) return 2;
-  if (what != "record") return open_links(*sim, file);
+  if (what == "open") return open_links(*sim, last, lines_in(arguments[2]));
+  if (what == "notices") {
+    for (int i = 2; i < count; ++i) print_notices(*sim, arguments[i]);
+    return 0;
+  }
   for (const std::string& line : lines_to_record(*sim)) std::puts(line.c_str());
   return 0;
 }

@@ -27,7 +27,7 @@ export const COMMON_PARAMETERS = [
   { names: ['paused'], values: FLAG_VALUES, without: ['0'] },
   { names: ['scale'] },
   { names: ['only'], values: ['first', 'add-node,reset'] },
-  { names: ['renderer'], values: ['auto', 'webgl', 'software', 'none'], without: ['auto'] },
+  { names: ['renderer'], values: ['auto', 'none'], without: ['auto'] },
   { names: ['do', 'at'] },
   { names: ['link-version'] },
   { names: ['play'], values: FLAG_VALUES, without: ['0'] },

@@ -13,7 +13,6 @@ import { belongsInFragment, parseBoolean, queryForEngine } from '../../common/ur
 import type { Engine, OpenedUrl } from '../../module/engine';
 import { embedded } from '../../common/host-page';
 import { MAX_SCALE, parseScale } from '../../screen/scale';
-import { RENDERERS, type Renderer } from '../../screen/screen';
 import { THEMES, type Theme } from '../../screen/environment';
 import { matchLanguage, languages } from '../../common/language';
 import { parseAccent } from '../boot/accent';
@@ -79,7 +78,9 @@ export class Parameters {
   readonly playsFromStart: boolean;
   /** The page's zoom factor, or 0 if the URL doesn't set one. */
   readonly scale: number;
-  readonly renderer: Renderer;
+  readonly isTextOnly: boolean;
+  /** The URL's moves that couldn't be made, each named once. */
+  unmadeMoves: string[] = [];
   /** The language tag or 'auto'. Empty if the URL sets no language. */
   private readonly lang: string;
   /** Functions that format the warnings. They run later, because the URL is parsed before translations have loaded. */
@@ -110,9 +111,8 @@ export class Parameters {
     this.isFigure = this.read('figure', false, 'bad_switch', parseBoolean);
     this.playsFromStart = this.read('play', false, 'bad_switch', parseBoolean);
     this.scale = this.read('scale', 0, 'bad_scale', parseScale, { most: MAX_SCALE });
-    this.renderer = this.read('renderer', 'auto', 'bad_renderer', (text) =>
-      RENDERERS.find((renderer) => renderer === text),
-    );
+    this.isTextOnly =
+      this.read('renderer', 'auto', 'bad_renderer', (text) => /^(auto|none)$/.exec(text)?.[0]) === 'none';
     this.read('link-version', true, 'bad_version', (text) => /^(2|\d+\.\d+\.\d+)$/.test(text) || undefined);
     const tags = ['auto', ...languages().map(({ tag }) => tag)].join(', ');
     // Learning platforms add their own language to an iframe's URL, so don't warn about an unsupported one there.
@@ -160,7 +160,8 @@ export class Parameters {
     this.noteResult(JSON.parse(engine.openPage(query, trustsProgram)) as OpenedUrl);
   }
 
-  private noteResult({ query, settings, warnings }: OpenedUrl): void {
+  private noteResult({ query, settings, unmadeMoves, warnings }: OpenedUrl): void {
+    this.unmadeMoves = [...new Set(unmadeMoves)];
     this.search = query;
     this.urlParams = new URLSearchParams(query);
     for (const { kind, parameter, reason } of warnings) {
@@ -208,7 +209,7 @@ export class Parameters {
   /** The parameters that make another URL look like this page, such as "&theme=dark". May be empty. */
   get displayQuery(): string {
     const theme = this.theme === 'auto' ? '' : `&theme=${this.theme}`;
-    const renderer = this.renderer === 'auto' ? '' : `&renderer=${this.renderer}`;
+    const renderer = this.isTextOnly ? '&renderer=none' : '';
     const scale = this.scale ? `&scale=${this.scale}` : '';
     const only = this.only && `&only=${this.only}`;
     const parts = (this.timeline ? '' : '&timeline=0') + (this.isFigure ? '&figure=1' : '');
@@ -237,6 +238,6 @@ function parseSeed(text: string): number | undefined {
   return /^\d{1,10}$/.test(text) && Number(text) <= MAX_SEED ? Number(text) : undefined;
 }
 
-function truncate(text: string): string {
+export function truncate(text: string): string {
   return text.length > 60 ? `${text.slice(0, 59)}…` : text;
 }

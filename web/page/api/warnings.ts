@@ -3,12 +3,20 @@
 import { MAX_LINK_LENGTH } from '../../common/limits';
 import { isTooLong, repairedQuery } from '../../common/url';
 import { isCutShort } from './cut-short';
-import type { Parameters } from './parameters';
+import { type Parameters, truncate } from './parameters';
 import { showNotice } from '../notice';
 import english from './warnings.texts.json';
 import { createTranslator } from '../../common/words';
 
 export const sayWarning = createTranslator('page', english);
+
+const MOST_MOVES_NAMED = 8;
+
+function listUnmade({ unmadeMoves }: Parameters): string[] {
+  const named = unmadeMoves.slice(0, MOST_MOVES_NAMED).map(truncate);
+  if (unmadeMoves.length > named.length) named.push('…');
+  return named.length ? [sayWarning('unmade_moves', { moves: named.join(', ') })] : [];
+}
 
 export function showWarnings(parameters: Parameters): void {
   const [warnings, unknownNames] = [parameters.warnings(sayWarning), parameters.describeUnknownNames(sayWarning)];
@@ -16,7 +24,9 @@ export function showWarnings(parameters: Parameters): void {
   if (isTooLong(location)) showNotice([sayWarning('long_link', { most: MAX_LINK_LENGTH })]);
   // The other warnings would only be about the place where it was cut.
   else if (!location.search && isCutShort(repairedQuery(location))) showNotice([sayWarning('cut_short')]);
-  else if (warning) showNotice([more.length ? sayWarning('more_warnings', { warning, count: more.length }) : warning]);
+  else if (more.length)
+    showNotice([sayWarning('more_warnings', { warning: warning!, count: more.length }), ...listUnmade(parameters)]);
+  else if (warning) showNotice([warning]);
   for (const each of warnings) console.warn(each);
   if (unknownNames) console.info(unknownNames);
 }

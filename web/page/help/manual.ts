@@ -218,7 +218,7 @@ function languageMenu(content: HelpContent): HTMLElement {
 
 /** A link that switches between the graphical and the text-only view. */
 function textViewToggle(content: HelpContent): HTMLElement {
-  const isTextView = content.parameters.renderer === 'none';
+  const isTextView = content.parameters.isTextOnly;
   const href = reopenUrl(content, { renderer: isTextView ? 'auto' : 'none' });
   return element('a', { href }, say(isTextView ? 'with_picture' : 'without_picture'));
 }

@@ -73,6 +73,23 @@ TEST_CASE("A move whose control is gone stays in the link", "[migrations]") {
   CHECK(link.retired_moves == std::vector<std::string>{"remove-shard"});
 }
 
+TEST_CASE("A switch that is gone is dropped only where it has today's value", "[migrations]") {
+  const MigratedLink link =
+      migrate("quorum-calculator", "do=write-anyway=true@0,write-anyway=false@1");
+  CHECK(link.query == "do=write-anyway=false@1");
+  CHECK(link.retired_moves == std::vector<std::string>{"write-anyway"});
+}
+
+TEST_CASE("A version or a retired name gives today's moves their earlier meaning", "[migrations]") {
+  const char* ring = "consistent-hash-ring";
+  CHECK(migrated_query(ring, "link-version=2&do=remove-node@0,add-node@1") ==
+        "link-version=2&do=remove-node@0,rejoin-node@1");
+  CHECK(migrated_query(ring, "do=look-up@0,remove-node@0,add-node@1") ==
+        "do=remove-node@0,rejoin-node@1");
+  CHECK(migrated_query("split-brain-scenario", "do=compare-rules@0,resolve-manual@1") ==
+        "do=resolve-manual@1&manual-balance=625");
+}
+
 TEST_CASE("A saved scenario ends where it does today", "[migrations]") {
   const std::string scenario = "seed=1&do=add-node@0&at=";
   CHECK(migrated_query("consistent-hash-ring", scenario + "3.2&play=1") == scenario + "3.6&play=1");
