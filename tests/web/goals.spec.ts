@@ -82,6 +82,19 @@ test('a wide window lists all three, and free play gets the first one’s verdic
   expect(await commands(page), 'the started goal is not started again').toBe(moves);
 });
 
+for (const height of [500, 553]) {
+  test(`in a frame ${height} px high, free play’s verdict neither covers nor moves the scene`, async ({ page }) => {
+    await page.setViewportSize({ width: 343, height });
+    await openPlain(page);
+    const before = (await page.locator('#canvas').boundingBox())!;
+    await writeAndRead(page);
+    await expect(card(page)).toHaveAttribute('data-state', 'won');
+    const verdict = (await page.locator('.goal-card').boundingBox())!;
+    expect(verdict.y + verdict.height).toBeLessThanOrEqual(before.y);
+    expect((await page.locator('#canvas').boundingBox())!.y).toBe(before.y);
+  });
+}
+
 test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ page }) => {
   await page.setViewportSize({ width: 688, height: 642 });
   await openPlain(page);
