@@ -46,6 +46,11 @@ const char* order_text(Backlog order) {
   return "";
 }
 
+const char* participle_of(Fault message_fault) {
+  if (message_fault == Fault::loss) return "dropped";
+  return message_fault == Fault::delay ? "delayed" : "duplicated";
+}
+
 }  // namespace
 
 Time random_wait(Generator& rng, Time pace) {
@@ -347,7 +352,6 @@ Injector::Effect Injector::spoil_link(Fault fault, Generator& rng) {
   return Effect::done;
 }
 
-// The engine adds these to the transcript.
 Injector::Effect Injector::disturb_message(Fault fault, Generator& rng) {
   const std::vector<Flight> flights = exposed_flights();
   if (flights.empty()) return Effect::no_target;
@@ -363,6 +367,10 @@ Injector::Effect Injector::disturb_message(Fault fault, Generator& rng) {
   // A protocol's own drop(), delay() or duplicate() may hide the engine's.
   if (cluster_.network() && !has_changed(flight, fault, flights.size())) return Effect::ignored;
   if (fault == Fault::loss) ++coverage_.drops;
+  // The engine adds these to its own transcript. Without one, a failure would omit the fault that caused it.
+  if (!cluster_.transcript())
+    say(phrase(
+        {"* the message from ", flight.from, " to ", flight.to, " is ", participle_of(fault)}));
   return Effect::done;
 }
 
