@@ -137,7 +137,8 @@ void Store::release(int replica, Time wait) {
 void Store::release_all() {
   Time wait = 0;
   for (const int node : slow_) {
-    if (held_for(node) != 0) release(node, std::exchange(wait, wait + between_releases));
+    // A duplicate of a held write is held too.
+    while (held_for(node) != 0) release(node, std::exchange(wait, wait + between_releases));
   }
 }
 

@@ -104,4 +104,22 @@ TEST_CASE("The quorum store keeps its promises under random faults",
   check_seeds(harness);
 }
 
+TEST_CASE("The quorum store releases a duplicate of a held write too", "[quorum-calculator]") {
+  Store store{3, distributed::Generator{1}};
+  store.write(2, 0);
+  store.duplicate(store.held_for(0), 0);
+  store.release_all();
+  store.finish();
+  CHECK(store.in_flight().empty());
+}
+
+TEST_CASE("A failure shows a message's fault, although the store has no transcript of its own",
+          "[quorum-calculator]") {
+  Harness<TestedStore> harness{[](Draw& draw) { return TestedStore{3, draw.rng()}; }};
+  harness.operation("write", [](TestedStore& store, Draw&) { store.write(2, 0); });
+  harness.always("no replica awaits two writes",
+                 [](const TestedStore& store) { return store.delayed_writes().size() <= 3; });
+  CHECK(harness.search(300).text().find(" is duplicated") != std::string::npos);
+}
+
 }  // namespace quorum_store_faults
