@@ -101,7 +101,18 @@ TEST_CASE("Two sites with majorities are linearizable and lose no write, under r
   harness.at_rest("the history is linearizable",
                   [](const Sites& sites) { return history::is_linearizable(sites.history()); });
   harness.at_rest("no acknowledged write is lost", keeps_every_acknowledged_write);
+  // A history of refusals would be linearizable too.
+  std::size_t requests = 0;
+  std::size_t answered = 0;
+  harness.at_rest("the answers are counted", [&](const Sites& sites) {
+    requests += sites.requests().size();
+    for (const SiteRequest& request : sites.requests())
+      answered += request.outcome == SiteRequest::ok;
+    return true;
+  });
   check_seeds(harness, 200);
+  CAPTURE(requests);
+  CHECK(answered > requests / 3);
 }
 
 TEST_CASE("Two sites that keep both writes lose none, under random faults", "[harness]") {
