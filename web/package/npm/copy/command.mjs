@@ -159,8 +159,11 @@ function requestForKeys(folder, published, options, known) {
  * @type {(request: Request, known: Known) => void}
  */
 export function checkBeforeBuilding(request, known) {
-  const pages = known.sims.filter((id) => hasSim(request.choices.sims, id)).map((id) => `${id}/main.html`);
-  checkDestination([...pages, 'shared/embed.js'], request);
+  const folders = known.sims.filter((id) => hasSim(request.choices.sims, id)).map((id) => `${id}/`);
+  // With the earlier copy's files, the author hears of all their edits at once.
+  const recorded = request.earlier?.files.filter((path) => folders.some((folder) => path.startsWith(folder))) ?? [];
+  const paths = new Set([...folders.map((folder) => `${folder}main.html`), ...recorded, 'shared/embed.js']);
+  checkDestination([...paths], request);
   if (request.keys) checkBeforeBuilding(request.keys, known);
 }
 
