@@ -162,6 +162,8 @@ for (const [name, viewport] of Object.entries(SIZES)) {
       expect(await top('.prize')).toBeGreaterThan(await top('#canvas'));
       await expect(page.locator('.prize')).toBeInViewport({ ratio: 1 });
       await expect(page.locator(':is(header, .stops, .route, [data-story-action]):visible')).toHaveCount(0);
+      await openStory(page, '?task=resize&figure=1');
+      await expect(page.locator('.verdict'), 'a later visit still says so').toHaveText(texts.story_solved);
     });
   });
 }

@@ -68,6 +68,8 @@ void Navigator::join_task(std::size_t index) {
   for (const auto& [id, text] : values) {
     const Control* control = run_.model().controls().find(id);
     if (!control || control->value() == run_.model().controls().value_of(id, text)) continue;
+    // A puzzle keeps its own numbers, or it would be lost before the learner's first move.
+    if (tasks_.story()->is_puzzle(index) && tasks_.locks(id)) continue;
     tasks_.set_own(false);
     (void)session_.set_text(id, text);
   }

@@ -133,10 +133,7 @@ export class StoryNarrator {
           ? say('early_step', { step: current + 1, steps: steps.length })
           : say('story_puzzle', { puzzle: current - steps.length + 1, puzzles: puzzles.length }),
       title: wasSolved ? say('story_name_solved', { name: task.title }) : (task?.title ?? ''),
-      verdict:
-        hasLostPoint || isBorrowed
-          ? noCredit(say(hasLostPoint ? 'story_no_point_reason' : 'story_from_link'))
-          : verdictOf(story, this.scoresPredictions),
+      verdict: this.verdictIn(story, { hasLostPoint, isBorrowed, wasSolved }),
       stars: hasStar ? say('story_stars', stars) : undefined,
       sentence: story.sentence || statusOf(page),
       question: story.question || story.goal,
@@ -149,6 +146,17 @@ export class StoryNarrator {
       actions: this.actionsOf(story),
       history: state !== 'predict' ? this.historyOf(story) : [],
     };
+  }
+
+  private verdictIn(
+    story: StoryState,
+    { hasLostPoint, isBorrowed, wasSolved }: Record<'hasLostPoint' | 'isBorrowed' | 'wasSolved', boolean>,
+  ): Narration['verdict'] {
+    if (hasLostPoint) return noCredit(say('story_no_point_reason'));
+    if (isBorrowed) return noCredit(say('story_from_link'));
+    // A figure has no title to say so.
+    if (wasSolved && this.isFigure && !story.hasMoves) return { text: say('story_solved'), correct: true };
+    return verdictOf(story, this.scoresPredictions);
   }
 
   private stopsOf({ screen, current, steps, puzzles }: StoryState): Stop[] {
