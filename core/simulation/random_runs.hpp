@@ -50,7 +50,7 @@ struct HarnessOptions {
   Time pace = milliseconds(20);
   /// How long the cluster may take to settle after the repairs, and to answer a fresh request.
   Time time_to_settle = seconds(120);
-  /// The most steps in one run. By default, that is 300 for every eighth seed, and 60 for the others,
+  /// The most steps in one run. By default, that is 300 for every fourth seed, and 60 for the others,
   /// because short runs are quick and find most bugs.
   std::optional<std::uint32_t> steps{};
   /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power
@@ -68,6 +68,9 @@ struct HarnessOptions {
   std::uint32_t most_events_per_pace = 100'000;
   /// Without bounds, all clocks are exact. A protocol that reads local_time() must state them.
   std::optional<ClockBounds> clocks{};
+  /// Whether a majority of the servers must be enough to serve fresh requests. If so, half of the runs
+  /// check that before the others restart, so a client must be able to turn to another server.
+  bool needs_only_majority = false;
 };
 
 /// What a property returns: true, false, Check::broken("node 2 has an older value"), or an optional
@@ -180,6 +183,8 @@ class TestedCluster {
   virtual bool duplicate(MessageId message, Time behind) = 0;
   /// These reach the protocol's Cluster. Its network has the clients too.
   virtual const Network* nodes() const = 0;
+  virtual void hold(MessageId message) = 0;
+  virtual void release(MessageId message) = 0;
   virtual void pause(NodeId node) = 0;
   virtual std::size_t resume(NodeId node, Backlog order) = 0;
   virtual void set_clock(NodeId node, const NodeClock& clock) = 0;

@@ -141,6 +141,8 @@ std::vector<std::string> list_untested(const ProtocolTest& test, const Coverage&
   std::vector<std::string> untested;
   list_missing_faults(test, coverage, untested);
   list_missing_requests(test, coverage, untested);
+  if (!test.options.needs_only_majority && coverage.count(Fault::crash) > 0)
+    untested.emplace_back("success while a minority stays down, for lack of needs_only_majority");
   untested.emplace_back("clocks that jump and disks that corrupt data, which the harness lacks");
   return untested;
 }

@@ -65,10 +65,24 @@ Injector::Injector(TestedCluster& cluster, Transcript& transcript, const Harness
       transcript_(transcript),
       options_(options),
       coverage_(coverage),
+      stragglers_(cluster, transcript),
       has_constructor_read_clock_(cluster.probe().has_read_clock) {}
 
 void Injector::inject(Fault fault, Generator& rng) {
-  count(fault, attempt(fault, rng));
+  const Effect effect = attempt(fault, rng);
+  count(fault, effect);
+  const bool makes_late = fault == Fault::delay || fault == Fault::duplicate;
+  if (makes_late && effect != Effect::ignored && cluster_.nodes() && bernoulli(rng, 0.5))
+    stragglers_.catch_next(fault, rng);
+}
+
+void Injector::follow_messages() {
+  if (stragglers_.is_active()) stragglers_.follow(exposed_flights());
+}
+
+void Injector::end_pending_faults() {
+  syncs_until_crash_ = 0;
+  stragglers_.release_all();
 }
 
 void Injector::count(Fault fault, Effect effect) {
@@ -177,6 +191,7 @@ void Injector::advance_to(Time time) {
     if (effect != Effect::ignored) restart_now_and_then(*node, sync_crash_rng_);
     cluster_.advance_to(time);
   }
+  follow_messages();
   // The replies to an unbounded backlog would look like a message storm.
   const std::uint64_t sent = cluster_.messages_sent().value_or(0);
   for (auto next = sent_before_pause_.begin(); next != sent_before_pause_.end();) {
@@ -295,6 +310,17 @@ void Injector::restart_one(Generator& rng) {
   if (!crashed_.empty()) restart(any_of(crashed_, rng));
 }
 
+bool Injector::restart_majority() {
+  const auto count_down = [this] {
+    std::size_t down = 0;
+    for (NodeId node = 0; node < cluster_.servers(); ++node)
+      down += !cluster_.up(node).value_or(true);
+    return down;
+  };
+  while (!crashed_.empty() && 2 * count_down() >= cluster_.servers()) restart(crashed_.back());
+  return count_down() > 0 && 2 * count_down() < cluster_.servers();
+}
+
 std::uint32_t Injector::linked_nodes() const {
   const Network* network = cluster_.network();
   if (!network) return 0;
@@ -358,6 +384,7 @@ Injector::Effect Injector::disturb_message(Fault fault, Generator& rng) {
   const Flight flight = any_of(flights, rng);
   const Time later = std::max<Time>(1, random_wait(rng, options_.pace));
   if (fault == Fault::delay && flight.arrives_at == never) return Effect::no_target;  // it is held
+  if (stragglers_.holds(flight.id)) return Effect::no_target;  // nobody would release its copy
   bool is_done = false;
   if (fault == Fault::loss) is_done = cluster_.drop(flight.id);
   if (fault == Fault::delay) is_done = cluster_.delay(flight.id, later);
@@ -406,7 +433,7 @@ void Injector::heal() {
 
 void Injector::repair_everything() {
   say("* the faults stop");
-  spare_syncs();
+  end_pending_faults();
   heal();
   while (!crashed_.empty()) restart(crashed_.front());
   // An operation may have crashed others. Without a network, there is no telling which.

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "../../simulation/random_runs.hpp"
+#include "stragglers.hpp"
 
 namespace distributed::simulation {
 
@@ -25,8 +26,12 @@ class Injector {
   bool resume_all(Generator& rng);
   /// Handles the cluster's events up to `time`, with the faults that strike between or inside them.
   void advance_to(Time time);
-  /// Cancels a crash that still waits for a sync.
-  void spare_syncs() { syncs_until_crash_ = 0; }
+  /// Call this after anything that may have sent a message.
+  void follow_messages();
+  /// Cancels a crash that still waits for a sync, and lets the held messages go on.
+  void end_pending_faults();
+  /// Restarts the servers that crashed last, until a majority is up. False if none is left down.
+  bool restart_majority();
   /// Restores every link, and its original loss.
   void heal();
   /// Everything but the pauses.
@@ -68,6 +73,7 @@ class Injector {
   Transcript& transcript_;
   const HarnessOptions& options_;
   Coverage& coverage_;
+  Stragglers stragglers_;
   std::vector<NodeId> crashed_;
   std::vector<LossyLink> lossy_links_;                 // in the order spoiled
   std::map<NodeId, std::uint64_t> sent_before_pause_;  // for each node that it has paused

@@ -104,6 +104,7 @@ class Player {
   }
 
   void after_step() {
+    injector_.follow_messages();
     mark_history();
     check(test_.always);
   }
@@ -169,10 +170,11 @@ class Player {
 
   void come_to_rest(const Plan& plan) {
     if (test_.options.settles_unrepaired) {
-      injector_.spare_syncs();
+      injector_.end_pending_faults();
       end_pauses(plan);  // unlike a cut link, a pause always ends by itself
       wait_until_settled("the cluster settles without repairs");
     }
+    if (test_.options.needs_only_majority && plan.repair_seed % 2 == 0) serve_with_majority(plan);
     if (is_over_ || !repair(plan)) return run_until(cluster_.now() + a_while());
     settle();
     // A timer that was still set mustn't undo what settled() reported.
@@ -191,6 +193,20 @@ class Player {
     }
     // The replicas of some protocols agree only after the test's own repair.
     if (!is_over_ && repair(plan)) settle();
+  }
+
+  // Restarting every server first would hide a protocol that waits for one of them for good.
+  void serve_with_majority(const Plan& plan) {
+    if (is_over_ || !injector_.restart_majority()) return;
+    say("* the faults stop, but a minority stays down; fresh requests must succeed");
+    injector_.end_pending_faults();
+    injector_.heal();
+    end_pauses(plan);
+    run_until(cluster_.now() + a_while());
+    for (const Request& request : requests_to_repeat()) {
+      injector_.stop_losses();
+      if (!repeat(request)) return;
+    }
   }
 
   Time a_while() const {
