@@ -1,9 +1,11 @@
 #include "coordination/lock_service.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <utility>
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::coordination {
@@ -34,9 +36,8 @@ const LockServiceOptions& checked(const LockServiceOptions& options) {
 }  // namespace
 
 std::string describe(const LockMessage& message) {
-  constexpr const char* names[] = {"keep-alive", "status",   "elsewhere",
-                                   "write",      "accepted", "refused"};
-  std::string text = names[static_cast<std::size_t>(message.kind)];
+  constexpr std::array names{"keep-alive", "status", "elsewhere", "write", "accepted", "refused"};
+  std::string text = names.at(static_cast<std::size_t>(message.kind));
   if (message.session != 0) append(text, {", session ", message.session});
   if (message.token != 0) append(text, {", token ", message.token});
   return text;
@@ -63,7 +64,13 @@ LockService::LockService(const LockServiceOptions& options, Generator rng)
   follow_log();
 }
 
+NodeId LockService::node_of(NodeId worker) const {
+  if (worker >= options_.workers) throw_out_of_range("lock service: there is no worker ", worker);
+  return options_.servers + worker;
+}
+
 void LockService::advance_to(Time time) {
+  time = std::min(time, simulation::end_of_time);  // the clock never gets to a later event
   for (Time next = next_event(); next <= time; next = next_event()) {
     servers_.advance_to(next);
     // Advance the clock first, so that the effects of new log entries happen at this time.
@@ -407,8 +414,7 @@ std::size_t LockService::believers() const {
 Time LockService::session_ends(NodeId worker) const {
   const SessionId session = workers_.at(worker).session;
   if (!table_.has(session)) return never;
-  const Time heard = sessions_[session - 1].heard;
-  return heard + std::min(options_.session_timeout, never - heard);
+  return later_by(sessions_[session - 1].heard, options_.session_timeout);
 }
 
 }  // namespace distributed::coordination

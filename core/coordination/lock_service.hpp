@@ -177,7 +177,7 @@ class LockService : public simulation::Cluster<LockMessage> {
   const std::vector<Write>& writes() const { return writes_; }
 
   // The nodes that exchange messages: first the servers, then the workers, then the store.
-  NodeId node_of(NodeId worker) const { return options_.servers + worker; }
+  NodeId node_of(NodeId worker) const;
   NodeId store() const { return options_.servers + options_.workers; }
 
   // Called by the engine.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "text/error.hpp"
+
 namespace distributed::coordination {
 namespace {
 
@@ -16,6 +18,7 @@ bool LockTable::has(SessionId session) const {
 }
 
 void LockTable::apply(Token position, const LockOperation& operation) {
+  if (position == 0) throw_out_of_range("lock table: positions are counted from 1");
   const SessionId session = operation.session;
   if (operation.kind == LockOperation::open) {
     if (!has(session)) sessions_.push_back(session);

@@ -48,7 +48,8 @@ class LockTable {
   };
 
   /// Applies the entry at that position of the log, counted from 1. A request changes nothing if
-  /// its session does not exist or already has what it asks for.
+  /// its session does not exist or already has what it asks for. Throws std::out_of_range for
+  /// position 0, whose token would mean "no lock".
   void apply(Token position, const LockOperation& operation);
 
   bool has(SessionId session) const;

@@ -21,8 +21,8 @@ struct SessionTimeout {
   /// in seconds. Throws std::out_of_range unless 0 < keep_alive <= timeout and mean_pause > 0.
   double ended_for_nothing(double mean_pause) const;
 
-  /// How long a crashed worker keeps its lock, on average, in seconds.
-  double without_owner() const { return timeout - keep_alive / 2; }
+  /// How long a crashed worker keeps its lock, on average, in seconds. Throws as above.
+  double without_owner() const;
 };
 
 }  // namespace distributed::coordination

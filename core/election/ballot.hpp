@@ -81,7 +81,7 @@ struct Ballot {
 };
 
 /// The nodes that voted for a candidate, or that have responded to a leader. Each node counts once,
-/// however often its answer arrives. Nodes are numbered 0 ... 63 (not checked).
+/// however often its answer arrives. Nodes are numbered 0 ... 63.
 class Votes {
  public:
   constexpr void clear() { voters_ = 0; }

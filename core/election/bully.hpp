@@ -52,13 +52,6 @@ struct BullyMessages {
 /// std::out_of_range if there is no process `starter`, and std::invalid_argument if it is down.
 BullyMessages bully_messages(const std::vector<bool>& up, NodeId starter);
 
-/// The total of bully_messages() when only the highest of n = `nodes` processes is down. With k
-/// processes above the starter, that is k(k+1)/2 + k(k-1)/2 + n - 2.
-constexpr std::uint64_t bully_price(std::uint64_t nodes, NodeId starter) {
-  const std::uint64_t k = nodes - 1 - starter;
-  return k * k + nodes - 2;
-}
-
 struct BullyOptions {
   std::size_t nodes = 5;
   simulation::Latency latency = simulation::Latency::constant(simulation::milliseconds(10));

@@ -1,12 +1,14 @@
 #include "election/bully_process.hpp"
 
 #include "order/counter.hpp"
+#include "text/error.hpp"
 
 namespace distributed::election {
 
 BullyProcess::Next BullyProcess::start(NodeId self, std::size_t processes) {
+  if (self >= processes) throw_out_of_range("Bully: there is no process ", self);
   if (holds_election()) return Next::nothing;
-  if (self + 1 == processes) return Next::lead;
+  if (self == processes - 1) return Next::lead;
   count_up(round_, "Bully: the round");
   phase_ = Phase::asks;
   return Next::ask_above;
@@ -19,6 +21,7 @@ bool BullyProcess::answered(std::uint32_t round) {
 }
 
 BullyProcess::Next BullyProcess::waited(NodeId self, std::size_t processes) {
+  if (self >= processes) throw_out_of_range("Bully: there is no process ", self);
   const Phase phase = phase_;
   if (phase == Phase::idle) return Next::nothing;
   phase_ = Phase::idle;

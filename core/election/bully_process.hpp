@@ -40,6 +40,7 @@ class BullyProcess {
   };
 
   /// Starts an election unless one is in progress. The highest process leads immediately.
+  /// This and waited() throw std::out_of_range unless self < processes.
   Next start(NodeId self, std::size_t processes);
 
   /// Records an answer from a higher process. Returns false if the round is over or another process

@@ -111,7 +111,8 @@ Time Electorate::next_event() const {
 }
 
 void Electorate::advance_to(Time time) {
-  for (Time next = next_event(); next <= time && next < simulation::never; next = next_event()) {
+  time = std::min(time, simulation::end_of_time);  // the clock never gets to a later event
+  for (Time next = next_event(); next <= time; next = next_event()) {
     is_raft() ? raft_.advance_to(next) : bully_.advance_to(next);
     if (flaps_.next <= next) flap();
     look();
@@ -345,6 +346,7 @@ void Electorate::look_at(NodeId node) {
 }
 
 bool Electorate::is_behind(NodeId node) const {
+  if (node >= size()) throw_out_of_range("Electorate: there is no node ", node);
   if (!is_raft()) return false;
   NodeId ahead = 0;
   for (NodeId other = 0; other < size(); ++other) {

@@ -49,7 +49,8 @@ PublishedFailover published_failover(std::uint32_t down) {
       {685, 0.909f}, {800, 0.944f},  {900, 0.976f},  {1500, 0.999f}};
   static constexpr PublishedFailover::Point two_down[] = {
       {360, 0}, {455, 0.45f}, {750, 0.708f}, {790, 0.742f}, {3000, 0.999f}};
-  if (down < 2) return {475, one_down};
+  if (down < 1 || down > 2) throw_out_of_range("failover: no result has ", down, " servers down");
+  if (down == 1) return {475, one_down};
   return {650, two_down};
 }
 

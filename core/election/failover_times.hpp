@@ -50,7 +50,8 @@ struct PublishedFailover {
   };
   std::span<const Point> points;  ///< the CDF, ascending; the last point is from Ongaro's text
 };
-/// Ongaro's results with `down` of the five servers down. `down` should be 1 or 2.
+/// Ongaro's results with `down` of the five servers down. Throws std::out_of_range unless
+/// `down` is 1 or 2.
 PublishedFailover published_failover(std::uint32_t down);
 
 }  // namespace distributed::election

@@ -1,14 +1,16 @@
 #include "election/message.hpp"
 
+#include <array>
+
 #include "text/phrase.hpp"
 
 namespace distributed::election {
 
 std::string_view name_of(ElectionMessage::Kind kind) {
-  constexpr const char* names[] = {"pre-vote-request", "pre-vote",  "vote-request", "vote",
-                                   "refusal",          "heartbeat", "append",       "ack",
-                                   "election",         "answer",    "coordinator"};
-  return names[static_cast<std::size_t>(kind)];
+  constexpr std::array names{"pre-vote-request", "pre-vote",  "vote-request", "vote",
+                             "refusal",          "heartbeat", "append",       "ack",
+                             "election",         "answer",    "coordinator"};
+  return names.at(static_cast<std::size_t>(kind));
 }
 
 std::string describe(const ElectionMessage& message) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::election {
@@ -252,7 +253,7 @@ void Raft::timer(NodeId node, std::uint64_t token) {
       self.backers.clear();
       self.backers.add(node);
       self.waits_since = now();
-      self.deadline = now() + options_.timeout_high;
+      self.deadline = later_by(now(), options_.timeout_high);
     }
     broadcast_entries(node);
     set_timer(node, options_.heartbeat_interval);
@@ -277,7 +278,7 @@ void Raft::wait(NodeId node, Time delay) {
 
 void Raft::set_timer(NodeId node, Time delay) {
   Node& self = nodes_[node];
-  self.timer_due = now() + delay;
+  self.timer_due = later_by(now(), delay);
   simulation_.set_timer(node, delay, ++self.timer_set);
 }
 
@@ -304,8 +305,8 @@ void Raft::ask_for(NodeId node, Kind request, RaftRole role) {
 }
 
 void Raft::campaign(NodeId node) {
-  ++campaigns_;
   nodes_[node].ballot.stand(node);
+  ++campaigns_;
   ask_for(node, Kind::vote_request, RaftRole::candidate);
 }
 
@@ -318,7 +319,7 @@ void Raft::win(NodeId node) {
   victories_.push_back({self.ballot.term, node, now()});
   self.role = RaftRole::leader;
   self.waits_since = now();
-  self.deadline = now() + options_.timeout_high;
+  self.deadline = later_by(now(), options_.timeout_high);
   self.others.assign(size(), {0, static_cast<std::uint32_t>(self.log.size())});
   self.log.push_back({self.ballot.term, 0});
   commit(node);

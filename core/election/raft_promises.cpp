@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "text/error.hpp"
+
 namespace distributed::election {
 namespace {
 
@@ -15,6 +17,7 @@ std::size_t common(const Log& a, const Log& b, std::size_t length = 0) {
 
 void RaftPromises::look(NodeId node, const NodeState& state) {
   Seen& seen = nodes_.at(node);
+  if (!state.log) throw_invalid_argument("RaftPromises: the state has no log");
   const Log& log = *state.log;
   const std::size_t known = std::min({state.unchanged, seen.log.size(), log.size()});
   const std::size_t unchanged = common(seen.log, log, known);

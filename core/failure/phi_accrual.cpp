@@ -20,7 +20,9 @@ void require(bool holds, const char* message) {
 double phi_exponential(double elapsed, double mean) {
   require(mean > 0.0 && std::isfinite(mean), "phi: the mean interval must be above 0");
   require(!std::isnan(elapsed), "phi: the time since the last heartbeat must be a number");
-  return std::max(elapsed, 0.0) / (mean * ln10);
+  const double silence = std::max(elapsed, 0.0);
+  return mean < 1e300 ? silence / (mean * ln10)
+                      : silence / mean / ln10;  // the product can overflow
 }
 
 double phi_normal(double elapsed, double mean, double deviation) {
@@ -28,9 +30,9 @@ double phi_normal(double elapsed, double mean, double deviation) {
   const double y = (elapsed - mean) / deviation;
   require(!std::isnan(y), "phi: the time since the last heartbeat must be a number");
   const double a = y * (1.5976 + 0.070566 * y * y);
-  // log(1 + e^a), without an overflow for a large a.
-  const double log_odds = std::max(a, 0.0) + portable_log(1.0 + portable_exp(-std::fabs(a)));
-  return std::max(log_odds, 0.0) / ln10;
+  // log(1 + e^a), without an overflow for a large a, or a result of 0 for a very negative one.
+  if (a < 0) return portable_log1p(portable_exp(a)) / ln10;
+  return (a + portable_log(1.0 + portable_exp(-a))) / ln10;
 }
 
 IntervalWindow::IntervalWindow(std::size_t capacity) : capacity_(capacity) {
@@ -49,9 +51,13 @@ void IntervalWindow::add(double interval) {
 
 double IntervalWindow::mean() const {
   if (intervals_.empty()) return 0.0;
+  const auto count = static_cast<double>(intervals_.size());
   double sum = 0.0;
   for (const double interval : intervals_) sum += interval;
-  return sum / static_cast<double>(intervals_.size());
+  if (std::isfinite(sum)) return sum / count;
+  double mean = 0.0;  // the sum has overflowed
+  for (const double interval : intervals_) mean += interval / count;
+  return mean;
 }
 
 double IntervalWindow::variance() const {
@@ -64,7 +70,8 @@ double IntervalWindow::variance() const {
 
 PhiExponential::PhiExponential(const PhiExponentialOptions& options)
     : options_(options), intervals_(options.window) {
-  require(options_.first_interval > 0.0, "phi: the first interval must be above 0");
+  require(options_.first_interval > 0.0 && std::isfinite(options_.first_interval),
+          "phi: the first interval must be above 0 and finite");
   require(options_.longest_interval > 0.0, "phi: the longest interval must be above 0");
 }
 
@@ -81,6 +88,7 @@ void PhiExponential::heartbeat(double now) {
 }
 
 double PhiExponential::phi(double now) const {
+  require(!std::isnan(now), "phi: the time must be a number");
   if (!monitoring_) return 0.0;
   // If all heartbeats came at once, the mean is 0, and any delay makes phi infinite.
   return phi_exponential(now - last_, std::max(intervals_.mean(), 1e-300));
@@ -91,16 +99,16 @@ PhiNormal::PhiNormal(const PhiNormalOptions& options)
   require(options_.threshold > 0.0, "phi: the threshold must be above 0");
   require(options_.least_deviation > 0.0, "phi: the least deviation must be above 0");
   require(options_.acceptable_pause >= 0.0, "phi: the acceptable pause must not be negative");
-  // Otherwise the first heartbeat would throw between its two intervals.
-  require(options_.first_estimate > 0.0 && std::isfinite(1.25 * options_.first_estimate),
-          "phi: the first estimate must be above 0 and finite");
+  // Otherwise the variance would overflow, and phi would never rise.
+  require(options_.first_estimate > 0.0 && options_.first_estimate < 1e150,
+          "phi: the first estimate must be above 0 and below 10^150");
 }
 
 void PhiNormal::heartbeat(double now) {
   require(std::isfinite(now), "phi: a heartbeat comes at a finite instant");
   if (!monitoring_) {
     // Seed the window with two intervals that average to the first estimate and vary widely.
-    const double deviation = options_.first_estimate / 4.0;
+    const double deviation = std::floor(options_.first_estimate / 4.0);  // Akka counts whole ms
     intervals_.add(options_.first_estimate - deviation);
     intervals_.add(options_.first_estimate + deviation);
   } else {
@@ -112,6 +120,7 @@ void PhiNormal::heartbeat(double now) {
 }
 
 double PhiNormal::phi(double now) const {
+  require(!std::isnan(now), "phi: the time must be a number");
   if (!monitoring_) return 0.0;
   const double deviation = std::max(std::sqrt(intervals_.variance()), options_.least_deviation);
   return phi_normal(now - last_, intervals_.mean() + options_.acceptable_pause, deviation);

@@ -92,7 +92,7 @@ struct PhiNormalOptions {
 class PhiNormal {
  public:
   /// Throws std::invalid_argument for an empty window, a threshold, deviation or estimate that is
-  /// not above 0, an estimate that isn't finite, or a negative pause.
+  /// not above 0, an estimate of 10^150 or more, or a negative pause.
   explicit PhiNormal(const PhiNormalOptions& options = {});
 
   /// Records a heartbeat at `now`, in ms. Throws std::invalid_argument if `now` is before the

@@ -1,5 +1,7 @@
 #include "failure/phi_course.hpp"
 
+#include <cmath>
+
 namespace distributed::failure {
 
 std::size_t phi_course_detail::count_samples(const std::vector<double>& heartbeats, double every,
@@ -8,10 +10,17 @@ std::size_t phi_course_detail::count_samples(const std::vector<double>& heartbea
     throw_invalid_argument("phi: ", heartbeats.size(), " heartbeats, looked at every ", every,
                            " s for ", until, " s; there must be a heartbeat, and 1 to 10^9 looks");
   }
+  double last = heartbeats.front();
+  for (const double heartbeat : heartbeats) {
+    if (!(heartbeat >= last)) throw_invalid_argument("phi: heartbeats must come in order");
+    last = heartbeat;
+  }
   return static_cast<std::size_t>(until / every + 1.5);
 }
 
 double PhiCourse::silence(double threshold) const {
+  if (phi.empty() || std::isnan(threshold))
+    throw_invalid_argument("phi: needs a sample and a threshold");
   for (std::size_t i = 1; i < phi.size(); ++i) {
     const double now = static_cast<double>(i) * every;
     if (now <= last_heartbeat || phi[i] <= threshold) continue;

@@ -23,7 +23,8 @@ struct PhiCourse {
   std::vector<double> phi;  ///< phi[i] is the sample at i * `every` seconds
 
   /// Seconds from the last heartbeat until phi passes the threshold, interpolated between two
-  /// samples. If phi never passes it, the seconds until the last sample.
+  /// samples. If phi never passes it, the seconds until the last sample. Throws
+  /// std::invalid_argument if the threshold is NaN or there is no sample.
   double silence(double threshold) const;
 };
 
@@ -34,8 +35,8 @@ std::size_t count_samples(const std::vector<double>& heartbeats, double every, d
 
 /// Feeds `heartbeats` (arrival times in seconds, ascending) to a detector from
 /// failure/phi_accrual.hpp, and samples its phi every `every` seconds up to `until`. Throws
-/// std::invalid_argument if there are no heartbeats, if `every` is not above 0, if `until` is
-/// negative, or if there would be more than 10^9 samples.
+/// std::invalid_argument if there are no heartbeats or they are out of order, if `every` is not
+/// above 0, if `until` is negative, or if there would be more than 10^9 samples.
 template <typename Detector>
 PhiCourse watch(Detector detector, const std::vector<double>& heartbeats, double every,
                 double until) {

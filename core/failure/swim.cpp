@@ -75,7 +75,7 @@ const Opinion& Swim::opinion(std::uint32_t observer, std::uint32_t about) const 
 std::uint32_t Swim::observers(std::uint32_t about, MemberState state) const {
   std::uint32_t count = 0;
   for (std::uint32_t member = 0; member < options_.members; ++member) {
-    count += member != about && running_[member] && opinion(member, about).state == state;
+    count += opinion(member, about).state == state && member != about && running_[member];
   }
   return count;
 }
@@ -166,10 +166,8 @@ bool Swim::send(SwimMessage::Kind kind, std::uint32_t from, std::uint32_t to, Ge
     updates.push_back(rumors[i].update);
     ++rumors[i].times_sent;
   }
-  rumors.erase(
-      std::remove_if(rumors.begin(), rumors.end(),
-                     [this](const Rumor& rumor) { return rumor.times_sent >= retransmit_limit_; }),
-      rumors.end());
+  std::erase_if(rumors,
+                [this](const Rumor& rumor) { return rumor.times_sent >= retransmit_limit_; });
   if (lost) return false;
 
   const Opinion& target = opinion(from, to);

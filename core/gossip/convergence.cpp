@@ -193,12 +193,18 @@ std::vector<double> expected_curve(Exchange exchange, std::uint32_t nodes, std::
   }
   for (std::uint32_t round = 0; round < rounds; ++round) {
     const double now = curve.back();
-    double misses = 1.0;
-    if (nodes > 1) {
-      if (exchange != Exchange::pull) misses *= power_of_rest(calls * arrives / peers, now);
-      if (exchange != Exchange::push) misses *= pull_chances(now, peers, calls, arrives).missed;
+    const bool pushes = nodes > 1 && exchange != Exchange::pull;
+    const bool pulls = nodes > 1 && exchange != Exchange::push;
+    const double hit = pushes ? calls * arrives / peers : 0.0;  // by one sender
+    const PullChances pulled = pulls ? pull_chances(now, peers, calls, arrives) : PullChances{1, 0};
+    const double misses = power_of_rest(hit, now) * pulled.missed;
+    if (misses < 1 - 1e-6 || now == 0) {
+      curve.push_back(nodes - (nodes - now) * misses);
+    } else {
+      // Early on in a huge group, that difference would lose most of its digits.
+      const double pushed = -portable_expm1(now * portable_log1p(-hit));
+      curve.push_back(now + (nodes - now) * (pulled.heard + pulled.missed * pushed));
     }
-    curve.push_back(nodes - (nodes - now) * misses);
   }
   return curve;
 }

@@ -10,10 +10,11 @@
 namespace distributed::gossip {
 namespace {
 
-// Truncates to three decimals. The epsilon protects exact thousandths that rounding left slightly
-// too small.
+// Truncates to three decimals. The factor protects exact thousandths that rounding left a few bits
+// too small. A larger margin would round up the logarithm of 999,999,999.
 double cut_to_thousandths(double value) {
-  return std::floor(value * 1000.0 + 1e-6) / 1000.0;
+  if (value > 1e12) return value;  // the margin would exceed a thousandth
+  return std::floor(value * 1000.0 * (1 + 1e-15)) / 1000.0;
 }
 
 double checked_time(double value) {

@@ -32,7 +32,6 @@ void RumorMongering::start(std::uint32_t site) {
   interest_[site] = Interest::infective;
   spreading_.push_back(site);
   --susceptible_;
-  ++infective_;
   delays_ += cycle_;
   last_ = cycle_;
 }
@@ -73,13 +72,11 @@ void RumorMongering::close_cycle(Generator& rng) {
     if (options_.removal == Removal::coin) return uniform_below(rng, options_.k) == 0;
     return ++count_[site] >= options_.k;
   };
-  const auto kept = std::remove_if(spreading_.begin(), spreading_.end(), [&](std::uint32_t site) {
+  std::erase_if(spreading_, [&](std::uint32_t site) {
     const bool removed = loses_interest(site);
     if (removed) interest_[site] = Interest::removed;
     return removed;
   });
-  infective_ -= static_cast<std::uint32_t>(spreading_.end() - kept);
-  spreading_.erase(kept, spreading_.end());
   for (const std::uint32_t site : heard_) start(site);
 }
 

@@ -65,12 +65,12 @@ class RumorMongering {
   std::vector<double> run_to_end(Generator& rng);
 
   /// Whether no site spreads the rumor any more; also true before the start.
-  bool finished() const { return infective_ == 0; }
+  bool finished() const { return spreading_.empty(); }
 
   std::uint32_t cycle() const { return cycle_; }
   std::uint32_t susceptible() const { return susceptible_; }
-  std::uint32_t infective() const { return infective_; }
-  std::uint32_t removed() const { return options_.nodes - susceptible_ - infective_; }
+  std::uint32_t infective() const { return static_cast<std::uint32_t>(spreading_.size()); }
+  std::uint32_t removed() const { return options_.nodes - susceptible_ - infective(); }
 
   /// Throws std::out_of_range for an unknown site.
   Interest interest(std::uint32_t site) const { return interest_.at(site); }
@@ -100,7 +100,7 @@ class RumorMongering {
   std::vector<std::uint8_t> sent_;
   std::vector<std::uint32_t> spreading_;  // the infective sites in the order in which they heard
   std::vector<std::uint32_t> heard_;      // the sites that heard it in this cycle
-  std::uint32_t cycle_ = 0, susceptible_, infective_ = 0, last_ = 0;
+  std::uint32_t cycle_ = 0, susceptible_, last_ = 0;
   std::uint64_t messages_ = 0, delays_ = 0;
 };
 

@@ -45,8 +45,10 @@ double size_worth_doubling(double times, const Scalability& law) {
   const double b = 2 * (times - 1) * (law.contention - law.coherency);
   const double c = (2 - times) * (1 - law.contention);
   if (a == 0 && b == 0) return infinity;
-  const double size = a == 0 ? c / b : (std::sqrt(b * b + 4 * a * c) - b) / (2 * a);
-  return std::max(size, 1.);
+  if (a == 0) return std::max(c / b, 1.);
+  // Of the two forms of the root, use the one that doesn't subtract nearly equal numbers.
+  const double root = std::sqrt(b * b + 4 * a * c);
+  return std::max(b > 0 ? 2 * c / (std::max(root, b) + b) : (root - b) / (2 * a), 1.);
 }
 
 }  // namespace distributed::growth

@@ -245,7 +245,8 @@ void GrownDatabase::forget_samples(Time now) {
 }
 
 void GrownDatabase::advance_to(Time time) {
-  while (next_ <= time && next_ != simulation::never) {
+  time = std::min(time, simulation::end_of_time);
+  while (next_ <= time) {
     request();
     next_ += seconds(exponential(rng_, demand_.requests));
   }
@@ -273,11 +274,6 @@ double GrownDatabase::busy(std::uint32_t machine) const {
   const Machine& self = machines_.at(machine);
   const Time worked = self.worked - std::max(self.free_at - now_, Time{0});
   return now_ > since_ ? std::clamp(to_seconds(worked) / to_seconds(now_ - since_), 0., 1.) : 0;
-}
-
-double GrownDatabase::refusals(std::uint32_t machine) const {
-  const auto refused = static_cast<double>(machines_.at(machine).refused);
-  return now_ > since_ ? refused / to_seconds(now_ - since_) : 0;
 }
 
 }  // namespace distributed::growth

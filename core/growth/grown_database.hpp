@@ -78,8 +78,6 @@ class GrownDatabase {
   Gauges gauges() const;
   /// A machine's utilization, 0 to 1.
   double busy(std::uint32_t machine) const;
-  /// The requests that a machine rejects per second.
-  double refusals(std::uint32_t machine) const;
   /// How many requests a machine has rejected, and how many it has received in all.
   std::uint64_t refused(std::uint32_t machine) const { return machines_.at(machine).refused; }
   std::uint64_t asked(std::uint32_t machine) const { return machines_.at(machine).asked; }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "internal/arguments.hpp"
 #include "order/bisect.hpp"
 #include "quorum/availability.hpp"
 #include "random/elementary.hpp"
@@ -17,16 +18,11 @@ constexpr std::size_t at(Work work) {
 }
 
 void check(const Setup& setup, const Demand& demand, const Costs& costs) {
-  const auto is_share = [](double value) { return value >= 0 && value <= 1; };
-  const auto is_cost = [](double value) { return value >= 0 && value < infinity; };
-  if (!is_cost(demand.requests) || !(demand.rows >= 1 && demand.rows < infinity)) {
-    throw_out_of_range("shop: ", demand.requests, " requests a second on ", demand.rows,
-                       " rows; must be finite, and at least 0 and 1");
-  }
-  if (!is_share(demand.write_share) || !is_share(demand.hot_share)) {
-    throw_out_of_range("shop: the share of writes is ", demand.write_share,
-                       ", that of reads for one row ", demand.hot_share, "; both must be 0 to 1");
-  }
+  require_nonnegative("shop: the rate of requests", demand.requests);
+  require_share("shop: the share of writes", demand.write_share);
+  require_share("shop: the share of reads for one row", demand.hot_share);
+  pages_of_lookup(demand.rows, costs.fan_out);  // these two check their arguments
+  capacity(costs.cores, 1);
   constexpr std::uint32_t most = 1000;
   if (setup.cores < 1 || setup.shards < 1 || setup.shards > most || setup.replicas >= most) {
     throw_out_of_range("shop: ", setup.shards, " shards with ", setup.replicas,
@@ -37,12 +33,16 @@ void check(const Setup& setup, const Demand& demand, const Costs& costs) {
        {costs.page, costs.scanned_row, costs.log, costs.connection, costs.core_hour, costs.near_ms,
         costs.far_ms, costs.second_look_ms, costs.backup_hours, costs.cache_ms,
         costs.cache_requests, costs.cache_hour, costs.active_per_core, costs.crowding}) {
-    if (!is_cost(cost)) throw_out_of_range("shop: a cost is ", cost, ", must be 0 or more, finite");
+    require_nonnegative("shop: a cost", cost);
   }
   for (const double share : {costs.search_share, costs.join_share, costs.cache_rows}) {
-    if (!is_share(share))
-      throw_out_of_range("shop: an assumed share is ", share, ", must be 0 to 1");
+    require_share("shop: an assumed share", share);
   }
+}
+
+void check(const Setup& setup, const Copies& up) {
+  if (std::uint64_t{up.here} + up.away <= setup.replicas + std::uint64_t{1}) return;
+  throw_out_of_range("shop: more machines are up than a shard has");
 }
 
 }  // namespace
@@ -180,7 +180,8 @@ class AnalyticModel {
   // cache.
   double old_looks() const {
     const auto old_after = [&](double ms) {
-      return ms > 0 ? 1 - portable_exp(-ms / costs_.second_look_ms) : 0;
+      const double x = ms > 0 ? ms / costs_.second_look_ms : 0;
+      return x < 1e-3 ? -portable_expm1(-x) : 1 - portable_exp(-x);  // which cancels for a tiny x
     };
     const double near = old_after(costs_.near_ms), far = old_after(costs_.far_ms);
     double looks = 0, old = 0;
@@ -349,18 +350,24 @@ MachineLoad load_of(const Setup& setup, const Demand& demand, const Costs& costs
 
 double slowdown(const Setup& setup, const Demand& demand, std::uint32_t shard, const Copies& up,
                 const Costs& costs) {
+  check(setup, up);
+  if (shard >= setup.shards) throw_out_of_range("shop: there is no shard ", shard);
   return AnalyticModel(setup, demand, costs, up, up).slowdown(shard);
 }
 
 // The nearest replica is the most up to date, so its delay is what counts.
 double at_risk_seconds(const Setup& setup, const Copies& up, const Costs& costs) {
+  check(setup, {}, costs);
+  check(setup, up);
   if (up.all() < 2) return costs.backup_hours * 3600;
   if (setup.quorum().w > 1) return 0;
   return (up.here > 1 ? costs.near_ms : costs.far_ms) / 1000;
 }
 
 double cost_per_hour(const Setup& setup, const Costs& costs) {
-  return setup.machines() * setup.cores * costs.core_hour + setup.cache * costs.cache_hour;
+  check(setup, {}, costs);
+  const double cores = static_cast<double>(setup.machines()) * setup.cores;
+  return cores * costs.core_hour + setup.cache * costs.cache_hour;
 }
 
 Gauges gauges(const Setup& setup, const Demand& demand, const Costs& costs) {
@@ -438,7 +445,7 @@ Gauges gauges_after(const Setup& setup, const Demand& demand, Failure failure, c
 bool survives(const Setup& setup, const Demand& demand, const Goals& goals, Failure failure,
               const Costs& costs) {
   const Gauges after = gauges_after(setup, demand, failure, costs);
-  if (after.p99_ms > goals.p99_ms || after.answered_share < goals.answered_share) return false;
+  if (!(after.p99_ms <= goals.p99_ms && after.answered_share >= goals.answered_share)) return false;
   return lost_seconds(setup, failure, costs) <= goals.at_risk_seconds || demand.write_share == 0;
 }
 

@@ -3,28 +3,20 @@
 #include <algorithm>
 #include <string>
 
-#include "random/elementary.hpp"
-#include "text/error.hpp"
+#include "internal/arguments.hpp"
 
 namespace distributed {
-namespace {
-
-void check(const char* name, double value) {
-  if (value >= 0 && value < infinity) return;
-  throw_out_of_range("apply queue: ", name, " is ", value, ", must be at least 0 and finite");
-}
-
-}  // namespace
 
 std::uint64_t ApplyQueue::commit(double work) {
-  check("work", work);
+  require_nonnegative("apply queue: the work", work);
   waiting_.push_back({now_, work});
   return committed();
 }
 
 std::vector<ApplyQueue::Applied> ApplyQueue::advance(double seconds) {
-  check("seconds", seconds);
+  require_nonnegative("apply queue: the step", seconds);
   const double end = now_ + seconds;
+  require_nonnegative("apply queue: the time", end);
   std::vector<Applied> visible;
   double worked_until = now_;
   while (!waiting_.empty() && speed_ > 0) {
@@ -43,7 +35,7 @@ std::vector<ApplyQueue::Applied> ApplyQueue::advance(double seconds) {
 }
 
 void ApplyQueue::set_speed(double speed) {
-  check("speed", speed);
+  require_nonnegative("apply queue: the speed", speed);
   speed_ = speed;
 }
 

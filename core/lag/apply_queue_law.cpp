@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
@@ -17,14 +18,8 @@ double spare_rate(const ApplyLoad& load) {
 }  // namespace
 
 const ApplyLoad& validate(const ApplyLoad& load) {
-  if (!(load.commit_rate >= 0 && load.commit_rate < infinity)) {
-    throw_out_of_range("apply queue: the commit rate is ", load.commit_rate,
-                       ", must be at least 0 and finite");
-  }
-  if (!(load.apply_rate > 0 && load.apply_rate < infinity)) {
-    throw_out_of_range("apply queue: the apply rate is ", load.apply_rate,
-                       ", must be above 0 and finite");
-  }
+  require_nonnegative("apply queue: the commit rate", load.commit_rate);
+  require_positive("apply queue: the apply rate", load.apply_rate);
   return load;
 }
 
@@ -45,9 +40,7 @@ double mean_lag(const ApplyLoad& load) {
 }
 
 double lag_quantile(const ApplyLoad& load, double share) {
-  if (!(share >= 0 && share <= 1)) {
-    throw_out_of_range("apply queue: the share is ", share, ", must be 0 to 1");
-  }
+  require_share("apply queue: the share", share);
   const double spare = spare_rate(load);
   if (spare == 0 || share == 1) return infinity;
   return -portable_log1p(-share) / spare;

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -30,9 +31,7 @@ std::vector<double> lindley_waits(const std::vector<double>& gaps,
 }
 
 double simulated_mean_lag(const ApplyLoad& load, std::size_t writes, Generator& rng) {
-  if (!(validate(load).commit_rate > 0)) {
-    throw_out_of_range("simulated_mean_lag: nothing is committed");
-  }
+  require_positive("simulated_mean_lag: the commit rate", validate(load).commit_rate);
   if (writes == 0) throw_invalid_argument("simulated_mean_lag: there must be a write");
   std::vector<double> gaps, services;
   double sum = 0;

@@ -2,8 +2,8 @@
 
 #include <cmath>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
-#include "text/error.hpp"
 
 namespace distributed {
 namespace {
@@ -15,14 +15,12 @@ bool finite(double value) {
 }  // namespace
 
 double rate_in_burst(const Bursts& bursts) {
+  require_nonnegative("bursts: the mean rate", bursts.mean_rate);
+  require_positive("bursts: the time on", bursts.seconds_on);
+  require_nonnegative("bursts: the time off", bursts.seconds_off);
   double rate = bursts.mean_rate * (bursts.seconds_on + bursts.seconds_off) / bursts.seconds_on;
   if (!finite(rate)) rate = bursts.mean_rate * (1 + bursts.seconds_off / bursts.seconds_on);
-  if (!finite(bursts.mean_rate) || !finite(bursts.seconds_on) || !finite(bursts.seconds_off) ||
-      !finite(rate)) {
-    throw_out_of_range("bursts: ", bursts.mean_rate, " a second, ", bursts.seconds_on, " s on, ",
-                       bursts.seconds_off,
-                       " s off; only the time on must be above 0, and none may be negative");
-  }
+  require_nonnegative("bursts: the rate within a burst", rate);
   return rate;
 }
 
@@ -36,9 +34,7 @@ double busy_at_arrival(const Bursts& bursts, double service_rate) {
 
 double mean_time_of_bursts(const Bursts& bursts, double service_rate) {
   const double peak = rate_in_burst(bursts);
-  if (!(service_rate > 0 && service_rate < infinity)) {
-    throw_out_of_range("bursts: the service rate is ", service_rate, ", must be above 0");
-  }
+  require_positive("bursts: the service rate", service_rate);
   const double spare = service_rate - bursts.mean_rate;
   if (spare <= 0) return infinity;
   // Substituting x = mu (1 - s) in s = A(x) and dividing out the root s = 1 leaves t x^2 + b x =
@@ -53,9 +49,7 @@ double mean_time_of_bursts(const Bursts& bursts, double service_rate) {
 }
 
 double time_quantile_of_bursts(const Bursts& bursts, double service_rate, double share) {
-  if (!(share >= 0 && share <= 1)) {
-    throw_out_of_range("bursts: the share is ", share, ", must be 0 to 1");
-  }
+  require_share("bursts: the share", share);
   const double mean = mean_time_of_bursts(bursts, service_rate);
   return share < 1 && mean < infinity ? -portable_log1p(-share) * mean : infinity;
 }

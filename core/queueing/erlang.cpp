@@ -1,5 +1,6 @@
 #include "queueing/erlang.hpp"
 
+#include "internal/arguments.hpp"
 #include "order/bisect.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -18,30 +19,28 @@ void check_time(double seconds) {
   if (seconds != seconds) throw_out_of_range("servers: the time is ", seconds);
 }
 
-// The probability that the response time exceeds `seconds`, in a steady state. `waits` is the
-// probability of having to wait, and `spare` is c mu - lambda.
+// The probability that a request is late only because it waited, in a steady state. `waits` is the
+// probability of having to wait, and `spare` is c mu - lambda. It is
+// waits * mu (e^(-spare t) - e^(-mu t))/(mu - spare), with the exponential of the lower rate
+// factored out to avoid cancellation.
+double late_by_waiting(double seconds, double waits, double spare, double mu) {
+  const double slower = spare < mu ? spare : mu, apart = (spare < mu ? mu - spare : spare - mu);
+  const double between = apart * seconds > 0 ? -portable_expm1(-apart * seconds) / apart : seconds;
+  return waits * mu * portable_exp(-slower * seconds) * between;
+}
+
 double time_exceeds(double seconds, double waits, double spare, double mu) {
   if (seconds <= 0) return 1;
   if (seconds == infinity) return 0;
-  // The first term is the probability that service alone takes too long. The second covers requests
-  // that are late only because they waited: waits * mu (e^(-spare t) - e^(-mu t))/(mu - spare). The
-  // exponential with the lower rate is factored out to avoid cancellation.
-  const double slower = spare < mu ? spare : mu, apart = (spare < mu ? mu - spare : spare - mu);
-  const double between = apart * seconds > 0 ? -portable_expm1(-apart * seconds) / apart : seconds;
-  return portable_exp(-mu * seconds) + waits * mu * portable_exp(-slower * seconds) * between;
+  return portable_exp(-mu * seconds) + late_by_waiting(seconds, waits, spare, mu);
 }
 
 }  // namespace
 
 const ServerPool& validate(const ServerPool& pool) {
-  const bool rates = pool.arrival_rate >= 0 && pool.arrival_rate < infinity &&
-                     pool.service_rate > 0 && pool.service_rate < infinity;
-  if (!rates || pool.servers < 1) {
-    throw_out_of_range("servers: ", pool.servers, " serve ", pool.service_rate, " each of ",
-                       pool.arrival_rate,
-                       " a second; there must be a server, a rate of service above 0, and no "
-                       "negative rate of requests");
-  }
+  require_nonnegative("servers: the arrival rate", pool.arrival_rate);
+  require_positive("servers: the service rate", pool.service_rate);
+  require_positive("servers: their number", pool.servers);
   return pool;
 }
 
@@ -101,13 +100,14 @@ double time_exceeds_probability(const ServerPool& pool, double seconds) {
 }
 
 double time_quantile(const ServerPool& pool, double share) {
-  if (!(share >= 0 && share <= 1)) {
-    throw_out_of_range("servers: the share is ", share, ", must be 0 to 1");
-  }
+  require_share("servers: the share", share);
   const double spare = spare_rate(pool), waits = wait_probability(pool);
   if (spare == 0 || share == 1) return infinity;
-  return bisect_beyond(1 / pool.service_rate, [&](double seconds) {
-    return time_exceeds(seconds, waits, spare, pool.service_rate) > 1 - share;
+  const double mu = pool.service_rate;
+  return bisect_beyond(1 / mu, [&](double seconds) {
+    if (share >= 0.5) return time_exceeds(seconds, waits, spare, mu) > 1 - share;
+    // 1 - share would lose the digits of a small share.
+    return -portable_expm1(-mu * seconds) - late_by_waiting(seconds, waits, spare, mu) < share;
   });
 }
 

@@ -13,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include "../text/error.hpp"
+
 namespace distributed::queueing {
 
 template <typename T>
@@ -21,9 +23,12 @@ class Line {
   bool empty() const { return first_ == items_.size(); }
   std::size_t size() const { return items_.size() - first_; }
 
-  /// The i-th item from the front; it must exist (not checked).
-  const T& operator[](std::size_t i) const { return items_[first_ + i]; }
-  const T& front() const { return items_[first_]; }
+  /// The i-th item from the front. These and pop() throw std::out_of_range if there is none.
+  const T& operator[](std::size_t i) const {
+    check(i);
+    return items_[first_ + i];
+  }
+  const T& front() const { return (*this)[0]; }
 
   void push(T item) { items_.push_back(std::move(item)); }
 
@@ -35,8 +40,9 @@ class Line {
     }
   }
 
-  /// Removes the front item. The queue must not be empty (not checked).
+  /// Removes the front item.
   void pop() {
+    check(0);
     ++first_;
     // Compact only once half of the items are popped, so pop() takes amortized constant time.
     if (2 * first_ < items_.size()) return;
@@ -45,6 +51,10 @@ class Line {
   }
 
  private:
+  void check(std::size_t i) const {
+    if (i >= size()) throw_out_of_range("Line: there is no item ", i, " among ", size());
+  }
+
   std::vector<T> items_;
   std::size_t first_ = 0;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "queueing/read_replicas_law.hpp"
 
 namespace distributed::queueing {
@@ -36,7 +37,7 @@ void LoadTest::burst(std::uint32_t requests) {
 }
 
 Time LoadTest::advance(Time by) {
-  by = std::min({by, left(), a_second - elapsed_ % a_second});
+  by = std::min({std::max<Time>(by, 0), left(), a_second - elapsed_ % a_second});
   for (Time passed = 0; passed < by;) {
     const Time step = std::min(by - passed, look_every - elapsed_ % look_every);
     database_.advance_to(database_.now() + step);
@@ -127,7 +128,7 @@ Tally try_out(const ReadReplicasOptions& options, Generator rng, Time settling, 
   ReadReplicas database(options, rng);
   database.advance_to(settling);
   database.take_tally();
-  database.advance_to(settling + measured);
+  database.advance_to(later_by(database.now(), std::max<Time>(measured, 0)));
   return database.take_tally();
 }
 

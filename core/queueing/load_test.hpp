@@ -114,7 +114,7 @@ class LoadTest {
 };
 
 /// Simulates a separate database for `settling` microseconds of warm-up, and returns the client
-/// results for the following `measured` microseconds.
+/// results for the following `measured` microseconds. Negative times count as 0.
 Tally try_out(const ReadReplicasOptions& options, Generator rng, Time settling, Time measured);
 
 }  // namespace distributed::queueing

@@ -2,27 +2,22 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
-#include "text/error.hpp"
 
 namespace distributed {
 namespace {
 
 void check(const ReadScaling& load) {
-  const bool fine =
-      load.capacity > 0 && load.capacity < infinity && load.read_share >= 0 && load.read_share <= 1;
-  if (fine) return;
-  throw_out_of_range("read scaling: the capacity is ", load.capacity, " and the share of reads ",
-                     load.read_share, ", must be above 0 and 0 to 1");
+  require_positive("read scaling: the capacity", load.capacity);
+  require_share("read scaling: the share of reads", load.read_share);
 }
 
 }  // namespace
 
 double read_ceiling(std::uint32_t nodes, double capacity, double writes) {
-  if (!(capacity >= 0 && capacity < infinity && writes >= 0 && writes < infinity)) {
-    throw_out_of_range("read ceiling: capacity ", capacity, " and writes ", writes,
-                       " must be at least 0 and finite");
-  }
+  require_nonnegative("read ceiling: the capacity", capacity);
+  require_nonnegative("read ceiling: the rate of writes", writes);
   return nodes * std::max(0.0, capacity - writes);
 }
 
@@ -32,13 +27,17 @@ double request_ceiling(const ReadScaling& load, std::uint32_t replicas) {
   // With x requests per second, read fraction r and write fraction w, the n reading nodes saturate
   // at n (mu - w x) = r x, and the leader at w x = mu.
   const double readers = replicas + (load.leader_reads || replicas == 0 ? 1.0 : 0.0);
-  const double bound_by_readers = readers * load.capacity / (reads + readers * writes);
+  const double cost = reads + readers * writes;
+  double bound_by_readers = readers * load.capacity / cost;
+  // The product can overflow although the result doesn't.
+  if (bound_by_readers == infinity) bound_by_readers = readers / cost * load.capacity;
   // With no reads, the replicas only apply the leader's writes, so the two limits are equal.
   return writes > 0 ? std::min(bound_by_readers, load.capacity / writes) : bound_by_readers;
 }
 
 double speedup(const ReadScaling& load, std::uint32_t replicas) {
-  return request_ceiling(load, replicas) / load.capacity;
+  check(load);
+  return request_ceiling({1, load.read_share, load.leader_reads}, replicas);
 }
 
 double speedup_limit(const ReadScaling& load) {

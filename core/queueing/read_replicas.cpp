@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -11,20 +12,12 @@ namespace {
 
 using simulation::never;
 
-double checked_share(double share) {
-  if (share >= 0 && share <= 1) return share;
-  throw_out_of_range("read replicas: the share of reads is ", share, ", must be 0 to 1");
-}
-
 }  // namespace
 
 const ReadReplicasOptions& validate(const ReadReplicasOptions& options) {
   rate_in_burst(options.traffic);
-  checked_share(options.read_share);
-  const double speed = options.first_replica_speed;
-  if (!(speed >= 0 && speed < infinity)) {
-    throw_out_of_range("read replicas: the speed is ", speed, ", must be at least 0 and finite");
-  }
+  require_share("read replicas: the share of reads", options.read_share);
+  require_nonnegative("read replicas: the speed", options.first_replica_speed);
   const bool rate = options.service_rate > 0 && options.service_rate < infinity;
   if (!rate || options.replication_delay < 0 || options.keys < 1 || options.sessions < 1) {
     throw_invalid_argument("read replicas: a node serves ", options.service_rate,
@@ -40,7 +33,7 @@ ReadReplicas::ReadReplicas(const ReadReplicasOptions& options, Generator rng)
       apply_work_(rng.split()),
       router_(options.routing, rng.split()),
       requests_(options.retries),
-      read_share_(checked_share(options.read_share)),
+      read_share_(options.read_share),
       service_rate_(options.service_rate),
       delay_(options.replication_delay),
       sessions_(options.sessions),
@@ -59,6 +52,8 @@ void ReadReplicas::set_first_replica_speed() {
 }
 
 void ReadReplicas::change(const ReadReplicasOptions& options) {
+  // After these checks, only the first setter can throw, so no change is left half done.
+  validate(validate(options).retries);
   if (options.traffic != traffic()) set_traffic(options.traffic);
   set_read_share(options.read_share);
   set_replicas(options.replicas);
@@ -71,6 +66,7 @@ void ReadReplicas::change(const ReadReplicasOptions& options) {
 }
 
 void ReadReplicas::advance_to(Time time) {
+  time = std::min(time, simulation::end_of_time);
   for (;;) {
     // Simultaneous events are handled in this order: finished jobs, log entries reaching the
     // replicas, timeouts, retries, new requests.
@@ -87,7 +83,7 @@ void ReadReplicas::advance_to(Time time) {
     const Time timeout = requests_.next_timeout(), retry = requests_.next_retry();
     const Time next =
         std::min(std::min(served, shipped), std::min(std::min(timeout, retry), arrivals_.next()));
-    if (next > time || next == never) break;
+    if (next > time) break;
     now_ = next;
     if (next == served) {
       finish(next_node);
@@ -124,10 +120,12 @@ Time ReadReplicas::next_event() const {
 }
 
 void ReadReplicas::set_read_share(double share) {
-  read_share_ = checked_share(share);
+  require_share("read replicas: the share of reads", share);
+  read_share_ = share;
 }
 
 void ReadReplicas::set_replicas(std::uint32_t replicas) {
+  const bool had_replica = nodes() > 1;
   std::vector<Job> orphans;
   while (nodes_.size() > replicas + std::size_t{1}) {
     const Server& gone = nodes_.back().server;
@@ -135,11 +133,12 @@ void ReadReplicas::set_replicas(std::uint32_t replicas) {
     for (std::size_t i = 0; i < gone.requests().size(); ++i) orphans.push_back(gone.requests()[i]);
     nodes_.pop_back();
   }
-  while (nodes_.size() <= replicas) nodes_.push_back({Server{applying_}, shipped_});
+  nodes_.resize(replicas + std::size_t{1}, {Server{applying_}, shipped_});
   for (const Job& job : orphans) {
     if (requests_.is_current(job.request, job.attempt)) attempt_failed(job.request);
   }
   feed_all_from_waiting();
+  if (!had_replica) set_first_replica_speed();
 }
 
 void ReadReplicas::set_readers(Readers readers) {
@@ -235,7 +234,7 @@ void ReadReplicas::finish(std::uint32_t node) {
     ++nodes_[node].applied;
   } else if (job.kind == Job::write) {
     newest_[job.key] = ++nodes_.front().applied;
-    shipments_.push({now_ + delay_, 1e6 * exponential(apply_work_, service_rate_)});
+    shipments_.push({later_by(now_, delay_), 1e6 * exponential(apply_work_, service_rate_)});
   }
   if (job.kind != Job::apply) answer(job, node);
   feed_from_waiting(node);

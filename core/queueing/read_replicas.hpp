@@ -103,7 +103,7 @@ class ReadReplicas {
   void set_applying(Applying applying);
   void set_retries(const Retries& retries) { requests_.set_retries(retries); }
   /// Applies the six options that have setters above, plus `replicas` and `first_replica_speed`.
-  /// Other options are ignored.
+  /// Other options must be valid, but are ignored.
   void change(const ReadReplicasOptions& options);
 
   /// Adds or removes replicas. A new replica starts with every write that has reached the other

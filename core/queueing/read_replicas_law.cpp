@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "internal/arguments.hpp"
 #include "order/bisect.hpp"
 #include "queueing/erlang.hpp"
 #include "queueing/read_ceiling.hpp"
@@ -114,7 +115,8 @@ double request_capacity(const ReadReplicasOptions& options, std::uint32_t replic
 
 std::uint32_t readers_of(const ReadReplicasOptions& options) {
   if (options.readers == Readers::leader) return 1;
-  return std::max(1u, options.replicas + (options.readers == Readers::all ? 1u : 0u));
+  const std::uint32_t leader = options.readers == Readers::all ? 1 : 0;
+  return std::max({1u, options.replicas, options.replicas + leader});  // the sum may wrap around
 }
 
 NodeLoad load_of(const ReadReplicasOptions& options, std::uint32_t node) {
@@ -142,9 +144,7 @@ std::optional<double> mean_time_law(const ReadReplicasOptions& options) {
 }
 
 std::optional<double> time_quantile_law(const ReadReplicasOptions& options, double share) {
-  if (!(share >= 0 && share <= 1)) {
-    throw_out_of_range("read replicas: the share is ", share, ", must be 0 to 1");
-  }
+  require_share("read replicas: the share", share);
   check_load(options);
   if (share == 1) return std::nullopt;
   if (is_one_line(options)) {
@@ -154,6 +154,11 @@ std::optional<double> time_quantile_law(const ReadReplicasOptions& options, doub
   const auto times = times_of(options);
   if (!times) return std::nullopt;
   return bisect_beyond(std::max(times->read_mean, times->write_mean), [&](double seconds) {
+    if (share < 0.5) {  // 1 - share would lose the digits of a small share
+      return -times->read_share * portable_expm1(-seconds / times->read_mean) -
+                 (1 - times->read_share) * portable_expm1(-seconds / times->write_mean) <
+             share;
+    }
     const double beyond = times->read_share * portable_exp(-seconds / times->read_mean) +
                           (1 - times->read_share) * portable_exp(-seconds / times->write_mean);
     return beyond > 1 - share;
@@ -178,8 +183,8 @@ std::optional<double> throughput_law(const ReadReplicasOptions& options) {
 }
 
 std::optional<double> stale_share_law(const ReadReplicasOptions& options) {
-  if (options.replicas == 0 || options.readers == Readers::leader) return 0.0;
   const double writes = writes_of(options);
+  if (options.replicas == 0 || options.readers == Readers::leader) return 0.0;
   const bool spread = options.readers == Readers::replicas || options.routing == Routing::random ||
                       options.routing == Routing::round_robin;
   // In a shared queue, a read waits while the replicas apply writes that came after it.

@@ -46,7 +46,7 @@ double request_capacity(const ReadReplicasOptions& options, std::uint32_t replic
 std::uint32_t readers_of(const ReadReplicasOptions& options);
 
 /// The reads and writes that reach a node each second if reads are spread evenly. Node 0 is the
-/// leader.
+/// leader, and any other number stands for a replica.
 struct NodeLoad {
   double reads = 0, writes = 0;
   double all() const { return reads + writes; }

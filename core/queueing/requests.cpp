@@ -1,16 +1,9 @@
 #include "queueing/requests.hpp"
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::queueing {
-namespace {
-
-// A timeout or pause near `never` would overflow into the past.
-Time later_by(Time delay, Time now) {
-  return now > simulation::never - delay ? simulation::never : now + delay;
-}
-
-}  // namespace
 
 const Retries& validate(const Retries& retries) {
   if (retries.timeout <= 0 || retries.attempts < 1 || retries.pause < 0) {
@@ -26,38 +19,47 @@ std::uint32_t Requests::open(const Request& request) {
   std::uint32_t attempt = 0;
   if (free_.empty()) {
     requests_.push_back(request);
+    is_open_.push_back(true);
   } else {
     place = free_.back();
     free_.pop_back();
     attempt = requests_[place].attempt;
     requests_[place] = request;
+    is_open_[place] = true;
   }
   requests_[place].attempt = attempt;
   requests_[place].attempts = 0;
   return place;
 }
 
+// A slot that was closed twice would be handed to two requests.
+Request& Requests::open_request(std::uint32_t place) {
+  if (!is_open_.at(place)) throw_out_of_range("requests: slot ", place, " is closed");
+  return requests_[place];
+}
+
 void Requests::attempt(std::uint32_t place, Time now) {
-  Request& request = requests_.at(place);
+  Request& request = open_request(place);
   ++request.attempt;
   ++request.attempts;
   if (retries_.timeout == simulation::never) return;
-  timeouts_.push_by_time({later_by(retries_.timeout, now), place, request.attempt});
+  timeouts_.push_by_time({later_by(now, retries_.timeout), place, request.attempt});
 }
 
 bool Requests::give_up_attempt(std::uint32_t place, Time now) {
-  Request& request = requests_.at(place);
+  Request& request = open_request(place);
   if (request.attempts >= retries_.attempts) {
     close(place);
     return false;
   }
   ++request.attempt;
-  retries_due_.push_by_time({later_by(retries_.pause, now), place, request.attempt});
+  retries_due_.push_by_time({later_by(now, retries_.pause), place, request.attempt});
   return true;
 }
 
 void Requests::close(std::uint32_t place) {
-  ++requests_.at(place).attempt;  // messages and timers of the old attempt no longer match
+  ++open_request(place).attempt;  // messages and timers of the old attempt no longer match
+  is_open_[place] = false;
   free_.push_back(place);
 }
 

@@ -42,6 +42,8 @@ struct Request {
   std::uint32_t attempts = 0;  ///< attempts made for this request
 };
 
+/// attempt(), give_up_attempt() and close() throw std::out_of_range unless the slot is open, and so
+/// do pop_timeout() and pop_retry() if nothing is due.
 class Requests {
  public:
   explicit Requests(const Retries& retries) : retries_(validate(retries)) {}
@@ -97,9 +99,11 @@ class Requests {
   };
 
   Due pop(Line<Alarm>& alarms);
+  Request& open_request(std::uint32_t place);
 
   Retries retries_;
   std::vector<Request> requests_;
+  std::vector<bool> is_open_;  // by slot
   std::vector<std::uint32_t> free_;
   Line<Alarm> timeouts_, retries_due_;
 };

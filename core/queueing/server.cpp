@@ -1,11 +1,13 @@
 #include "queueing/server.hpp"
 
-#include "random/elementary.hpp"
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::queueing {
 
 void Server::add(Job job, Time now) {
+  if (!(job.work >= 0))
+    throw_out_of_range("server: the work is ", job.work, ", must be at least 0");
   job.entered = now;
   (job.kind == Job::apply ? log_ : requests_).push(job);
   if (!serving()) begin(now);
@@ -23,9 +25,7 @@ Job Server::finish() {
 }
 
 void Server::set_speed(double speed, Time now) {
-  if (!(speed >= 0 && speed < infinity)) {
-    throw_out_of_range("server: the speed is ", speed, ", must be at least 0 and finite");
-  }
+  require_nonnegative("server: the speed", speed);
   speed_ = speed;
   if (!serving()) begin(now);
 }
@@ -38,7 +38,9 @@ void Server::begin(Time now) {
   current_ = line.front();
   line.pop();
   began_ = now;
-  done_at_ = now + simulation::microseconds(current_.work / speed_);
+  // `never` would mean that no job is in service.
+  done_at_ = std::min(later_by(now, simulation::microseconds(current_.work / speed_)),
+                      simulation::never - 1);
 }
 
 bool Server::log_is_next() const {

@@ -42,7 +42,8 @@ class Server {
  public:
   explicit Server(Applying applying = Applying::in_line) : applying_(applying) {}
 
-  /// Enqueues the job and sets its `entered` to `now`.
+  /// Enqueues the job and sets its `entered` to `now`. Throws std::out_of_range unless its work is
+  /// at least 0.
   void add(Job job, Time now);
 
   /// When the job in service will finish; `never` if no job is in service.

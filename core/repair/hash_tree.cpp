@@ -41,6 +41,11 @@ HashTree::HashTree(int levels) : levels_(checked(levels)), nodes_(std::size_t{2}
   }
 }
 
+std::uint64_t HashTree::hash(std::uint32_t node) const {
+  if (node == 0 || node >= nodes_.size()) throw_out_of_range("hash tree: there is no node ", node);
+  return nodes_[node];
+}
+
 std::uint32_t HashTree::leaf_of(std::uint64_t key) const {
   return levels_ == 0 ? 0 : static_cast<std::uint32_t>(mix(key, 0) >> (64 - levels_));
 }

@@ -37,8 +37,8 @@ class HashTree {
   void change(std::uint64_t key, std::uint64_t old_version, std::uint64_t new_version);
 
   /// The hash of a tree node. The root is 1, node i has children 2i and 2i + 1, and leaves are
-  /// last. Throws std::out_of_range beyond the last leaf.
-  std::uint64_t hash(std::uint32_t node) const { return nodes_.at(node); }
+  /// last. Throws std::out_of_range if there is no such node.
+  std::uint64_t hash(std::uint32_t node) const;
 
  private:
   int levels_;

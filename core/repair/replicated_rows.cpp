@@ -1,6 +1,7 @@
 #include "repair/replicated_rows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "text/error.hpp"
@@ -34,9 +35,9 @@ ReplicatedRowsOptions checked(const ReplicatedRowsOptions& options) {
 }  // namespace
 
 std::string describe(const RowMessage& message) {
-  constexpr const char* names[] = {"write",  "hint",   "handoff", "read",
-                                   "answer", "repair", "hashes",  "rows"};
-  std::string text = names[static_cast<std::size_t>(message.kind)];
+  constexpr std::array names{"write",  "hint",   "handoff", "read",
+                             "answer", "repair", "hashes",  "rows"};
+  std::string text = names.at(static_cast<std::size_t>(message.kind));
   for (const auto& [row, copy] : message.rows)
     append(text, {", row ", row, " version ", copy.version});
   return text;
@@ -59,6 +60,7 @@ ReplicatedRows::ReplicatedRows(const ReplicatedRowsOptions& options, Generator r
 }
 
 std::uint32_t ReplicatedRows::leaf_of(RowId row) const {
+  check_row(row);
   return (row << options_.tree_levels) / options_.rows;
 }
 
@@ -71,9 +73,7 @@ bool ReplicatedRows::take(NodeId node, const RowMessage::Row& row) {
 }
 
 void ReplicatedRows::put(RowId row, bool deleted) {
-  if (row >= options_.rows) {
-    throw_out_of_range("replicated rows: there is no row ", row, ", only ", options_.rows);
-  }
+  check_row(row);
   const RowCopy copy{++versions_, deleted, age()};
   NodeId keeper = options_.copies;  // the next fallback node
   for (NodeId owner = 0; owner < options_.copies; ++owner) {
@@ -144,7 +144,7 @@ bool ReplicatedRows::agrees() const {
 }
 
 void ReplicatedRows::read(RowId row) {
-  static_cast<void>(copy(0, row));
+  check_row(row);
   Reading reading{row, ++reads_, 0};
   for (NodeId node = 0; node < options_.copies; ++node) {
     if (!up(node)) continue;
@@ -275,6 +275,11 @@ void ReplicatedRows::receive(NodeId from, NodeId to, const RowMessage& message) 
     case Kind::rows:
       return answer_rows(from, to, message);
   }
+}
+
+void ReplicatedRows::check_row(RowId row) const {
+  if (row < options_.rows) return;
+  throw_out_of_range("replicated rows: there is no row ", row, ", only ", options_.rows);
 }
 
 void ReplicatedRows::check_node(NodeId node) const {

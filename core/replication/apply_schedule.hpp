@@ -24,7 +24,7 @@ using simulation::Time;
 
 class ApplySchedule {
  public:
-  /// Adds an entry that arrives now and takes `work` to apply (at least 0, not checked).
+  /// Adds an entry that arrives now and takes `work` to apply. Negative work counts as 0.
   void append(Time now, Time work);
 
   /// Forgets all entries but the first `length`.

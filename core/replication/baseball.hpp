@@ -16,6 +16,7 @@
 #include <cstdint>
 
 #include "../random/generator.hpp"
+#include "../text/error.hpp"
 
 namespace distributed::replication {
 
@@ -32,6 +33,8 @@ enum class BaseballReader : std::uint8_t {
 /// home team has 0 to 5.
 using ScoresRead = std::array<int, 18>;
 constexpr std::size_t score_index(std::size_t visitors, std::size_t home) {
+  if (visitors > 2 || home > 5)
+    throw_out_of_range("baseball: the score was never ", visitors, "-", home);
   return 6 * visitors + home;
 }
 

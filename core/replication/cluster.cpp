@@ -1,5 +1,9 @@
 #include "replication/cluster.hpp"
 
+#include <algorithm>
+#include <array>
+
+#include "order/counter.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
 
@@ -8,7 +12,8 @@ namespace distributed::replication {
 simulation::Network network_with_clients(std::size_t nodes, const simulation::Latency& link,
                                          double loss, const simulation::Latency& client_link,
                                          double client_loss, std::size_t clients) {
-  simulation::Network network(nodes + clients, link, loss);
+  std::size_t all = nodes;
+  simulation::Network network(count_up(all, "Database: the number of nodes", clients), link, loss);
   for (auto client = static_cast<NodeId>(nodes); client < network.size(); ++client) {
     for (NodeId node = 0; node < nodes; ++node) {
       network.set_latency(node, client, client_link);
@@ -21,9 +26,8 @@ simulation::Network network_with_clients(std::size_t nodes, const simulation::La
 }
 
 std::string_view name_of(DatabaseMessageKind kind) {
-  static constexpr std::string_view names[] = {"write",        "data", "ack",  "answer",
-                                               "anti-entropy", "read", "reply"};
-  return names[static_cast<std::size_t>(kind)];
+  constexpr std::array names{"write", "data", "ack", "answer", "anti-entropy", "read", "reply"};
+  return names.at(static_cast<std::size_t>(kind));
 }
 
 void Database::partition(const std::vector<std::vector<NodeId>>& groups) {
@@ -72,14 +76,15 @@ void Database::check_node(NodeId node) const {
   if (node >= size()) throw_out_of_range("Database: there is no node ", node, " among ", size());
 }
 
-NodeId Database::checked_client(std::size_t which) const {
+NodeId Database::client(std::size_t which) const {
   if (which >= clients_) {
     throw_out_of_range("Database: there is no client ", which, " among ", clients_);
   }
-  return client(which);
+  return static_cast<NodeId>(size() + which);
 }
 
 bool Database::acked(NodeId node) const {
+  check_node(node);
   return !writes_.empty() && !writes_.back().lost && writes_.back().had(node);
 }
 
@@ -159,7 +164,9 @@ bool Database::reachable(NodeId from, NodeId to) const {
 }
 
 Time Database::way(NodeId from, NodeId to) const {
-  return from == to ? 0 : static_cast<Time>(network().latency(from, to).mean());
+  // A Pareto latency's mean can be infinite, and a write's expected latency adds up four of these.
+  constexpr auto longest = static_cast<double>(simulation::end_of_time / 2);
+  return from == to ? 0 : static_cast<Time>(std::min(network().latency(from, to).mean(), longest));
 }
 
 }  // namespace distributed::replication

@@ -101,7 +101,8 @@ class Database {
   std::size_t size() const { return network().size() - clients_; }
 
   /// The network id of client `which`, counted from 0. Clients are numbered after the nodes.
-  NodeId client(std::size_t which = 0) const { return static_cast<NodeId>(size() + which); }
+  /// This and the functions below throw std::out_of_range if there is no such client or node.
+  NodeId client(std::size_t which = 0) const;
 
   virtual Role role(NodeId node) const = 0;
 
@@ -145,9 +146,6 @@ class Database {
 
   /// Throws std::out_of_range unless it is a database node.
   void check_node(NodeId node) const;
-
-  /// Like client(), but throws std::out_of_range if there is no such client.
-  NodeId checked_client(std::size_t which) const;
 
   /// Adds and returns the record of a write that a client sends now.
   WriteRecord& begin_write(std::int64_t value);

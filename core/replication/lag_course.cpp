@@ -6,7 +6,9 @@ namespace distributed::replication {
 
 std::vector<double> lag_course(const SingleLeader& cluster, NodeId node, Time from, Time to,
                                int steps) {
-  if (steps < 1) throw_invalid_argument("lag course: there must be a step");
+  if (steps < 1 || from < 0 || to < from)
+    throw_invalid_argument("lag course: needs steps >= 1 and 0 <= from <= to");
+  if (node >= cluster.size()) throw_out_of_range("lag course: there is no node ", node);
   struct Seen {
     Time written, visible;
   };
@@ -16,8 +18,9 @@ std::vector<double> lag_course(const SingleLeader& cluster, NodeId node, Time fr
   }
   std::vector<double> course;
   std::size_t oldest = 0;
-  for (int step = 0; step <= steps; ++step) {
-    const Time at = from + (to - from) * step / steps;
+  for (Time step = 0; step <= steps; ++step) {
+    // In two parts, because (to - from) * step can overflow.
+    const Time at = from + (to - from) / steps * step + (to - from) % steps * step / steps;
     while (oldest < writes.size() && writes[oldest].visible <= at) ++oldest;
     const bool behind = oldest < writes.size() && writes[oldest].written <= at;
     course.push_back(behind ? simulation::to_seconds(at - writes[oldest].written) : 0);

@@ -14,7 +14,8 @@ namespace distributed::replication {
 
 /// The node's lag in seconds at `steps` + 1 evenly spaced instants, from `from` to `to`. `to` must
 /// not be after cluster.now(). Only writes in the current leader's log count, not those that a
-/// failover discarded. Throws std::invalid_argument if `steps` is less than 1.
+/// failover discarded. Throws std::invalid_argument unless steps >= 1 and 0 <= from <= to,
+/// and std::out_of_range if there is no such node.
 std::vector<double> lag_course(const SingleLeader& cluster, NodeId node, Time from, Time to,
                                int steps);
 

@@ -69,7 +69,7 @@ bool Leaderless::Progress::awaits(NodeId node) const {
 }
 
 void Leaderless::check(const LeaderlessRequest& by) const {
-  checked_client(by.client);
+  client(by.client);  // throws if there is none
   for (const NodeId node : by.spares) check_node(node);
   for (const NodeId node : by.targets) {
     check_node(node);
@@ -354,12 +354,11 @@ LeaderlessMessage Leaderless::state_of(NodeId node, Kind kind, std::uint32_t ope
 
 void Leaderless::take(NodeId node, const LeaderlessMessage& message) {
   if (options_.policy) return merge(node, message.clock);
-  const std::uint32_t version_taken = message.version;
   const std::uint32_t before = version(node);
-  if (version_taken <= before) return;
-  nodes_[node].log.push_back({version_taken, message.value, now()});
+  if (message.version <= before) return;
+  nodes_[node].log.push_back({message.version, message.value, now()});
   // A later version replaces the earlier ones.
-  for (std::uint32_t number = before + 1; number <= version_taken; ++number) {
+  for (std::uint32_t number = before + 1; number <= message.version; ++number) {
     writes_[number - 1].arrived(node, now());
   }
   compare_all_soon();

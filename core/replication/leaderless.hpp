@@ -143,8 +143,6 @@ class Leaderless : public Cluster<LeaderlessMessage> {
   /// Throws std::invalid_argument unless the interval is above 0.
   void set_anti_entropy_interval(Time interval);
 
-  void set_skips_down_nodes(bool skips) { options_.skips_down_nodes = skips; }
-
   // Without a policy, all version vectors are empty, and there are no siblings or conflicts.
 
   /// The version vector of all writes that the replica has.
@@ -165,7 +163,10 @@ class Leaderless : public Cluster<LeaderlessMessage> {
   /// All conflicts in the order in which they were found, each pair once.
   const std::vector<Conflict>& conflicts() const { return conflicts_.all(); }
 
-  Role role(NodeId) const override { return Role::peer; }
+  Role role(NodeId node) const override {
+    check_node(node);
+    return Role::peer;
+  }
 
   /// Every version that the replica has stored, oldest first; empty at the start.
   const std::vector<Version>& log(NodeId node) const { return nodes_.at(node).log; }

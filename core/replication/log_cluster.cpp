@@ -1,7 +1,9 @@
 #include "replication/log_cluster.hpp"
 
 #include <algorithm>
+#include <array>
 
+#include "replication/cluster.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
@@ -22,21 +24,15 @@ simulation::Network network_of(const LogClusterOptions& options) {
       options.fencing_delay <= 0 || options.repeat_after <= 0) {
     throw_invalid_argument("LogCluster: all durations must be above 0");
   }
-  simulation::Network network(options.nodes + 1, options.link);
-  const auto client = static_cast<NodeId>(options.nodes);
-  for (NodeId node = 0; node < client; ++node) {
-    network.set_latency(node, client, options.client_link);
-    network.set_latency(client, node, options.client_link);
-  }
-  return network;
+  return network_with_clients(options.nodes, options.link, 0, options.client_link, 0);
 }
 
 }  // namespace
 
 std::string describe(const LogClusterMessage& message) {
-  constexpr const char* names[] = {"write #",      "done #", "refused #", "append at ", "ack of ",
-                                   "vote request", "vote",   "election ", "answer ",    "sync"};
-  std::string text = names[static_cast<std::size_t>(message.kind)];
+  constexpr std::array names{"write #",      "done #", "refused #", "append at ", "ack of ",
+                             "vote request", "vote",   "election ", "answer ",    "sync"};
+  std::string text = names.at(static_cast<std::size_t>(message.kind));
   if (text.back() == '#' || text.back() == ' ') text += std::to_string(message.number);
   if (message.kind == Kind::write) return text + ", value " + std::to_string(message.value);
   if (message.kind == Kind::append) text += ", length " + std::to_string(message.log.size());

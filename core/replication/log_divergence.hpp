@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "../order/stable_sort.hpp"
+#include "../text/error.hpp"
 
 namespace distributed::replication {
 
@@ -34,16 +35,20 @@ bool contradict(const std::vector<Entry>& a, const std::vector<Entry>& b) {
   return common < a.size() && common < b.size();
 }
 
-/// The length of the prefix common to all logs. `logs` must not be empty (not checked).
+/// The length of the prefix common to all logs. Throws std::invalid_argument if there is no log, or
+/// one is null.
 template <typename Entry>
 std::size_t common_length(const std::vector<const std::vector<Entry>*>& logs) {
+  if (logs.empty() || std::find(logs.begin(), logs.end(), nullptr) != logs.end()) {
+    throw_invalid_argument("logs: there must be a log, and none may be null");
+  }
   std::size_t length = logs.front()->size();
   for (const auto* log : logs) length = (std::min)(length, common_length(*logs.front(), *log));
   return length;
 }
 
 /// The common prefix, followed by the remaining entries of all logs, without duplicates and stably
-/// sorted by `earlier`. `logs` must not be empty (not checked).
+/// sorted by `earlier`. Throws as common_length() does.
 template <typename Entry, typename Earlier>
 std::vector<Entry> merged(const std::vector<const std::vector<Entry>*>& logs, Earlier earlier) {
   const std::size_t common = common_length(logs);

@@ -3,17 +3,13 @@
 #include <cmath>
 #include <numbers>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
 namespace {
-
-void check(const char* name, double value) {
-  if (value >= 0 && value < infinity) return;
-  throw_out_of_range("lost writes: the ", name, " is ", value, ", must be at least 0 and finite");
-}
 
 // The Poisson probability of `count`, built up from P(0) = e^-mean. The mean must be below 700, so
 // that P(0) does not underflow.
@@ -23,6 +19,14 @@ double poisson_from_none(double mean, std::size_t count) {
     probability *= mean / static_cast<double>(k);
   }
   return probability;
+}
+
+// x - log(1 + x). Near 0 the difference would lose its digits, so there it comes from the series.
+double log_shortfall(double x) {
+  if (std::fabs(x) > 0.01) return x - portable_log1p(x);
+  double sum = 0;
+  for (int power = 10; power >= 2; --power) sum = 1.0 / power - x * sum;
+  return x * x * sum;
 }
 
 // The Poisson probability of `count` for a large mean, from Stirling's series and the deviance.
@@ -36,15 +40,15 @@ double poisson_near_mean(double mean, std::size_t count) {
   const double k = static_cast<double>(count), x = (mean - k) / k, z = 1 / (k * k);
   const double stirling =
       (1.0 / 12 - z * (1.0 / 360 - z * (1.0 / 1260 - z * (1.0 / 1680 - z / 1188)))) / k;
-  const double deviance = k * (x - portable_log1p(x));
+  const double deviance = k * log_shortfall(x);
   return portable_exp(-stirling - deviance) / std::sqrt(2 * std::numbers::pi * k);
 }
 
 }  // namespace
 
 double expected_lost_writes(double writes_per_second, double lag_seconds) {
-  check("rate", writes_per_second);
-  check("lag", lag_seconds);
+  require_nonnegative("lost writes: the rate", writes_per_second);
+  require_nonnegative("lost writes: the lag", lag_seconds);
   return writes_per_second * lag_seconds;
 }
 
@@ -54,14 +58,16 @@ double none_lost_probability(double writes_per_second, double lag_seconds) {
 
 double lost_probability(double writes_per_second, double lag_seconds, std::size_t writes) {
   const double mean = expected_lost_writes(writes_per_second, lag_seconds);
-  if (writes > 0) check("product of both", mean);
+  if (writes > 0) require_nonnegative("lost writes: the product of rate and lag", mean);
   if (mean == infinity) return 0;
   return mean < 700 ? poisson_from_none(mean, writes) : poisson_near_mean(mean, writes);
 }
 
 std::vector<std::size_t> losses_of_failovers(const SingleLeader& fresh, double writes_per_second,
                                              Time writing, std::size_t failovers, Generator& rng) {
-  check("rate", writes_per_second);
+  if (writing < 0 || writing > simulation::end_of_time) {
+    throw_out_of_range("lost writes: cannot write for ", writing, " microseconds");
+  }
   // Time is in whole microseconds: with a higher rate all writes would fall into one microsecond,
   // and the loop would never end.
   if (!(writes_per_second > 0 && writes_per_second <= 1e6)) {

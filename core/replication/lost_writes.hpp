@@ -34,7 +34,7 @@ double lost_probability(double writes_per_second, double lag_seconds, std::size_
 /// Simulates `failovers` failovers and returns how many of them lost 0, 1, 2, ... acknowledged
 /// writes. Each starts from a copy of `fresh` and takes random writes for the duration `writing`.
 /// Then the leader crashes, and the replica with the least lag takes over. Throws std::out_of_range
-/// unless the rate is above 0 and at most a million.
+/// unless the rate is above 0 and at most a million, and `writing` is 0 to end_of_time.
 std::vector<std::size_t> losses_of_failovers(const SingleLeader& fresh, double writes_per_second,
                                              Time writing, std::size_t failovers, Generator& rng);
 

@@ -27,10 +27,6 @@ const MultiLeaderOptions& checked(const MultiLeaderOptions& options) {
   return options;
 }
 
-bool is_leader(const MultiLeaderOptions& options, NodeId node) {
-  return std::binary_search(options.leaders.begin(), options.leaders.end(), node);
-}
-
 simulation::Network network_of(const MultiLeaderOptions& options) {
   simulation::Network network = network_with_clients(
       options.nodes, options.local_link, options.loss, options.client_link, 0, options.clients);
@@ -76,7 +72,7 @@ MultiLeader::MultiLeader(const MultiLeaderOptions& options, Generator rng)
 }
 
 std::uint32_t MultiLeader::write_from(std::size_t which, NodeId leader, std::int64_t value) {
-  const NodeId from = checked_client(which);
+  const NodeId from = client(which);
   if (!leads(leader)) throw_invalid_argument("MultiLeader: only a leader takes writes");
   const std::uint32_t write = begin_write_at(leader, value, from);
   if (redirects()) retries_.add(write);
@@ -252,11 +248,17 @@ void MultiLeader::reconnect(NodeId from, NodeId to) {
   }
 }
 
+bool MultiLeader::leads(NodeId node) const {
+  return std::binary_search(leaders().begin(), leaders().end(), node);
+}
+
 Role MultiLeader::role(NodeId node) const {
-  return is_leader(options_, node) ? Role::leader : Role::replica;
+  check_node(node);
+  return leads(node) ? Role::leader : Role::replica;
 }
 
 NodeId MultiLeader::leader_of(NodeId node) const {
+  check_node(node);
   const auto after = std::upper_bound(leaders().begin(), leaders().end(), node);
   return after == leaders().begin() ? leaders().front() : *(after - 1);
 }

@@ -199,7 +199,7 @@ class MultiLeader : public Cluster<MultiLeaderMessage> {
   bool should_resend(std::uint32_t write) const;
   void send_write(std::uint32_t write);
 
-  bool leads(NodeId node) const { return role(node) == Role::leader; }
+  bool leads(NodeId node) const;
   void accept(NodeId leader, std::uint32_t write);
   void take_write(NodeId leader, std::uint32_t write);
   void answer_what_is_safe(NodeId leader);

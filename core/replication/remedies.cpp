@@ -3,15 +3,17 @@
 #include <algorithm>
 
 #include "hash/mix.hpp"
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
+#include "replication/retries.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
 
 void Session::wrote(std::uint32_t write, Time now) {
   written_ = std::max(written_, write);
-  wrote_at_ = now;
+  window_ends_ = deadline(now, window_);
 }
 
 void Session::saw(std::uint32_t write) {
@@ -26,7 +28,7 @@ Session::Plan Session::next_read(NodeId leader, std::span<const NodeId> candidat
     case Remedy::leader:
       return {leader, 0};
     case Remedy::leader_after_write:
-      if (now - wrote_at_ < window_) return {leader, 0};
+      if (now < window_ends_) return {leader, 0};
       break;
     case Remedy::wait_for_position:
       return {candidates[uniform_below(rng, count)], newest()};
@@ -39,16 +41,9 @@ Session::Plan Session::next_read(NodeId leader, std::span<const NodeId> candidat
 }
 
 double leader_read_share(double writes_per_second, double window_seconds) {
-  if (!(writes_per_second >= 0 && writes_per_second < infinity && window_seconds >= 0 &&
-        window_seconds < infinity)) {
-    throw_out_of_range("session: ", writes_per_second, " writes a second and ", window_seconds,
-                       " s must be at least 0 and finite");
-  }
+  require_nonnegative("session: the rate of writes", writes_per_second);
+  require_nonnegative("session: the window", window_seconds);
   return -portable_expm1(-writes_per_second * window_seconds);
-}
-
-double position_wait_probability(const ApplyLoad& load, double seconds) {
-  return lag_exceeds_probability(load, seconds);
 }
 
 double mean_position_wait(const ApplyLoad& load, double seconds) {

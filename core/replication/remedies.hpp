@@ -85,7 +85,8 @@ class Session {
  private:
   Remedy remedy_;
   std::uint32_t number_, written_ = 0, read_ = 0;
-  Time window_, wrote_at_ = -simulation::end_of_time;
+  Time window_;
+  Time window_ends_ = -simulation::never;
 };
 
 /// The share of its reads that a client sends to the leader, if it reads there for `window_seconds`
@@ -93,11 +94,9 @@ class Session {
 /// least 0 and finite.
 double leader_read_share(double writes_per_second, double window_seconds);
 
-/// For a read `seconds` (t) after the commit of the write that it needs, these return the
-/// probability that it must wait, p = e^(-(mu - lambda) t), and the mean wait in seconds over all
-/// such reads, p/(mu - lambda), which is infinite if lambda >= mu. They throw as the functions in
-/// lag/apply_queue_law.hpp do.
-double position_wait_probability(const ApplyLoad& load, double seconds);
+/// For a read `seconds` (t) after the commit of the write that it needs, the mean wait in seconds:
+/// p/(mu - lambda), where p is lag_exceeds_probability(), the probability that it must wait. It is
+/// infinite if lambda >= mu. Throws as the functions in lag/apply_queue_law.hpp do.
 double mean_position_wait(const ApplyLoad& load, double seconds);
 
 }  // namespace distributed::replication

@@ -18,6 +18,7 @@ double ReplicaSetSettings::way(NodeId a, NodeId b) const {
 }
 
 void ReplicaSetSettings::set_ways(SingleLeader& cluster) const {
+  if (cluster.size() < nodes) throw_out_of_range("ReplicaSet: the cluster needs ", nodes, " nodes");
   for (NodeId a = 0; a < nodes; ++a) {
     for (NodeId b = 0; b < nodes; ++b) {
       if (a != b) cluster.network().set_latency(a, b, Latency::constant(seconds(way(a, b))));
@@ -48,10 +49,10 @@ ReplicaSet::ReplicaSet(std::uint64_t seed)
 void ReplicaSet::change(const Settings& settings) {
   if (settings.acks < 1 || settings.acks >= static_cast<int>(Settings::nodes) ||
       settings.ack_timeout_ms <= 0 || settings.link_ms < 0 || settings.apply_ms < 0 ||
-      settings.rate <= 0) {
+      settings.rate <= 0 || settings.rate > 1'000'000) {
     throw_invalid_argument(
         "ReplicaSet: needs 1 <= acks <= 3, ack_timeout_ms > 0, link_ms >= 0, apply_ms >= 0 and "
-        "rate > 0");
+        "0 < rate <= 10^6");
   }
   // Ignore changes to apply_ms and rate, which don't affect the latency of a pending write.
   Settings same = settings;
@@ -108,10 +109,7 @@ std::uint32_t ReplicaSet::newer_of(std::uint32_t a, std::uint32_t b) const {
 }
 
 void ReplicaSet::come(Time at) {
-  coming_.push_back(at);
-  for (std::size_t i = coming_.size() - 1; i > 0 && coming_[i] < coming_[i - 1]; --i) {
-    std::swap(coming_[i], coming_[i - 1]);
-  }
+  coming_.insert(std::upper_bound(coming_.begin(), coming_.end(), at), at);
 }
 
 void ReplicaSet::others_write() {
@@ -226,16 +224,6 @@ std::vector<std::uint32_t> ReplicaSet::diverged() const {
   return writes;
 }
 
-double ReplicaSet::applied_share(NodeId node, std::size_t entry) const {
-  if (entry < cluster_.applied(node)) return 1;
-  const std::vector<LogEntry>& log = cluster_.log(node);
-  const Time end = cluster_.visible_at(node, log.at(entry).write);
-  if (end == never) return 0;
-  const Time before = entry > 0 ? cluster_.visible_at(node, log[entry - 1].write) : 0;
-  const Time begin = std::max(before, cluster_.writes()[log[entry].write - 1].had_at[node]);
-  return begin < now() ? double(now() - begin) / double(end - begin) : 0;
-}
-
 std::size_t ReplicaSet::longest_log() const {
   std::size_t longest = 0;
   for (NodeId node = 0; node < Settings::nodes; ++node) {
@@ -259,14 +247,6 @@ Time ReplicaSet::furthest_behind() const {
   return furthest;
 }
 
-bool ReplicaSet::waits_for_acks() const {
-  if (settings_.mode != ReplicationMode::semi_synchronous || cluster_.degraded()) return false;
-  const std::vector<LogEntry>& log = cluster_.log(leader());
-  const bool is_inherited = log.back().epoch <= failovers_;
-  return cluster_.up(leader()) && !is_inherited &&
-         !cluster_.writes()[log.back().write - 1].confirmed;
-}
-
 Time ReplicaSet::next_event() const {
   Time next = cluster_.next_event();
   if (!coming_.empty()) next = std::min(next, coming_.front());
@@ -280,7 +260,8 @@ Time ReplicaSet::next_event() const {
 }
 
 void ReplicaSet::advance_to(Time time) {
-  for (Time next = next_event(); next <= time && next != never; next = next_event()) {
+  time = std::min(time, simulation::end_of_time);  // the clock never gets to a later event
+  for (Time next = next_event(); next <= time; next = next_event()) {
     cluster_.advance_to(next);
     for (; !coming_.empty() && coming_.front() <= next; coming_.erase(coming_.begin())) {
       cluster_.write(0);
@@ -295,9 +276,7 @@ void ReplicaSet::advance_to(Time time) {
 }
 
 std::vector<ReplicaSetEvent> ReplicaSet::take_events() {
-  std::vector<ReplicaSetEvent> events;
-  events.swap(events_);
-  return events;
+  return std::exchange(events_, {});
 }
 
 void ReplicaSet::note() {

@@ -100,7 +100,7 @@ class ReplicaSet {
   const Settings& settings() const { return settings_; }
   /// Applies to messages that are sent and writes that arrive from now on. Throws
   /// std::invalid_argument unless 1 <= acks <= 3, ack_timeout_ms > 0, link_ms >= 0, apply_ms >= 0 and
-  /// rate > 0.
+  /// 0 < rate <= 10^6.
   void change(const Settings& settings);
   void set_remedy(Remedy remedy) { client_.set_remedy(remedy); }
 
@@ -134,8 +134,6 @@ class ReplicaSet {
   /// The expected latency, in milliseconds, of the tracked client's last write with all nodes up;
   /// none if a fault interfered.
   std::optional<double> latency_by_law() const { return expected_latency_; }
-  /// The fraction, 0 to 1, of the log entry at index `entry` that the node has applied.
-  double applied_share(NodeId node, std::size_t entry) const;
   std::size_t longest_log() const;
 
   /// How a read turned out for the client. "Older" and "newest" follow SingleLeader::is_newer().
@@ -178,9 +176,6 @@ class ReplicaSet {
   std::vector<std::uint32_t> diverged() const;
   /// The longest lag_time of the nodes that are up.
   Time furthest_behind() const;
-
-  /// Whether a semi-synchronous leader waits for acknowledgements of its last write.
-  bool waits_for_acks() const;
 
   /// Whether nothing more will happen without further calls.
   bool settled() const { return coming_.empty() && !promotion_ && cluster_.settled(); }

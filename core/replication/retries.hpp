@@ -5,9 +5,8 @@
 //   retries.set_timer(simulation, client, 7, milliseconds(500));   // replaces its earlier timer
 //   if (retries.take_due(7, now)) resend(7);                       // in timer(client, 7)
 //   retries.finish(7);                                             // the answer has arrived
-//
-// Ids are small numbers, such as a write's.
 
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
@@ -16,13 +15,16 @@
 
 namespace distributed::replication {
 
-/// The instant that is `delay` after `now`, or `never` if that is too far off. Neither is negative.
+/// The instant that is `delay` after `now`, or `never` if that is too far off. A negative delay
+/// counts as 0.
 constexpr simulation::Time deadline(simulation::Time now, simulation::Time delay) {
-  return delay < simulation::never - now ? now + delay : simulation::never;
+  if (delay <= 0) return now;
+  return now < simulation::never - delay ? now + delay : simulation::never;
 }
 
 class Retries {
  public:
+  /// No effect if the request is pending already.
   void add(std::uint32_t id);
   /// No effect if the request isn't pending.
   void finish(std::uint32_t id);
@@ -36,8 +38,8 @@ class Retries {
   void set_timer(Simulation& simulation, simulation::NodeId node, std::uint32_t id,
                  simulation::Time delay, std::uint64_t tag = 0) {
     if (!is_pending(id)) return;
-    due_[id] = deadline(simulation.now(), delay);
-    simulation.set_timer(node, delay, tag | id);
+    simulation.set_timer(node, delay, tag | id);  // first, because it throws for an unknown node
+    due_[place_of(id)] = deadline(simulation.now(), delay);
   }
 
   /// Whether the request's current timer is due by now, and not just one that it has replaced. If
@@ -45,8 +47,11 @@ class Retries {
   bool take_due(std::uint32_t id, simulation::Time now);
 
  private:
+  // Where the id is in `pending_`, or belongs.
+  std::size_t place_of(std::uint32_t id) const;
+
   std::vector<std::uint32_t> pending_;
-  std::vector<simulation::Time> due_;  // by id; `never` unless it is pending and has a timer
+  std::vector<simulation::Time> due_;  // for each of `pending_`; `never` without a timer
 };
 
 }  // namespace distributed::replication

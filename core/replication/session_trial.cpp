@@ -33,6 +33,7 @@ void check_extent(const SessionLoad& load, int writes) {
     throw_invalid_argument("session trial: there must be a write, and a read after each");
   }
   const double each = load.read_after + load.read_every * load.reads_each;
+  if (!(each * writes <= 1e12)) throw_out_of_range("session trial: it would overflow the clock");
   constexpr double most_commits = 1e8;
   if (load.apply.commit_rate > most_writes_a_second ||
       !(load.apply.commit_rate * each * writes <= most_commits)) {

@@ -41,9 +41,9 @@ struct SessionTrial {
 };
 
 /// Simulates `writes` writes of the client, each with its reads. Throws std::out_of_range if the
-/// apply queue has no steady state, a time is negative or NaN, or others write more than a million
-/// times a second or 100 million times in all; std::invalid_argument if there is no replica, write
-/// or read.
+/// apply queue has no steady state, a time is negative or NaN, the trial lasts over 10^12 s, or
+/// others write more than a million times a second or 100 million times in all;
+/// std::invalid_argument if there is no replica, write or read.
 SessionTrial try_session(const SessionLoad& load, Remedy remedy, int writes, Generator& rng);
 
 /// The expected values of `missed` with Remedy::none, and of `mean_wait` with

@@ -62,7 +62,7 @@ SingleLeader::SingleLeader(const SingleLeaderOptions& options, Generator rng)
 }
 
 std::uint32_t SingleLeader::write_from(std::size_t which, std::int64_t value, Time apply) {
-  const NodeId from = checked_client(which);
+  const NodeId from = client(which);
   if (apply < 0) throw_invalid_argument("SingleLeader: a write cannot take ", apply, " to apply");
   const std::uint32_t write = begin_write(value).number;
   write_requests_.push_back({from, {.write = write, .value = value, .apply = apply}});
@@ -309,6 +309,11 @@ bool SingleLeader::misses_write(NodeId node, std::uint32_t read) const {
 Time SingleLeader::lag_time(NodeId node) const {
   const std::size_t missing = unseen(node), all = log(leader_).size();
   return missing > 0 ? now() - log(leader_)[all - missing].written_at : 0;
+}
+
+Role SingleLeader::role(NodeId node) const {
+  check_node(node);
+  return node == leader_ ? Role::leader : Role::replica;
 }
 
 std::uint32_t SingleLeader::version(NodeId node) const {

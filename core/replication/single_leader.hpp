@@ -191,7 +191,7 @@ class SingleLeader : public Cluster<SingleLeaderMessage> {
   bool degraded() const { return degraded_; }
 
   NodeId leader() const { return leader_; }
-  Role role(NodeId node) const override { return node == leader_ ? Role::leader : Role::replica; }
+  Role role(NodeId node) const override;
   const std::vector<LogEntry>& log(NodeId node) const { return nodes_.at(node).log; }
 
   std::uint32_t version(NodeId node) const override;

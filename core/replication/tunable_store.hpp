@@ -67,9 +67,10 @@ class TunableStore : public simulation::Cluster<LeaderlessMessage> {
 
   Time lag = 0;
 
-  /// Sends a call and returns its index in calls(). The client's previous call must have been
-  /// answered, unless it is reading several registers at once (not checked). Throws std::out_of_range
-  /// for an unknown client or node, and std::invalid_argument if `staleness` is negative.
+  /// Sends a call and returns its index in calls(). Calls of one client may overlap, but session
+  /// guarantees cover only those that were answered before it sent this one. Throws
+  /// std::out_of_range for an unknown client or node, and std::invalid_argument if `staleness` is
+  /// negative.
   std::size_t call(StoreCall call);
   /// Whether the node would answer the call if it were cut off from all other nodes now. This runs
   /// on a copy of the store, so it changes nothing.

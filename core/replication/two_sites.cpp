@@ -1,6 +1,7 @@
 #include "replication/two_sites.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "history/linearizability.hpp"
 #include "random/distributions.hpp"
@@ -78,6 +79,9 @@ void TwoSites::cut(Cut cut) {
 }
 
 void TwoSites::steady(Time duration) {
+  // All of the requests are drawn now, so there must be room for them.
+  if (duration > simulation::seconds(86400))
+    throw_out_of_range("TwoSites: traffic lasts a day at most");
   for (std::uint32_t client = 0; client < 2; ++client) {
     const auto next = [this] { return milliseconds(10 + exponential(rng_, 1 / 50.0)); };
     for (Time since = next(); since < duration; since += next()) {
@@ -329,7 +333,8 @@ Time TwoSites::next_event() const {
 }
 
 void TwoSites::advance_to(Time time) {
-  for (Time next = next_event(); next <= time && next != never; next = next_event()) {
+  time = std::min(time, simulation::end_of_time);  // the clock never gets to a later event
+  for (Time next = next_event(); next <= time; next = next_event()) {
     cluster_.advance_to(next);
     note();
     std::erase_if(coming_, [=, this](const Coming& each) {
@@ -382,9 +387,7 @@ void TwoSites::note_site(std::uint32_t site) {
 }
 
 std::vector<SiteEvent> TwoSites::take_events() {
-  std::vector<SiteEvent> events;
-  events.swap(events_);
-  return events;
+  return std::exchange(events_, {});
 }
 
 }  // namespace distributed::replication

@@ -131,7 +131,8 @@ class TwoSites {
   /// or 1.
   std::size_t write(std::uint32_t client) { return request(client, true); }
   std::size_t read(std::uint32_t client) { return request(client, false); }
-  /// Both clients write and read at random for `duration`, each about every 60 ms.
+  /// Both clients write and read at random for `duration`, each about every 60 ms. Throws
+  /// std::out_of_range if that is more than a day.
   void steady(Time duration);
 
   const std::vector<SiteRequest>& requests() const { return requests_; }

@@ -21,18 +21,23 @@ double missed_probability(std::size_t nodes, std::size_t copies, std::size_t rea
 }
 
 double missed_share(std::vector<Time> had_at, Time from, Time until, std::size_t read_quorum) {
+  // Subtracting as unsigned numbers can't overflow.
+  const auto length = [](Time begin, Time end) {
+    return static_cast<double>(static_cast<std::uint64_t>(end) - static_cast<std::uint64_t>(begin));
+  };
   // The probability is a staircase that falls whenever a node gets the write.
   stable_sort(had_at);
+  missed_probability(had_at.size(), 0, read_quorum);  // checks the quorum, even if no time passes
   double missed = 0;
   Time since = from;
   for (std::size_t copies = 0; copies <= had_at.size() && since < until; ++copies) {
     const Time to = copies < had_at.size() ? std::min(had_at[copies], until) : until;
     const double probability = missed_probability(had_at.size(), copies, read_quorum);
     if (to <= since) continue;
-    missed += static_cast<double>(to - since) * probability;
+    missed += length(since, to) * probability;
     since = to;
   }
-  return until > from ? missed / static_cast<double>(until - from) : 0;
+  return until > from ? missed / length(from, until) : 0;
 }
 
 Time WriteRecord::latency() const {
@@ -44,8 +49,9 @@ Time WriteRecord::everywhere_at() const {
 }
 
 std::size_t WriteRecord::copies(Time at) const {
-  return static_cast<std::size_t>(
-      std::count_if(had_at.begin(), had_at.end(), [at](Time had) { return had <= at; }));
+  return static_cast<std::size_t>(std::count_if(had_at.begin(), had_at.end(), [at](Time had) {
+    return had <= at && had != simulation::never;
+  }));
 }
 
 double WriteRecord::stale_probability(Time at, std::size_t read_quorum) const {
@@ -54,11 +60,15 @@ double WriteRecord::stale_probability(Time at, std::size_t read_quorum) const {
 
 Figures figures_of(const WriteRecord& write, const std::vector<bool>& up, std::size_t read_quorum,
                    Time now) {
+  if (up.size() != write.had_at.size()) {
+    throw_out_of_range("WriteRecord: it has ", write.had_at.size(), " nodes, not ", up.size());
+  }
   Figures figures;
   // A node that had the write before it went down counts until then.
   std::vector<Time> had_at;
   for (std::size_t node = 0; node < up.size(); ++node) {
-    const bool has = write.had_at.at(node) <= now && !write.lost;
+    const bool has =
+        write.had(static_cast<NodeId>(node)) && write.had_at[node] <= now && !write.lost;
     if (has) had_at.push_back(write.had_at[node]);
     figures.alive += up[node];
     figures.copies += up[node] && has;

@@ -96,7 +96,8 @@ struct Figures {
 };
 
 /// The figures of a write at the instant `now`. Only nodes that are `up` count. Each read asks
-/// `read_quorum` nodes, or all if fewer are up.
+/// `read_quorum` nodes, or all if fewer are up. Throws std::out_of_range unless `up` has an entry
+/// for each node.
 Figures figures_of(const WriteRecord& write, const std::vector<bool>& up, std::size_t read_quorum,
                    Time now);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "order/stable_sort.hpp"
+#include "text/error.hpp"
 
 namespace distributed::simulation {
 namespace {
@@ -10,6 +11,14 @@ namespace {
 constexpr auto later = [](const EventHeap::Key& a, const EventHeap::Key& b) {
   return a.at != b.at ? a.at > b.at : a.order > b.order;
 };
+
+// Freeing a slot that isn't in use would later give it to two events.
+auto key_of(std::vector<EventHeap::Key>& keys, std::uint32_t slot) {
+  const auto found =
+      std::find_if(keys.begin(), keys.end(), [slot](const auto& key) { return key.slot == slot; });
+  if (found == keys.end()) throw_out_of_range("EventHeap: slot ", slot, " has no event");
+  return found;
+}
 
 }  // namespace
 
@@ -26,6 +35,7 @@ std::uint32_t EventHeap::push(Time at) {
 }
 
 std::uint32_t EventHeap::pop() {
+  if (keys_.empty()) throw_out_of_range("EventHeap: there is no event");
   std::pop_heap(keys_.begin(), keys_.end(), later);
   const std::uint32_t slot = keys_.back().slot;
   keys_.pop_back();
@@ -34,14 +44,12 @@ std::uint32_t EventHeap::pop() {
 }
 
 void EventHeap::move(std::uint32_t slot, Time at) {
-  for (Key& key : keys_) {
-    if (key.slot == slot) key.at = at;
-  }
+  key_of(keys_, slot)->at = at;
   std::make_heap(keys_.begin(), keys_.end(), later);
 }
 
 void EventHeap::remove(std::uint32_t slot) {
-  std::erase_if(keys_, [slot](const Key& key) { return key.slot == slot; });
+  keys_.erase(key_of(keys_, slot));
   std::make_heap(keys_.begin(), keys_.end(), later);
   free_.push_back(slot);
 }

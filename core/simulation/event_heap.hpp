@@ -35,14 +35,14 @@ class EventHeap {
   /// Adds an event due at `at` and returns its slot, reusing a free one if possible.
   std::uint32_t push(Time at);
 
-  /// Removes the next event and returns its slot. The heap must not be empty (not checked).
+  /// Removes the next event and returns its slot. Throws std::out_of_range if there is none.
   std::uint32_t pop();
 
-  /// Reschedules the event in `slot`, which must be occupied (not checked). Among events due at the
-  /// same time, it keeps its original insertion order.
+  /// Reschedules the event in `slot`. Among events due at the same time, it keeps its original
+  /// insertion order. Throws std::out_of_range if the slot is free.
   void move(std::uint32_t slot, Time at);
 
-  /// Removes the event in a slot and frees the slot, which must be occupied (not checked).
+  /// Removes the event in a slot and frees the slot. Throws as move() does.
   void remove(std::uint32_t slot);
 
   /// All waiting events, in no particular order.

@@ -37,7 +37,7 @@ class EventQueue {
     }
   }
 
-  /// Takes the next event out; the queue must not be empty (not checked).
+  /// Takes the next event out. Throws std::out_of_range if there is none.
   Event pop() { return std::move(slots_[heap_.pop()]); }
 
   /// A waiting event for which matches(event) holds; null if there is none. Valid until the next

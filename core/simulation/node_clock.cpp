@@ -1,5 +1,7 @@
 #include "simulation/node_clock.hpp"
 
+#include <cmath>
+
 #include "text/error.hpp"
 
 namespace distributed::simulation {
@@ -11,10 +13,16 @@ void NodeClock::check() const {
 }
 
 Time NodeClock::read(Time now) const {
-  return offset + now + static_cast<Time>(static_cast<double>(now) * drift);
+  check();
+  const double gain = static_cast<double>(now) * drift;
+  if (std::fabs(static_cast<double>(now) + gain) + static_cast<double>(offset) > 9e18) {
+    throw_out_of_range("NodeClock: its reading at ", now, " would overflow");
+  }
+  return offset + (now + static_cast<Time>(gain));
 }
 
 Time NodeClock::due(Time now, Time delay) const {
+  if (now < 0 || now > end_of_time) throw_out_of_range("NodeClock: there is no instant ", now);
   if (delay <= 0) return now;
   if (delay >= end_of_time) return never;
   // The quotient can be off by a rounding. A node whose timer fired even a microsecond early would

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "dice.hpp"
+#include "text/error.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -135,6 +136,7 @@ Time Ambush::earliest() const {
 }
 
 Scenario Ambush::next(FaultKinds allowed, Generator rng) {
+  if (!is_ready()) throw_out_of_range("Ambush: no run has been saved");
   constexpr std::uint32_t ways = 4;
   const std::uint32_t turn = runs_++;
   const Opening& opening =

@@ -32,7 +32,7 @@ class Ambush {
   /// The earliest time at which any saved run could be attacked, or 0 if none is saved.
   Time earliest() const;
 
-  /// The next scenario to run. Requires is_ready().
+  /// The next scenario to run. Throws std::out_of_range unless is_ready().
   Scenario next(FaultKinds allowed, Generator rng);
   std::uint32_t runs() const { return runs_; }
 

@@ -1,12 +1,31 @@
 #include "body.hpp"
 
+#include <algorithm>
+
+#include "text/error.hpp"
+
 namespace distributed::workload {
+namespace {
+
+// Without an escape, a quote would end the string early and the rest would be read as JSON.
+void check_plain(std::string_view text) {
+  const auto needs_escape = [](unsigned char letter) {
+    return letter < ' ' || letter == '"' || letter == '\\';
+  };
+  if (std::none_of(text.begin(), text.end(), needs_escape)) return;
+  throw_invalid_argument("Body: \"", text, "\" would need JSON escaping");
+}
+
+}  // namespace
 
 Body Body::of(std::string_view type) {
+  check_plain(type);
   return Body{}.with("type", '"' + std::string(type) + '"');
 }
 
 Body Body::with(std::string_view name, std::string_view json_value) const {
+  check_plain(name);
+  if (!json.ends_with('}')) throw_invalid_argument("Body: its JSON isn't an object");
   Body body = *this;
   body.json.pop_back();
   body.json.append(body.json.size() > 1 ? ",\"" : "\"").append(name).append("\":");

@@ -32,7 +32,8 @@ struct Body {
   std::vector<Member> members{};
 
   static Body of(std::string_view type);
-  /// A copy with one more member. Names and types must not need JSON escaping (not checked).
+  /// A copy with one more member. Throws std::invalid_argument if the name would need JSON escaping
+  /// or `json` isn't an object. So does of(), for such a type.
   Body with(std::string_view name, std::string_view json_value) const;
   Body with(std::string_view name, std::int64_t value) const;
 

@@ -5,6 +5,7 @@
 
 #include "../random/distributions.hpp"
 #include "plan.hpp"
+#include "text/error.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -85,6 +86,7 @@ void Corpus::add(const Scenario& scenario, const Run& run, const TrafficProfile&
 }
 
 Scenario Corpus::pick(Generator& rng) {
+  if (entries_.empty()) throw_out_of_range("Corpus: it is empty");
   const auto any_entry = [&] {
     return &entries_[uniform_below(rng, static_cast<std::uint32_t>(entries_.size()))];
   };

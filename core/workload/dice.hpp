@@ -6,14 +6,16 @@
 #include <initializer_list>
 
 #include "../random/distributions.hpp"
+#include "../text/error.hpp"
 #include "plan.hpp"
 
 namespace distributed::workload {
 
 class Dice {
  protected:
-  /// `nodes` must be at least 2.
-  Dice(std::uint32_t nodes, Generator rng) : nodes_(nodes), rng_(rng) {}
+  Dice(std::uint32_t nodes, Generator rng) : nodes_(nodes), rng_(rng) {
+    if (nodes < 2) throw_invalid_argument("nemesis: it takes two nodes or more");
+  }
 
   bool chance(std::uint32_t percent) { return uniform_below(rng_, 100) < percent; }
   std::uint32_t one_of(std::initializer_list<std::uint32_t> choices) {

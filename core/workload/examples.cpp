@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "store.hpp"
+#include "text/error.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -39,7 +40,9 @@ class ExampleProgram : public Program {
       nodes_.assign(call.nodes, {});
       return {};
     }
-    Node& node = nodes_[call.node];
+    Node& node = nodes_.at(call.node);
+    if (call.kind == Call::message && !call.body)
+      throw_invalid_argument("Call: a message needs a body");
     Context context{call};
     if (call.kind == Call::start) {
       node = Node{.disk = std::move(node.disk)};
@@ -178,7 +181,8 @@ struct GrowingSetNode {
   Body read() const {
     if (!counter) return Body::of("read_ok").with("messages", list_of(disk.items));
     std::int64_t sum = 0;
-    for (const std::string& item : disk.items) sum += whole_number(items_of(item)[2]).value_or(0);
+    for (const std::string& item : disk.items)
+      sum += whole_number(items_of(item).at(2)).value_or(0);
     return Body::of("read_ok").with("value", sum);
   }
 };

@@ -23,10 +23,10 @@ std::size_t index_of(MessageId id) {
 // or would have if it hadn't been lost.
 std::vector<bool> causal_past(const Run& run) {
   std::vector<Time> horizon(2 * run.settings.nodes + 1, -1);
-  horizon[run.verdict.node] = run.verdict.at;
+  horizon.at(run.verdict.node) = run.verdict.at;
   for (const std::size_t i : run.verdict.operations) {
-    const Operation& operation = run.operations[i];
-    horizon[operation.node] = std::max(horizon[operation.node], operation.ended_at);
+    const Operation& operation = run.operations.at(i);
+    horizon.at(operation.node) = std::max(horizon.at(operation.node), operation.ended_at);
   }
   std::vector<MessageId> latest_first;
   for (MessageId id = run.messages.size(); id > 0; --id) latest_first.push_back(id);
@@ -37,9 +37,10 @@ std::vector<bool> causal_past(const Run& run) {
   for (const MessageId id : latest_first) {
     const Message& message = run.message(id);
     if (message.setup || run.is_client(message.to)) continue;
-    if (message.arrives_at > horizon[message.to]) continue;
+    if (message.arrives_at > horizon.at(message.to)) continue;
     past[index_of(id)] = true;
-    if (!message.lost()) horizon[message.from] = std::max(horizon[message.from], message.sent_at);
+    if (!message.lost())
+      horizon.at(message.from) = std::max(horizon.at(message.from), message.sent_at);
   }
   return past;
 }
@@ -139,9 +140,9 @@ Explanation explain_failure(const Run& run) {
   selection.add_chain(verdict.message);
   std::vector<bool> set_off(run.messages.size());
   for (const std::size_t i : verdict.operations) {
-    selection.add_chain(run.operations[i].request);
+    selection.add_chain(run.operations.at(i).request);
     selection.add_chain(run.operations[i].answer);
-    set_off[index_of(run.operations[i].request)] = true;
+    set_off.at(index_of(run.operations[i].request)) = true;
   }
 
   std::vector<MessageId> requests, changes, consequences, news;
@@ -154,12 +155,12 @@ Explanation explain_failure(const Run& run) {
   }
   const std::vector<bool> past = causal_past(run), novel = novelty(run);
   for (const NodeState& state : run.states) {
-    if (state.cause != 0 && past[index_of(state.cause)]) changes.push_back(state.cause);
+    if (state.cause != 0 && past.at(index_of(state.cause))) changes.push_back(state.cause);
   }
   for (const Message& message : run.messages) {
     const std::size_t i = index_of(message.id);
-    if (message.cause != 0 && set_off[index_of(message.cause)]) set_off[i] = true;
-    if (!novel[i] || message.sent_at > verdict.at || run.is_client(message.from)) continue;
+    if (message.cause != 0 && set_off.at(index_of(message.cause))) set_off.at(i) = true;
+    if (!novel.at(i) || message.sent_at > verdict.at || run.is_client(message.from)) continue;
     if (set_off[i]) consequences.push_back(message.id);
     if (past[i]) news.push_back(message.id);
   }

@@ -34,7 +34,8 @@ struct Explanation {
   bool includes(MessageId message) const;
 };
 
-/// Empty for a run that passed.
+/// Empty for a run that passed. Throws std::out_of_range if the run refers to a node, an operation
+/// or a message that it lacks.
 Explanation explain_failure(const Run& run);
 
 }  // namespace distributed::workload

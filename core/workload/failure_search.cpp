@@ -61,17 +61,20 @@ bool FailureSearch::done() const {
 
 void FailureSearch::step(Program& program) {
   if (done()) return;
-  swarm_->step(program);
-  ++runs_;
-  if (const auto& remarked = swarm_->remarked(); remarked && !remarked_) {
-    remarked_ = settings_of(*remarked);
-  }
-  if (const Scenario* failure = failure_of(*swarm_)) {
+  // The program may throw in either of two runs, so nothing changes until both are over.
+  auto swarm = std::make_unique<SwarmSearch>(*swarm_);
+  swarm->step(program);
+  if (const Scenario* failure = failure_of(*swarm)) {
     Settings settings = settings_of(*failure);
     settings.observe = observes_;
     const bool is_new = !found_ || found_->settings.schedule != settings.schedule ||
                         found_->settings.nodes != settings.nodes;
     if (is_new) found_ = run_workload(program, settings);
+  }
+  swarm_ = std::move(swarm);
+  ++runs_;
+  if (const auto& remarked = swarm_->remarked(); remarked && !remarked_) {
+    remarked_ = settings_of(*remarked);
   }
   constexpr double before_shrinking = 0.9;
   const double share = found_ ? 1 : swarm_->runs() / static_cast<double>(swarm_->planned());

@@ -9,6 +9,7 @@
 #include "answers.hpp"
 #include "checkers.hpp"
 #include "plan.hpp"
+#include "text/error.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -85,7 +86,8 @@ std::vector<std::size_t> restarts_during(const Run& run, const Verdict& verdict)
       return run.operations[place].called_at <= fault.from;
     };
     const auto at_its_node = [&](std::size_t place) {
-      return verdict.kind != Verdict::duplicate_id || run.operations[place].node == fault.nodes[0];
+      return verdict.kind != Verdict::duplicate_id ||
+             std::count(fault.nodes.begin(), fault.nodes.end(), run.operations[place].node) > 0;
     };
     const std::vector<std::size_t>& places = verdict.operations;
     if (std::any_of(places.begin(), places.end(), called_before) &&
@@ -155,6 +157,12 @@ Verdict weigh(const Run& run, const Verdict& wrong, std::optional<std::size_t> o
   return broadcasts ? wrong : Verdict{};
 }
 
+void check_operations(const Run& run, const std::vector<std::size_t>& places) {
+  for (const std::size_t place : places) {
+    if (place >= run.operations.size()) throw_out_of_range("Run: there is no operation ", place);
+  }
+}
+
 std::vector<Time> delays_of(const Run& run) {
   if (run.settings.workload == Workload::broadcast) return stable_latencies(run);
   std::vector<Time> delays;
@@ -172,7 +180,7 @@ double messages_per_request(const Run& run) {
   std::vector<bool> counts;
   std::uint32_t messages = 0;
   for (const Message& message : run.messages) {
-    counts.push_back(message.cause != 0 ? counts[static_cast<std::size_t>(message.cause - 1)]
+    counts.push_back(message.cause != 0 ? counts.at(static_cast<std::size_t>(message.cause - 1))
                                         : 2 * message.sent_at <= 3 * run.settings.duration);
     messages += counts.back() && !run.is_client(message.from) && !run.is_client(message.to);
   }
@@ -182,13 +190,18 @@ double messages_per_request(const Run& run) {
 }  // namespace
 
 Verdict unserved(const Run& run, std::size_t place) {
-  const Operation& operation = run.operations[place];
+  const Operation& operation = run.operations.at(place);
   return shown_by(operation, {.kind = operation.code ? Verdict::only_errors : Verdict::no_answer,
                               .operations = {place},
                               .value = operation.code ? std::to_string(*operation.code) : ""});
 }
 
 void judge(Run& run, std::optional<std::size_t> overdue) {
+  // Before anything changes.
+  if (overdue) check_operations(run, {*overdue});
+  check_operations(run, run.verdict.operations);
+  for (const Verdict& remark : run.remarks) check_operations(run, remark.operations);
+
   if (run.verdict.passed()) {
     const Findings findings = check_answers(run);
     for (const Verdict& remark : {findings.remark, first_silence(run)}) {

@@ -37,7 +37,8 @@ namespace distributed::workload {
 
 /// Sets `run.verdict` and completes `run.remarks`. A run that ended early has its remarks cleared and
 /// keeps its verdict, unless it hit a limit after a wrong answer. `overdue`, if set, is the index of
-/// a final operation that missed the deadline of Scenario::must_replicate.
+/// a final operation that missed the deadline of Scenario::must_replicate. This and the functions
+/// below throw std::out_of_range if the run refers to an operation or a message that it lacks.
 void judge(Run& run, std::optional<std::size_t> overdue = std::nullopt);
 
 /// Whether the run hit a resource limit that a correct program could also hit in a large enough

@@ -5,6 +5,7 @@
 
 #include "../order/stable_sort.hpp"
 #include "../random/distributions.hpp"
+#include "internal/workload/checks.hpp"
 #include "plan.hpp"
 
 namespace distributed::workload {
@@ -18,7 +19,9 @@ constexpr Time silence = 300 * millisecond;
 
 Nemesis::Nemesis(Workload workload, std::uint32_t nodes, FaultKinds allowed, Time longest,
                  Generator rng)
-    : Dice(nodes, rng), workload_(workload), allowed_(allowed), longest_(longest), sent_(nodes) {}
+    : Dice(nodes, rng), workload_(workload), allowed_(allowed), longest_(longest), sent_(nodes) {
+  check_within("a nemesis's longest", longest, 6 * millisecond, simulation::seconds(86400));
+}
 
 Schedule Nemesis::plan() {
   Schedule schedule{.duration = time_between(rng_, longest_ / 3, longest_)};

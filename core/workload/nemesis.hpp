@@ -29,7 +29,8 @@ namespace distributed::workload {
 
 class Nemesis : public Adversary, private Dice {
  public:
-  /// `longest` bounds the duration, and with it the number of requests. `nodes` must be at least 2.
+  /// `longest` bounds the duration, and with it the number of requests. Throws
+  /// std::invalid_argument unless nodes >= 2 and `longest` is 6 ms to a day.
   Nemesis(Workload workload, std::uint32_t nodes, FaultKinds allowed, Time longest, Generator rng);
 
   /// The part of the schedule that is known in advance. Call it once.

@@ -2,6 +2,7 @@
 
 #include "../order/stable_sort.hpp"
 #include "../random/distributions.hpp"
+#include "internal/workload/checks.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -22,11 +23,14 @@ Operation::Kind draw_kind(Workload workload, bool first, Generator& rng) {
 }  // namespace
 
 Time time_between(Generator& rng, Time low, Time high) {
-  const auto choices = static_cast<std::uint32_t>(high / millisecond - low / millisecond + 1);
-  return (low / millisecond + uniform_below(rng, choices)) * millisecond;
+  const Time choices = high / millisecond - low / millisecond + 1;
+  check_within("the number of milliseconds to choose from", choices, 1, UINT32_MAX);
+  return (low / millisecond + uniform_below(rng, static_cast<std::uint32_t>(choices))) *
+         millisecond;
 }
 
 std::vector<PlannedOperation> plan_operations(const Settings& settings, Generator rng) {
+  check_plan(settings);
   std::vector<Time> times(settings.operations);
   for (Time& time : times) time = time_between(rng, 100 * millisecond, settings.duration);
   stable_sort(times);
@@ -41,6 +45,7 @@ std::vector<PlannedOperation> plan_operations(const Settings& settings, Generato
 }
 
 std::vector<Fault> plan_faults(const Settings& settings, Generator rng) {
+  check_plan(settings);
   const auto percent = [&](Generator& from, Time low, Time high) {
     return time_between(from, settings.duration * low / 100, settings.duration * high / 100);
   };
@@ -73,6 +78,7 @@ Operation::Kind final_kind(Workload workload) {
 }
 
 std::string grid_topology(std::uint32_t nodes) {
+  check_within("nodes", nodes, 1, most_nodes);
   std::uint32_t side = 1;
   while (side * side < nodes) ++side;
   const auto quoted = [](NodeId node) { return '"' + node_name(node) + '"'; };

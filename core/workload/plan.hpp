@@ -4,6 +4,7 @@
 //   Generator rng{settings.seed};
 //   for (const Fault& fault : plan_faults(settings, rng.split())) schedule(fault);
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -14,13 +15,15 @@ namespace distributed::workload {
 
 constexpr Time millisecond = 1000;
 
-/// Rounds up to a whole number of milliseconds.
+/// Rounds up to a whole number of milliseconds. Later times count as end_of_time.
 constexpr Time rounded_up(Time time) {
-  return (time + millisecond - 1) / millisecond * millisecond;
+  const Time whole = (std::min)(time, simulation::end_of_time) / millisecond * millisecond;
+  return whole < time ? whole + millisecond : whole;
 }
 
 /// Draws a time uniformly from the whole milliseconds between `low` and `high`, inclusive. Both
-/// bounds are rounded down first.
+/// bounds are rounded down first. This and the functions below throw std::invalid_argument for a
+/// range that is empty or longer than 2^32 ms, or a setting outside its range.
 Time time_between(Generator& rng, Time low, Time high);
 
 struct PlannedOperation {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "../text/fill.hpp"
+#include "text/error.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -44,7 +45,7 @@ bool parse_send(std::string_view line, Effects& effects) {
 bool parse_failure(std::string_view line, Effects& effects) {
   const auto name = std::find(failure_names.begin(), failure_names.end(), take_until(line, '\t'));
   const auto number = take_count(line);
-  if (name == failure_names.end() || !number) return false;
+  if (name == failure_names.end() || !number || *number > UINT32_MAX) return false;
   effects.failure = Failure{static_cast<Failure::Kind>(name - failure_names.begin()),
                             static_cast<std::uint32_t>(*number), std::string(line)};
   return true;
@@ -84,11 +85,11 @@ bool parse_effect(std::string_view line, Effects& effects) {
 }  // namespace
 
 std::string node_name(std::uint32_t node) {
-  return 'n' + std::to_string(node + 1);
+  return 'n' + std::to_string(node + std::uint64_t{1});
 }
 
 std::string call_text(const Call& call) {
-  std::string line(call_names[call.kind]);
+  std::string line(call_names.at(call.kind));
   if (call.kind == Call::begin) {
     for (std::uint32_t node = 0; node < call.nodes; ++node) add_field(line, node_name(node));
     if (call.observe) add_field(line, "observe");
@@ -99,6 +100,7 @@ std::string call_text(const Call& call) {
   add_field(line, std::to_string(call.seed));
   if (call.kind == Call::timer) add_field(line, std::to_string(call.timer_id));
   if (call.kind == Call::message) {
+    if (!call.body) throw_invalid_argument("Call: a message needs a body");
     add_field(line, call.src);
     add_field(line, call.body->json);
   }

@@ -120,7 +120,8 @@ class Program {
 /// The name of a node in messages: "n1" for node 0.
 std::string node_name(std::uint32_t node);
 
-/// The call as a line of text, without a trailing newline.
+/// The call as a line of text, without a trailing newline. Throws std::invalid_argument for a
+/// message without a body.
 std::string call_text(const Call& call);
 std::string effects_text(const Effects& effects);
 /// Parses the text format above. A malformed line becomes a Failure::error with that line as its

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "../order/stable_sort.hpp"
+#include "internal/workload/checks.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -18,6 +19,8 @@ RoundNemesis::RoundNemesis(std::uint32_t nodes, FaultKinds allowed, const Traffi
     : Dice(nodes, rng), allowed_(allowed), onsets_(profile, nodes) {}
 
 void RoundNemesis::extend(Schedule& schedule, Time by) {
+  check_schedule(schedule);
+  check_within("an extension", by, 0, longest_time);
   from_ = schedule.duration;
   schedule.duration += by;
   if (from_ == 0) {

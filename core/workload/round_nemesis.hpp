@@ -36,7 +36,8 @@ class RoundNemesis : public Adversary, private Dice {
                Generator rng);
 
   /// Lengthens the schedule by `by`. The nemesis acts only in the new part. If the schedule's
-  /// duration was 0, this also picks its delay and jitter. Call it once.
+  /// duration was 0, this also picks its delay and jitter. Call it once. Throws
+  /// std::invalid_argument if a time is negative or over a year.
   void extend(Schedule& schedule, Time by);
   void watch(const Message& message, Schedule& schedule) override;
 

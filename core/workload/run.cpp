@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "internal/workload/checks.hpp"
 #include "plan.hpp"
 #include "scenario.hpp"
 
@@ -10,15 +11,16 @@ namespace distributed::workload {
 
 std::string_view name_of(Workload workload) {
   constexpr std::array names{"echo", "unique-ids", "broadcast", "g-counter", "lin-kv"};
-  return names[static_cast<std::size_t>(workload)];
+  return names.at(static_cast<std::size_t>(workload));
 }
 
 std::string_view name_of(Operation::Kind kind) {
   constexpr std::array names{"echo", "generate", "broadcast", "add", "read", "write", "cas"};
-  return names[kind];
+  return names.at(kind);
 }
 
 Time Settings::timeout() const {
+  check_schedule({.delay = delay, .jitter = jitter});
   return std::max(simulation::seconds(5), 10 * rounded_up(delay + jitter));
 }
 

@@ -38,6 +38,7 @@
 #include <vector>
 
 #include "../simulation/flight.hpp"
+#include "../text/error.hpp"
 #include "program.hpp"
 
 namespace distributed::workload {
@@ -291,7 +292,10 @@ struct Run {
   /// interpreter's fault rather than the program's.
   std::string unsupported{};
 
+  /// Throws std::out_of_range if no message has that number.
   const Message& message(MessageId number) const {
+    if (number < 1 || number > messages.size())
+      throw_out_of_range("Run: there is no message ", number);
     return messages[static_cast<std::size_t>(number - 1)];
   }
   bool is_node(NodeId place) const { return place < settings.nodes; }

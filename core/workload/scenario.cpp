@@ -1,14 +1,15 @@
-#include "scenario.hpp"
+#include "workload/scenario.hpp"
 
 #include <algorithm>
 #include <set>
 #include <tuple>
 #include <utility>
 
-#include "../text/error.hpp"
-#include "final_operations.hpp"
-#include "judge.hpp"
-#include "plan.hpp"
+#include "internal/workload/checks.hpp"
+#include "internal/workload/final_operations.hpp"
+#include "text/error.hpp"
+#include "workload/judge.hpp"
+#include "workload/plan.hpp"
 
 namespace distributed::workload {
 namespace {
@@ -95,15 +96,18 @@ class Player {
     std::size_t index, place;  // indexes into Schedule::faults and Run::faults, respectively
   };
 
+  // Checks them here, because a nemesis can add some at any time.
   void queue_new_items() {
     const auto exists = [&](NodeId node) { return run_.is_node(node); };
     for (; requests_queued_ < schedule_.requests.size(); ++requests_queued_) {
       const Request& request = schedule_.requests[requests_queued_];
+      check_within("a request's at", request.at, cluster_.now(), longest_time);
       if (!exists(request.node) || !belongs_to(run_.settings.workload, request.kind)) continue;
       events_.emplace(request.at, Event::request, 0, requests_queued_);
     }
     for (; faults_queued_ < schedule_.faults.size(); ++faults_queued_) {
       const Fault& fault = schedule_.faults[faults_queued_];
+      check_fault(fault);
       if (!std::all_of(fault.nodes.begin(), fault.nodes.end(), exists)) continue;
       // Simultaneous restarts are ordered by node number, so sorting the schedule can't change the
       // run.
@@ -115,7 +119,7 @@ class Player {
   void follow_earlier_ends() {
     for (const Active& active : active_) {
       Time& until = run_.faults[active.place].until;
-      const Time earlier = schedule_.faults[active.index].until;
+      const Time earlier = schedule_.faults.at(active.index).until;
       if (earlier == until) continue;
       events_.erase({until, Event::fault_ends, active.node, active.index});
       events_.emplace(until = earlier, Event::fault_ends, active.node, active.index);
@@ -126,7 +130,8 @@ class Player {
     const Fault& fault = schedule_.faults[index];
     if (fault.kind == Fault::crash) return crash_for_good(fault);
     active_.push_back({fault, node, index, run_.faults.size()});
-    events_.emplace(fault.until, Event::fault_ends, node, index);
+    // A skew's `until` is arbitrary, and time must not go back to it.
+    events_.emplace(std::max(fault.from, fault.until), Event::fault_ends, node, index);
     run_.faults.push_back(fault);
     cluster_.begin(fault);
   }
@@ -211,35 +216,9 @@ class Player {
   std::size_t waiting_ = 0, requests_queued_ = 0, faults_queued_ = 0;
 };
 
-void check_settings(const Settings& settings) {
-  using simulation::seconds;
-  const auto within = [](const char* name, std::int64_t value, std::int64_t low, std::int64_t high,
-                         const char* unit = " microseconds") {
-    if (value >= low && value <= high) return;
-    throw_invalid_argument("workload: ", name, " is ", value, ", must be from ", low, " to ", high,
-                           unit);
-  };
-  within("workload", static_cast<int>(settings.workload), 0, static_cast<int>(Workload::lin_kv),
-         "");
-  within("nodes", settings.nodes, 1, most_nodes, "");
-  if (settings.schedule.empty()) {
-    within("operations", settings.operations, 1, most_operations, "");
-    within("delay", settings.delay, millisecond, seconds(10));
-    within("jitter", settings.jitter, 0, seconds(10));
-    within("duration", settings.duration, seconds(1), seconds(600));
-  }
-  within("recovery", settings.recovery, 0, seconds(600));
-  for (const Disturbance& disturbance : settings.disturbances) {
-    within("a disturbance's at", disturbance.at, 0, simulation::end_of_time);
-    within("a disturbance's by", disturbance.by, 0, seconds(60));
-  }
-}
-
 Run empty_run(const Scenario& scenario) {
-  if (scenario.settings.nodes < 1 || scenario.settings.nodes > most_nodes) {
-    throw_invalid_argument("scenario: nodes is ", scenario.settings.nodes, ", must be from 1 to ",
-                           most_nodes);
-  }
+  check_settings(scenario.settings);
+  check_schedule(scenario.schedule);
   Run run{.settings = scenario.settings};
   run.settings.duration = scenario.schedule.duration;
   run.settings.delay = scenario.schedule.delay;

@@ -29,6 +29,8 @@ struct Scenario {
 /// What run_workload plays. Throws std::invalid_argument if a setting is outside its range.
 Scenario scenario_for(const Settings& settings);
 
+/// Throws std::invalid_argument if a setting is outside its range, a time is negative or over a
+/// year, or a fault ends before it begins or names the wrong number of nodes.
 Run run_scenario(Program& program, const Scenario& scenario);
 
 class Adversary {

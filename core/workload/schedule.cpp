@@ -115,13 +115,14 @@ std::string schedule_text(const Schedule& schedule) {
   std::string text;
   write_item(text, 't', {ms(schedule.duration), ms(schedule.delay), ms(schedule.jitter)});
   for (const Request& request : schedule.requests) {
-    write_item(text, request_letters[request.kind],
+    write_item(text, request_letters.at(request.kind),
                {ms(request.at), request.node + 1, request.value, request.key, request.age});
   }
   for (const Fault& fault : schedule.faults) {
     Numbers numbers{ms(fault.from), ms(fault.until), ms(fault.amount)};
     for (const NodeId node : fault.nodes) numbers.push_back(node + 1);
-    write_item(text, fault.one_way ? one_way_letter : fault_letters[fault.kind],
+    const bool is_one_way = fault.kind == Fault::link && fault.one_way;
+    write_item(text, is_one_way ? one_way_letter : fault_letters.at(fault.kind),
                std::move(numbers));
   }
   for (const Skip& skip : schedule.skips) write_item(text, 'j', {ms(skip.at), ms(skip.by)});

@@ -295,11 +295,12 @@ void Shrinker::step(Program& program) {
     candidate.schedule.sort();
     const std::string name =
         std::to_string(candidate.settings.nodes) + schedule_text(candidate.schedule);
-    if (candidate == smallest_ || !tried_.insert(name).second) {
+    if (candidate == smallest_ || tried_.contains(name)) {
       ++index_;
       continue;
     }
     const Run run = run_scenario(program, candidate);
+    tried_.insert(name);  // only now, so that a program that throws gets this candidate again
     effort_ +=
         run.verdict.kind == Verdict::too_many_steps ? effort_of_endless_loop : effort_of(run);
     done_ = effort_ > most_shrinking_effort;

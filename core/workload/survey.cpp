@@ -5,13 +5,16 @@
 namespace distributed::workload {
 
 void Survey::learn(const Run& run) {
+  Survey next = *this;  // a run that lacks a message throws halfway
   for (const Operation& operation : run.operations) {
     // A later error may have been passed on from another node, and be about another type of
     // message.
-    was_unsupported_[operation.kind] |= operation.code == error_code::not_supported &&
-                                        run.message(operation.answer).cause == operation.request;
-    was_served_[operation.kind] |= was_served(operation);
+    next.was_unsupported_.at(operation.kind) |=
+        operation.code == error_code::not_supported &&
+        run.message(operation.answer).cause == operation.request;
+    next.was_served_[operation.kind] |= was_served(operation);
   }
+  *this = next;
 }
 
 std::vector<Operation::Kind> Survey::unhandled() const {

@@ -99,8 +99,10 @@ Run SwarmSearch::play_rounds(Program& program, Scenario& scenario, Generator& rn
 // Reruns the suspect's scenario, with different random numbers during the recovery.
 void SwarmSearch::repeat(Program& program, Suspect& suspect) {
   Scenario scenario = suspect.scenario;
-  scenario.schedule.skips.push_back({scenario.schedule.duration, ++suspect.repeats * millisecond});
+  scenario.schedule.skips.push_back(
+      {scenario.schedule.duration, (suspect.repeats + 1) * millisecond});
   const Run run = run_scenario(program, scenario);
+  ++suspect.repeats;
   effort_ += effort_of(run);
   if (run.verdict.passed()) return suspect_.reset();
   if (suspect.repeats < repeats_of_suspect) return;
@@ -108,9 +110,8 @@ void SwarmSearch::repeat(Program& program, Suspect& suspect) {
   suspect_.reset();
 }
 
-Run SwarmSearch::explore(Program& program, Scenario& scenario, bool small) {
+Run SwarmSearch::explore(Program& program, Scenario& scenario, bool small, Generator rng) {
   Settings& settings = scenario.settings;
-  Generator rng = seeds_.split();
   settings.seed = 1 + uniform_below(rng, 99'999);
   settings.nodes = small ? 3 : draw_nodes(cut_short_ > 0 ? 3 : settings.nodes, rng);
   if (!small && is_guided() && !profile_.heartbeat().empty() &&
@@ -133,15 +134,31 @@ Run SwarmSearch::explore(Program& program, Scenario& scenario, bool small) {
   return run_scenario(program, scenario, nemesis);
 }
 
+// Works on copies until the run is over, because the program may throw.
+Run SwarmSearch::run_next(Program& program, Scenario& scenario, bool small, bool is_ambush) {
+  if (runs_ == 0) return run_scenario(program, scenario);
+  Generator seeds = seeds_;
+  Run run;
+  if (is_ambush) {
+    Ambush ambush = ambush_;
+    scenario = ambush.next(plan_.faults, seeds.split());
+    run = run_scenario(program, scenario);
+    ambush_ = std::move(ambush);
+  } else {
+    run = explore(program, scenario, small, seeds.split());
+  }
+  seeds_ = seeds;
+  return run;
+}
+
 void SwarmSearch::step(Program& program) {
   if (done()) return;
   if (shrinker_) return shrinker_->step(program);
   if (suspect_) return repeat(program, *suspect_);
   const bool small = runs_ > 0 && runs_ <= small_runs;
   const bool is_ambush = runs_ >= planned_before_ambushes();
-  Scenario scenario = is_ambush ? ambush_.next(plan_.faults, seeds_.split()) : first_;
-  Run run =
-      runs_ == 0 || is_ambush ? run_scenario(program, scenario) : explore(program, scenario, small);
+  Scenario scenario = first_;
+  Run run = run_next(program, scenario, small, is_ambush);
   if (!is_ambush) ++runs_;
   (is_ambush ? effort_of_ambushes_ : effort_) += effort_of(run);
   survey_.learn(run);

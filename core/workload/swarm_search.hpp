@@ -26,7 +26,7 @@ namespace distributed::workload {
 
 /// Whether so many of a search's runs hit a limit that the program can't be called correct.
 constexpr bool is_inconclusive(std::uint32_t cut_short, std::uint32_t runs) {
-  return 10 * cut_short > runs;
+  return cut_short > runs / 10;
 }
 
 class SwarmSearch {
@@ -44,7 +44,7 @@ class SwarmSearch {
   /// its seed.
   SwarmSearch(Scenario first, const Plan& plan);
 
-  /// Makes at most one run.
+  /// Makes at most one run. If the program throws, the search stays as it was.
   void step(Program& program);
   bool done() const { return shrinker_ ? shrinker_->done() : !suspect_ && runs() >= planned(); }
 
@@ -76,7 +76,8 @@ class SwarmSearch {
 
   std::uint32_t planned_before_ambushes() const;
   bool is_guided() const;
-  Run explore(Program& program, Scenario& scenario, bool small);
+  Run run_next(Program& program, Scenario& scenario, bool small, bool is_ambush);
+  Run explore(Program& program, Scenario& scenario, bool small, Generator rng);
   Run play_rounds(Program& program, Scenario& scenario, Generator& rng);
   void crash_minority(Scenario& scenario, Generator& rng) const;
   void repeat(Program& program, Suspect& suspect);

@@ -1,8 +1,7 @@
 // Every index and id is checked, and a call that throws leaves its object as it was.
 
-#include <catch2/catch_test_macros.hpp>
-#include <functional>
-#include <stdexcept>
+#include "rejected_calls.hpp"
+
 #include <string>
 #include <vector>
 
@@ -42,20 +41,6 @@ namespace rejected_calls {
 
 using namespace distributed;
 using simulation::never;
-
-// `future` uses a copy of the object, so it also shows a change that no accessor does.
-template <typename Object, typename Future>
-void check_rejects(const char* name, const Object& object, Future future,
-                   const std::vector<std::function<void(std::type_identity_t<Object>&)>>& calls) {
-  Object untouched = object;
-  const auto expected = future(untouched);
-  for (std::size_t call = 0; call < calls.size(); ++call) {
-    CAPTURE(name, call);
-    Object tested = object;
-    CHECK_THROWS_AS(calls[call](tested), std::logic_error);
-    CHECK((future(tested) == expected));
-  }
-}
 
 TEST_CASE("Clocks and counters reject a call without a trace", "[edges]") {
   check_rejects("LamportClock", LamportClock{}, [](auto& clock) { return clock.tick(); },
@@ -136,7 +121,8 @@ TEST_CASE("Queues reject a call without a trace", "[edges]") {
       {[](auto& each) { each.change({2e9}, 0); }, [](auto& each) { each.change({-1}, 0); }});
   check_rejects(
       "Server", Server{}, [](auto& server) { return server.done(Job::read); },
-      {[](auto& server) { server.finish(); }, [](auto& server) { server.set_speed(-1, 0); }});
+      {[](auto& server) { server.finish(); }, [](auto& server) { server.add({.work = -1}, 0); },
+       [](auto& server) { server.set_speed(-1, 0); }});
   const std::vector<std::size_t> lengths{0, 0};
   check_rejects("Router", queueing::Router{Routing::round_robin, Generator{1}},
                 [&](auto& router) { return router.pick(lengths, 0); },
@@ -144,9 +130,24 @@ TEST_CASE("Queues reject a call without a trace", "[edges]") {
   check_rejects(
       "Requests", Requests{{}}, [](auto& requests) { return requests.open({}); },
       {[](auto& requests) { requests.attempt(0, 0); },
+       [](auto& requests) { requests.pop_timeout(); }, [](auto& requests) { requests.pop_retry(); },
        [](auto& requests) { requests.give_up_attempt(0, 0); },
        [](auto& requests) { requests.close(0); }, [](auto& requests) { requests.is_current(0, 0); },
        [](auto& requests) { requests.set_retries({.attempts = 0}); }});
+}
+
+TEST_CASE("A request's slot is freed only once", "[edges]") {
+  queueing::Requests requests{{}};
+  requests.close(requests.open({}));
+  check_rejects("Requests", requests,
+                [](auto& each) {
+                  return std::pair{each.open({}), each.open({})};
+                },
+                {[](auto& each) { each.close(0); }, [](auto& each) { each.attempt(0, 0); },
+                 [](auto& each) { each.give_up_attempt(0, 0); }});
+  check_rejects("Line", queueing::Line<int>{}, [](auto& line) { return line.size(); },
+                {[](auto& line) { line.pop(); }, [](auto& line) { line.front(); },
+                 [](auto& line) { static_cast<void>(line[0]); }});
 }
 
 template <typename Cluster>
@@ -203,7 +204,7 @@ TEST_CASE("Partitioners reject a call without a trace", "[edges]") {
 TEST_CASE("The records of replication check their indexes", "[edges]") {
   using namespace replication;
   check_rejects("HashTree", HashTree{1}, [](auto& tree) { return tree.hash(3); },
-                {[](auto& tree) { tree.hash(4); }});
+                {[](auto& tree) { tree.hash(4); }, [](auto& tree) { tree.hash(0); }});
   check_rejects("ApplySchedule", ApplySchedule{}, [](auto& schedule) { return schedule.size(); },
                 {[](auto& schedule) { schedule.visible_at(0); }});
   check_rejects("ConflictLog", ConflictLog{}, [](auto& log) { return log.all().size(); },
@@ -216,7 +217,8 @@ TEST_CASE("The records of replication check their indexes", "[edges]") {
                  }});
   check_rejects(
       "ReplicaSet", ReplicaSet{1}, [](auto& set) { return set.read(0); },
-      {[](auto& set) { set.settings().way(0, 4); }, [](auto& set) { set.applied_share(0, 2); },
+      {[](auto& set) { set.settings().way(0, 4); },
+       [](auto& set) { set.change({.rate = INT32_MAX}); },
        [](auto& set) { set.outcome(NodeRead{}); }, [](auto& set) { set.cluster().acked(4); },
        [](auto& set) { set.cluster().is_newer(3, 0); }});
 }

@@ -27,7 +27,7 @@ int Database::begin(Level level) {
 }
 
 int Database::execute(int id, const Statement& statement) {
-  const Status status = transactions_[id].status;
+  const Status status = transaction(id).status;
   if (status == Status::waiting || status == Status::committed) return -1;
   const int execution = static_cast<int>(log_.size());
   log_.push_back({id, statement});

@@ -99,7 +99,7 @@ class Database {
 
   const Table& table() const { return table_; }
   const std::vector<Transaction>& transactions() const { return transactions_; }
-  const Transaction& transaction(int id) const { return transactions_[id]; }
+  const Transaction& transaction(int id) const { return transactions_.at(id); }
   /// All versions, oldest first. This is also the order in which a scan visits them.
   const std::vector<Version>& versions() const { return versions_; }
   /// All statements, in the order in which they were issued.

@@ -70,7 +70,7 @@ std::vector<LineState> Schedule::lines(int client) const {
   // -O1.
   bool has_number = false;
   int number = 0;
-  for (const ScriptLine& line : scenario_.scripts[client]) {
+  for (const ScriptLine& line : scenario_.scripts.at(client)) {
     LineState state{.statement = line.statement,
                     .execution = clients_[client].executions[states.size()]};
     if (line.adds_to_read && has_number) state.statement.value += number;

@@ -56,8 +56,8 @@ class Schedule {
   const Database& database() const { return database_; }
 
   /// The number of the client's current transaction, and the client that ran a transaction.
-  int transaction_of(int client) const { return clients_[client].transaction; }
-  int client_of(int transaction) const { return client_of_[transaction]; }
+  int transaction_of(int client) const { return clients_.at(client).transaction; }
+  int client_of(int transaction) const { return client_of_.at(transaction); }
   Status status(int client) const { return database_.transaction(transaction_of(client)).status; }
   /// The number of the client's current attempt: 1 until the first retry.
   int attempt(int client) const;

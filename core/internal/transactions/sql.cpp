@@ -119,7 +119,7 @@ std::vector<std::string> setup_sql(const Table& table) {
 }
 
 std::string key_text(const Table& table, int key) {
-  return table.key_names.empty() ? std::to_string(key) : table.key_names[key];
+  return table.key_names.empty() ? std::to_string(key) : table.key_names.at(key);
 }
 
 std::string value_text(const Table& table, int value) {

@@ -36,7 +36,8 @@ TEST_CASE("With the highest dead the closed form is quadratic in the processes",
     // The best case: the one below the dead process notices.
     CHECK(bully_messages(up, static_cast<NodeId>(n - 2)) == BullyMessages{1, 0, n - 2});
     for (NodeId starter = 0; starter + 1 < n; ++starter) {
-      CHECK(bully_price(n, starter) == bully_messages(up, starter).total());
+      const std::uint64_t above = n - 1 - starter;
+      CHECK(bully_messages(up, starter).total() == above * above + n - 2);
     }
   }
 }

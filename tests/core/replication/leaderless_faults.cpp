@@ -103,7 +103,6 @@ void add_operations(Harness<Run>& harness) {
   harness.operation("change the options", [](Run& run, Draw& draw) {
     run.options.anti_entropy_interval = draw.time("anti-entropy", {never, milliseconds(50)});
     run.set_anti_entropy_interval(run.options.anti_entropy_interval);
-    run.set_skips_down_nodes(draw.flag("skips down nodes"));
   });
   harness.invalid_call("write from client 9", [](Run& run, Draw&) { run.write(1, {.client = 9}); });
   harness.invalid_call("write with spare 99",

@@ -118,7 +118,7 @@ TEST_CASE("Waiting for a position takes as long as the apply queue's law says", 
     }
     const auto count = static_cast<double>(waits.size());
     CHECK_THAT(waited / count, WithinAbs(mean_position_wait(load, after), 0.0015));
-    CHECK_THAT(must / count, WithinAbs(position_wait_probability(load, after), 0.012));
+    CHECK_THAT(must / count, WithinAbs(distributed::lag_exceeds_probability(load, after), 0.012));
   }
   CHECK(std::isinf(mean_position_wait({100, 100}, 1)));
   CHECK_THROWS_AS(mean_position_wait({-1, 100}, 1), std::out_of_range);

@@ -50,7 +50,7 @@ TEST_CASE("A write is committed, received, applied and answered, each at the rig
   CHECK(set.last_own()->latency() == milliseconds(10));
   pass(set, 15);  // half a link from the commit
   CHECK(kinds(set.take_events()) == std::vector<int>{Event::received});
-  CHECK(set.applied_share(1, 2) == 0);
+  CHECK(set.cluster().applied(1) == 2);
   CHECK(rests(set));
   int received = 0, applied = 0;
   for (const Event& event : set.take_events()) {
@@ -60,7 +60,7 @@ TEST_CASE("A write is committed, received, applied and answered, each at the rig
   CHECK(received == 2);
   CHECK(applied == 3);
   CHECK(set.furthest_behind() == 0);
-  CHECK(set.applied_share(3, 2) == 1);
+  CHECK(set.cluster().applied(3) == 3);
 }
 
 TEST_CASE("A replica that is read 20 ms after the write does not have it", "[replication]") {
@@ -208,7 +208,7 @@ TEST_CASE("A semi-synchronous leader waits, turns asynchronous after its time-ou
   set.write();
   CHECK_FALSE(set.latency_by_law());
   pass(set, 9999);
-  CHECK(set.waits_for_acks());
+  CHECK_FALSE(set.cluster().degraded());
   CHECK(set.told() == 0);
   pass(set, 11);
   CHECK(set.told() == 3);
@@ -250,8 +250,7 @@ TEST_CASE("A long transaction holds up the writes after it on a replica", "[repl
   pass(set, 224);
   CHECK(set.cluster().lag(1) == 0);
   CHECK(set.cluster().unseen(1) == 2);
-  CHECK(set.applied_share(1, 2) > 0.9);
-  CHECK(set.applied_share(1, 3) == 0);
+  CHECK(set.cluster().visible_at(1, 3) == set.now() + milliseconds(1));
   CHECK(set.furthest_behind() == milliseconds(219));
 }
 

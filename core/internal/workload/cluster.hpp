@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "../simulation/event_queue.hpp"
-#include "scenario.hpp"
-#include "sequential_store.hpp"
-#include "store.hpp"
+#include "simulation/event_queue.hpp"
+#include "workload/scenario.hpp"
+#include "workload/sequential_store.hpp"
+#include "workload/store.hpp"
 
 namespace distributed::workload {
 

@@ -1,10 +1,10 @@
-#include "clients.hpp"
+#include "internal/workload/clients.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "answers.hpp"
-#include "plan.hpp"
+#include "workload/answers.hpp"
+#include "workload/plan.hpp"
 
 namespace distributed::workload {
 namespace {

@@ -1,9 +1,9 @@
-#include "cluster.hpp"
+#include "internal/workload/cluster.hpp"
 
 #include <algorithm>
 
-#include "../internal/invariant.hpp"
-#include "plan.hpp"
+#include "internal/invariant.hpp"
+#include "workload/plan.hpp"
 
 namespace distributed::workload {
 namespace {

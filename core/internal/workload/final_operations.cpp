@@ -1,13 +1,13 @@
-#include "final_operations.hpp"
+#include "internal/workload/final_operations.hpp"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "answers.hpp"
-#include "checkers.hpp"
-#include "judge.hpp"
-#include "plan.hpp"
+#include "workload/answers.hpp"
+#include "workload/checkers.hpp"
+#include "workload/judge.hpp"
+#include "workload/plan.hpp"
 
 namespace distributed::workload {
 namespace {

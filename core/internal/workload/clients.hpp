@@ -9,7 +9,7 @@
 #include <map>
 #include <vector>
 
-#include "cluster.hpp"
+#include "internal/workload/cluster.hpp"
 
 namespace distributed::workload {
 

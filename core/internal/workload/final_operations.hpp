@@ -12,7 +12,7 @@
 #include <optional>
 #include <vector>
 
-#include "clients.hpp"
+#include "internal/workload/clients.hpp"
 
 namespace distributed::workload {
 
