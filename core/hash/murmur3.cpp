@@ -1,5 +1,6 @@
 #include "hash/murmur3.hpp"
 
+#include <bit>
 #include <cstddef>
 #include <limits>
 
@@ -12,15 +13,11 @@ namespace {
 constexpr std::uint64_t c1 = 0x87c37b91114253d5;
 constexpr std::uint64_t c2 = 0x4cf5ad432745937f;
 
-constexpr std::uint64_t rotate_left(std::uint64_t x, int count) {
-  return (x << count) | (x >> (64 - count));
-}
-
 std::uint64_t scramble_first(std::uint64_t k) {
-  return rotate_left(k * c1, 31) * c2;
+  return std::rotl(k * c1, 31) * c2;
 }
 std::uint64_t scramble_second(std::uint64_t k) {
-  return rotate_left(k * c2, 33) * c1;
+  return std::rotl(k * c2, 33) * c1;
 }
 
 // Byte is the type in which the bytes of the tail are read: unsigned char, or signed char for
@@ -32,9 +29,9 @@ Hash128 murmur3(std::string_view key, std::uint64_t seed) {
   std::uint64_t h1 = seed, h2 = seed;
   for (std::size_t i = 0; i < blocks; ++i) {
     h1 ^= scramble_first(load_u64(bytes + 16 * i));
-    h1 = (rotate_left(h1, 27) + h2) * 5 + 0x52dce729;
+    h1 = (std::rotl(h1, 27) + h2) * 5 + 0x52dce729;
     h2 ^= scramble_second(load_u64(bytes + 16 * i + 8));
-    h2 = (rotate_left(h2, 31) + h1) * 5 + 0x38495ab5;
+    h2 = (std::rotl(h2, 31) + h1) * 5 + 0x38495ab5;
   }
 
   // Use XOR, not OR, to match Cassandra when a signed byte is sign-extended into the higher bytes.
@@ -66,10 +63,10 @@ Hash128 murmur3_x64_128(std::string_view key, std::uint32_t seed) {
 }
 
 std::int64_t cassandra_token(std::string_view key) {
+  using Range = std::numeric_limits<std::int64_t>;
+  if (key.empty()) return Range::min();
   const auto token = static_cast<std::int64_t>(murmur3<signed char>(key, 0).first);
-  return token == std::numeric_limits<std::int64_t>::min()
-             ? std::numeric_limits<std::int64_t>::max()
-             : token;
+  return token == Range::min() ? Range::max() : token;
 }
 
 }  // namespace distributed

@@ -27,9 +27,8 @@ struct Hash128 {
 /// MurmurHash3 x64_128 of the bytes of `key`.
 Hash128 murmur3_x64_128(std::string_view key, std::uint32_t seed = 0);
 
-/// The token of `key` on Cassandra's ring (Murmur3Partitioner), from -2^63 + 1 to 2^63 - 1. The
-/// minimum, -2^63, is reserved to mean "before all tokens", so a key that hashes to it gets the
-/// maximum. The empty key has token 0 here, whereas Cassandra gives it the reserved minimum.
+/// The token of `key` on Cassandra's ring (Murmur3Partitioner). The minimum, -2^63, means "before
+/// all tokens" and is reserved for the empty key, so a key that hashes to it gets the maximum.
 std::int64_t cassandra_token(std::string_view key);
 
 }  // namespace distributed

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
+#include <limits>
 
+#include "internal/partition/scaled_weights.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -33,12 +34,14 @@ Balance balance(const Nodes& nodes, const std::vector<double>& counts) {
     if (count >= 0 && std::isfinite(count)) continue;
     throw_invalid_argument("balance: a count is ", count, ", must be at least 0 and finite");
   }
-  const double all = std::accumulate(counts.begin(), counts.end(), 0.0);
-  const double weight = nodes.total_weight();
+  std::vector<double> weights;
+  for (const Node& node : nodes) weights.push_back(node.weight);
+  const std::vector<double> fair = fractions_of(weights);
+  const std::vector<double> shares = fractions_of(counts);
+  constexpr double least = std::numeric_limits<double>::min();  // a load is divided by it
   Balance result;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    result.shares.push_back(
-        {nodes[i].id, all > 0 ? counts[i] / all : 0.0, nodes[i].weight / weight});
+    result.shares.push_back({nodes[i].id, shares[i], std::max(fair[i], least)});
   }
   return result;
 }

@@ -18,7 +18,7 @@
 // arXiv:1608.01350; HAProxy has it as hash-balance-factor, which is off by default; its manual
 // suggests c = 1.25 to 2.
 
-#include <cmath>
+#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -119,12 +119,10 @@ class BoundedLoads {
 
   // The key's index in keys_, or keys_.size() if it is absent.
   std::size_t find(std::string_view key) const {
-    std::size_t low = 0, high = keys_.size();
-    while (low < high) {
-      const std::size_t middle = (low + high) / 2;
-      keys_[middle].text < key ? low = middle + 1 : high = middle;
-    }
-    return low < keys_.size() && keys_[low].text == key ? low : keys_.size();
+    const auto found = std::partition_point(keys_.begin(), keys_.end(),
+                                            [key](const Key& each) { return each.text < key; });
+    if (found == keys_.end() || found->text != key) return keys_.size();
+    return static_cast<std::size_t>(found - keys_.begin());
   }
 
   // An index into nodes(), or nodes().size() if no node has room.

@@ -1,7 +1,9 @@
 #include "partition/cached_directory.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "internal/partition/scaled_weights.hpp"
 #include "order/bisect.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -98,14 +100,17 @@ void CachedDirectory::unlink(std::uint32_t row) {
 }
 
 double lru_hit_share(std::span<const double> probabilities, std::size_t capacity) {
+  for (const double p : probabilities) {
+    if (p >= 0 && p < infinity) continue;
+    throw_invalid_argument("LRU: a probability is ", p, ", must be at least 0 and finite");
+  }
+  // Only their ratios matter, and huge or tiny ones would overflow the sum or the time.
+  const std::vector<double> scaled = scaled_weights({probabilities.begin(), probabilities.end()});
   double all = 0, hottest = 0;
   std::size_t asked_for = 0;
-  for (const double p : probabilities) {
-    if (!(p >= 0 && p < infinity)) {
-      throw_invalid_argument("LRU: a probability is ", p, ", must be at least 0 and finite");
-    }
+  for (const double p : scaled) {
     all += p;
-    hottest = p > hottest ? p : hottest;
+    hottest = std::max(p, hottest);
     asked_for += p > 0;
   }
   if (!(all > 0)) throw_invalid_argument("LRU: at least one row must have a probability above 0");
@@ -113,7 +118,7 @@ double lru_hit_share(std::span<const double> probabilities, std::size_t capacity
   if (capacity >= asked_for) return 1;
   const auto sums = [&](double time) {
     std::pair<double, double> kept_and_hit;
-    for (const double p : probabilities) {
+    for (const double p : scaled) {
       const double kept = p > 0 ? -portable_expm1(-p * time) : 0;
       kept_and_hit.first += kept;
       kept_and_hit.second += p * kept;

@@ -11,7 +11,6 @@
 // rule places those keys again.
 
 #include <functional>
-#include <iterator>
 #include <map>
 #include <string>
 #include <string_view>
@@ -33,9 +32,7 @@ class Directory {
   void join(Node node) { rule_.join(std::move(node)); }
   void leave(NodeId id) {
     rule_.leave(id);
-    for (auto entry = entries_.begin(); entry != entries_.end();) {
-      entry = entry->second == id ? entries_.erase(entry) : std::next(entry);
-    }
+    std::erase_if(entries_, [id](const auto& entry) { return entry.second == id; });
   }
   void reweight(NodeId id, double weight) { rule_.reweight(id, weight); }
 

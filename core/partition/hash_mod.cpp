@@ -1,5 +1,6 @@
 #include "partition/hash_mod.hpp"
 
+#include <numeric>
 #include <utility>
 
 #include "hash/xxh64.hpp"
@@ -47,11 +48,16 @@ double hash_mod_moves(const Nodes& before, const Nodes& after) {
   if (before.empty() || after.empty()) {
     throw_invalid_argument("hash mod N: there must be nodes before and after");
   }
+  // By the Chinese remainder theorem, a hash can have two slots only if they agree modulo the
+  // greatest common divisor, and all such pairs are equally likely.
+  const std::size_t common = std::gcd(before.size(), after.size());
   std::size_t moved = 0;
-  for (const Node& from : before) {
-    for (const Node& to : after) moved += from.id != to.id;
+  for (std::size_t from = 0; from < before.size(); ++from) {
+    for (std::size_t to = from % common; to < after.size(); to += common) {
+      moved += before[from].id != after[to].id;
+    }
   }
-  return static_cast<double>(moved) / static_cast<double>(before.size() * after.size());
+  return static_cast<double>(moved) / static_cast<double>(std::lcm(before.size(), after.size()));
 }
 
 }  // namespace distributed

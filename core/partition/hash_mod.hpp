@@ -42,8 +42,7 @@ class HashModPartitioner {
   std::vector<NodeId> places_;
 };
 
-/// The fraction of hashes that change nodes when one node joins or leaves and all weights are 1. N
-/// and N ± 1 are coprime, so every pair of old and new slots is equally likely. Throws
+/// The fraction of hashes that change nodes when nodes join or leave, if all weights are 1. Throws
 /// std::invalid_argument if either list is empty.
 double hash_mod_moves(const Nodes& before, const Nodes& after);
 

@@ -1,6 +1,5 @@
 #include "partition/jump.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "hash/xxh64.hpp"
@@ -36,14 +35,14 @@ void JumpPartitioner::join(Node node) {
 void JumpPartitioner::leave(NodeId id) {
   const std::uint32_t places = whole_weight(nodes_.at(id).weight);
   nodes_.remove(id);
-  for (std::uint32_t i = 0; i < places; ++i) remove_last_bucket_of(id);
+  remove_last_buckets_of(id, places);
 }
 
 void JumpPartitioner::reweight(NodeId id, double weight) {
   const std::uint32_t before = whole_weight(nodes_.at(id).weight), after = whole_weight(weight);
   nodes_.set_weight(id, weight);
   for (std::uint32_t i = before; i < after; ++i) buckets_.push_back(id);
-  for (std::uint32_t i = after; i < before; ++i) remove_last_bucket_of(id);
+  if (after < before) remove_last_buckets_of(id, before - after);
 }
 
 NodeId JumpPartitioner::owner(std::string_view key) const {
@@ -55,9 +54,14 @@ NodeId JumpPartitioner::owner_of_hash(std::uint64_t hash) const {
   return buckets_[jump_hash(hash, static_cast<std::int32_t>(buckets_.size()))];
 }
 
-void JumpPartitioner::remove_last_bucket_of(NodeId id) {
-  *std::find(buckets_.rbegin(), buckets_.rend(), id) = buckets_.back();
-  buckets_.pop_back();
+// In one pass, because a search for each of a million buckets would take minutes.
+void JumpPartitioner::remove_last_buckets_of(NodeId id, std::uint32_t count) {
+  for (std::size_t bucket = buckets_.size(); count > 0;) {
+    if (buckets_[--bucket] != id) continue;
+    buckets_[bucket] = buckets_.back();
+    buckets_.pop_back();
+    --count;
+  }
 }
 
 }  // namespace distributed

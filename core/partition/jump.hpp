@@ -48,7 +48,7 @@ class JumpPartitioner {
   const std::vector<NodeId>& buckets() const { return buckets_; }
 
  private:
-  void remove_last_bucket_of(NodeId id);
+  void remove_last_buckets_of(NodeId id, std::uint32_t count);
 
   Nodes nodes_;
   std::vector<NodeId> buckets_;

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <limits>
-#include <numeric>
 
+#include "internal/partition/total_rows.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -87,8 +87,8 @@ std::vector<std::size_t> even_shares(std::size_t rows, std::size_t shards) {
 }
 
 std::size_t least_moves(std::span<const std::size_t> before, std::span<const std::size_t> after) {
-  const std::size_t rows = std::accumulate(before.begin(), before.end(), std::size_t{0});
-  check_same_rows(rows, std::accumulate(after.begin(), after.end(), std::size_t{0}));
+  const std::size_t rows = total_rows(before);
+  check_same_rows(rows, total_rows(after));
   std::size_t stay = 0;
   for (std::size_t i = 0; i < std::min(before.size(), after.size()); ++i) {
     stay += std::min(before[i], after[i]);
@@ -98,7 +98,7 @@ std::size_t least_moves(std::span<const std::size_t> before, std::span<const std
 
 std::size_t least_moves_to_even(std::span<const std::size_t> staying, std::size_t rows,
                                 std::size_t shards) {
-  const std::size_t placed = std::accumulate(staying.begin(), staying.end(), std::size_t{0});
+  const std::size_t placed = total_rows(staying);
   if (shards == 0 || staying.size() > shards || placed > rows) {
     throw_invalid_argument("least moves: ", staying.size(), " shards with ", placed,
                            " rows cannot stay among ", shards, " with ", rows);

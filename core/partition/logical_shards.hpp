@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -34,10 +35,15 @@ struct NumberByRedisSlot {
 
 template <typename Number>
 class LogicalShardsBy {
+  static constexpr bool is_redis = std::is_same_v<Number, NumberByRedisSlot>;
+
  public:
   /// Throws std::invalid_argument if `shards` is 0, or if Nodes::add() rejects one of the nodes.
-  explicit LogicalShardsBy(std::size_t shards = 1024, std::vector<Node> nodes = {})
-      : shards_(shards, std::move(nodes)) {}
+  explicit LogicalShardsBy(std::size_t shards = is_redis ? redis_slots : 1024,
+                           std::vector<Node> nodes = {})
+      : shards_(shards, std::move(nodes)) {
+    if constexpr (is_redis) lay_out_as_redis(shards_);
+  }
 
   /// These three throw the same exceptions as Nodes.
   void join(Node node) { shards_.join(std::move(node)); }

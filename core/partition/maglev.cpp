@@ -6,8 +6,8 @@
 
 #include "hash/xxh64.hpp"
 #include "internal/partition/scaled_weights.hpp"
+#include "order/stable_sort.hpp"
 #include "partition/relative_weights.hpp"
-#include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -34,13 +34,13 @@ std::vector<std::uint32_t> maglev_table(std::span<const MaglevPreference> prefer
   if (preferences.empty()) throw_invalid_argument("a Maglev table needs a node");
   std::vector<double> weights;
   for (const MaglevPreference& preference : preferences) {
-    if (preference.offset >= size || preference.skip < 1 || preference.skip >= size ||
-        !(preference.weight > 0 && preference.weight < infinity)) {
-      throw_invalid_argument("Maglev: an offset, skip or weight is out of range");
+    if (preference.offset >= size || preference.skip < 1 || preference.skip >= size) {
+      throw_invalid_argument("Maglev: an offset or skip is out of range");
     }
     weights.push_back(preference.weight);
   }
-  weights = scaled_weights(relative_weights(std::move(weights)));
+  // Envoy compares fractions of the total, and their rounding decides who goes first in a tie.
+  weights = fractions_of(relative_weights(std::move(weights)));
   const double greatest = *std::max_element(weights.begin(), weights.end());
 
   constexpr std::uint32_t nobody = std::numeric_limits<std::uint32_t>::max();
@@ -100,14 +100,19 @@ NodeId MaglevPartitioner::owner_of_hash(std::uint64_t hash) const {
 void MaglevPartitioner::fill() {
   table_.clear();
   if (nodes_.empty()) return;
+  // Turns go by name, as in Envoy, so that clients that number their nodes differently agree.
+  const std::vector<std::size_t> by_name = sorted_places(
+      nodes_.size(),
+      [this](std::size_t a, std::size_t b) { return nodes_[a].name < nodes_[b].name; });
   std::vector<MaglevPreference> preferences;
-  for (const Node& node : nodes_) {
+  for (const std::size_t index : by_name) {
+    const Node& node = nodes_[index];
     const auto offset = static_cast<std::uint32_t>(xxh64(node.name, 0) % size_);
     const auto skip = static_cast<std::uint32_t>(xxh64(node.name, 1) % (size_ - 1) + 1);
     preferences.push_back({offset, skip, node.weight});
   }
   for (const std::uint32_t place : maglev_table(preferences, size_)) {
-    table_.push_back(nodes_[place].id);
+    table_.push_back(nodes_[by_name[place]].id);
   }
 }
 

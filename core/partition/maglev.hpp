@@ -11,8 +11,8 @@
 // a few entries between nodes that stay.
 //
 // Sources: D. Eisenbud et al., "Maglev", NSDI 2016, 3.4; hashes and weights as in Envoy,
-// maglev_lb.cc: offset and skip from XXH64 with seeds 0 and 1, and a node with half the largest
-// weight takes every second turn.
+// maglev_lb.cc: offset and skip from XXH64 with seeds 0 and 1, turns in the order of names, and a
+// node with half the largest weight takes every second turn.
 
 #include <cstdint>
 #include <span>

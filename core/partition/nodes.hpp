@@ -57,7 +57,7 @@ class Nodes {
   bool contains(NodeId id) const;
   std::size_t size() const { return nodes_.size(); }
   bool empty() const { return nodes_.empty(); }
-  const Node& operator[](std::size_t index) const { return nodes_[index]; }
+  const Node& operator[](std::size_t index) const { return nodes_.at(index); }
   auto begin() const { return nodes_.begin(); }
   auto end() const { return nodes_.end(); }
 

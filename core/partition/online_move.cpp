@@ -68,6 +68,8 @@ double OnlineMove::requests_per_read() const {
 }
 
 double requests_per_read(std::size_t rows, std::size_t waiting) {
+  if (waiting > rows)
+    throw_out_of_range("online move: ", waiting, " of ", rows, " rows can't wait");
   return rows == 0 ? 1 : 1 + static_cast<double>(waiting) / static_cast<double>(rows);
 }
 

@@ -68,7 +68,8 @@ class OnlineMove {
   std::size_t copied_ = 0, deleted_ = 0;
 };
 
-/// The mean requests per read for `rows` rows, of which `waiting` are not copied yet.
+/// The mean requests per read for `rows` rows, of which `waiting` are not copied yet. Throws
+/// std::out_of_range if waiting > rows.
 double requests_per_read(std::size_t rows, std::size_t waiting);
 
 }  // namespace distributed

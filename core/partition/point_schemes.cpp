@@ -44,6 +44,21 @@ std::vector<std::uint32_t> proportional_counts(const Nodes& nodes, std::uint32_t
 }
 
 template <typename Scheme>
+void hash_numbered(const Scheme& scheme, NumberedName name, std::uint32_t first, std::uint32_t last,
+                   std::vector<typename Scheme::Point>& points) {
+  for (std::uint32_t i = first; i < last; ++i) points.push_back(scheme.of_key(name(i)));
+}
+
+// libketama rounds its integer weights to floats, so a reduced ratio could round differently.
+std::vector<double> ketama_weights(const Nodes& nodes) {
+  std::vector<double> weights;
+  for (const Node& node : nodes) weights.push_back(node.weight);
+  const auto is_integer = [](double each) { return each < 0x1p32 && each == std::floor(each); };
+  if (std::all_of(weights.begin(), weights.end(), is_integer)) return weights;
+  return scaled_weights(relative_weights(nodes));
+}
+
+template <typename Scheme>
 void hash_each(const Scheme& scheme, std::span<const std::string_view> keys,
                std::span<typename Scheme::Point> points) {
   if (keys.size() != points.size()) {
@@ -64,12 +79,11 @@ std::vector<std::uint32_t> PlainPoints::counts(const Nodes& nodes) const {
 
 void PlainPoints::append(const Node& node, std::uint32_t first, std::uint32_t last,
                          std::vector<Point>& points) const {
-  NumberedName name(node.name, '#');
-  for (std::uint32_t i = first; i < last; ++i) points.push_back(of_key(name(i)));
+  hash_numbered(*this, {node.name, '#'}, first, last, points);
 }
 
 std::vector<std::uint32_t> KetamaPoints::counts(const Nodes& nodes) const {
-  const std::vector<double> weights = scaled_weights(relative_weights(nodes));
+  const std::vector<double> weights = ketama_weights(nodes);
   const auto total = static_cast<float>(std::accumulate(weights.begin(), weights.end(), 0.0));
   const auto servers = static_cast<float>(nodes.size());
   std::vector<std::uint32_t> counts;
@@ -85,8 +99,10 @@ std::vector<std::uint32_t> KetamaPoints::counts(const Nodes& nodes) const {
 void KetamaPoints::append(const Node& node, std::uint32_t first, std::uint32_t last,
                           std::vector<Point>& points) const {
   NumberedName name(node.name, '-');
-  for (std::uint32_t group = first / 4; group < last / 4; ++group) {
-    for (const std::uint32_t word : md5(name(group))) points.push_back(word);
+  Md5 digest{};
+  for (std::uint32_t i = first; i < last; ++i) {
+    if (i == first || i % 4 == 0) digest = md5(name(i / 4));
+    points.push_back(digest[i % 4]);
   }
 }
 
@@ -100,29 +116,27 @@ std::vector<std::uint32_t> EnvoyPoints::counts(const Nodes& nodes) const {
   }
   std::vector<std::uint32_t> counts;
   if (nodes.empty()) return counts;
-  const std::vector<double> weights = scaled_weights(relative_weights(nodes));
-  const double total = std::accumulate(weights.begin(), weights.end(), 0.0);
+  const std::vector<double> shares = fractions_of(relative_weights(nodes));
   // A share that underflows to 0 would make the scale NaN, and leave every node without points.
-  const double lightest = std::max(*std::min_element(weights.begin(), weights.end()) / total,
-                                   std::numeric_limits<double>::min());
+  const double lightest =
+      std::max(*std::min_element(shares.begin(), shares.end()), std::numeric_limits<double>::min());
   const double scale =
       std::min(std::ceil(lightest * static_cast<double>(minimum_ring_size)) / lightest,
                static_cast<double>(maximum_ring_size));
+  if (scale >= 0x1p31) throw_invalid_argument("a ring must have fewer than 2^31 points");
   // If rounding gives one node an extra point, the next one gets one less.
-  double target = 0, given = 0;
-  for (const double weight : weights) {
-    target += scale * (weight / total);
-    std::uint32_t count = 0;
-    for (; given < target; ++given) ++count;
-    counts.push_back(count);
+  double target = 0;
+  for (const double share : shares) {
+    const double given = std::ceil(target);
+    target += scale * share;
+    counts.push_back(static_cast<std::uint32_t>(std::ceil(target) - given));
   }
   return counts;
 }
 
 void EnvoyPoints::append(const Node& node, std::uint32_t first, std::uint32_t last,
                          std::vector<Point>& points) const {
-  NumberedName name(node.name, '_');
-  for (std::uint32_t i = first; i < last; ++i) points.push_back(xxh64(name(i)));
+  hash_numbered(*this, {node.name, '_'}, first, last, points);
 }
 
 void CassandraTokens::of_keys(std::span<const std::string_view> keys,
@@ -136,8 +150,7 @@ std::vector<std::uint32_t> CassandraTokens::counts(const Nodes& nodes) const {
 
 void CassandraTokens::append(const Node& node, std::uint32_t first, std::uint32_t last,
                              std::vector<Point>& points) const {
-  NumberedName name(node.name, '-');
-  for (std::uint32_t i = first; i < last; ++i) points.push_back(of_key(name(i)));
+  hash_numbered(*this, {node.name, '-'}, first, last, points);
 }
 
 }  // namespace distributed

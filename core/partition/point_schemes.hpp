@@ -72,7 +72,7 @@ struct EnvoyPoints {
 
   /// The number of points of each node. The ring is just large enough to reach the minimum size and
   /// give the lightest node a whole number of points, capped at the maximum size. Throws
-  /// std::invalid_argument if the minimum is above the maximum.
+  /// std::invalid_argument if the minimum is above the maximum, or the size would reach 2^31.
   std::vector<std::uint32_t> counts(const Nodes& nodes) const;
   void append(const Node& node, std::uint32_t first, std::uint32_t last,
               std::vector<Point>& points) const;

@@ -115,8 +115,9 @@ void PointTable<Point>::erase(std::vector<Vnode<Point>> vnodes) {
   std::sort(vnodes.begin(), vnodes.end(), before<Point>);
   std::vector<Point> points;
   std::vector<NodeId> owners;
-  points.reserve(size_ - vnodes.size() + run);
-  owners.reserve(size_ - vnodes.size());
+  const std::size_t left = size_ - std::min(size_, vnodes.size());
+  points.reserve(left + run);
+  owners.reserve(left);
   std::size_t copied = 0;
   const auto copy_until = [&](std::size_t place) {
     points.insert(points.end(), points_.begin() + copied, points_.begin() + place);
@@ -125,6 +126,8 @@ void PointTable<Point>::erase(std::vector<Vnode<Point>> vnodes) {
   for (const Vnode<Point>& vnode : vnodes) {
     // A node may have the same point twice: the second one comes after the first.
     const std::size_t place = std::max(copied, place_of(vnode));
+    if (place == size_ || vnode != Vnode<Point>{points_[place], owners_[place]})
+      throw_out_of_range("node ", vnode.owner, " has no point at ", vnode.point);
     copy_until(place);
     copied = place + 1;
   }

@@ -53,20 +53,21 @@ class PointTable {
   /// Adds points, given in any order.
   void insert(std::vector<Vnode<Point>> vnodes);
 
-  /// Removes the given points; all of them must be there.
+  /// Removes the given points. Throws std::out_of_range unless all of them are there.
   void erase(std::vector<Vnode<Point>> vnodes);
 
   /// Removes all points of a node.
   void erase_owner(NodeId owner);
 
-  /// The index of the first point at or after `hash`, wrapping around at the end. The table must
-  /// not be empty.
+  /// The index of the first point at or after `hash`, wrapping around at the end. If the table
+  /// is empty, that is 0, which owner() rejects.
   std::size_t successor(Point hash) const {
     const std::size_t place = first_not_below(hash);
     return place == size_ ? 0 : place;
   }
 
-  NodeId owner(std::size_t place) const { return owners_[place]; }
+  /// Throws std::out_of_range unless place < size().
+  NodeId owner(std::size_t place) const { return owners_.at(place); }
   std::size_t size() const { return size_; }
   bool empty() const { return size_ == 0; }
 

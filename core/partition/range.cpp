@@ -51,6 +51,7 @@ std::vector<std::string> even_splits(std::span<const std::string> keys, std::siz
   if (!std::is_sorted(keys.begin(), keys.end())) {
     throw_invalid_argument("even splits: the keys must ascend");
   }
+  ranges = std::min(ranges, keys.size() + 1);  // the others would be empty, but take memory
   std::vector<std::string> splits;
   std::size_t cut = 0;
   const std::vector<std::size_t> shares = even_shares(keys.size(), ranges);

@@ -12,6 +12,8 @@
 #include <cstddef>
 #include <string_view>
 
+#include "shard_map.hpp"
+
 namespace distributed {
 
 inline constexpr std::size_t redis_slots = 16384;
@@ -22,5 +24,9 @@ std::string_view redis_key_tag(std::string_view key);
 
 /// CRC16 of the key's tag, mod 16384.
 std::size_t redis_slot(std::string_view key);
+
+/// Gives the nodes, in the order of their ids, the slots that `redis-cli --cluster create` would.
+/// Does nothing unless the map has 16384 shards and all weights are equal, as in Redis.
+void lay_out_as_redis(ShardMap& slots);
 
 }  // namespace distributed

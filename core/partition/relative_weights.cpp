@@ -6,6 +6,8 @@
 #include <numeric>
 #include <utility>
 
+#include "text/error.hpp"
+
 namespace distributed {
 namespace {
 
@@ -32,6 +34,10 @@ std::uint64_t denominator(double ratio) {
 
 std::vector<double> relative_weights(std::vector<double> weights) {
   if (weights.empty()) return weights;
+  for (const double weight : weights) {
+    if (weight > 0 && std::isfinite(weight)) continue;
+    throw_invalid_argument("a weight is ", weight, ", must be above 0 and finite");
+  }
   const double lightest = *std::min_element(weights.begin(), weights.end());
   std::uint64_t unit = 1;  // the integer weight of the lightest node
   for (const double weight : weights) {

@@ -16,8 +16,8 @@
 namespace distributed {
 
 /// The smallest whole numbers in the same ratio as the weights, to a relative error of 2^-50. If
-/// that would take numbers above 2^24, returns the weights unchanged. The weights must be positive
-/// and finite (not checked).
+/// that would take numbers above 2^24, returns the weights unchanged. Throws
+/// std::invalid_argument unless the weights are positive and finite.
 std::vector<double> relative_weights(std::vector<double> weights);
 
 /// The same for nodes, in the order of their ids.

@@ -47,29 +47,22 @@ class HashRing {
   using Point = typename Scheme::Point;
 
   /// Throws std::invalid_argument if two nodes share an id or a name or a weight is not positive.
-  explicit HashRing(Scheme scheme = {}, std::vector<Node> nodes = {})
-      : scheme_(std::move(scheme)), nodes_(std::move(nodes)) {
+  /// This, join() and reweight() also throw it if the weights call for 2^31 points or more.
+  explicit HashRing(Scheme scheme = {}, std::vector<Node> nodes = {}) : scheme_(std::move(scheme)) {
+    counts_ = adopt(Nodes{std::move(nodes)});
     build();
   }
 
   /// Throws std::invalid_argument if the id or the name is taken or the weight is not positive.
-  void join(Node node) {
-    const NodeId id = node.id;
-    nodes_.add(std::move(node));
-    counts_.insert(counts_.begin() + static_cast<long>(nodes_.index(id)), 0);
-    settle();
-  }
+  void join(Node node) { add(std::move(node), 0); }
 
   /// Adds a node at the given points instead of hashed ones. The node's weight then has no effect
   /// on its own points. Throws as join(Node) does.
   void join(Node node, std::span<const Point> points) {
-    const NodeId id = node.id;
-    nodes_.add(std::move(node));
-    counts_.insert(counts_.begin() + static_cast<long>(nodes_.index(id)), given);
     std::vector<Vnode<Point>> vnodes;
-    for (const Point point : points) vnodes.push_back({point, id});
+    for (const Point point : points) vnodes.push_back({point, node.id});
+    add(std::move(node), points.empty() ? given_none : given);
     table_.insert(std::move(vnodes));
-    settle();
   }
 
   /// Throws std::out_of_range if there is no such node.
@@ -78,17 +71,18 @@ class HashRing {
     nodes_.remove(id);
     counts_.erase(counts_.begin() + static_cast<long>(place));
     table_.erase_owner(id);
-    settle();
+    settle(scheme_.counts(nodes_));
   }
 
   /// Throws std::out_of_range if there is no such node, std::invalid_argument if the weight is not
   /// positive or the node joined with points of its own.
   void reweight(NodeId id, double weight) {
-    if (counts_[nodes_.index(id)] == given) {
+    if (counts_[nodes_.index(id)] >= given_none) {
       throw_invalid_argument("reweight: the points of this node were given, not hashed");
     }
-    nodes_.set_weight(id, weight);
-    settle();
+    Nodes next = nodes_;
+    next.set_weight(id, weight);
+    settle(adopt(std::move(next)));
   }
 
   /// The node that a key belongs to. Throws std::out_of_range if the ring has no points.
@@ -97,7 +91,7 @@ class HashRing {
   /// The node that a hashed key belongs to. Throws std::out_of_range if the ring has no points.
   NodeId owner_of_hash(Point hash) const {
     require_points();
-    return table_.owner(table_.successor(hash));
+    return table_.owners()[table_.successor(hash)];
   }
 
   /// owners[i] = owner(keys[i]); faster than one by one. Throws std::out_of_range if the ring has
@@ -113,7 +107,7 @@ class HashRing {
       const std::size_t count = (std::min)(batch, keys.size() - i);
       scheme_.of_keys(keys.subspan(i, count), std::span(hashes, count));
       for (std::size_t j = 0; j < count; ++j) {
-        owners[i + j] = table_.owner(table_.successor(hashes[j]));
+        owners[i + j] = table_.owners()[table_.successor(hashes[j])];
       }
     }
   }
@@ -157,12 +151,15 @@ class HashRing {
     return {table_.points()[place], table_.owner(place)};
   }
 
-  /// The index in table() of the node's first point at or after `hash`, clockwise. The node must
-  /// have a point (not checked).
+  /// The index in table() of the node's first point at or after `hash`, clockwise. Throws
+  /// std::out_of_range if the node has no point.
   std::size_t next_of(NodeId id, Point hash) const {
-    std::size_t place = table_.successor(hash);
-    while (table_.owner(place) != id) place = place + 1 == table_.size() ? 0 : place + 1;
-    return place;
+    const std::size_t first = table_.successor(hash);
+    for (std::size_t seen = 0; seen < table_.size(); ++seen) {
+      const std::size_t place = (first + seen) % table_.size();
+      if (table_.owner(place) == id) return place;
+    }
+    throw_out_of_range("the ring has no point of node ", id);
   }
 
   /// The points (tokens) of a node, ascending. Throws std::out_of_range if there is no such node.
@@ -191,6 +188,25 @@ class HashRing {
 
  private:
   static constexpr std::uint32_t given = (std::numeric_limits<std::uint32_t>::max)();
+  static constexpr std::uint32_t given_none = given - 1;
+
+  // Returns the new nodes' point counts. Whatever rejects them does so before anything changes.
+  std::vector<std::uint32_t> adopt(Nodes nodes) {
+    std::vector<std::uint32_t> wanted = scheme_.counts(nodes);
+    if (std::accumulate(wanted.begin(), wanted.end(), std::uint64_t{0}) >= std::uint64_t{1} << 31)
+      throw_invalid_argument("a ring must have fewer than 2^31 points, so lower the weights");
+    nodes_ = std::move(nodes);
+    return wanted;
+  }
+
+  void add(Node node, std::uint32_t count) {
+    const NodeId id = node.id;
+    Nodes next = nodes_;
+    next.add(std::move(node));
+    const std::vector<std::uint32_t> wanted = adopt(std::move(next));
+    counts_.insert(counts_.begin() + static_cast<long>(nodes_.index(id)), count);
+    settle(wanted);
+  }
 
   void require_points() const {
     if (table_.empty()) throw_out_of_range("the ring has no points: no node has joined");
@@ -230,7 +246,7 @@ class HashRing {
     std::map<std::string_view, std::size_t> sizes;
     lap_sizes_.clear();
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
-      if (counts_[i] == 0) continue;
+      if (counts_[i] == 0 || counts_[i] == given_none) continue;
       const std::string_view rack = nodes_[i].rack;
       const std::size_t lap = rack.empty() ? 0 : sizes[rack]++;
       if (lap == lap_sizes_.size()) lap_sizes_.push_back(0);
@@ -241,7 +257,6 @@ class HashRing {
 
   // Hashes all points of all nodes.
   void build() {
-    counts_ = scheme_.counts(nodes_);
     std::vector<Point> points;
     points.reserve(std::accumulate(counts_.begin(), counts_.end(), std::size_t{0}));
     std::vector<typename PointTable<Point>::Run> runs;
@@ -254,12 +269,11 @@ class HashRing {
   }
 
   // Gives every node the number of points that the scheme wants it to have.
-  void settle() {
-    const std::vector<std::uint32_t> wanted = scheme_.counts(nodes_);
+  void settle(const std::vector<std::uint32_t>& wanted) {
     std::vector<Vnode<Point>> gained, lost;
     std::vector<Point> points;
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
-      if (counts_[i] == given || counts_[i] == wanted[i]) continue;
+      if (counts_[i] >= given_none || counts_[i] == wanted[i]) continue;
       points.clear();
       scheme_.append(nodes_[i], (std::min)(counts_[i], wanted[i]),
                      (std::max)(counts_[i], wanted[i]), points);
@@ -274,7 +288,7 @@ class HashRing {
 
   Scheme scheme_;
   Nodes nodes_;
-  std::vector<std::uint32_t> counts_;  // each node's point count or `given`, in the order of nodes_
+  std::vector<std::uint32_t> counts_;  // each node's point count, or one of the two `given` marks
   PointTable<Point> table_;
   std::vector<std::size_t> lap_sizes_;  // how many racks have at least 1, 2, ... nodes with points
   bool has_racks_ = false;

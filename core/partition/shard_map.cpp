@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "internal/partition/scaled_weights.hpp"
 #include "partition/relative_weights.hpp"
 #include "text/error.hpp"
 
@@ -66,7 +67,7 @@ void ShardMap::merge(std::size_t shard) {
 // How many shards each node should have. Shards are dealt one by one, each to the node with the
 // highest weight / (2 * its shards so far + 1). Ties go to the lowest id.
 std::vector<std::size_t> ShardMap::shares() const {
-  const std::vector<double> weights = relative_weights(nodes_);
+  const std::vector<double> weights = scaled_weights(relative_weights(nodes_));
   std::vector<double> claims = weights;
   std::vector<std::size_t> shares(nodes_.size());
   for (std::size_t shard = 0; shard < size_; ++shard) {

@@ -1,5 +1,8 @@
 #include "partition/value_ranges.hpp"
 
+#include <cstdint>
+
+#include "internal/partition/total_rows.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -35,14 +38,17 @@ void check(const std::vector<NodeId>& owners, std::span<const std::size_t> rows,
   if (node == 0 || owners.size() != rows.size()) {
     throw_invalid_argument("value ranges: there must be a node, and an owner for each value");
   }
+  total_rows(rows);  // throws if a run's count could overflow
 }
 
 }  // namespace
 
 std::vector<NodeId> even_runs(std::span<const std::size_t> rows, NodeId nodes) {
   if (nodes == 0) throw_invalid_argument("value ranges: there must be at least one node");
-  std::size_t all = 0, before = 0;
-  for (const std::size_t count : rows) all += count;
+  const std::uint64_t all = total_rows(rows);
+  if (all > UINT64_MAX / 2 / nodes)
+    throw_out_of_range("value ranges: rows times nodes must be below 2^63");
+  std::uint64_t before = 0;
   std::vector<NodeId> owners;
   NodeId node = 1;
   for (const std::size_t count : rows) {

@@ -12,7 +12,8 @@
 //
 // rows[v] is the number of rows with value v, and owners[v] is the node that holds all of them.
 // Node ids start at 1. All functions throw std::invalid_argument if `owners` and `rows` differ in
-// length, or if the node id or node count is 0.
+// length, or if the node id or node count is 0. They throw std::out_of_range if the number of
+// rows would overflow.
 
 #include <cstddef>
 #include <span>

@@ -1,8 +1,9 @@
 #include "partition/whole_values.hpp"
 
 #include <algorithm>
-#include <numeric>
+#include <limits>
 
+#include "internal/partition/total_rows.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -16,6 +17,9 @@ Counts rows_of_nodes(const std::vector<NodeId>& owners, std::span<const std::siz
   for (const NodeId owner : owners) {
     if (owner > last) throw_invalid_argument("whole values: there is no node ", owner);
   }
+  total_rows(rows);  // throws if a count could overflow
+  if (last == std::numeric_limits<NodeId>::max())
+    throw_out_of_range("whole values: ids must be below ", last);
   Counts counts(std::size_t{last} + 1);
   for (std::size_t value = 0; value < owners.size(); ++value) counts[owners[value]] += rows[value];
   return counts;
@@ -61,8 +65,7 @@ void relieve(std::vector<NodeId>& owners, std::span<const std::size_t> rows, Nod
   for (std::size_t value = 0; value < owners.size(); ++value) {
     if (rows[value] > 0) values[owners[value]].push_back(value);
   }
-  const std::size_t share =
-      std::accumulate(counts.begin(), counts.end(), std::size_t{0}) / newcomer;
+  const std::size_t share = total_rows(rows) / newcomer;
   while (counts[newcomer] < share) {
     // A node whose values have all been looked at cannot be relieved.
     NodeId fullest = 0;

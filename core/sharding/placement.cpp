@@ -13,7 +13,14 @@
 namespace distributed {
 namespace {
 
+// Shard numbers are indexes and loop bounds, which would wrap around at 2^32.
+void check_shards(NodeId shards) {
+  if (shards >= 1 && shards <= Placement::most_shards) return;
+  throw_invalid_argument("placement: there must be 1 to ", Placement::most_shards, " shards");
+}
+
 std::vector<Node> nodes_up_to(NodeId shards) {
+  if (shards > 0) check_shards(shards);
   std::vector<Node> nodes;
   for (NodeId number = 1; number <= shards; ++number) {
     nodes.push_back({.id = number, .name = phrase({"shard-", number})});
@@ -33,15 +40,16 @@ Ring ring_of_shards(NodeId shards) {
 
 Placement::Placement(const Users& users, const Scheme& scheme, NodeId shards)
     : scheme_(scheme), shards_(shards) {
-  if (shards == 0) throw_invalid_argument("placement: there must be a shard");
+  check_shards(shards);
   if (scheme.strategy == Strategy::hash && scheme.hash_by == HashBy::logical) {
     logical_ = even_runs(one_each(), shards);
   }
-  place(users);
+  place(users, shards);
 }
 
 // Places all values again, but keeps the map of logical shards.
-void Placement::place(const Users& users) {
+void Placement::place(const Users& users, NodeId shards) {
+  shards_ = shards;
   owners_.clear();
   switch (scheme_.strategy) {
     case Strategy::hash:
@@ -85,14 +93,28 @@ std::size_t Placement::logical_shard_of(std::string_view key) {
   return static_cast<std::size_t>(xxh64(key) % logical_shards);
 }
 
+// A smaller table can't be the one that was placed, and would cut owners_ short.
+std::vector<std::size_t> Placement::rows_of_values(const Users& users) const {
+  std::vector<std::size_t> rows = users.rows_of_values(scheme_.column());
+  if (rows.size() < owners_.size())
+    throw_invalid_argument("placement: these users lack values that have been placed");
+  return rows;
+}
+
 void Placement::add_shard(const Users& users) {
-  ++shards_;
-  const std::vector<std::size_t> rows = users.rows_of_values(scheme_.column());
-  const bool split = scheme_.growth == RangeGrowth::split;
-  if (scheme_.strategy >= Strategy::directory) return relieve(owners_, rows, shards_);
-  if (scheme_.strategy == Strategy::range && split) return split_fullest(owners_, rows, shards_);
-  if (!logical_.empty()) relieve(logical_, one_each(), shards_);
-  place(users);
+  const NodeId newcomer = shards_ + 1;
+  check_shards(newcomer);
+  const std::vector<std::size_t> rows = rows_of_values(users);
+  // relieve() and split_fullest() reject values that weren't taken in, so shards_ changes later.
+  if (scheme_.strategy >= Strategy::directory) {
+    relieve(owners_, rows, newcomer);
+  } else if (scheme_.strategy == Strategy::range && scheme_.growth == RangeGrowth::split) {
+    split_fullest(owners_, rows, newcomer);
+  } else {
+    if (!logical_.empty()) relieve(logical_, one_each(), newcomer);
+    place(users, newcomer);
+  }
+  shards_ = newcomer;
 }
 
 bool Placement::can_split_at(std::uint32_t value) const {
@@ -102,33 +124,37 @@ bool Placement::can_split_at(std::uint32_t value) const {
 
 void Placement::split_at(std::uint32_t value) {
   if (!can_split_at(value)) throw_invalid_argument("placement: ", value, " is not inside a range");
+  check_shards(shards_ + 1);
   std::replace(owners_.begin() + value, owners_.end(), owners_[value - 1], ++shards_);
 }
 
 void Placement::remove_shard(const Users& users) {
-  if (shards_ == 1) throw_invalid_argument("placement: the only shard cannot leave");
-  const NodeId leaves = shards_--;
-  const std::vector<std::size_t> rows = users.rows_of_values(scheme_.column());
-  const bool split = scheme_.growth == RangeGrowth::split;
-  if (scheme_.strategy >= Strategy::directory) return hand_over(owners_, rows, leaves, shards_);
-  if (scheme_.strategy == Strategy::range && split) {
-    return merge_with_neighbour(owners_, rows, leaves);
+  const NodeId staying = shards_ - 1;
+  check_shards(staying);
+  const std::vector<std::size_t> rows = rows_of_values(users);
+  if (scheme_.strategy >= Strategy::directory) {
+    hand_over(owners_, rows, shards_, staying);
+  } else if (scheme_.strategy == Strategy::range && scheme_.growth == RangeGrowth::split) {
+    merge_with_neighbour(owners_, rows, shards_);
+  } else {
+    if (!logical_.empty()) hand_over(logical_, one_each(), shards_, staying);
+    place(users, staying);
   }
-  if (!logical_.empty()) hand_over(logical_, one_each(), leaves, shards_);
-  place(users);
+  shards_ = staying;
 }
 
 void Placement::take_in(const Users& users) {
+  const std::vector<std::size_t> rows = rows_of_values(users);
   if (scheme_.strategy == Strategy::hash) return assign_by_hash(users);
-  const std::vector<std::size_t> rows = users.rows_of_values(scheme_.column());
   if (scheme_.strategy == Strategy::range) {
-    return owners_.empty() ? place(users) : owners_.resize(rows.size(), owners_.back());
+    return owners_.empty() ? place(users, shards_) : owners_.resize(rows.size(), owners_.back());
   }
   deal_rest(owners_, rows, shards_);
 }
 
 std::optional<std::size_t> Placement::move_logical(const Users& users) {
   if (logical_.empty()) return std::nullopt;
+  rows_of_values(users);  // throws for another table
   const std::vector<std::size_t> rows = counts(users);
   const auto fullest =
       static_cast<NodeId>(std::max_element(rows.begin() + 1, rows.end()) - rows.begin());
@@ -140,7 +166,7 @@ std::optional<std::size_t> Placement::move_logical(const Users& users) {
   const std::size_t shard =
       logical_shard_of(Users::key(scheme_.key, users.value(row, scheme_.key)));
   logical_[shard] = emptiest;
-  place(users);
+  place(users, shards_);
   return shard;
 }
 
@@ -193,6 +219,7 @@ std::vector<NodeId> Placement::asked(Query::Kind kind, std::uint32_t low,
 
 std::optional<double> Placement::law(const Users& users, bool joins) const {
   const NodeId fewer = shards_ - (joins ? 0 : 1);
+  check_shards(fewer);
   const double rows = users.size(), share = 1.0 / (fewer + 1);
   switch (scheme_.strategy) {
     case Strategy::hash:

@@ -54,8 +54,10 @@ Ring ring_of_shards(NodeId shards);
 class Placement {
  public:
   static constexpr std::size_t logical_shards = 4096;
+  static constexpr NodeId most_shards = 1'000'000;
 
-  /// Throws std::invalid_argument if `shards` is 0.
+  /// Throws std::invalid_argument unless `shards` is 1 to most_shards, as add_shard() and split_at()
+  /// do. A function that changes the placement also throws it if `users` lacks values that were placed.
   Placement(const Users& users, const Scheme& scheme, NodeId shards);
 
   NodeId shards() const { return shards_; }
@@ -103,11 +105,12 @@ class Placement {
   std::vector<NodeId> asked(Query::Kind kind, std::uint32_t low, std::uint32_t high) const;
 
   /// The expected number of rows that move if a shard joins or the last one leaves; none if the
-  /// strategy has no formula for it.
+  /// strategy has no formula for it. Throws std::invalid_argument if the only shard would leave.
   std::optional<double> law(const Users& users, bool joins) const;
 
  private:
-  void place(const Users& users);
+  std::vector<std::size_t> rows_of_values(const Users& users) const;
+  void place(const Users& users, NodeId shards);
   void assign_by_hash(const Users& users);
 
   Scheme scheme_;

@@ -46,9 +46,9 @@ void ShardedTable::move_value(std::uint32_t value, NodeId shard) {
 void ShardedTable::insert(std::uint32_t rows) {
   Users more = *users_;
   more.add(rows);
-  users_ = std::make_shared<const Users>(std::move(more));
   Placement next = *placement_;
-  next.take_in(*users_);
+  next.take_in(more);
+  users_ = std::make_shared<const Users>(std::move(more));
   take(next, {.kind = Change::Kind::inserted});
 }
 
@@ -67,7 +67,7 @@ void ShardedTable::take(const Placement& next, Change change) {
 
 std::uint32_t ShardedTable::moved_row(std::uint32_t from) const {
   for (std::uint32_t i = 0; i < users_->size(); ++i) {
-    const std::uint32_t row = (from + i) % users_->size();
+    const auto row = static_cast<std::uint32_t>((std::uint64_t{from} + i) % users_->size());
     if (moved(row)) return row;
   }
   return from;

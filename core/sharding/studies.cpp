@@ -27,9 +27,8 @@ Movement movement(const Users& users, const Scheme& scheme, NodeId shards) {
   Movement result{0, placement.law(users, true)};
   const std::vector<NodeId> before = placement.owners_of_rows(users);
   placement.add_shard(users);
-  const std::vector<NodeId> after = placement.owners_of_rows(users);
-  for (std::size_t row = 0; row < after.size(); ++row) result.moved += before[row] != after[row];
-  result.moved /= users.size();
+  const std::size_t moved = rows_moved(before, placement.owners_of_rows(users));
+  result.moved = static_cast<double>(moved) / users.size();
   if (result.law) *result.law /= users.size();
   return result;
 }

@@ -3,13 +3,15 @@
 #include <algorithm>
 
 #include "random/distributions.hpp"
-#include "text/phrase.hpp"
+#include "text/error.hpp"
 
 namespace distributed {
 
 const char* name_of(Column column) {
   static constexpr const char* names[] = {"user id", "name", "country", "sign-up date"};
-  return names[static_cast<int>(column)];
+  const auto index = static_cast<std::size_t>(column);
+  if (index >= std::size(names)) throw_out_of_range("users: there is no column ", index);
+  return names[index];
 }
 
 std::string UserQuery::condition() const {
@@ -47,7 +49,7 @@ std::vector<NodeId> UserQuery::asked(const Placement& placement) const {
     std::vector<NodeId> shards;
     for (NodeId shard = 1; shard <= placement.shards(); ++shard) {
       bool owns_one = false;
-      for (std::uint32_t country = low; country < high; ++country)
+      for (std::uint32_t country = low; country < std::min(high, Users::countries); ++country)
         owns_one |= placement.owner(country) == shard;
       if (owns_one) shards.push_back(shard);
     }

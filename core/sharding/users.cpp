@@ -2,7 +2,6 @@
 
 #include "random/distributions.hpp"
 #include "text/error.hpp"
-#include "text/phrase.hpp"
 
 namespace distributed {
 namespace {
@@ -21,7 +20,7 @@ constexpr Country all_countries[Users::countries] = {
     {"as/in", "IN", 20}, {"as/jp", "JP", 8}, {"eu/de", "DE", 10},
     {"eu/es", "ES", 3},  {"eu/fr", "FR", 6}, {"eu/gb", "GB", 8}};
 
-std::string digits(std::uint32_t number, std::size_t width) {
+std::string digits(std::uint64_t number, std::size_t width) {
   std::string text = phrase({number});
   return text.size() < width ? std::string(width - text.size(), '0') + text : text;
 }
@@ -29,13 +28,14 @@ std::string digits(std::uint32_t number, std::size_t width) {
 // The day as a date, day 0 is 2024-01-01 (H. Hinnant, "chrono-compatible low-level date
 // algorithms", civil_from_days, for days after the year 2000).
 std::string date(std::uint32_t day) {
-  const std::uint32_t since_march_2000 = day + 8706;
-  const std::uint32_t of_era = since_march_2000 % 146097;
+  const std::uint64_t since_march_2000 = std::uint64_t{day} + 8706;
+  const std::uint64_t era = since_march_2000 / 146097;  // the calendar repeats every 400 years
+  const auto of_era = static_cast<std::uint32_t>(since_march_2000 % 146097);
   const std::uint32_t year = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
   const std::uint32_t of_year = of_era - (365 * year + year / 4 - year / 100);
   const std::uint32_t from_march = (5 * of_year + 2) / 153;
   const std::uint32_t month = from_march < 10 ? from_march + 3 : from_march - 9;
-  return phrase({2000 + year + (month <= 2), "-", digits(month, 2), "-",
+  return phrase({2000 + 400 * era + year + (month <= 2), "-", digits(month, 2), "-",
                  digits(of_year - (153 * from_march + 2) / 5 + 1, 2)});
 }
 
@@ -56,7 +56,13 @@ Users::Users(std::uint64_t seed, std::uint32_t rows, double exponent)
 }
 
 void Users::add(std::uint32_t rows) {
-  if (rows_at_first_ == 0) rows_at_first_ = rows;
+  if (rows == 0) return;
+  const std::uint32_t first_batch = rows_at_first_ == 0 ? rows : rows_at_first_;
+  // A value that wrapped around would be an index beyond the count of values.
+  const std::uint64_t all = std::uint64_t{size()} + rows;
+  if (all > INT32_MAX || all * days / first_batch > INT32_MAX)
+    throw_out_of_range("users: the numbers of rows and of days must stay below 2^31");
+  rows_at_first_ = first_batch;
   for (std::uint32_t row = 0; row < rows; ++row) {
     names_.push_back(static_cast<std::uint8_t>(name_of_rank(zipf_.draw(rng_))));
     std::uint32_t percent = uniform_below(rng_, 100);
@@ -64,6 +70,11 @@ void Users::add(std::uint32_t rows) {
     while (percent >= all_countries[country].percent) percent -= all_countries[country++].percent;
     countries_.push_back(country);
   }
+}
+
+std::uint32_t Users::name_of_rank(std::uint32_t rank) {
+  if (rank < 1 || rank > names) throw_out_of_range("users: no name has the rank ", rank);
+  return (rank * 73 + 39) % names;
 }
 
 std::uint32_t Users::value(std::uint32_t row, Column column) const {
@@ -95,7 +106,7 @@ std::vector<std::size_t> Users::rows_of_values(Column column) const {
 
 std::string Users::key(Column column, std::uint32_t value) {
   check_value(column, value);
-  if (column == Column::user_id) return phrase({"u", digits(value + 1, 7)});
+  if (column == Column::user_id) return phrase({"u", digits(std::uint64_t{value} + 1, 7)});
   return column == Column::country ? all_countries[value].key : text(column, value);
 }
 
@@ -103,7 +114,7 @@ std::string Users::text(Column column, std::uint32_t value) {
   check_value(column, value);
   switch (column) {
     case Column::user_id:
-      return phrase({value + 1});
+      return phrase({std::uint64_t{value} + 1});
     case Column::name:
       return phrase({beginnings[value / 10], endings[value % 10]});
     case Column::country:

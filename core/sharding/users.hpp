@@ -29,7 +29,8 @@ class Users {
   Users(std::uint64_t seed, std::uint32_t rows, double exponent);
 
   /// Appends `rows` users, continuing the ids and sign-up days. The table's first batch of users is
-  /// spread over two years, and later users sign up at the same rate.
+  /// spread over two years, and later users sign up at the same rate. Throws std::out_of_range if
+  /// the number of rows or days would reach 2^31.
   void add(std::uint32_t rows);
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(names_.size()); }
@@ -45,8 +46,8 @@ class Users {
   static std::string key(Column column, std::uint32_t value);
   /// The value for people to read: "17", "US".
   static std::string text(Column column, std::uint32_t value);
-  /// The value of the rank-th most frequent name. Ranks start at 1.
-  static std::uint32_t name_of_rank(std::uint32_t rank) { return (rank * 73 + 39) % names; }
+  /// The value of the rank-th most frequent name. Throws std::out_of_range unless rank is 1 to 200.
+  static std::uint32_t name_of_rank(std::uint32_t rank);
 
  private:
   std::uint32_t rows_at_first_;

@@ -75,7 +75,9 @@ TEST_CASE("Cassandra maps the smallest number to the largest", "[hash]") {
 TEST_CASE("Cassandra's token is plain Murmur3 where no byte has its upper bit set", "[hash]") {
   std::string key;
   for (int length = 0; length < 64; ++length, key += static_cast<char>(length * 7 % 128)) {
-    REQUIRE(cassandra_token(key) == static_cast<std::int64_t>(murmur3_x64_128(key).first));
+    // Murmur3Partitioner.getToken() returns the minimum for an empty key.
+    const auto plain = static_cast<std::int64_t>(murmur3_x64_128(key).first);
+    REQUIRE(cassandra_token(key) == (key.empty() ? INT64_MIN : plain));
   }
 }
 

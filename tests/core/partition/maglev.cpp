@@ -47,6 +47,21 @@ TEST_CASE("Maglev's table of Envoy's hosts is the published one", "[partition]")
         std::vector<NodeId>{1, 0, 0, 1, 0, 1, 1, 0, 0, 1, 0, 1, 0, 0, 1, 0, 1});
 }
 
+TEST_CASE("Maglev's nodes take turns by name, whatever their ids, as in Envoy", "[partition]") {
+  // The first published table above, with each id i replaced by 5 - i.
+  CHECK(hosts({"127.0.0.1:95", "127.0.0.1:94", "127.0.0.1:93", "127.0.0.1:92", "127.0.0.1:91",
+               "127.0.0.1:90"},
+              7)
+            .table() == std::vector<NodeId>{3, 1, 5, 4, 0, 5, 2});
+}
+
+TEST_CASE("Maglev rounds weights as Envoy does", "[partition]") {
+  // From the rule of maglev_lb.cc, with weights of 5/6 and 1/6 as doubles.
+  const std::vector<MaglevPreference> preferences{{2, 4, 5}, {0, 5, 1}};
+  CHECK(maglev_table(preferences, 13) ==
+        std::vector<std::uint32_t>{1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0});
+}
+
 TEST_CASE("Equal nodes have equal shares of a Maglev table, up to one entry", "[partition]") {
   for (const NodeId count : {1u, 2u, 7u, 100u, 331u}) {
     std::vector<std::string> names;

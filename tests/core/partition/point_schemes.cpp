@@ -52,6 +52,18 @@ TEST_CASE("Ketama's shares of points are those of the original", "[partition]") 
   CHECK(KetamaPoints{}.counts(tiny)[1] == 0);
 }
 
+TEST_CASE("Ketama rounds large weights as the original does", "[partition]") {
+  // In ketama.c, the share of each is a float just below 1/5.
+  std::vector<Node> nodes;
+  for (NodeId id = 0; id < 5; ++id) nodes.push_back({id, std::to_string(id), 100000004});
+  CHECK(KetamaPoints{}.counts(Nodes{nodes}) == std::vector<std::uint32_t>(5, 156));
+}
+
+TEST_CASE("A range of Ketama's points may begin or end within an MD5", "[partition]") {
+  const auto all = points(KetamaPoints{}, "a", 0, 8);
+  CHECK(points(KetamaPoints{}, "a", 3, 6) == decltype(all){all[3], all[4], all[5]});
+}
+
 TEST_CASE("Four points of a Ketama node are the words of one MD5", "[partition]") {
   const Md5 digest = md5("127.0.0.1:11211-3");
   CHECK(points(KetamaPoints{}, "127.0.0.1:11211", 12, 16) ==

@@ -3,6 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "partition/logical_shards.hpp"
+#include "some_nodes.hpp"
 
 using namespace distributed;
 
@@ -34,8 +35,8 @@ TEST_CASE("A Redis cluster of three has the slots of its tutorial and moves as f
   CHECK(cluster.owner("foo{hash_tag}") == cluster.owner("bar{hash_tag}"));
   std::size_t slots[4] = {};
   for (NodeId id = 1; id <= 3; ++id) slots[id] = cluster.shards().shards_of(id).size();
-  CHECK(slots[1] == 5462);
-  CHECK(slots[2] == 5461);
+  CHECK(slots[1] == 5461);
+  CHECK(slots[2] == 5462);
   CHECK(slots[3] == 5461);
   const RedisCluster before = cluster;
   cluster.join({.id = 4, .name = "d"});
@@ -44,4 +45,20 @@ TEST_CASE("A Redis cluster of three has the slots of its tutorial and moves as f
     moved += before.shards().owner(slot) != cluster.shards().owner(slot);
   }
   CHECK(moved == 4096);
+}
+
+TEST_CASE("A new Redis cluster has the blocks of slots that redis-cli creates", "[partition]") {
+  CHECK(RedisCluster{}.shard_of("somekey") == 11058);
+  const std::vector<std::size_t> last_slots[] = {{16383},
+                                                 {5460, 10922, 16383},
+                                                 {3276, 6553, 9829, 13106, 16383},
+                                                 {2340, 4680, 7021, 9361, 11702, 14042, 16383}};
+  for (const auto& expected : last_slots) {
+    const RedisCluster cluster{redis_slots,
+                               testing::some_nodes(static_cast<NodeId>(expected.size()))};
+    std::vector<std::size_t> last;
+    for (const Node& node : cluster.nodes())
+      last.push_back(cluster.shards().shards_of(node.id).back());
+    CHECK(last == expected);
+  }
 }
