@@ -14,9 +14,12 @@ Time BoundedClock::uncertainty(Time since_first_poll) const {
     throw_out_of_range("bounded clock: the time since the first poll is ", since_first_poll,
                        ", must be at least 0");
   }
+  // A negative bound would give an interval that ends before it begins.
+  if (base < 0 || !(drift >= 0) || poll_interval < 0)
+    throw_out_of_range("bounded clock: base, drift and poll_interval must be at least 0");
   const Time since_poll = poll_interval > 0 ? since_first_poll % poll_interval : 0;
   const double drifted = drift * static_cast<double>(since_poll);
-  if (!(std::abs(drifted) < 0x1p63)) {
+  if (!(drifted < 0x1p63)) {
     throw_out_of_range("bounded clock: it drifts by ", drifted, " µs, must be less than 2^63");
   }
   Time sum = base;

@@ -39,8 +39,8 @@ struct BoundedClock {
   double drift = 200e-6;  ///< the assumed worst-case drift, in seconds per second
   simulation::Time base = simulation::milliseconds(1);
 
-  /// How far the clock may be off. Throws std::out_of_range if the time since the first poll is
-  /// negative.
+  /// How far the clock may be off. Throws std::out_of_range if the time since the first poll, or
+  /// any of the members above, is negative.
   simulation::Time uncertainty(simulation::Time since_first_poll) const;
 
   /// The interval returned when the local clock reads `shown`. Both read() and uncertainty() throw

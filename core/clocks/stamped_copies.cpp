@@ -11,12 +11,21 @@ using simulation::Latency, simulation::Network, simulation::Time;
 StampedCopies::StampedCopies(const std::vector<Time>& offsets, Generator rng,
                              const BoundedClock& bounds)
     : Cluster(Network(offsets.size(), Latency::constant(message_time)), rng),
-      events_(offsets, bounds),
-      known_(offsets.size()) {}
+      events_(offsets),
+      known_(offsets.size()) {
+  set_clocks(offsets, bounds);
+}
 
 void StampedCopies::set_clocks(const std::vector<Time>& offsets, const BoundedClock& bounds) {
   if (offsets.size() > known_.size())
     throw_out_of_range("stamped copies: there are too many offsets");
+  // A timestamp that overflowed would throw in the middle of advance_to(), and lose a message.
+  constexpr Time most = simulation::end_of_time;
+  const auto is_too_far = [](Time offset) { return offset < -most || offset > most; };
+  if (std::any_of(offsets.begin(), offsets.end(), is_too_far) ||
+      bounds.uncertainty(std::clamp<Time>(bounds.poll_interval, 1, most) - 1) > most / 2) {
+    throw_out_of_range("stamped copies: an offset exceeds 2^61 µs, or the uncertainty 2^60 µs");
+  }
   for (NodeId node = 0; node < offsets.size(); ++node) events_.set_offset(node, offsets[node]);
   events_.set_bounds(bounds);
 }

@@ -40,7 +40,7 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
   StampedCopies(const std::vector<Time>& offsets, Generator rng, const BoundedClock& bounds = {});
 
   /// Resets every node's clock offset. Clocks may jump backward. Throws std::out_of_range if there
-  /// are more offsets than nodes.
+  /// are more offsets than nodes, or if the timestamps could overflow.
   void set_clocks(const std::vector<Time>& offsets, const BoundedClock& bounds);
 
   /// Writes on `node` and, if `broadcast` is set, sends to all other nodes. Returns the event

@@ -16,9 +16,14 @@ Order order_of(const T& a, const T& b) {
 
 }  // namespace
 
-StampedEvents::StampedEvents(const std::vector<Time>& offsets, const BoundedClock& bounds)
-    : bounds_(bounds) {
+StampedEvents::StampedEvents(const std::vector<Time>& offsets, const BoundedClock& bounds) {
+  set_bounds(bounds);
   for (const Time offset : offsets) nodes_.push_back({offset});
+}
+
+void StampedEvents::set_bounds(const BoundedClock& bounds) {
+  bounds.uncertainty(0);  // throws now, rather than at every later event
+  bounds_ = bounds;
 }
 
 std::size_t StampedEvents::receive(NodeId node, Time at, std::size_t message) {
@@ -127,9 +132,11 @@ std::vector<std::size_t> StampedEvents::kept(Stamp stamp,
 simulation::Time StampedEvents::done(Stamp stamp, std::size_t write) const {
   const Event& event = events_.at(write);
   if (stamp != Stamp::bounded) return event.at;
+  const auto [earliest, latest] = event.bounded;
+  if (earliest < 0 && latest > simulation::never + earliest)
+    throw_out_of_range("stamped events: write ", write, " waits for 2^63 µs or more");
   Time at = event.at;
-  count_up(at, "stamped events: the time", event.bounded.latest - event.wall);
-  return count_up(at, "stamped events: the time", event.wall - event.bounded.earliest);
+  return count_up(at, "stamped events: the time", latest - earliest);
 }
 
 std::vector<std::size_t> StampedEvents::lost_writes(Stamp stamp) const {

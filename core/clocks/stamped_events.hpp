@@ -66,8 +66,9 @@ class StampedEvents {
 
   /// Changes a node's clock offset. The clock may jump backward.
   void set_offset(NodeId node, Time offset) { nodes_.at(node).offset = offset; }
-  /// Changes the bounds, from the next event on.
-  void set_bounds(const BoundedClock& bounds) { bounds_ = bounds; }
+  /// Changes the bounds, from the next event on. Like the constructor, throws as
+  /// BoundedClock::uncertainty() does.
+  void set_bounds(const BoundedClock& bounds);
 
   // write(), send() and receive() return the new event's index, from 0. They throw
   // std::invalid_argument unless events are added in true-time order, and std::out_of_range if

@@ -38,8 +38,9 @@ class OrSet {
  public:
   /// Adds the element on behalf of the replica.
   void add(const T& element, ReplicaId replica) {
-    // The new dot replaces all the dots that the element had.
-    elements_[element] = {Dot{replica, seen_.increment(replica)}};
+    // Copying the element can throw, so it comes first. The new dot replaces all that it had.
+    std::set<Dot>& dots = elements_[element];
+    dots = {Dot{replica, seen_.increment(replica)}};
   }
 
   /// Removes the element by canceling the adds seen so far. Returns whether it was present.

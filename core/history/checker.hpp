@@ -141,6 +141,8 @@ Verdict decide_linearizable(const Model& model, const Calls<Model>& history,
                          });
 }
 
+namespace checker_detail {
+
 /// The calls that had been made when the one at by_answer[position] was answered, in that order.
 /// Those after `position` were pending then.
 template <typename Model>
@@ -181,12 +183,15 @@ bool fits_with_later_outputs(const Model& model, const Calls<Model>& so_far, std
   }
 }
 
+}  // namespace checker_detail
+
 /// The index of the operation with the first answer that can't be linearized, or none if the
 /// history is linearizable. Throws Undecided if that is undecided. Finding the operation takes
 /// log n more searches; if one of those is undecided, the result may be a later operation.
 template <typename Model>
 std::optional<std::size_t> first_violation(const Model& model, const Calls<Model>& history,
                                            std::size_t limit = most_states) {
+  using checker_detail::calls_until, checker_detail::fits_with_later_outputs;
   if (decide_linearizable(model, history, limit).is_yes()) return std::nullopt;
   const std::vector<std::size_t> by_answer = sorted_places(
       history.size(),
@@ -241,7 +246,7 @@ std::string operation_text(const Model& model, std::size_t index,
 template <typename Model, typename NameText, typename TimeText>
 std::string violation_text(const Model& model, const Calls<Model>& history, std::size_t index,
                            NameText name, TimeText time) {
-  const Call<Model>* const culprit = &history[index];
+  const Call<Model>* const culprit = &history.at(index);
   std::vector<const Call<Model>*> shown;
   for (auto& calls : split_by_key(model, history)) {
     if (std::find(calls.begin(), calls.end(), culprit) != calls.end()) shown = std::move(calls);

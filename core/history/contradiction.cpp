@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "text/error.hpp"
+
 namespace distributed::history {
 namespace {
 
@@ -24,6 +26,7 @@ std::vector<std::size_t> without(const History& history, const std::vector<std::
 }  // namespace
 
 std::vector<std::size_t> contradiction(const History& history, Level holds) {
+  if (!holds) throw_invalid_argument("history: a contradiction needs a level");
   if (holds(history)) return {};
   std::vector<std::size_t> places;
   for (std::size_t i = 0; i < history.size(); ++i) places.push_back(i);

@@ -41,7 +41,8 @@ struct Reason {
   bool was_written() const { return known == source; }
 };
 
-/// `places` must come from contradiction(), and written values must be distinct (not checked).
+/// Explains the `places` that contradiction() found. The kind is `no_order` if they include two
+/// writes of one value to a register, or a write of 0. Throws as part_of() does.
 Reason reason(const History& history, const std::vector<std::size_t>& places);
 
 /// The reason as a sentence with no final period. Client 0 is called A. If there are several

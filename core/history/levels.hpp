@@ -33,7 +33,8 @@ extern const std::array<NamedLevel, 9> levels;
 /// have every write (see eventual.hpp). Written values must be distinct.
 unsigned judge(const History& history, std::int64_t quiet = Operation::none);
 
-/// The operations that break the level `levels[level]`; empty if it holds.
+/// The operations that break the level `levels[level]`; empty if it holds. Like example(), throws
+/// std::out_of_range if there is no such level.
 std::vector<std::size_t> what_breaks(const History& history, std::size_t level,
                                      std::int64_t quiet = Operation::none);
 

@@ -27,7 +27,7 @@ void check_history(const History& history) {
 }
 
 bool comes_before(const History& history, std::size_t one, std::size_t other) {
-  const Operation &a = history[one], &b = history[other];
+  const Operation &a = history.at(one), &b = history.at(other);
   return a.client == b.client ? one < other && !a.together_with(b) : a.answer < b.call;
 }
 
@@ -76,7 +76,7 @@ std::vector<std::vector<std::size_t>> group_by(const History& history,
 
 History part_of(const History& history, const std::vector<std::size_t>& places) {
   History part;
-  for (const std::size_t place : places) part.push_back(history[place]);
+  for (const std::size_t place : places) part.push_back(history.at(place));
   return part;
 }
 

@@ -54,7 +54,8 @@ using History = std::vector<Operation>;
 /// listed in the order in which it called them.
 void check_history(const History& history);
 
-/// Whether the operation at index `one` ended before the one at index `other` began.
+/// Whether the operation at index `one` ended before the one at index `other` began. Throws
+/// std::out_of_range for an index that the history doesn't have, as part_of() does.
 bool comes_before(const History& history, std::size_t one, std::size_t other);
 
 /// Calls check_history(), and also throws std::invalid_argument if two writes to a register have

@@ -7,6 +7,8 @@
 //   order.before(0, 2);         // true
 //   order.put(2, 0);
 //   order.contradictory();      // true: 0 must come before itself
+//
+// Each function throws std::out_of_range for an element that isn't below the size.
 
 #include <cstddef>
 #include <cstdint>
@@ -19,9 +21,7 @@ class Precedence {
   explicit Precedence(std::size_t size)
       : size_(size), width_(size / 64 + 1), past_(size * width_) {}
 
-  bool before(std::size_t a, std::size_t b) const {
-    return (past_[b * width_ + a / 64] >> a % 64 & 1) != 0;
-  }
+  bool before(std::size_t a, std::size_t b) const { return has(checked(a), checked(b)); }
   bool contradictory() const { return contradictory_; }
 
   /// The highest element in the bitset `some` that is before `a` but not before `b`, or `size` (the
@@ -36,6 +36,11 @@ class Precedence {
   void forget(std::size_t a);
 
  private:
+  std::size_t checked(std::size_t element) const;
+  bool has(std::size_t a, std::size_t b) const {
+    return (past_[b * width_ + a / 64] >> a % 64 & 1) != 0;
+  }
+
   std::size_t size_;
   std::size_t width_;                // words per row
   std::vector<std::uint64_t> past_;  // one bitset of predecessors per element

@@ -12,6 +12,11 @@ class Inquiry {
   explicit Inquiry(const History& some) : some_(some), timed_(is_sequentially_consistent(some)) {}
 
   Reason result() const {
+    // If two writes can explain a read, any other reason could blame the wrong one.
+    for (std::size_t i = 0; i < some_.size(); ++i) {
+      if (some_[i].kind != Operation::write) continue;
+      if (some_[i].value == 0 || source_of(some_, some_[i]) != i) return {};
+    }
     for (std::size_t read = 0; read < some_.size(); ++read) {
       if (some_[read].kind == Operation::write) continue;
       const std::size_t source = source_of(some_, some_[read]);

@@ -36,8 +36,9 @@ class Recorder {
 
   /// Returns the call's id, which is its index in calls(). The client only appears in texts.
   std::size_t call(typename Model::Input input, std::optional<std::size_t> client = {}) {
-    events_.push_back(calls_.size());
-    calls_.push_back({.input = std::move(input), .call = clock()});
+    // This comes first because moving the caller's type can throw.
+    calls_.push_back({.input = std::move(input), .call = clock() + 1});
+    events_.push_back(calls_.size() - 1);
     clients_.push_back(client);
     return calls_.size() - 1;
   }

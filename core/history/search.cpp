@@ -336,6 +336,20 @@ class Search {
   Explored explored_;
 };
 
+// The search uses these numbers as indexes.
+void check_numbers(const SearchProblem& problem) {
+  const std::size_t size = problem.entries.size();
+  if (problem.groups > SIZE_MAX - size) throw_out_of_range("search: there are too many groups");
+  for (const auto& [earlier, later] : problem.dependencies) {
+    if (earlier < size + problem.groups && later < size) continue;
+    throw_out_of_range("search: ", later, " waits for ", earlier, ", but one of them is unknown");
+  }
+  for (const SearchProblem::Entry& entry : problem.entries) {
+    if (entry.group < problem.groups || entry.group == SearchProblem::none) continue;
+    throw_out_of_range("search: there is no group ", entry.group);
+  }
+}
+
 }  // namespace
 
 void check_times(std::size_t operation, std::int64_t call, std::int64_t answer) {
@@ -346,6 +360,7 @@ void check_times(std::size_t operation, std::int64_t call, std::int64_t answer) 
 
 Verdict search_order(const SearchProblem& problem, StateMachine& machine, std::size_t limit,
                      std::vector<std::size_t>* order) {
+  check_numbers(problem);
   Search search{problem, machine, limit};
   const Verdict verdict = search.run();
   if (order && verdict.answer == Verdict::yes) *order = search.order();

@@ -101,6 +101,7 @@ class StateMachine {
 
 /// Answers `undecided` after `limit` states, or after as much effort as that many ordinary states
 /// take. If the answer is yes and `order` isn't null, it receives the operations that were placed.
+/// Throws std::out_of_range if the problem names an operation or a group that it doesn't have.
 Verdict search_order(const SearchProblem& problem, StateMachine& machine, std::size_t limit,
                      std::vector<std::size_t>* order = nullptr);
 

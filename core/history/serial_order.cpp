@@ -23,7 +23,8 @@ std::vector<Unit> units_of(const History& history, const Lines& lines) {
   for (const auto& line : lines) {
     for (std::size_t begin = 0; begin < line.size();) {
       std::size_t end = begin + 1;
-      while (end < line.size() && history[line[end]].together_with(history[line[begin]])) ++end;
+      const Operation& first = history.at(line[begin]);
+      while (end < line.size() && history.at(line[end]).together_with(first)) ++end;
       units.push_back({{line.data() + begin, end - begin}, begin == 0});
       begin = end;
     }

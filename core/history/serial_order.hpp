@@ -31,7 +31,7 @@ Lines lines_of(const History& history, std::uint32_t key = every_key, bool wande
 /// Searches for an order of the operations in `lines` in which every read sees the last write
 /// before it. If there is one, appends it to `order`. Unanswered operations may be omitted. If
 /// `timed` is set, an operation that ended before another began must come first. Answers
-/// `undecided` after `most` states.
+/// `undecided` after `most` states. Throws std::out_of_range for an index that the history lacks.
 Verdict seek_order(const History& history, const Lines& lines, bool timed,
                    std::vector<std::size_t>& order, std::size_t most = most_states);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "hash/mix.hpp"
+#include "text/error.hpp"
 
 namespace distributed::history {
 
@@ -16,6 +17,8 @@ std::size_t Visited::number(std::initializer_list<std::size_t> words) {
 }
 
 std::size_t Visited::number_of(std::span<const std::size_t> words) {
+  // A state of another length would shift all that are stored after it.
+  if (words.size() != width_) throw_invalid_argument("visited: a state has ", width_, " words");
   if (2 * std::size_t{count_} >= table_.size()) {
     table_.assign(4 * table_.size(), 0);
     for (std::uint32_t number = 0; number < count_; ++number) slot_of(at(number)) = number + 1;

@@ -16,6 +16,7 @@ class Visited {
  public:
   explicit Visited(std::size_t width) : width_(width), table_(64) { words_.reserve(32); }
 
+  /// Like number(), throws std::invalid_argument unless there are `width` words.
   bool insert(std::span<const std::size_t> words);
 
   /// Returns the state's number, from 0 in order of first visit. Inserts the state if it is new.

@@ -1,42 +1,10 @@
 #include <algorithm>
 
 #include "history/contradiction.hpp"
-#include "text/fill.hpp"
+#include "text/phrase.hpp"
 
 namespace distributed::history {
 namespace {
-
-constexpr KeyedSentence sentences[] = {
-    {"client", "Client {letter}"},
-    {"same_client", "it"},
-    {"nobody_wrote", "{reader} read {value}, which nobody wrote"},
-    {"too_early", "{reader} read {value} before {writer} wrote it"},
-    {"missed_write", "{reader} read {value} after {client} had written {newer}"},
-    {"missed_read", "{reader} read {value} after {client} had read {newer}"},
-    {"older_write", "{reader} read {value} after {client} had written the newer {newer}"},
-    {"older_read",
-     "{reader} read {value} after {client} had read {newer}, which was written later"},
-    {"back_write", "{reader} went back to {value} after {client} had written {newer}"},
-    {"back_read", "{reader} went back to {value} after {client} had read {newer}"},
-    {"unasked_write",
-     "{reader} read {value} after {client} had written {newer}, "
-     "which {writer} wrote when it had read {value}"},
-    {"unasked_read",
-     "{reader} read {value} after {client} had read {newer}, "
-     "which {writer} wrote when it had read {value}"},
-    {"wrote", "{client} wrote {value}"},
-    {"read", "{client} read {value}"},
-    {"then_wrote", "{before}, then wrote {value}"},
-    {"then_read", "{before}, then read {value}"},
-    {"no_order", "{all}: no order has all of this"}};
-
-// An unknown key reads past the end of the table, which is a compile error in consteval code.
-struct SentenceKey {
-  consteval SentenceKey(const char* key) {
-    while (std::string_view{sentences[index].key} != key) ++index;
-  }
-  std::size_t index = 0;
-};
 
 // When the letters run out, they repeat with a number: A to Z, then A2 to Z2, and so on.
 std::string letter(std::string_view letters, std::uint32_t number) {
@@ -52,21 +20,26 @@ struct Witness {
 
   std::string sentence() const {
     const Reason why = reason(history, places);
-    const auto because = [&](SentenceKey if_written, SentenceKey if_read) {
-      return say(why.was_written() ? if_written : if_read,
-                 {{"reader", client(why.read, why.read)},
-                  {"value", value(why.read)},
-                  {"client", client(why.known, why.read)},
-                  {"newer", value(why.known)},
-                  {"writer", client(why.source, why.read)}});
-    };
-    if (why.kind == Reason::nobody_wrote) return because("nobody_wrote", "nobody_wrote");
-    if (why.kind == Reason::too_early) return because("too_early", "too_early");
-    if (why.kind == Reason::missed) return because("missed_write", "missed_read");
-    if (why.kind == Reason::older) return because("older_write", "older_read");
-    if (why.kind == Reason::went_back) return because("back_write", "back_read");
-    if (why.kind == Reason::unasked) return because("unasked_write", "unasked_read");
-    return all();
+    if (why.kind == Reason::no_order) return all();
+    const std::string reader = client(why.read, why.read);
+    const std::string seen = value(why.read);
+    const std::string writer = client(why.source, why.read);
+    if (why.kind == Reason::nobody_wrote)
+      return phrase({reader, " read ", seen, ", which nobody wrote"});
+    if (why.kind == Reason::too_early)
+      return phrase({reader, " read ", seen, " before ", writer, " wrote it"});
+
+    const bool is_older = why.kind == Reason::older;
+    std::string text = phrase({reader, why.kind == Reason::went_back ? " went back to " : " read ",
+                               seen, " after ", client(why.known, why.read), " had "});
+    if (why.was_written()) {
+      append(text, {is_older ? "written the newer " : "written ", value(why.known)});
+    } else {
+      append(text, {"read ", value(why.known), is_older ? ", which was written later" : ""});
+    }
+    if (why.kind == Reason::unasked)
+      append(text, {", which ", writer, " wrote when it had read ", seen});
+    return text;
   }
 
   // What each client did, one client after the other.
@@ -77,26 +50,20 @@ struct Witness {
         return history[other].client == history[*i].client;
       };
       if (std::any_of(places.begin(), i, same)) continue;
-      std::string line;
-      const auto add = [&](std::size_t j, SentenceKey wrote, SentenceKey read) {
-        line = say(history[j].kind == Operation::write ? wrote : read,
-                   {{"client", client(j, j)}, {"before", line}, {"value", value(j)}});
-      };
-      add(*i, "wrote", "read");
+      append(text, {text.empty() ? "" : "; ", client(*i, *i), " ", action(*i)});
       for (auto j = i + 1; j != places.end(); ++j) {
-        if (same(*j)) add(*j, "then_wrote", "then_read");
+        if (same(*j)) append(text, {", then ", action(*j)});
       }
-      append(text, {text.empty() ? "" : "; ", line});
     }
-    return say("no_order", {{"all", text}});
+    return text + ": no order has all of this";
   }
 
-  std::string say(SentenceKey key, NamedValues values) const {
-    return fill(sentences[key.index].english, values);
+  std::string action(std::size_t i) const {
+    return phrase({history[i].kind == Operation::write ? "wrote " : "read ", value(i)});
   }
   std::string client(std::size_t i, std::size_t subject) const {
-    if (i != subject && history[i].client == history[subject].client) return say("same_client", {});
-    return say("client", {{"letter", letter("ABCDEFGHIJKLMNOPQRSTUVWXYZ", history[i].client)}});
+    if (i != subject && history[i].client == history[subject].client) return "it";
+    return "Client " + letter("ABCDEFGHIJKLMNOPQRSTUVWXYZ", history[i].client);
   }
   // "2", or "y=2" if there are several registers.
   std::string value(std::size_t i) const {

@@ -3,6 +3,8 @@
 #include <cstring>
 #include <numeric>
 
+#include "text/error.hpp"
+
 namespace distributed {
 
 std::vector<std::size_t> sorted_places(std::size_t count, Comparison before) {
@@ -24,6 +26,9 @@ std::vector<std::size_t> sorted_places(std::size_t count, Comparison before) {
 }
 
 void rearrange(void* elements, std::size_t size, const std::vector<std::size_t>& places) {
+  for (const std::size_t place : places) {
+    if (place >= places.size()) throw_out_of_range("rearrange: there is no element ", place);
+  }
   auto* const to = static_cast<std::byte*>(elements);
   const std::vector<std::byte> from(to, to + places.size() * size);
   for (std::size_t i = 0; i < places.size(); ++i) {

@@ -45,7 +45,7 @@ class Comparison {
 std::vector<std::size_t> sorted_places(std::size_t count, Comparison before);
 
 /// Permutes the array so that index i gets the element that was at places[i]. Elements must be
-/// `size` bytes long and trivially copyable.
+/// `size` bytes long and trivially copyable. Throws std::out_of_range for a place beyond the last.
 void rearrange(void* elements, std::size_t size, const std::vector<std::size_t>& places);
 
 /// Sorts the elements. Equivalent elements keep their order.

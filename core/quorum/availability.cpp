@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <string>
+#include <limits>
 
 #include "text/error.hpp"
 
@@ -31,13 +31,17 @@ double at_least_up_probability(int nodes, int count, double node_availability) {
   const auto tally = [&](std::int64_t up, double weight) {
     (up >= count ? enough : too_few) += weight;
   };
-  double weight = 1;
-  for (std::int64_t up = mode; up <= nodes && weight > 0; ++up) {
+  // A subnormal weight can round back to itself and never reach 0, so stop above those. The mode's
+  // weight is large, so that nothing is left out that a double could show.
+  constexpr double at_mode = 0x1p200;
+  constexpr double least = std::numeric_limits<double>::min();
+  double weight = at_mode;
+  for (std::int64_t up = mode; up <= nodes && weight > least; ++up) {
     tally(up, weight);
     weight *= odds * static_cast<double>(nodes - up) / (static_cast<double>(up) + 1);
   }
-  weight = 1;
-  for (std::int64_t up = mode; up > 0 && weight > 0; --up) {
+  weight = at_mode;
+  for (std::int64_t up = mode; up > 0 && weight > least; --up) {
     weight *= static_cast<double>(up) / (odds * (static_cast<double>(nodes - up) + 1));
     tally(up - 1, weight);
   }

@@ -44,6 +44,16 @@ void for_each_moving(auto& requests, const auto& visit) {
   }
 }
 
+void check_time(const char* name, Time time) {
+  if (time >= 0 && time <= simulation::end_of_time) return;
+  throw_out_of_range("quorum: ", name, " is ", time, " µs, must be 0 to 2^61 µs");
+}
+
+std::size_t checked_count(int replicas) {
+  if (replicas < 0) throw_out_of_range("quorum: there cannot be ", replicas, " replicas");
+  return static_cast<std::size_t>(replicas);
+}
+
 void hold_up(Trip& trip, Time by) {
   count_up(trip.answered, "quorum: the time of the answer", by);
   if (trip.leg == Leg::there) trip.arrived += by;
@@ -75,7 +85,7 @@ std::vector<int> Request::answered() const {
 
 // Each trip brings its own times, so the engine draws no random numbers.
 QuorumClient::QuorumClient(int count)
-    : replicas(static_cast<std::size_t>(count)),
+    : replicas(checked_count(count)),
       simulation_({replicas.size() + 1, Latency::constant(0)}, Generator{0}) {
   simulation_.record(true);
 }
@@ -103,8 +113,19 @@ void QuorumClient::start_over() {
   for (Replica& replica : replicas) replica.version = 1;
 }
 
+void QuorumClient::check_request(int needed, const std::vector<Trip>& trips) const {
+  if (needed < 0) throw_out_of_range("quorum: a request cannot need ", needed, " answers");
+  for (const Trip& trip : trips) {
+    node_of(trip.node);
+    check_time("a trip's last time", std::max({Time{0}, trip.sent, trip.arrived, trip.answered}));
+    // The engine has no message for such a trip, so the request would never end.
+    if (trip.leg != Leg::waiting || trip.held)
+      throw_invalid_argument("quorum: a new trip must be waiting, and not held");
+  }
+}
+
 void QuorumClient::write(int needed, std::vector<Trip> trips) {
-  for (const Trip& trip : trips) node_of(trip.node);  // throws before anything has changed
+  check_request(needed, trips);
   add({.is_write = true,
        .needed = needed,
        .version = count_up(latest_, "quorum: the version"),
@@ -112,7 +133,7 @@ void QuorumClient::write(int needed, std::vector<Trip> trips) {
 }
 
 void QuorumClient::read(int needed, std::vector<Trip> trips) {
-  for (const Trip& trip : trips) node_of(trip.node);
+  check_request(needed, trips);
   add({.is_write = false, .needed = needed, .trips = std::move(trips)});
 }
 
@@ -215,7 +236,9 @@ void QuorumClient::reschedule(Trip& trip) {
 
 void QuorumClient::deliver(MessageId message, Time back) {
   Trip& chosen = carrying(message).second;
+  check_time("back", back);
   if (chosen.held) release(message, 0);
+  check_time("the arrival", chosen.next());  // one that was held arrives now
   if (chosen.leg == Leg::there) chosen.answered = chosen.arrived + back;
   const Time at = std::max(chosen.next(), now());
   for (const auto& other : in_flight()) {
@@ -276,6 +299,7 @@ void QuorumClient::hurry(Trip& trip, Time now) {
 }
 
 void QuorumClient::hurry(Time now) {
+  now = std::max<Time>(now, 0);  // or the time since a trip's arrival could overflow
   for_each_moving(requests_, [&](Trip& trip) {
     if (!trip.unhurried) hurry(trip, now);
   });

@@ -108,7 +108,8 @@ class QuorumClient {
 
   /// Adds a request that needs `needed` replicas to answer, with the message times given in
   /// `trips`. Discards earlier requests that have no messages left to deliver, except that read()
-  /// keeps the last write. Throws std::out_of_range for a trip to an unknown replica.
+  /// keeps the last write. Throws std::out_of_range if `needed` is negative, or for a trip to an
+  /// unknown replica or beyond end_of_time, and std::invalid_argument for a trip that has begun.
   void write(int needed, std::vector<Trip> trips);
   void read(int needed, std::vector<Trip> trips);
 
@@ -116,7 +117,8 @@ class QuorumClient {
   void advance_to(simulation::Time until);
   /// Advances to the arrival of one message in flight, for callers that choose the order themselves.
   /// Those that it overtakes are delayed until just after it. If a replica responds to it, the
-  /// response takes `back` to arrive.
+  /// response takes `back` to arrive. Throws std::out_of_range unless the message is in flight, and
+  /// its arrival and `back` are 0 to end_of_time.
   void deliver(simulation::MessageId message, simulation::Time back);
   /// Fails the last write (if `write` is true) or the last read, unless that request is already
   /// over. Its messages stay in flight.
@@ -183,6 +185,7 @@ class QuorumClient {
   simulation::NodeId node_of(int replica) const;
   simulation::NodeId own_node() const { return static_cast<simulation::NodeId>(replicas.size()); }
   simulation::Time end_of(const Trip& trip) const;
+  void check_request(int needed, const std::vector<Trip>& trips) const;
   void add(Request request);
   void send(const Request& request, Trip& trip, Trip::Leg leg);
   void reschedule(Trip& trip);

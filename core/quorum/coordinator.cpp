@@ -3,14 +3,17 @@
 #include <algorithm>
 
 #include "random/distributions.hpp"
+#include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
 
-using simulation::Time;
+using simulation::end_of_time, simulation::Time;
 
 Coordinator::Coordinator(int most, const Quorum& quorum, TravelTime travel, Generator rng)
     : QuorumClient(most), travel_(travel), rng_(rng) {
+  if (!(travel.least >= 0 && travel.least <= travel.most && travel.most < infinity))
+    throw_out_of_range("quorum: a message cannot take ", travel.least, " to ", travel.most, " s");
   change(quorum);
 }
 
@@ -45,20 +48,22 @@ bool Coordinator::enough(int needed, Outcome otherwise) {
 }
 
 std::vector<int> Coordinator::some_of(std::vector<int> nodes, int count) {
+  if (count < 0) throw_out_of_range("quorum: cannot pick ", count, " replicas");
   shuffle(rng_, nodes);
-  nodes.resize(static_cast<std::size_t>(count));
+  nodes.resize(std::min(nodes.size(), static_cast<std::size_t>(count)));
   return nodes;
 }
 
 std::vector<Trip> Coordinator::trips(const std::vector<int>& nodes, Time sent) {
-  const auto travel = [this] {
-    return simulation::seconds(uniform_between(rng_, travel_.least, travel_.most));
+  const auto arrival = [this](Time start) {
+    const Time travel = simulation::seconds(uniform_between(rng_, travel_.least, travel_.most));
+    return std::min(start + travel, end_of_time);
   };
   std::vector<Trip> trips;
   for (const int node : nodes) {
-    Trip trip{.node = node, .sent = sent};
-    trip.arrived = sent + travel();
-    trip.answered = trip.arrived + travel();
+    Trip trip{.node = node, .sent = std::min(sent, end_of_time)};
+    trip.arrived = arrival(trip.sent);
+    trip.answered = arrival(trip.arrived);
     trips.push_back(trip);
   }
   return trips;
@@ -83,18 +88,17 @@ void Coordinator::read_past(Time now, Time pause) {
     throw_out_of_range("quorum: no read can miss a write, because only ", live(),
                        " replicas are up");
   }
+  if (pause < 0 || pause > end_of_time)
+    throw_out_of_range("quorum: the pause is ", pause, " µs, must be 0 to 2^61 µs");
   arrive(now);
   refused_ = Outcome::none;
   const std::vector<int> written = some_of(up(), quorum_.w);
   std::vector<Trip> there = trips(written, now);
-  Time end = now;
+  Time end = std::min(now, end_of_time);
   for (const Trip& trip : there) end = std::max(end, trip.answered);
   QuorumClient::write(quorum_.w, std::move(there));
   std::vector<int> others = up();
-  others.erase(std::remove_if(
-                   others.begin(), others.end(),
-                   [&](int node) { return std::count(written.begin(), written.end(), node) > 0; }),
-               others.end());
+  for (const int node : written) std::erase(others, node);
   QuorumClient::read(quorum_.r, trips(some_of(others, quorum_.r), end + pause));
   advance_to(now);
 }
@@ -115,7 +119,10 @@ std::vector<Coordinator::Member> Coordinator::members() const {
   for (std::size_t i = 0; i < members.size(); ++i) members[i].version = last.replicas[i].version;
   const auto flag = [&](const Request* request, bool Member::*in) {
     if (!request) return;
-    for (const int node : request->answered()) members[static_cast<std::size_t>(node)].*in = true;
+    for (const int node : request->answered()) {
+      // A caller's own request can reach replicas that aren't members.
+      if (node < quorum_.n) members[static_cast<std::size_t>(node)].*in = true;
+    }
   };
   flag(last.last_write(), &Member::wrote);
   flag(last.last_read(), &Member::read);

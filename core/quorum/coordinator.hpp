@@ -21,6 +21,7 @@
 namespace distributed {
 
 /// The range of a message's one-way delay, in seconds. Delays are uniform from `least` to `most`.
+/// Coordinator throws std::out_of_range unless 0 <= least <= most, and both are finite.
 struct TravelTime {
   double least, most;
 };
@@ -56,7 +57,7 @@ class Coordinator : public QuorumClient {
   void write(simulation::Time now);
   void read(simulation::Time now);
   /// Sends a write and then, `pause` after its last acknowledgment, a read to replicas that did not
-  /// get it. Throws std::out_of_range unless w + r <= live().
+  /// get it. Throws std::out_of_range unless w + r <= live() and `pause` is 0 to end_of_time.
   void read_past(simulation::Time now, simulation::Time pause);
 
   // The functions below predict how the last requests will end if no more faults occur.
@@ -67,7 +68,8 @@ class Coordinator : public QuorumClient {
   std::vector<int> overlap() const;
 
   // Helpers for callers that build their own requests. some_of() picks `count` of `nodes` at
-  // random, in random order. trips() creates a round trip with random delays to each of `nodes`.
+  // random, or all if there are fewer, in random order. It throws std::out_of_range if `count` is
+  // negative. trips() creates a round trip with random delays to each of `nodes`.
   std::vector<int> some_of(std::vector<int> nodes, int count);
   std::vector<Trip> trips(const std::vector<int>& nodes, simulation::Time sent);
 

@@ -1,6 +1,7 @@
 #include "quorum/delay_sampler.hpp"
 
 #include "random/elementary.hpp"
+#include "text/error.hpp"
 
 namespace distributed {
 namespace {
@@ -40,6 +41,11 @@ DelaySampler::DelaySampler(const DelayMixture& delay)
     : pareto_steps_(static_cast<std::uint64_t>(validate(delay).pareto_share *
                                                static_cast<double>(all_steps))),
       branches_{pareto_branch(delay, pareto_steps_), exponential_branch(delay, pareto_steps_)} {}
+
+double DelaySampler::at(std::uint64_t step) const {
+  if (step >= all_steps) throw_out_of_range("delay: the step is ", step, ", must be below 2^53");
+  return delay_at(step);
+}
 
 DelaySampler::Branch DelaySampler::pareto_branch(const DelayMixture& delay, std::uint64_t steps) {
   Branch branch;

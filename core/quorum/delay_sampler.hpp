@@ -35,10 +35,13 @@ class DelaySampler {
   explicit DelaySampler(const DelayMixture& delay);
 
   /// One delay in ms.
-  double draw(Generator& rng) const { return at(rng() >> 11); }
+  double draw(Generator& rng) const { return delay_at(rng() >> 11); }
 
-  /// The delay in ms at one of 2^53 equally likely steps; step < 2^53 (not checked).
-  double at(std::uint64_t step) const {
+  /// The delay in ms at one of 2^53 equally likely steps. Throws std::out_of_range for any other.
+  double at(std::uint64_t step) const;
+
+ private:
+  double delay_at(std::uint64_t step) const {
     const Branch& branch = branches_[step >= pareto_steps_];
     const double d = static_cast<double>(static_cast<std::int64_t>(step - branch.first_step + 1));
     const auto bits = bits_as<std::uint64_t>(d);
@@ -51,7 +54,6 @@ class DelaySampler {
     return (std::max)(power.add + power.multiply * within, branch.least);
   }
 
- private:
   static constexpr std::uint64_t one_bits = 0x3ff0000000000000;
   static constexpr int pieces = 64;
 

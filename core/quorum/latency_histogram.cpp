@@ -1,7 +1,7 @@
 #include "quorum/latency_histogram.hpp"
 
 #include <algorithm>
-#include <string>
+#include <cmath>
 
 #include "text/error.hpp"
 
@@ -33,7 +33,10 @@ double LogHistogram<Count, per_octave_bits, lowest, highest>::quantile(double sh
   if (!(share >= 0 && share <= 1)) {
     throw_out_of_range("latency histogram: the share is ", share, ", must be 0 to 1");
   }
-  double missing = share * static_cast<double>(count_) - static_cast<double>(bins_[0]);
+  // 7% of 100 comes out a rounding error above 7, and would reach into the bin of the eighth sample.
+  const double rank = share * static_cast<double>(count_);
+  const double whole = std::floor(rank);
+  double missing = (rank - whole <= 0x1p-51 * whole ? whole : rank) - static_cast<double>(bins_[0]);
   double latency = 0;
   for (std::size_t bin = 1; bin < bins_.size() && missing > 0; ++bin) {
     if (bins_[bin] == 0) continue;
@@ -47,7 +50,7 @@ double LogHistogram<Count, per_octave_bits, lowest, highest>::quantile(double sh
 
 template <typename Count, int per_octave_bits, int lowest, int highest>
 void LogHistogram<Count, per_octave_bits, lowest, highest>::add(const LogHistogram& other) {
-  count_ += other.count_;
+  count_up(count_, "latency histogram: the count", other.count_);
   for (std::size_t bin = 0; bin < bins_.size(); ++bin) bins_[bin] += other.bins_[bin];
 }
 

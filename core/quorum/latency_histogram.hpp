@@ -18,10 +18,12 @@
 // Source of the idea: G. Tene, HdrHistogram.
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
 
+#include "../order/counter.hpp"
 #include "../random/bit_cast.hpp"
 
 namespace distributed {
@@ -31,9 +33,11 @@ class LogHistogram {
  public:
   LogHistogram() : bins_(last_bin + 1) {}
 
-  /// Counts one latency in ms; anything below 0 counts as 0. It must not be NaN (not checked).
+  /// Counts one latency in ms; anything below 0 counts as 0. Throws std::invalid_argument for NaN.
+  /// Both add() functions throw std::out_of_range if the total would overflow a Count.
   void add(double latency) {
-    ++count_;
+    if (std::isnan(latency)) throw_invalid_argument("latency histogram: a latency is not a number");
+    count_up(count_, "latency histogram: the count");
     ++bins_[bin_of(latency)];
   }
 
@@ -69,7 +73,7 @@ class LogHistogram {
   // The lower bound of `bin`, in ms. `bin` must not be 0.
   static double lower_edge(std::size_t bin);
 
-  std::uint64_t count_ = 0;
+  Count count_ = 0;
   std::vector<Count> bins_;
 };
 

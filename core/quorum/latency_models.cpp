@@ -1,12 +1,15 @@
 #include "quorum/latency_models.hpp"
 
-#include <string>
+#include <iterator>
 
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
 namespace {
+
+// A trial adds four delays, and the difference of two infinite sums would be NaN.
+constexpr double longest = 1e307;
 
 void check(bool allowed, const char* name, double value, const char* rule) {
   if (allowed) return;
@@ -59,7 +62,9 @@ LatencyModel wan() {
 
 LatencyModel latency_model(LatencyProfile profile) {
   constexpr LatencyModel (*models[])() = {lnkd_ssd, lnkd_disk, ymmr, wan};
-  return models[static_cast<int>(profile)]();
+  const int index = static_cast<int>(profile);
+  check(index >= 0 && index < std::ssize(models), "the profile", index, "a published one");
+  return models[index]();
 }
 
 const DelayMixture& validate(const DelayMixture& delay) {
@@ -71,6 +76,10 @@ const DelayMixture& validate(const DelayMixture& delay) {
   check(delay.rate > 0 && delay.rate < infinity, "rate", delay.rate, "above 0 and finite");
   check(delay.offset >= 0 && delay.offset < infinity, "offset", delay.offset,
         "at least 0 and finite");
+  // The draws of both branches at the least likely of 2^53 steps.
+  const double reach = delay.minimum * portable_pow(0x1p53, 1 / delay.shape) + 37 / delay.rate;
+  check(delay.offset + reach <= longest, "the longest delay", delay.offset + reach,
+        "at most 1e307");
   return delay;
 }
 
@@ -79,8 +88,8 @@ const LatencyModel& validate(const LatencyModel& model) {
        {&model.write, &model.acknowledge, &model.read, &model.respond}) {
     validate(*delay);
   }
-  check(model.remote_delay >= 0 && model.remote_delay < infinity, "remote_delay",
-        model.remote_delay, "at least 0 and finite");
+  check(model.remote_delay >= 0 && model.remote_delay <= longest, "remote_delay",
+        model.remote_delay, "0 to 1e307");
   return model;
 }
 

@@ -65,10 +65,11 @@ enum class LatencyProfile { lnkd_ssd, lnkd_disk, ymmr, wan };
 LatencyModel latency_model(LatencyProfile profile);
 
 /// Returns the delay if 0 <= pareto_share <= 1, minimum >= 0, shape >= 0.1, rate > 0 and offset >=
-/// 0, all finite except the shape; throws std::out_of_range otherwise.
+/// 0, all finite except the shape, and no draw exceeds 1e307; throws std::out_of_range
+/// otherwise.
 const DelayMixture& validate(const DelayMixture& delay);
 
-/// Returns the model if its delays are valid and remote_delay is finite and at least 0; throws
+/// Returns the model if its delays are valid and remote_delay is 0 to 1e307; throws
 /// std::out_of_range otherwise.
 const LatencyModel& validate(const LatencyModel& model);
 

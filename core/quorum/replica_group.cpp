@@ -1,7 +1,6 @@
 #include "quorum/replica_group.hpp"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "random/distributions.hpp"

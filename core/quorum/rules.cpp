@@ -1,7 +1,5 @@
 #include "quorum/rules.hpp"
 
-#include <string>
-
 #include "text/error.hpp"
 
 namespace distributed {

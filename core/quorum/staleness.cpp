@@ -1,8 +1,9 @@
 #include "quorum/staleness.hpp"
 
 #include <algorithm>
-#include <string>
+#include <limits>
 
+#include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -13,11 +14,13 @@ double stale_read_probability(const Quorum& quorum) {
   // The ratio is symmetric in w and r. It is a product of factors below 1, so nothing overflows and
   // nothing cancels, however large n is.
   const auto [fewer, more] = std::minmax(quorum.w, quorum.r);
-  double probability = 1.0;
-  for (int i = 0; i < fewer && probability > 0; ++i) {
+  // Scaled up, because a subnormal product can round back to itself and never reach 0.
+  constexpr double scale = 0x1p200;
+  double probability = scale;
+  for (int i = 0; i < fewer && probability > std::numeric_limits<double>::min(); ++i) {
     probability *= static_cast<double>(quorum.n - more - i) / static_cast<double>(quorum.n - i);
   }
-  return probability;
+  return probability / scale;
 }
 
 double k_staleness_probability(const Quorum& quorum, int k) {
@@ -25,6 +28,15 @@ double k_staleness_probability(const Quorum& quorum, int k) {
     throw_out_of_range("k-staleness: k is ", k, ", must be at least 0");
   }
   double square = stale_read_probability(quorum);
+  // A high power would multiply the rounding error of a probability near 1.
+  if (k > 1000 && square > 0.5) {
+    const auto [fewer, more] = std::minmax(quorum.w, quorum.r);
+    double logarithm = 0;
+    for (int i = 0; i < fewer; ++i) {
+      logarithm += portable_log1p(-static_cast<double>(more) / (quorum.n - i));
+    }
+    return portable_exp(k * logarithm);
+  }
   double power = 1.0;
   for (; k > 0; k >>= 1) {
     if (k & 1) power *= square;

@@ -8,11 +8,22 @@
 
 namespace distributed {
 
+double uniform_between(Generator& rng, double low, double high) {
+  const double unit = uniform_unit(rng);
+  const double width = high - low;
+  const double drawn = std::isinf(width) ? low * (1 - unit) + high * unit : low + width * unit;
+  return drawn == high ? low : drawn;  // the sum can round up to the excluded end
+}
+
 double exponential(Generator& rng, double rate) {
-  return -portable_log(uniform_positive(rng)) / rate;
+  if (!(rate >= 0)) throw_out_of_range("exponential: the rate is ", rate, ", must be at least 0");
+  const double wait = -portable_log(uniform_positive(rng));
+  return rate > 0 ? wait / rate : infinity;
 }
 
 double pareto(Generator& rng, double scale, double shape) {
+  if (!(scale > 0 && shape > 0))
+    throw_out_of_range("pareto: scale and shape are ", scale, " and ", shape, ", must be above 0");
   return scale * portable_exp(-portable_log(uniform_positive(rng)) / shape);
 }
 

@@ -6,9 +6,6 @@
 //   uniform_unit(rng);                // [0, 1)
 //   exponential(rng, 2.0);            // mean 1/2
 //   sample(rng, 5, 3);                // three distinct numbers from 0 ... 4
-//
-// Only functions that say so check their arguments. The others are called very often and trust
-// their caller.
 
 #include <cstddef>
 #include <cstdint>
@@ -19,7 +16,7 @@
 
 namespace distributed {
 
-/// Uniform in [0, bound), without bias; bound > 0 (not checked).
+/// Uniform in [0, bound), without bias; 0 if bound is 0.
 /// Source: D. Lemire, "Fast Random Integer Generation in an Interval", ACM TOMACS 29(1), 2019.
 inline std::uint32_t uniform_below(Generator& rng, std::uint32_t bound) {
   std::uint64_t product = (rng() >> 32) * bound;
@@ -40,20 +37,20 @@ inline double uniform_positive(Generator& rng) {
   return static_cast<double>((rng() >> 11) + 1) * 0x1.0p-53;
 }
 
-/// Uniform in [low, high).
-inline double uniform_between(Generator& rng, double low, double high) {
-  return low + (high - low) * uniform_unit(rng);
-}
+/// Uniform in [low, high), or `low` if both are equal.
+double uniform_between(Generator& rng, double low, double high);
 
 /// True with the given probability; never if it is 0 or less, always if it is 1 or more.
 inline bool bernoulli(Generator& rng, double probability) {
   return uniform_unit(rng) < probability;
 }
 
-/// Exponential with the given rate (mean 1/rate); rate > 0 (not checked). By inversion.
+/// Exponential with the given rate (mean 1/rate), by inversion. A rate of 0 gives infinity. Throws
+/// std::out_of_range unless rate >= 0.
 double exponential(Generator& rng, double rate);
 
-/// Pareto with scale x_m (its minimum) and shape alpha, both > 0 (not checked). By inversion.
+/// Pareto with scale x_m (its minimum) and shape alpha, by inversion. Throws std::out_of_range
+/// unless both are above 0.
 double pareto(Generator& rng, double scale, double shape);
 
 /// Normal with the given mean and standard deviation. G. Marsaglia's polar method. It uses only one

@@ -70,8 +70,8 @@ double portable_log1p(double x) {
 }
 
 double portable_exp(double x) {
-  if (!(x >= -708.0)) return x < 0 ? 0.0 : x;  // NaN stays NaN
-  if (x > 709.0) return infinity;
+  if (!(x >= -746.0)) return x < 0 ? 0.0 : x;  // NaN stays NaN
+  if (x > 710.0) return infinity;
   const double scaled = x * inverse_ln2;
   const int k = static_cast<int>(scaled < 0 ? scaled - 0.5 : scaled + 0.5);
   const double high = x - k * ln2_high;
@@ -80,8 +80,8 @@ double portable_exp(double x) {
   // Add back the rounding error of high - low as a first-order correction.
   const double lost = (high - r) - low;
   const double result = 1.0 + (r + (r * r * exp_series(r) + lost));
-  if (k == 1024) return result * power_of_two(1023) * 2.0;
-  return result * power_of_two(k);
+  // In two steps, because 2^k itself is out of range for the smallest and largest results.
+  return result * power_of_two(k / 2) * power_of_two(k - k / 2);
 }
 
 double portable_expm1(double x) {
@@ -89,7 +89,7 @@ double portable_expm1(double x) {
 }
 
 double portable_pow(double base, double power) {
-  return power == 0 ? 1 : portable_exp(power * portable_log(base));
+  return power == 0 || base == 1 ? 1 : portable_exp(power * portable_log(base));
 }
 
 }  // namespace distributed

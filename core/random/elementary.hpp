@@ -24,14 +24,14 @@ double portable_log(double x);
 /// log(1 + x), accurate even for x near 0; x >= -1.
 double portable_log1p(double x);
 
-/// e to the x, for -708 <= x <= 709; 0 below, infinity above.
+/// e to the x.
 double portable_exp(double x);
 
 /// e^x - 1, accurate even for x near 0.
 double portable_expm1(double x);
 
-/// base^power for base > 0 (not checked). Computed as exp(power * log(base)), so the relative error
-/// grows with |power * log(base)|.
+/// base^power; NaN for a negative base, unless the power is 0. Computed as exp(power * log(base)),
+/// so the relative error grows with |power * log(base)|.
 double portable_pow(double base, double power);
 
 }  // namespace distributed

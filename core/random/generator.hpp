@@ -12,8 +12,11 @@
 // 47(4), 2021; reference code at prng.di.unimi.it.
 
 #include <array>
+#include <bit>
 #include <cstdint>
 #include <limits>
+
+#include "../text/error.hpp"
 
 namespace distributed {
 
@@ -37,21 +40,23 @@ class Generator {
     for (std::uint64_t& word : state_) word = split_mix_64(seed);
   }
 
-  /// Starts from a given state, which must not be all zeros.
-  explicit constexpr Generator(const State& state) : state_(state) {}
+  /// Starts from a given state. Throws std::invalid_argument for all zeros, which give only zeros.
+  explicit constexpr Generator(const State& state) : state_(state) {
+    if (state == State{}) throw_invalid_argument("generator: the state must not be all zeros");
+  }
 
   static constexpr result_type(min)() { return 0; }
   static constexpr result_type(max)() { return (std::numeric_limits<result_type>::max)(); }
 
   constexpr result_type operator()() {
-    const std::uint64_t result = rotate_left(state_[0] + state_[3], 23) + state_[0];
+    const std::uint64_t result = std::rotl(state_[0] + state_[3], 23) + state_[0];
     const std::uint64_t shifted = state_[1] << 17;
     state_[2] ^= state_[0];
     state_[3] ^= state_[1];
     state_[1] ^= state_[2];
     state_[0] ^= state_[3];
     state_[2] ^= shifted;
-    state_[3] = rotate_left(state_[3], 45);
+    state_[3] = std::rotl(state_[3], 45);
     return result;
   }
 
@@ -60,10 +65,6 @@ class Generator {
   constexpr Generator split() { return Generator{(*this)()}; }
 
  private:
-  static constexpr std::uint64_t rotate_left(std::uint64_t x, int count) {
-    return (x << count) | (x >> (64 - count));
-  }
-
   State state_{};
 };
 

@@ -7,16 +7,12 @@
 namespace distributed {
 namespace {
 
-constexpr double small = 1e-4;  // below it the series are more accurate than the quotients
-
 // (e^x - 1) / x and log(1 + x) / x, both 1 at 0.
 double exp_quotient(double x) {
-  if (x > small || x < -small) return (portable_exp(x) - 1) / x;
-  return 1 + x * (0.5 + x * (1.0 / 6 + x / 24));
+  return x != 0 ? portable_expm1(x) / x : 1;
 }
 double log_quotient(double x) {
-  if (x > small || x < -small) return portable_log(1 + x) / x;
-  return 1 - x * (0.5 - x * (1.0 / 3 - x / 4));
+  return x != 0 ? portable_log1p(x) / x : 1;
 }
 
 // 1 + 1/2^s + ... + 1/k^s. Beyond a million the sum would take long; there the Euler-Maclaurin
@@ -27,8 +23,7 @@ double inverse_powers(std::uint32_t first, double exponent) {
   if (first > many) {
     const double from = many, to = first, span = portable_log(to / from);
     const double low = portable_pow(from, -exponent), high = portable_pow(to, -exponent);
-    const double rise = (1 - exponent) * span;
-    const double area = from * low * span * (rise != 0 ? portable_expm1(rise) / rise : 1);
+    const double area = from * low * span * exp_quotient((1 - exponent) * span);
     sum = area + (high - low) / 2 + exponent * (low / from - high / to) / 12;
     first = many;
   }

@@ -3,6 +3,8 @@
 #include <cmath>
 #include <cstdint>
 
+#include "text/error.hpp"
+
 namespace distributed {
 namespace {
 
@@ -31,15 +33,23 @@ std::string with_point(std::uint64_t digits, int decimals) {
 }  // namespace
 
 std::string number_text(double value, int decimals) {
+  if (decimals < 0 || decimals > 9)
+    throw_out_of_range("number_text: decimals is ", decimals, ", must be 0 to 9");
   if (std::isnan(value)) return "not a number";
   if (std::isinf(value)) return value < 0 ? "-infinity" : "infinity";
-  const double digits = std::round(std::fabs(value) * power_of_ten(decimals));
-  if (digits >= 1e18) return significant_text(value);
-  const std::string text = with_point(static_cast<std::uint64_t>(digits), decimals);
+  const double size = std::fabs(value);
+  const double scale = power_of_ten(decimals);
+  if (size * scale >= 1e18) return significant_text(value);
+  // A large product is rounded, which would show as decimals that the value doesn't have.
+  const double whole = size * scale < 0x1p50 ? 0 : std::floor(size);
+  const auto digits = static_cast<std::uint64_t>(whole) * static_cast<std::uint64_t>(scale) +
+                      static_cast<std::uint64_t>(std::round((size - whole) * scale));
+  const std::string text = with_point(digits, decimals);
   return value < 0 && digits > 0 ? "-" + text : text;
 }
 
 std::string significant_text(double value) {
+  if (!std::isfinite(value)) throw_invalid_argument("significant_text: the value is ", value);
   if (value == 0) return "0";
   const double size = std::fabs(value);
   int exponent = static_cast<int>(std::floor(std::log10(size)));

@@ -8,9 +8,13 @@
 #include "election/ballot.hpp"
 #include "gossip/convergence.hpp"
 #include "gossip/memberlist.hpp"
+#include "history/contradiction.hpp"
 #include "partition/fan_out.hpp"
+#include "partition/jump.hpp"
+#include "partition/range.hpp"
 #include "partition/shard_ids.hpp"
 #include "queueing/read_replicas_law.hpp"
+#include "quorum/coordinator.hpp"
 #include "random/elementary.hpp"
 #include "replication/commit_wait.hpp"
 #include "replication/lost_writes.hpp"
@@ -69,4 +73,41 @@ TEST_CASE("Edge values that 0.1.0 answered correctly are not refused", "[edges]"
   CHECK(queueing::read_capacity({.service_rate = 0, .keys = 0, .sessions = 0}) == 0);
   const Users users{1, 3, 0};
   CHECK_NOTHROW(Router({users, {Strategy::directory}, 2}, 2, false));
+}
+
+TEST_CASE("A rack without tokens doesn't cost a key one of its replicas", "[edges]") {
+  CassandraRing ring{{},
+                     {{.id = 1, .name = "a", .rack = "x"}, {.id = 2, .name = "b", .rack = "x"}}};
+  ring.join({.id = 3, .name = "c", .rack = "y"}, {});
+  CHECK(ring.preference_list("alice", 2).size() == 2);
+}
+
+TEST_CASE("The largest weights and counts take no longer than their result needs", "[edges]") {
+  JumpPartitioner cluster{{{1, "a", 1e6}, {2, "b", 1e6}}};
+  cluster.leave(1);
+  CHECK((cluster.buckets() == std::vector<NodeId>(1'000'000, 2)));
+  const std::vector<std::string> keys{"a", "b", "c"};
+  CHECK(even_splits(keys, SIZE_MAX) == std::vector<std::string>{"b", "c"});
+}
+
+TEST_CASE("A range of countries may reach beyond the last", "[edges]") {
+  const Placement placement{{1, 20, 0}, {Strategy::geographic}, 3};
+  CHECK(UserQuery{QueryKind::range, Column::country, 7, 99}.asked(placement) ==
+        std::vector<NodeId>{3});
+}
+
+TEST_CASE("A coordinator neither invents replicas nor counts others as members", "[edges]") {
+  Coordinator client{5, {2, 1, 1}, {0, 1e300}, Generator{1}};
+  CHECK(client.some_of({4}, 3) == std::vector{4});
+  client.QuorumClient::write(1, client.trips({4}, never));
+  for (const auto& member : client.members()) CHECK_FALSE(member.wrote);
+}
+
+TEST_CASE("A reason blames no single write if two wrote the same value", "[edges]") {
+  using history::Operation, history::Reason;
+  const history::History twice{{0, Operation::read, 0, 1, 0, 1},
+                               {0, Operation::write, 0, 1, 2, 3},
+                               {1, Operation::write, 0, 1, 2, 3}};
+  CHECK(history::reason(twice, {0, 1}).kind == Reason::too_early);
+  CHECK(history::reason(twice, {0, 1, 2}).kind == Reason::no_order);
 }

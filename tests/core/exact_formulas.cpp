@@ -4,6 +4,7 @@
 #include <catch2/matchers/catch_matchers_floating_point.hpp>
 #include <cmath>
 #include <numbers>
+#include <span>
 
 #include "coordination/session_timeout.hpp"
 #include "election/bully_process.hpp"
@@ -13,20 +14,30 @@
 #include "gossip/memberlist.hpp"
 #include "growth/scalability.hpp"
 #include "lag/apply_queue_law.hpp"
+#include "order/bisect.hpp"
+#include "partition/balance.hpp"
 #include "partition/fan_out.hpp"
+#include "partition/hash_mod.hpp"
 #include "partition/hot_keys.hpp"
 #include "partition/query.hpp"
+#include "partition/range.hpp"
 #include "queueing/burst_law.hpp"
 #include "queueing/erlang.hpp"
 #include "queueing/read_ceiling.hpp"
 #include "queueing/requests.hpp"
 #include "queueing/two_choices.hpp"
+#include "quorum/availability.hpp"
+#include "quorum/staleness.hpp"
+#include "quorum/wars.hpp"
+#include "random/distributions.hpp"
+#include "random/elementary.hpp"
 #include "repair/hash_tree.hpp"
 #include "repair/read_repair.hpp"
 #include "replication/commit_wait.hpp"
 #include "replication/lost_writes.hpp"
 #include "replication/remedies.hpp"
 #include "sharding/router.hpp"
+#include "text/number.hpp"
 
 namespace exact_formulas {
 
@@ -43,6 +54,13 @@ struct Row {
   Row {                      \
 #formula, formula, exact \
   }
+
+void check_rows(std::span<const Row> rows) {
+  for (const Row& row : rows) {
+    INFO(row.formula);
+    CHECK_THAT(row.result, Catch::Matchers::WithinRel(row.exact, 1e-12));
+  }
+}
 
 TEST_CASE("Formulas agree with their exact values at the edges", "[edges]") {
   const Row rows[] = {
@@ -92,13 +110,93 @@ TEST_CASE("Formulas agree with their exact values at the edges", "[edges]") {
       ROW(replication::lost_probability(1e-150, 1e-150, 1), 1e-300),
       ROW(replication::leader_read_share(1e-150, 1e-150), 1e-300),
   };
-  for (const Row& row : rows) {
-    INFO(row.formula);
-    CHECK_THAT(row.result, Catch::Matchers::WithinRel(row.exact, 1e-12));
+  check_rows(rows);
+}
+
+// Nodes with the ids 1, 2, ...
+Nodes weighing(std::initializer_list<double> weights) {
+  Nodes nodes;
+  NodeId id = 1;
+  for (const double weight : weights) {
+    nodes.add({id, std::to_string(id), weight});
+    ++id;
   }
+  return nodes;
+}
+
+// The long constants come from mpmath, at 60 digits.
+TEST_CASE("The formulas of quorums and partitions agree with their exact values", "[edges]") {
+  constexpr int billion = 1'000'000'000;
+  const Row rows[] = {
+      ROW(at_least_up_probability(3, 1, 0), 0),
+      ROW(at_least_up_probability(3, 1, 1e-300), 3e-300),
+      ROW(at_least_up_probability(3, 3, 1e-100), 1e-300),
+      ROW(at_least_up_probability(3, 2, 0.5), 0.5),
+      ROW(at_least_up_probability(1000, 900, 0.5), 6.7017177900062963e-162),
+      ROW(at_least_up_probability(1001, 501, 0.25), 6.3944418481403604e-65),
+      ROW(at_least_up_probability(2 * billion, 1'200'000'000, 0.5), 0),
+      ROW(stale_read_probability({1000, 500, 300}), 9.3123010302044620e-120),
+      ROW(stale_read_probability({2 * billion, billion / 2, billion / 2}), 0),
+      ROW(k_staleness_probability({2, 1, 1}, 1010), 0x1p-1010),
+      ROW(k_staleness_probability({billion, 1, 1}, billion), 0.36787944098750260),
+      ROW(DelaySampler{constant_delay(1e300)}.at(0), 1e300),
+      ROW(portable_exp(709.5), 1.3549863193146328e308),
+      ROW(portable_exp(-1030 * std::numbers::ln2), 0x1p-1030),
+      ROW(portable_pow(1e308, 1), 1e308),
+      ROW(portable_pow(1, infinity), 1),
+      ROW(Zipf(UINT32_MAX, 0).share(UINT32_MAX / 5), 0.2),
+      ROW(Zipf(UINT32_MAX, 1).probability(1), 0.043940736273069187),
+      ROW(Zipf(UINT32_MAX, 2).probability(1), 0.60792710194007510),
+      ROW(bisect(-1e308, 1e308, [](double x) { return x < 5; }), 5),
+      ROW(bisect_beyond(0, [](double x) { return x < 5; }), 5),
+      ROW(balance(weighing({1e308, 1e308}), {0.5e308, 1.5e308}).max_over_mean(), 1.5),
+      ROW(balance(weighing({1e-300, 1e300}), {0, 1}).max_over_mean(), 1),
+      ROW(balance(weighing({5e-324, 5e-324}), {1, 3}).variation(), 0.5),
+      ROW(expected_ring_variation(1, 1), 0),
+      ROW(expected_ring_variation(UINT32_MAX, UINT32_MAX), 0x1p-16),
+      ROW(lru_hit_share(std::vector(4, 1e308), 1), 0.25),
+      ROW(lru_hit_share(std::vector(4, 5e-324), 1), 0.25),
+      ROW(share_for_slowest(1e-300, 3), 1e-100),
+      ROW(mean_slowest_exponential(1, 1001), 7.4864698615493459),
+      ROW(mean_slowest_exponential(1e-300, 2), 1.5e-300),
+      ROW(hash_mod_moves(weighing({1, 1}), weighing({1, 1})), 0),
+      ROW(hash_mod_moves(weighing({1, 1}), weighing({1, 1, 1, 1})), 0.5),
+      ROW(recut_share(1, 0), 0.5),
+      ROW(recut_share(2, 1), 1.0 / 3),
+      ROW(rows_travelling(1), 0),
+  };
+  check_rows(rows);
 }
 
 #undef ROW
+
+TEST_CASE("A quantile whose rank is a whole number stays with that sample", "[edges]") {
+  for (int fast = 1; fast < 100; ++fast) {
+    CoarseLatencyHistogram latencies;
+    for (int i = 0; i < 100; ++i) latencies.add(i < fast ? 1 : 1000);
+    CAPTURE(fast);
+    CHECK(latencies.quantile(fast / 100.0) < 1.1);
+  }
+}
+
+TEST_CASE("A uniform draw stays within the narrowest and the widest range", "[edges]") {
+  Generator rng{1};
+  int negative = 0;
+  for (int i = 0; i < 100; ++i) {
+    CHECK(uniform_between(rng, 1, std::nextafter(1, 2)) == 1);
+    const double wide = uniform_between(rng, -1e308, 1e308);
+    CHECK(std::abs(wide) < 1e308);
+    negative += wide < 0;
+  }
+  CHECK(std::abs(negative - 50) < 20);
+}
+
+TEST_CASE("Large numbers and late dates are written exactly", "[edges]") {
+  CHECK(number_text(999'999'999'999, 6) == "999999999999");
+  CHECK(number_text(1e15 + 0.5, 2) == "1000000000000000.5");
+  CHECK(Users::text(Column::signup, 146'000) == "2423-09-26");
+  CHECK(Users::text(Column::user_id, UINT32_MAX) == "4294967296");
+}
 
 TEST_CASE("Read repair gets to the rarest row in the end", "[edges]") {
   const double reads = reads_until_none_is_old(10, 20);
