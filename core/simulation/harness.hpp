@@ -272,11 +272,10 @@ class Harness {
       if constexpr (is_cluster) return &cluster().network();
       return nullptr;
     }
-    void hold([[maybe_unused]] MessageId message) override {
-      if constexpr (is_cluster) cluster().hold(message);
-    }
-    void release([[maybe_unused]] MessageId message) override {
-      if constexpr (is_cluster) cluster().release(message);
+    void deliver_now([[maybe_unused]] MessageId message) override {
+      if constexpr (is_cluster) {
+        if (cluster().hold(message) == Disturbance::done) cluster().release(message);
+      }
     }
     void pause([[maybe_unused]] NodeId node) override {
       if constexpr (is_cluster) cluster().pause(node);

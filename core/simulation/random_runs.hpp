@@ -50,7 +50,7 @@ struct HarnessOptions {
   Time pace = milliseconds(20);
   /// How long the cluster may take to settle after the repairs, and to answer a fresh request.
   Time time_to_settle = seconds(120);
-  /// The most steps in one run. By default, that is 300 for every fourth seed, and 60 for the others,
+  /// The most steps in one run. By default, that is 300 for every eighth seed, and 60 for the others,
   /// because short runs are quick and find most bugs.
   std::optional<std::uint32_t> steps{};
   /// Faults that the protocol doesn't claim to tolerate. Leaving out crashes leaves out power
@@ -183,8 +183,7 @@ class TestedCluster {
   virtual bool duplicate(MessageId message, Time behind) = 0;
   /// These reach the protocol's Cluster. Its network has the clients too.
   virtual const Network* nodes() const = 0;
-  virtual void hold(MessageId message) = 0;
-  virtual void release(MessageId message) = 0;
+  virtual void deliver_now(MessageId message) = 0;  ///< if it is still in flight
   virtual void pause(NodeId node) = 0;
   virtual std::size_t resume(NodeId node, Backlog order) = 0;
   virtual void set_clock(NodeId node, const NodeClock& clock) = 0;

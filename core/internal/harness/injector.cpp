@@ -65,7 +65,7 @@ Injector::Injector(TestedCluster& cluster, Transcript& transcript, const Harness
       transcript_(transcript),
       options_(options),
       coverage_(coverage),
-      stragglers_(cluster, transcript),
+      stragglers_(cluster, 500 * options.pace),
       has_constructor_read_clock_(cluster.probe().has_read_clock) {}
 
 void Injector::inject(Fault fault, Generator& rng) {
@@ -384,7 +384,8 @@ Injector::Effect Injector::disturb_message(Fault fault, Generator& rng) {
   const Flight flight = any_of(flights, rng);
   const Time later = std::max<Time>(1, random_wait(rng, options_.pace));
   if (fault == Fault::delay && flight.arrives_at == never) return Effect::no_target;  // it is held
-  if (stragglers_.holds(flight.id)) return Effect::no_target;  // nobody would release its copy
+  // Nothing would release its copy, which could then arrive long after the faults have stopped.
+  if (fault == Fault::duplicate && stragglers_.holds(flight.id)) return Effect::no_target;
   bool is_done = false;
   if (fault == Fault::loss) is_done = cluster_.drop(flight.id);
   if (fault == Fault::delay) is_done = cluster_.delay(flight.id, later);

@@ -90,7 +90,7 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
     plan.steps.push_back({Step::Kind::fault, static_cast<std::size_t>(fault), rng()});
   }
   // Long runs start at once, so that a search of any size finds the bugs that need one.
-  const std::uint32_t most_steps = test.options.steps.value_or(seed % 4 == 0 ? 300 : 60);
+  const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : 60);
   const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
   for (std::int64_t serial = 1; serial <= steps; ++serial) {
     Step step = mix[uniform_below(rng, static_cast<std::uint32_t>(mix.size()))];

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "../../random/distributions.hpp"
-#include "../../text/phrase.hpp"
 
 namespace distributed::simulation {
 
@@ -34,9 +33,7 @@ void Stragglers::hold(const Flight& flight) {
   if (flight.arrives_at == never) return;  // the protocol holds it, and decides when it goes on
   if (fault_ == Fault::duplicate && !cluster_.duplicate(flight.id, 0)) return;
   --to_catch_;
-  cluster_.hold(flight.id);
-  held_.push_back(flight);
-  transcript_.add(cluster_.now(), phrase({"* m", flight.id, " is held back"}));
+  if (cluster_.delay(flight.id, longest_)) held_.push_back(flight);
 }
 
 // Not at every chance, so that some are several requests or a restart out of date.
@@ -45,7 +42,7 @@ void Stragglers::release_replies_to(const Flight& request) {
   for (const Flight& flight : held_) {
     const bool could_be_reply = flight.to == request.from && flight.from == request.to;
     if (could_be_reply && bernoulli(rng_, 0.25)) {
-      cluster_.release(flight.id);
+      cluster_.deliver_now(flight.id);
     } else {
       still_held.push_back(flight);
     }
@@ -55,7 +52,7 @@ void Stragglers::release_replies_to(const Flight& request) {
 
 void Stragglers::release_all() {
   to_catch_ = 0;
-  for (const Flight& flight : held_) cluster_.release(flight.id);
+  for (const Flight& flight : held_) cluster_.deliver_now(flight.id);
   held_.clear();
 }
 

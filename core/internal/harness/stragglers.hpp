@@ -10,8 +10,8 @@ namespace distributed::simulation {
 
 class Stragglers {
  public:
-  Stragglers(TestedCluster& cluster, Transcript& transcript)
-      : cluster_(cluster), transcript_(transcript) {}
+  /// A message that nothing releases arrives after `longest`, so that an operation can wait for it.
+  Stragglers(TestedCluster& cluster, Time longest) : cluster_(cluster), longest_(longest) {}
 
   /// Holds some of the next messages. With Fault::duplicate, a copy of each also arrives on time.
   void catch_next(Fault fault, Generator& rng);
@@ -27,7 +27,7 @@ class Stragglers {
   void release_replies_to(const Flight& request);
 
   TestedCluster& cluster_;
-  Transcript& transcript_;
+  Time longest_;
   std::vector<Flight> held_;
   Fault fault_ = Fault::delay;
   std::uint32_t to_catch_ = 0;

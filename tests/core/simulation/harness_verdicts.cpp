@@ -104,66 +104,61 @@ TEST_CASE("A cluster that stops serving some request fails, unless the test says
   CHECK_THAT(result.text(), ContainsSubstring("\"read\" may fail: it is best effort"));
 }
 
-// Node 3 asks all three servers, and counts the replies from different ones.
+// Node 3 asks all three servers, and counts the replies to its latest request.
 struct Poll : ProtocolBase<Poll, Packet> {
-  Poll(std::size_t quorum, bool checks)
-      : ProtocolBase(3, 1, Latency::constant(milliseconds(3)), Generator{1}),
-        needed(quorum),
-        checks_round(checks) {}
+  explicit Poll(std::size_t quorum)
+      : ProtocolBase(3, 1, Latency::constant(milliseconds(3)), Generator{1}), needed(quorum) {}
 
   void ask() {
     replied.clear();
     ++round;
+    asked_at = now();
     for (NodeId server = 0; server < 3; ++server) send(3, server, {Packet::Kind::read, round});
   }
   void receive(NodeId from, NodeId to, const Packet& packet) {
     if (to != 3) return send(to, from, {Packet::Kind::reply, packet.call});
-    // An id that wraps around seems safe, as long as no reply is four rounds late.
-    if (checks_round ? packet.call != round : packet.call % 4 != round % 4) return;
-    has_counted_old_reply = has_counted_old_reply || packet.call != round;
-    replied.insert(from);
+    if (packet.call == round) replied.insert(from);
+    has_reply_on_cue = has_reply_on_cue || (packet.call + 2 <= round && now() == asked_at);
   }
 
   std::size_t needed;
-  bool checks_round;
   std::size_t round = 0;
+  Time asked_at = 0;
   std::set<NodeId> replied;
-  bool has_counted_old_reply = false;
+  bool has_reply_on_cue = false;  // an old one, at the very instant of a request
 };
 
-Harness<Poll> poll_harness(std::size_t needed, bool checks_round, HarnessOptions options) {
-  Harness<Poll> harness{[=](Draw&) { return Poll{needed, checks_round}; }, std::move(options)};
+Harness<Poll> poll_harness(std::size_t needed, HarnessOptions options) {
+  Harness<Poll> harness{[needed](Draw&) { return Poll{needed}; }, std::move(options)};
   harness.operation(
       "ask", [](Poll& poll, Draw&) { poll.ask(); },
       [](Poll& poll) { return poll.replied.size() >= poll.needed; });
-  harness.always("no old reply counts", [](Poll& poll) { return !poll.has_counted_old_reply; });
+  harness.always("only servers reply", [](Poll& poll) { return !poll.replied.contains(3); });
   return harness;
 }
 
 TEST_CASE("A protocol that needs only a majority must serve requests while a minority is down") {
   const Failure failure =
-      poll_harness(3, true, {.needs_only_majority = true}).search(100).failure.value();
+      poll_harness(3, {.needs_only_majority = true}).search(100).failure.value();
   CHECK(failure.property == liveness);
   CHECK_THAT(failure.text(), ContainsSubstring("a minority stays down"));
-  CHECK(poll_harness(2, true, {.needs_only_majority = true}).search(300).passed());
+  CHECK(poll_harness(2, {.needs_only_majority = true}).search(300).passed());
 
-  const SearchResult unchecked = poll_harness(3, true, {}).search(300);
+  const SearchResult unchecked = poll_harness(3, {}).search(300);
   CHECK(unchecked.passed());
   CHECK_THAT(unchecked.text(), ContainsSubstring("success while a minority stays down"));
 }
 
-TEST_CASE("A reply can be held until its receiver has asked several more times") {
-  const HarnessOptions only_duplicates{.without = {Fault::crash, Fault::partition,
-                                                   Fault::one_way_cut, Fault::loss, Fault::delay,
-                                                   Fault::pause}};
-  const Harness<Poll> harness = poll_harness(2, false, only_duplicates);
-  int held = 0;
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    const std::optional<Failure> failure = harness.run(seed);
-    held += failure && failure->text().find(" is held back") != std::string::npos;
-  }
-  CHECK(held >= 5);
-  CHECK(poll_harness(2, true, only_duplicates).search(300).passed());
+TEST_CASE("An old reply arrives just as its receiver asks again, unless messages can't be late") {
+  const auto search = [](std::vector<Fault> without) {
+    without.push_back(Fault::pause);  // a backlog can have old replies too
+    Harness<Poll> harness = poll_harness(2, {.without = std::move(without)});
+    harness.always("no reply comes on cue", [](Poll& poll) { return !poll.has_reply_on_cue; });
+    return harness.search(100);
+  };
+  CHECK(search({Fault::delay}).failure.value().property == "no reply comes on cue");
+  CHECK(search({Fault::duplicate}).failure.value().property == "no reply comes on cue");
+  CHECK(search({Fault::delay, Fault::duplicate}).passed());
 }
 
 TEST_CASE("An exemption needs an operation and a reason") {
