@@ -20,13 +20,6 @@ Status status_as_note(const ConsistentHashRing& model) {
   return {Status::Kind::note, {}, narrator().status_line(model).news};
 }
 
-// How many keys the last change moved from one node to another.
-int handed_over(const ConsistentHashRing& model, NodeId from, NodeId to) {
-  int count = 0;
-  for (const auto& key : model.outcome().keys) count += key.from == from && key.owner == to;
-  return count;
-}
-
 bool has_one_arc_each(const ConsistentHashRing& model) {
   return model.settings().vnodes == 1 && !model.settings().has_limit();
 }
@@ -149,7 +142,8 @@ Status survive_goal(const Attempt&, const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
   if (!has_lost_node(model)) return {};
   const NodeId node = outcome.fullest, gone = outcome.change.node;
-  const int keys = outcome.owned_by(node), inherited = handed_over(model, gone, node);
+  const int keys = outcome.owned_by(node);
+  const auto inherited = static_cast<int>(outcome.pile_of(node).gained);
   if (keys <= most_keys) return won(texts::survive_result);
   return lost(inherited > 0 ? texts::survive_over : texts::survive_full,
               {{"gone", node_label(gone)},

@@ -119,11 +119,9 @@ Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyCom
   if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
-  return banks.has_finished_race() &&
-                 banks.outcome(Topology::leaderless) == TopologyOutcome::overwritten &&
-                 banks.ledger(Topology::leaderless).acknowledged_losses() > 0
-             ? tasks::won(texts::last_write_wins_result)
-             : Status{};
+  const bool has_broken_promise = banks.ledger(Topology::leaderless).acknowledged_losses() > 0;
+  if (!banks.has_finished_race() || !has_broken_promise) return {};
+  return tasks::won(texts::last_write_wins_result);
 }
 
 Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {

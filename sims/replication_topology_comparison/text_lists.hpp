@@ -10,7 +10,7 @@ namespace microsims::replication_topology_comparison_texts {
 constexpr Named topologies[] = {{"single-leader", topology_single_leader},
                                 {"multi-leader", topology_multi_leader},
                                 {"leaderless", topology_leaderless}};
-constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {"peer", role_peer}};
+constexpr Named roles[] = {{"leader", role_leader}, {"replica", role_replica}, {"peer", {}}};
 constexpr Named modes[] = {{"asynchronous", mode_asynchronous},
                            {"semi-synchronous", mode_semi_synchronous},
                            {"majority", mode_majority},
@@ -19,7 +19,6 @@ constexpr Named policies[] = {
     {"last-write-wins", policy_last_write_wins}, {"merge", policy_merge}, {"ask", policy_ask}};
 constexpr Text descriptions[] = {idle_single, idle_multi, idle_leaderless};
 constexpr Text flows[] = {flow_single, flow_multi, flow_leaderless};
-constexpr Text usual_answers[] = {waited_for_none, waited_locally, quorum_then_synced};
 constexpr Named read_guarantees[] = {{"own-writes", switch_own}, {"stale", switch_stale}};
 constexpr Named cities[] = {{"tokyo", tokyo}, {"new-york", new_york}};
 /// These two follow the order of Clusters::Rejection, without `none`.

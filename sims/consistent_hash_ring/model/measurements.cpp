@@ -8,28 +8,27 @@
 
 namespace microsims::ring_sim {
 
-namespace {
-
-constexpr int most_drawn_keys = 1500;
-
-}  // namespace
-
 const Sample& ConsistentHashRing::sample() const {
   if (!sample_) sample_ = measure_sample();
   return *sample_;
 }
 
 Sample ConsistentHashRing::measure_sample() const {
+  constexpr int most_drawn_keys = 1500;
   const Change& change = outcome_.change;
   Sample sample;
   sample.keys.resize(max_nodes + 1);
   sample.gains.resize(max_nodes + 1);
   std::vector<Key> keys = placed_keys(ring_, bound_, max_keys);
-  const std::vector<Key> earlier =
-      change.kind == Kind::none ? keys : placed_keys(earlier_ring_, earlier_bound_, max_keys);
+  for (const Key& key : keys) sample.owners.push_back(static_cast<std::uint8_t>(key.owner));
+  std::vector<std::uint8_t> earlier = change.kind == Kind::none ? sample.owners : earlier_owners_;
+  if (earlier.empty()) {
+    for (const Key& key : placed_keys(earlier_ring_, earlier_bound_, max_keys))
+      earlier.push_back(static_cast<std::uint8_t>(key.owner));
+  }
   for (std::size_t i = 0; i < keys.size(); ++i) {
     ++sample.keys[keys[i].owner];
-    keys[i].from = earlier[i].owner;
+    keys[i].from = earlier[i];
     sample.moved += keys[i].owner != keys[i].from;
     if (!change.is_membership()) continue;
     ++sample.gains[keys[i].owner];

@@ -6,7 +6,6 @@
 
 #include "consistent_hash_ring/texts.hpp"
 #include "order/stable_sort.hpp"
-#include "partition/bounded_loads.hpp"
 #include "random/distributions.hpp"
 
 namespace microsims::ring_sim {
@@ -15,8 +14,6 @@ namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
-constexpr Named counted_keys[] = {{"shown", texts::keys_automatic},
-                                  {"background", texts::keys_10000}};
 constexpr Named copies_kept[] = {
     {"1", texts::copies_1}, {"2", texts::copies_2}, {"3", texts::copies_3}};
 constexpr Named load_limits[] = {
@@ -68,7 +65,11 @@ void ConsistentHashRing::declare() {
   declare_options();
   declare_starting_ring();
   declare_touches();
-  controls_.button("show-ring", texts::show_ring, [this] { end_comparison(); })
+  const auto show_ring = [this] {
+    outcome_.demo = Demo::none;
+    outcome_.demo_left = 0ms;
+  };
+  controls_.button("show-ring", texts::show_ring, show_ring)
       .shown(Shown::in_scene)
       .when([this] { return outcome_.is_comparing(); }, texts::shows_ring);
   controls_.button("rejoin-node", texts::rejoin, MarkKind::heal, [this] { join_at_hash(spare()); })
@@ -83,7 +84,10 @@ void ConsistentHashRing::declare_figure() {
   controls_.slider("vnodes", texts::vnodes, settings_.vnodes, {1, max_vnodes, 1})
       .shown(Shown::main)
       .effect(Effect::applies_from_now_on)
-      .on_change([this] { change_vnodes(); });
+      .on_change([this] {
+        rebuild_ring(Kind::vnodes);
+        choose_counted_keys();
+      });
   controls_.button("add-node", texts::add_node, MarkKind::heal, [this] { add_node(); })
       .shown(Shown::main)
       .when([this] { return can_add(); }, texts::ring_is_full);
@@ -116,21 +120,24 @@ void ConsistentHashRing::declare_options() {
   controls_.choice("bound", texts::limit, settings_.limit, load_limits)
       .effect(Effect::applies_from_now_on)
       .on_change([this] { rebuild_ring(Kind::bound); });
-  // Declared after the controls that change it, so that a link's value wins.
-  controls_.choice("histogram", texts::histogram, settings_.counted, counted_keys)
-      .effect(Effect::changes_view)
-      .on_change([this] {
-        slider_chose_sample_ = false;
-        preview_.reset();
-      })
-      .why_irrelevant = [this] {
-    return is_load_goal() || !outcome_.has_named_keys() ? texts::keys_are_given : Text{};
+  const auto counted = [this] {
+    return std::string_view{counts_sample() ? "background" : "shown"};
   };
+  const auto count = [this](std::string_view id) {
+    settings_.counted = id == "shown" ? Settings::Counted::shown : Settings::Counted::background;
+    slider_chose_sample_ = false;
+    preview_.reset();
+  };
+  const std::vector<Option> options{{"shown", texts::keys_automatic},
+                                    {"background", texts::keys_10000}};
+  // Declared after the controls that change it, so that a link's value wins.
+  controls_.choice("histogram", texts::histogram, options, counted, count)
+      .effect(Effect::changes_view)
+      .why_irrelevant = [this] { return is_load_goal() ? texts::keys_are_given : Text{}; };
 }
 
 // These have no Effect, because Reset would then keep their values, and with them the nodes that were added.
 void ConsistentHashRing::declare_starting_ring() {
-  const auto start_again = [this] { restart(); };
   controls_.slider("nodes", texts::nodes, settings_.nodes, {fixed_nodes, max_nodes, 1})
       .shown(Shown::never)
       .on_change([this] {
@@ -139,7 +146,10 @@ void ConsistentHashRing::declare_starting_ring() {
       });
   controls_.slider("keys", texts::keys, settings_.keys, {8, max_keys, 1})
       .shown(Shown::never)
-      .on_change(start_again);
+      .on_change([this] {
+        restart();
+        if (slider_chose_sample_) choose_counted_keys();
+      });
   // Declared after "keys", since its range depends on it.
   controls_.slider("follow-key", texts::follow_key, settings_.followed_key, {})
       .shown(Shown::in_scene)
@@ -153,7 +163,7 @@ void ConsistentHashRing::declare_starting_ring() {
             texts::needs_change);
   controls_.choice("layout", texts::layout, settings_.positions, layouts)
       .shown(Shown::never)
-      .on_change(start_again);
+      .on_change([this] { restart(); });
 }
 
 void ConsistentHashRing::declare_touches() {
@@ -230,7 +240,7 @@ void ConsistentHashRing::restart_with(const Placements& placements) {
   distributed::Nodes members;
   for (NodeId number = 1; number <= settings_.nodes; ++number)
     members.add({.id = number, .name = names_[number]});
-  ring_ = placements_.ring_of(members, settings_.vnodes);
+  set_ring(placements_.ring_of(members, settings_.vnodes));
   spreads_.clear();
   outcome_.total_migrated = 0;
   outcome_.keys.resize(static_cast<std::size_t>(settings_.keys));
@@ -243,14 +253,12 @@ void ConsistentHashRing::forget_change() {
   preview_join();
   outcome_.change = {};
   place_keys();
-  note_earlier_ring();
   note_piles();
 }
 
-void ConsistentHashRing::change_vnodes() {
-  rebuild_ring(Kind::vnodes);
-  // Ten keys are too few to show the load evening out, so count 10,000 until the slider is back.
-  if (settings_.vnodes > 1) {
+// Ten keys are too few to show the load evening out, so count 10,000 until the slider is back.
+void ConsistentHashRing::choose_counted_keys() {
+  if (settings_.vnodes > 1 && outcome_.has_named_keys()) {
     slider_chose_sample_ |= settings_.counted == Settings::Counted::shown;
     settings_.counted = Settings::Counted::background;
   } else if (std::exchange(slider_chose_sample_, false)) {
@@ -302,8 +310,7 @@ void ConsistentHashRing::place(NodeId node, unsigned token, int degrees) {
   }
   if (chosen[token] == degrees) return;
   chosen[token] = degrees;
-  note_earlier_ring();
-  ring_ = ring_with(settings_.vnodes);
+  set_ring(ring_with(settings_.vnodes));
   if (!outcome_.has_changed_nodes) preview_join();
   outcome_.change = {.kind = Kind::placed, .node = node};
   start_migration();
@@ -333,32 +340,29 @@ void ConsistentHashRing::start_demo(Demo demo) {
   outcome_.demo_left = duration_of(demo);
 }
 
-void ConsistentHashRing::end_comparison() {
-  outcome_.demo = Demo::none;
-  outcome_.demo_left = 0ms;
-}
-
-void ConsistentHashRing::note_earlier_ring() {
-  earlier_ring_ = ring_;
-  earlier_bound_ = bound_;
+void ConsistentHashRing::set_ring(Ring ring) {
+  earlier_ring_ = std::exchange(ring_, std::move(ring));
+  earlier_bound_ = std::exchange(bound_, settings_.bound());
+  earlier_owners_.clear();
+  if (sample_) earlier_owners_ = std::move(sample_->owners);
+  sample_.reset();
 }
 
 // `kind` is `joined` or `left`.
 void ConsistentHashRing::change_nodes(Kind kind, NodeId number) {
   const Node node{.id = number, .name = names_[number]};
   outcome_.has_changed_nodes = true;
-  note_earlier_ring();
   compare(ring_, node, kind);
-  ring_ = compared_.after;
+  set_ring(compared_.after);
   settings_.nodes = static_cast<NodeId>(nodes().size());
 
-  Change change{.kind = kind, .node = number};
+  Change& change = outcome_.change;
+  change = {.kind = kind, .node = number};
   // The nodes that give up arcs to a new node are those that would inherit them again.
   change.neighbors = kind == Kind::left ? compared_.heirs()
                                         : distributed::MembershipChange{ring_, node, false}.heirs();
   change.by_hash_mod =
       static_cast<int>(compared_.moved_by_hash_mod(key_names(outcome_.keys.size())));
-  outcome_.change = change;
   start_migration();
 }
 
@@ -366,8 +370,7 @@ void ConsistentHashRing::rebuild_ring(Kind why) {
   Change& change = outcome_.change;
   // A setting that the page opens with has moved no keys.
   change = {.kind = record_.total_marks() == 0 ? Kind::none : why};
-  note_earlier_ring();
-  ring_ = ring_with(settings_.vnodes);
+  set_ring(ring_with(settings_.vnodes));
   // Keep the experiments in step with the slider.
   compare(placements_.ring_of(compared_.before.nodes(), settings_.vnodes), Node{compared_.node},
           compared_.joined() ? Kind::joined : Kind::left);
@@ -387,25 +390,6 @@ void ConsistentHashRing::preview_join() {
   compare(ring_, {.id = spare(), .name = names_[spare()]}, Kind::joined);
 }
 
-std::vector<Key> ConsistentHashRing::placed_keys(const Ring& ring, double bound,
-                                                 std::size_t count) {
-  std::optional<distributed::BoundedLoads<>> bounded;
-  const auto names = key_names(count);
-  if (bound > 0) bounded.emplace(ring, bound).add({names.begin(), names.end()});
-  std::vector<Key> keys;
-  keys.reserve(count);
-  for (const std::string& name : names) {
-    const Hash point = ring.scheme().of_key(name);
-    auto [token, owner] = ring.next(point);
-    if (bounded) {
-      owner = bounded->owner(name);
-      token = ring.table().points()[ring.next_of(owner, point)];
-    }
-    keys.push_back({point, token, owner, owner});
-  }
-  return keys;
-}
-
 // Assigns the keys on the current ring, and returns how many changed owners.
 int ConsistentHashRing::place_keys() {
   sample_.reset();
@@ -414,7 +398,6 @@ int ConsistentHashRing::place_keys() {
   outcome_.demo = Demo::none;
   outcome_.clock = outcome_.ends = outcome_.demo_left = 0ms;
   outcome_.arrived = 0;
-  bound_ = settings_.bound();
   std::vector<Key> keys = placed_keys(ring_, bound_, outcome_.keys.size());
   int changed = 0;
   for (std::size_t i = 0; i < keys.size() && outcome_.change.kind != Kind::none; ++i) {
@@ -498,6 +481,7 @@ void ConsistentHashRing::note_piles() {
     pile.keys.push_back(key);
   };
   const std::vector<Key>& keys = outcome_.keys;
+  const bool is_replicated = settings_.replicas() > 1;
   const auto has_landed = [&](const Key& key) {
     return key.migrates() && !outcome_.is_moving(key);
   };
@@ -507,10 +491,9 @@ void ConsistentHashRing::note_piles() {
   for (std::size_t i = 0; i < keys.size(); ++i) {
     if (!has_landed(keys[i])) continue;
     stack(keys[i].owner, &Pile::gained, i);
-    ++piles[index_of[keys[i].owner]].change;
-    --piles[index_of[keys[i].from]].change;
+    // A node that gives up a key may keep a replica of it.
+    if (!is_replicated) ++piles[index_of[keys[i].from]].lost;
   }
-  const bool is_replicated = settings_.replicas() > 1;
   for (std::size_t i = 0; is_replicated && i < keys.size(); ++i) {
     for (const NodeId node : replicas_of(keys[i])) {
       if (node != keys[i].owner && node != outcome_.holder(keys[i])) stack(node, &Pile::copies, i);
@@ -518,9 +501,7 @@ void ConsistentHashRing::note_piles() {
   }
 
   double most = -1;
-  for (Pile& pile : piles) {
-    // A node that gives up a key may keep a replica of it.
-    if (!is_replicated) pile.lost = std::max(0, -pile.change);
+  for (const Pile& pile : piles) {
     if (pile.stored() <= most || !nodes().contains(pile.node)) continue;
     most = pile.stored();
     outcome_.fullest = pile.node;

@@ -88,10 +88,8 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
 
   // Which keys are counted. The counter, the histogram and the words all count the same ones.
 
-  /// Whether that is the sample. Keys that are too many to label need none.
   bool counts_sample() const {
-    return is_load_goal() ||
-           (settings_.counted == Settings::Counted::background && outcome_.has_named_keys());
+    return is_load_goal() || settings_.counted == Settings::Counted::background;
   }
   const std::vector<Pile>& piles() const {
     return counts_sample() ? sample().piles : outcome_.piles;
@@ -163,7 +161,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void restart();
   void restart_with(const Placements& placements);
   void forget_change();
-  void change_vnodes();
+  void choose_counted_keys();
   void add_node();
   void join_at_hash(NodeId node);
   void remove_node();
@@ -171,16 +169,13 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void place(NodeId node, unsigned token, int degrees);
   void pick(NodeId node);
   void start_demo(Demo demo);
-  void end_comparison();
 
   Ring ring_with(int vnodes) const { return placements_.ring_of(nodes(), vnodes); }
-  void note_earlier_ring();
+  void set_ring(Ring ring);
   void change_nodes(Kind kind, NodeId number);
   void rebuild_ring(Kind why);
   void compare(const Ring& before, const Node& node, Kind kind);
   void preview_join();
-  /// The first `count` keys on a ring, at rest. `bound` is as in Settings.
-  static std::vector<Key> placed_keys(const Ring& ring, double bound, std::size_t count);
   int place_keys();
   void start_migration();
   void schedule_moves();
@@ -188,8 +183,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void note_handover();
   void note_piles();
   void note_landings(Milliseconds before);
-
-  // measurements.cpp
   Sample measure_sample() const;
 
   Settings settings_;
@@ -208,6 +201,7 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   double bound_ = 0;  // under which the keys were last placed
   Ring earlier_ring_;
   double earlier_bound_ = 0;
+  std::vector<std::uint8_t> earlier_owners_;  // of the sample, if it was measured on that ring
   distributed::MembershipChange compared_;
 
   // Computed on demand, since each one hashes 10,000 keys.

@@ -2,7 +2,28 @@
 
 #include <algorithm>
 
+#include "consistent_hash_ring/model/names.hpp"
+#include "partition/bounded_loads.hpp"
+
 namespace microsims::ring_sim {
+
+std::vector<Key> placed_keys(const distributed::Ring& ring, double bound, std::size_t count) {
+  std::optional<distributed::BoundedLoads<>> bounded;
+  const auto names = key_names(count);
+  if (bound > 0) bounded.emplace(ring, bound).add({names.begin(), names.end()});
+  std::vector<Key> keys;
+  keys.reserve(count);
+  for (const std::string& name : names) {
+    const Hash point = ring.scheme().of_key(name);
+    auto [token, owner] = ring.next(point);
+    if (bounded) {
+      owner = bounded->owner(name);
+      token = ring.table().points()[ring.next_of(owner, point)];
+    }
+    keys.push_back({point, token, owner, owner});
+  }
+  return keys;
+}
 
 Milliseconds duration_of(Demo demo) {
   return demo == Demo::pick ? 1400ms : 3000ms;
@@ -11,14 +32,6 @@ Milliseconds duration_of(Demo demo) {
 const Pile& Outcome::pile_of(NodeId node) const {
   return *std::find_if(piles.begin(), piles.end(),
                        [node](const Pile& pile) { return pile.node == node; });
-}
-
-std::vector<std::size_t> Outcome::keys_at(NodeId node) const {
-  std::vector<std::size_t> held;
-  for (std::size_t i = 0; i < keys.size(); ++i) {
-    if (holder(keys[i]) == node) held.push_back(i);
-  }
-  return held;
 }
 
 float Outcome::demo_progress(Demo which) const {

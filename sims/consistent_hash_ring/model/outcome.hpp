@@ -6,6 +6,7 @@
 //   a migrating key   orange, still in place         in flight     in its new owner's color
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -56,6 +57,10 @@ struct Key {
   Hash distance() const { return token - point; }
 };
 
+/// The first `count` keys on a ring, at rest. `bound` limits each load to that multiple of the average,
+/// unless it is 0.
+std::vector<Key> placed_keys(const distributed::Ring& ring, double bound, std::size_t count);
+
 /// An arc that changed hands.
 struct Handover {
   Hash start;
@@ -96,7 +101,6 @@ struct Pile {
   double gained = 0;
   double copies = 0;  // replicas of other nodes' keys
   double lost = 0;
-  int change = 0;                   // in the keys on the ring that it owns
   std::vector<std::size_t> keys{};  // the indices of those that it stores, in that order
   double outline = 0;               // see Sample::Outlines
 
@@ -148,8 +152,6 @@ struct Outcome {
   /// How many keys such a node holds, without and with its replicas of other nodes' keys.
   int owned_by(NodeId node) const { return static_cast<int>(pile_of(node).owned()); }
   int stored_at(NodeId node) const { return static_cast<int>(pile_of(node).stored()); }
-  /// The indices of the keys that it holds, in order and without those replicas.
-  std::vector<std::size_t> keys_at(NodeId node) const;
 
   /// Whether the comparison with hash % N is on screen. It stays until the user leaves it or the
   /// ring changes.
@@ -185,9 +187,10 @@ struct Sample {
   std::vector<double> keys;  // how many each node owns, indexed by node number
   /// How many each gained in a join or a removal. A loss is negative.
   std::vector<double> gains;
-  std::vector<Pile> piles;  // for the same nodes as Outcome::piles
-  std::vector<Key> drawn;   // the first of the keys, which the ring shows as dots
-  int moved = 0;            // keys that changed owners
+  std::vector<Pile> piles;           // for the same nodes as Outcome::piles
+  std::vector<std::uint8_t> owners;  // of each key
+  std::vector<Key> drawn;            // the first of the keys, which the ring shows as dots
+  int moved = 0;                     // keys that changed owners
   NodeId busiest = 0;
   double most = 0;       // the busiest node's keys
   double peak_load = 0;  // the same, as a multiple of the average

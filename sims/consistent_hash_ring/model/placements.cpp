@@ -1,7 +1,5 @@
 #include "consistent_hash_ring/model/placements.hpp"
 
-#include <algorithm>
-
 #include "stage/text/text.hpp"
 
 namespace microsims::ring_sim {
@@ -34,12 +32,11 @@ Ring Placements::ring_of(const distributed::Nodes& members, int vnodes) const {
 }
 
 Arc arc_of(const Ring& ring, distributed::NodeId node) {
-  const auto points = ring.table().points();
-  const Ring::Point end = ring.points_of(node)[0];
-  const auto place = std::find(points.begin(), points.end(), end);
-  return {.start = place == points.begin() ? points.back() : place[-1],
-          .end = end,
-          .neighbor = ring.next(end + 1).owner};
+  const auto& table = ring.table();
+  const std::size_t place = ring.next_of(node, 0);
+  return {.start = table.points()[(place + table.size() - 1) % table.size()],
+          .end = table.points()[place],
+          .neighbor = table.owner((place + 1) % table.size())};
 }
 
 }  // namespace microsims::ring_sim

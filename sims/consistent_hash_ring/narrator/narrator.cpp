@@ -13,55 +13,18 @@ namespace texts = consistent_hash_ring_texts;
 namespace {
 
 enum class Situation {
-  // The ring hasn't changed.
   opening,
-
-  // The last change was to a setting.
   load_limited,
-  keys_reassigned,
+  keys_reassigned,  // by a setting
   load_evened,
-
-  // A node is joining, leaving or moving.
-  joining,
-  leaving,
-  moving,
-
-  // It has joined or left.
-  took_keys_from_neighbor,
-  took_no_keys,
-  took_arcs_from_several,
-  left_keys_to_neighbor,
-  left_no_keys,
-  left_arcs_to_several,
-  keys_moved_within_limit,
-  compared_with_hash_mod,
-
-  // It was moved by hand.
+  migrating,
+  joined,
+  left,
   node_placed,
-
-  // A goal is about the sample.
+  compared_with_hash_mod,
   load_to_balance,
   worst_loss,
 };
-
-Situation situation_during_migration(const Change& change) {
-  if (change.kind == Kind::placed) return Situation::moving;
-  return change.kind == Kind::joined ? Situation::joining : Situation::leaving;
-}
-
-Situation situation_after_migration(const ConsistentHashRing& model) {
-  const Change& change = model.outcome().change;
-  const Settings& settings = model.settings();
-  const bool has_joined = change.kind == Kind::joined;
-  const bool has_moved_keys = model.turnover().moved > 0;
-  if (change.kind == Kind::placed) return Situation::node_placed;
-  if (settings.has_limit() && has_moved_keys) return Situation::keys_moved_within_limit;
-  if (settings.vnodes > 1)
-    return has_joined ? Situation::took_arcs_from_several : Situation::left_arcs_to_several;
-  if (has_joined)
-    return has_moved_keys ? Situation::took_keys_from_neighbor : Situation::took_no_keys;
-  return has_moved_keys ? Situation::left_keys_to_neighbor : Situation::left_no_keys;
-}
 
 Situation situation_in(const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
@@ -72,11 +35,12 @@ Situation situation_in(const ConsistentHashRing& model) {
   if (model.is_load_goal() && !change.is_membership() && !settings.has_limit())
     return model.sample().losses.worst != 0 ? Situation::worst_loss : Situation::load_to_balance;
   if (change.kind == Kind::none) return Situation::opening;
-  if (outcome.is_migrating()) return situation_during_migration(change);
+  if (outcome.is_migrating()) return Situation::migrating;
   if (model.counts_sample() && model.sample().outlines == Sample::Outlines::without_vnodes)
     return Situation::load_evened;
   if (change.node == 0) return Situation::keys_reassigned;
-  return situation_after_migration(model);
+  if (change.kind == Kind::placed) return Situation::node_placed;
+  return change.kind == Kind::joined ? Situation::joined : Situation::left;
 }
 
 // A screen reader adds the reason that the picture shows.
@@ -98,9 +62,18 @@ std::string about_change(Text sentence, const ConsistentHashRing& model) {
                          {"vnodes", model.settings().vnodes}});
 }
 
-std::string about_placement(const ConsistentHashRing& model) {
-  if (model.settings().vnodes > 1) return about_change(texts::placed_one_of_many, model);
-  return about_change(model.turnover().moved > 0 ? texts::placed : texts::placed_past_none, model);
+Text news_of_migration(Kind kind) {
+  if (kind == Kind::placed) return texts::node_moves;
+  return kind == Kind::joined ? texts::joins : texts::leaves;
+}
+
+// What a change has done, once its keys have landed.
+Text result_of_change(const ConsistentHashRing& model, Text with_vnodes, Text with_moves,
+                      Text without_moves) {
+  const bool has_moved_keys = model.turnover().moved > 0;
+  if (model.settings().has_limit() && has_moved_keys) return texts::moved_in_limits;
+  if (model.settings().vnodes > 1) return with_vnodes;
+  return has_moved_keys ? with_moves : without_moves;
 }
 
 std::string about_busiest_arc(const ConsistentHashRing& model) {
@@ -127,47 +100,32 @@ Text ownership_rule(const Settings& settings) {
 Narration words_for(Situation situation, const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
   const Text rule = ownership_rule(model.settings());
+  const auto result = [&](Text with_vnodes, Text with_moves, Text without_moves) {
+    const Text news = result_of_change(model, with_vnodes, with_moves, without_moves);
+    return explained(about_change(news, model), rule);
+  };
   switch (situation) {
     case Situation::opening:
       return explained(joined(rule, texts::opening));
-
     case Situation::load_limited:
       return explained(texts::limited);
     case Situation::keys_reassigned:
       return explained(describe_change(model), rule);
     case Situation::load_evened:
       return explained(describe_evenness(model), texts::why_even);
-
-    case Situation::joining:
-      return explained(about_change(texts::joins, model));
-    case Situation::leaving:
-      return explained(about_change(texts::leaves, model));
-    case Situation::moving:
-      return explained(about_change(texts::node_moves, model));
-
-    case Situation::took_keys_from_neighbor:
-      return explained(about_change(texts::few_joined, model), rule);
-    case Situation::took_no_keys:
-      return explained(about_change(texts::none_joined, model), rule);
-    case Situation::took_arcs_from_several:
-      return explained(about_change(texts::many_joined, model), rule);
-    case Situation::left_keys_to_neighbor:
-      return explained(about_change(texts::all_left, model), rule);
-    case Situation::left_no_keys:
-      return explained(about_change(texts::none_left, model), rule);
-    case Situation::left_arcs_to_several:
-      return explained(about_change(texts::shared_out, model), rule);
-    case Situation::keys_moved_within_limit:
-      return explained(about_change(texts::moved_in_limits, model));
+    case Situation::migrating:
+      return explained(about_change(news_of_migration(outcome.change.kind), model));
+    case Situation::joined:
+      return result(texts::many_joined, texts::few_joined, texts::none_joined);
+    case Situation::left:
+      return result(texts::shared_out, texts::all_left, texts::none_left);
+    case Situation::node_placed:
+      return result(texts::placed_one_of_many, texts::placed, texts::placed_past_none);
     case Situation::compared_with_hash_mod:
       return explained(fill(texts::versus_hash_mod, {{"count", outcome.change.by_hash_mod},
                                                      {"moved", outcome.change.moved},
                                                      {"all", outcome.keys.size()}}),
                        texts::why_remainders);
-
-    case Situation::node_placed:
-      return explained(about_placement(model), rule);
-
     case Situation::load_to_balance:
       return explained(
           joined(about_move_in_goal(model),

@@ -16,10 +16,6 @@ bool lists_nodes(const ConsistentHashRing& model) {
   return model.nodes().size() <= default_max_nodes;
 }
 
-bool lists_keys(const ConsistentHashRing& model) {
-  return !model.counts_sample() && model.outcome().has_named_keys();
-}
-
 // In the order in which a walk from 0° first meets them.
 std::vector<NodeId> nodes_clockwise(const distributed::Ring& ring) {
   std::vector<NodeId> order;
@@ -42,15 +38,13 @@ int load_of(const ConsistentHashRing& model, NodeId node) {
   return model.outcome().owned_by(node);
 }
 
-std::string load_text(const ConsistentHashRing& model, NodeId node) {
-  return number_text(load_of(model, node), 0);
-}
-
 std::string keys_text(const ConsistentHashRing& model, NodeId node) {
   std::vector<std::string> keys;
-  for (const std::size_t key : model.outcome().keys_at(node)) {
-    keys.push_back(fill(texts::key_at, {{"key", key_label(key)},
-                                        {"angle", degrees_text(model.outcome().keys[key].point)}}));
+  for (std::size_t i = 0; i < model.outcome().keys.size(); ++i) {
+    const Key& key = model.outcome().keys[i];
+    if (model.outcome().holder(key) == node)
+      keys.push_back(
+          fill(texts::key_at, {{"key", key_label(i)}, {"angle", degrees_text(key.point)}}));
   }
   return list_of(keys);
 }
@@ -62,33 +56,27 @@ std::string positions_text(const ConsistentHashRing& model, NodeId node) {
 }
 
 SummaryTable table_of_nodes(const ConsistentHashRing& model) {
+  const bool has_positions = model.settings().vnodes <= 2;
+  const bool has_keys = !model.counts_sample() && model.outcome().has_named_keys();
   SummaryTable table{.caption = texts::per_node, .headings = {texts::node_axis}};
-  const std::vector<NodeId> order = nodes_clockwise(model.ring());
-  for (const NodeId node : order) table.rows.push_back({node_label(node)});
-  const auto add_column = [&](Text heading, auto cell_of) {
-    table.headings.push_back(heading);
-    for (std::size_t i = 0; i < order.size(); ++i)
-      table.rows[i].push_back(cell_of(model, order[i]));
-  };
-  if (model.settings().vnodes <= 2) add_column(texts::head_position, positions_text);
-  add_column(texts::head_owned, load_text);
-  if (lists_keys(model)) add_column(texts::keys, keys_text);
+  if (has_positions) table.headings.push_back(texts::head_position);
+  table.headings.push_back(texts::head_owned);
+  if (has_keys) table.headings.push_back(texts::keys);
+  for (const NodeId node : nodes_clockwise(model.ring())) {
+    std::vector<std::string>& row = table.rows.emplace_back(1, node_label(node));
+    if (has_positions) row.push_back(positions_text(model, node));
+    row.push_back(number_text(load_of(model, node), 0));
+    if (has_keys) row.push_back(keys_text(model, node));
+  }
   return table;
 }
 
-// The table as one sentence.
+// The bars as one sentence.
 std::string describe_nodes(const ConsistentHashRing& model) {
   std::vector<std::string> parts;
-  for (const NodeId node : nodes_clockwise(model.ring())) {
-    std::vector<std::string> keys;
-    if (lists_keys(model)) {
-      for (const std::size_t key : model.outcome().keys_at(node)) keys.push_back(key_label(key));
-    }
-    const Text part = keys.empty() ? texts::owns : texts::owns_these;
-    parts.push_back(fill(
-        part,
-        {{"node", node_label(node)}, {"count", load_of(model, node)}, {"keys", list_of(keys)}}));
-  }
+  for (const NodeId node : nodes_clockwise(model.ring()))
+    parts.push_back(
+        fill(texts::owns, {{"node", node_label(node)}, {"count", load_of(model, node)}}));
   return as_sentence(list_of(parts));
 }
 
@@ -127,8 +115,7 @@ SceneSummary summarize(const ConsistentHashRing& model) {
 }
 
 std::string describe_scene(const ConsistentHashRing& model) {
-  std::string text;
-  for (const std::string& item : summary_items(model)) text = joined(text, item);
+  const std::string text = SceneSummary{summary_items(model)}.text();
   return lists_nodes(model) ? joined(text, describe_nodes(model)) : text;
 }
 

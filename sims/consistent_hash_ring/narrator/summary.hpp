@@ -10,7 +10,7 @@ namespace microsims::ring_sim {
 
 /// The last change, and then the nodes in clockwise order.
 SceneSummary summarize(const ConsistentHashRing& model);
-/// The same, with the table as a sentence.
+/// The same, with the bars as a sentence.
 std::string describe_scene(const ConsistentHashRing& model);
 std::string describe_findings(const ConsistentHashRing& model);
 

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cmath>
 
 #include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
@@ -39,23 +40,6 @@ std::vector<Point> levels_of(std::span<const Owners> owners) {
     }
   }
   return levels;
-}
-
-// A key that has landed in a new pile, and the node that had it before.
-void draw_moved_card(Board& board, const Box& box, std::size_t key, NodeId from) {
-  const float em = board.em();
-  const Hue& hue = board.hue(Color::write);
-  const std::string origin = fill(texts::came_from, {{"node", node_label(from)}});
-  const Type plain{.color = hue.ink, .is_bold = false};
-  if (box.height < 2.3f * em || !board.fits(origin, box.width - 2, plain)) {
-    draw_key(board, box, key_label(key), hue, true);
-    return;
-  }
-  const Pen::Scope piece = board.piece(box, Color::write);
-  board.box(box, 4, {hue.fill});
-  const Seats lines = column(2, box.center(), 1.15f * em);
-  board.text(lines[0], key_label(key), {.color = hue.ink});
-  board.text(lines[1], origin, plain);
 }
 
 void draw_heading(Board& board, const ConsistentHashRing& model, Box row) {
@@ -128,10 +112,8 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
       const bool moves = model.outcome().has_changed_nodes && owners[i].before != owners[i].after;
       // They all leave before the first one lands, so that no two share a place.
       const float delay = 0.25f * static_cast<float>(i) / static_cast<float>(owners.size());
-      const float gone = !moves ? 0
-                         : board.canvas().reduced_motion()
-                             ? static_cast<float>(progress > 0.5f)
-                             : ease_in_out((progress - 0.2f - delay) / 0.45f);
+      float gone = moves ? ease_in_out((progress - 0.2f - delay) / 0.45f) : 0;
+      if (board.canvas().reduced_motion()) gone = std::round(gone);
       if ((gone > 0 && gone < 1) != is_flying) continue;
       landed += gone == 1;
       const auto place = [&](NodeId node, float level) {
@@ -144,10 +126,6 @@ void draw_buckets(Board& board, const ConsistentHashRing& model) {
         continue;
       }
       const Box card = Box::around(at, 0.86f * pitch, unit - 0.25f * em);
-      if (gone == 1) {
-        draw_moved_card(board, card, i, owners[i].before);
-        continue;
-      }
       const Hue hue = moves ? board.hue(Color::write) : owner_hue(board.theme(), owners[i].before);
       draw_key(board, card, key_label(i), hue, moves);
     }

@@ -1,10 +1,11 @@
-#include "consistent_hash_ring/view/drag.hpp"
+// Dragging a node to a position on the ring.
 
 #include <algorithm>
-#include <array>
 #include <cmath>
+#include <map>
 
 #include "consistent_hash_ring/texts.hpp"
+#include "consistent_hash_ring/view/ring.hpp"
 #include "stage/cast/movable.hpp"
 
 namespace microsims::ring_sim {
@@ -32,71 +33,48 @@ struct OtherToken {
   NodeId node;
 };
 
-// The tokens that are drawn as nodes, other than the one that is being dragged.
-std::vector<OtherToken> other_tokens(const ConsistentHashRing& model, NodeId node, unsigned token) {
-  std::vector<OtherToken> tokens;
-  for (const distributed::Node& other : model.nodes()) {
-    for (unsigned i = 0; i < (model.settings().vnodes == 2 ? 2U : 1U); ++i) {
-      if (other.id != node || i != token)
-        tokens.push_back({Ring::degrees(model.home_of(other, i)), other.id});
-    }
-  }
-  return tokens;
-}
-
 OtherToken token_after(double from, std::span<const OtherToken> tokens) {
   return *std::min_element(tokens.begin(), tokens.end(), [from](const auto& a, const auto& b) {
     return clockwise(from, a.degrees) < clockwise(from, b.degrees);
   });
 }
 
-// The destinations for a tap or the keyboard, as a name for each angle from 0° that is one.
-using SpotNames = std::array<std::string, 360 / snap>;
-
-// The middle of a gap, if a token fits there.
-std::optional<int> halfway(double from, double gap) {
-  const int degrees = snapped(from + gap / 2);
-  return clockwise(from, degrees) <= gap - 1 ? std::optional{degrees % 360} : std::nullopt;
-}
-
-SpotNames spots_after_keys(const ConsistentHashRing& model, std::span<const OtherToken> tokens) {
-  SpotNames spots;
-  for (std::size_t key = 0; key < model.outcome().keys.size(); ++key) {
-    const double from = Ring::degrees(model.outcome().keys[key].point);
+// The destinations for a tap or the keyboard, with their names: the middle of each gap that follows a labeled
+// key. With 10,000 keys, what counts is which arc is split, so they are the middles of the arcs.
+std::map<int, std::string> spots_among(std::span<const OtherToken> tokens,
+                                       std::span<const Key> keys) {
+  std::map<int, std::string> spots;
+  const auto add_spot_after = [&](double from, Text name, const std::string& start) {
     const OtherToken next = token_after(from, tokens);
     double gap = clockwise(from, next.degrees);
-    for (const auto& other : model.outcome().keys)
-      gap = std::min(gap, clockwise(from, Ring::degrees(other.point)));
-    if (const auto degrees = halfway(from, gap)) {
-      spots[*degrees / snap] = fill(texts::after_key, {{"angle", phrase({*degrees, "°"})},
-                                                       {"key", key_label(key)},
-                                                       {"node", node_label(next.node)}});
-    }
-  }
-  return spots;
-}
-
-// With 10,000 keys, what counts is which arc is split, whether or not it has a labeled key.
-SpotNames spots_between(std::span<const OtherToken> tokens) {
-  SpotNames spots;
-  for (const auto& [from, node] : tokens) {
-    const OtherToken next = token_after(from, tokens);
-    if (const auto degrees = halfway(from, clockwise(from, next.degrees))) {
-      spots[*degrees / snap] = fill(texts::between_nodes, {{"angle", phrase({*degrees, "°"})},
-                                                           {"before", node_label(node)},
-                                                           {"after", node_label(next.node)}});
-    }
-  }
+    for (const Key& key : keys) gap = std::min(gap, clockwise(from, Ring::degrees(key.point)));
+    const int degrees = snapped(from + gap / 2);
+    if (clockwise(from, degrees) > gap - 1) return;  // no token fits
+    spots[degrees] = fill(name, {{"angle", phrase({degrees % 360, "°"})},
+                                 {"key", start},
+                                 {"node", node_label(next.node)},
+                                 {"before", start},
+                                 {"after", node_label(next.node)}});
+  };
+  for (std::size_t i = 0; i < keys.size(); ++i)
+    add_spot_after(Ring::degrees(keys[i].point), texts::after_key, key_label(i));
+  if (!keys.empty()) return spots;
+  for (const auto& [from, node] : tokens)
+    add_spot_after(from, texts::between_nodes, node_label(node));
   return spots;
 }
 
 }  // namespace
 
-TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& dial, NodeId node,
-                     unsigned token, Point home) {
-  const std::string id = placement_id(node, token);
+TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& dial, Token& token,
+                     std::span<const Token> all) {
+  const std::string id = placement_id(token.node, token.index);
   const double current = model.controls().find(id)->number();
-  const std::vector<OtherToken> others = other_tokens(model, node, token);
+  std::vector<OtherToken> others;
+  for (const Token& other : all) {
+    if (&other != &token && model.nodes().contains(other.node))
+      others.push_back({Ring::degrees(other.hash), other.node});
+  }
   const auto degrees_at = [&](Point at) -> std::optional<int> {
     const Point way = at - dial.center;
     if (way.length() < 0.55f * dial.radius || way.length() > dial.orbit() + 2 * dial.token)
@@ -113,9 +91,9 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
   };
 
   touch::Movable object{.id = id,
-                        .label = fill(token == 0 ? texts::node_name : texts::node_second,
-                                      {{"node", node_label(node)}}),
-                        .box = dial.face(home),
+                        .label = fill(token.index == 0 ? texts::node_name : texts::node_second,
+                                      {{"node", node_label(token.node)}}),
+                        .box = dial.face(token.at),
                         .spots = {},
                         .command_at = [&](ImVec2 at) -> std::optional<Command> {
                           const auto degrees = degrees_at(at);
@@ -123,27 +101,24 @@ TokenDrag drag_token(Board& board, const ConsistentHashRing& model, const Dial& 
                           return Command{id, static_cast<double>(*degrees)};
                         },
                         .why_not_there = texts::drop_on_ring};
-  const bool has_few_keys = !model.counts_sample() && model.outcome().has_named_keys();
-  const SpotNames names = has_few_keys ? spots_after_keys(model, others) : spots_between(others);
-  std::vector<int> spots;
-  for (int degrees = snap; degrees <= 360; degrees += snap) {
-    const std::string& name = names[degrees % 360 / snap];
-    if (name.empty() || degrees == current) continue;
-    spots.push_back(degrees);
+  std::span<const Key> keys;
+  if (!model.counts_sample() && model.outcome().has_named_keys()) keys = model.outcome().keys;
+  TokenDrag drag;
+  for (const auto& [degrees, name] : spots_among(others, keys)) {
+    if (degrees == current) continue;
+    drag.spots.push_back(degrees);
     const Point at = dial.at(static_cast<float>(degrees) * full_turn / 360, dial.radius);
     object.spots.push_back({Box::around(at, 0.9f * dial.token, 0.9f * dial.token),
                             {{id, static_cast<double>(degrees)}, name}});
   }
   const touch::Move move = draw_movable(board, std::move(object), [](const touch::Move&) {});
-  const Point at = home + move.offset;
-  const float lift = move.is_hovered || move.is_lifted ? 0.1f * dial.token : 0;
-  TokenDrag drag{.at = at - Point{0, lift},
-                 .is_lifted = move.is_lifted,
-                 .is_dragged = move.is_dragged,
-                 .degrees = {},
-                 .spots = spots};
-  if (move.spot) drag.degrees = spots[*move.spot];
-  if (move.is_dragged) drag.degrees = degrees_at(at);
+  token.at = token.at + move.offset;
+  if (move.spot) drag.degrees = drag.spots[*move.spot];
+  if (move.is_dragged) drag.degrees = degrees_at(token.at);
+  if (move.is_hovered || move.is_lifted) token.at.y -= 0.1f * dial.token;
+  token.is_movable = true;
+  token.is_lifted = move.is_lifted;
+  token.is_dragged = move.is_dragged;
   return drag;
 }
 

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <cstdlib>
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
@@ -88,12 +87,6 @@ struct Histogram {
       const bool has_label = !is_crowded && block.height >= em && width >= 2.1f * em;
       draw_key(board, block, has_label ? key_label(pile.keys[i]) : "", hue, is_orange);
     }
-    // The change counts only owned keys, so it wouldn't add up to a pile that includes replicas.
-    if (pile.change != 0 && model.settings().replicas() == 1 && !is_figure) {
-      write(above(span(x, 0, pile.stored() + pile.lost), 0.15f),
-            phrase({pile.change > 0 ? "+" : "−", std::abs(pile.change)}),
-            board.hue(Color::write).text);
-    }
     if (const int limit = key_limit(board); model.is_overloaded(pile.node, limit)) {
       const Pen::Scope noun = board.as_noun(Color::bad);
       board.box(span(x, limit, pile.stored() - limit).inset_by(-1), 4,
@@ -118,20 +111,13 @@ struct Histogram {
     }
   }
 
-  // The count goes inside the outline, or above it if the bar is in the way and no node is.
   void label_outline(const Pile& pile, float x) const {
-    const double before = pile.outline;
-    const Box emptied = span(x, pile.stored(), before - pile.stored());
-    const std::string count = number_text(before, 0);
-    const Type type{.color = board.theme().text_soft, .is_bold = false};
+    const Box emptied = span(x, pile.stored(), pile.outline - pile.stored());
     if (emptied.height <= 0 || !has_room_for_counts()) return;
-    const bool fits_inside =
-        emptied.height >= 1.2f * em && span(x, 0, pile.stored()).height >= 1.15f * em;
-    if (fits_inside) {
-      board.text(inside(emptied, Side::above, 0.05f), count, {.is_bold = false});
+    const std::string count = number_text(pile.outline, 0);
+    const Type type{.is_bold = false};
+    if (emptied.height < 1.2f * em && draw_if_free(board, above(emptied, 0.1f), count, type))
       return;
-    }
-    if (draw_if_free(board, above(emptied, 0.1f), count, type)) return;
     draw_if_free(board, inside(emptied, Side::above, 0.15f), count, type);
   }
 
@@ -171,11 +157,6 @@ struct Histogram {
     board.text(plate.center(), node, {.color = base.ink});
   }
 
-  ImU32 label_color(NodeId node, const Hue& own) const {
-    if (model.is_overloaded(node, key_limit(board))) return board.hue(Color::bad).text;
-    return model.nodes().contains(node) ? own.text : board.theme().text_soft;
-  }
-
   void draw(const Pile& pile, float x, bool is_odd) const {
     const Hue own = owner_hue(board.theme(), pile.node);
     if (pile.lost > 0) {
@@ -196,14 +177,20 @@ struct Histogram {
     const std::string node = node_label(pile.node);
     const std::string label =
         has_blocks ? phrase({node, ": ", number_text(pile.stored(), 0)}) : node;
-    write(below(span(x, 0, 0), 0.25f), label, label_color(pile.node, own));
+    const bool is_hot = model.is_overloaded(pile.node, key_limit(board));
+    write(below(span(x, 0, 0), 0.25f), label, is_hot ? board.hue(Color::bad).text : own.text);
   }
 };
 
-Text histogram_title(const Board& board, const ConsistentHashRing& model) {
-  if (model.counts_sample())
-    return board.has_layout(Layout::specified) ? texts::per_node : texts::per_node_of_10000;
-  return model.settings().replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
+std::string histogram_title(const Board& board, const ConsistentHashRing& model) {
+  if (!model.counts_sample())
+    return model.settings().replicas() > 1 ? texts::per_node_and_copies : texts::per_node;
+  // The theory is about random positions and no load limit.
+  if (!board.has_layout(Layout::specified) || model.is_load_goal() || model.settings().has_limit())
+    return texts::per_node;
+  const double mean = max_keys / static_cast<double>(model.nodes().size());
+  return fill(texts::deviation, {{"measured", number_text(mean * model.variation(), 0)},
+                                 {"expected", number_text(mean * model.expected_variation(), 0)}});
 }
 
 struct LegendEntry {
@@ -233,7 +220,7 @@ struct LegendEntry {
 // There is room for two entries, so the title gives way if there are both outlines and a line.
 void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
                  const Reference& reference) {
-  std::vector<LegendEntry> entries{{std::string{histogram_title(board, model)}}};
+  std::vector<LegendEntry> entries{{histogram_title(board, model)}};
   if (const Outlines outlines = outlines_of(board, model); outlines != Outlines::none) {
     const Text name = outlines == Outlines::worst_loss ? texts::after_loss : texts::with_one_each;
     entries.push_back({std::string{name}, LegendEntry::Swatch::outline, board.theme().text});
@@ -249,7 +236,8 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
   const float em = board.em();
   const Point size = last.size(board, box.width);
   if (const bool is_row = box.height < 2 * em; is_row) {
-    first.draw(board, box.left_middle(), box.width);
+    if (first.size(board, box.width).x + size.x + em <= box.width)
+      first.draw(board, box.left_middle(), box.width);
     last.draw(board, Point{box.right_middle()} - Point{size.x + 0.6f * em, 0}, box.width);
     return;
   }

@@ -150,10 +150,6 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   }
   if (model.is_load_goal() && shown.sample().losses.worst != 0) {
     write_worst_loss(board, shown, box);
-  } else if (const auto key = model.settings().followed()) {
-    const std::string hash = phrase({fill(texts::hash_of, {{"key", key_label(*key)}}), " = ",
-                                     degrees_text(model.outcome().keys[*key].point)});
-    draw_note(board, above(box, 0.2f), hash, Align::center, width);
   } else if (!model.counts_sample()) {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);

@@ -5,7 +5,6 @@
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view/drag.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_sim {
@@ -36,7 +35,8 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
   if (board.shows(Part::movable) || board.has_layout(Layout::specified)) offer_drags();
   // A figure needs no spare node, unless its author has left out Add Node.
   const bool needs_spare = !board.canvas().is_figure || !board.offers({"add-node", {}});
-  if (needs_spare && labels_keys_ && board.allows({placement_id(model.spare(), 0), {}})) {
+  if (needs_spare && labels_keys_ && !tokens_.empty() &&
+      board.allows({placement_id(model.spare(), 0), {}})) {
     spare_ = {model.spare(), 0, 0, 0, dock};
     offer_drag(*spare_);
   }
@@ -62,8 +62,8 @@ void RingPicture::place_tokens() {
   std::vector<float> angles;
   const auto place = [&](const distributed::Node& node) {
     for (unsigned index = 0; index < (model_.settings().vnodes == 2 ? 2U : 1U); ++index) {
-      angles.push_back(angle_of(model_.home_of(node, index)));
-      tokens_.push_back({node.id, index, angles.back(), 0});
+      tokens_.push_back({node.id, index, model_.home_of(node, index), 0});
+      angles.push_back(angle_of(tokens_.back().hash));
     }
   };
   for (const distributed::Node& node : model_.nodes()) place(node);
@@ -101,13 +101,9 @@ Box RingPicture::tag_at(float angle, std::size_t key) const {
 
 void RingPicture::offer_drag(Token& token) {
   if (!board_.offers({placement_id(token.node, token.index), {}})) return;
-  const TokenDrag drag = drag_token(board_, model_, dial_, token.node, token.index, token.at);
-  token.at = drag.at;
-  token.is_movable = true;
-  token.is_lifted = drag.is_lifted;
-  token.is_dragged = drag.is_dragged;
-  if (drag.is_lifted) lifted_ = token.node;
-  if (drag.is_lifted && !drag.is_dragged) spots_ = drag.spots;
+  const TokenDrag drag = drag_token(board_, model_, dial_, token, tokens_);
+  if (token.is_lifted) lifted_ = token.node;
+  if (token.is_lifted && !token.is_dragged) spots_ = drag.spots;
   if (drag.degrees) preview_ = &model_.preview(token.node, token.index, *drag.degrees);
 }
 
@@ -341,8 +337,8 @@ void RingPicture::draw() {
     if (token.is_lifted && preview_) continue;
     const bool is_here = model_.nodes().contains(token.node);
     const Pen::Scope noun = board_.as_noun(Color::idle);
-    board_.line({dial_.at(token.exact, dial_.radius - 0.7f * dial_.band()),
-                 dial_.at(token.exact, dial_.radius + 0.9f * dial_.band()),
+    board_.line({dial_.at(angle_of(token.hash), dial_.radius - 0.7f * dial_.band()),
+                 dial_.at(angle_of(token.hash), dial_.radius + 0.9f * dial_.band()),
                  dial_.at(token.angle, dial_.orbit())},
                 is_here ? board_.theme().text : board_.theme().rail, 0.3f * dial_.band());
   }

@@ -2,6 +2,7 @@
 // The ring itself: arcs that point at their owners, the nodes around them, and the keys inside.
 
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "consistent_hash_ring/view/dial.hpp"
@@ -12,13 +13,24 @@ namespace microsims::ring_sim {
 struct Token {
   NodeId node;
   unsigned index;
-  float exact, angle;  // its hash, and where it stands once it has made room for its neighbors
+  Hash hash;
+  float angle;  // where it stands once it has made room for its neighbors
   cast::Point at{};
   Box bounds{};  // once it is drawn, including its badge or rays
   bool is_movable = false;
   bool is_lifted = false;
   bool is_dragged = false;
 };
+
+struct TokenDrag {
+  std::optional<int> degrees;  // where it would land
+  std::vector<int> spots;      // where a tap can put it, in degrees
+};
+
+/// Lets the reader move a token among `all` of them, and circles its spots while it is lifted. The caller
+/// draws the token, because the ring below it shows what the move would do.
+TokenDrag drag_token(cast::Board& board, const ConsistentHashRing& model, const Dial& dial,
+                     Token& token, std::span<const Token> all);
 
 /// The most keys that a node may store in this scene, or 0 if there is no limit.
 int key_limit(const cast::Board& board);

@@ -28,8 +28,7 @@ struct FigurePlan {
   Stretch sampled_radius;  // while free play counts 10,000 keys
   float token;
   float left, legend_width, right;  // across the histogram, around its piles
-  float legend_row =
-      0;  // if not 0, the legend of 10,000 keys goes below the bars, in a row this tall
+  float legend_row = 0;             // if not 0, the legend of 10,000 keys is a row below the bars
 };
 
 struct Plans {
@@ -55,8 +54,8 @@ constexpr Plans wide_plans{
                   .legend = {.x = 654, .y = 502, .width = 342, .height = 56},
                   .piles = {.x = 650, .y = 108, .width = 348, .height = 394}}};
 constexpr Plans narrow_plans{
-    .figure = {.radius = {120, 170},
-               .sampled_radius = {120, 160},
+    .figure = {.radius = {120, 146},
+               .sampled_radius = {120, 126},
                .token = 15,
                .left = 4,
                .legend_width = 84,
@@ -118,7 +117,6 @@ struct RingScene {
   const ScenePlan& plan;
 
   const Dial& dial = plan.dial;
-  const Change& change = model.outcome().change;
   float em = board.em();
   bool is_figure = board.has_layout(Layout::specified);
   RingPicture picture{board, model, dial, plan.dock};
@@ -231,12 +229,6 @@ struct RingScene {
     } else if (const auto arc = picture.handover()) {
       draw_caption(fill(texts::orange_arc_was, {{"node", node_label(arc->from)}}),
                    fill(texts::now_next, {{"node", node_label(arc->to)}}));
-    } else if (model.counts_sample() && change.kind == Kind::left) {
-      draw_caption(fill(texts::orange_keys_were, {{"node", node_label(change.node)}}),
-                   texts::each_arc_passes);
-    } else if (model.counts_sample()) {
-      draw_caption(fill(texts::busiest, {{"times", number_text(model.sample().peak_load, 2)}}),
-                   fill(texts::arcs_each, {{"count", model.settings().vnodes}}));
     }
   }
 

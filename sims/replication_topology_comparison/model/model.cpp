@@ -21,15 +21,11 @@ std::string carry_id(std::size_t client, NodeId node) {
 ReplicationTopologyComparison::ReplicationTopologyComparison(std::uint64_t seed)
     : ReplicationTopologyComparison(distributed::Generator{seed}) {}
 
-// The braces make World draw from the generator before it is copied.
+// The braces make World draw from the generator before the databases do.
 ReplicationTopologyComparison::ReplicationTopologyComparison(distributed::Generator rng)
-    : ReplicationTopologyComparison{World{rng}, rng} {}
-
-ReplicationTopologyComparison::ReplicationTopologyComparison(const World& world,
-                                                             distributed::Generator rng)
-    : ProtocolModelOf({slow_motion}, Clusters{world, Rules{}, {rng(), rng(), rng()}}),
+    : ProtocolModelOf({slow_motion}, Clusters{World{rng}, Rules{}, {rng(), rng(), rng()}}),
       rng_(rng),
-      world_(world) {
+      world_(protocol_.world()) {
   declare();
 }
 
@@ -37,11 +33,7 @@ ReplicationTopologyComparison::ReplicationTopologyComparison(const World& world,
 void ReplicationTopologyComparison::reset_scene() {
   if (drill() != Drill::none) return start_drill();
   if (trial_) return start_test(trial_->kind, health());
-  // URL parameters come in any order, so a node that is down before the run starts stays down.
-  const bool has_started = !record_.marks().empty();
-  const bool was_cut = protocol_.is_cable_cut();
-  use_clusters(world_, rules_, has_started ? Health{} : health());
-  if (!has_started && was_cut) protocol_.set_cable_cut(true);
+  use_clusters(world_, rules_, {});
 }
 
 void ReplicationTopologyComparison::use_clusters(const World& world, const Rules& rules,
@@ -167,30 +159,26 @@ void ReplicationTopologyComparison::carry(std::size_t client, NodeId node) {
        Clusters::lane(topology_, node));
 }
 
-Clusters::Rejection ReplicationTopologyComparison::rejection_by(NodeId node) const {
-  const std::vector<Mark>& marks = record_.marks();
-  if (marks.empty() || marks.back().lane != Clusters::lane(topology_, node)) return {};
+std::optional<RejectedDeposit> ReplicationTopologyComparison::rejection() const {
+  if (record_.marks().empty()) return std::nullopt;
+  const Mark& last = record_.marks().back();
   for (std::size_t i = 0; i < std::size(texts::rejection_marks); ++i) {
-    if (marks.back().id == texts::rejection_marks[i].id)
-      return static_cast<Clusters::Rejection>(i + 1);
+    if (last.id != texts::rejection_marks[i].id) continue;
+    return {{static_cast<NodeId>(last.lane - Clusters::lane(topology_, 0)),
+             static_cast<Clusters::Rejection>(i + 1)}};
   }
-  return {};
+  return std::nullopt;
 }
 
-bool ReplicationTopologyComparison::is_usual_receiver(Topology topology, NodeId node,
-                                                      std::optional<std::size_t> client) const {
+bool ReplicationTopologyComparison::is_usual_receiver(Topology topology, NodeId node) const {
   const Database& database = protocol_.of(topology);
-  if (topology == Topology::multi_leader && client) return node == Clusters::leaders[*client];
   if (topology != Topology::leaderless)
     return database.role(node) == distributed::replication::Role::leader;
-  if (!database.writes().empty()) {
-    const std::vector<NodeId>& last = protocol_.leaderless().targets();
-    return !client && std::find(last.begin(), last.end(), node) != last.end();
-  }
   const std::size_t count = rules_.write_to_all ? World::nodes : rules_.w;
-  const std::size_t spare = World::nodes - count;
-  const std::size_t first = client ? *client * spare : spare / 2;
-  return node >= first && node < first + count;
+  const std::size_t first = (World::nodes - count) / 2;
+  if (database.writes().empty()) return node >= first && node < first + count;
+  const std::vector<NodeId>& last = protocol_.leaderless().targets();
+  return std::find(last.begin(), last.end(), node) != last.end();
 }
 
 bool ReplicationTopologyComparison::has_only_the_race() const {
@@ -203,8 +191,8 @@ bool ReplicationTopologyComparison::has_only_the_race() const {
 bool ReplicationTopologyComparison::has_finished_race() const {
   return has_only_the_race() && !moving() &&
          outcome(Topology::single_leader) == TopologyOutcome::ordered &&
-         !protocol_.conflicts(Topology::multi_leader).empty() &&
-         !protocol_.conflicts(Topology::leaderless).empty();
+         outcome(Topology::multi_leader) == TopologyOutcome::overwritten &&
+         outcome(Topology::leaderless) == TopologyOutcome::overwritten;
 }
 
 void ReplicationTopologyComparison::declare_settings() {

@@ -47,6 +47,11 @@ std::string carry_id(std::size_t client, NodeId node);
 /// The button that a row of the scorecard is: "test-latency".
 std::string trial_button(TrialKind kind);
 
+struct RejectedDeposit {
+  NodeId node;
+  Clusters::Rejection why;
+};
+
 enum class TopologyGoal { none, compare, lose, survive };
 
 /// The textbook's ratings of a topology.
@@ -87,14 +92,13 @@ class ReplicationTopologyComparison
   Clusters::Payload payload(const Message& message) const;
   /// A trial shows only the messages that decide its result.
   bool is_hidden(const Message& message) const;
-  /// Why this node of the highlighted topology turned down a deposit, if that was the last event.
-  Clusters::Rejection rejection_by(NodeId node) const;
-  /// Whether a write would go to this node, from either client if none is given. For Leaderless, that
-  /// is a typical quorum until the first write.
-  bool is_usual_receiver(Topology topology, NodeId node, std::optional<std::size_t> client) const;
+  /// The deposit that the highlighted topology turned down, if that was the last event.
+  std::optional<RejectedDeposit> rejection() const;
+  /// Whether a write would go to this node. For Leaderless, that is a typical quorum until the first write.
+  bool is_usual_receiver(Topology topology, NodeId node) const;
   /// Whether every bank has had no deposits, or only two concurrent ones.
   bool has_only_the_race() const;
-  /// Whether all three have had those two, and have finished with them.
+  /// Whether all three have had those two, and last-write-wins has discarded one where there was a conflict.
   bool has_finished_race() const;
 
   /// The last write's latency, replication time and share of stale reads, with their expected
@@ -124,7 +128,6 @@ class ReplicationTopologyComparison
   };
 
   explicit ReplicationTopologyComparison(distributed::Generator rng);
-  ReplicationTopologyComparison(const World& world, distributed::Generator rng);
   void carry(std::size_t client, NodeId node);
   void declare_hands_on();
   void declare_writes();

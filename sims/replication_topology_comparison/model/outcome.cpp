@@ -86,26 +86,20 @@ Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t clie
                   .is_acknowledged = write.acknowledged_at <= clusters.now(),
                   .is_gone = !is_pending && (is_lost || is_stranded),
                   .has_won = conflict && conflict->winner == number};
-  const bool is_undecided = !clusters.undecided(topology).empty();
   receipt.standing = Receipt::uncertain;
   receipt.fate = is_leaderless ? texts::ticket_too_few : texts::ticket_waiting;
   receipt.remark = texts::says_waiting;
-  receipt.entry = is_undecided ? texts::entry_kept : texts::entry_counted;
   if (receipt.is_acknowledged) {
     receipt.latency = write.latency();
-    if (!is_undecided) receipt.standing = Receipt::safe;
+    if (clusters.undecided(topology).empty()) receipt.standing = Receipt::safe;
     receipt.fate = texts::ticket_acknowledged;
     receipt.remark = receipt.is_gone ? texts::says_lost : texts::says_saved;
   }
-  if (receipt.has_won) {
-    receipt.fate = texts::ticket_wins;
-    receipt.entry = texts::entry_higher;
-  }
+  if (receipt.has_won) receipt.fate = texts::ticket_wins;
   if (receipt.is_gone) {
     receipt.standing = Receipt::wronged;
     receipt.fate = texts::ticket_gone;
   }
-  if (is_lost) receipt.entry = texts::entry_lower;
   if (is_lost && clusters.deposits(topology).back().merge) receipt.fate = texts::ticket_left_out;
   if (is_lost && conflict && conflict->winner) receipt.fate = texts::ticket_discarded;
   return receipt;

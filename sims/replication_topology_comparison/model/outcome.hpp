@@ -39,7 +39,6 @@ struct Receipt {
   bool is_in_hand = true;  // the client has more nodes to take it to
   bool is_acknowledged = false, is_gone = false, has_won = false;
   Text fate{}, remark{};  // what has become of it, and what the client says about that
-  Text entry{};           // its line in the ledger of a race
 };
 Receipt receipt_of(const Clusters& clusters, Topology topology, std::size_t client);
 /// What a node had to do with losing or keeping Ann's deposit, if anything.

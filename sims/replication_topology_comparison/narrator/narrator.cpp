@@ -1,10 +1,11 @@
-// Outside a trial, the client is next to a leader, so those sentences give no times, which would
-// flatter the leaders.
+// Names each situation, and then words it. Outside a trial, the client is next to a leader, so those
+// sentences give no times, which would flatter the leaders.
 
 #include "replication_topology_comparison/narrator/narrator.hpp"
 
+#include <algorithm>
+
 #include "replication_topology_comparison/narrator/panel_words.hpp"
-#include "replication_topology_comparison/narrator/situation.hpp"
 #include "replication_topology_comparison/narrator/summary.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -14,6 +15,188 @@ namespace {
 
 namespace texts = replication_topology_comparison_texts;
 using Comparison = ReplicationTopologyComparison;
+
+enum class Situation {
+  opening,
+  run_full,
+  started_over,
+  deposit_rejected,
+  all_down,
+  cable_cut,
+  failing_over,
+  failed_over,
+  failover_lacks_majority,
+  nodes_down,
+  // The highlighted topology's last write
+  no_write_yet,
+  write_in_flight,
+  anti_entropy_running,
+  write_finished,
+  leaders_overlapped,
+  // A test, or a goal's crash drill
+  trial_running,
+  trial_finished,
+  drill,
+};
+
+bool is_node_toggle(const Mark* command) {
+  return command && command->id.starts_with("node-");
+}
+
+// The leaders take turns, so even one client's writes can conflict there.
+bool have_leaders_overlapped(const Comparison& model) {
+  return model.outcome(Topology::multi_leader) == TopologyOutcome::overwritten &&
+         !model.clusters().deposits(Topology::multi_leader).back().is_concurrent;
+}
+
+bool is_acknowledged(const Comparison& model) {
+  return model.clusters().of(model.topology()).writes().back().acknowledged_at !=
+         distributed::simulation::never;
+}
+
+Situation situation_of_write(const Comparison& model) {
+  const Topology topology = model.topology();
+  if (model.clusters().deposits(topology).empty()) return Situation::no_write_yet;
+  if (!model.clusters().moving(topology)) return Situation::write_finished;
+  const bool skips_nodes = !model.rules().write_to_all && model.rules().w < World::nodes;
+  if (topology == Topology::leaderless && is_acknowledged(model) && skips_nodes)
+    return Situation::anti_entropy_running;
+  return Situation::write_in_flight;
+}
+
+// Choosing a topology only highlights another panel.
+bool acts_on_run(std::string_view command) {
+  return command != "topology";
+}
+
+// After a crash, an earlier write is news only if it didn't get to the live nodes.
+Situation situation_with_nodes_down(const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  const TopologyOutcome kind = model.outcome(model.topology());
+  const bool is_unaffected =
+      kind == TopologyOutcome::replicated || kind >= TopologyOutcome::ordered;
+  const bool follows_crash = is_node_toggle(model.record().last_command(acts_on_run));
+  const bool has_lost_quorum = is_node_toggle(model.record().last_command()) &&
+                               clusters.leaderless().live() < model.rules().w;
+  const std::vector<Deposit>& deposits = clusters.deposits(model.topology());
+  if (!deposits.empty() && !has_lost_quorum) {
+    // The crash that made the write wait is still the only one.
+    const bool has_stalled =
+        deposits.back().has_waited_for_failover && clusters.single().live() + 1 == World::nodes;
+    if (!follows_crash || !is_unaffected || has_stalled) return situation_of_write(model);
+  }
+  const std::vector<Mark>& marks = model.record().marks();
+  if (!marks.empty() && marks.back().id == "elected") return Situation::failed_over;
+  if (clusters.has_live_leader(Topology::single_leader)) return Situation::nodes_down;
+  return clusters.is_failover_pending() ? Situation::failing_over
+                                        : Situation::failover_lacks_majority;
+}
+
+Situation situation_of_trial(const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  if (clusters.is_failover_pending()) return Situation::failing_over;
+  if (model.drill() != Drill::none) {
+    return clusters.has_live_leader(Topology::single_leader) ? Situation::drill
+                                                             : Situation::failover_lacks_majority;
+  }
+  if (are_decided(model.results())) return Situation::trial_finished;
+  return clusters.failover() ? Situation::failed_over : Situation::trial_running;
+}
+
+Situation situation_in(const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  if (clusters.single().live() == 0) return Situation::all_down;
+  if (model.trial()) return situation_of_trial(model);
+  if (model.full()) return Situation::run_full;
+  const Mark* command = model.record().last_command();
+  const bool is_fresh = !command || is_listed(command->id, "goal-compare,leave-goal");
+  if (is_fresh && model.write_count() == 0 && model.is_healthy()) return Situation::opening;
+  if (model.rejection()) return Situation::deposit_rejected;
+  if (model.topology() == Topology::single_leader && clusters.is_failover_pending())
+    return Situation::failing_over;
+  if (clusters.is_cable_cut()) return Situation::cable_cut;
+
+  const Control* control = command ? model.controls().find(command->id) : nullptr;
+  if (control && control->declared_effect == Effect::resets_scene && model.write_count() == 0)
+    return Situation::started_over;
+  if (!model.is_healthy()) return situation_with_nodes_down(model);
+  if (is_node_toggle(command) && model.write_count() == 0) return Situation::nodes_down;
+  // A leader that restarts may bring back a write that conflicts.
+  if (is_node_toggle(command) && have_leaders_overlapped(model))
+    return Situation::leaders_overlapped;
+  return situation_of_write(model);
+}
+
+// Whether a node has fallen behind in Multi-Leader because its leader is down.
+bool has_orphaned_replica(const Clusters& clusters) {
+  const Ledger ledger{clusters, Topology::multi_leader};
+  return std::any_of(World::all.begin(), World::all.end(), [&](NodeId node) {
+    return ledger.is_behind(node) && !clusters.up(clusters.multi().leader_of(node));
+  });
+}
+
+Text news_in_flight(const Comparison& model) {
+  const bool is_usual = !model.rules().holds_copies && !model.clusters().has_had_crash() &&
+                        !model.clusters().deposits(model.topology()).back().is_concurrent;
+  return is_usual ? texts::flows[static_cast<int>(model.topology())] : texts::write_goes;
+}
+
+Text news_after_loss(const Comparison& model) {
+  const Topology topology = model.topology();
+  if (model.ledger(topology).acknowledged_losses() == 0) return texts::lost_unacknowledged;
+  if (topology == Topology::multi_leader && have_leaders_overlapped(model))
+    return texts::leaders_overlapped;
+  return topology == Topology::single_leader ? texts::lost_for_good : texts::conflict_lost;
+}
+
+Text news_with_ack(const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  if (model.topology() == Topology::leaderless) return texts::quorum_then_synced;
+  const bool is_multi = model.topology() == Topology::multi_leader;
+  if (is_multi && has_orphaned_replica(clusters)) return texts::answered_with_orphans;
+  if (clusters.deposits(model.topology()).back().has_waited_for_failover)
+    return texts::answered_after_failover;
+  if (clusters.copies_needed(model.topology()) > 1) return texts::waited_for_copies;
+  if (!model.is_healthy()) return texts::one_answered;
+  return is_multi ? texts::waited_locally : texts::waited_for_none;
+}
+
+Text news_without_ack(const Comparison& model) {
+  const Clusters& clusters = model.clusters();
+  const Topology topology = model.topology();
+  if (topology == Topology::leaderless)
+    return clusters.can_acknowledge(topology) ? texts::client_gets_no_answer : texts::too_few_up;
+  const std::vector<Deposit>& deposits = clusters.deposits(topology);
+  if (model.ledger(topology).fate(deposits.size()) == DepositFate::failed)
+    return texts::reached_no_leader;
+  if (clusters.has_live_leader(topology) && !clusters.can_acknowledge(topology))
+    return texts::waits_for_crashed;
+  return texts::client_gets_no_answer;
+}
+
+Text news_of_write(const Comparison& model) {
+  switch (model.outcome(model.topology())) {
+    case TopologyOutcome::conflict:
+      return texts::decide;
+    case TopologyOutcome::lost:
+    case TopologyOutcome::overwritten:
+      return news_after_loss(model);
+    case TopologyOutcome::ordered:
+      return texts::added_in_turn;
+    case TopologyOutcome::merged:
+      return texts::conflict_merged_news;
+    case TopologyOutcome::counted_twice:
+      return texts::conflict_twice;
+    case TopologyOutcome::resolved:
+      return texts::conflict_kept;
+    case TopologyOutcome::stranded:
+      return texts::write_is_stranded;
+    default:
+      break;
+  }
+  if (model.clusters().has_held_copies(model.topology())) return texts::copies_wait;
+  return is_acknowledged(model) ? news_with_ack(model) : news_without_ack(model);
+}
 
 // A node crashes in all three panels, so this covers them all, whichever is highlighted.
 std::string news_of_crashes(const Clusters& clusters) {
@@ -61,114 +244,81 @@ Text confirmation_of_ratings(const Comparison& model) {
   return model.clusters().has_undecided() ? texts::decide : texts::found_as_rated;
 }
 
-std::string news_of(Situation situation, const Comparison& model) {
+std::string with_values(Text sentence, const Comparison& model) {
   const Clusters& clusters = model.clusters();
-  const auto topology = static_cast<std::size_t>(model.topology());
-  const auto with_values = [&](Text sentence) {
-    return fill(sentence, {{"topology", title_of(model.topology())},
-                           {"description", texts::descriptions[topology]},
-                           {"node", clusters.single().leader() + 1},
-                           {"w", model.rules().w},
-                           {"amount", dollars_text(model.rules().amounts[0])},
-                           {"mode", replication_label(model.rules())},
-                           {"copies", clusters.copies_needed(Topology::single_leader)},
-                           {"count", clusters.leaderless().targets().size()}});
-  };
+  return fill(sentence, {{"topology", title_of(model.topology())},
+                         {"description", texts::descriptions[static_cast<int>(model.topology())]},
+                         {"node", clusters.single().leader() + 1},
+                         {"w", model.rules().w},
+                         {"amount", dollars_text(model.rules().amounts[0])},
+                         {"mode", replication_label(model.rules())},
+                         {"copies", clusters.copies_needed(Topology::single_leader)},
+                         {"count", clusters.leaderless().targets().size()}});
+}
+
+std::string news_of_trial(const Comparison& model) {
+  const auto [single, multi, leaderless] = model.results();
+  if (multi.ending == TrialResult::no_leader && single.is_answered())
+    return texts::found_no_leaders;
+  if (single.is_blocked() || multi.is_blocked() || leaderless.is_blocked())
+    return news_of_blocked(model);
+  if (single.has_waited_for_failover && model.trial()->is_timed()) return texts::found_stalled;
+  if (single.contradicts_rating || multi.contradicts_rating || leaderless.contradicts_rating)
+    return conditions_of_ratings(model);
+  return confirmation_of_ratings(model);
+}
+
+std::string news_of_drill(const Comparison& model) {
+  if (!model.clusters().has_had_crash()) {
+    if (model.is_awaiting_ack()) return with_values(texts::drill_starting, model);
+    const bool is_alone = model.rules().replication == Replication::asynchronous;
+    return with_values(is_alone ? texts::drill_alone : texts::drill_some, model);
+  }
+  if (model.drill() == Drill::lost) return with_values(texts::found_lost, model);
+  if (model.drill() == Drill::held) return with_values(texts::drill_survived, model);
+  const TrialResult single = model.results().front();
+  if (single.ending == TrialResult::pending) return with_values(texts::drill_next_write, model);
+  return single.is_blocked() ? news_of_blocked(model) : with_values(texts::drill_continued, model);
+}
+
+std::string news_of(Situation situation, const Comparison& model) {
   switch (situation) {
     case Situation::opening:
-      return with_values(texts::opening);
+      return texts::opening;
     case Situation::run_full:
-      return with_values(full_run);
+      return full_run;
     case Situation::started_over:
-      return with_values(texts::started_over);
+      return texts::started_over;
     case Situation::deposit_rejected:
       return as_sentence(model.record().marks().back().words);
     case Situation::all_down:
-      return with_values(texts::all_down);
+      return texts::all_down;
     case Situation::cable_cut:
-      return with_values(texts::cable_is_cut);
+      return texts::cable_is_cut;
     case Situation::failing_over:
-      return with_values(texts::leader_missing);
+      return texts::leader_missing;
     case Situation::failed_over:
-      return with_values(texts::took_over);
+      return with_values(texts::took_over, model);
     case Situation::failover_lacks_majority:
-      return with_values(texts::no_failover);
+      return texts::no_failover;
     case Situation::nodes_down:
-      return news_of_crashes(clusters);
+      return news_of_crashes(model.clusters());
     case Situation::no_write_yet:
-      return with_values(texts::status_idle);
-    case Situation::write_flowing:
-      return with_values(texts::flows[topology]);
-    case Situation::messages_in_flight:
-      return with_values(texts::write_goes);
+      return with_values(texts::status_idle, model);
+    case Situation::write_in_flight:
+      return with_values(news_in_flight(model), model);
     case Situation::anti_entropy_running:
-      return with_values(texts::quorum_is_spreading);
-    case Situation::copies_held:
-      return with_values(texts::copies_wait);
-    case Situation::answered_as_usual:
-      return with_values(texts::usual_answers[topology]);
-    case Situation::answered_after_copies:
-      return with_values(texts::waited_for_copies);
-    case Situation::answered_with_nodes_down:
-      return with_values(texts::one_answered);
-    case Situation::answered_with_orphans:
-      return with_values(texts::answered_with_orphans);
-    case Situation::answered_after_failover:
-      return with_values(texts::answered_after_failover);
-    case Situation::too_few_nodes_up:
-      return with_values(texts::too_few_up);
-    case Situation::reached_no_leader:
-      return with_values(texts::reached_no_leader);
-    case Situation::waiting_for_crashed_replica:
-      return with_values(texts::waits_for_crashed);
-    case Situation::unanswered:
-      return with_values(texts::client_gets_no_answer);
-    case Situation::write_stranded:
-      return with_values(texts::write_is_stranded);
-    case Situation::lost_in_failover:
-      return with_values(texts::lost_for_good);
-    case Situation::lost_unacknowledged:
-      return with_values(texts::lost_unacknowledged);
-    case Situation::applied_in_turn:
-      return with_values(texts::added_in_turn);
-    case Situation::conflict_open:
-      return with_values(texts::decide);
-    case Situation::conflict_overwritten:
-      return with_values(texts::conflict_lost);
+      return with_values(texts::quorum_is_spreading, model);
+    case Situation::write_finished:
+      return with_values(news_of_write(model), model);
     case Situation::leaders_overlapped:
-      return with_values(texts::leaders_overlapped);
-    case Situation::conflict_merged:
-      return with_values(texts::conflict_merged_news);
-    case Situation::conflict_counted_twice:
-      return with_values(texts::conflict_twice);
-    case Situation::conflict_resolved:
-      return with_values(texts::conflict_kept);
+      return texts::leaders_overlapped;
     case Situation::trial_running:
       return trial_question(model);
-    case Situation::trial_without_leaders:
-      return with_values(texts::found_no_leaders);
-    case Situation::trial_blocked:
-      return news_of_blocked(model);
-    case Situation::trial_stalled:
-      return with_values(texts::found_stalled);
-    case Situation::trial_contradicts_rating:
-      return conditions_of_ratings(model);
-    case Situation::trial_confirms_ratings:
-      return with_values(confirmation_of_ratings(model));
-    case Situation::drill_starting:
-      return with_values(texts::drill_starting);
-    case Situation::drill_acknowledged:
-      return with_values(model.rules().replication == Replication::asynchronous
-                             ? texts::drill_alone
-                             : texts::drill_some);
-    case Situation::drill_lost:
-      return with_values(texts::found_lost);
-    case Situation::drill_survived:
-      return with_values(texts::drill_survived);
-    case Situation::drill_writing_again:
-      return with_values(texts::drill_next_write);
-    case Situation::drill_continued:
-      return with_values(texts::drill_continued);
+    case Situation::trial_finished:
+      return news_of_trial(model);
+    case Situation::drill:
+      return news_of_drill(model);
   }
   return {};
 }
@@ -222,9 +372,7 @@ std::string spoken_trial(const Comparison& model, const std::string& news) {
 
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
-  Situation situation_of(const Comparison& model) const override {
-    return topology_sim::situation_of(model);
-  }
+  Situation situation_of(const Comparison& model) const override { return situation_in(model); }
 
   Narration narrate(Situation situation, const Comparison& model) const override {
     std::string news = news_of(situation, model);
@@ -236,7 +384,7 @@ class TopologyNarrator final : public NarratorOf<Comparison, Situation> {
     Narration narration{{.news = news, .control = model.full() ? "reset" : "simulate-write"}, ""};
     // A quorum's answer is the result, so a listener needn't wait for anti-entropy.
     if (situation == Situation::anti_entropy_running) {
-      news = news_of(Situation::answered_as_usual, model);
+      news = with_values(texts::quorum_then_synced, model);
     } else if (model.moving()) {
       return narration;
     }

@@ -14,7 +14,7 @@ struct TwoTexts {
 
 struct PanelTexts {
   TwoTexts headline{};
-  TwoTexts reason{};
+  Text reason{};
   Tone tone = Tone::plain;
 };
 
@@ -44,7 +44,7 @@ TwoTexts shortfall(const Ledger& ledger) {
 
 PanelTexts texts_for_deposits(const Clusters& clusters, Topology topology, const Ledger& ledger) {
   if (clusters.deposits(topology).empty())
-    return {.reason = {texts::descriptions[static_cast<std::size_t>(topology)]}};
+    return {.reason = texts::descriptions[static_cast<std::size_t>(topology)]};
   const TopologyOutcome outcome = outcome_of(clusters, topology);
   if (outcome == TopologyOutcome::conflict) return {{texts::fate_conflict}, {}, Tone::bad};
   if (outcome == TopologyOutcome::counted_twice) return {{texts::sum_twice}, {}, Tone::bad};
@@ -54,7 +54,7 @@ PanelTexts texts_for_deposits(const Clusters& clusters, Topology topology, const
     return {{texts::result_kept, texts::no_loss}, {}, Tone::good};
   const bool has_arrived = nodes_with_all_deposits(clusters, ledger) > 0;
   return {{texts::sum_deposited, texts::sum_deposited_short},
-          {has_arrived ? texts::why_survived : Text{}}};
+          has_arrived ? texts::why_survived : Text{}};
 }
 
 Text reason_for_reads(const Rules& rules, Topology topology, const TrialResult& result) {
@@ -81,14 +81,14 @@ Text reason_for_latency(const Clusters& clusters, Topology topology, const Trial
 PanelTexts texts_for_answer(const Trial& trial, const Clusters& clusters, Topology topology,
                             const TrialResult& result) {
   if (trial.is_drill() && clusters.has_had_crash())
-    return {{texts::result_survived}, {texts::why_survived}, Tone::good};
+    return {{texts::result_survived}, texts::why_survived, Tone::good};
   PanelTexts answer{{texts::result_acknowledged, texts::result_acknowledged_short},
-                    {reason_for_latency(clusters, topology, result)}};
+                    reason_for_latency(clusters, topology, result)};
   if (trial.kind == TrialKind::reads) {
     answer = {{texts::result_busiest, texts::result_busiest_short},
-              {reason_for_reads(clusters.rules(), topology, result)}};
+              reason_for_reads(clusters.rules(), topology, result)};
   }
-  if (result.has_waited_for_failover) answer.reason = {texts::why_failover};
+  if (result.has_waited_for_failover) answer.reason = texts::why_failover;
   return answer;
 }
 
@@ -99,36 +99,34 @@ PanelTexts texts_for_trial(const Trial& trial, const Clusters& clusters, Topolog
       topology == Topology::single_leader && clusters.is_failover_pending();
   switch (result.ending) {
     case TrialResult::pending: {
-      const TwoTexts reason{is_failing_over ? texts::why_failing_over : Text{}};
+      const Text reason = is_failing_over ? texts::why_failing_over : Text{};
       if (trial.kind == TrialKind::reads)
         return {{texts::result_busiest, texts::result_busiest_short}, reason};
       return {{trial.is_timed() ? texts::result_waiting : Text{}}, reason};
     }
     case TrialResult::no_leader:
       return {{texts::result_no_leader},
-              {is_multi ? texts::why_both_leaders_down_short : texts::why_no_failover_short},
+              is_multi ? texts::why_both_leaders_down_short : texts::why_no_failover_short,
               Tone::bad};
-    case TrialResult::too_few_nodes:
-      return {{texts::result_blocked}, {texts::why_copies_short}, Tone::bad};
+    case TrialResult::too_few_nodes: {
+      const bool has_mode = topology != Topology::leaderless && trial.kind != TrialKind::reads;
+      return {{texts::result_blocked},
+              has_mode ? texts::why_mode_blocks : texts::why_copies_short,
+              Tone::bad};
+    }
     case TrialResult::lost:
-      return {shortfall(ledger), {texts::why_lost}, Tone::bad};
+      return {shortfall(ledger), texts::why_lost, Tone::bad};
     case TrialResult::stranded:
-      return {shortfall(ledger),
-              {is_multi ? texts::why_no_leader_has_it : texts::why_no_node_has_it},
+      return {shortfall(ledger), is_multi ? texts::why_no_leader_has_it : texts::why_no_node_has_it,
               Tone::bad};
     case TrialResult::ordered:
-      return {{texts::result_kept, texts::no_loss},
-              {texts::why_ordered, texts::why_ordered_short},
-              Tone::good};
+      return {{texts::result_kept, texts::no_loss}, texts::why_ordered_short, Tone::good};
     case TrialResult::overwritten:
-      return {
-          shortfall(ledger),
-          {is_multi ? texts::why_leaders_added : texts::why_clients_added, texts::why_added_short},
-          Tone::bad};
+      return {shortfall(ledger), texts::why_added_short, Tone::bad};
     case TrialResult::merged:
-      return {{texts::result_kept, texts::no_loss}, {texts::why_merged_short}, Tone::good};
+      return {{texts::result_kept, texts::no_loss}, texts::why_merged_short, Tone::good};
     case TrialResult::two_versions:
-      return {{texts::fate_conflict}, {texts::why_two_versions_short}, Tone::bad};
+      return {{texts::fate_conflict}, texts::why_two_versions_short, Tone::bad};
     case TrialResult::answered:
       break;
   }
@@ -158,10 +156,12 @@ PanelWords panel_words(const ReplicationTopologyComparison& model, Topology topo
                  {"count", is_reading ? clusters.rules().r : clusters.copies_needed(topology)},
                  {"amount", dollars_text(missing_from(ledger))},
                  {"total", dollars_text(ledger.total())},
+                 {"mode", replication_label(clusters.rules())},
+                 {"live", clusters.single().live()},
                  {"copies", nodes_with_all_deposits(clusters, ledger)}});
   };
   return {{filled(chosen.headline.in_full), filled(chosen.headline.in_short)},
-          {filled(chosen.reason.in_full), filled(chosen.reason.in_short)},
+          filled(chosen.reason),
           chosen.tone};
 }
 

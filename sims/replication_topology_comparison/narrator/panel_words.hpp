@@ -16,7 +16,7 @@ struct TwoWordings {
 /// Either is empty while there is nothing to say.
 struct PanelWords {
   TwoWordings headline{};
-  TwoWordings reason{};
+  std::string reason{};
   Tone tone = Tone::plain;
 };
 

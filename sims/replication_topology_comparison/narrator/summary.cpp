@@ -25,12 +25,12 @@ std::string panel_summary(const ReplicationTopologyComparison& model, Topology t
                                         {"numbers", list_of_numbers(leaders)},
                                         {"count", leaders.size()},
                                         {"headline", words.headline.in_full},
-                                        {"detail", words.reason.in_full}}));
+                                        {"detail", words.reason}}));
   };
   const Text leadership = leaders.empty() ? texts::nobody_leads : texts::who_leads;
   add(topology == Topology::leaderless ? texts::all_equal : leadership);
   if (!words.headline.in_full.empty())
-    add(words.reason.in_full.empty() ? texts::told_headline : texts::told_outcome);
+    add(words.reason.empty() ? texts::told_headline : texts::told_outcome);
   const auto figures = database.figures();
   if (figures && !figures->latency_ms) add(texts::told_no_answer_yet);
   return text;

@@ -11,6 +11,9 @@ namespace microsims::topology_scene {
 namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
+// Indexed by Receipt::Standing.
+constexpr Mood moods[] = {Mood::calm, Mood::waiting, Mood::pleased, Mood::wronged};
+
 // Ann alone uses a tree or a row of peers. With Ben, it is a row of peers or two regions.
 enum class Shape { tree, peers, shared_peers, regions };
 
@@ -36,7 +39,7 @@ struct NodesPlan {
 };
 struct BankPlan {
   ClientPlan alone, shared;
-  NodesPlan tree, peers, shared_peers, regions;
+  NodesPlan nodes[4];    // indexed by Shape
   float west_x, east_x;  // of the two regions' leaders
   Box region_gap;        // between the two regions' grounds
   Seats choices;         // of the topology chips
@@ -65,10 +68,10 @@ constexpr BankPlan wide_bank{
                .words_width = 190,
                .ticket = {105, 204},
                .stamp_gap = 3.2f},
-    .tree = {.radius = 60, .row_y = 385, .pitch = 172, .leader_y = 135},
-    .peers = {.radius = 60, .row_y = 300, .pitch = 140, .wires_y = 175},
-    .shared_peers = {.radius = 50, .row_y = 240, .pitch = 109, .wires_y = 156},
-    .regions = {.radius = 58, .row_y = 424, .pitch = 164, .leader_y = 196, .wires_y = 94},
+    .nodes = {{.radius = 60, .row_y = 385, .pitch = 172, .leader_y = 135},
+              {.radius = 60, .row_y = 300, .pitch = 140, .wires_y = 175},
+              {.radius = 50, .row_y = 240, .pitch = 109, .wires_y = 156},
+              {.radius = 58, .row_y = 424, .pitch = 164, .leader_y = 196, .wires_y = 94}},
     .west_x = 322,
     .east_x = 632,
     .region_gap = {405, 76, 70, 466},
@@ -79,44 +82,43 @@ constexpr BankPlan wide_bank{
     .reason_width = 130,
     .reads_pitch = 74};
 
-constexpr BankPlan narrow_bank{
-    .alone = {.ground = {2, 102, 386, 298},
-              .feet = {212, 92},
-              .height = 86,
-              .deposit = {318, 26},
-              .riser = 318,
-              .words = Side::left,
-              .words_width = 130,
-              .stamp_gap = 1.2f},
-    .shared = {.ground = {2, 144, 386, 258},
-               .feet = {28, 72},
-               .height = 68,
-               .deposit = {31, 98},
-               .riser = 31,
-               .words = Side::right,
-               .words_width = 122,
-               .ticket = {127, 2},
-               .stamp_gap = 0.2f,
-               .fate_flush = Flush::end,
-               .has_title = false},
-    .tree = {.radius = 34, .row_y = 316, .pitch = 94, .leader_y = 168},
-    .peers = {.radius = 33, .row_y = 250, .pitch = 76, .wires_y = 182},
-    .shared_peers = {.radius = 29, .row_y = 232, .pitch = 76, .wires_y = 184},
-    .regions = {.radius = 34,
-                .row_y = 334,
-                .pitch = 118,
-                .leader_y = 204,
-                .wires_y = 152,
-                .stamp = Flush::end},
-    .west_x = 93,
-    .east_x = 284,
-    .region_gap = {140, 144, 42, 258},
-    .choices = {.first = {195, 24}, .step = {0, 42}},
-    .tickets_cover_choices = true,
-    .root_side = Side::left,
-    .title = Size::label,
-    .reason_width = 72,
-    .reads_pitch = 45};
+constexpr BankPlan narrow_bank{.alone = {.ground = {2, 102, 386, 298},
+                                         .feet = {212, 92},
+                                         .height = 86,
+                                         .deposit = {318, 26},
+                                         .riser = 318,
+                                         .words = Side::left,
+                                         .words_width = 130,
+                                         .stamp_gap = 1.2f},
+                               .shared = {.ground = {2, 144, 386, 258},
+                                          .feet = {28, 72},
+                                          .height = 68,
+                                          .deposit = {31, 98},
+                                          .riser = 31,
+                                          .words = Side::right,
+                                          .words_width = 122,
+                                          .ticket = {127, 2},
+                                          .stamp_gap = 0.2f,
+                                          .fate_flush = Flush::end,
+                                          .has_title = false},
+                               .nodes = {{.radius = 34, .row_y = 316, .pitch = 94, .leader_y = 168},
+                                         {.radius = 33, .row_y = 250, .pitch = 76, .wires_y = 182},
+                                         {.radius = 29, .row_y = 232, .pitch = 76, .wires_y = 184},
+                                         {.radius = 34,
+                                          .row_y = 334,
+                                          .pitch = 118,
+                                          .leader_y = 204,
+                                          .wires_y = 152,
+                                          .stamp = Flush::end}},
+                               .west_x = 93,
+                               .east_x = 284,
+                               .region_gap = {140, 144, 42, 258},
+                               .choices = {.first = {195, 24}, .step = {0, 42}},
+                               .tickets_cover_choices = true,
+                               .root_side = Side::left,
+                               .title = Size::label,
+                               .reason_width = 72,
+                               .reads_pitch = 45};
 
 Shape shape_for(const Board& board, const ReplicationTopologyComparison& model) {
   const Topology topology = model.topology();
@@ -137,18 +139,26 @@ class Bank : Diagram {
   }
 
   void draw() const {
-    board_.shows(Part::cities) || board_.shows(Part::cable)
-        ? draw_regions()
-        : draw_ground(board_, client_.ground, 1.3f * em_);
+    if (board_.shows(Part::cities) || board_.shows(Part::cable)) {
+      draw_regions();
+    } else {
+      draw_ground(board_, client_.ground, 1.3f * em_);
+    }
     draw_heading();
     draw_copy_wires();
-    // With two clients, these would cross their reads or bypass the cable.
-    const bool has_synced = is_alone_ && draw_anti_entropy_wires();
+    bool has_synced = false;
+    for (const NodeId node : World::all) {
+      // With two clients, anti-entropy's wires would cross their reads or bypass the cable.
+      const std::optional<NodeId> peer = clusters_.updated_by(node);
+      if (!peer || shape_ != Shape::peers) continue;
+      draw_arrow(node_route(*peer, node), Color::peer, clusters_.can_reach(*peer, node));
+      has_synced = true;
+    }
     draw_write_wires();
     for (const NodeId node : World::all) {
       if (is_drawn(node)) draw_node(node);
     }
-    draw_held_copies();
+    for (const NodeId node : World::all) draw_held_copy(node);
     for (const NodeId node : World::all) draw_reason(node);
     if (topology_ == Topology::leaderless) draw_quorum(has_synced);
     const std::size_t clients = is_alone_ ? 1 : 2;
@@ -185,7 +195,8 @@ class Bank : Diagram {
     }
     // It comes down on the client's side of the node, clear of a crown and of the other's wire.
     const float y = nodes_.wires_y - (client == 1 ? 2.4f * wire_width(board_) : 0);
-    const float aside = is_alone_ ? 0 : (leads(node) ? 0.8f : 0.38f) * side.sign();
+    const float clearance = leads(node) ? 0.8f : 0.38f;
+    const float aside = is_alone_ ? 0 : clearance * side.sign();
     const Point rim = seat - Point{aside, std::sqrt(1 - aside * aside)} * (radius_ + 3);
     return {start, riser, {riser.x, y}, {rim.x, y}, rim};
   }
@@ -194,7 +205,8 @@ class Bank : Diagram {
     const Point start = seats_[from], end = seats_[to];
     if (shape_ == Shape::regions) {
       // Between two leaders, each direction has its own wire.
-      const Point aside{0, leads(from) && leads(to) ? (from < to ? -1.3f : 1.3f) * em_ : 0};
+      const float lane = from < to ? -1.3f : 1.3f;
+      const Point aside{0, leads(from) && leads(to) ? lane * em_ : 0};
       const float gap = std::sqrt(radius_ * radius_ - aside.y * aside.y);
       return Route{start + aside, end + aside}.trimmed(gap, gap + 3);
     }
@@ -215,6 +227,20 @@ class Bank : Diagram {
     return node_route(from, to).at(leads(to) ? 0.47f : 0.52f);
   }
 
+  void draw_held_copy(NodeId node) const {
+    const std::optional<NodeId> source = clusters_.copy_waits_at(topology_, node);
+    if (!source) return;
+    Envelope copy{.at = held_copy_at(*source, node),
+                  .label = server_for(*source).value,
+                  .destination = seats_[node],
+                  .deliver = board_.action_for({phrase({"deliver-", node + 1}), {}}),
+                  .drop_side = {}};
+    if (const std::uint32_t write = database_.version(*source))
+      copy.color = color_of(clusters_.deposits(topology_)[write - 1].client);
+    if (!clusters_.siblings(topology_, *source).empty()) copy.color = Color::down;
+    draw_waiting_envelope(board_, copy);
+  }
+
   void draw_regions() const {
     Box ground = client_.ground;
     cut_top(ground, plan_.region_gap.y - ground.y);
@@ -224,10 +250,8 @@ class Bank : Diagram {
     draw_ground(board_, ground, 1.3f * em_);
     if (board_.shows(Part::cities)) {
       // A rejection's label and the verdict go where these names are.
-      if (verdict_of(clusters_, topology_).kind != TopologyOutcome::none) return;
-      for (const NodeId node : World::all) {
-        if (model_.rejection_by(node) != Clusters::Rejection::none) return;
-      }
+      if (verdict_of(clusters_, topology_).kind != TopologyOutcome::none || model_.rejection())
+        return;
       board_.text(inside(west, Side::below, 0.4f), texts::new_york);
       board_.text(inside(ground, Side::below, 0.4f), texts::tokyo);
       return;
@@ -256,10 +280,12 @@ class Bank : Diagram {
   }
 
   void draw_topology_chips(const Command& keep) const {
-    // Any choice clears an attack away.
-    if (plan_.tickets_cover_choices && !database_.writes().empty())
-      return void(draw_chip(board_, inside(board_.bounds(), Side::below, 0.3f, Flush::start),
-                            {texts::redesign, {keep}}));
+    if (plan_.tickets_cover_choices && !database_.writes().empty()) {
+      // Any choice clears an attack away.
+      draw_chip(board_, inside(board_.bounds(), Side::below, 0.3f, Flush::start),
+                {texts::redesign, {keep}});
+      return;
+    }
     for (const Topology topology : all_topologies) {
       const Box chip = draw_chip(board_, plan_.choices[static_cast<int>(topology)],
                                  {title_of(topology), {{"topology", Value{id_of(topology)}}}});
@@ -298,12 +324,12 @@ class Bank : Diagram {
     const bool is_root = shape_ == Shape::tree && node == 0;
     const float width = is_root ? 8 * em_ : plan_.reason_width;
     const Anchor aside = is_root ? beside(token, plan_.root_side, 1.2f) : below(token, 0.75f);
-    if (const auto rejection = model_.rejection_by(node); rejection != Clusters::Rejection::none) {
+    if (const auto rejection = model_.rejection(); rejection && rejection->node == node) {
       // It keeps clear of chips and of waiting copies.
       if (is_alone_ && clusters_.copy_waits_at(topology_, node)) return;
       const bool is_low = !is_alone_ && seats_[node].y > seats_[0].y;
       draw_label(board_, is_low ? below(token, 0.5f) : above(token, leads(node) ? 1.4f : 0.15f),
-                 fill(texts::rejections[static_cast<int>(rejection) - 1],
+                 fill(texts::rejections[static_cast<int>(rejection->why) - 1],
                       {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),
                  Color::bad, is_alone_ ? width : 0);
     } else if (is_root && board_.shows(Part::roles) && !clusters_.has_had_crash()) {
@@ -314,8 +340,11 @@ class Bank : Diagram {
                (shape_ == Shape::regions && node == 0 && receipts_[0].is_gone)) {
       const Text part = part_in_deposit(clusters_, topology_, node);
       if (part.empty()) return;
-      if (clusters_.up(node)) return void(draw_label(board_, above(token, 1.7f), part, Color::bad));
-      draw_label(board_, aside, part, is_alone_ ? Color::down : Color::bad, width);
+      if (clusters_.up(node)) {
+        draw_label(board_, above(token, 1.7f), part, Color::bad);
+      } else {
+        draw_label(board_, aside, part, is_alone_ ? Color::down : Color::bad, width);
+      }
     }
   }
 
@@ -325,7 +354,8 @@ class Bank : Diagram {
     if (shape_ == Shape::regions) {
       const Point at = between(seats_[0], seats_[2], 0.5f);
       draw_stepper(board_, at, "w", Color::peer, 3 * em_);
-      return void(board_.text(at, fill(texts::badge_w, names), {Size::subhead}));
+      board_.text(at, fill(texts::badge_w, names), {Size::subhead});
+      return;
     }
     const Anchor foot =
         is_alone_ ? inside(floor_, Side::below) : inside(floor_, Side::below, -0.5f, Flush::end);
@@ -335,9 +365,10 @@ class Bank : Diagram {
       draw_label(board_, foot, texts::caught_up, Color::peer);
     }
     if (is_alone_) {
-      return void(draw_label(board_, {seats_[2].x, nodes_.wires_y - 2.3f * em_},
-                             fill(texts::quorum_count, names),
-                             receipts_[0].is_acknowledged ? Color::good : Color::write));
+      draw_label(board_, {seats_[2].x, nodes_.wires_y - 2.3f * em_},
+                 fill(texts::quorum_count, names),
+                 receipts_[0].is_acknowledged ? Color::good : Color::write);
+      return;
     }
     float y = bounds_of(0).bottom() + 0.8f * radius_;
     for (const std::size_t write : clusters_.recent_writes(topology_, true)) {
@@ -456,23 +487,23 @@ class Bank : Diagram {
     const Receipt& receipt = receipts_[client];
     const Point at = deposit_box(client).center();
     const std::string label = deposit_text(receipt.amount);
-    if (receipt.is_gone) return void(draw_dropped_envelope(board_, at, label));
-    // What remains of a deposit that has been handed over is the start of its wire.
-    if (!receipt.is_in_hand) return void(draw_tag(board_, at, label, color_of(client)));
-    draw_movable(
-        board_, deposit_in(deposit_box(client), client),
-        [&](const touch::Move&) { draw_flying_envelope(board_, at, label, color_of(client)); },
-        color_of(client));
+    if (receipt.is_gone) {
+      draw_dropped_envelope(board_, at, label);
+    } else if (receipt.is_in_hand) {
+      const auto draw = [&](const touch::Move&) {
+        draw_flying_envelope(board_, at, label, color_of(client));
+      };
+      draw_movable(board_, deposit_in(deposit_box(client), client), draw, color_of(client));
+    } else {
+      draw_tag(board_, at, label, color_of(client));  // the start of its wire
+    }
   }
 
   const BankPlan& plan_ = board_.pick(wide_bank, narrow_bank);
   Shape shape_ = shape_for(board_, model_);
   bool is_alone_ = shape_ == Shape::tree || shape_ == Shape::peers;
   const ClientPlan& client_ = is_alone_ ? plan_.alone : plan_.shared;
-  const NodesPlan& nodes_ = shape_ == Shape::tree      ? plan_.tree
-                            : shape_ == Shape::peers   ? plan_.peers
-                            : shape_ == Shape::regions ? plan_.regions
-                                                       : plan_.shared_peers;
+  const NodesPlan& nodes_ = plan_.nodes[static_cast<int>(shape_)];
   Box floor_ = client_.ground.inset_by(0.6f * em_);
   float under_row_ = nodes_.row_y + 2.12f * nodes_.radius;  // where the wires between peers run
   Receipt receipts_[2] = {receipt_of(clusters_, topology_, 0), receipt_of(clusters_, topology_, 1)};

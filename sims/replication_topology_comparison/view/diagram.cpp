@@ -41,7 +41,7 @@ Server Diagram::server_for(NodeId node) const {
                 .radius = radius_,
                 .number = number_text(node + 1),
                 .name = style_.is_large ? node_name(node) : "",
-                .color = Color::idle,
+                .detail = texts::roles[static_cast<int>(role)].label,
                 .health = model_.is_up(node) ? Health::up : Health::down,
                 .has_crown = role == Role::leader};
   if (role == Role::leader) server.color = Color::lead;
@@ -55,14 +55,14 @@ Server Diagram::server_for(NodeId node) const {
     if (!style_.is_large && ledger_.has_unanswered(node))
       server.value += texts::unknown_balance.view();
   }
-  if (role != Role::peer) server.detail = texts::roles[static_cast<int>(role)].label;
   return server;
 }
 
 void Diagram::draw_arrow(const Route& route, Color color, bool is_usable, bool is_past) const {
+  const float scale = style_.is_large ? 1 : 0.72f;
   Route enlarged;
-  for (const Point point : route.points()) enlarged.add(point * (1 / style_.wire_scale));
-  const Pen::Scope thinner = board_.place({}, style_.wire_scale);
+  for (const Point point : route.points()) enlarged.add(point * (1 / scale));
+  const Pen::Scope thinner = board_.place({}, scale);
   is_usable ? draw_wire(board_, enlarged, color, is_past) : draw_idle_wire(board_, enlarged, true);
 }
 
@@ -103,34 +103,6 @@ void Diagram::draw_copy_wires(bool shows_flow) const {
         draw_arrow(route, client ? color_of(*client) : Color::idle, clusters_.can_reach(from, to));
       }
     }
-  }
-}
-
-bool Diagram::draw_anti_entropy_wires() const {
-  if (topology_ != Topology::leaderless) return false;
-  bool has_any = false;
-  for (const NodeId node : World::all) {
-    const std::optional<NodeId> peer = clusters_.updated_by(node);
-    if (peer)
-      draw_arrow(node_route(*peer, node), Color::peer, clusters_.up(*peer) && clusters_.up(node));
-    has_any |= peer.has_value();
-  }
-  return has_any;
-}
-
-void Diagram::draw_held_copies(bool can_deliver) const {
-  for (const NodeId node : World::all) {
-    const std::optional<NodeId> source = clusters_.copy_waits_at(topology_, node);
-    if (!source) continue;
-    Envelope copy{.at = held_copy_at(*source, node), .destination = seats_[node], .drop_side = {}};
-    if (style_.is_large) copy.label = server_for(*source).value;
-    if (const std::uint32_t write = database_.version(*source))
-      copy.color = color_of(clusters_.deposits(topology_)[write - 1].client);
-    if (!clusters_.siblings(topology_, *source).empty()) copy.color = Color::down;
-    if (can_deliver)
-      copy.deliver = {{phrase({"deliver-", node + 1}), {}},
-                      fill(texts::deliver_to, {{"node", node + 1}})};
-    draw_waiting_envelope(board_, copy);
   }
 }
 

@@ -14,9 +14,6 @@ using cast::Route;
 using Places = std::array<Point, World::nodes>;
 
 constexpr Color client_colors[] = {Color::write, Color::conflict};
-/// Indexed by Receipt::Standing.
-constexpr cast::Mood moods[] = {cast::Mood::calm, cast::Mood::waiting, cast::Mood::pleased,
-                                cast::Mood::wronged};
 
 /// "+$100".
 std::string deposit_text(std::int64_t amount);
@@ -27,7 +24,6 @@ class Diagram {
 
  protected:
   struct Style {
-    float wire_scale = 1;
     bool is_large = false;     // there is room for names, and for amounts on the envelopes
     bool shows_whose = false;  // Ben's writes get a color of their own
   };
@@ -49,9 +45,6 @@ class Diagram {
   void draw_write_wires() const;
   /// Without `shows_flow`, they stay gray after they have carried a copy.
   void draw_copy_wires(bool shows_flow = true) const;
-  /// Returns whether anti-entropy has brought the last write to any node.
-  bool draw_anti_entropy_wires() const;
-  void draw_held_copies(bool can_deliver = true) const;
   void draw_messages() const;
   /// A client's deposit as something to move to a node.
   touch::Movable deposit_in(const Box& box, std::size_t client) const;

@@ -9,8 +9,8 @@ struct PanelPlan {
   float gap, margin;    // between panels, and between a panel's side and its outer nodes
   float radius, radii;  // the nodes shrink if they get less than `radii` times `radius` of height
   float least_radius;
-  float shoulder;  // how far down a region's outer replicas sit, from 0 to 1
-  float neck;      // how far apart the wires to the lower peers run; 0 for straight wires
+  float shoulder = 1;  // how far down a region's outer replicas sit, from 0 to 1
+  float neck = 0;      // how far apart the wires to the lower peers run; 0 for straight wires
   cast::Size title;
   cast::Stretch foot;  // the room for a result, in ems
   enum class Client { under_title, beside_title, hidden } client = Client::under_title;

@@ -13,7 +13,6 @@ namespace {
 
 namespace texts = replication_topology_comparison_texts;
 using namespace cast;
-using topology_sim::TwoWordings;
 
 // The bars keep their scale when a switch changes, unless a wait is longer than this.
 constexpr Time usual_local_write = distributed::simulation::milliseconds(60);
@@ -23,21 +22,27 @@ class Panel : Diagram {
  public:
   Panel(Board& board, const ReplicationTopologyComparison& model, Topology topology,
         const PanelPlan& plan, const Box& box, bool is_race)
-      : Diagram(board, model, topology, {.wire_scale = 0.72f, .shows_whose = is_race}),
-        plan_(plan),
-        box_(box) {}
+      : Diagram(board, model, topology, {.shows_whose = is_race}), plan_(plan), box_(box) {}
 
   void draw(float pulse) {
     draw_ground(board_, box_, 0.9f * em_);
     const Flush flush = has_client_aside_ ? Flush::start : Flush::center;
     const Box title =
-        board_.text(inside(inner_, Side::above, 0.45f, flush), heading(), {plan_.title});
+        board_.text(inside(inner_, Side::above, 0.45f, flush), title_of(topology_), {plan_.title});
     draw_highlight(title);
     const float ceiling =
         title.bottom() + (plan_.client == PanelPlan::Client::under_title ? 2.1f : -0.6f) * em_;
     seat_nodes(ceiling, foot().y - board_.stretch({0, 0.3f}) * em_);
+    if (is_miniature_) {
+      for (const NodeId node : World::all) draw_node(node);
+      draw_result();
+      return;
+    }
     Box client = draw_clients(title);
-    if (!trial_) draw_usual_wires();
+    for (const NodeId node : World::all) {
+      if (!trial_ && !style_.shows_whose && model_.is_usual_receiver(topology_, node))
+        draw_arrow(client_route(0, node), Color::idle, clusters_.up(node));
+    }
     pulse > 0 ? draw_pulse(pulse) : draw_wires();
     // Messages between peers cross other nodes, so they pass behind them.
     if (topology_ == Topology::leaderless) draw_messages();
@@ -47,7 +52,7 @@ class Panel : Diagram {
       draw_client_deposit(1);
     }
     if (topology_ != Topology::leaderless) draw_messages();
-    trial_ ? draw_waiting_copies() : draw_held_copies(is_highlighted_);
+    draw_held_copies();
     if (trial_ || !draw_choices()) draw_result();
     if (trial_ || !is_highlighted_) return;
     // The client is a supply of deposits to move.
@@ -65,14 +70,6 @@ class Panel : Diagram {
   Box foot() const {
     Box rest = inner_;
     return cut_bottom(rest, board_.stretch(plan_.foot) * em_);
-  }
-
-  // Two clients have too many wires to put the W label on them, so the title takes it.
-  std::string heading() const {
-    if (!style_.shows_whose || topology_ != Topology::leaderless) return title_of(topology_);
-    return board_.fitting(
-        {fill(texts::title_with_w, {{"w", model_.rules().w}}), title_of(topology_)},
-        box_.width - 1.3f * em_, {plan_.title});
   }
 
   void draw_highlight(const Box& title) const {
@@ -107,7 +104,7 @@ class Panel : Diagram {
     const bool is_short = span < 3.6f * radius_;
     const float side = is_short ? inner : (outer + inner) / 2;
     const auto at = [&](float x, float y) { return Point{box_.center().x + x, top + y * span}; };
-    if (has_regions_ || topology_ == Topology::multi_leader) {
+    if (has_regions_ || is_miniature_ || topology_ == Topology::multi_leader) {
       seats_ = {at(-side, 0), at(-outer, plan_.shoulder), at(side, 0), at(0, 1),
                 at(outer, plan_.shoulder)};
     } else if (topology_ == Topology::leaderless) {
@@ -117,26 +114,6 @@ class Panel : Diagram {
     } else {
       const float low = std::max(1.12f * radius_, 0.47f * outer);
       seats_ = {at(0, 0), at(-outer, 0.46f), at(-low, 1), at(low, 1), at(outer, 0.46f)};
-    }
-  }
-
-  // Draws any border between the regions, and the wires that a write would take.
-  void draw_usual_wires() const {
-    if (has_regions_) {
-      const float x = between(seats_[1], seats_[3], 0.5f).x;
-      const float overhang = 0.2f * (seats_[3].y - seats_[0].y);
-      const ImU32 color =
-          clusters_.is_cable_cut() ? board_.hue(Color::bad).text : board_.theme().rail;
-      board_.dashes({{x, seats_[0].y - overhang}, {x, seats_[3].y + overhang}}, color, 0.12f * em_,
-                    0.35f * em_, 0.45f * em_);
-    }
-    const bool is_race = style_.shows_whose;
-    for (std::size_t client = 0; client < (is_race ? 2U : 1U); ++client) {
-      for (const NodeId node : World::all) {
-        if (model_.is_usual_receiver(topology_, node,
-                                     is_race ? std::optional{client} : std::nullopt))
-          draw_arrow(client_route(client, node), Color::idle, clusters_.up(node));
-      }
     }
   }
 
@@ -163,10 +140,8 @@ class Panel : Diagram {
   Route node_route(NodeId from, NodeId to) const override {
     return Route{seats_[from], seats_[to]}.trimmed(radius_, radius_ + 1);
   }
-  // Two leaders can each have a copy waiting between them.
   Point held_copy_at(NodeId from, NodeId to) const override {
-    const float aside = leads(to) ? (from < to ? -0.7f : 0.7f) * em_ : 0;
-    return between(seats_[from], seats_[to], leads(to) ? 0.5f : 0.46f) + Point{0, aside};
+    return node_route(from, to).at(0.55f);
   }
 
   // One of two clients, as a deposit in that client's color.
@@ -182,8 +157,6 @@ class Panel : Diagram {
   // Returns a lone client's bounds. Two clients are only seated, because they go on top of their wires.
   Box draw_clients(const Box& title) {
     const Rules& rules = clusters_.rules();
-    outlets_[0] = title.bottom_middle();
-    if (is_miniature_) return title;
     if (is_testing(TrialKind::geography)) return draw_cities(title);
     if (style_.shows_whose) {
       const Seats seats =
@@ -238,7 +211,7 @@ class Panel : Diagram {
 
   void draw_wires() const {
     if (!is_testing(TrialKind::reads)) draw_copy_wires(!style_.shows_whose);
-    if (!is_miniature_) draw_write_wires();
+    draw_write_wires();
     for (const NodeId node : World::all) {
       if (clusters_.reads_served(topology_, node) > 0)
         draw_arrow(client_route(0, node), Color::read, clusters_.up(node));
@@ -258,7 +231,7 @@ class Panel : Diagram {
     const float phase = 3 * (pulse - std::floor(pulse));
     draw_copy_wires(false);
     for (const NodeId from : World::all) {
-      if (clusters_.up(from) && model_.is_usual_receiver(topology_, from, std::nullopt))
+      if (clusters_.up(from) && model_.is_usual_receiver(topology_, from))
         draw_pulse_along(client_route(0, from), phase);
       for (const NodeId to : World::all) {
         if (clusters_.copies_to(topology_, from, to) && clusters_.can_reach(from, to))
@@ -295,24 +268,17 @@ class Panel : Diagram {
     if (is_testing(TrialKind::reads)) server.value = fill(texts::times_read, {{"count", reads}});
     draw_server(board_, server);
     if (reads > 0 && has_small_tokens()) draw_read_count(node, reads);
-    if (ledger_.has_unanswered(node)) {
-      draw_node_badge(node, Icon::wait, Color::down);
-    } else if (!trial_ && ledger_.is_behind(node) && !clusters_.moving(topology_)) {
-      draw_node_badge(node, Icon::clock, Color::down);
-    } else if (!style_.shows_whose && ledger_.has_tick(node)) {
-      draw_node_badge(node, Icon::check, Color::write);
-    }
+    // A test's result doesn't depend on who has the write by now.
+    const bool is_test = trial_ && !trial_->is_drill();
+    if (is_test || is_miniature_ || style_.shows_whose || !ledger_.has_tick(node)) return;
+    draw_badge(board_, Icon::check, seats_[node] + Point{outer_side(node), -1} * (0.76f * radius_),
+               std::max(0.45f * em_, 0.33f * radius_), Color::write);
   }
 
   // -1 or 1, for the side of a token that faces away from the arrows that end at it.
   float outer_side(NodeId node) const {
     const float source = topology_ == Topology::single_leader ? box_.center().x : seats_[2].x;
     return seats_[node].x < source ? -1.f : 1.f;
-  }
-
-  void draw_node_badge(NodeId node, Icon icon, Color color) const {
-    draw_badge(board_, icon, seats_[node] + Point{outer_side(node), -1} * (0.76f * radius_),
-               std::max(0.45f * em_, 0.33f * radius_), color);
   }
 
   void draw_read_count(NodeId node, int count) const {
@@ -326,13 +292,12 @@ class Panel : Diagram {
     board_.text(at, digits, {.color = board_.hue(Color::read).ink});
   }
 
-  // In a drill, they stay where they are until their leader crashes.
-  void draw_waiting_copies() const {
+  void draw_held_copies() const {
     for (const NodeId node : World::all) {
       const std::optional<NodeId> source = clusters_.copy_waits_at(topology_, node);
-      if (!source || database_.version(*source) == 0 || is_miniature_) continue;
+      if (!source || database_.version(*source) == 0) continue;
       constexpr float scale = 0.7f;  // so that four fit under one leader
-      const Point at = node_route(*source, node).at(0.55f);
+      const Point at = held_copy_at(*source, node);
       const Pen::Scope smaller = board_.place(at * (1 - scale), scale);
       draw_flying_envelope(board_, at, "", Color::write);
     }
@@ -362,9 +327,9 @@ class Panel : Diagram {
   }
 
   // Draws the longest wording that the box has room for.
-  void draw_words(const Box& box, const TwoWordings& words, Type type) const {
+  void draw_words(const Box& box, std::initializer_list<std::string> wordings, Type type) const {
     type.width = box.width + plan_.margin;
-    for (const std::string& each : {words.in_full, words.in_short}) {
+    for (const std::string& each : wordings) {
       const Point size = board_.measure(each, type);
       if (size.x > type.width || size.y > box.height + 0.3f * em_) continue;
       board_.text(inside(box, Side::above, 0), each, type);
@@ -410,20 +375,19 @@ class Panel : Diagram {
                  board_.fitting({headline.in_full, headline.in_short}, line.width - 0.9f * em_),
                  tone_color(tone), box_.width - 1.2f * em_);
       } else {
-        draw_words(line, headline, {});
+        draw_words(line, {headline.in_full, headline.in_short}, {});
         if (has_bar && !is_miniature_)
           draw_bar(Box::around(strip.center(), strip.width, 0.45f * em_));
       }
     }
     // Outside a trial, the reason would only repeat the balances.
     if (needs_balances && !trial_) return;
-    draw_words(rest, reason, {.color = board_.theme().text_soft, .is_bold = false});
+    draw_words(rest, {reason}, {.color = board_.theme().text_soft, .is_bold = false});
   }
 
   const std::optional<Trial>& trial_ = model_.trial();
   bool is_highlighted_ = topology_ == model_.topology() && !board_.has_layout(Layout::race);
-  bool has_regions_ = trial_ ? is_testing(TrialKind::geography)
-                             : model_.world().regions || clusters_.is_cable_cut();
+  bool has_regions_ = is_testing(TrialKind::geography);
   const PanelPlan& plan_;
   Box box_;
   Box inner_ = box_.middle(box_.width, plan_.margin);

@@ -11,52 +11,29 @@ using namespace cast;
 struct RacePlan {
   Box panels;
   float people_height, people_pitch;
-  float witness_height;  // Ann's, beside the ledgers
   Text ordered_entry;
 };
 constexpr RacePlan wide_race{.panels = {8, 4, 984, 392},
                              .people_height = 125,
                              .people_pitch = 460,
-                             .witness_height = 115,
                              .ordered_entry = texts::entry_named};
 constexpr RacePlan narrow_race{.panels = {2, 2, 386, 256},
                                .people_height = 95,
                                .people_pitch = 300,
-                               .witness_height = 62,
                                .ordered_entry = texts::entry_bare};
 
-// How each kind of bank dealt with the two deposits.
-void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, const RacePlan& plan) {
-  const bool is_merged = model.outcome(Topology::leaderless) == TopologyOutcome::merged;
-  Box rest = moved(plan.panels, {0, plan.panels.height + board.em()});
-  const Box left = cut_left(rest, third_of(rest, Topology::single_leader, 0.4f * board.em()).width);
-  const Box corner = cut_right(rest, 0.9f * plan.witness_height);
-  cut_left(rest, 0.6f * board.em());
-  Log ordered{.top = left.top_middle(), .width = left.width, .title = texts::ledger_ordered};
-  Log concurrent{.top = rest.top_middle(),
-                 .width = rest.width,
-                 .title = is_merged ? texts::ledger_merged : texts::ledger_concurrent};
+// How one kind of bank dealt with the two deposits.
+void draw_ledger(Board& board, const Clusters& clusters, Topology topology, Log log, Text kept) {
   for (const std::size_t client : {0U, 1U}) {
-    const auto add = [&](Log& log, Topology topology, Text sentence) {
-      const Receipt receipt = receipt_of(model.clusters(), topology, client);
-      log.entries.push_back(
-          {fill(sentence, {{"name", name_of_client(client)},
-                           {"before", dollars_text(receipt.before)},
-                           {"after", dollars_text(receipt.before + receipt.amount)}}),
-           receipt.is_gone ? Color::bad : client_colors[client],
-           receipt.is_gone ? Icon::cross : Icon::none});
-    };
-    add(ordered, Topology::single_leader, plan.ordered_entry);
-    add(concurrent, Topology::leaderless,
-        receipt_of(model.clusters(), Topology::leaderless, client).entry);
+    const Receipt receipt = receipt_of(clusters, topology, client);
+    const std::string entry =
+        fill(receipt.is_gone ? texts::entry_lower : kept, {{"name", name_of_client(client)},
+                                                           {"before", dollars_text(receipt.before)},
+                                                           {"after", dollars_text(receipt.after)}});
+    log.entries.push_back({entry, client_colors[client]});
+    if (receipt.is_gone) log.entries.back() = {entry, Color::bad, Icon::cross};
   }
-  draw_log(board, ordered);
-  draw_log(board, concurrent);
-  draw_person(board, {.feet = {corner.center().x, board.bounds().bottom() - board.em()},
-                      .height = plan.witness_height,
-                      .mood = moods[receipt_of(model.clusters(), Topology::leaderless, 0).standing],
-                      .faces_left = true,
-                      .is_bust = true});
+  draw_log(board, log);
 }
 
 }  // namespace
@@ -64,7 +41,16 @@ void draw_ledgers(Board& board, const ReplicationTopologyComparison& model, cons
 void draw_race(Board& board, const ReplicationTopologyComparison& model) {
   const RacePlan& plan = board.pick(wide_race, narrow_race);
   draw_panels(board, model, plan.panels);
-  if (model.has_finished_race()) return draw_ledgers(board, model, plan);
+  if (model.has_finished_race()) {
+    Box rest = moved(plan.panels, {0, plan.panels.height + board.em()});
+    const Box left = cut_left(rest, rest.width / 3 - 0.3f * board.em());
+    cut_left(rest, 0.6f * board.em());
+    draw_ledger(board, model.clusters(), Topology::single_leader,
+                {left.top_middle(), left.width, texts::ledger_ordered}, plan.ordered_entry);
+    draw_ledger(board, model.clusters(), Topology::leaderless,
+                {rest.top_middle(), rest.width, texts::ledger_concurrent}, texts::entry_higher);
+    return;
+  }
 
   const bool has_started = !model.clusters().single().writes().empty();
   const Point floor = Point{board.bounds().bottom_middle()} - Point{0, board.em()};

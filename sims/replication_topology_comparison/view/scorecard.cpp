@@ -92,6 +92,10 @@ void draw_trial_switch(Board& board, const ReplicationTopologyComparison& model,
   const Box strip = cut_bottom(area, board.stretch(board.pick(Stretch{34, 48}, Stretch{30, 38})));
   if (const std::optional<Trial>& trial = model.trial()) {
     draw_segments(board, *model.controls().find(texts::switch_of(trial->kind).id), strip);
+  } else if (model.rules().replication != Replication::asynchronous &&
+             board.offers({"replication", {}})) {
+    // The mode outlasts the test or the goal in which it was chosen.
+    draw_segments(board, *model.controls().find("replication"), strip);
   } else if (board.offers({trial_button(TrialKind::latency), {}})) {
     draw_text(board, strip.center(), texts::choose_row, Color::read, {.is_bold = false});
   }

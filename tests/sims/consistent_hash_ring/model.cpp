@@ -341,6 +341,17 @@ TEST_CASE("Moving the virtual node slider switches the histogram to 10,000 keys"
   CHECK_FALSE(sim.counts_sample());
 }
 
+TEST_CASE("Keys counted shows the keys that the counter counts", "[consistent-hash-ring]") {
+  for (const char* query : {"", "?vnodes=50", "?vnodes=50&keys=1000", "?keys=1000&do=vnodes=9@0",
+                            "?keys=1000&histogram=background", "?do=goal-balance@0",
+                            "?do=goal-survive@0,leave-goal@0"}) {
+    INFO(query);
+    const auto session = play::open(*find_sim("consistent-hash-ring"), query);
+    const bool counts_all = model_of<ConsistentHashRing>(*session).turnover().all == max_keys;
+    CHECK(session->find("histogram")->chosen() == (counts_all ? "background" : "shown"));
+  }
+}
+
 TEST_CASE("A link can select any key", "[consistent-hash-ring]") {
   const auto session = play::open(play::sim_of_model<ConsistentHashRing>("consistent-hash-ring"),
                                   "?follow-key=900&keys=1000");
@@ -397,9 +408,9 @@ TEST_CASE("A node can be placed by hand, and rejoins at its hash", "[consistent-
   set(sim, "place-6", "150");
   CHECK(sim.outcome().change.kind == Kind::joined);
   CHECK(std::abs(Ring::degrees(sim.ring().points_of(6).at(0)) - 150) < 0.001);
-  CHECK(sim.outcome().keys_at(6).empty());  // still in flight
+  CHECK(sim.outcome().pile_of(6).keys.empty());  // still in flight
   sim.advance(long_enough);
-  CHECK(sim.outcome().keys_at(6) == std::vector<std::size_t>{9});
+  CHECK(sim.outcome().pile_of(6).keys == std::vector<std::size_t>{9});
   CHECK(std::abs(static_cast<double>(sim.methods().front().moved) / 10000 -
                  distributed::arc_balance(sim.ring()).shares[5].share) < 0.02);
   for (const char* vnodes : {"7", "2"}) {

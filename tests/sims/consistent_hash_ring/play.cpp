@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
+#include <cmath>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -251,6 +252,21 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
         CHECK((number <= max_vnodes || figure.shows(written)));
       }
     }
+  }
+}
+
+TEST_CASE("The bars of 10,000 keys have their standard deviation beside the expected one",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : {ImVec2{335, 352}, {358, 450}, {600, 336}, {688, 490}}) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    figure.use("vnodes=50");
+    double squares = 0;
+    for (const Pile& pile : play::model_of<ConsistentHashRing>(figure.session()).piles())
+      squares += (pile.owned() - 2000) * (pile.owned() - 2000);
+    // 2000 × √(4 / 251) for five nodes with 50 positions each.
+    CHECK(figure.shows(
+        fill(figure_words::deviation,
+             {{"measured", number_text(std::sqrt(squares / 5), 0)}, {"expected", 252}})));
   }
 }
 

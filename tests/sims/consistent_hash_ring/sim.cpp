@@ -178,10 +178,6 @@ TEST_CASE("With replicas, no count of owners is passed off as a change in a pile
     CHECK((play::model_of<ConsistentHashRing>(session).piles()[2].lost == 2) != has_replicas);
     CHECK(play::HasSentence(consistent_hash_ring_texts::owners_only)
               .match(play::narrated(session).status_line().news) == has_replicas);
-    REQUIRE_FALSE(session.navigator().open_task(has_replicas ? "count-replicas" : "one-move"));
-    REQUIRE_FALSE(session.set(has_replicas ? "place-6" : "place-3", has_replicas ? 10.0 : 50.0));
-    REQUIRE_FALSE(session.advance(play::long_enough));
-    CHECK(play::scene_shows(session, "+") != has_replicas);
   }
 }
 

@@ -37,6 +37,7 @@ struct RingDesign {
   std::map<Hash, NodeId> tokens;
   std::map<NodeId, int> loads;
   double bound = 0;
+  int worst = 0;  // peak_after_any_loss(), which is too slow to work out for every check
 
   bool operator==(const RingDesign&) const = default;
 
@@ -44,8 +45,8 @@ struct RingDesign {
     loads.clear();
     int counted = sample_keys_up_to(tokens.rbegin()->first) - max_keys;
     for (const auto& [point, node] : tokens) {
-      loads[node] += sample_keys_up_to(point) - counted;
-      counted = sample_keys_up_to(point);
+      const int up_to_here = sample_keys_up_to(point);
+      loads[node] += up_to_here - std::exchange(counted, up_to_here);
     }
   }
   RingDesign without(NodeId gone) const {
@@ -88,7 +89,7 @@ class RingWitness {
     return has_lost_one_of_six() && before_.tokens.size() == 6 && before_.peak() <= 2000;
   }
   bool has_lost_node_when_any_loss_was_safe() const {
-    return has_lost_one_of_six() && before_.peak_after_any_loss() <= 2800;
+    return has_lost_one_of_six() && before_.worst <= 2800;
   }
 
  private:
@@ -111,11 +112,17 @@ class RingWitness {
     RingDesign next{.tokens = {}, .loads = {}, .bound = model().settings().bound()};
     const auto& table = model().ring().table();
     for (std::size_t i = 0; i < table.size(); ++i) next.tokens[table.points()[i]] = table.owner(i);
-    next.count();
+    if (next.tokens == now_.tokens) {
+      next.loads = now_.loads;
+      next.worst = now_.worst;
+    } else {
+      next.count();
+      if (model().goal_number() == 3) next.worst = next.peak_after_any_loss();
+    }
     if (command.starts_with("goal-") || command == "clear-run") before_ = now_ = next;
     if (next != now_) before_ = std::exchange(now_, next);
     if (command == "remove-node" && model().goal_number() == 3 && has_lost_one_of_six())
-      CHECK(now_.peak() == before_.peak_after_any_loss());
+      CHECK(now_.peak() == before_.worst);
   }
 
   // If the text has this sentence, then `is_true` holds of a node that it names with these values.
@@ -129,7 +136,7 @@ class RingWitness {
 
   void check_worst_loss(const std::string& text) const {
     check_claim(text, verdict_words::worst_loss, [&](NodeId gone) {
-      const int most = now_.peak_after_any_loss();
+      const int most = now_.worst;
       return std::ranges::any_of(now_.without(gone).loads, [&](const auto& heir) {
         const std::string truth =
             fill(verdict_words::worst_loss,

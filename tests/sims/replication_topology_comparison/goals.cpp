@@ -219,7 +219,7 @@ TEST_CASE("A crash goal keeps the settings, and gives its panel most of a phone'
   GoalFigure figure{"?topology=leaderless&replication=semi-synchronous&w=2", play::phone_figure};
   figure.play("goal-lose");
   CHECK(figure.model().rules().replication == Replication::semi_synchronous);
-  CHECK(figure.shows(fill(texts::why_copies, {{"count", 2}})));
+  CHECK(figure.shows(fill(texts::why_copies, {{"mode", texts::mode_semi_synchronous}})));
   CHECK(figure.model().rules().w == 2);
   CHECK_FALSE(figure.session().find("topology")->is_enabled());
   const auto judged =
@@ -227,6 +227,22 @@ TEST_CASE("A crash goal keeps the settings, and gives its panel most of a phone'
   CHECK(std::ranges::count(judged, "$100") == 2);
   CHECK(std::ranges::count(judged, "$0") == 3);
   CHECK(std::ranges::count(judged, texts::topology_multi_leader.view()) == 0);
+}
+
+TEST_CASE("A mode that a goal leaves behind is named wherever it affects a result",
+          "[replication-topology-comparison][goals]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    GoalFigure figure{"", size};
+    figure.play("goal-survive replication=synchronous");
+    for (const char* move : {"leave-goal", "clear-run", "goal-compare", "test-geography",
+                             "node-5=false", "test-conflicts", "simulate-write"}) {
+      INFO(move << " at " << size.x);
+      figure.play(move);
+      CHECK(figure.shows(texts::mode_synchronous));
+    }
+    figure.tap("replication=asynchronous");
+    CHECK(figure.shows(texts::choose_row));
+  }
 }
 
 TEST_CASE("The second goal takes a failover to a node without the write",

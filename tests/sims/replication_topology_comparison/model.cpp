@@ -441,9 +441,10 @@ TEST_CASE("The reasons for the latency ratings hold", "[replication-topology-com
 
 TEST_CASE("A URL can start with a node down, whatever else it sets",
           "[replication-topology-comparison]") {
-  auto sim = model_with<Comparison>("node-4", "false");
-  set(sim, "regions", "true");
-  CHECK_FALSE(sim.clusters().up(3));
+  const auto session = play::open(*find_sim("replication-topology-comparison"),
+                                  "?node-4=false&cable-cut=true&regions=true&w=2");
+  CHECK_FALSE(model_of<Comparison>(*session).is_up(3));
+  CHECK(model_of<Comparison>(*session).clusters().is_cable_cut());
 }
 
 TEST_CASE("Concurrent writes conflict in Leaderless just as in Multi-Leader",
@@ -478,9 +479,9 @@ TEST_CASE("The description gives the outcomes", "[replication-topology-compariso
   Comparison sim{14};
   CHECK_THAT(play::narrated(sim).describe(), !HasSentence(texts::told_outcome));
   press_and_wait(sim, "write-all", long_enough);
-  CHECK_THAT(
-      play::narrated(sim).describe(),
-      HasSentence(texts::told_outcome, {{"detail", fill(texts::why_survived, {{"copies", 5}})}}));
+  CHECK_THAT(play::narrated(sim).describe(),
+             HasSentence(texts::told_outcome,
+                         {{"detail", fill(texts::why_survived, {{"copies", 5}, {"live", 5}})}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::explain_overlap, {{"sum", 6}}));
   set(sim, "w", "1");
@@ -519,14 +520,11 @@ TEST_CASE("A receipt and the verdict follow a deposit that a failover loses",
 
 TEST_CASE("The receipts of a race say what each rule did with each deposit",
           "[replication-topology-comparison]") {
-  for (const auto& [policy, ann, ben] :
-       {std::tuple{"last-write-wins", texts::entry_lower, texts::entry_higher},
-        {"merge", texts::entry_counted, texts::entry_counted},
-        {"ask", texts::entry_kept, texts::entry_kept}}) {
+  for (const std::string policy : {"last-write-wins", "merge", "ask"}) {
     auto sim = model_with<Comparison>("conflicts", policy);
     press_and_wait(sim, "concurrent-all", long_enough);
-    CHECK(receipt_of(sim.clusters(), leaderless, 0).entry.view() == ann.view());
-    CHECK(receipt_of(sim.clusters(), leaderless, 1).entry.view() == ben.view());
+    CHECK(receipt_of(sim.clusters(), leaderless, 0).is_gone == (policy == "last-write-wins"));
+    CHECK(receipt_of(sim.clusters(), leaderless, 1).has_won == (policy == "last-write-wins"));
     CHECK(receipt_of(sim.clusters(), leaderless, 1).before == 0);
     CHECK(receipt_of(sim.clusters(), single_leader, 1).before == 100);
   }

@@ -301,10 +301,9 @@ TEST_CASE(
       CHECK(scorecard_labels(figure) == textbook_scorecard());
       for (const Topology topology : all_topologies) {
         const auto words = topology_sim::panel_words(comparison_in(figure), topology);
-        for (const auto& part : {words.headline, words.reason}) {
-          INFO(part.in_short);
-          CHECK((figure.shows(part.in_full) || figure.shows(part.in_short)));
-        }
+        INFO(words.headline.in_short << ": " << words.reason);
+        CHECK((figure.shows(words.headline.in_full) || figure.shows(words.headline.in_short)));
+        CHECK(figure.shows(words.reason));
       }
     }
   }
@@ -418,7 +417,7 @@ TEST_CASE("The tests and Simulate Write follow the same settings",
   CHECK(siblings.shows(texts::why_two_versions_short));
   siblings.use("test-latency");
   siblings.settle();
-  CHECK(siblings.shows(fill(texts::why_copies, {{"count", 5}})));
+  CHECK(siblings.shows(fill(texts::why_copies, {{"mode", texts::mode_synchronous}})));
 }
 
 TEST_CASE("A row's ratings and setup are spoken when it is chosen, and the summary has its results",
