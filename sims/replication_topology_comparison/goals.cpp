@@ -29,8 +29,8 @@ Status lose_goal(const Attempt&, const ReplicationTopologyComparison& model) {
   const std::size_t copies = clusters.copies_needed(Topology::single_leader);
   if (model.drill() == Drill::lost)
     return tasks::won(copies == 1 ? texts::goal_lost_alone : texts::goal_lost_with_copy);
+  if (copies >= Clusters::majority) return tasks::note(texts::goal_cannot_lose);
   if (!clusters.has_had_crash() || clusters.is_failover_pending()) return {};
-  if (copies >= Clusters::majority) return tasks::miss(texts::goal_cannot_lose);
   return tasks::miss(clusters.has_live_leader(Topology::single_leader) ? texts::goal_leader_has_it
                                                                        : texts::goal_still_on_disk);
 }

@@ -225,7 +225,6 @@ const tasks::Story& replication_topology_comparison_story() {
       .steps = {{.texts = texts::tasks::write(),
                  .controls = "ann-to-*",
                  .shows = show(Layout::bank),
-                 .shows_once_won = parts(Part::roles),
                  .goal = goal<write_goal>,
                  .solution = "ann-to-1 ..."},
                 {.texts = texts::tasks::crash(),

@@ -543,9 +543,7 @@ std::vector<NodeId> ConsistentHashRing::replicas_of(const Key& key) const {
 
 Probe ConsistentHashRing::probe(int found) const {
   const std::size_t index = found == 0 ? 61 : 89;
-  const Hash point = ring_.scheme().of_key(key_names(index + 1)[index]);
-  const auto [token, owner] = ring_.next(point);
-  return {index, point, token, owner};
+  return {placed_keys(ring_, 0, index + 1).back(), index};
 }
 
 Turnover ConsistentHashRing::turnover() const {

@@ -113,11 +113,8 @@ enum class Demo { none, hash_mod, pick };
 Milliseconds duration_of(Demo demo);
 
 /// A key that isn't on the ring, for the user to find the owner of.
-struct Probe {
+struct Probe : Key {
   std::size_t index;  // among the sample's keys
-  Hash point;
-  Hash token;
-  NodeId owner;
 };
 
 struct Outcome {

@@ -129,8 +129,10 @@ struct Histogram {
       board.box({x - width / 2, floor - height, width, height}, 0, {paint});
     };
     draw_up_to("stored ", pile.stored(), pale(own).fill, Color::idle);
+    // A new node's whole bar would be orange, and no longer match its arcs.
     draw_up_to("owned ", pile.kept + pile.gained,
-               pile.gained > 0 ? board.hue(Color::write).fill : own.fill, Color::write);
+               pile.gained > 0 && pile.kept > 0 ? board.hue(Color::write).fill : own.fill,
+               Color::write);
     draw_up_to("kept ", pile.kept, own.fill, Color::idle);
   }
 
@@ -147,14 +149,13 @@ struct Histogram {
     }
     board.text(foot, count, {.color = color, .is_bold = false});
     const Box bar = span(x, 0, pile.stored());
-    const Hue& base = pile.kept == 0 && pile.gained > 0 ? board.hue(Color::write) : own;
     if (bar.height < 1.15f * em) {
       write(above(bar, 0.1f), node, own.text);
       return;
     }
     const Box plate = Box::around({x, floor - 0.6f * em}, em, em);
-    board.box(plate, 0, {base.fill});
-    board.text(plate.center(), node, {.color = base.ink});
+    board.box(plate, 0, {own.fill});
+    board.text(plate.center(), node, {.color = own.ink});
   }
 
   void draw(const Pile& pile, float x, bool is_odd) const {
@@ -234,14 +235,19 @@ void draw_legend(Board& board, const ConsistentHashRing& model, const Box& box,
   }
   const LegendEntry& first = entries[entries.size() - 2];
   const float em = board.em();
-  const Point size = last.size(board, box.width);
   if (const bool is_row = box.height < 2 * em; is_row) {
-    if (first.size(board, box.width).x + size.x + em <= box.width)
-      first.draw(board, box.left_middle(), box.width);
-    last.draw(board, Point{box.right_middle()} - Point{size.x + 0.6f * em, 0}, box.width);
+    // A node, or the other entry, may be in the way.
+    const auto draw_at = [&](const LegendEntry& entry, Flush flush) {
+      const Box place =
+          board.box_at(inside(box, Side::below, 0, flush), entry.size(board, box.width));
+      if (board.is_free(place)) entry.draw(board, place.left_middle(), box.width);
+    };
+    draw_at(last, Flush::end);
+    draw_at(first, Flush::start);
     return;
   }
   // A legend that is taller than its box grows upward, since the board ends below it.
+  const Point size = last.size(board, box.width);
   const float first_height = first.size(board, box.width).y;
   const float height = first_height + 0.3f * em + size.y;
   const float bottom = std::min(box.center().y + height / 2, box.bottom() - 0.1f * em);

@@ -147,10 +147,14 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
               Align::center, width - board.em());
   } else if (!picture.preview() && invites_comparison(model)) {
     offer_comparison(board, box);
+  } else if (shown.outcome().change.kind == Kind::vnodes && shown.turnover().moved > 0) {
+    draw_note(board, below(box, 0.2f), texts::one_time_cost, Align::center, width + board.em());
   }
   if (model.is_load_goal() && shown.sample().losses.worst != 0) {
     write_worst_loss(board, shown, box);
-  } else if (!model.counts_sample()) {
+  } else if (model.counts_sample()) {
+    draw_note(board, above(box, 0.2f), texts::dots_are_keys, Align::center, width + board.em());
+  } else {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");

@@ -177,10 +177,8 @@ void RingPicture::draw_arcs(const distributed::Ring& ring) const {
 void RingPicture::draw_band() const {
   if (const auto arc = handover())
     draw_glow(angle_of(arc->start), angle_of(arc->end - arc->start), Color::write);
-  if (probe_ && board_.shows(Part::rule)) {
-    const Hash way = probe_->token - probe_->point;
-    draw_glow(angle_of(probe_->point), angle_of(way), Color::read);
-  }
+  if (probe_ && board_.shows(Part::rule))
+    draw_glow(angle_of(probe_->point), angle_of(probe_->distance()), Color::read);
   if (const auto index = model_.settings().followed()) {
     const Key& key = outcome_.keys[*index];
     draw_glow(angle_of(key.point), angle_of(key.distance()), Color::read);
@@ -290,7 +288,7 @@ void RingPicture::draw_probe() const {
   const NodeId owner = probe_->owner;
   const Hue hue = owner_hue(theme, owner);
   if (is_found && !board_.shows(Part::rule))
-    draw_arrow(angle_of(probe_->point), angle_of(probe_->token - probe_->point) * walked, hue.fill);
+    draw_arrow(angle_of(probe_->point), angle_of(probe_->distance()) * walked, hue.fill);
   const Box box = tag_at(key_angles_.back(), probe_->index);
   const bool is_owned = is_found && walked == 1;
   draw_stem(probe_->point, box, theme.text);

@@ -19,7 +19,6 @@ struct ScenePlan {
   Dial dial;
   Box zone;               // where chips and labels may go
   Point dock;             // where the next node waits
-  Box caption{};          // says why something happened
   Box legend{}, piles{};  // the histogram
 };
 
@@ -45,14 +44,12 @@ constexpr Plans wide_plans{
                .right = 168},
     .alone = {.dial = {.center = {500, 277}, .radius = 201, .token = 31},
               .zone = wide_board,
-              .dock = {500, 262},
-              .caption = {.x = 792, .y = 30, .width = 204, .height = 160}},
+              .dock = {500, 262}},
     .with_load = {.dial = {.center = {318, 276}, .radius = 203, .token = 29},
                   .zone = {.width = 636, .height = 560},
                   .dock = {318, 262},
-                  .caption = {.x = 654, .y = 4, .width = 344, .height = 76},
                   .legend = {.x = 654, .y = 502, .width = 342, .height = 56},
-                  .piles = {.x = 650, .y = 108, .width = 348, .height = 394}}};
+                  .piles = {.x = 650, .y = 48, .width = 348, .height = 454}}};
 constexpr Plans narrow_plans{
     .figure = {.radius = {120, 146},
                .sampled_radius = {120, 126},
@@ -61,10 +58,9 @@ constexpr Plans narrow_plans{
                .legend_width = 84,
                .right = 2,
                .legend_row = 17},
-    .alone = {.dial = {.center = {195, 184}, .radius = 136, .token = 19},
-              .zone = {.width = 390, .height = 372},
-              .dock = {195, 174},
-              .caption = {.x = 4, .y = 372, .width = 382, .height = 38}},
+    .alone = {.dial = {.center = {195, 205}, .radius = 136, .token = 19},
+              .zone = narrow_board,
+              .dock = {195, 195}},
     .with_load = {.dial = {.center = {195, 158}, .radius = 112, .token = 16},
                   .zone = {.width = 390, .height = 314},
                   .dock = {195, 150},
@@ -100,10 +96,16 @@ ScenePlan figure_plan(const Board& board, const FigurePlan& plan, const Consiste
   dial.center = zone.center();
   cut_left(rest, plan.left);
   cut_right(rest, plan.right);
-  const bool has_legend_row = is_sampled && plan.legend_row > 0;
-  if (has_legend_row) cut_bottom(rest, 2);  // keeps descenders clear of the board's edge
-  const Box legend =
-      has_legend_row ? cut_bottom(rest, plan.legend_row) : cut_left(rest, plan.legend_width);
+  Box legend;
+  if (model.is_load_goal()) {
+    // The corners under the ring have room for it, which leaves all the height to the bars.
+    legend = {rest.x, rest.y - plan.legend_row - 2, rest.width, plan.legend_row};
+  } else if (is_sampled && plan.legend_row > 0) {
+    cut_bottom(rest, 2);  // keeps descenders clear of the board's edge
+    legend = cut_bottom(rest, plan.legend_row);
+  } else {
+    legend = cut_left(rest, plan.legend_width);
+  }
   return {.dial = dial,
           .zone = zone,
           .dock = {zone.right() - 3 * plan.token, 1.5f * plan.token},
@@ -206,32 +208,6 @@ struct RingScene {
     }
   }
 
-  void draw_caption(std::string_view headline, std::string_view reason) const {
-    const Box& box = plan.caption;
-    if (box.width == 0) return;
-    // Beside the ring, the lines are flush on the side that faces it.
-    const bool is_beside = box.x > dial.center.x;
-    const Align align = is_beside ? Align::left : Align::center;
-    const Flush flush = is_beside ? Flush::start : Flush::center;
-    const Box top = board.text(inside(box, Side::above, 0, flush), headline,
-                               {.align = align, .width = box.width});
-    // A strip of one line has no room for a reason that would wrap.
-    if (box.height > 3 * em || (top.height < 2 * em && board.fits(reason, box.width)))
-      draw_note(board, below(top, 0, flush), reason, align, box.width);
-  }
-
-  void explain() const {
-    if (const auto& probe = picture.probe()) {
-      if (!board.shows(Part::rule)) return;
-      const std::string node = node_label(probe->owner);
-      draw_caption(fill(texts::belongs_to, {{"key", key_label(probe->index)}, {"node", node}}),
-                   fill(texts::first_clockwise, {{"node", node}}));
-    } else if (const auto arc = picture.handover()) {
-      draw_caption(fill(texts::orange_arc_was, {{"node", node_label(arc->from)}}),
-                   fill(texts::now_next, {{"node", node_label(arc->to)}}));
-    }
-  }
-
   // Marks where the hash space starts. The label steps aside for a node.
   void draw_zero() const {
     const Point tip =
@@ -264,7 +240,6 @@ struct RingScene {
       // A puzzle's bars wait for the drop, or a drag around the ring would solve it.
       draw_histogram(board, is_figure ? picture.shown() : model, plan.legend, piles);
     }
-    explain();
     draw_zero();
     offer_actions();
     if (chip_in_hub != 0) {

@@ -32,7 +32,7 @@ ReplicationTopologyComparison::ReplicationTopologyComparison(distributed::Genera
 // Old measurements would be misleading under new settings, so any change resets all three databases.
 void ReplicationTopologyComparison::reset_scene() {
   if (drill() != Drill::none) return start_drill();
-  if (trial_) return start_test(trial_->kind, health());
+  if (trial_) return start_trial({trial_->kind}, health());
   use_clusters(world_, rules_, {});
 }
 

@@ -142,7 +142,6 @@ class ReplicationTopologyComparison
   Health health() const;
   bool has_drill_goal() const { return goal() >= TopologyGoal::lose; }
   void set_up(NodeId node, bool up);
-  void start_test(TrialKind kind, const Health& health);
   void start_drill();
   void start_trial(const Trial& trial, const Health& health);
   void advance_drill();
@@ -162,7 +161,8 @@ class ReplicationTopologyComparison
   Rules rules_;
   Logged logged_;
   std::optional<Trial> trial_;
-  std::array<SwitchPosition, all_trials.size()> switches_{};
+  enum class Reads { own_writes, stale } reads_see_ = Reads::own_writes;
+  enum class City { tokyo, new_york } ben_in_ = City::tokyo;
   std::bitset<all_topologies.size()> has_acknowledged_;
 };
 

@@ -20,22 +20,19 @@ void ReplicationTopologyComparison::declare_trials() {
     tests.push_back({texts::switch_of(kind).test, name});
     controls_
         .button(trial_button(kind), fill(texts::test_row, {{"row", name}}),
-                [this, kind] { start_test(kind, health()); })
+                [this, kind] { start_trial({kind}, health()); })
         .shown(Shown::in_scene);
   }
-  const auto declare_switch = [this](TrialKind kind, std::string_view label,
-                                     const Named(&positions)[2]) {
-    controls_
-        .choice(texts::switch_of(kind).id, label, switches_[static_cast<std::size_t>(kind)],
-                positions)
-        .shown(Shown::in_scene)
-        .on_change([this, kind] {
-          if (trial_ && trial_->kind == kind) start_test(kind, health());
-        });
+  const auto make_switch = [this](Control& control, TrialKind kind) {
+    control.shown(Shown::in_scene).on_change([this, kind] {
+      if (trial_ && trial_->kind == kind) start_trial({kind}, health());
+    });
   };
-  declare_switch(TrialKind::reads, texts::switch_reads, texts::read_guarantees);
-  declare_switch(TrialKind::geography, fill(texts::switch_geography, {{"name", texts::ben}}),
-                 texts::cities);
+  make_switch(
+      controls_.choice("reads-see", texts::switch_reads, reads_see_, texts::read_guarantees),
+      TrialKind::reads);
+  const std::string city = fill(texts::switch_geography, {{"name", texts::ben}});
+  make_switch(controls_.choice("ben-in", city, ben_in_, texts::cities), TrialKind::geography);
 
   declare_goals({{{"goal-compare", texts::goal_compare},
                   {"goal-lose", texts::goal_lose},
@@ -53,7 +50,7 @@ void ReplicationTopologyComparison::declare_trials() {
   };
   const auto choose = [this](std::string_view id) {
     for (const TrialKind kind : all_trials) {
-      if (id == texts::switch_of(kind).test) return start_test(kind, health());
+      if (id == texts::switch_of(kind).test) return start_trial({kind}, health());
     }
     leave_trial();
   };
@@ -62,6 +59,9 @@ void ReplicationTopologyComparison::declare_trials() {
 
 void ReplicationTopologyComparison::enter_goal() {
   has_acknowledged_.reset();
+  // The third goal ends with a mode in which the second can't be won.
+  if (goal() == TopologyGoal::lose && rules_.replication >= Replication::majority)
+    rules_.replication = Replication::asynchronous;
   if (has_drill_goal()) return start_drill();
   if (goal() == TopologyGoal::compare || drill() != Drill::none) use_clusters(world_, rules_, {});
 }
@@ -84,11 +84,7 @@ void ReplicationTopologyComparison::set_up(NodeId node, bool up) {
   if (!trial_ || trial_->is_drill()) return act([&] { protocol_.set_up(node, up); });
   Health changed = health();
   changed.down[node] = !up;
-  start_test(trial_->kind, changed);
-}
-
-void ReplicationTopologyComparison::start_test(TrialKind kind, const Health& health) {
-  start_trial({kind, switches_[static_cast<std::size_t>(kind)]}, health);
+  start_trial({trial_->kind}, changed);
 }
 
 void ReplicationTopologyComparison::start_drill() {
@@ -97,7 +93,15 @@ void ReplicationTopologyComparison::start_drill() {
 }
 
 void ReplicationTopologyComparison::start_trial(const Trial& trial, const Health& health) {
-  use_clusters(world_for(trial, world_), rules_for(trial, rules_), health);
+  World world = world_;
+  world.regions = false;
+  world.site = World::Site::one_city;
+  if (trial.kind == TrialKind::geography)
+    world.site = ben_in_ == City::tokyo ? World::Site::tokyo : World::Site::new_york;
+  Rules rules = rules_;
+  rules.allows_stale_reads = trial.kind == TrialKind::reads && reads_see_ == Reads::stale;
+  rules.holds_copies = trial.is_drill();
+  use_clusters(world, rules, health);
   trial_ = trial;
   act([&] { send_requests(trial, protocol_); });
 }

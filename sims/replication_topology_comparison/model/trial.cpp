@@ -90,20 +90,6 @@ bool contradicts_rating(const Trial& trial, const TrialResults& results, Topolog
 
 }  // namespace
 
-World world_for(const Trial& trial, World world) {
-  world.regions = false;
-  world.site = World::Site::one_city;
-  if (trial.kind == TrialKind::geography) world.site = World::Site::tokyo;
-  if (trial.is_switched(TrialKind::geography)) world.site = World::Site::new_york;
-  return world;
-}
-
-Rules rules_for(const Trial& trial, Rules rules) {
-  rules.allows_stale_reads = trial.is_switched(TrialKind::reads);
-  rules.holds_copies = trial.is_drill();
-  return rules;
-}
-
 void send_requests(const Trial& trial, Clusters& clusters) {
   if (trial.drill == Drill::held) clusters.release_awaited_copies();
   for (const Topology topology : all_topologies) {

@@ -15,9 +15,6 @@ enum class TrialKind : std::uint8_t { latency, reads, conflicts, geography };
 inline constexpr std::array all_trials{TrialKind::latency, TrialKind::reads, TrialKind::conflicts,
                                        TrialKind::geography};
 
-/// The switch of the read test or the geography test.
-enum class SwitchPosition : std::uint8_t { first, second };
-
 /// A crash drill is the latency test with a slow network. The reader's crashes act on its write.
 enum class Drill : std::uint8_t {
   none,
@@ -28,19 +25,13 @@ enum class Drill : std::uint8_t {
 
 struct Trial {
   TrialKind kind = TrialKind::latency;
-  SwitchPosition position = SwitchPosition::first;
   Drill drill = Drill::none;
   bool is_crash_due = false;  // nodes 1 and 2 crash as soon as the write is acknowledged
 
   bool is_drill() const { return drill != Drill::none; }
-  bool is_switched(TrialKind row) const {
-    return kind == row && position == SwitchPosition::second;
-  }
   bool is_timed() const { return kind == TrialKind::latency || kind == TrialKind::geography; }
 };
 
-World world_for(const Trial& trial, World world);
-Rules rules_for(const Trial& trial, Rules rules);
 void send_requests(const Trial& trial, Clusters& clusters);
 
 /// What one database did in a trial, so far.

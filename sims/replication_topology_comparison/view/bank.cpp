@@ -332,10 +332,6 @@ class Bank : Diagram {
                  fill(texts::rejections[static_cast<int>(rejection->why) - 1],
                       {{"name", name_of_client(World::is_in_region_b(node) ? 0 : 1)}}),
                  Color::bad, is_alone_ ? width : 0);
-    } else if (is_root && board_.shows(Part::roles) && !clusters_.has_had_crash()) {
-      draw_label(board_, aside, texts::role_of_leader, Color::lead, width);
-      draw_label(board_, below(bounds_of(2), 1.1f) + Point{nodes_.pitch / 2, 0},
-                 texts::role_of_replicas, Color::down);
     } else if (shape_ == Shape::tree ||
                (shape_ == Shape::regions && node == 0 && receipts_[0].is_gone)) {
       const Text part = part_in_deposit(clusters_, topology_, node);

@@ -47,6 +47,7 @@ class Panel : Diagram {
     // Messages between peers cross other nodes, so they pass behind them.
     if (topology_ == Topology::leaderless) draw_messages();
     for (const NodeId node : World::all) draw_node(node);
+    for (const NodeId node : World::all) draw_node_badge(node);
     if (style_.shows_whose) {
       client = draw_client_deposit(0);
       draw_client_deposit(1);
@@ -63,8 +64,6 @@ class Panel : Diagram {
 
  private:
   bool is_testing(TrialKind kind) const { return trial_ && trial_->kind == kind; }
-  // Such tokens have room for only their numbers.
-  bool has_small_tokens() const { return radius_ < 1.5f * em_; }
 
   // The room for a result. It is always kept, so that no node moves when one appears.
   Box foot() const {
@@ -263,14 +262,16 @@ class Panel : Diagram {
     if (model_.is_doomed(node) && is_highlighted_)
       board_.disc(seats_[node] + Point{0, 0.1f * radius_}, 1.24f * radius_,
                   {0, board_.hue(Color::bad).fill, 0.16f * em_});
-    const int reads = clusters_.reads_served(topology_, node);
-    if (trial_ && trial_->is_timed() && !trial_->is_drill()) server.value.clear();
-    if (is_testing(TrialKind::reads)) server.value = fill(texts::times_read, {{"count", reads}});
+    if (trial_ && trial_->kind != TrialKind::conflicts && !trial_->is_drill()) server.value.clear();
     draw_server(board_, server);
-    if (reads > 0 && has_small_tokens()) draw_read_count(node, reads);
+  }
+
+  // How many reads the node has served, or a tick if it has the write.
+  void draw_node_badge(NodeId node) const {
+    if (const int reads = clusters_.reads_served(topology_, node)) draw_read_count(node, reads);
     // A test's result doesn't depend on who has the write by now.
     const bool is_test = trial_ && !trial_->is_drill();
-    if (is_test || is_miniature_ || style_.shows_whose || !ledger_.has_tick(node)) return;
+    if (is_test || style_.shows_whose || !ledger_.has_tick(node)) return;
     draw_badge(board_, Icon::check, seats_[node] + Point{outer_side(node), -1} * (0.76f * radius_),
                std::max(0.45f * em_, 0.33f * radius_), Color::write);
   }
@@ -365,7 +366,8 @@ class Panel : Diagram {
     const auto [headline, reason, tone] = topology_sim::panel_words(model_, topology_);
     const bool has_bar = trial_ && !is_testing(TrialKind::conflicts);
     Box rest = foot();
-    const bool needs_balances = has_small_tokens() && !has_bar && !database_.writes().empty();
+    const bool has_small_tokens = radius_ < 1.5f * em_;  // with room for only their numbers
+    const bool needs_balances = has_small_tokens && !has_bar && !database_.writes().empty();
     if (needs_balances) draw_balances(cut_top(rest, 1.25f * em_).center());
     if (!headline.in_full.empty()) {
       const Box line = cut_top(rest, 1.2f * em_);

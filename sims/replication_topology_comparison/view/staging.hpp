@@ -14,8 +14,7 @@ enum class Part {
   ben,     ///< a second customer
   cable,   ///< two regions, and the cable between them
   cities,  ///< New York and Tokyo
-  merges,  ///< the rules for merging two versions
-  roles    ///< what the leader and its replicas did with a deposit
+  merges   ///< the rules for merging two versions
 };
 
 }  // namespace microsims::topology_scene

@@ -245,6 +245,19 @@ TEST_CASE("A mode that a goal leaves behind is named wherever it affects a resul
   }
 }
 
+TEST_CASE("The second goal starts in a mode in which it can be won, and names it",
+          "[replication-topology-comparison][goals]") {
+  for (const auto& mode : texts::modes) {
+    INFO(mode.id);
+    GoalFigure figure;
+    figure.play(phrase({"goal-survive replication=", mode.id, " crash-two goal-lose"}));
+    CHECK(figure.said().find(replication_label(figure.model().rules()).view()) !=
+          std::string::npos);
+    figure.play("node-1=false node-2=false");
+    CHECK(figure.has_won());
+  }
+}
+
 TEST_CASE("The second goal takes a failover to a node without the write",
           "[replication-topology-comparison][goals]") {
   check_routes(
@@ -257,6 +270,7 @@ TEST_CASE("The second goal takes a failover to a node without the write",
        {"node-2=false,node-3=false,node-1=false", texts::goal_still_on_disk},
        {"node-1=false,node-1=true", texts::goal_leader_has_it},
        {"node-1=false,node-1=true node-1=false node-1=true", texts::goal_lost_alone},
+       {"replication=majority", texts::goal_cannot_lose},
        {"replication=majority node-1=false", texts::goal_cannot_lose},
        {"test-conflicts", texts::goal_elsewhere}},
       texts::goal_lost_alone, texts::goal_lost_with_copy);
