@@ -148,13 +148,13 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   } else if (!picture.preview() && invites_comparison(model)) {
     offer_comparison(board, box);
   } else if (shown.outcome().change.kind == Kind::vnodes && shown.turnover().moved > 0) {
-    draw_note(board, below(box, 0.2f), texts::one_time_cost, Align::center, width + board.em());
+    const Box place =
+        board.box_at(below(box, 0), board.measure(texts::one_time_cost, {.is_bold = false}));
+    if (board.is_free(place)) draw_note(board, place.center(), texts::one_time_cost);
   }
   if (model.is_load_goal() && shown.sample().losses.worst != 0) {
     write_worst_loss(board, shown, box);
-  } else if (model.counts_sample()) {
-    draw_note(board, above(box, 0.2f), texts::dots_are_keys, Align::center, width + board.em());
-  } else {
+  } else if (!model.counts_sample()) {
     // On one line, this would touch the keys of a small ring.
     const Box name = draw_note(board, above(box, 0.2f), texts::hash_space);
     draw_note(board, above(name, -0.1f), "0–360°");

@@ -52,11 +52,11 @@ constexpr Plans wide_plans{
                   .piles = {.x = 650, .y = 48, .width = 348, .height = 454}}};
 constexpr Plans narrow_plans{
     .figure = {.radius = {120, 146},
-               .sampled_radius = {120, 126},
+               .sampled_radius = {120, 146},
                .token = 15,
                .left = 4,
                .legend_width = 84,
-               .right = 2,
+               .right = 5,
                .legend_row = 17},
     .alone = {.dial = {.center = {195, 205}, .radius = 136, .token = 19},
               .zone = narrow_board,

@@ -305,6 +305,17 @@ TEST_CASE("The summary has the last change first, and the nodes in clockwise ord
   CHECK(rows == "A 28° 2; E 76° 2; B 106° 1; F 214° 2; C 272° 1; D 353° 2; ");
 }
 
+TEST_CASE("The slider's count of migrated keys is called a one-time cost",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    figure.use("vnodes=50");
+    CHECK(figure.shows(figure_words::one_time_cost));
+    figure.use("add-node");
+    CHECK_FALSE(figure.shows(figure_words::one_time_cost));
+  }
+}
+
 TEST_CASE("No goal shrinks the ring", "[consistent-hash-ring]") {
   for (const ImVec2 size : {ImVec2{335, 352}, {358, 450}, {600, 336}, {688, 490}, {1000, 760}}) {
     HeldRing ring{"", size};

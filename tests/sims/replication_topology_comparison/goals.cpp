@@ -242,6 +242,11 @@ TEST_CASE("A mode that a goal leaves behind is named wherever it affects a resul
     }
     figure.tap("replication=asynchronous");
     CHECK(figure.shows(texts::choose_row));
+    // This mode has the longest name.
+    figure.play("replication=semi-synchronous test-geography");
+    CHECK(figure.shows(texts::mode_semi_synchronous));
+    figure.play("node-2=false,node-3=false,node-4=false,node-5=false");
+    CHECK(figure.shows(texts::mode_semi_synchronous));
   }
 }
 
