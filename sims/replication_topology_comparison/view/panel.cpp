@@ -367,7 +367,9 @@ class Panel : Diagram {
     const bool has_bar = trial_ && !is_testing(TrialKind::conflicts);
     Box rest = foot();
     const bool has_small_tokens = radius_ < 1.5f * em_;  // with room for only their numbers
-    const bool needs_balances = has_small_tokens && !has_bar && !database_.writes().empty();
+    const bool is_blocked = trial_ && model_.results()[static_cast<int>(topology_)].is_blocked();
+    const bool needs_balances =
+        has_small_tokens && !has_bar && !is_blocked && !database_.writes().empty();
     if (needs_balances) draw_balances(cut_top(rest, 1.25f * em_).center());
     if (!headline.in_full.empty()) {
       const Box line = cut_top(rest, 1.2f * em_);

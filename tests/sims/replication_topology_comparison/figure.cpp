@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <optional>
+#include <utility>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -89,7 +90,10 @@ class AuditedFigure : public play::Figure {
     }
     if (is_listed(id, "drop,delay,duplicate")) has_had_fault_ = true;
     const bool starts_afresh = id.starts_with("goal-") || (id == "leave-goal" && was_in_drill_);
-    const bool is_setting = is_listed(id, "conflicts,replication,w,write-to-all");
+    // A tap on the mode that is already chosen changes nothing.
+    const std::string mode{session().find("replication")->chosen()};
+    const bool is_new_mode = std::exchange(mode_, mode) != mode;
+    const bool is_setting = is_new_mode || is_listed(id, "conflicts,w,write-to-all");
     const auto& model = play::model_of<ReplicationTopologyComparison>(session());
     was_in_drill_ = model.drill() != Drill::none;
     if (is_in_trial()) {
@@ -237,6 +241,7 @@ class AuditedFigure : public play::Figure {
   std::array<SeenPanel, 3> panels_;
   PerPanel deposited_{};
   std::vector<int> down_;
+  std::string mode_{session().find("replication")->chosen()};
   bool has_had_fault_ = false;
   bool was_in_drill_ = false;
 };
