@@ -152,9 +152,8 @@ Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison&
 }
 
 Status count_acknowledgments(const Clusters& clusters) {
-  const std::size_t deposits = clusters.deposits(Topology::leaderless).size();
-  if (deposits == 0) return {};
-  return tasks::note(deposits == 1 ? texts::ghost_progress : texts::ghost_progress_both,
+  if (clusters.deposits(Topology::leaderless).empty()) return {};
+  return tasks::note(texts::ghost_progress_both,
                      {{"ann", receipt_of(clusters, Topology::leaderless, 0).acks},
                       {"ben", receipt_of(clusters, Topology::leaderless, 1).acks}});
 }

@@ -459,11 +459,8 @@ double ConsistentHashRing::time_scale() const {
 void ConsistentHashRing::note_handover() {
   if (settings_.vnodes > 1 || settings_.has_limit()) return;
   Change& change = outcome_.change;
-  const bool has_left = change.kind == Kind::left;
-  const Arc arc = arc_of(has_left ? compared_.before : ring_, change.node);
-  change.neighbor = arc.neighbor;
-  change.handover = {.start = arc.start, .end = arc.end, .from = arc.neighbor, .to = change.node};
-  if (has_left) std::swap(change.handover->from, change.handover->to);
+  change.handover = arc_of(change.kind == Kind::left ? compared_.before : ring_, change.node);
+  change.neighbor = change.handover->neighbor;
 }
 
 // Counts each node's keys as they are right now.

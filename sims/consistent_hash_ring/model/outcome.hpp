@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-#include "partition/ring.hpp"
+#include "consistent_hash_ring/model/placements.hpp"
 #include "stage/model/record.hpp"
 
 namespace microsims::ring_sim {
@@ -61,14 +61,6 @@ struct Key {
 /// unless it is 0.
 std::vector<Key> placed_keys(const distributed::Ring& ring, double bound, std::size_t count);
 
-/// An arc that changed hands.
-struct Handover {
-  Hash start;
-  Hash end;
-  NodeId from;
-  NodeId to;
-};
-
 /// The last thing that changed the ring.
 struct Change {
   enum class Kind { none, joined, left, placed, vnodes, bound };
@@ -78,7 +70,7 @@ struct Change {
   NodeId node = 0;
   int moved = 0;  // keys that migrate as a result
   /// Its arc, and the next node clockwise. There are none with virtual nodes or a load limit.
-  std::optional<Handover> handover{};
+  std::optional<Arc> handover{};
   NodeId neighbor = 0;
 
   // If it joined or left.

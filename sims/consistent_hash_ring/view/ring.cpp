@@ -118,11 +118,6 @@ int RingPicture::migrated_keys() const {
   return count;
 }
 
-std::optional<Handover> RingPicture::handover() const {
-  const bool is_shown = outcome_.change.is_membership() || board_.shows(Part::newcomer);
-  return is_shown && lifted_ == 0 ? outcome_.change.handover : std::nullopt;
-}
-
 void RingPicture::draw_arrow(float from, float sweep, ImU32 color) const {
   const float width = dial_.band(), head = 1.7f * width / dial_.radius;
   const float start = from + 0.6f * width / dial_.radius, neck = from + sweep - head;
@@ -175,7 +170,8 @@ void RingPicture::draw_arcs(const distributed::Ring& ring) const {
 }
 
 void RingPicture::draw_band() const {
-  if (const auto arc = handover())
+  const bool shows_handover = outcome_.change.is_membership() || board_.shows(Part::newcomer);
+  if (const auto& arc = outcome_.change.handover; arc && shows_handover && lifted_ == 0)
     draw_glow(angle_of(arc->start), angle_of(arc->end - arc->start), Color::write);
   if (probe_ && board_.shows(Part::rule))
     draw_glow(angle_of(probe_->point), angle_of(probe_->distance()), Color::read);

@@ -60,8 +60,6 @@ class RingPicture {
   const std::optional<Probe>& probe() const { return probe_; }
   /// How many keys a story's scene counts as moved by the last change.
   int migrated_keys() const;
-  /// The arc to highlight.
-  std::optional<Handover> handover() const;
 
  private:
   void place_tokens();

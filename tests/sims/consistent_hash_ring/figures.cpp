@@ -92,7 +92,11 @@ TEST_CASE("The piles and the arc say what a change moved", "[consistent-hash-rin
     REQUIRE(arc);
     for (const Key& key : sim.outcome().keys) {
       CHECK(key.migrates() == (key.point - arc->start < arc->end - arc->start));
-      if (key.migrates()) CHECK((key.from == arc->from && key.owner == arc->to));
+      if (!key.migrates()) continue;
+      const Change& last = sim.outcome().change;
+      const bool has_left = last.kind == Kind::left;
+      CHECK(key.from == (has_left ? last.node : arc->neighbor));
+      CHECK(key.owner == (has_left ? arc->neighbor : last.node));
     }
   }
   set(sim, "vnodes", "2");
