@@ -95,11 +95,17 @@ std::string moment_link(const Sim& sim, const play::Draw& draw) {
   }
   if (draw(2) == 0) {
     Session author{sim, 1};
+    InitialSettings chosen;
     for (const std::string& id : ids) {
       const Control& control = *author.find(id);
       if (draw(static_cast<std::uint32_t>(ids.size())) > 1 || !control.is_enabled()) continue;
       use(author, control, draw);
-      (void)SessionBuilder{session}.set_initial(id, text_of(author.find(id)->value()));
+      chosen.set(id, text_of(author.find(id)->value()));
+    }
+    // A page applies its URL in this order, and one setting can undo another.
+    for (const Control* control : author.run().controls_as_declared()) {
+      if (const auto text = chosen.value_of(control->id))
+        (void)SessionBuilder{session}.set_initial(control->id, *text);
     }
   }
   for (std::uint32_t i = draw(9) + 2; i > 0; --i) {
