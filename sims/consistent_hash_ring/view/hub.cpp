@@ -62,9 +62,9 @@ Box write_counter(Board& board, const ConsistentHashRing& model, Point at, float
   if (slash != first.npos) first.resize(slash + 2);
   Type type = board.shrunk_to_fit(first, width,
                                   {Size::heading, has_moved ? board.hue(Color::write).text : 0});
+  const bool wraps = !board.fits(first, width + board.em(), type);
+  if (wraps && slash != first.npos) first.replace(slash, 1, "\u00a0");
   type.width = width + board.em();
-  if (slash != first.npos && !board.fits(first, type.width, type))
-    first.replace(slash, 1, "\u00a0");
   const float rest = second.empty() ? 0 : board.measure(second, type).y;
   Box box = board.text(at - Point{0, rest / 2}, first, type);
   if (!second.empty()) box.height += board.text(below(box, 0), second, type).height;
@@ -138,8 +138,7 @@ void draw_counter(Board& board, const ConsistentHashRing& model, const RingPictu
   // During a drag, it counts what the drop would move.
   const ConsistentHashRing& shown = picture.shown();
   const Dial& dial = picture.dial();
-  float keys = model.counts_sample() ? 9.2f : 8.2f;  // their room on both sides, in ems
-  if (model.is_load_goal()) keys = 4.5f;
+  const float keys = model.is_load_goal() ? 4.5f : 8.2f;  // their room on both sides, in ems
   const float width = 2 * dial.radius - keys * board.em();
   const Box box = write_counter(board, shown, dial.center - Point{0, 0.2f * board.em()}, width);
   if (const NodeId node = picture.waiting()) {

@@ -316,6 +316,17 @@ TEST_CASE("The slider's count of migrated keys is called a one-time cost",
   }
 }
 
+TEST_CASE("The counter never breaks before its slash", "[consistent-hash-ring]") {
+  for (int height = 352; height <= 520; height += 8) {
+    play::Figure figure{"consistent-hash-ring", "", {358, static_cast<float>(height)}};
+    figure.use("vnodes=50");
+    for (const std::string& label : figure.labels()) {
+      INFO(height << ": " << label);
+      CHECK_FALSE(label.starts_with('/'));
+    }
+  }
+}
+
 TEST_CASE("No goal shrinks the ring", "[consistent-hash-ring]") {
   for (const ImVec2 size : {ImVec2{335, 352}, {358, 450}, {600, 336}, {688, 490}, {1000, 760}}) {
     HeldRing ring{"", size};
