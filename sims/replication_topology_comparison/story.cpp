@@ -119,11 +119,9 @@ Status last_write_wins_goal(const Attempt& attempt, const ReplicationTopologyCom
   if (was_reset(attempt)) return tasks::lost(texts::changed_settings);
   if (!banks.has_only_the_race()) return tasks::lost(texts::other_deposits);
   if (banks.moving()) return tasks::note(texts::race_running);
-  return banks.has_finished_race() &&
-                 banks.outcome(Topology::leaderless) == TopologyOutcome::overwritten &&
-                 banks.ledger(Topology::leaderless).acknowledged_losses() > 0
-             ? tasks::won(texts::last_write_wins_result)
-             : Status{};
+  const bool has_broken_promise = banks.ledger(Topology::leaderless).acknowledged_losses() > 0;
+  if (!banks.has_finished_race() || !has_broken_promise) return {};
+  return tasks::won(texts::last_write_wins_result);
 }
 
 Status crdt_goal(const Attempt& attempt, const ReplicationTopologyComparison& banks) {
@@ -154,9 +152,8 @@ Status outlive_goal(const Attempt& attempt, const ReplicationTopologyComparison&
 }
 
 Status count_acknowledgments(const Clusters& clusters) {
-  const std::size_t deposits = clusters.deposits(Topology::leaderless).size();
-  if (deposits == 0) return {};
-  return tasks::note(deposits == 1 ? texts::ghost_progress : texts::ghost_progress_both,
+  if (clusters.deposits(Topology::leaderless).empty()) return {};
+  return tasks::note(texts::ghost_progress_both,
                      {{"ann", receipt_of(clusters, Topology::leaderless, 0).acks},
                       {"ben", receipt_of(clusters, Topology::leaderless, 1).acks}});
 }
@@ -227,7 +224,6 @@ const tasks::Story& replication_topology_comparison_story() {
       .steps = {{.texts = texts::tasks::write(),
                  .controls = "ann-to-*",
                  .shows = show(Layout::bank),
-                 .shows_once_won = parts(Part::roles),
                  .goal = goal<write_goal>,
                  .solution = "ann-to-1 ..."},
                 {.texts = texts::tasks::crash(),

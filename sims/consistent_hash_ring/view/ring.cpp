@@ -5,7 +5,6 @@
 
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/texts.hpp"
-#include "consistent_hash_ring/view/drag.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_sim {
@@ -36,7 +35,8 @@ RingPicture::RingPicture(Board& board, const ConsistentHashRing& model, const Di
   if (board.shows(Part::movable) || board.has_layout(Layout::specified)) offer_drags();
   // A figure needs no spare node, unless its author has left out Add Node.
   const bool needs_spare = !board.canvas().is_figure || !board.offers({"add-node", {}});
-  if (needs_spare && labels_keys_ && board.allows({placement_id(model.spare(), 0), {}})) {
+  if (needs_spare && labels_keys_ && !tokens_.empty() &&
+      board.allows({placement_id(model.spare(), 0), {}})) {
     spare_ = {model.spare(), 0, 0, 0, dock};
     offer_drag(*spare_);
   }
@@ -62,8 +62,8 @@ void RingPicture::place_tokens() {
   std::vector<float> angles;
   const auto place = [&](const distributed::Node& node) {
     for (unsigned index = 0; index < (model_.settings().vnodes == 2 ? 2U : 1U); ++index) {
-      angles.push_back(angle_of(model_.home_of(node, index)));
-      tokens_.push_back({node.id, index, angles.back(), 0});
+      tokens_.push_back({node.id, index, model_.home_of(node, index), 0});
+      angles.push_back(angle_of(tokens_.back().hash));
     }
   };
   for (const distributed::Node& node : model_.nodes()) place(node);
@@ -101,13 +101,9 @@ Box RingPicture::tag_at(float angle, std::size_t key) const {
 
 void RingPicture::offer_drag(Token& token) {
   if (!board_.offers({placement_id(token.node, token.index), {}})) return;
-  const TokenDrag drag = drag_token(board_, model_, dial_, token.node, token.index, token.at);
-  token.at = drag.at;
-  token.is_movable = true;
-  token.is_lifted = drag.is_lifted;
-  token.is_dragged = drag.is_dragged;
-  if (drag.is_lifted) lifted_ = token.node;
-  if (drag.is_lifted && !drag.is_dragged) spots_ = drag.spots;
+  const TokenDrag drag = drag_token(board_, model_, dial_, token, tokens_);
+  if (token.is_lifted) lifted_ = token.node;
+  if (token.is_lifted && !token.is_dragged) spots_ = drag.spots;
   if (drag.degrees) preview_ = &model_.preview(token.node, token.index, *drag.degrees);
 }
 
@@ -120,11 +116,6 @@ int RingPicture::migrated_keys() const {
   int count = 0;
   for (const Key& key : outcome_.keys) count += has_migrated(key) && !outcome_.is_moving(key);
   return count;
-}
-
-std::optional<Handover> RingPicture::handover() const {
-  const bool is_shown = outcome_.change.is_membership() || board_.shows(Part::newcomer);
-  return is_shown && lifted_ == 0 ? outcome_.change.handover : std::nullopt;
 }
 
 void RingPicture::draw_arrow(float from, float sweep, ImU32 color) const {
@@ -179,12 +170,11 @@ void RingPicture::draw_arcs(const distributed::Ring& ring) const {
 }
 
 void RingPicture::draw_band() const {
-  if (const auto arc = handover())
+  const bool shows_handover = outcome_.change.is_membership() || board_.shows(Part::newcomer);
+  if (const auto& arc = outcome_.change.handover; arc && shows_handover && lifted_ == 0)
     draw_glow(angle_of(arc->start), angle_of(arc->end - arc->start), Color::write);
-  if (probe_ && board_.shows(Part::rule)) {
-    const Hash way = probe_->token - probe_->point;
-    draw_glow(angle_of(probe_->point), angle_of(way), Color::read);
-  }
+  if (probe_ && board_.shows(Part::rule))
+    draw_glow(angle_of(probe_->point), angle_of(probe_->distance()), Color::read);
   if (const auto index = model_.settings().followed()) {
     const Key& key = outcome_.keys[*index];
     draw_glow(angle_of(key.point), angle_of(key.distance()), Color::read);
@@ -294,7 +284,7 @@ void RingPicture::draw_probe() const {
   const NodeId owner = probe_->owner;
   const Hue hue = owner_hue(theme, owner);
   if (is_found && !board_.shows(Part::rule))
-    draw_arrow(angle_of(probe_->point), angle_of(probe_->token - probe_->point) * walked, hue.fill);
+    draw_arrow(angle_of(probe_->point), angle_of(probe_->distance()) * walked, hue.fill);
   const Box box = tag_at(key_angles_.back(), probe_->index);
   const bool is_owned = is_found && walked == 1;
   draw_stem(probe_->point, box, theme.text);
@@ -341,8 +331,8 @@ void RingPicture::draw() {
     if (token.is_lifted && preview_) continue;
     const bool is_here = model_.nodes().contains(token.node);
     const Pen::Scope noun = board_.as_noun(Color::idle);
-    board_.line({dial_.at(token.exact, dial_.radius - 0.7f * dial_.band()),
-                 dial_.at(token.exact, dial_.radius + 0.9f * dial_.band()),
+    board_.line({dial_.at(angle_of(token.hash), dial_.radius - 0.7f * dial_.band()),
+                 dial_.at(angle_of(token.hash), dial_.radius + 0.9f * dial_.band()),
                  dial_.at(token.angle, dial_.orbit())},
                 is_here ? board_.theme().text : board_.theme().rail, 0.3f * dial_.band());
   }

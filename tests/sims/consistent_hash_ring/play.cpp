@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
+#include <cmath>
 
 #include "../figure_play.hpp"
 #include "../has_sentence.hpp"
@@ -254,6 +255,21 @@ TEST_CASE("The numbers that prove the ring's lessons are drawn at every size",
   }
 }
 
+TEST_CASE("The bars of 10,000 keys have their standard deviation beside the expected one",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : {ImVec2{335, 352}, {358, 450}, {600, 336}, {688, 490}}) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    figure.use("vnodes=50");
+    double squares = 0;
+    for (const Pile& pile : play::model_of<ConsistentHashRing>(figure.session()).piles())
+      squares += (pile.owned() - 2000) * (pile.owned() - 2000);
+    // 2000 × √(4 / 251) for five nodes with 50 positions each.
+    CHECK(figure.shows(
+        fill(figure_words::deviation,
+             {{"measured", number_text(std::sqrt(squares / 5), 0)}, {"expected", 252}})));
+  }
+}
+
 TEST_CASE("A listener hears how many keys moved and why, once they have landed",
           "[consistent-hash-ring]") {
   play::Figure figure{"consistent-hash-ring"};
@@ -287,6 +303,28 @@ TEST_CASE("The summary has the last change first, and the nodes in clockwise ord
   std::string rows;
   for (const auto& row : summary.table.rows) append(rows, {row[0], " ", row[1], " ", row[2], "; "});
   CHECK(rows == "A 28° 2; E 76° 2; B 106° 1; F 214° 2; C 272° 1; D 353° 2; ");
+}
+
+TEST_CASE("The slider's count of migrated keys is called a one-time cost",
+          "[consistent-hash-ring]") {
+  for (const ImVec2 size : figure_boards) {
+    play::Figure figure{"consistent-hash-ring", "", size};
+    figure.use("vnodes=50");
+    CHECK(figure.shows(figure_words::one_time_cost));
+    figure.use("add-node");
+    CHECK_FALSE(figure.shows(figure_words::one_time_cost));
+  }
+}
+
+TEST_CASE("The counter never breaks before its slash", "[consistent-hash-ring]") {
+  for (int height = 352; height <= 520; height += 8) {
+    play::Figure figure{"consistent-hash-ring", "", {358, static_cast<float>(height)}};
+    figure.use("vnodes=50");
+    for (const std::string& label : figure.labels()) {
+      INFO(height << ": " << label);
+      CHECK_FALSE(label.starts_with('/'));
+    }
+  }
 }
 
 TEST_CASE("No goal shrinks the ring", "[consistent-hash-ring]") {

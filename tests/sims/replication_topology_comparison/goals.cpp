@@ -219,7 +219,7 @@ TEST_CASE("A crash goal keeps the settings, and gives its panel most of a phone'
   GoalFigure figure{"?topology=leaderless&replication=semi-synchronous&w=2", play::phone_figure};
   figure.play("goal-lose");
   CHECK(figure.model().rules().replication == Replication::semi_synchronous);
-  CHECK(figure.shows(fill(texts::why_copies, {{"count", 2}})));
+  CHECK(figure.shows(fill(texts::why_copies, {{"mode", texts::mode_semi_synchronous}})));
   CHECK(figure.model().rules().w == 2);
   CHECK_FALSE(figure.session().find("topology")->is_enabled());
   const auto judged =
@@ -227,6 +227,40 @@ TEST_CASE("A crash goal keeps the settings, and gives its panel most of a phone'
   CHECK(std::ranges::count(judged, "$100") == 2);
   CHECK(std::ranges::count(judged, "$0") == 3);
   CHECK(std::ranges::count(judged, texts::topology_multi_leader.view()) == 0);
+}
+
+TEST_CASE("A mode that a goal leaves behind is named wherever it affects a result",
+          "[replication-topology-comparison][goals]") {
+  for (const ImVec2 size : {play::laptop_figure, play::phone_figure}) {
+    GoalFigure figure{"", size};
+    figure.play("goal-survive replication=synchronous");
+    for (const char* move : {"leave-goal", "clear-run", "goal-compare", "test-geography",
+                             "node-5=false", "test-conflicts", "simulate-write"}) {
+      INFO(move << " at " << size.x);
+      figure.play(move);
+      CHECK(figure.shows(texts::mode_synchronous));
+    }
+    figure.tap("replication=asynchronous");
+    CHECK(figure.shows(texts::choose_row));
+    // This mode has the longest name.
+    figure.play("replication=semi-synchronous test-geography");
+    CHECK(figure.shows(texts::mode_semi_synchronous));
+    figure.play("node-2=false,node-3=false,node-4=false,node-5=false");
+    CHECK(figure.shows(texts::mode_semi_synchronous));
+  }
+}
+
+TEST_CASE("The second goal starts in a mode in which it can be won, and names it",
+          "[replication-topology-comparison][goals]") {
+  for (const auto& mode : texts::modes) {
+    INFO(mode.id);
+    GoalFigure figure;
+    figure.play(phrase({"goal-survive replication=", mode.id, " crash-two goal-lose"}));
+    CHECK(figure.said().find(replication_label(figure.model().rules()).view()) !=
+          std::string::npos);
+    figure.play("node-1=false node-2=false");
+    CHECK(figure.has_won());
+  }
 }
 
 TEST_CASE("The second goal takes a failover to a node without the write",
@@ -241,6 +275,7 @@ TEST_CASE("The second goal takes a failover to a node without the write",
        {"node-2=false,node-3=false,node-1=false", texts::goal_still_on_disk},
        {"node-1=false,node-1=true", texts::goal_leader_has_it},
        {"node-1=false,node-1=true node-1=false node-1=true", texts::goal_lost_alone},
+       {"replication=majority", texts::goal_cannot_lose},
        {"replication=majority node-1=false", texts::goal_cannot_lose},
        {"test-conflicts", texts::goal_elsewhere}},
       texts::goal_lost_alone, texts::goal_lost_with_copy);
