@@ -1,20 +1,10 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
-#include <algorithm>
-#include <catch2/catch_test_macros.hpp>
-#include <map>
-#include <set>
 #include <span>
 
-#include "../figure_play.hpp"
-#include "../has_sentence.hpp"
-#include "../sanitized.hpp"
-#include "../task_walk.hpp"
+#include "../by_hand.hpp"
 #include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
-#include "random/distributions.hpp"
-#include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 

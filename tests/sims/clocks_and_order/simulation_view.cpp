@@ -1,35 +1,13 @@
 // Plays the Simulation view by hand.
 
-#include <algorithm>
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../has_sentence.hpp"
-#include "../sanitized.hpp"
-#include "../task_walk.hpp"
+#include "../by_hand.hpp"
 #include "clocks_and_order/model/model.hpp"
 #include "clocks_and_order/texts.hpp"
-#include "random/distributions.hpp"
 
 namespace microsims::clocks_by_hand {
-namespace {
 
 namespace texts = clocks_and_order_texts;
 using play::HasSentence;
-
-void make_moves(play::Figure& figure, std::initializer_list<const char*> targets) {
-  for (const char* target : targets) {
-    figure.tap(target);
-    figure.settle();
-  }
-}
-
-void change_and_settle(play::Figure& figure, std::string_view setting) {
-  figure.change(setting);
-  figure.settle();
-}
-
-}  // namespace
 
 TEST_CASE("Clocks: the three things to try work in order", "[clocks-and-order]") {
   play::Figure figure{"clocks-and-order"};

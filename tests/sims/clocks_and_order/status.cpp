@@ -1,21 +1,13 @@
 // The status line must answer the last move, and be true after unusual ones.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../status_after.hpp"
+#include "../by_hand.hpp"
 #include "clocks_and_order/texts.hpp"
 
 namespace microsims::clocks_and_order_status {
-namespace {
 
 namespace texts = clocks_and_order_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("clocks-and-order", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"clocks-and-order"};
 
 TEST_CASE("Clocks: TrueTime is said to postpone the next editor's save", "[clocks-and-order]") {
   CHECK_THAT(after("stamp=truetime save-1 ... save-2 ..."), HasSentence(texts::postponed));

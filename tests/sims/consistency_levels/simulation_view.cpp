@@ -1,30 +1,12 @@
 // Plays the Simulation view by hand.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../has_sentence.hpp"
+#include "../by_hand.hpp"
 #include "consistency_levels/texts.hpp"
 
 namespace microsims::consistency_by_hand {
-namespace {
 
 namespace texts = consistency_levels_texts;
 using play::HasSentence;
-
-void make_moves(play::Figure& figure, std::initializer_list<const char*> targets) {
-  for (const char* target : targets) {
-    figure.tap(target);
-    figure.settle();
-  }
-}
-
-void change_and_settle(play::Figure& figure, std::string_view setting) {
-  figure.change(setting);
-  figure.settle();
-}
-
-}  // namespace
 
 TEST_CASE("Consistency Levels: a blocked read names the write that it waits for",
           "[consistency-levels]") {

@@ -1,35 +1,14 @@
 // The status line must answer the last move, and be true after unusual ones.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../sanitized.hpp"
-#include "../status_after.hpp"
+#include "../by_hand.hpp"
 #include "consistency_levels/model/model.hpp"
 #include "consistency_levels/texts.hpp"
-#include "random/distributions.hpp"
 
 namespace microsims::consistency_levels_status {
-namespace {
 
 namespace texts = consistency_levels_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("consistency-levels", script);
-}
-
-// Whether the record has such a mark at or after the last command.
-bool is_news(const Model& model, std::string_view id) {
-  const auto& marks = model.record().marks();
-  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
-    if (mark->id == id) return true;
-    if (mark->command) break;
-  }
-  return false;
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"consistency-levels"};
 
 TEST_CASE("Consistency Levels: a cut, a heal and a delivery are answered", "[consistency-levels]") {
   CHECK_THAT(after("cut=true"), HasSentence(texts::is_cut));
@@ -133,7 +112,7 @@ TEST_CASE("Consistency Levels: every violation is mentioned", "[consistency-leve
                                    ConsistencyLevels::deliver_id(from, to)};
       if (session.press(moves[distributed::uniform_below(rng, 4)])) continue;
       REQUIRE_FALSE(session.advance(play::long_enough));
-      if (!is_news(session.model(), "level-broken")) continue;
+      if (!play::is_news(session.model(), "level-broken")) continue;
       ++violations;
       INFO(play::link_to(session));
       CHECK_THAT(play::narrated(session).prompt(),

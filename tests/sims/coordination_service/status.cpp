@@ -1,25 +1,14 @@
 // The status line answers each move, and claims only what is true of the run.
 
-#include <algorithm>
-#include <catch2/catch_test_macros.hpp>
-
-#include "../sanitized.hpp"
-#include "../status_after.hpp"
+#include "../by_hand.hpp"
 #include "coordination_service/model/model.hpp"
 #include "coordination_service/texts.hpp"
-#include "random/distributions.hpp"
 
 namespace microsims::coordination_service_status {
-namespace {
 
 namespace key = coordination_service_texts;
 using play::HasSentence;
-
-std::string after(const std::string& script) {
-  return play::status_after("coordination-service", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"coordination-service"};
 
 TEST_CASE("Distributed Locks: a late write that fencing can't stop is explained",
           "[coordination-service]") {

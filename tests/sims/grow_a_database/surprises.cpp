@@ -1,24 +1,14 @@
 // The status line explains what a student would ask about first, and the suggestions reach their lessons.
 
-#include <catch2/catch_test_macros.hpp>
-#include <set>
-
-#include "../status_after.hpp"
+#include "../by_hand.hpp"
 #include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/texts.hpp"
-#include "random/distributions.hpp"
 
 namespace microsims::grow_a_database_surprises {
-namespace {
 
 namespace key = grow_a_database_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("grow-a-database", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"grow-a-database"};
 
 TEST_CASE("Grow a Database: it says why twice the cores don't halve the load",
           "[grow-a-database]") {

@@ -1,24 +1,14 @@
 // The status line must answer the last move, and be true after unusual ones.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../status_after.hpp"
-#include "../wander.hpp"
+#include "../by_hand.hpp"
 #include "isolation_levels/model/model.hpp"
 #include "isolation_levels/texts.hpp"
 
 namespace microsims::isolation_levels_status {
-namespace {
 
 namespace texts = isolation_levels_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("isolation-levels", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"isolation-levels"};
 
 TEST_CASE("Isolation Levels: a commit reports the write that was waiting for it",
           "[isolation-levels]") {

@@ -1,21 +1,13 @@
 // The status line answers each move, and claims only what is true of the run.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../status_after.hpp"
+#include "../by_hand.hpp"
 #include "leader_election/texts.hpp"
 
 namespace microsims::leader_election_status {
-namespace {
 
 namespace key = leader_election_texts;
 using play::HasSentence;
-
-std::string after(const std::string& script) {
-  return play::status_after("leader-election", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"leader-election"};
 
 TEST_CASE(
     "Leader Election: Bully is described without majorities or announcements that weren't made",

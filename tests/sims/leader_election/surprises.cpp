@@ -1,13 +1,8 @@
 // The status line explains what a student would ask about first, and the suggestions reach their lessons.
 
-#include <catch2/catch_test_macros.hpp>
-#include <map>
-
-#include "../status_after.hpp"
-#include "../wander.hpp"
+#include "../by_hand.hpp"
 #include "leader_election/narrator/captions.hpp"
 #include "leader_election/texts.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::leader_election_surprises {
 namespace {

@@ -1,25 +1,14 @@
 // The status line answers each move, and claims only what is true of the run.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../status_after.hpp"
-#include "../wander.hpp"
-#include "../watch_for.hpp"
+#include "../by_hand.hpp"
 #include "paxos/model/model.hpp"
 #include "paxos/texts.hpp"
 
 namespace microsims::paxos_status {
-namespace {
 
 namespace key = paxos_texts;
 using play::HasSentence;
-
-std::string after(const std::string& script) {
-  return play::status_after("paxos", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"paxos"};
 
 TEST_CASE("Paxos: a choice is called final only while the rules hold", "[paxos]") {
   CHECK_THAT(after("propose-a ..."), HasSentence(key::news_chosen) && HasSentence(key::news_final));

@@ -1,15 +1,8 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
-#include <algorithm>
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../has_sentence.hpp"
-#include "../sanitized.hpp"
+#include "../by_hand.hpp"
 #include "read_replica_load/model/model.hpp"
 #include "read_replica_load/texts.hpp"
-#include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 

@@ -1,15 +1,7 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
-#include <catch2/catch_test_macros.hpp>
-#include <set>
-
-#include "../figure_play.hpp"
-#include "../has_sentence.hpp"
-#include "../sanitized.hpp"
-#include "random/distributions.hpp"
+#include "../by_hand.hpp"
 #include "replica_repair/texts.hpp"
-#include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 

@@ -1,35 +1,14 @@
 // The status line must answer the last move, and be true after unusual ones.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../sanitized.hpp"
-#include "../status_after.hpp"
-#include "random/distributions.hpp"
+#include "../by_hand.hpp"
 #include "replica_repair/model/model.hpp"
 #include "replica_repair/texts.hpp"
 
 namespace microsims::replica_repair_status {
-namespace {
 
 namespace texts = replica_repair_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("replica-repair", script);
-}
-
-// Whether the record has such a mark at or after the last command.
-bool is_news(const Model& model, std::string_view id) {
-  const auto& marks = model.record().marks();
-  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
-    if (mark->id == id) return true;
-    if (mark->command) break;
-  }
-  return false;
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"replica-repair"};
 
 TEST_CASE("Replica Repair: anti-entropy says why it copied nothing", "[replica-repair]") {
   CHECK_THAT(after("compare ..."), HasSentence(texts::nothing_to_copy));
@@ -154,7 +133,7 @@ TEST_CASE("Replica Repair: every loss, returning photo and restart is mentioned"
         ++losses;
         CHECK_THAT(said, HasSentence(texts::writes_lost));
       }
-      if (is_news(album, "came-back") && album.revived() > 0) {
+      if (play::is_news(album, "came-back") && album.revived() > 0) {
         ++returns;
         CHECK_THAT(said, HasSentence(texts::is_back) || HasSentence(texts::has_spread));
       }

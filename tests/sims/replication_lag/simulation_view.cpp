@@ -1,14 +1,8 @@
 // Plays the Simulation view by hand, and checks what it shows and says.
 
-#include <catch2/catch_test_macros.hpp>
-#include <set>
-
-#include "../figure_play.hpp"
-#include "../sanitized.hpp"
+#include "../by_hand.hpp"
 #include "replication_lag/model/model.hpp"
 #include "replication_lag/texts.hpp"
-#include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 using namespace microsims;
 

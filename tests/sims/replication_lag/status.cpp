@@ -1,37 +1,16 @@
 // The status line must answer the last move, and be true after unusual ones.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../sanitized.hpp"
-#include "../status_after.hpp"
-#include "random/distributions.hpp"
+#include "../by_hand.hpp"
 #include "replication_lag/model/model.hpp"
 #include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/texts.hpp"
 #include "stage/narration/presenter.hpp"
 
 namespace microsims::replication_lag_status {
-namespace {
 
 namespace texts = replication_lag_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("replication-lag", script);
-}
-
-// Whether the record has such a mark at or after the last command.
-bool is_news(const Model& model, std::string_view id) {
-  const auto& marks = model.record().marks();
-  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
-    if (mark->id == id) return true;
-    if (mark->command) break;
-  }
-  return false;
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"replication-lag"};
 
 TEST_CASE("Replication Lag: nothing says Saved before the phone does", "[replication-lag]") {
   play::Figure figure{"replication-lag"};
@@ -139,11 +118,12 @@ TEST_CASE("Replication Lag: each thing to try reaches its lesson within ten seco
     int frames = 0;
     for (std::string_view rest = moves; !rest.empty();) {
       play::moves(*session, take_until(rest, ' '));
-      for (; session->running() && !is_news(session->model(), lesson) && frames < 200; ++frames)
+      for (; session->running() && !play::is_news(session->model(), lesson) && frames < 200;
+           ++frames)
         session->tick(0.05);
     }
     INFO(moves);
-    CHECK(is_news(session->model(), lesson));
+    CHECK(play::is_news(session->model(), lesson));
   }
 }
 
@@ -181,15 +161,15 @@ TEST_CASE("Replication Lag: every loss, failover, truncated log and restart is m
           mentions_loss(said) ||
           (HasSentence(texts::lost_untold) || HasSentence(texts::lost_and_kept)).match(said);
       if (is_restart) CHECK_THAT(said, HasSentence(texts::restarted));
-      if (is_news(site, "lost")) {
+      if (play::is_news(site, "lost")) {
         ++losses;
         CHECK(mentions_loss(said));
       }
-      if (is_news(site, "diverged")) {
+      if (play::is_news(site, "diverged")) {
         ++truncations;
         CHECK((is_about_loss || HasSentence(texts::dropped_writes).match(said)));
       }
-      if (is_news(site, "promoted") && !is_about_loss)
+      if (play::is_news(site, "promoted") && !is_about_loss)
         CHECK_THAT(said, HasSentence(texts::took_over) || HasSentence(texts::none_lost) ||
                              HasSentence(texts::outlived));
     }

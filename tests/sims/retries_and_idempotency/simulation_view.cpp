@@ -1,31 +1,12 @@
 // Plays the Simulation view by hand.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../has_sentence.hpp"
-#include "../sanitized.hpp"
+#include "../by_hand.hpp"
 #include "retries_and_idempotency/texts.hpp"
 
 namespace microsims::retries_by_hand {
-namespace {
 
 namespace texts = retries_and_idempotency_texts;
 using play::HasSentence;
-
-void make_moves(play::Figure& figure, std::initializer_list<const char*> targets) {
-  for (const char* target : targets) {
-    figure.tap(target);
-    figure.settle();
-  }
-}
-
-void change_and_settle(play::Figure& figure, std::string_view setting) {
-  figure.change(setting);
-  figure.settle();
-}
-
-}  // namespace
 
 TEST_CASE("Retries: the three things to try work in order", "[retries-and-idempotency]") {
   play::Figure figure{"retries-and-idempotency"};

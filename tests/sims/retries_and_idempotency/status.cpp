@@ -1,24 +1,14 @@
 // The status line answers each move, and claims only what is true of the run.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../status_after.hpp"
-#include "../wander.hpp"
+#include "../by_hand.hpp"
 #include "retries_and_idempotency/model/model.hpp"
 #include "retries_and_idempotency/texts.hpp"
 
 namespace microsims::retries_and_idempotency_status {
-namespace {
 
 namespace key = retries_and_idempotency_texts;
 using play::HasSentence;
-
-std::string after(const std::string& script) {
-  return play::status_after("retries-and-idempotency", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"retries-and-idempotency"};
 
 TEST_CASE("Retries: a crash isn't blamed for a double charge that came before it",
           "[retries-and-idempotency]") {

@@ -1,25 +1,15 @@
 // The status line explains what a student would ask about first, and the suggestions reach their lessons.
 
-#include <catch2/catch_test_macros.hpp>
-#include <set>
-
+#include "../by_hand.hpp"
 #include "../random_input.hpp"
-#include "../status_after.hpp"
-#include "../wander.hpp"
 #include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/texts.hpp"
 
 namespace microsims::sharding_surprises {
-namespace {
 
 namespace key = sharding_strategies_texts;
 using play::HasSentence;
-
-std::string after(std::string_view script) {
-  return play::status_after("sharding-strategies", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"sharding-strategies"};
 
 TEST_CASE("Sharding: a red mark, a crash or a restart is in the status line",
           "[sharding-strategies]") {

@@ -1,25 +1,14 @@
 // The status line answers each move, and claims only what is true of the run.
 
-#include <catch2/catch_test_macros.hpp>
-
-#include "../figure_play.hpp"
-#include "../status_after.hpp"
-#include "../wander.hpp"
-#include "../watch_for.hpp"
+#include "../by_hand.hpp"
 #include "two_phase_commit/model.hpp"
 #include "two_phase_commit/texts.hpp"
 
 namespace microsims::two_phase_commit_status {
-namespace {
 
 namespace key = two_phase_commit_texts;
 using play::HasSentence;
-
-std::string after(const std::string& script) {
-  return play::status_after("two-phase-commit", script);
-}
-
-}  // namespace
+constexpr play::StatusAfter after{"two-phase-commit"};
 
 TEST_CASE("Two-phase commit: a manual transfer says so until it is over", "[two-phase-commit]") {
   const std::string voted = "deliver-1 deliver-2 deliver-3 ... ";
