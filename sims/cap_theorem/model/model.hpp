@@ -178,6 +178,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   enum class CutKind : std::uint8_t { both_ways, one_way, partial };
   enum class Healing : std::uint8_t { last_write_wins, keep_both };
   enum class Regions : std::uint8_t { ireland, oregon, tokyo, sydney, farthest };
+  // `atomic` subtracts without looking at the balance, so it isn't a compare-and-set.
   enum class Withdrawal : std::uint8_t { atomic, read_then_write };
 
   std::size_t index_of(const SiteRequest& request) const {
