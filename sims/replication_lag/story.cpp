@@ -69,9 +69,7 @@ Status failover_goal(const Attempt&, const ReplicationLag& site) {
 Status all_goal(const Attempt&, const ReplicationLag& site) {
   if (is_saved(site)) return lost(texts::all_saved);
   const WriteRecord* own = site.set().last_own();
-  for (NodeId node = 1; own && node < ReplicationLag::nodes; ++node) {
-    if (!site.set().cluster().up(node) && !own->had(node)) return won(texts::all_result);
-  }
+  if (own && site.blocker_of(*own)) return won(texts::all_result);
   return site.live_nodes() < static_cast<int>(ReplicationLag::nodes) ? miss(texts::all_too_late)
                                                                      : Status{};
 }

@@ -264,10 +264,4 @@ bool ReplicationLag::holds_read(NodeId node) const {
          is_pending(read);
 }
 
-bool ReplicationLag::saw_unacknowledged(const NodeRead& read) const {
-  const WriteRecord* own = protocol_.last_own();
-  return own && !own->confirmed && !own->lost && read.node == protocol_.leader() &&
-         read.answered_at != never && read.version >= own->number;
-}
-
 }  // namespace microsims

@@ -55,7 +55,7 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
     OnPhone how;
   };
   struct Page {
-    std::vector<Comment> comments;  // oldest first
+    std::vector<Comment> comments;  // in the order in which they were sent
     OnPhone status = OnPhone::there;
   };
   Page page() const;
@@ -87,8 +87,6 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool survived_failover(const distributed::replication::WriteRecord& write) const;
   /// Whether the write never reached a leader and is no longer on its way to one.
   bool never_reached_leader(const distributed::replication::WriteRecord& write) const;
-  /// Whether the read saw the user's latest write while the leader was still waiting for ACKs.
-  bool saw_unacknowledged(const distributed::replication::NodeRead& read) const;
   /// A node that is down, and without whose ACK a synchronous write can't finish.
   std::optional<NodeId> blocker_of(const distributed::replication::WriteRecord& write) const;
   /// The number of live nodes that have the write.
@@ -118,8 +116,10 @@ class ReplicationLag : public HoldingModelOf<ReplicationLag, ReplicaSet> {
   bool has_held_log(NodeId node) const {
     return can_deliver(lane_of(protocol_.leader(), nodes), lane_of(node, node));
   }
-  /// The replicas whose ACK for the user's latest write has reached the leader.
-  int acks_received(const distributed::replication::WriteRecord& own) const;
+  enum class Receiver : std::uint8_t { up, down };
+  std::optional<NodeId> receiver_of_held_log(Receiver receiver) const;
+  /// Whether the node's ACK for the write has arrived.
+  bool has_acked(NodeId node, const distributed::replication::WriteRecord& write) const;
   using HoldingModelOf::waits_for_delivery;
 
   enum class Move : std::uint8_t { request, crash, restart, cut, heal, delivery };

@@ -13,7 +13,8 @@ void ReplicationLag::load_page(const NodeRead& read) {
   loaded_ = read.number;
   loaded_comments_.clear();
   for (const LogEntry& entry : protocol_.cluster().log(read.node)) {
-    if (entry.write < read.version) loaded_comments_.push_back(entry.write);
+    if (protocol_.cluster().is_newer(read.version, entry.write))
+      loaded_comments_.push_back(entry.write);
   }
   // The node may have dropped this write while the response was in flight.
   if (read.version > 0) loaded_comments_.push_back(read.version);
@@ -50,6 +51,9 @@ ReplicationLag::Page ReplicationLag::page() const {
   for (const WriteRecord& write : cluster.writes()) {
     const auto add = [&](OnPhone how) { page.comments.push_back({write.number, how}); };
     const bool acknowledged = write.acknowledged_at != never;
+    // Numbers give the order of sending, but a delayed write comes later in the log, or not at all.
+    const bool is_logged = cluster.is_newer(write.number, 0);
+    const bool was_seen = is_logged && !cluster.is_newer(write.number, outcome.seen);
     const auto& loaded = loaded_comments_;
     if (write.lost && (&write == own || (visitors && acknowledged))) {
       add(OnPhone::lost);
@@ -62,9 +66,9 @@ ReplicationLag::Page ReplicationLag::page() const {
         add(write.number > ReplicaSet::writes_before ? OnPhone::saved : OnPhone::there);
     } else if (protocol_.is_own(write.number)) {
       const bool is_missing =
-          shows_gaps && write.number <= (acknowledged ? outcome.sent : outcome.seen);
+          shows_gaps && (acknowledged ? write.number <= outcome.sent : was_seen);
       add(is_missing ? OnPhone::gone : acknowledged ? OnPhone::saved : OnPhone::sending);
-    } else if (shows_gaps && write.number <= outcome.seen) {
+    } else if (shows_gaps && was_seen) {
       add(OnPhone::gone);
     }
   }

@@ -88,25 +88,34 @@ bool ReplicationLag::never_reached_leader(const WriteRecord& write) const {
   return !write.lost && !is_in_a_log(write.number);
 }
 
+// Having the write isn't enough, because a crash loses the ACKs that are still in flight.
 std::optional<NodeId> ReplicationLag::blocker_of(const WriteRecord& write) const {
-  if (settings_.mode != ReplicationMode::synchronous) return std::nullopt;
+  if (settings_.mode != ReplicationMode::synchronous || write.confirmed) return std::nullopt;
   for (NodeId node = 0; node < nodes; ++node) {
-    // A node that got the write has sent its ACK.
-    if (!protocol_.cluster().up(node) && !write.had(node)) return node;
+    if (node != protocol_.leader() && !protocol_.cluster().up(node) && !has_acked(node, write))
+      return node;
   }
   return std::nullopt;
 }
 
-// A replica's latest ACK is for the user's write only if no other visitor is writing.
-int ReplicationLag::acks_received(const WriteRecord& own) const {
-  bool has_acked[nodes]{};
-  for (const Message& message : record_.messages()) {
-    if (message.kind != static_cast<int>(DatabaseMessageKind::ack)) continue;
-    const auto node = static_cast<NodeId>(message.from - 1);
-    has_acked[node] = own.had(node) && message.to == lane_of(protocol_.leader(), node) &&
-                      message.fate == Delivery::arrived;
+// An ACK covers the node's whole log, so any that it sent since it got the write will do.
+bool ReplicationLag::has_acked(NodeId node, const WriteRecord& write) const {
+  if (!write.had(node)) return false;
+  const double had_ms = ms(write.had_at[node]) - 0.001;
+  const auto& messages = record_.messages();
+  return std::any_of(messages.rbegin(), messages.rend(), [&](const Message& message) {
+    return message.kind == static_cast<int>(DatabaseMessageKind::ack) &&
+           message.from == lane_of(node, node) && message.fate == Delivery::arrived &&
+           record_.displayed_time(in_milliseconds(message.sent)) >= had_ms;
+  });
+}
+
+std::optional<NodeId> ReplicationLag::receiver_of_held_log(Receiver receiver) const {
+  for (NodeId node = nodes; node-- > 0;) {
+    if (has_held_log(node) && protocol_.cluster().up(node) == (receiver == Receiver::up))
+      return node;
   }
-  return static_cast<int>(std::count(has_acked, has_acked + nodes, true));
+  return std::nullopt;
 }
 
 bool ReplicationLag::is_in_a_log(std::uint32_t write) const {

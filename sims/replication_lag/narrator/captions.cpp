@@ -77,7 +77,9 @@ Caption ack_count(const ReplicationLag& site) {
       site.has_visitor_writes())
     return {};
   if (site.survived_failover(*own)) return {};  // the new leader owes the user no answer
-  const int count = std::min(site.acks_needed(), site.acks_received(*own));
+  int count = 0;
+  for (NodeId node = 0; node < ReplicationLag::nodes; ++node) count += site.has_acked(node, *own);
+  count = std::min(count, site.acks_needed());
   if (own->confirmed && count < site.acks_needed()) return {};  // in another mode
   return {fill(texts::ack_count, {{"count", count}, {"needed", site.acks_needed()}}),
           own->confirmed ? Tone::good : Tone::plain};

@@ -17,6 +17,7 @@ namespace texts = replication_lag_texts;
 namespace {
 
 using Move = ReplicationLag::Move;
+using Receiver = ReplicationLag::Receiver;
 
 enum class Situation {
   all_down,
@@ -40,6 +41,7 @@ enum class Situation {
   blocked_by_partition,
   write_in_flight,
   waiting_for_acks,
+  stopped_without_acks,
 
   // A read has returned.
   read_too_soon,
@@ -60,7 +62,9 @@ enum class Situation {
   // The user hasn't written anything, though other visitors may have.
   visitors_lost_writes,
   nothing_lost,
+  no_replica_up,
   visitors_posted,
+  some_replicas_down,
   opening,
 };
 
@@ -91,7 +95,10 @@ Situation situation_without_write(const ReplicationLag& site) {
                                                              : Situation::page_loaded;
   if (!site.set().lost().empty()) return Situation::visitors_lost_writes;
   if (site.set().failovers() > 0) return Situation::nothing_lost;
-  return site.has_visitor_writes() ? Situation::visitors_posted : Situation::opening;
+  if (site.live_nodes() == 1) return Situation::no_replica_up;
+  if (site.has_visitor_writes()) return Situation::visitors_posted;
+  return site.set().cluster().live() < ReplicationLag::nodes ? Situation::some_replicas_down
+                                                             : Situation::opening;
 }
 
 Situation situation_after_loss(const ReplicationLag& site, const WriteRecord& own) {
@@ -107,7 +114,11 @@ Situation situation_before_ack(const ReplicationLag& site, const WriteRecord& ow
     return *node == 0 ? Situation::blocked_by_old_leader : Situation::blocked_by_replica;
   if (site.mode() == ReplicationMode::synchronous && site.set().cut_off())
     return Situation::blocked_by_partition;
-  if (!site.moving() && !site.waits_for_delivery()) return Situation::write_vanished;
+  if (!site.moving()) {
+    // If the leader has answered, its answer was dropped.
+    if (own.confirmed || !site.waits_for_delivery()) return Situation::write_vanished;
+    if (!site.receiver_of_held_log(Receiver::up)) return Situation::stopped_without_acks;
+  }
   return site.acks_needed() == 0 ? Situation::write_in_flight : Situation::waiting_for_acks;
 }
 
@@ -225,16 +236,14 @@ StatusLine with_advice(StatusLine status, Situation situation, const Replication
   return status;
 }
 
-// Adds a request to deliver the log, if time has stopped for that.
+// Adds what gets time going again, if it has stopped for the held log.
 StatusLine with_delivery_cue(std::string news, const ReplicationLag& site) {
-  StatusLine status{.news = std::move(news)};
-  if (site.moving()) return status;
-  for (NodeId node = 0; node < ReplicationLag::nodes; ++node) {
-    if (!site.set().cluster().up(node) || !site.has_held_log(node)) continue;
-    status.words = texts::deliver_cue.view();
-    status.control = phrase({"deliver-", node});
-  }
-  return status;
+  if (site.moving()) return {.news = std::move(news)};
+  if (const auto node = site.receiver_of_held_log(Receiver::up))
+    return {std::move(news), texts::deliver_cue, phrase({"deliver-", *node})};
+  if (const auto node = site.receiver_of_held_log(Receiver::down))
+    return {std::move(news), texts::restart_cue, ReplicationLag::id(*node), true};
+  return {.news = std::move(news)};
 }
 
 // What a read found, while the write is lost or unacknowledged. Empty unless the read is the last move.
@@ -274,7 +283,8 @@ StatusLine before_ack(std::string_view news, const ReplicationLag& site) {
   const WriteRecord& own = *site.set().last_own();
   std::string all = joined(about_page(site), news);
   // No delivery would bring an acknowledgment.
-  if (site.blocker_of(own) || site.survived_failover(own)) return {.news = std::move(all)};
+  if (own.confirmed || site.blocker_of(own) || site.survived_failover(own))
+    return {.news = std::move(all)};
   return with_delivery_cue(std::move(all), site);
 }
 
@@ -345,6 +355,8 @@ StatusLine status_for(Situation situation, const ReplicationLag& site) {
       return before_ack(texts::write_goes, site);
     case Situation::waiting_for_acks:
       return before_ack(about_acks(site), site);
+    case Situation::stopped_without_acks:
+      return before_ack(texts::time_is_stopped, site);
 
     case Situation::read_too_soon:
       return {.news = about_read(texts::read_too_soon), .control = "read"};
@@ -377,6 +389,11 @@ StatusLine status_for(Situation situation, const ReplicationLag& site) {
               .control = "write"};
     case Situation::nothing_lost:
       return {.news = about_node(texts::none_lost, site, set.leader()), .control = "write"};
+    case Situation::no_replica_up:
+      return {.news = texts::no_replica_up, .control = "write"};
+    case Situation::some_replicas_down:
+      return {.news = fill(texts::replicas_left, {{"count", site.live_nodes() - 1}}),
+              .control = "write"};
     case Situation::visitors_posted:
       return {.news = texts::visitors_comment, .control = "write"};
     case Situation::opening:

@@ -67,9 +67,11 @@ News news_of(const ReplicationLag& site, const NodeRead& read) {
   if (out.early) return {Tone::bad, texts::early_read, without(texts::answered_without, out.sent)};
   const std::string answer =
       fill(texts::answered, {{"node", node}, {"last", last}, {"time", time}});
-  if (site.saw_unacknowledged(read)) return {Tone::plain, texts::sees_unacknowledged, answer};
-  if (out.sees_last) return {Tone::good, texts::sees_write, answer};
-  return {Tone::plain, texts::was_answered, answer};
+  if (!out.sees_last) return {Tone::plain, texts::was_answered, answer};
+  const WriteRecord& own = writes[out.sent - 1];
+  if (!own.confirmed && !own.lost && read.node == site.set().leader())
+    return {Tone::plain, texts::sees_unacknowledged, answer};
+  return {Tone::good, texts::sees_write, answer};
 }
 
 }  // namespace

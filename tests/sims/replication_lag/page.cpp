@@ -108,3 +108,22 @@ TEST_CASE("A lost write counts as acknowledged while its acknowledgment is in fl
       play::says(play::narrated(lag).status_line().news, replication_lag_texts::lost_though_saved));
   CHECK(play::says(play::narrated(lag).describe(), replication_lag_texts::done_comes));
 }
+
+TEST_CASE("A page has the comments in the node's log, also if one overtook another",
+          "[replication-lag]") {
+  ReplicationLag lag{1};
+  play::press(lag, "write");
+  lag.inject_fault(lag.record().messages().back(), Fault::delay);
+  play::press_and_wait(lag, "write", 1);
+  play::press_and_wait(lag, "read-0", 0.6);
+  // The first comment hasn't reached the leader, so nobody has seen it, and it isn't missing.
+  CHECK(count_on_phone(lag, OnPhone::there) == 3);
+  play::press_and_wait(lag, "read-0", 0.6);
+  CHECK(count_on_phone(lag, OnPhone::sending) == 1);
+
+  lag.advance(play::long_enough);
+  REQUIRE(lag.set().cluster().is_newer(3, 4));
+  play::press_and_wait(lag, "read-0", play::long_enough);
+  CHECK(count_on_phone(lag, OnPhone::there) == 4);
+  CHECK(lag.page().status == OnPhone::there);
+}

@@ -72,6 +72,17 @@ TEST_CASE("Replication Lag: faults and deliveries are answered", "[replication-l
   CHECK_THAT(after("post ... read-2 ... deliver-2 ..."), HasSentence(texts::has_it_now));
 }
 
+TEST_CASE("Replication Lag: crashed replicas neither acknowledge nor serve", "[replication-lag]") {
+  // Replica 1 has the write, and its ACK is in flight.
+  CHECK_THAT(after("mode=synchronous write +1509 replica-1=false ..."),
+             HasSentence(texts::no_write_without, {{"node", texts::replica_1}}));
+  const std::string crashes = "replica-1=false replica-2=false replica-3=false";
+  CHECK_THAT(after("mode=semi-synchronous post ... " + crashes),
+             HasSentence(texts::time_is_stopped) && HasSentence(texts::restart_cue));
+  CHECK_THAT(after(crashes), HasSentence(texts::no_replica_up));
+  CHECK_THAT(after("replica-2=false"), HasSentence(texts::replicas_left, {{"count", 2}}));
+}
+
 TEST_CASE("Replication Lag: a read is answered whatever became of the write", "[replication-lag]") {
   CHECK_THAT(after("crash-leader ... read-2 ..."), HasSentence(texts::page_came));
   CHECK_THAT(after("read-1 ... read-2 replica-2=false ..."), HasSentence(texts::got_no_page));

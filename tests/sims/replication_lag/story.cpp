@@ -40,6 +40,7 @@ TEST_CASE("Replication Lag: each task describes what the learner did", "[replica
         texts::failover_result,
         {texts::phone_lost, texts::new_leader}},
        {"all", "deliver-1 deliver-2 deliver-3 ...", texts::all_saved},
+       {"all", "deliver-1 +700 replica-1=false ...", texts::all_result},  // its ACK is lost with it
        {"all", "deliver-1 ... replica-1=false ...", texts::all_too_late, {texts::phone_saving}},
        {"all", "replica-2=false ...", texts::all_result, {texts::phone_blocked}},
        {"one", "leader-1=false ...", texts::one_too_soon, {texts::phone_unsaved}},
