@@ -91,8 +91,4 @@ Setup with(const Setup& setup, Remedy remedy, bool undo) {
   }
 }
 
-Setup swapped(const Setup& setup, const Setup& other, Remedy remedy) {
-  return set(setup, remedy, amount_of(other, remedy));
-}
-
 }  // namespace microsims

@@ -3,7 +3,6 @@
 //
 //   amount_of(setup, Remedy::shards)           // 4
 //   with(setup, Remedy::shards, true)          // the same setup with 2 shards
-//   swapped(setup, other, Remedy::shards)      // the same setup with as many shards as `other`
 
 #include <cstdint>
 #include <string>
@@ -35,9 +34,5 @@ bool is_in_use(const distributed::growth::Setup& setup, Remedy remedy);
 
 /// The setup with one step more of the remedy, or one less. Unchanged if it is at the limit.
 distributed::growth::Setup with(const distributed::growth::Setup& setup, Remedy remedy, bool undo);
-
-/// The setup with as much of the remedy as `other` has.
-distributed::growth::Setup swapped(const distributed::growth::Setup& setup,
-                                   const distributed::growth::Setup& other, Remedy remedy);
 
 }  // namespace microsims
