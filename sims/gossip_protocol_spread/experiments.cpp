@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "gossip_protocol_spread/model/curves.hpp"
 #include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "stage/diagrams/charts.hpp"
 
@@ -15,12 +16,8 @@ using distributed::gossip::all_exchanges, distributed::gossip::expected_curve;
 std::vector<double> expected_spread(const Settings& settings, Exchange exchange,
                                     std::uint32_t nodes) {
   constexpr std::uint32_t max_rounds = 200;
-  std::vector<double> informed =
-      expected_curve(exchange, nodes, settings.fanout, settings.loss(), max_rounds);
-  const auto last = std::find_if(informed.begin(), informed.end(),
-                                 [nodes](double count) { return count > nodes - 0.5; });
-  if (last != informed.end()) informed.erase(last + 1, informed.end());
-  return informed;
+  return until_level(expected_curve(exchange, nodes, settings.fanout, settings.loss(), max_rounds),
+                     nodes - 0.5);
 }
 
 void draw_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model,
@@ -67,12 +64,10 @@ void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& mo
                  .x_name = texts::scaling_x};
   for (std::uint32_t nodes = 10; nodes <= 1'000'000; nodes *= 10) {
     const std::size_t rounds = expected_spread(settings, settings.exchange, nodes).size() - 1;
-    chart.bars.push_back({.label = nodes < 1000 ? phrase({nodes})
-                                   : nodes < 1'000'000
-                                       ? with_count(texts::scaling_thousands, nodes / 1000)
-                                       : std::string{texts::scaling_million.view()},
-                          .value = static_cast<double>(rounds),
-                          .hue = canvas.theme().orange});
+    std::string label = phrase({nodes});
+    if (nodes >= 1000) label = with_count(texts::scaling_thousands, nodes / 1000);
+    if (nodes == 1'000'000) label = texts::scaling_million.view();
+    chart.bars.push_back({label, static_cast<double>(rounds), canvas.theme().orange});
   }
   const double per_step = (chart.bars.back().value - chart.bars.front().value) /
                           static_cast<double>(chart.bars.size() - 1);

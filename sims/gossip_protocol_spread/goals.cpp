@@ -20,7 +20,7 @@ Status judge_scale(const Attempt&, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
   const auto rounds = outcome.converged_in();
   if (!rounds) return {};
-  if (!outcome.misses_terms(*rounds, outcome.peak())) return won(texts::goal_scale_met);
+  if (!outcome.misses_terms()) return won(texts::goal_scale_met);
   if (outcome.has_untried_settings()) return {};
   if (outcome.peak() > traffic_limit)
     return miss(texts::goal_scale_busy, {{"peak", outcome.peak()}, {"limit", traffic_limit}});

@@ -16,11 +16,10 @@ enum class Layout {
 };
 
 enum class Part {
-  details,    ///< tooltips, the source, who told whom, and a DOWN label that can be moved
+  details,    ///< the source, who told whom, and a DOWN label that can be moved
   picks,      ///< chips for choosing the node that notices, and its peers
   ping,       ///< the first node's ping stays after round 0
   tally,      ///< how many messages brought news
-  detours,    ///< at the end, where the news was dropped or cut off, and how it got through
   source,     ///< a label that moves the node that starts
   secret,     ///< the node that mustn't find out
   long_axis,  ///< until the run starts, the chart has room for every answer to the prediction

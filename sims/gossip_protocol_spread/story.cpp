@@ -74,15 +74,15 @@ Status fanout_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
   const Outcome& outcome = model.outcome();
   if (!rounds_taken(outcome) || attempt.count("start") == 0) return {};
   for (const std::uint32_t fanout : {1U, 2U, 4U}) {
-    if (outcome.results.rounds_with(fanout)) continue;
+    if (outcome.rounds_with(fanout)) continue;
     if (!outcome.run_fanout) return miss(texts::fanout_changed);
     return note(
         texts::fanout_next,
         {{"fanout", outcome.run_fanout}, {"rounds", rounds_taken(outcome)}, {"next", fanout}});
   }
-  return won(texts::fanout_result, {{"one", outcome.results.rounds_with(1)},
-                                    {"two", outcome.results.rounds_with(2)},
-                                    {"four", outcome.results.rounds_with(4)}});
+  return won(texts::fanout_result, {{"one", outcome.rounds_with(1)},
+                                    {"two", outcome.rounds_with(2)},
+                                    {"four", outcome.rounds_with(4)}});
 }
 
 Status stop_goal(const Attempt& attempt, const GossipProtocolSpread& model) {
@@ -161,9 +161,9 @@ Status secret_goal(const Attempt&, const GossipProtocolSpread& model) {
   if (!outcome.knows(guarded_node)) {
     return won(texts::secret_result, {{"count", outcome.uninformed()}});
   }
-  std::string route;
-  for (const std::uint32_t node : outcome.path_to(guarded_node))
-    append(route, {route.empty() ? "" : " → ", node + 1});
+  std::string route = phrase({guarded_node + 1});
+  for (auto teller = outcome.teller_of(guarded_node); teller; teller = outcome.teller_of(*teller))
+    route = phrase({*teller + 1, " → ", route});
   return lost(texts::secret_leaked, {{"route", route}});
 }
 
@@ -240,7 +240,7 @@ const tasks::Story& story() {
                  .seed = 4,
                  .start = "pick-6 ... pick-3 pick-9 ... drop-budget=8 start ...",
                  .controls = "drop,deliver,deliver-*",
-                 .shows = show(Layout::close_up, Part::tally, Part::detours),
+                 .shows = show(Layout::close_up, Part::tally),
                  .goal = goal<stop_goal>,
                  .solution = "drop=m7 +400 drop=m4 +400 drop=m6 +400 drop=m8 +400 drop=m9 +400 "
                              "deliver ... +600 drop=m10 +400 drop=m11 +400 drop=m12 ..."},
@@ -256,7 +256,7 @@ const tasks::Story& story() {
                    .settings = "rumor=true",
                    .start = "pick-6 ...",
                    .controls = "pick-*",
-                   .shows = show(Layout::close_up, Part::source, Part::detours),
+                   .shows = show(Layout::close_up, Part::source),
                    .goal = goal<source_goal>,
                    .solution = "pick-12 ...",
                    .attack =

@@ -3,12 +3,10 @@
 #include "quorum_calculator/goals.hpp"
 
 #include "quorum_calculator/model/model.hpp"
-#include "quorum_calculator/texts.hpp"
 
 namespace microsims::quorum_sim {
 namespace {
 
-namespace texts = quorum_calculator_texts;
 using namespace tasks;
 
 // Wins with the sizes that the last read and its write really used.

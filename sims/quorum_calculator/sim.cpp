@@ -5,31 +5,27 @@
 #include "quorum_calculator/narrator/narrator.hpp"
 #include "quorum_calculator/staging.hpp"
 #include "quorum_calculator/story.hpp"
-#include "quorum_calculator/texts.hpp"
 #include "quorum_calculator/view/view.hpp"
 
 namespace microsims {
 namespace {
 
-namespace texts = quorum_calculator_texts;
 using namespace quorum_sim;
 
-constexpr Question questions[] = {{.id = "stale",
-                                   .words = texts::ask_stale,
-                                   .answer = draw_with_model<draw_staleness>,
-                                   .chart_height = 200},
-                                  {.id = "fresh",
-                                   .words = texts::ask_fresh,
-                                   .answer = draw_with_model<draw_freshness>,
-                                   .chart_height = 220},
-                                  {.id = "availability",
-                                   .words = texts::ask_availability,
-                                   .answer = draw_with_model<draw_availability>,
-                                   .chart_height = 220},
-                                  {.id = "sloppy",
-                                   .words = texts::ask_sloppy,
-                                   .answer = draw_with_model<draw_outage>,
-                                   .chart_height = 230}};
+constexpr Question questions[] = {
+    {.id = "stale",
+     .words = texts::ask_stale,
+     .answer = draw_with_model<draw_staleness>,
+     .chart_height = 200},
+    {.id = "fresh",
+     .words = texts::ask_fresh,
+     .answer = draw_with_model<draw_freshness>,
+     .chart_height = 220},
+    {.id = "availability",
+     .words = texts::ask_availability,
+     .answer = draw_with_model<draw_availability>,
+     .chart_height = 220},
+    {.id = "sloppy", .words = texts::ask_sloppy, .answer = draw_with_model<show_outage>}};
 
 constexpr Named moments[] = {
     {"write-acknowledged", texts::moment_written}, {"fresh-read", texts::moment_fresh},

@@ -6,12 +6,10 @@
 
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/staging.hpp"
-#include "quorum_calculator/texts.hpp"
 
 namespace microsims::quorum_sim {
 namespace {
 
-namespace texts = quorum_calculator_texts;
 using namespace tasks;
 
 constexpr std::string_view written_to_three = "deliver-1 deliver-2 deliver-4 ...";

@@ -128,7 +128,7 @@ test('the second and third goals are won with taps on the replicas', async ({ pa
   await expect(card).toHaveAttribute('data-state', 'won');
 
   await page.evaluate(() => microsim.press('goal-survive'));
-  await page.getByRole('slider', { name: texts.r, exact: true }).fill('3');
+  for (const name of [texts.w, texts.r]) await page.getByRole('slider', { name, exact: true }).fill('3');
   await tap('node-1-down', 'node-4-down');
   await pressAndAdvance(page, 'simulate-write', 10);
   await expect(card).toContainText(texts.goal_now_read);
@@ -159,7 +159,10 @@ test('the second and third goals are won by keyboard', async ({ page }) => {
 
   await page.evaluate(() => microsim.press('goal-survive'));
   await activate('node-1-down', 'node-2-down');
-  await page.getByRole('slider', { name: texts.r, exact: true }).press('ArrowRight');
+  for (let notch = 0; notch < 2; ++notch) {
+    await page.getByRole('slider', { name: texts.w, exact: true }).press('ArrowLeft');
+    await page.getByRole('slider', { name: texts.r, exact: true }).press('ArrowRight');
+  }
   expect(await state(page)).toMatchObject({ n: 5, w: 3, r: 3 });
   for (const name of [texts.simulate_write, texts.simulate_read]) {
     const before = await commands(page);

@@ -13,7 +13,7 @@ void GossipProtocolSpread::declare_sources() {
     };
     controls_
         .button(start_at_id(node), about_node(texts::start_at, node), MarkKind::write,
-                [this, node] { start_at(node); })
+                [this, node] { start(node); })
         .shown(Shown::in_scene)
         .when(can_start, texts::cannot_start_at);
   }
@@ -36,11 +36,6 @@ Text GossipProtocolSpread::why_not_crash(std::uint32_t node) const {
   if (outcome_.crashes_left() == 0) return texts::no_crashes_left;
   if (outcome_.is_in_head_start()) return texts::wait_for_head_start;
   return outcome_.allows_crashes() && outcome_.is_spreading() ? Text{} : texts::cannot_crash;
-}
-
-void GossipProtocolSpread::start_at(std::uint32_t node) {
-  start(node);
-  outcome_.is_paused = false;
 }
 
 void GossipProtocolSpread::crash(std::uint32_t node) {

@@ -12,9 +12,11 @@ namespace microsims::gossip_sim {
 
 class Measurements {
  public:
-  /// Splits three streams off `rng`, and uses two. Their number decides which run a seed gives.
-  explicit Measurements(distributed::Generator& rng)
-      : trial_rng_(rng.split()), suspicion_rng_(rng.split()) {
+  /// Splits four streams off `rng`, and uses two. Their number decides which run a seed gives.
+  explicit Measurements(distributed::Generator& rng) {
+    (void)rng.split();
+    trial_rng_ = rng.split();
+    suspicion_rng_ = rng.split();
     (void)rng.split();
   }
 
@@ -42,8 +44,8 @@ class Measurements {
   // Trials finish gradually, so that their histogram grows.
   static constexpr Milliseconds time_for_trials = 2000ms;
 
-  distributed::Generator trial_rng_;
-  distributed::Generator suspicion_rng_;
+  distributed::Generator trial_rng_{0};
+  distributed::Generator suspicion_rng_{0};
   distributed::gossip::SpreadTrials trials_;
   Milliseconds time_left_ = 0ms;
   mutable std::optional<distributed::failure::Suspicion> suspicion_;

@@ -18,17 +18,9 @@ constexpr Milliseconds notice_after = 900ms;  // when the ping times out
 constexpr std::uint32_t largest_exact = 64;   // the exact distribution is slow beyond this
 constexpr std::uint32_t rounds_expected = 200;
 
-// The first stream is set aside, which decides the run that a seed gives.
-distributed::Generator generator_for(std::uint64_t seed) {
-  distributed::Generator rng{seed};
-  (void)rng.split();
-  return rng;
-}
-
 }  // namespace
 
-GossipProtocolSpread::GossipProtocolSpread(std::uint64_t seed)
-    : rng_(generator_for(seed)), measurements_(rng_) {
+GossipProtocolSpread::GossipProtocolSpread(std::uint64_t seed) : rng_(seed), measurements_(rng_) {
   reset_scene();
   declare();
 }
@@ -82,6 +74,7 @@ void GossipProtocolSpread::declare_settings() {
       .effect(Effect::applies_from_now_on)
       .on_change([this] { change_loss(); });
   controls_.toggle("rumor", texts::rumor, values.is_flood)
+      .shown(Shown::never)
       .effect(Effect::resets_scene)
       .when([this] { return settings().fits_links() && !outcome_.has_goal_settings(); },
             [this] {
@@ -123,12 +116,10 @@ void GossipProtocolSpread::declare_scene_controls() {
 // Discards all results, since they no longer match the settings.
 void GossipProtocolSpread::reset_scene() {
   outcome_.nodes.resize(settings().nodes);
-  const bool ends_flooding = settings().is_flood && !settings().fits_links();
-  if (ends_flooding) outcome_.settings.is_flood = false;
+  if (!settings().fits_links()) outcome_.settings.is_flood = false;
   outcome_.cuts = 0;
-  outcome_.results.by_fanout = {};
+  outcome_.results.clear();
   clear_run();
-  outcome_.has_left_flooding = ends_flooding;
   measurements_.forget_trials();
   update_theory();
 }
@@ -157,7 +148,6 @@ void GossipProtocolSpread::clear_run() {
   end_messages();
   outcome_.broadcast.reset();
   outcome_.has_started = false;
-  outcome_.has_left_flooding = false;
   outcome_.spread = GossipRun{settings().options()};
   outcome_.picks.clear();
   outcome_.crashes.clear();
@@ -180,7 +170,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   outcome_.spread = GossipRun{settings().options()};
   if (source) outcome_.spread.inform(*source);
   outcome_.source = source ? *source : outcome_.spread.inform_random(rng_);
-  outcome_.is_paused = source.has_value();
+  outcome_.is_paused = false;
   for (Node& node : outcome_.nodes) {
     node.recorded = false;
     node.heard_round = node.sent = 0;
@@ -204,13 +194,10 @@ void GossipProtocolSpread::start_or_resume() {
 
 // The first step is round 0, in which a node notices the crash.
 void GossipProtocolSpread::step() {
-  if (!outcome_.has_started) {
-    start();
-    outcome_.is_paused = true;
-    return;
-  }
+  const bool has_started = outcome_.has_started;
+  if (!has_started) start();
   outcome_.is_paused = true;
-  run_round(now());
+  if (has_started) run_round(now());
 }
 
 void GossipProtocolSpread::send_broadcast() {
@@ -301,7 +288,7 @@ void GossipProtocolSpread::list_arrivals() {
 void GossipProtocolSpread::change_loss() {
   outcome_.run_fanout = 0;
   outcome_.broadcast.reset();
-  outcome_.results.by_fanout = {};
+  outcome_.results.clear();
   apply_settings();
 }
 
@@ -340,7 +327,7 @@ void GossipProtocolSpread::update_theory() {
 }
 
 void GossipProtocolSpread::expect(std::vector<double> curve, std::uint32_t from) {
-  outcome_.expected = until_level(std::move(curve), outcome_.spread.live());
+  outcome_.expected = until_level(std::move(curve), outcome_.spread.live() - level_gap);
   outcome_.expected_from = from;
 }
 
@@ -375,10 +362,9 @@ void GossipProtocolSpread::simulate(Milliseconds time) {
   if (outcome_.is_ticking() && outcome_.clock >= settings().round_time()) run_round(at);
 }
 
-// Logs the nodes that have heard the news since the last call, and any milestone.
+// Logs the nodes that have heard the news since the last call, and the run's convergence.
 void GossipProtocolSpread::record_progress(Milliseconds at) {
   const std::uint32_t known = outcome_.shown_informed();
-  const std::uint32_t live = outcome_.spread.live();
   if (known <= recorded_) return;
   for (std::uint32_t i = 0; i < outcome_.nodes.size() && (settings().is_small() || recorded_ == 0);
        ++i) {
@@ -394,21 +380,12 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
       record_.mark(at, MarkKind::write, "heard", heard_in_words(outcome_, i), lane);
     }
   }
-  if (known == live) {
+  if (outcome_.converged_in()) {
     record_.mark(at, MarkKind::settled, "all", texts::all_heard);
-    keep_result();
-  } else if (2 * recorded_ < live && 2 * known >= live) {
-    record_.mark(at, MarkKind::act, "half",
-                 fill(texts::half_heard, {{"known", known}, {"live", live}}));
+    // A run whose settings changed along the way can't be compared with others.
+    if (outcome_.run_fanout) outcome_.results[outcome_.run_fanout] = outcome_.spread.history();
   }
   recorded_ = known;
-}
-
-// A run whose settings changed along the way can't be compared with others.
-void GossipProtocolSpread::keep_result() {
-  if (!outcome_.run_fanout) return;
-  outcome_.results.by_fanout[outcome_.run_fanout - 1] = outcome_.spread.history();
-  outcome_.results.peak_by_fanout[outcome_.run_fanout - 1] = outcome_.peak();
 }
 
 std::vector<Lane> GossipProtocolSpread::lanes() const {

@@ -60,7 +60,7 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
 
   Control& unless_goal_sets(Control& setting);
   void clear_run();
-  /// A random node notices the crash. A chosen one also waits for its peers to be picked.
+  /// This node notices the crash, or else a random one.
   void start(std::optional<std::uint32_t> source = {});
   void start_or_resume();
   void step();
@@ -73,7 +73,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void update_theory();
   void expect(std::vector<double> curve, std::uint32_t from);
   void record_progress(Milliseconds at);
-  void keep_result();
 
   // steering.cpp
   void declare_steering();
@@ -93,7 +92,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare_sources();
   void declare_crashes();
   Text why_not_crash(std::uint32_t node) const;
-  void start_at(std::uint32_t node);
   void crash(std::uint32_t node);
 
   // traffic.cpp

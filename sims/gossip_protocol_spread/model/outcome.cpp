@@ -25,11 +25,6 @@ Milliseconds departure_of(std::size_t contact) {
   return Milliseconds{std::lround(200 * (turns - std::floor(turns)))};
 }
 
-std::uint32_t rounds_until(std::uint32_t count, const History& history) {
-  return static_cast<std::uint32_t>(std::find(history.begin(), history.end(), count) -
-                                    history.begin());
-}
-
 bool Settings::fits_links() const {
   return nodes == specified_nodes && down_number == 4 && fanout == 2 &&
          exchange == Exchange::push && loss_percent == 0;
@@ -49,9 +44,9 @@ Settings Settings::for_goal(Goal goal) const {
   return kept;
 }
 
-std::uint32_t Results::rounds_with(std::uint32_t fanout) const {
-  const History& history = with_fanout(fanout);
-  return history.empty() ? 0 : rounds_until(history.back(), history);
+bool Outcome::misses_terms() const {
+  const auto rounds = converged_in();
+  return goal == Goal::scale && rounds && (*rounds > deadline || peak() > traffic_limit);
 }
 
 // --- The run
@@ -85,11 +80,6 @@ bool Outcome::is_round_crowded() const {
 
 std::vector<Transfer> Outcome::transfers() const {
   std::vector<Transfer> all;
-  const Broadcast* sent = active_broadcast();
-  for (std::uint32_t node = 0; sent && node < nodes.size(); ++node) {
-    if (node != sent->sender && node != settings.down())
-      all.push_back({sent->sender, node, sent->reached[node] ? Fate::informs : Fate::lost});
-  }
   for (std::size_t i = 0; i < spread.contacts().size(); ++i) {
     const auto& contact = spread.contacts()[i];
     if (clock < departure_of(i)) continue;
@@ -97,18 +87,6 @@ std::vector<Transfer> Outcome::transfers() const {
     const std::uint32_t from = is_reply ? contact.to : contact.from;
     const std::uint32_t to = is_reply ? contact.from : contact.to;
     all.push_back({from, to, fate_of(*this, i, from, to), i, contact.news != News::none});
-  }
-  return all;
-}
-
-std::vector<Transfer> Outcome::drops_and_last_news(const Record& record) const {
-  std::vector<Transfer> all = transfers();
-  std::erase_if(all, [](const Transfer& transfer) { return transfer.fate != Fate::informs; });
-  for (const Message& message : record.messages()) {
-    if (message.fate != Delivery::dropped || message.number <= record.last_hidden_message())
-      continue;
-    all.push_back({static_cast<std::uint32_t>(message.from), static_cast<std::uint32_t>(message.to),
-                   Fate::lost});
   }
   return all;
 }
@@ -184,21 +162,11 @@ std::optional<Reach> Outcome::broadcast_reach() const {
   return broadcast->reach;
 }
 
-// --- Who told whom
-
 std::optional<std::uint32_t> Outcome::teller_of(std::uint32_t node) const {
   const Crash* crash = crash_of(node);
   const bool has_heard = crash ? crash->had_news : knows(node);
   if (!has_heard || node == source) return std::nullopt;
   return nodes[node].heard_from;
-}
-
-std::vector<std::uint32_t> Outcome::path_to(std::uint32_t node) const {
-  if (!has_started || !knows(node)) return {};
-  std::vector<std::uint32_t> path{node};
-  while (path.back() != source) path.push_back(nodes[path.back()].heard_from);
-  std::reverse(path.begin(), path.end());
-  return path;
 }
 
 // --- The reader's hand in the run
@@ -218,15 +186,6 @@ int Outcome::held_count() const {
 
 int Outcome::cuts_left() const {
   return most_cuts - std::popcount(cuts);
-}
-
-std::vector<Link> Outcome::detours() const {
-  std::vector<Link> all;
-  for (std::size_t i = 0; i < std::size(links); ++i) {
-    const auto teller = teller_of(links[i].to);
-    if (is_cut(i) && teller && *teller != links[i].from) all.push_back(links[i]);
-  }
-  return all;
 }
 
 // --- Crashing nodes
@@ -274,18 +233,19 @@ std::uint32_t Outcome::first_survivor() const {
 
 // --- Comparisons
 
+std::uint32_t Outcome::rounds_with(std::uint32_t fanout) const {
+  return results.contains(fanout) ? static_cast<std::uint32_t>(results.at(fanout).size() - 1) : 0;
+}
+
 bool Outcome::has_untried_settings() const {
   return (converged_in() || verdict() == Verdict::stopped || is_readers_turn()) &&
          (settings.fanout != tried_fanout || settings.loss_percent != tried_loss_percent);
 }
 
 std::optional<std::uint32_t> Outcome::fanout_to_compare_with(std::uint32_t fanout) const {
-  const auto qualifies = [&](std::uint32_t other) {
-    return other != 0 && other != fanout && !results.with_fanout(other).empty();
-  };
-  if (has_started && qualifies(run_fanout)) return run_fanout;
-  for (std::uint32_t other = 1; other <= results.by_fanout.size(); ++other) {
-    if (qualifies(other)) return other;
+  if (has_started && run_fanout != fanout && results.contains(run_fanout)) return run_fanout;
+  for (const auto& [other, history] : results) {
+    if (other != fanout) return other;
   }
   return std::nullopt;
 }

@@ -6,7 +6,7 @@
 // a second to arrive, and the shown_*() functions follow them.
 
 #include <algorithm>
-#include <array>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -106,7 +106,7 @@ struct InFlight {
 
 enum class Fate { informs, redundant, lost, held };
 
-/// One message of the current round or broadcast, pointing the way that the news travels.
+/// One message of the current round, pointing the way that the news travels.
 struct Transfer {
   std::uint32_t from;
   std::uint32_t to;
@@ -145,19 +145,6 @@ struct RoundCost {
   Exchange exchange = Exchange::push;
 };
 
-/// Earlier runs, kept for comparison for as long as the other settings hold.
-struct Results {
-  /// For each fanout, the latest run that converged.
-  std::array<History, highest_fanout> by_fanout;
-  std::array<std::size_t, highest_fanout> peak_by_fanout{};  // until they converged
-
-  /// Empty if there is none.
-  const History& with_fanout(std::uint32_t fanout) const { return by_fanout[fanout - 1]; }
-  /// How many rounds that run took, or 0.
-  std::uint32_t rounds_with(std::uint32_t fanout) const;
-  std::size_t peak_with(std::uint32_t fanout) const { return peak_by_fanout[fanout - 1]; }
-};
-
 /// A node that the reader crashed.
 struct Crash {
   std::uint32_t node;
@@ -171,19 +158,15 @@ enum class Verdict { none, stopped, survived };
 struct Outcome {
   Settings settings;
   Settings readers_settings;  // set aside while a goal has its own
-  Results results;
   Goal goal = Goal::none;
 
   /// Whether the goal fixes the cluster and its network.
   bool has_goal_settings() const { return goal == Goal::scale || goal == Goal::stop; }
-  /// Whether a run of so many rounds, and with this peak, fails Goal::scale.
-  bool misses_terms(std::size_t rounds, std::size_t messages) const {
-    return goal == Goal::scale && (rounds > deadline || messages > traffic_limit);
-  }
+  /// Whether the run has converged too late for Goal::scale, or with too much traffic.
+  bool misses_terms() const;
 
   // --- The run
 
-  bool has_left_flooding = false;  // because another setting no longer fits the links
   bool has_started = false;
   bool is_paused = false;    // automatic rounds wait for Start Gossip
   std::uint32_t source = 0;  // the node that detects the failure
@@ -212,19 +195,11 @@ struct Outcome {
   bool has_flood_ended() const { return settings.is_flood && is_over(); }
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;
-  /// Whether every node already knew when this round began. It only turns the last ones green.
-  bool is_past_convergence() const {
-    return converged_in().value_or(spread.round()) < spread.round();
-  }
   /// The messages in its busiest round so far.
   std::size_t peak() const { return costliest.messages; }
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }
   Calls calls() const { return {spread.exchanges(), spread.informed() + crashed_with_news()}; }
-  /// Whether every message that brought no news went to a node that already had it.
-  bool is_all_waste_redundant() const {
-    return spread.losses() == 0 && settings.exchange == Exchange::push;
-  }
   /// The broadcast until gossip starts, and otherwise null.
   const Broadcast* active_broadcast() const {
     return broadcast && !has_started ? &*broadcast : nullptr;
@@ -244,8 +219,6 @@ struct Outcome {
   /// Whether so many of its messages bring no news that their arrows would make a tangle.
   bool is_round_crowded() const;
   std::vector<Transfer> transfers() const;
-  /// The messages dropped in any round, and those that brought news in this one.
-  std::vector<Transfer> drops_and_last_news(const Record& record) const;
   /// Whether a message in flight will be the first to inform its receiver.
   bool brings_news(const Message& message) const;
   /// The number of a contact's message if that is in flight, and otherwise 0.
@@ -266,13 +239,8 @@ struct Outcome {
   Reach gossip_reach() const;
   /// Null until the broadcast has landed.
   std::optional<Reach> broadcast_reach() const;
-
-  // --- Who told whom
-
   /// The peer that told a node first. Null for the source, and for a node that never heard.
   std::optional<std::uint32_t> teller_of(std::uint32_t node) const;
-  /// The nodes that the news first passed through, from the source to this one. Empty if it hasn't heard.
-  std::vector<std::uint32_t> path_to(std::uint32_t node) const;
 
   // --- The reader's hand in the run
 
@@ -292,8 +260,6 @@ struct Outcome {
   int drops_left() const { return settings.drop_budget - drops_used; }
   bool is_cut(std::size_t link) const { return (cuts >> link & 1) != 0; }
   int cuts_left() const;
-  /// The cut links whose receivers got the news from another peer.
-  std::vector<Link> detours() const;
 
   // --- Crashing nodes
 
@@ -329,7 +295,11 @@ struct Outcome {
   /// The expected number of informed nodes in each round of this run, from `expected_from` on.
   std::vector<double> expected;
   std::uint32_t expected_from = 0;
+  /// The latest run that converged with each fanout, up to that round, while the other settings hold.
+  std::map<std::uint32_t, History> results;
 
+  /// How many rounds that run took, or 0 if there is none.
+  std::uint32_t rounds_with(std::uint32_t fanout) const;
   /// Whether the fanout or the loss rate has changed since the run converged, was stopped or began to wait for crashes.
   bool has_untried_settings() const;
   /// A fanout other than this one that has a finished run: that of the run on screen, or else the lowest.
@@ -338,7 +308,5 @@ struct Outcome {
 
 /// When one of a round's contacts starts, on that round's clock.
 Milliseconds departure_of(std::size_t contact);
-/// The first round after which `count` nodes were informed.
-std::uint32_t rounds_until(std::uint32_t count, const History& history);
 
 }  // namespace microsims::gossip_sim

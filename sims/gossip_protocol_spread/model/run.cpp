@@ -36,7 +36,6 @@ std::uint32_t GossipRun::inform_random(distributed::Generator& rng) {
 bool GossipRun::lose_contact(std::size_t index) {
   if (!Dissemination::lose_contact(index)) return false;
   contacts_ = Dissemination::contacts();
-  ++losses_;
   history_.back() = informed();
   return true;
 }
@@ -83,7 +82,6 @@ void GossipRun::switch_to(Options options) {
 void GossipRun::add_round(std::vector<Contact> contacts) {
   contacts_ = std::move(contacts);
   exchanges_ += contacts_.size();
-  for (const Contact& contact : contacts_) losses_ += contact.lost;
   history_.push_back(informed());
 }
 

@@ -43,8 +43,6 @@ class GossipRun : private distributed::gossip::Dissemination {
   const std::vector<std::uint32_t>& history() const { return history_; }
   const std::vector<Contact>& contacts() const { return contacts_; }
   std::uint64_t exchanges() const { return exchanges_; }
-  /// How many of those were lost or dropped.
-  std::uint64_t losses() const { return losses_; }
 
  private:
   void add_round(std::vector<Contact> contacts);
@@ -52,7 +50,7 @@ class GossipRun : private distributed::gossip::Dissemination {
   std::vector<std::uint32_t> history_{0};
   std::vector<Contact> contacts_;
   std::vector<std::uint32_t> crashed_;
-  std::uint64_t exchanges_ = 0, losses_ = 0;
+  std::uint64_t exchanges_ = 0;
 };
 
 }  // namespace microsims::gossip_sim

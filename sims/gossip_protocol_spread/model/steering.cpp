@@ -115,7 +115,11 @@ void GossipProtocolSpread::declare_deliveries() {
 
 // The first pick is the node that notices, and the others are the peers that it tells.
 void GossipProtocolSpread::pick(std::uint32_t node) {
-  if (!outcome_.has_started || settings().is_flood) return start(node);
+  if (!outcome_.has_started || settings().is_flood) {
+    start(node);
+    outcome_.is_paused = true;
+    return;
+  }
   outcome_.picks.push_back(node);
   if (outcome_.picks.size() >= settings().fanout) run_round(now());
 }

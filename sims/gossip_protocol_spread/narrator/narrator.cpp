@@ -15,7 +15,6 @@ enum class Situation {
   // Between runs.
   opening,
   started_over,
-  flooding_turned_off,
   goal_begun,
   broadcast_sent,
   fanout_to_try,
@@ -28,7 +27,6 @@ enum class Situation {
   failure_detected,
   round_in_flight,
   round_ended,
-  crowded_round_ended,
   all_know,
 
   // The reader tries to stop it.
@@ -47,24 +45,15 @@ enum class Situation {
 };
 
 // What the reader's last command did.
-enum class LastMove {
-  cleared_run,
-  changed_cluster,
-  chose_goal,
-  changed_rule,
-  chose_source,
-  played,
-  other
-};
+enum class LastMove { changed_cluster, chose_goal, changed_rule, played, other };
 
 LastMove last_move_in(const Model& model) {
   const Mark* last = model.record().last_command();
   const Control* control = last ? model.controls().find(last->id) : nullptr;
   if (!control) return LastMove::other;
-  if (control->id.starts_with("start-at-")) return LastMove::chose_source;
-  if (matches_any(control->id, "start,next-round,auto,crash-*")) return LastMove::played;
+  if (matches_any(control->id, "start,start-at-*,next-round,auto,crash-*,clear-run"))
+    return LastMove::played;
   if (matches_any(control->id, "goal-*,leave-goal")) return LastMove::chose_goal;
-  if (control->id == "clear-run") return LastMove::cleared_run;
   if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
     return LastMove::changed_cluster;
   return control->declared_effect ? LastMove::changed_rule : LastMove::other;
@@ -101,19 +90,18 @@ Situation situation_in_run(const Outcome& outcome) {
   if (outcome.converged_in()) return Situation::all_know;
   if (outcome.spread.round() == 0) return Situation::failure_detected;
   const bool pushes = outcome.settings.exchange == Exchange::push;
-  if (!outcome.is_between_rounds() || !pushes) return Situation::round_in_flight;
-  return outcome.is_round_crowded() ? Situation::crowded_round_ended : Situation::round_ended;
+  return outcome.is_between_rounds() && pushes ? Situation::round_ended
+                                               : Situation::round_in_flight;
 }
 
 // Whether the chart has a run with another fanout, but none with the slider's.
 bool has_fanout_to_try(const Outcome& outcome) {
   const std::uint32_t fanout = outcome.settings.fanout;
-  return outcome.results.with_fanout(fanout).empty() && outcome.fanout_to_compare_with(fanout);
+  return !outcome.results.contains(fanout) && outcome.fanout_to_compare_with(fanout);
 }
 
 Situation situation_before_run(const Outcome& outcome, LastMove move) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
-  if (outcome.has_left_flooding) return Situation::flooding_turned_off;
   if (has_fanout_to_try(outcome)) return Situation::fanout_to_try;
   if (outcome.has_goal_settings()) return Situation::goal_begun;
   const bool has_left_goal = move == LastMove::chose_goal && outcome.goal == Goal::none;
@@ -161,9 +149,8 @@ Text goal_opening(const Outcome& outcome) {
 Narration next_fanout(const Outcome& outcome) {
   const std::uint32_t fanout = outcome.settings.fanout;
   const std::uint32_t other = *outcome.fanout_to_compare_with(fanout);
-  return plain(
-      fill(texts::try_fanout,
-           {{"before", other}, {"earlier", outcome.results.rounds_with(other)}, {"now", fanout}}));
+  return plain(fill(texts::try_fanout,
+                    {{"before", other}, {"earlier", outcome.rounds_with(other)}, {"now", fanout}}));
 }
 
 std::string spoken_round(const Outcome& outcome) {
@@ -196,7 +183,6 @@ std::string source_status(Text sentence, const Outcome& outcome) {
 Narration round_news(Text sentence, const Outcome& outcome) {
   return stepped(fill(sentence, {{"round", outcome.spread.round()},
                                  {"senders", outcome.informed_before()},
-                                 {"messages", outcome.spread.contacts().size()},
                                  {"count", outcome.newly_informed()},
                                  {"live", outcome.spread.live()}}),
                  outcome);
@@ -219,12 +205,11 @@ Narration readers_move(Text sentence, const Outcome& outcome) {
 
 Narration fanouts_result(const Outcome& outcome) {
   const std::uint32_t other = *outcome.fanout_to_compare_with(outcome.run_fanout);
-  return run_result(
-      fill(texts::fanouts_compared, {{"own", outcome.run_fanout},
-                                     {"rounds", *outcome.converged_in()},
-                                     {"before", other},
-                                     {"earlier", outcome.results.rounds_with(other)}}),
-      outcome);
+  return run_result(fill(texts::fanouts_compared, {{"own", outcome.run_fanout},
+                                                   {"rounds", *outcome.converged_in()},
+                                                   {"before", other},
+                                                   {"earlier", outcome.rounds_with(other)}}),
+                    outcome);
 }
 
 Narration words_for(Situation situation, const Outcome& outcome) {
@@ -236,9 +221,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::started_over:
       return plain(
           fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
-    case Situation::flooding_turned_off:
-      return plain(
-          joined(as_sentence(labeled(texts::rumor, stage_texts::off)), texts::rumor_needs));
     case Situation::goal_begun:
       return plain(fill(goal_opening(outcome), {{"nodes", settings.nodes}}));
     case Situation::broadcast_sent:
@@ -260,8 +242,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return stepped(source_status(texts::found_out, outcome), outcome);
     case Situation::round_ended:
       return round_news(texts::round_summary, outcome);
-    case Situation::crowded_round_ended:
-      return round_news(texts::crowded_round, outcome);
     case Situation::all_know:
       return round_news(texts::newest_tell, outcome);
 
@@ -297,11 +277,7 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
                                        const Narration& narration, const Outcome& outcome) {
   // The Announcer has the words for experiments and for faults.
   if (move == LastMove::other) return std::nullopt;
-  if (situation == Situation::flooding_turned_off) return narration.spoken;
-  const bool has_cleared = move == LastMove::cleared_run || move == LastMove::changed_cluster;
-  if (has_cleared && !outcome.has_started) return cluster_and_rule(outcome);
-  if (move == LastMove::chose_source && situation == Situation::automatic_run)
-    return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
+  if (move == LastMove::changed_cluster && !outcome.has_started) return cluster_and_rule(outcome);
   if (situation == Situation::messages_held) return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);

@@ -56,27 +56,14 @@ std::vector<std::string> about_run(const Outcome& outcome) {
   return items;
 }
 
-std::vector<std::string> summary_items(const Outcome& outcome) {
-  std::vector<std::string> items;
-  if (outcome.has_started) items = about_run(outcome);
-  if (outcome.goal == Goal::scale) {
-    for (const Curve& curve : curves_by_fanout(outcome)) {
-      if (!curve.converged_in) continue;
-      items.push_back(
-          fill(texts::compared_run,
-               {{"run", curve.name}, {"rounds", *curve.converged_in}, {"peak", curve.peak}}));
-    }
-  }
-  items.push_back(about_cluster(outcome));
-  return items;
-}
-
 }  // namespace
 
 SceneSummary summarize(const Outcome& outcome) {
-  const std::vector<Curve> all = curves_of(outcome);
-  if (all.empty()) return {.items = summary_items(outcome)};
-  return {.items = summary_items(outcome), .table = table_of(all)};
+  SceneSummary summary;
+  if (outcome.has_started) summary.items = about_run(outcome);
+  summary.items.push_back(about_cluster(outcome));
+  if (const auto curves = curves_of(outcome); !curves.empty()) summary.table = table_of(curves);
+  return summary;
 }
 
 std::string about_cluster(const Outcome& outcome) {

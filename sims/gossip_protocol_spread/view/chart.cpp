@@ -1,4 +1,4 @@
-// The line chart of informed nodes by round, and the bars that compare traffic in the second goal.
+// The line chart of informed nodes by round.
 
 #include <algorithm>
 #include <cmath>
@@ -48,36 +48,27 @@ Route current_route(const Board& board, const Plot& plot, const Curve& curve,
   return route;
 }
 
-// Each fanout keeps its color, whichever one ran last, unless it fails the goal.
+// Each fanout keeps its color, whichever one ran last. None is green, which would say that it is good.
 Color curve_color(const Curve& curve) {
-  if (curve.misses_terms) return Color::bad;
-  constexpr Color by_fanout[] = {Color::conflict, Color::good, Color::read, Color::write};
-  return curve.fanout > 0 ? by_fanout[curve.fanout - 1] : Color::idle;
+  constexpr Color by_fanout[] = {Color::idle, Color::conflict, Color::read, Color::peer,
+                                 Color::write};
+  return by_fanout[curve.fanout];
 }
 
 ImU32 ink_of(const Board& board, const Curve& curve) {
-  if (curve_color(curve) != Color::idle) return board.hue(curve_color(curve)).text;
+  if (curve.fanout > 0) return board.hue(curve_color(curve)).text;
   return curve.is_current ? board.theme().text : board.theme().text_soft;
 }
 
 // Each fanout has a shape too, so that color isn't the only cue.
 void draw_point(Board& board, const Curve& curve, Point at, float radius) {
   const Paint paint{ink_of(board, curve)};
-  switch (curve.fanout) {
-    case 1:
-      board.box(box_around(at, 0.9f * radius), 1, paint);
-      break;
-    case 3:
-    case 4: {
-      Route outline;
-      for (const Point corner : ring(static_cast<int>(curve.fanout), at, 1.3f * radius))
-        outline.add(corner);
-      board.polygon(outline, paint);
-      break;
-    }
-    default:
-      board.disc(at, radius, paint);
-  }
+  if (curve.fanout == 1) return board.box(box_around(at, 0.9f * radius), 1, paint);
+  if (curve.fanout < 3) return board.disc(at, radius, paint);
+  Route outline;
+  for (const Point corner : ring(static_cast<int>(curve.fanout), at, 1.3f * radius))
+    outline.add(corner);
+  board.polygon(outline, paint);
 }
 
 void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcome& outcome) {
@@ -142,45 +133,6 @@ void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
 
 }  // namespace
 
-void draw_comparison(Board& board, Box box, const Outcome& outcome) {
-  const float em = board.em();
-  const std::vector<Curve> curves = curves_of(outcome);
-  constexpr std::uint32_t most = highest_fanout * many_nodes;
-  float name_width = 0;
-  for (const Curve& curve : curves) name_width = std::max(name_width, board.measure(curve.name).x);
-  const float value_width = board.measure(phrase({most})).x + 0.5f * em;
-
-  cut_left(box, 0.04f * box.width);
-  cut_bottom(box, 0.2f * em);
-  const Text title = texts::bars_peak;
-  const Anchor corner = inside(box, Side::above, 0, Flush::start);
-  cut_top(box, draw_note(board, corner, title, Align::left, box.width).height + 0.2f * em);
-  const Box limit = draw_text(board, inside(box, Side::above, 0, Flush::start),
-                              with_count(texts::limit_mark, traffic_limit), Color::bad);
-  cut_top(box, limit.height);
-  if (curves.empty()) return;
-  // If there is room, a bar gets a line of its own and can be twice as long.
-  const float pitch = std::min(3.1f * em, box.height / static_cast<float>(curves.size()));
-  const bool is_stacked = pitch >= 2.3f * em;
-  for (const Curve& curve : curves) {
-    Box line = cut_top(box, pitch);
-    if (is_stacked) cut_top(line, pitch - 2.3f * em);
-    draw_name(board,
-              is_stacked ? cut_top(line, 1.25f * em) : cut_left(line, name_width + 1.4f * em),
-              curve);
-    const float per_message = (line.width - value_width) / static_cast<float>(most);
-    const float length = std::max(2.f, per_message * static_cast<float>(curve.peak));
-    const Box bar{line.x, line.center().y - 0.425f * em, length, 0.85f * em};
-    const Box allowed{bar.x, bar.y - 2, per_message * traffic_limit, bar.height + 4};
-    // A slow run's traffic may well be within the limit.
-    const bool is_over = curve.peak > traffic_limit;
-    const Type type{.color = is_over ? board.hue(Color::bad).text : board.theme().text_soft};
-    board.box(bar, 1, {type.color});
-    board.box(allowed, 1, {0, board.hue(Color::bad).text, 1.5f});
-    board.text(right_of(is_over ? bar : allowed, 0.3f), phrase({curve.peak}), type);
-  }
-}
-
 void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   const float em = board.em(), live = static_cast<float>(outcome.settings.live());
   const std::vector<Curve> curves =
@@ -192,10 +144,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
 
   const Box ticks = cut_bottom(box, 1.7f * em);
   const Box unit = draw_note(board, inside(ticks, Side::left, 0.2f), texts::fact_round);
-  // Beside the bars on a phone, the counter above has to name the axis.
-  const Box title = box.width < 18 * em ? Box{}
-                                        : draw_note(board, inside(box, Side::left, 0.2f),
-                                                    texts::axis_informed_short);
+  const Box title = draw_note(board, inside(box, Side::left, 0.2f), texts::axis_informed_short);
   // Only the levels near the middle have to fit beside the title.
   const float level_width = board.measure(number_text(std::ceil(0.7f * live))).x;
   cut_left(box, std::max(unit.width + 0.4f * em, title.width + level_width) + 0.9f * em);
@@ -237,7 +186,7 @@ void draw_growth_chart(Board& board, Box box, const Outcome& outcome) {
   draw_goal_line(board, plot, outcome.goal);
   for (auto curve = curves.rbegin(); curve != curves.rend(); ++curve)
     draw_curve(board, plot, *curve, outcome);
-  if (!curves.empty() && !outcome.has_goal_settings()) draw_legend(board, box, curves);
+  if (!curves.empty() && outcome.goal != Goal::stop) draw_legend(board, box, curves);
 }
 
 }  // namespace microsims::gossip_sim

@@ -29,21 +29,6 @@ Text why_not_pick(const Outcome& outcome, std::uint32_t node) {
   return outcome.is_picked(node) ? texts::pick_again : Text{};
 }
 
-// What a node knows, and how it found out.
-std::string tooltip_of(const Outcome& outcome, std::uint32_t node) {
-  if (outcome.shown(node) == NodeStatus::down) return about_node(texts::tip_down, node);
-  if (!outcome.knows(node)) return about_node(texts::tip_unknown, node);
-  if (const Broadcast* sent = outcome.active_broadcast()) {
-    return fill(node == sent->sender ? texts::broadcast_sent : texts::heard,
-                {{"node", name_of(node)}, {"other", name_of(sent->sender)}});
-  }
-  const auto teller = outcome.teller_of(node);
-  if (!teller) return heard_in_words(outcome, node);
-  return fill(texts::tip_heard, {{"node", name_of(node)},
-                                 {"other", name_of(*teller)},
-                                 {"round", outcome.nodes[node].heard_round}});
-}
-
 // The chip that picks a node. A node that can't be picked says why when it is touched.
 Chips pick_chips(const Drawing& drawing, Room& room, std::uint32_t node) {
   Board& board = drawing.board;
@@ -118,7 +103,8 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   Color color = color_of(status);
   if (status == NodeStatus::unknown && was_missed) color = Color::bad;
   if (status == NodeStatus::unknown && is_guarded) color = Color::read;
-  if (is_marked_first(drawing, node))
+  if (board.shows(Part::details) && node == drawing.outcome.source && drawing.outcome.has_started &&
+      drawing.outcome.knows(node))
     board.disc(drawing.grid.token(node).center(), 1.14f * radius,
                {0, board.hue(Color::read).fill, 0.14f * radius});
   const bool has_moves = board.shows(Part::details) && drawing.outcome.allows_crashes() &&
@@ -152,11 +138,6 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   }
   if (is_guarded && status == NodeStatus::unknown && drawing.outcome.is_running())
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
-  Canvas& canvas = board.canvas();
-  // A tooltip would cover the nodes that the reader is about to tap.
-  if (board.shows(Part::details) && !has_moves &&
-      canvas.is_hovered(board.to_canvas(at), radius * board.scale()))
-    canvas.tooltip(tooltip_of(drawing.outcome, node));
 }
 
 // --- The labels
@@ -165,10 +146,11 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
 bool pin(const Drawing& drawing, Room& room, std::uint32_t node, std::string_view words,
          Color color) {
   const Box token = drawing.grid.token(node).inset_by(0.09f * drawing.grid.radius());
+  const Point size = label_size(drawing.board, words);
   std::optional<Box> best;
   for (const Flush flush : {Flush::center, Flush::start, Flush::end}) {
     for (const Side side : {Side::above, Side::below, Side::right, Side::left}) {
-      const Box box = label_box(drawing.board, beside(token, side, 0, flush), words);
+      const Box box = beside(token, side, 0, flush).box_for(size, drawing.board.em());
       // A label that comes close to another node could be taken for that node's.
       bool is_clear = room.is_free(box);
       for (std::uint32_t other = 0; other < drawing.grid.size() && is_clear; ++other)
@@ -202,13 +184,6 @@ void draw_marker(const Drawing& drawing, const char* id, const Box& box, const s
   }
 }
 
-void label_detours(const Drawing& drawing, Room& room) {
-  for (const Link& blocked : drawing.outcome.detours()) {
-    const std::uint32_t teller = *drawing.outcome.teller_of(blocked.to);
-    pin(drawing, room, blocked.to, fill(texts::heard_from, {{"other", teller + 1}}), Color::write);
-  }
-}
-
 // What became of a flood.
 void label_outcome(const Drawing& drawing, Room& room) {
   const Outcome& outcome = drawing.outcome;
@@ -230,8 +205,6 @@ void label_outcome(const Drawing& drawing, Room& room) {
 void draw_labels(const Drawing& drawing, Room& room) {
   const Board& board = drawing.board;
   const Outcome& outcome = drawing.outcome;
-  for (const std::uint32_t peer : outcome.picks)
-    pin(drawing, room, peer, texts::picked, Color::write);
   if (outcome.settings.is_flood) {
     if (outcome.is_over()) label_outcome(drawing, room);
   } else if (outcome.spread.round() == 0 || board.shows(Part::ping)) {
@@ -241,8 +214,6 @@ void draw_labels(const Drawing& drawing, Room& room) {
     pin(drawing, room, outcome.source,
         drawing.plan.cluster.has_long_labels ? texts::your_peers : texts::your_node, Color::down);
   }
-  if (board.shows(Part::detours) && !outcome.is_running() && !board.model().moving())
-    label_detours(drawing, room);
 }
 
 }  // namespace
@@ -250,12 +221,6 @@ void draw_labels(const Drawing& drawing, Room& room) {
 Color color_of(NodeStatus status) {
   constexpr Color colors[] = {Color::down, Color::idle, Color::write, Color::good};
   return colors[static_cast<std::size_t>(status)];
-}
-
-bool is_marked_first(const Drawing& drawing, std::uint32_t node) {
-  const auto& [board, plan, grid, outcome] = drawing;
-  return board.shows(Part::details) && outcome.has_started && node == outcome.source &&
-         outcome.knows(node);
 }
 
 void draw_cluster(const Drawing& drawing, const Box& area) {
@@ -268,7 +233,7 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
   const std::string down = drawing.plan.cluster.has_long_labels && grid.size() <= 12
                                ? fill(texts::node_down, {{"down", outcome.settings.down_number}})
                                : std::string{texts::down.view()};
-  const Box down_box = board.kept_inside(label_box(board, grid.down_label(), down));
+  const Box down_box = board.box_at(grid.down_label(), label_size(board, down));
   room.take(down_box);
 
   draw_messages(drawing, room, [&] {
@@ -283,7 +248,8 @@ void draw_cluster(const Drawing& drawing, const Box& area) {
     }
   });
   if (board.shows(Part::source) && outcome.has_started) {
-    const Box box = label_box(board, below(grid.token(outcome.source), -0.25f), texts::source);
+    const Box box =
+        board.box_at(below(grid.token(outcome.source), -0.25f), label_size(board, texts::source));
     room.take(box);
     draw_marker(drawing, "source", box, texts::source, texts::touch_source, Color::write,
                 outcome.source, pick_of);

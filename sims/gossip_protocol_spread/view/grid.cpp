@@ -46,7 +46,8 @@ void Grid::lay_out(const Box& field, float radius, const Settings& settings) {
   field_ = field;
   down_ = settings.down();
   // Small clusters keep four columns, because the puzzles' fixed links are laid out for that grid.
-  const std::uint32_t columns = count <= 12 ? 4 : count <= 20 ? 5 : 6;
+  std::uint32_t columns = count <= 20 ? 5 : 6;
+  if (count == specified_nodes) columns = 4;
   const std::uint32_t rows = (count + columns - 1) / columns;
   const float column_pitch = field.width / static_cast<float>(columns);
   row_pitch_ = field.height / static_cast<float>(rows);
@@ -127,10 +128,6 @@ float Grid::collisions(const Curve& curve, std::uint32_t from, std::uint32_t to)
     }
   }
   return cost;
-}
-
-Box label_box(const cast::Board& board, const cast::Anchor& at, std::string_view words) {
-  return at.box_for(board.measure(words) + Point{0.9f, 0.34f} * board.em(), board.em());
 }
 
 void Room::take(const Route& wire) {

@@ -38,9 +38,6 @@ class Grid {
   std::vector<cast::Route> routes_;  // by sender and receiver, found on first use
 };
 
-/// The bounds that a label would have there, for trying a place out before it is drawn.
-Box label_box(const cast::Board& board, const cast::Anchor& at, std::string_view words);
-
 /// What is where on the ground. Peers are random, so labels and envelopes have to look for a free place.
 class Room {
  public:

@@ -18,8 +18,6 @@ struct Drawing {
 
 /// Gray doesn't know, orange has just heard, and green has passed the news on.
 cast::Color color_of(NodeStatus status);
-/// Whether the node is marked as the one that noticed the crash.
-bool is_marked_first(const Drawing& drawing, std::uint32_t node);
 
 /// A small cluster's nodes and messages, and labels that say why, which stay within `area`.
 void draw_cluster(const Drawing& drawing, const Box& area);
@@ -32,8 +30,6 @@ void draw_gray_envelope(cast::Board& board, cast::Point at, float width);
 /// Draws the wires, then calls `draw_nodes`, then draws the envelopes. The room must have the nodes in it.
 void draw_messages(const Drawing& drawing, Room& room, const std::function<void()>& draw_nodes);
 
-/// A bar for each run's peak traffic, against the second goal's limit. The bars are also the chart's legend.
-void draw_comparison(cast::Board& board, Box box, const Outcome& outcome);
 /// The line chart of informed nodes by round.
 void draw_growth_chart(cast::Board& board, Box box, const Outcome& outcome);
 

@@ -10,7 +10,6 @@ struct Plan {
   struct {
     cast::Stretch ground_height, radius;
     float key_width;  // beside the counter; 0 gives the key a line of its own
-    float bars_width;
   } figure;
   struct {
     float radius, tallied_radius, footer_height;
@@ -36,10 +35,7 @@ struct Plan {
 constexpr Plan wide_plan{
     .margin = 6,
     .counter_height = 46,
-    .figure = {.ground_height = {338, 446},
-               .radius = {36, 45},
-               .key_width = 490,
-               .bars_width = 340},
+    .figure = {.ground_height = {338, 446}, .radius = {36, 45}, .key_width = 490},
     .cluster = {.radius = 46,
                 .tallied_radius = 43,
                 .footer_height = 50,
@@ -61,7 +57,7 @@ constexpr Plan wide_plan{
 constexpr Plan narrow_plan{
     .margin = 2,
     .counter_height = 29,
-    .figure = {.ground_height = {232, 310}, .radius = {23, 28}, .key_width = 0, .bars_width = 158},
+    .figure = {.ground_height = {232, 310}, .radius = {23, 28}, .key_width = 0},
     .cluster = {.radius = 25,
                 .tallied_radius = 23,
                 .footer_height = 54,

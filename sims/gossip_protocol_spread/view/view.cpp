@@ -37,16 +37,14 @@ void draw_nodes(const Drawing& drawing, const Box& box, float radius, Point shif
                          drawing.outcome.settings);
     return draw_cluster(drawing, ground);
   }
-  draw_dots(drawing, ground, [&](std::uint32_t node) {
-    return is_marked_first(drawing, node) ? Color::read : color_of(drawing.outcome.shown(node));
-  });
+  draw_dots(drawing, ground,
+            [&](std::uint32_t node) { return color_of(drawing.outcome.shown(node)); });
 }
 
 // Once every node knows, the counter says whether that is good news.
 ImU32 counter_ink(const Board& board, const Outcome& outcome) {
   if (!outcome.converged_in()) return 0;
-  const bool has_lost =
-      outcome.goal == Goal::stop || outcome.misses_terms(outcome.spread.round(), outcome.peak());
+  const bool has_lost = outcome.goal == Goal::stop || outcome.misses_terms();
   return board.hue(has_lost ? Color::bad : Color::good).text;
 }
 
@@ -107,12 +105,8 @@ void draw_key(const Drawing& drawing, Box line) {
     return sign;
   };
   const auto draw_entry = [&](Icon icon, Color color, Text words) {
-    const auto sign = add_entry(words, 1.4f);
-    if (!sign) return;
-    draw_badge(board, icon, sign->center(), 0.6f * em, color);
-    // A token is marked with a ring, and a dot with its color.
-    if (icon == Icon::none && is_small)
-      board.disc(sign->center(), 0.32f * em, {board.theme().region});
+    if (const auto sign = add_entry(words, 1.4f))
+      draw_badge(board, icon, sign->center(), 0.6f * em, color);
   };
   if (!is_small || !outcome.is_over() || outcome.settings.is_flood) {
     draw_entry(Icon::alert, Color::write, texts::key_fresh);
@@ -121,17 +115,27 @@ void draw_key(const Drawing& drawing, Box line) {
   } else if (const auto sign = add_entry(texts::key_tree, 1.6f)) {
     draw_branch(board, {sign->left_middle(), sign->right_middle()});
   }
-  const bool has_envelopes =
-      is_small && !outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over();
-  if (!has_envelopes) return draw_entry(Icon::none, Color::read, texts::key_first);
-  if (const auto sign = add_entry(texts::key_no_news, 1.6f))
-    draw_gray_envelope(board, sign->center(), 1.3f * em);
+  if (!is_small) return;
+  if (!outcome.settings.is_flood && outcome.spread.round() > 0 && !outcome.is_over()) {
+    if (const auto sign = add_entry(texts::key_no_news, 1.6f))
+      draw_gray_envelope(board, sign->center(), 1.3f * em);
+  } else if (const auto sign = add_entry(texts::key_first, 1.4f)) {
+    board.disc(sign->center(), 0.45f * em, {0, board.hue(Color::read).fill, 0.2f * em});
+  }
+}
+
+// The run's busiest round, against the limit of the second goal.
+void draw_peak(Board& board, const Box& line, const Outcome& outcome) {
+  draw_meter(board, inside(line, Side::below, 0.2f), line.width - board.em(),
+             static_cast<float>(outcome.peak()) / traffic_limit,
+             outcome.peak() > traffic_limit ? Color::bad : Color::down, texts::peak_traffic,
+             fill(texts::spent, {{"used", outcome.peak()}, {"most", traffic_limit}}));
 }
 
 void draw_figure(const Drawing& drawing, Box area) {
   const auto& [board, plan, grid, outcome] = drawing;
   // The goal of tuning the fanout is decided in the chart.
-  const float ground_share = outcome.goal == Goal::scale ? 0.7f : 1;
+  const float ground_share = outcome.goal == Goal::scale ? 0.6f : 1;
   draw_nodes(drawing, cut_top(area, ground_share * board.stretch(plan.figure.ground_height)),
              board.stretch(plan.figure.radius));
   const bool has_own_line = plan.figure.key_width == 0;
@@ -143,8 +147,7 @@ void draw_figure(const Drawing& drawing, Box area) {
   if (outcome.settings.holds_messages())
     draw_drop_controls(drawing, cut_top(area, 2.5f * board.em()));
   cut_top(area, 0.2f * board.em());
-  if (outcome.goal == Goal::scale)
-    draw_comparison(board, cut_right(area, plan.figure.bars_width), outcome);
+  if (outcome.goal == Goal::scale) draw_peak(board, cut_top(area, 2.6f * board.em()), outcome);
   draw_growth_chart(board, area, outcome);
 }
 
@@ -157,7 +160,7 @@ void draw_tally(const Drawing& drawing, Box line) {
   if (all == 0 || outcome.settings.is_flood || !outcome.settings.is_small()) return;
   const std::string title = texts::tally_title, news = with_count(texts::tally_news, all - wasted);
   const std::string rest =
-      fill(outcome.is_all_waste_redundant() ? texts::tally_redundant : texts::tally_wasted,
+      fill(outcome.settings.holds_messages() ? texts::tally_wasted : texts::tally_redundant,
            {{"count", wasted}});
   const float arrow_width = 2.3f * board.em(), room = line.width - 2 * arrow_width;
   if (!board.fits(news + rest, room)) return;

@@ -266,17 +266,10 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
     draw_fixed_links(drawing, room);
     return draw_nodes();
   }
-  // The result of dropping messages shows every drop faintly, and the last round's news.
-  const bool looks_back =
-      board.shows(Part::detours) && outcome.converged_in() && !board.model().moving();
-  std::vector<Transfer> transfers =
-      looks_back ? outcome.drops_and_last_news(board.model().record()) : outcome.transfers();
-  // The round after convergence would leave the finished picture under a tangle of gray arrows.
-  if (outcome.is_over() && outcome.is_past_convergence()) transfers.clear();
-  if (board.shows(Part::details) && outcome.has_started) {
-    draw_tree(drawing);
-    if (!outcome.is_waiting() && outcome.is_over()) transfers.clear();
-  }
+  std::vector<Transfer> transfers = outcome.transfers();
+  // A run's last arrows would bury the finished picture, unless a tally counts them.
+  if (outcome.is_over() && !board.shows(Part::tally)) transfers.clear();
+  if (board.shows(Part::details) && outcome.has_started) draw_tree(drawing);
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
   if (outcome.has_started && (outcome.spread.round() == 0 || board.shows(Part::ping))) {
@@ -298,7 +291,6 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   for (const EnvelopeSlot& slot : slots) {
     // With heavy loss, the crossed-out envelopes say enough.
     if (!slot.is_drawn() || (slot.transfer.fate == Fate::lost && slots.size() > 12)) continue;
-    const Pen::Scope past = board.fade(looks_back ? 0.6f : 0);
     draw_wire_to(drawing, slot);
     room.take(drawing.grid.route(slot.transfer.from, slot.transfer.to));
   }

@@ -1,53 +1,66 @@
-#include "quorum_calculator/experiments/sloppy_quorum.hpp"
+// With N = 3 and W = R = 2, two of a key's three home replicas are down during a write, and are back in time
+// to answer the next read.
 
-#include <algorithm>
+#include "quorum_calculator/experiments/experiments.hpp"
 
 namespace microsims::quorum_sim {
 namespace {
 
 using distributed::ReplicaGroup;
 
-OutageStage stage_of(const ReplicaGroup& group, const std::vector<int>& participants) {
-  OutageStage stage;
-  for (int node = 0; node < OutageStage::node_count; ++node) {
-    stage.nodes[node] = {static_cast<int>(group.version(node)), group.is_up(node),
-                         std::count(participants.begin(), participants.end(), node) > 0};
+constexpr int home_replicas = 3;
+constexpr int node_count = 5;
+
+// What each node from `first` to before `end` holds.
+Cell contents_of(const ReplicaGroup& group, int first, int end) {
+  std::vector<std::string> prices;
+  for (int node = first; node < end; ++node) {
+    const auto version = static_cast<int>(group.version(node));
+    if (version > 0) prices.push_back(group.is_up(node) ? price_of(version) : texts::node_down);
   }
-  return stage;
+  return {prices.empty() ? "–" : list_of(prices)};
+}
+
+std::vector<Cell> row_of(Text step, const ReplicaGroup& group, Cell result) {
+  return {{step},
+          contents_of(group, 0, home_replicas),
+          contents_of(group, home_replicas, node_count),
+          std::move(result)};
 }
 
 // The read that the two recovered replicas answer first. It runs on a copy of the group, so that the
-// stage shows what the read found, before read repair.
-OutageStage unlucky_read(const ReplicaGroup& group) {
+// row shows what the read found, before read repair.
+std::vector<Cell> unlucky_read(Text step, const ReplicaGroup& group) {
   distributed::Generator rng{1};
   ReplicaGroup::ReadOutcome read;
   while (read.answered != std::vector{1, 2}) read = ReplicaGroup{group}.read(rng);
-  OutageStage stage = stage_of(group, read.answered);
-  stage.succeeded = read.succeeded;
-  stage.is_stale = read.stale;
-  stage.version = static_cast<int>(read.version);
-  return stage;
+  const std::string result = fill(read.stale ? texts::outcome_stale : texts::outcome_fresh,
+                                  {{"price", price_of(static_cast<int>(read.version))}});
+  return row_of(step, group, {result, read.stale ? Tone::bad : Tone::good});
 }
 
 }  // namespace
 
-std::array<OutageStage, 3> play_outage(distributed::QuorumKind kind) {
-  ReplicaGroup group{{OutageStage::home_replicas, 2, 2}, OutageStage::node_count, kind};
+Table outage_table(distributed::QuorumKind kind) {
+  ReplicaGroup group{{home_replicas, 2, 2}, node_count, kind};
   group.write();
   ReplicaGroup retried = group;
   retried.write();
+  Table table{
+      {{texts::sloppy_settings}, {texts::home_replicas}, {texts::stand_ins}, {texts::result}}};
 
   for (const int node : {1, 2}) group.crash(node);
-  ReplicaGroup::WriteOutcome write = group.write();
-  for (const ReplicaGroup::Hint& hint : write.hinted) write.written.push_back(hint.holder);
-  OutageStage during = stage_of(group, write.written);
-  during.succeeded = write.succeeded;
-  during.version = static_cast<int>(write.version);
+  const bool has_written = group.write().succeeded;
+  table.push_back(
+      row_of(texts::sloppy_write, group,
+             has_written ? Cell{texts::acknowledged, Tone::good} : Cell{texts::failed, Tone::bad}));
 
   for (const int node : {1, 2}) group.restart(node);
-  const OutageStage after = unlucky_read(group);
+  table.push_back(unlucky_read(texts::sloppy_read, group));
   group.hand_off();
-  return {during, after, unlucky_read(write.succeeded ? group : retried)};
+  table.push_back(has_written ? unlucky_read(texts::sloppy_handoff, group)
+                              : unlucky_read(texts::strict_handoff, retried));
+  return table;
 }
 
 }  // namespace microsims::quorum_sim

@@ -3,13 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "quorum_calculator/texts.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims::quorum_sim {
-
-namespace texts = quorum_calculator_texts;
-
 namespace {
 
 constexpr FaultDelays fault_delays{.delayed = distributed::simulation::seconds(2),
@@ -177,7 +173,6 @@ void QuorumCalculator::reset_scene() {
   journal_.last_version_read = 1;
   journal_.sales.clear();
   if (has_begun()) note_event(Event::resize);
-  journal_.has_discarded_state |= outcome_.latest_version > 1 || outcome_.down > 0;
   act([this] {
     protocol_.start_over(quorum().n);
     // Crashes that a URL parameter sets before the run starts stay, and so do those that a goal asks for.
@@ -188,17 +183,10 @@ void QuorumCalculator::reset_scene() {
   record_.end_all(Delivery::lost, now());
 }
 
-// A goal keeps N, W and R, unless they already meet it.
+// A goal keeps N, W and R. The one that is about choosing them starts far from every answer.
 void QuorumCalculator::enter_goal() {
-  Event event = Event::none;
+  if (goal() == Goal::survive) settings_.quorum = {quorum().n, quorum().n, 1};
   if (goal() != Goal::none) {
-    event = Event::goal_start;
-    auto& [n, w, r] = settings_.quorum;
-    if (goal() == Goal::survive && quorum().consistent() && std::max(w, r) <= n - goal_crashes) {
-      event = Event::goal_start_with_other_quorums;
-      w = n;
-      r = 1;
-    }
     act([this] {
       for (int node = 0; node < most_replicas; ++node) protocol_.set_up(node, true);
     });
@@ -208,7 +196,7 @@ void QuorumCalculator::enter_goal() {
     write(quorum().w);
     begin_request();
   }
-  act([this, event] { note_event(event); });
+  act([this] { note_event(goal() == Goal::none ? Event::none : Event::goal_start); });
 }
 
 void QuorumCalculator::set_down(int node, bool is_down) {
@@ -309,7 +297,6 @@ void QuorumCalculator::note_result(const Request& request) {
   const Sale sale{.customer = journal_.customers++,
                   .version = request.version,
                   .is_stale = request.stale(),
-                  .is_unacknowledged = request.unacknowledged(),
                   .earlier_version = std::exchange(journal_.last_version_read, request.version)};
   if (sales.size() == 2) sales.erase(sales.begin());
   sales.push_back(sale);

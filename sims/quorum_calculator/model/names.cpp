@@ -2,12 +2,9 @@
 
 #include <algorithm>
 
-#include "quorum_calculator/texts.hpp"
 #include "stage/texts.hpp"
 
 namespace microsims::quorum_sim {
-
-namespace texts = quorum_calculator_texts;
 
 std::string price_of(int version) {
   constexpr int first_prices[] = {4, 5, 3};

@@ -5,9 +5,12 @@
 #include <vector>
 
 #include "quorum_calculator/model/outcome.hpp"
+#include "quorum_calculator/texts.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::quorum_sim {
+
+namespace texts = quorum_calculator_texts;
 
 /// The price that a version stores, such as "$4". Prices rise and fall in turn, so that the newest
 /// isn't always the highest, and none comes twice.

@@ -17,7 +17,6 @@ namespace microsims::quorum_sim {
 enum class Event {
   none,
   goal_start,
-  goal_start_with_other_quorums,
   request,
   resize,
   quorum_change,
@@ -70,7 +69,6 @@ struct Sale {
   std::size_t customer;  // counts up
   int version;
   bool is_stale;
-  bool is_unacknowledged;
   int earlier_version;  // what the customer before saw
 
   bool went_back() const { return version < earlier_version; }
@@ -85,7 +83,6 @@ struct Journal {
   std::vector<int> picked;        // for the next read, which starts once there are R of them
   std::vector<Sale> sales;        // the last two since the last write
   std::size_t customers = 0;      // how many sales there have been in all
-  bool has_discarded_state = false;  // a write or a crash, by changing N
   int last_version_read = 1;
 };
 

@@ -3,12 +3,8 @@
 #include "quorum/availability.hpp"
 #include "quorum/staleness.hpp"
 #include "quorum_calculator/model/model.hpp"
-#include "quorum_calculator/texts.hpp"
 
 namespace microsims::quorum_sim {
-
-namespace texts = quorum_calculator_texts;
-
 namespace {
 
 const char* result_id(const Outcome& outcome) {
@@ -50,9 +46,7 @@ std::vector<Metric> QuorumCalculator::waits() const {
   };
   return {time("freshAfter", "", wars.t_visibility(0.999)),
           time("slowReads", texts::slow_reads, wars.read_latency(0.999)),
-          time("slowWrites", texts::slow_writes, wars.write_latency(0.999)),
-          time("halfOfReads", texts::half_of_reads, wars.read_latency(0.5)),
-          time("halfOfWrites", texts::half_of_writes, wars.write_latency(0.5))};
+          time("slowWrites", texts::slow_writes, wars.write_latency(0.999))};
 }
 
 void QuorumCalculator::state(Json& json) const {

@@ -5,23 +5,16 @@
 #include <algorithm>
 
 #include "quorum_calculator/narrator/summary.hpp"
-#include "quorum_calculator/texts.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::quorum_sim {
-
-namespace texts = quorum_calculator_texts;
-
 namespace {
 
 enum class Situation {
-  // Nothing has been written or read.
   opening,
-  cluster_reset,
 
   // The last move changed the cluster or a setting.
-  goal_started,
-  goal_changed_quorums,
+  started_over,
   node_crashed,
   node_restarted,
   replicas_down,
@@ -62,12 +55,6 @@ enum class Situation {
 bool has_just_written(const Outcome& outcome) {
   return outcome.journal.last_event == Event::request && outcome.last_write && !outcome.last_read &&
          !outcome.is_busy && !outcome.journal.is_read_rejected && outcome.journal.picked.empty();
-}
-
-Situation situation_before_writes(const Outcome& outcome) {
-  if (outcome.journal.has_discarded_state && outcome.journal.last_event == Event::resize)
-    return Situation::cluster_reset;
-  return outcome.quorum.consistent() ? Situation::opening : Situation::quorum_rule;
 }
 
 Situation situation_after_failed_write(const Outcome& outcome, const Request& write) {
@@ -117,9 +104,8 @@ std::optional<Situation> situation_after_move(const Outcome& outcome) {
   const int node = outcome.journal.last_node;
   switch (outcome.journal.last_event) {
     case Event::goal_start:
-      return Situation::goal_started;
-    case Event::goal_start_with_other_quorums:
-      return Situation::goal_changed_quorums;
+    case Event::resize:
+      return Situation::started_over;
     case Event::crash_or_restart:
       return outcome.replicas[node].is_up ? Situation::node_restarted : Situation::node_crashed;
     case Event::drop:
@@ -147,7 +133,7 @@ Situation situation_in(const Outcome& outcome) {
   if (const auto& read = outcome.last_read)
     return read->over ? situation_after_read(outcome) : Situation::read_in_flight;
   const auto& write = outcome.last_write;
-  if (!write) return situation_before_writes(outcome);
+  if (!write) return outcome.quorum.consistent() ? Situation::opening : Situation::quorum_rule;
   if (!write->over)
     return write->is_held && outcome.delayed_writes > 0 ? Situation::write_held
                                                         : Situation::write_in_flight;
@@ -183,11 +169,6 @@ Narration node_news(Text sentence, const Outcome& outcome, std::string_view cons
   return plain(joined(fill(sentence, {{"number", outcome.journal.last_node + 1}}), consequence));
 }
 
-Narration cluster_news(Text sentence, const Outcome& outcome) {
-  return plain(
-      fill(sentence, {{"n", outcome.quorum.n}, {"price", price_of(outcome.latest_version)}}));
-}
-
 std::string write_status(Text sentence, const Outcome& outcome) {
   const Request& write = *outcome.last_write;
   return fill(sentence, {{"price", price_of(write.version)},
@@ -205,10 +186,11 @@ std::string write_quorum_by_name(const Outcome& outcome) {
   return as_sentence(describe_with(texts::write_acknowledged, write, write.answered));
 }
 
-Narration start_of_goal(Text sentence, const Outcome& outcome) {
+Narration new_cluster(const Outcome& outcome) {
   const auto& [n, w, r] = outcome.quorum;
-  const std::string sizes = fill(sentence, {{"n", n}, {"w", w}, {"r", r}});
-  return plain(outcome.last_write ? joined(sizes, write_quorum_by_name(outcome)) : sizes);
+  const std::string sizes = fill(texts::new_cluster, {{"n", n}, {"w", w}, {"r", r}});
+  if (outcome.last_write) return plain(joined(sizes, write_quorum_by_name(outcome)));
+  return plain(outcome.down > 0 ? joined(sizes, availability(outcome)) : sizes);
 }
 
 // A listener who has just written hears which replicas have the write instead.
@@ -216,14 +198,6 @@ Narration successful_write(const std::string& status, const Outcome& outcome) {
   if (!has_just_written(outcome)) return plain(status);
   return {.status = {status},
           .spoken = joined(write_quorum_by_name(outcome), about_delayed_writes(outcome))};
-}
-
-Narration failed_write(Text sentence, const Outcome& outcome) {
-  const std::string status = write_status(sentence, outcome);
-  if (!has_just_written(outcome)) return plain(status);
-  const int version = outcome.last_write->version;
-  return {.status = {status},
-          .spoken = joined(status, about_holders(texts::told_kept, outcome, version))};
 }
 
 std::string read_status(Text sentence, const Outcome& outcome) {
@@ -256,14 +230,10 @@ Narration words_for(Situation situation, const Outcome& outcome) {
   const bool is_consistent = outcome.quorum.consistent();
   switch (situation) {
     case Situation::opening:
-      return cluster_news(texts::opening, outcome);
-    case Situation::cluster_reset:
-      return cluster_news(outcome.down > 0 ? texts::price_reset : texts::new_store, outcome);
+      return plain(fill(texts::opening, {{"n", outcome.quorum.n}, {"price", price_of(1)}}));
 
-    case Situation::goal_started:
-      return start_of_goal(texts::new_cluster, outcome);
-    case Situation::goal_changed_quorums:
-      return start_of_goal(texts::new_quorums, outcome);
+    case Situation::started_over:
+      return new_cluster(outcome);
     case Situation::node_crashed:
       return node_news(texts::node_crashed, outcome, availability(outcome));
     case Situation::node_restarted:
@@ -286,11 +256,11 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::write_survived_crashes:
       return successful_write(write_status(texts::write_survived, outcome), outcome);
     case Situation::write_failed_from_crashes:
-      return failed_write(texts::too_many_crashes, outcome);
+      return plain(write_status(texts::too_many_crashes, outcome));
     case Situation::write_reached_nobody:
       return plain(texts::write_reached_nobody);
     case Situation::write_failed:
-      return failed_write(texts::write_failed, outcome);
+      return plain(write_status(texts::write_failed, outcome));
     case Situation::write_delayed_to_the_rest:
       return successful_write(write_status(texts::written_some, outcome), outcome);
     case Situation::write_not_everywhere:
@@ -333,9 +303,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
 // The picture's panel shows what follows from N, W and R, so the status line needn't. A listener hears it.
 std::string response_to_quorum(const Outcome& outcome, std::string_view status) {
   const std::string rule = overlap_rule(outcome.quorum);
+  if (outcome.journal.last_event == Event::resize) return joined(status, rule);
   if (outcome.down > 0) return joined(rule, availability(outcome));
-  if (outcome.journal.last_event == Event::resize && outcome.journal.has_discarded_state)
-    return joined(status, rule);
   if (outcome.awaits_next_write)
     return joined(rule, fill(texts::verdict_from_next_write, {{"needed", outcome.acknowledged_w}}));
   return joined(rule, fill(texts::told_tolerances, {{"writes", outcome.quorum.write_tolerance()},
@@ -371,8 +340,7 @@ class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
 
   std::string experiment_results_of(const QuorumCalculator& model) const override {
     const auto metrics = model.metrics();
-    const auto waits =
-        pick(model.waits(), {"slowReads", "slowWrites", "halfOfReads", "halfOfWrites"});
+    const auto waits = pick(model.waits(), {"slowReads", "slowWrites"});
     const std::string uptime = percent_text(model.settings().uptime());
     return phrase({metrics_as_sentences(pick(metrics, {"staleReadProbability"})), " ",
                    freshness_finding(model), " ", metrics_as_sentences(waits), " ",

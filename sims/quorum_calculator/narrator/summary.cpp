@@ -1,19 +1,20 @@
 #include "quorum_calculator/narrator/summary.hpp"
 
-#include "quorum_calculator/texts.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::quorum_sim {
-
-namespace texts = quorum_calculator_texts;
-
 namespace {
 
 // Who has which price, from the newest to the oldest, and who is down.
 std::string about_contents(const Outcome& outcome) {
   std::string text;
-  for (int version = outcome.latest_version; version > 0; --version)
-    text = joined(text, about_holders(texts::told_holders, outcome, version));
+  for (int version = outcome.latest_version; version > 0; --version) {
+    const auto holds_it = [version](const Replica& each) {
+      return each.is_up && each.version == version;
+    };
+    text = joined(text,
+                  about_replicas(texts::told_holders, outcome.replicas_where(holds_it), version));
+  }
   const auto is_down = [](const Replica& replica) { return !replica.is_up; };
   return joined(text, about_replicas(texts::told_down, outcome.replicas_where(is_down)));
 }
@@ -29,13 +30,6 @@ Text sentence_about_read(const Request& read) {
 std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version) {
   if (nodes.empty()) return {};
   return describe_with(sentence, {.version = version}, nodes);
-}
-
-std::string about_holders(Text sentence, const Outcome& outcome, int version) {
-  const auto holds_it = [version](const Replica& replica) {
-    return replica.is_up && replica.version == version;
-  };
-  return about_replicas(sentence, outcome.replicas_where(holds_it), version);
 }
 
 std::string about_delayed_writes(const Outcome& outcome) {

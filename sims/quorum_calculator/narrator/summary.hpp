@@ -10,7 +10,6 @@ SceneSummary summarize(const Outcome& outcome);
 
 // Spoken responses share these sentences. Each is empty if no replica fits.
 std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version = 0);
-std::string about_holders(Text sentence, const Outcome& outcome, int version);
 std::string about_delayed_writes(const Outcome& outcome);
 
 /// Requires a write.

@@ -1,14 +1,12 @@
 // The story's scene: Dev writes a price, and his customers pay what their reads return.
 
 #include "quorum_calculator/staging.hpp"
-#include "quorum_calculator/texts.hpp"
 #include "quorum_calculator/view/parts.hpp"
 
 namespace microsims::quorum_sim {
 namespace {
 
 using namespace cast;
-namespace texts = quorum_calculator_texts;
 
 // The bottom of the board, which the quorums share with the receipts.
 struct CheckoutPlan {
@@ -130,13 +128,6 @@ Box draw_office(Board& board, const Outcome& outcome, const CafePlan& plan, floa
   return ticket;
 }
 
-void draw_coffee(Board& board, Point at, float scale) {
-  const Pen::Scope placed = board.place(at, scale);
-  board.path("M-12 -26L12 -26L9 4L-9 4Z", {white, ink, 1.6f});
-  board.path("M-11 -17L11 -17L10 -5L-10 -5Z", {rgb(0xb48d62)});
-  board.box({-14, -32, 28, 7}, 3, {rgb(0x54413f)});
-}
-
 // How a receipt and its customer look.
 struct Receipt {
   Color color = Color::idle;
@@ -173,14 +164,12 @@ void draw_checkout(Board& board, const Outcome& outcome, const CafePlan& plan,
   }
 
   if (checkout.customer_height == 0) return;
-  const DrawnPerson person =
-      draw_person(board, {.who = static_cast<Who>(customer),
-                          .feet = {x + plan.receipt_width / 2 + 0.325f * checkout.customer_height,
-                                   plan.receipts_top + 6 * board.em()},
-                          .height = checkout.customer_height,
-                          .mood = look.mood,
-                          .faces_left = true});
-  if (sale) draw_coffee(board, person.hand, checkout.customer_height / 230);
+  draw_person(board, {.who = static_cast<Who>(customer),
+                      .feet = {x + plan.receipt_width / 2 + 0.325f * checkout.customer_height,
+                               plan.receipts_top + 6 * board.em()},
+                      .height = checkout.customer_height,
+                      .mood = look.mood,
+                      .faces_left = true});
 }
 
 // The receipts. Returns the x of the one that the next read is for, or the last read was.

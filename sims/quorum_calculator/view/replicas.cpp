@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "quorum_calculator/staging.hpp"
-#include "quorum_calculator/texts.hpp"
 #include "quorum_calculator/view/parts.hpp"
 #include "stage/draw/easing.hpp"
 #include "stage/texts.hpp"
@@ -13,7 +12,6 @@ namespace microsims::quorum_sim {
 namespace {
 
 using namespace cast;
-namespace texts = quorum_calculator_texts;
 
 struct Replicas {
   Board& board;
@@ -65,7 +63,8 @@ struct Replicas {
   Text reason_at(int node, const Sale& sale) const {
     if (color_of(node) == Color::good) return texts::in_both;
     if (!has_write(node)) return {};
-    if (!is_figure && sale.is_unacknowledged && outcome.has_write_failed() && is_asked(node))
+    if (!is_figure && outcome.verdict == Verdict::unacknowledged && outcome.has_write_failed() &&
+        is_asked(node))
       return texts::not_rolled_back;
     if (!sale.went_back() || sale.is_stale) return {};
     return is_figure ? texts::not_asked : texts::not_read;

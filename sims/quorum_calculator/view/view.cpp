@@ -3,14 +3,12 @@
 #include "quorum_calculator/view/view.hpp"
 
 #include "quorum_calculator/staging.hpp"
-#include "quorum_calculator/texts.hpp"
 #include "quorum_calculator/view/parts.hpp"
 
 namespace microsims::quorum_sim {
 namespace {
 
 using namespace cast;
-namespace texts = quorum_calculator_texts;
 
 struct CalculatorPlan {
   Stretch radius;
@@ -161,7 +159,7 @@ Result result_of_read(const Outcome& outcome) {
   if (!outcome.sale) return {texts::failed, Color::bad};
   if (outcome.sale->is_stale) return {texts::stale_stamp, Color::bad};
   if (outcome.sale->went_back()) return {texts::older_stamp, Color::bad};
-  if (outcome.sale->is_unacknowledged && outcome.has_write_failed())
+  if (outcome.verdict == Verdict::unacknowledged && outcome.has_write_failed())
     return {texts::not_rolled_back, Color::write};
   return {fill(texts::consulted, {{"count", read->needed}}), Color::read};
 }

@@ -98,7 +98,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     std::optional<Countdown> countdown{};          // until its election is won or given up
     NodeId timed_node = 1;                         // of the latest countdown
     bool is_timer_started = false;  // by Partition Network or its own button, in this partition
-    std::vector<Time> manual_decisions{};  // when a conflict was resolved by hand
 
     // The cluster as the history last told it.
     std::array<Role, max_nodes> roles{Role::leader, Role::replica, Role::replica, Role::replica,
@@ -143,8 +142,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   /// Makes these the links that are cut.
   void rewire(const std::vector<NodePair>& cuts);
   void set_cuts(const std::vector<NodePair>& cuts);
-  void start_timer();
-  void send_write(int client);
   /// Resolves the conflict with the given balance, or else with last-write-wins.
   void resolve(std::optional<std::int64_t> balance = {});
   void reopen_conflict();

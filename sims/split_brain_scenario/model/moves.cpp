@@ -26,13 +26,10 @@ void SplitBrainScenario::declare_decision() {
       .shown(Shown::main)
       .when(undecided, texts::no_conflict)
       .prompt = prompt;
-  Control& manual = controls_.button("resolve-manual", texts::manual_resolution, keep_balance);
-  manual.shown(Shown::main).when(undecided, texts::no_conflict).prompt = prompt;
-  // The default balance is a valid answer, so the button asks instead of refusing it.
-  manual.warning = [this] {
-    const bool is_default = settings_.manual_balance == settings_.account.balance;
-    return in_conflict() && is_default ? texts::balance_not_chosen : Text{};
-  };
+  controls_.button("resolve-manual", texts::manual_resolution, keep_balance)
+      .shown(Shown::main)
+      .when(undecided, texts::no_conflict)
+      .prompt = prompt;
   // Also enabled before the partition, so that a URL parameter can set it.
   Control& balance =
       controls_.slider("manual-balance", texts::manual_balance, settings_.manual_balance, {});
@@ -69,7 +66,11 @@ void SplitBrainScenario::declare_links() {
         controls_.button(heal_id(a, b), about_link(texts::heal_link, link), MarkKind::heal, toggle);
     allow_unless(heal.shown(Shown::in_scene), [this, a, b] { return why_not_restore({a, b}); });
   }
-  controls_.button("start-timeout", texts::start_timeout, [this] { start_timer(); })
+  const auto start_timer = [this] {
+    age_writes();
+    act([this] { run_.is_timer_started = true; });
+  };
+  controls_.button("start-timeout", texts::start_timeout, start_timer)
       .shown(Shown::in_scene)
       .when([this] { return is_timer_held(); },
             [this] { return run_.countdown ? texts::timer_is_running : texts::nobody_waits; });
@@ -78,8 +79,11 @@ void SplitBrainScenario::declare_links() {
 void SplitBrainScenario::declare_writes() {
   for (const int client : {0, 1}) {
     const std::string label = fill(texts::send_write, {{"write", texts::writes[client].label}});
-    Control& send = controls_.button(texts::send_ids[client], label, MarkKind::write,
-                                     [this, client] { send_write(client); });
+    const auto send_write = [this, client] {
+      begin_move();
+      act([this, client] { write(client, Cause::reader); });
+    };
+    Control& send = controls_.button(texts::send_ids[client], label, MarkKind::write, send_write);
     allow_unless(send.shown(Shown::in_scene), [this, client] { return why_not_write(client); });
   }
 }
@@ -174,16 +178,6 @@ void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
   run_.is_agreement_marked = false;
 }
 
-void SplitBrainScenario::start_timer() {
-  age_writes();
-  act([this] { run_.is_timer_started = true; });
-}
-
-void SplitBrainScenario::send_write(int client) {
-  begin_move();
-  act([this, client] { write(client, Cause::reader); });
-}
-
 void SplitBrainScenario::resolve(std::optional<std::int64_t> balance) {
   last_conflict_ = std::make_shared<Conflict>(Conflict{protocol_, run_});
   act([this, &balance] {
@@ -198,7 +192,6 @@ void SplitBrainScenario::resolve(std::optional<std::int64_t> balance) {
     if (balance) {
       protocol_.keep(*balance);
       run_.journal.resolution = Resolution::manual;
-      run_.manual_decisions.push_back(protocol_.now());
     } else {
       protocol_.keep_last_write();
       run_.journal.resolution = Resolution::last_write_wins;

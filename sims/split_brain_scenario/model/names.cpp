@@ -63,16 +63,7 @@ std::string about_link(Text sentence, NodePair link) {
 }
 
 std::string full_entry(const LogEntry& entry) {
-  const Text decision =
-      entry.resolution == Resolution::manual ? texts::manual_resolution : texts::last_write_wins;
-  return fill(texts::write_of, {{"write", entry.client ? entry.name : decision.view()},
-                                {"balance", money(entry.balance)}});
-}
-
-std::string brief_entry(const LogEntry& entry) {
-  const Text decision =
-      entry.resolution == Resolution::manual ? texts::manual_brief : texts::last_write_wins_brief;
-  return brief_entry(entry.client ? entry.name : decision.view(), entry.balance);
+  return fill(texts::write_of, {{"write", entry.name}, {"balance", money(entry.balance)}});
 }
 
 std::string brief_entry(std::string_view name, std::int64_t balance) {

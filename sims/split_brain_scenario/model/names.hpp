@@ -40,7 +40,6 @@ std::string about_link(Text sentence, NodePair link);
 /// "Write A: user balance = $500"
 std::string full_entry(const LogEntry& entry);
 /// "Write A: $500"
-std::string brief_entry(const LogEntry& entry);
 std::string brief_entry(std::string_view name, std::int64_t balance);
 
 /// A result as the metrics leaders, electedAfter, a, b and lost.

@@ -177,11 +177,7 @@ PolicyResult SplitBrainScenario::result() const {
 
 LogEntry SplitBrainScenario::entry_of(const LogClusterEntry& entry,
                                       const std::vector<ClientWrite>& writes) const {
-  if (!entry.write) {
-    const auto& manual = run_.manual_decisions;
-    const bool is_manual = std::count(manual.begin(), manual.end(), entry.written_at) > 0;
-    return {{}, {}, entry.value, is_manual ? Resolution::manual : Resolution::last_write_wins};
-  }
+  if (!entry.write) return {{}, texts::decision, entry.value};
   const std::size_t index = entry.write - 1;
   const std::size_t first = run_.journal.first_write;
   return {.client = run_.requests[index].client,

@@ -129,9 +129,8 @@ struct ClientWrite {
 
 struct LogEntry {
   std::optional<int> client;  ///< none for the entry that resolves a conflict
-  std::string name;           ///< of the client's write
+  std::string name;
   std::int64_t balance;
-  Resolution resolution = Resolution::none;
   bool is_lost = false;
   bool is_committed = true;
 };

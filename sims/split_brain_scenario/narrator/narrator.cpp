@@ -261,34 +261,21 @@ Narration conflict_news(const Outcome& outcome) {
                                    {"ben", texts::ben},
                                    {"in", money(ben.total)},
                                    {"client", texts::people[outcome.last_writer]}});
-  const std::string balances =
-      fill(texts::heard_conflict, {{"leader", node_name(ann.target)},
-                                   {"first", money(outcome.node_of(0).balance)},
-                                   {"node", node_name(ben.target)},
-                                   {"second", money(outcome.node_of(1).balance)}});
-  return {.status = {status}, .spoken = joined(balances, status)};
+  return {.status = {status}, .spoken = joined(about_conflict(outcome), status)};
 }
 
-// A listener hears the statement instead.
 Narration loss_news(const Outcome& outcome) {
-  const int client = *outcome.first_loser;
-  const auto is_lost = [](const ClientWrite& write) { return write.lost; };
-  const ClientWrite& write = *std::find_if(outcome.writes.begin(), outcome.writes.end(), is_lost);
-  const std::string loss = fill(texts::heard_loss, {{"write", write.name},
-                                                    {"purpose", transaction_of(client)},
-                                                    {"balance", money(outcome.stored_balance)},
-                                                    {"correct", money(outcome.correct_balance)}});
-  const std::string cost = about_cost(outcome);
-  const std::string status =
-      fill(texts::one_is_gone, {{"client", texts::people[client]}, {"count", outcome.result.lost}});
-  return {.status = {joined(status, cost)}, .spoken = joined(loss, cost)};
+  const std::string loss =
+      fill(texts::one_is_gone,
+           {{"client", texts::people[*outcome.first_loser]}, {"count", outcome.result.lost}});
+  return plain(joined(loss, about_cost(outcome)));
 }
 
 Narration rivals_news(const Outcome& outcome) {
   const std::string reach = fill(
       texts::rivals_reach,
       {{"first", outcome.nodes[0].reaches.size()}, {"second", outcome.nodes[1].reaches.size()}});
-  if (outcome.leaders.empty()) return plain(joined(reach, texts::nobody_leads));
+  if (outcome.leaders.empty()) return plain(joined(reach, texts::none_leads));
   return plain(
       joined(reach, fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}})));
 }

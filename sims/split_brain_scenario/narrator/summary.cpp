@@ -30,22 +30,12 @@ std::string write_in_words(const ClientWrite& write) {
                {"fate", text_of(write.fate)}});
 }
 
-std::string balance_in(Text sentence, const Outcome& outcome, NodeId node) {
-  return fill(sentence,
-              {{"node", node_name(node)}, {"balance", money(outcome.nodes[node].balance)}});
-}
-
-std::string conflict_in_words(const Outcome& outcome) {
-  std::string text = texts::conflict_in_words;
-  for (const NodeId leader : outcome.conflicting)
-    text = joined(text, balance_in(texts::says, outcome, leader));
-  return joined(text, texts::which_wins_in_words);
-}
-
 std::string balances_in_words(const Outcome& outcome) {
   std::vector<std::string> balances;
   for (const NodeId node : outcome.all_nodes())
-    balances.push_back(balance_in(texts::balance_in_list, outcome, node));
+    balances.push_back(
+        fill(texts::balance_in_list,
+             {{"node", node_name(node)}, {"balance", money(outcome.nodes[node].balance)}}));
   return fill(texts::balances, {{"balances", list_of(balances)}});
 }
 
@@ -61,7 +51,8 @@ std::string resolution_in_words(const Outcome& outcome) {
 
 SceneSummary summarize(const Outcome& outcome) {
   std::vector<std::string> items;
-  if (outcome.in_conflict()) items.push_back(conflict_in_words(outcome));
+  if (outcome.in_conflict())
+    items.push_back(joined(about_conflict(outcome), texts::which_wins_in_words));
   if (outcome.has_changed_history && outcome.surplus != 0) items.push_back(about_cost(outcome));
   if (outcome.is_resolved()) items.push_back(resolution_in_words(outcome));
   if (outcome.has_failed_safely) items.push_back(about_retries(outcome));
@@ -92,6 +83,13 @@ std::string about_network(const Outcome& outcome) {
   cuts.reserve(outcome.cuts.size());
   for (const NodePair& link : outcome.cuts) cuts.push_back(about_link(texts::link_in_list, link));
   return fill(texts::cuts_in_words, {{"links", list_of(cuts)}});
+}
+
+std::string about_conflict(const Outcome& outcome) {
+  return fill(texts::heard_conflict, {{"leader", node_name(outcome.clients[0].target)},
+                                      {"first", money(outcome.node_of(0).balance)},
+                                      {"node", node_name(outcome.clients[1].target)},
+                                      {"second", money(outcome.node_of(1).balance)}});
 }
 
 std::string about_cost(const Outcome& outcome) {

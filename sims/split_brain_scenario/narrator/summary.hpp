@@ -14,6 +14,8 @@ std::string finding_of(const SplitBrainScenario& model);
 
 // The status line and the spoken responses share these sentences.
 std::string about_network(const Outcome& outcome);
+/// The two balances. Requires a conflict.
+std::string about_conflict(const Outcome& outcome);
 /// Who pays for a wrong balance. Empty if the balance is right.
 std::string about_cost(const Outcome& outcome);
 /// Requires a retry.

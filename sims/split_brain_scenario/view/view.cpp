@@ -38,8 +38,8 @@ const Plan& plan_for(const Board& board, const Outcome& outcome) {
     return five ? plans.five : plans.three;
   if (five) return is_merging ? plans.five_merging : plans.five_figure;
   if (board.has_layout(Layout::bank)) return plans.bank;
-  if (outcome.has_failed_safely) return plans.merging;
-  return is_merging || outcome.has_changed_history ? plans.merging : plans.figure;
+  const bool has_ended = outcome.has_failed_safely || outcome.has_changed_history;
+  return is_merging || has_ended ? plans.merging : plans.figure;
 }
 
 struct Picture {
@@ -109,7 +109,8 @@ struct Picture {
     const Point start = side_of(client)(at(plan.client.wire_start)), seat = at(node);
     const Point bend = side_of(client)(at(plan.client.wire_bend));
     // Ben's wire to Node 5 passes below the other nodes.
-    const float level = node < 2 ? bend.y : node == 4 ? at(plan.node_4).y + 1.5f * radius : seat.y;
+    float level = node < 2 ? bend.y : seat.y;
+    if (node == 4) level = at(plan.node_4).y + 1.5f * radius;
     Route route{start};
     route.add({bend.x, start.y});
     route.add({bend.x, level});
@@ -154,11 +155,7 @@ struct Picture {
       if (node != rival) board.line(Route{at(rival), at(node)}, color, radius - 2 * inset);
     }
   }
-  void draw_empty_crown(NodeId node) const {
-    const Pen::Scope placed = board.place(at(node) - Point{0, radius}, radius / 70);
-    board.path("M-23 0L-30 -29L-13 -16L0 -37L13 -16L30 -29L23 0Q0 -7 -23 0Z",
-               {board.theme().board, board.theme().text_soft, 2.5f});
-  }
+
   Anchor above_top_node(NodeId node, float rise) const {
     return above(Mirror{board.bounds(), node == 1}(Box{plan.label_x, at(node).y - rise, 0, 0}),
                  0.2f);
@@ -266,7 +263,6 @@ struct Picture {
         .glows = outcome.journal.elected == node && flash < 1 && !is_between_flashes};
     const Box token = draw_server(board, server);
     if (is_figure) board.explain_inert(token, texts::node_is_inert);
-    if (has_rivals && node < 2 && role != Role::leader) draw_empty_crown(node);
     if (has_rivals && outcome.is_shared(node))
       draw_tag(board, below(token, 0.1f), texts::shared_node, Color::conflict);
     if (const auto by = outcome.nodes[node].fencer) draw_power_cut(*by, node);
@@ -319,13 +315,6 @@ struct Picture {
     return outcome.is_timer_full() ? texts::timed_out : texts::no_heartbeat;
   }
 
-  // In the figure, Node 1's timer is on Node 1's side. The digits stay to the right of the dial.
-  Point timer_place() const {
-    const Point place = at(plan.timer);
-    if (!is_figure || five || outcome.timed_node != 0) return place;
-    return {std::max(board.bounds().width - place.x - 4.4f * em, 1.4f * em), place.y};
-  }
-
   // Once it has run out, it gives way to the story's people and to the figure's writes.
   bool shows_countdown() const {
     if (has_rivals && outcome.nodes[outcome.timed_node].lacks_majority) return false;  // can't win
@@ -341,7 +330,7 @@ struct Picture {
     if (shows_countdown()) {
       const double seconds = std::min(outcome.timer, timeout);
       const Box dial =
-          draw_timer(board, timer_place(), em, static_cast<float>(seconds / timeout), Color::bad);
+          draw_timer(board, at(plan.timer), em, static_cast<float>(seconds / timeout), Color::bad);
       draw_text(board, right_of(dial, 0.3f), tenths_text(seconds), Color::bad, {Size::subhead});
       if (plan.has_low_logs && shows_write_of(1)) return;  // Ben's wire takes the label's room
       draw_note(board, below(dial, 0.2f) + Point{2.2f * em, 0}, timer_label(), Align::center,
@@ -358,7 +347,7 @@ struct Picture {
   std::string logged_write(const LogEntry& entry) const {
     if (!entry.is_committed)
       return fill(texts::uncommitted_entry, {{"balance", money(entry.balance)}});
-    std::string named = brief_entry(entry);
+    std::string named = brief_entry(entry.name, entry.balance);
     // On the narrow board, an entry has no room for a second line.
     const bool fits = board.fits(named, plan.log_width - 0.9f * em);
     if (!entry.client || (is_figure && fits)) return named;

@@ -22,7 +22,6 @@ struct PencilTally {
   std::set<std::uint32_t> informed;
   int round = 0;
   int senders = 0;
-  int messages = 0;
   int peak = 0;
   std::set<std::uint32_t> crashed;
   std::set<std::uint32_t> knew_before;  // this round
@@ -55,7 +54,7 @@ struct PencilTally {
     ++round;
     knew_before = informed;
     senders = count();
-    messages = senders * fanout;
+    const int messages = senders * fanout;
     REQUIRE(std::ssize(contacts) == messages);
     for (const gossip_sim::GossipRun::Contact& contact : contacts) {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
@@ -163,8 +162,6 @@ class GossipReader {
     if_said(texts::tell, {{"count", tally_.fanout}});
     if_said(texts::round_summary,
             {{"round", tally_.round}, {"senders", tally_.senders}, {"count", gain}});
-    if_said(texts::crowded_round,
-            {{"senders", tally_.senders}, {"messages", tally_.messages}, {"count", gain}});
     if_said(texts::your_turn, {{"count", tally_.count()}});
     for (const Text turn : {texts::crashed_informed, texts::crashed_uninformed}) {
       if_said(turn, {{"left", 4 - tally_.crashed.size()}});

@@ -65,7 +65,7 @@ TEST_CASE("On 1,000 nodes, fanout 2 is too slow, 4 sends too much, and 3 meets t
     const std::size_t peak = 4 * std::size_t{outcome_in(figure).informed_before()};
     CHECK_THAT(verdict, HasSentence(texts::goal_scale_busy, {{"peak", peak}}));
     CHECK_THAT(figure.said(), HasSentence(texts::converged, {{"peak", peak}}));
-    CHECK(figure.shows(phrase({fill(texts::with_fanout, {{"fanout", 4}}), " ", peak})));
+    CHECK(figure.shows(fill(texts::spent, {{"used", peak}, {"most", 3000}})));
     run_with(figure, 3);
     CHECK(figure.has_won());
     figure.use("fanout=1");

@@ -34,7 +34,6 @@ TEST_CASE("A run logs the detection, each round, each informed node and its mile
   const auto heard = marks(*session, "heard");
   CHECK(heard.size() == 10);
   for (const Mark* mark : heard) CHECK(mark->lane != nobody);
-  REQUIRE(marks(*session, "half").size() == 1);
   REQUIRE(marks(*session, "all").size() == 1);
   CHECK(marks(*session, "all")[0]->words == texts::all_heard.view());
   CHECK(marks(*session, "all")[0]->kind == MarkKind::settled);
@@ -60,7 +59,6 @@ TEST_CASE("A large cluster logs only milestones", "[gossip-protocol-spread]") {
   const auto session = play::open(played_gossip, "?seed=7&nodes=2000&do=start@0&at=60");
   CHECK(marks(*session, "heard").empty());
   CHECK(marks(*session, "noticed").size() == 1);
-  CHECK(marks(*session, "half").size() == 1);
   CHECK(marks(*session, "all").size() == 1);
 }
 

@@ -9,7 +9,7 @@
 
 using namespace microsims;
 
-TEST_CASE("Each hop of a path is a message that arrived in the round in which its receiver heard",
+TEST_CASE("A node's teller sent it a message that arrived in the round in which it heard",
           "[gossip-protocol-spread]") {
   for (const std::string style : {"push", "pull", "push-pull"}) {
     for (const char* nodes : {"12", "100"}) {
@@ -38,11 +38,9 @@ TEST_CASE("Each hop of a path is a message that arrived in the round in which it
       }
       CHECK(model.outcome().peak() == busiest);
       for (const auto& [node, round] : heard_in) {
-        const auto path = model.outcome().path_to(node);
-        REQUIRE(path.front() == model.outcome().source);
-        REQUIRE(path.back() == node);
         CHECK(model.outcome().nodes[node].heard_round == round);
-        for (std::size_t i = 1; i < path.size(); ++i) CHECK(tellers[path[i]].contains(path[i - 1]));
+        const auto teller = model.outcome().teller_of(node);
+        CHECK((teller ? tellers[node].contains(*teller) : node == model.outcome().source));
       }
     }
   }

@@ -107,7 +107,7 @@ class GossipOnlooker {
     if (said.find(texts::start.view()) != said.npos)
       CHECK(play::enabled(figure_.session().model(), "start"));
     if (said.ends_with(phrase({fanout, "."})) && HasSentence(texts::try_fanout).match(said))
-      CHECK(outcome().results.with_fanout(fanout).empty());
+      CHECK_FALSE(outcome().results.contains(fanout));
     for (const Text turn : {texts::your_turn, texts::crashed_informed, texts::crashed_uninformed})
       if_said(said, turn, {{"count", informed_.size()}});
     if_said(said, texts::converged, {{"live", informed_.size()}, {"rounds", counted_round()}});
@@ -232,7 +232,7 @@ TEST_CASE("After Reset, the status line offers only a fanout that the chart lack
   CHECK_THAT(figure.said(), HasSentence(texts::try_fanout, {{"now", 1}}));
 }
 
-TEST_CASE("A run that misses the deadline has a red counter and curve, and no green one",
+TEST_CASE("A run that misses the deadline has a red counter, and nothing green in its chart",
           "[gossip-protocol-spread]") {
   play::Figure figure{"gossip-protocol-spread"};
   figure.use("goal-scale,start");

@@ -162,15 +162,15 @@ TEST_CASE("The key is whole, and every curve is named, whichever fanouts are com
         const std::string text = play::scene_text(*session, size);
         INFO(play::link_to(*session) << " at " << size.x << ": " << text);
         for (const auto& curve : curves) CHECK(text.find(curve.name) != text.npos);
-        for (const Text entry : {*query ? texts::key_spread : texts::key_tree, texts::key_first})
+        for (const Text entry : {*query ? texts::key_fresh : texts::key_tree,
+                                 *query ? texts::key_spread : texts::key_first})
           CHECK(text.find(entry.view()) != text.npos);
       }
     }
   }
 }
 
-TEST_CASE("The legend, the bars and each goal's terms are in every frame",
-          "[gossip-protocol-spread]") {
+TEST_CASE("The legend and each goal's terms are in every frame", "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "");
   // Every height of both boards, at the narrowest and the widest.
   const auto check_every_frame = [&](const std::string& proof) {
@@ -184,9 +184,9 @@ TEST_CASE("The legend, the bars and each goal's terms are in every frame",
   play::moves(*session, "start ... fanout=4 start ...");
   for (const int fanout : {2, 4}) check_every_frame(fill(texts::with_fanout, {{"fanout", fanout}}));
   play::moves(*session, "goal-scale start ...");
-  check_every_frame(phrase(
-      {fill(texts::with_fanout, {{"fanout", 4}}), " ", model_in(*session).outcome().peak()}));
-  check_every_frame(fill(texts::limit_mark, {{"count", 3000}}));
+  check_every_frame(fill(texts::with_fanout, {{"fanout", 4}}));
+  check_every_frame(
+      fill(texts::spent, {{"used", model_in(*session).outcome().peak()}, {"most", 3000}}));
   check_every_frame(fill(texts::deadline_mark, {{"count", 9}}));
   play::moves(*session, "goal-stop");
   check_every_frame(fill(texts::crashes_mark, {{"count", 4}}));
@@ -212,15 +212,13 @@ TEST_CASE("Only the nodes that have just heard were informed by a message of thi
   }
 }
 
-TEST_CASE("A detour is a cut link whose receiver heard from another peer",
-          "[gossip-protocol-spread]") {
+TEST_CASE("A flood goes around a cut link if there is another way", "[gossip-protocol-spread]") {
   const auto session = play::open(sim(), "?rumor=true");
   play::moves(*session, "cut-6-1=true cut-11-12=true pick-6 ... start ...");
   const Gossip& model = model_in(*session);
   CHECK(model.outcome().has_flood_ended());
   CHECK(model.outcome().gossip_reach().missed == 1U);  // Node 12
-  REQUIRE(model.outcome().detours().size() == 1);
-  CHECK((model.outcome().detours()[0].from == 5 && model.outcome().detours()[0].to == 0));
+  CHECK(model.outcome().teller_of(0) == 1U);
 }
 
 TEST_CASE("From a plain URL, a larger fanout converges sooner", "[gossip-protocol-spread]") {

@@ -172,14 +172,13 @@ TEST_CASE("Pull's traffic peaks in round 1, when all but the source ask",
   }
 }
 
-TEST_CASE("A setting that ends flooding says so", "[gossip-protocol-spread]") {
+TEST_CASE("A setting that doesn't fit the fixed links returns to gossip",
+          "[gossip-protocol-spread]") {
   for (const char* change : {"fanout=3", "exchange=pull", "nodes=16", "loss=10", "down-node=2"}) {
     play::Figure figure{"gossip-protocol-spread", "?rumor=true", play::undrawn_figure};
-    figure.use(change);
-    CHECK(figure.said().starts_with(texts::rumor.view()));
-    CHECK_THAT(figure.said(), HasSentence(texts::rumor_needs));
-    figure.use("start,clear-run");
-    CHECK_THAT(figure.said(), !HasSentence(texts::rumor_needs));
+    figure.use(phrase({"start,", change}));
+    CHECK_FALSE(play::model_of<Gossip>(figure.session()).settings().is_flood);
+    CHECK_FALSE(play::model_of<Gossip>(figure.session()).outcome().has_started);
   }
 }
 

@@ -111,19 +111,20 @@ TEST_CASE("The third goal counts only requests that met the crashes", "[quorum-c
                  goal_words::goal_two_are_enough, Kind::miss}});
 }
 
-TEST_CASE("A goal keeps N, W and R unless they already meet it, and then says why",
+TEST_CASE("Two goals keep N, W and R, and the third starts with W = N and R = 1",
           "[quorum-calculator]") {
   for (const distributed::Quorum quorum :
-       {distributed::Quorum{3, 2, 2}, {5, 2, 2}, {5, 3, 3}, {7, 4, 4}}) {
+       {distributed::Quorum{3, 2, 2}, {5, 2, 2}, {5, 3, 2}, {5, 3, 3}, {7, 4, 4}}) {
     for (int goal = 1; goal <= 3; ++goal) {
       CAPTURE(quorum.n, quorum.w, goal);
       play::Figure figure{"quorum-calculator",
                           phrase({"?n=", quorum.n, "&w=", quorum.w, "&r=", quorum.r})};
       figure.start_goal(goal);
-      const bool is_met = goal == 3 && quorum.n >= 5 && quorum.consistent();
+      const auto [n, w, r] = goal == 3 ? distributed::Quorum{quorum.n, quorum.n, 1} : quorum;
       CHECK(play::model_of<quorum_sim::QuorumCalculator>(figure.session()).quorum() ==
-            (is_met ? distributed::Quorum{quorum.n, quorum.n, 1} : quorum));
-      CHECK(play::HasSentence(goal_words::new_quorums).match(figure.said()) == is_met);
+            distributed::Quorum{n, w, r});
+      CHECK_THAT(figure.said(),
+                 play::HasSentence(goal_words::new_cluster, {{"n", n}, {"w", w}, {"r", r}}));
     }
   }
 }

@@ -5,7 +5,7 @@
 
 #include "../puzzle_search.hpp"
 #include "../task_walk.hpp"
-#include "quorum_calculator/experiments/sloppy_quorum.hpp"
+#include "quorum_calculator/experiments/experiments.hpp"
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/texts.hpp"
 #include "stage/story/task_words.hpp"
@@ -253,15 +253,18 @@ TEST_CASE("The bar for W is never longer than W", "[quorum-calculator]") {
 
 TEST_CASE("A sloppy quorum reads stale data after an outage, and a strict one fails the write",
           "[quorum-calculator]") {
-  const auto sloppy = play_outage(distributed::QuorumKind::sloppy);
-  CHECK(sloppy[0].succeeded);
-  CHECK(sloppy[1].is_stale);
-  CHECK(sloppy[2].version == sloppy[0].version);
-
-  const auto strict = play_outage(distributed::QuorumKind::strict);
-  CHECK_FALSE(strict[0].succeeded);
-  CHECK_FALSE(strict[1].is_stale);
-  CHECK(strict[2].version == strict[0].version);
+  using Words = std::vector<std::string>;
+  const auto column_of = [](distributed::QuorumKind kind, std::size_t column) {
+    const Table table = outage_table(kind);
+    return Words{table.at(1).at(column).words, table.at(2).at(column).words,
+                 table.at(3).at(column).words};
+  };
+  constexpr auto sloppy = distributed::QuorumKind::sloppy;
+  CHECK(column_of(sloppy, 1) == Words{"$5, down and down", "$5, $4 and $4", "$5, $5 and $5"});
+  CHECK(column_of(sloppy, 2) == Words{"$5 and $5", "$5 and $5", "–"});
+  CHECK(column_of(sloppy, 3) == Words{texts::acknowledged, "Stale $4", "Fresh $5"});
+  CHECK(column_of(distributed::QuorumKind::strict, 3) ==
+        Words{texts::failed, "Fresh $4", "Fresh $5"});
 }
 
 TEST_CASE("Playing on accounts for a late delivery", "[quorum-calculator][tasks]") {

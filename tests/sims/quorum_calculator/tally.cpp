@@ -75,8 +75,7 @@ class QuorumTally {
   bool says(Text sentence) const { return play::HasSentence(sentence).match(figure_.said()); }
 
   void start_goal(std::string_view id) {
-    if (id == "goal-survive" && w_ + r_ > n_ && n_ - w_ >= 2 && n_ - r_ >= 2)
-      std::tie(w_, r_) = std::tuple{n_, 1};
+    if (id == "goal-survive") std::tie(w_, r_) = std::tuple{n_, 1};
     version_ = id == "goal-old-price" ? 2 : 1;
     written_w_ = w_;
     down_.clear();

@@ -178,7 +178,7 @@ TEST_CASE("Changing N resets the cluster, and the hint says so", "[quorum-calcul
   const auto& model = play::model_of<QuorumCalculator>(*session);
   CHECK(model.outcome().down == 0);
   CHECK(play::narrated(model).status_line().news ==
-        fill(texts::new_store, {{"price", dollars(4)}, {"n", 3}}));
+        fill(texts::new_cluster, {{"n", 3}, {"w", 3}, {"r", 3}}));
   CHECK(model.record().last_hidden_message() == model.record().messages().back().number);
   const auto begun = play::open(sim, "?node-1-down=true&n=4");
   CHECK(play::model_of<QuorumCalculator>(*begun).outcome().down == 1);
@@ -232,8 +232,7 @@ TEST_CASE("A response answers the last move, and names the nodes", "[quorum-calc
   CHECK_THAT(response("simulate-write@0,node-3-down=true@3,deliver-3@3"),
              HasSentence(texts::delivered_to_crashed, {{"number", 3}}));
   CHECK_THAT(response("w=4@0,node-1-down=true@0,node-2-down=true@0,simulate-write@0"),
-             HasSentence(texts::too_many_crashes, {{"tolerance", 1}}) &&
-                 HasSentence(texts::told_kept, {{"numbers", "3, 4 and 5"}}));
+             HasSentence(texts::too_many_crashes, {{"tolerance", 1}}));
 }
 
 TEST_CASE("The summary goes from the read back to the write, and says who has which price",

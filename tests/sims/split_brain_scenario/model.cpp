@@ -126,11 +126,11 @@ TEST_CASE("When the partition heals, the sync messages of Nodes 1 and 2 reveal t
   CHECK_THAT(state(sim), ContainsSubstring(R"("phase":"conflict")"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":{"a":500,"b":750},"resolution":null)"));
   CHECK_THAT(play::narrated(sim).describe(),
-             ContainsSubstring(
-                 phrase({texts::conflict_in_words, " ",
-                         fill(texts::says, {{"node", "Node 1"}, {"balance", money(500)}}), " ",
-                         fill(texts::says, {{"node", "Node 2"}, {"balance", money(750)}}), " ",
-                         texts::which_wins_in_words})));
+             HasSentence(texts::heard_conflict, {{"leader", "Node 1"},
+                                                 {"first", money(500)},
+                                                 {"node", "Node 2"},
+                                                 {"second", money(750)}}) &&
+                 HasSentence(texts::which_wins_in_words));
 }
 
 TEST_CASE("Which write wins is asked only in a conflict, and answered once",
@@ -169,8 +169,7 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
       REQUIRE(sim.cluster().log(node).size() == 3);
       CHECK(full_entry(sim.outcome().nodes[node].log[0]) == log_line(texts::write_a, 500));
       CHECK(full_entry(sim.outcome().nodes[node].log[1]) == log_line(texts::write_b, 750));
-      CHECK(full_entry(sim.outcome().nodes[node].log.back()) ==
-            log_line(texts::last_write_wins, 750));
+      CHECK(full_entry(sim.outcome().nodes[node].log.back()) == log_line(texts::decision, 750));
     }
     CHECK((sim.outcome().writes[0].lost && !sim.outcome().writes[1].lost));
     CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":null,"resolution":"last-write-wins")"));
@@ -190,8 +189,7 @@ TEST_CASE("Manual Resolution lets the user pick the balance, and the logs of bot
     press(sim, "resolve-manual");
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == balance);
-      CHECK(full_entry(sim.outcome().nodes[node].log.back()) ==
-            log_line(texts::manual_resolution, balance));
+      CHECK(full_entry(sim.outcome().nodes[node].log.back()) == log_line(texts::decision, balance));
     }
     CHECK_THAT(state(sim), ContainsSubstring(R"("resolution":"manual")"));
     CHECK(sim.outcome().result.lost == lost);

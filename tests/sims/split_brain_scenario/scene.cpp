@@ -97,7 +97,7 @@ TEST_CASE("The Simulation view shows what the specification names", "[split-brai
        fill(texts::either, {{"first", money(500)}, {"second", money(750)}})});
   SceneAfter{"", "partition ... heal ... manual-balance=640 resolve-manual ..."}.shows(
       {brief_entry(texts::write_a, 500), brief_entry(texts::write_b, 750),
-       brief_entry(texts::manual_brief, 640)});
+       brief_entry(texts::decision, 640)});
 }
 
 TEST_CASE("The figure opens with Ann and Ben, and shows a write only once it is sent",

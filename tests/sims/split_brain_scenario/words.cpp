@@ -23,14 +23,11 @@ TEST_CASE("The status line follows an episode, and names a useful control",
              HasSentence(texts::bank_is_out, {{"amount", money(100)}}));
 }
 
-TEST_CASE("Manual Resolution asks before it stores a balance that nobody chose",
+TEST_CASE("The summary begins with the balance that Manual Resolution stored",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
   play_to_conflict(sim);
-  const Control& manual = *sim.controls().find("resolve-manual");
-  CHECK(manual.warning().view() == texts::balance_not_chosen.view());
   play::set(sim, "manual-balance", "650");
-  CHECK(manual.warning().empty());
   press(sim, "resolve-manual");
   const std::string remains =
       fill(texts::balance_remains, {{"how", texts::manual_resolution}, {"balance", money(650)}});
@@ -70,20 +67,6 @@ TEST_CASE("The status line describes the sync and then the resolution", "[split-
   REQUIRE(sim.moving());
   CHECK(sim.cluster().log(0) == sim.cluster().log(1));
   CHECK_THAT(play::narrated(sim).status_line().news, HasSentence(texts::one_is_gone));
-}
-
-TEST_CASE("A log entry has a full and a brief form", "[split-brain-scenario]") {
-  const LogEntry a{0, texts::write_a, 500};
-  const LogEntry b{1, texts::write_b, 750};
-  CHECK(full_entry(a) == log_line(texts::write_a, 500));
-  CHECK(brief_entry(b) == log_line(texts::write_b, 750, texts::write_brief));
-  CHECK(full_entry({{}, {}, 640, Resolution::last_write_wins}) ==
-        log_line(texts::last_write_wins, 640));
-  CHECK(brief_entry({{}, {}, 640, Resolution::last_write_wins}) ==
-        log_line(texts::last_write_wins_brief, 640, texts::write_brief));
-  CHECK(full_entry({{}, {}, 640, Resolution::manual}) == log_line(texts::manual_resolution, 640));
-  CHECK(brief_entry({{}, {}, 640, Resolution::manual}) ==
-        log_line(texts::manual_brief, 640, texts::write_brief));
 }
 
 TEST_CASE("The status line names every fenced node", "[split-brain-scenario]") {
@@ -174,13 +157,13 @@ TEST_CASE("A listener hears both balances, the chosen amount and which write was
              HasSentence(texts::heard_conflict, {{"first", "$500"}, {"second", "$750"}}));
   CHECK_THAT(play::narrated(*session).summary().items.front(),
              HasSentence(texts::which_wins_in_words));
-  CHECK_THAT(
-      response_to("resolve-lww"),
-      HasSentence(texts::heard_loss,
-                  {{"purpose", transaction_of(0)}, {"balance", "$750"}, {"correct", "$650"}}));
+  CHECK_THAT(response_to("resolve-lww"),
+             HasSentence(texts::one_is_gone, {{"client", texts::ann}}) &&
+                 HasSentence(texts::bank_is_out, {{"amount", "$100"}}));
   CHECK(response_to("choose-again,manual-balance=500").find("$500") != std::string::npos);
   CHECK_THAT(response_to("resolve-manual"),
-             HasSentence(texts::heard_loss, {{"purpose", transaction_of(1)}, {"balance", "$500"}}));
+             HasSentence(texts::one_is_gone, {{"client", texts::ben}}) &&
+                 HasSentence(texts::account_is_short, {{"amount", "$150"}}));
 }
 
 TEST_CASE("If Ann's write is delayed, hers has the later timestamp", "[split-brain-scenario]") {
