@@ -18,7 +18,6 @@ enum class Layout {
 enum class Part {
   details,    ///< the source, who told whom, and a DOWN label that can be moved
   picks,      ///< chips for choosing the node that notices, and its peers
-  ping,       ///< the first node's ping stays after round 0
   tally,      ///< how many messages brought news
   source,     ///< a label that moves the node that starts
   secret,     ///< the node that mustn't find out

@@ -136,8 +136,10 @@ int reach_without(const Link& cut, std::uint32_t first) {
   return count;
 }
 
+// If no cut does any harm, this takes one that the news would have crossed.
 std::string cut_worst_link(const Outcome& outcome) {
   const Link* worst = links;
+  while (worst->from != outcome.source) ++worst;
   for (const Link& link : links) {
     if (reach_without(link, outcome.source) < reach_without(*worst, outcome.source)) worst = &link;
   }
@@ -203,7 +205,7 @@ const tasks::Story& story() {
   static const tasks::Story gossip_story{
       .steps = {{.texts = texts::tasks::detect(),
                  .controls = "pick-*",
-                 .shows = show(Layout::close_up, Part::picks, Part::ping),
+                 .shows = show(Layout::close_up, Part::picks),
                  .goal = goal<detect_goal>,
                  .solution = "pick-6 ... pick-3 +600 pick-9 ..."},
                 {.texts = texts::tasks::converge(),

@@ -228,7 +228,9 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   release_messages();
   outcome_.clock = std::max(outcome_.clock, messages_end);
   record_progress(at);
-  if (!outcome_.spread.complete()) {
+  const bool is_needed =
+      !outcome_.spread.complete();  // otherwise, it only turns the last nodes green
+  if (is_needed) {
     outcome_.tried_fanout = settings().fanout;
     if (outcome_.run_fanout != settings().fanout) outcome_.run_fanout = 0;
   }
@@ -244,7 +246,7 @@ void GossipProtocolSpread::run_round(Milliseconds at) {
   const RoundCost cost{outcome_.spread.round(), outcome_.spread.contacts().size(),
                        settings().exchange};
   if (cost.exchange == Exchange::pull) outcome_.pulls += cost.messages;
-  if (cost.messages > outcome_.costliest.messages) outcome_.costliest = cost;
+  if (is_needed && cost.messages > outcome_.costliest.messages) outcome_.costliest = cost;
   for (const Contact& contact : outcome_.spread.contacts()) {
     outcome_.most_sent = std::max(outcome_.most_sent, ++outcome_.nodes[contact.from].sent);
   }
@@ -375,9 +377,13 @@ void GossipProtocolSpread::record_progress(Milliseconds at) {
     node.recorded = true;
     const int lane = settings().is_small() ? static_cast<int>(i) : nobody;
     if (i == outcome_.source) {
-      record_.mark(at, MarkKind::read, "noticed", heard_in_words(outcome_, i), lane);
+      record_.mark(at, MarkKind::read, "noticed",
+                   fill(texts::noticed, {{"node", name_of(i)}, {"down", settings().down_number}}),
+                   lane);
     } else {
-      record_.mark(at, MarkKind::write, "heard", heard_in_words(outcome_, i), lane);
+      record_.mark(at, MarkKind::write, "heard",
+                   fill(texts::heard, {{"node", name_of(i)}, {"other", name_of(node.heard_from)}}),
+                   lane);
     }
   }
   if (outcome_.converged_in()) {

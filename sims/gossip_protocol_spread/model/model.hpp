@@ -81,7 +81,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void declare_tell_last();
   void declare_deliveries();
   void pick(std::uint32_t node);
-  void tell_last();
   void deliver(std::size_t contact);
   void run_round_of(Exchange exchange);
   std::vector<GossipRun::Contact> flood_pushes() const;

@@ -39,11 +39,4 @@ std::string counter_text(const Outcome& outcome) {
               {{"round", round}, {"informed", informed}, {"live", outcome.spread.live()}});
 }
 
-std::string heard_in_words(const Outcome& outcome, std::uint32_t node) {
-  const std::string name = name_of(node);
-  if (node == outcome.source)
-    return fill(texts::noticed, {{"node", name}, {"down", outcome.settings.down_number}});
-  return fill(texts::heard, {{"node", name}, {"other", name_of(outcome.nodes[node].heard_from)}});
-}
-
 }  // namespace microsims::gossip_sim

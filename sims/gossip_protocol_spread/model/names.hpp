@@ -29,7 +29,5 @@ std::string crash_id(std::uint32_t node);
 std::string cut_id(const Link& link);
 /// "Round 2 — Nodes informed: 6 / 11."
 std::string counter_text(const Outcome& outcome);
-/// "Node 2 heard the news from Node 5"
-std::string heard_in_words(const Outcome& outcome, std::uint32_t node);
 
 }  // namespace microsims::gossip_sim

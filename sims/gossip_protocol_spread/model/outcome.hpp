@@ -195,7 +195,7 @@ struct Outcome {
   bool has_flood_ended() const { return settings.is_flood && is_over(); }
   /// The round in which the news reached the last node, once it has.
   std::optional<std::uint32_t> converged_in() const;
-  /// The messages in its busiest round so far.
+  /// The messages in its busiest round so far, until it converged.
   std::size_t peak() const { return costliest.messages; }
   /// The live nodes that won't know by the end of this round.
   std::uint32_t uninformed() const { return spread.live() - spread.informed(); }

@@ -97,7 +97,12 @@ void GossipProtocolSpread::declare_tell_last() {
     return outcome_.uninformed() == 1 && !settings().is_flood &&
            can_pick(outcome_, last_uninformed(outcome_));
   };
-  controls_.button("tell-last", texts::tell_last, MarkKind::write, [this] { tell_last(); })
+  // With one node to go, there is nobody else worth picking, so the round's other peers are random.
+  const auto tell_last = [this] {
+    outcome_.picks.push_back(last_uninformed(outcome_));
+    run_round(now());
+  };
+  controls_.button("tell-last", texts::tell_last, MarkKind::write, tell_last)
       .shown(Shown::in_scene)
       .when(can_tell_last, texts::not_one_left);
 }
@@ -122,12 +127,6 @@ void GossipProtocolSpread::pick(std::uint32_t node) {
   }
   outcome_.picks.push_back(node);
   if (outcome_.picks.size() >= settings().fanout) run_round(now());
-}
-
-// With one node to go, there is nobody else worth picking, so the round's other peers are random.
-void GossipProtocolSpread::tell_last() {
-  outcome_.picks.push_back(last_uninformed(outcome_));
-  run_round(now());
 }
 
 void GossipProtocolSpread::run_round_of(Exchange exchange) {

@@ -45,7 +45,7 @@ enum class Situation {
 };
 
 // What the reader's last command did.
-enum class LastMove { changed_cluster, chose_goal, changed_rule, played, other };
+enum class LastMove { changed_cluster, changed_rule, played, other };
 
 LastMove last_move_in(const Model& model) {
   const Mark* last = model.record().last_command();
@@ -53,8 +53,8 @@ LastMove last_move_in(const Model& model) {
   if (!control) return LastMove::other;
   if (matches_any(control->id, "start,start-at-*,next-round,auto,crash-*,clear-run"))
     return LastMove::played;
-  if (matches_any(control->id, "goal-*,leave-goal")) return LastMove::chose_goal;
-  if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
+  if (control->declared_effect == Effect::resets_scene ||
+      matches_any(control->id, "down-node,goal-*,leave-goal"))
     return LastMove::changed_cluster;
   return control->declared_effect ? LastMove::changed_rule : LastMove::other;
 }
@@ -78,7 +78,9 @@ std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
                                            : Situation::crashed_uninformed_node;
   }
   if (outcome.goal != Goal::stop || outcome.spread.round() != head_start) return std::nullopt;
-  return outcome.is_in_head_start() ? Situation::head_start : Situation::readers_turn;
+  if (outcome.is_in_head_start()) return Situation::head_start;
+  if (outcome.informed_in_head_start() > most_crashes) return std::nullopt;  // the goal is lost
+  return Situation::readers_turn;
 }
 
 Situation situation_in_run(const Outcome& outcome) {
@@ -104,9 +106,7 @@ Situation situation_before_run(const Outcome& outcome, LastMove move) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
   if (has_fanout_to_try(outcome)) return Situation::fanout_to_try;
   if (outcome.has_goal_settings()) return Situation::goal_begun;
-  const bool has_left_goal = move == LastMove::chose_goal && outcome.goal == Goal::none;
-  return move == LastMove::changed_cluster || has_left_goal ? Situation::started_over
-                                                            : Situation::opening;
+  return move == LastMove::changed_cluster ? Situation::started_over : Situation::opening;
 }
 
 Situation situation_in(const Outcome& outcome, LastMove move) {
@@ -127,10 +127,6 @@ std::string gossip_rule(const Settings& settings) {
 std::string rule_with_loss(const Settings& settings) {
   if (settings.loss_percent == 0) return gossip_rule(settings);
   return joined(gossip_rule(settings), fill(texts::loss_rule, {{"loss", settings.loss_percent}}));
-}
-
-std::string cluster_and_rule(const Outcome& outcome) {
-  return joined(about_cluster(outcome), gossip_rule(outcome.settings));
 }
 
 // The same words for the eye and the ear.
@@ -231,7 +227,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(texts::applies_next);
 
     case Situation::automatic_run:
-      return {.status = {gossip_rule(settings)}, .spoken = cluster_and_rule(outcome)};
+      return {.status = {gossip_rule(settings)},
+              .spoken = joined(about_cluster(outcome), gossip_rule(settings))};
     case Situation::messages_held:
       return plain(with_count(texts::messages_wait, outcome.drops_left()));
     case Situation::round_in_flight:
@@ -277,7 +274,6 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
                                        const Narration& narration, const Outcome& outcome) {
   // The Announcer has the words for experiments and for faults.
   if (move == LastMove::other) return std::nullopt;
-  if (move == LastMove::changed_cluster && !outcome.has_started) return cluster_and_rule(outcome);
   if (situation == Situation::messages_held) return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);

@@ -84,10 +84,6 @@ void draw_curve(Board& board, const Plot& plot, const Curve& curve, const Outcom
     if (plot.box.width / plot.last_round > 0.9f * em) draw_point(board, curve, point, 0.26f * em);
   }
   draw_point(board, curve, route.at(1), 0.34f * em);
-  // Beside a goal's line, another mark would only be in the way.
-  if (!curve.converged_in || outcome.has_goal_settings()) return;
-  const Point foot = plot.at(*curve.converged_in, 0);
-  board.dashes({route.at(1), foot}, color, 1.5f, 3, 6);
 }
 
 // A curve's name, after a sample of its marker or its band.
@@ -126,7 +122,7 @@ void draw_goal_line(Board& board, const Plot& plot, Goal goal) {
     draw({plot.at(deadline, 0), plot.at(deadline, plot.live)}, Side::above, Flush::center,
          with_count(texts::deadline_mark, deadline));
   } else if (goal == Goal::stop) {
-    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::above,
+    draw({plot.at(0, most_crashes), plot.at(plot.last_round, most_crashes)}, Side::below,
          Flush::end, with_count(texts::crashes_mark, most_crashes));
   }
 }

@@ -205,9 +205,11 @@ void label_outcome(const Drawing& drawing, Room& room) {
 void draw_labels(const Drawing& drawing, Room& room) {
   const Board& board = drawing.board;
   const Outcome& outcome = drawing.outcome;
+  for (const std::uint32_t peer : outcome.picks)
+    pin(drawing, room, peer, texts::picked, Color::write);
   if (outcome.settings.is_flood) {
     if (outcome.is_over()) label_outcome(drawing, room);
-  } else if (outcome.spread.round() == 0 || board.shows(Part::ping)) {
+  } else if (outcome.spread.round() == 0) {
     if (outcome.knows(outcome.source))
       pin(drawing, room, outcome.source, texts::got_no_reply, Color::read);
   } else if (board.allows({"start", {}}) && board.shows(Part::picks) && outcome.is_running()) {

@@ -101,7 +101,7 @@ void draw_key(const Drawing& drawing, Box line) {
   const auto add_entry = [&](Text words, float sign_width) -> std::optional<Box> {
     const Box sign = cut_left(line, sign_width * em);
     if (!board.fits(words, line.width, {.is_bold = false})) return std::nullopt;
-    cut_left(line, draw_note(board, right_of(sign, 0.1f), words).width + 0.7f * em);
+    cut_left(line, draw_note(board, right_of(sign, 0.25f), words).width + 0.55f * em);
     return sign;
   };
   const auto draw_entry = [&](Icon icon, Color color, Text words) {

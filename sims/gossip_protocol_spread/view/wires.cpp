@@ -272,11 +272,9 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
   if (board.shows(Part::details) && outcome.has_started) draw_tree(drawing);
 
   const std::vector<EnvelopeSlot> slots = slots_of(drawing, room, transfers);
-  if (outcome.has_started && (outcome.spread.round() == 0 || board.shows(Part::ping))) {
+  if (outcome.has_started && outcome.spread.round() == 0) {
     const Route& route = drawing.grid.route(outcome.source, outcome.settings.down());
-    const bool is_past = outcome.spread.round() > 0;
-    at_scale(board, route, 0.6f,
-             [&](const Route& ping) { draw_wire(board, ping, Color::read, is_past); });
+    at_scale(board, route, 0.6f, [&](const Route& ping) { draw_wire(board, ping, Color::read); });
     room.take(route);
   }
   for (const Fate fate : {Fate::redundant, Fate::informs}) {

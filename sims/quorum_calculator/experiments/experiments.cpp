@@ -21,8 +21,7 @@ void draw_staleness(const Canvas& canvas, const Box& box, const QuorumCalculator
   const std::string share = value_text(find_metric(model.metrics(), "staleReadProbability"));
   canvas.answer().lines = {
       fill(model.quorum().consistent() ? texts::none_misses : texts::miss_by_counting,
-           {{"w", w}, {"r", r}, {"share", share}}),
-      texts::presets};
+           {{"w", w}, {"r", r}, {"share", share}})};
   const std::string axis = fill(texts::read_quorum_axis, {{"n", n}, {"w", w}});
   draw_bar_chart(canvas, box.middle(640),
                  {.bars = bars,

@@ -42,10 +42,15 @@ void QuorumCalculator::declare() {
 }
 
 void QuorumCalculator::declare_quorum() {
+  const auto fit_quorums = [this] {
+    auto& [n, w, r] = settings_.quorum;
+    w = std::min(w, n);
+    r = std::min(r, n);
+  };
   controls_.slider("n", texts::n, settings_.quorum.n, {3, most_replicas, 1})
       .shown(Shown::main)
       .effect(Effect::resets_scene)
-      .on_change([this] { fit_quorums(); });
+      .on_change(fit_quorums);
   const auto declare_size = [this](const char* id, Text label, int& size) {
     controls_.slider(id, label, size, {})
         .shown(Shown::main)
@@ -148,12 +153,6 @@ void QuorumCalculator::declare_crashes() {
         .in_scene(MarkKind::cut, MarkKind::heal)
         .when([this, node] { return node < quorum().n; }, texts::no_such_node);
   }
-}
-
-void QuorumCalculator::fit_quorums() {
-  auto& [n, w, r] = settings_.quorum;
-  w = std::min(w, n);
-  r = std::min(r, n);
 }
 
 void QuorumCalculator::forget_picks() {

@@ -76,7 +76,6 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
   void declare_experiments();
   void declare_crashes();
 
-  void fit_quorums();
   void forget_picks();
   void change_quorum();
   void set_down(int node, bool is_down);

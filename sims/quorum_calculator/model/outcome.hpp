@@ -52,8 +52,6 @@ struct Request {
 
   /// Whether this read missed a write that was acknowledged before it started.
   bool stale() const { return !is_write && succeeded && version < confirmed; }
-  /// Whether this read found a write that hadn't been acknowledged when it started.
-  bool unacknowledged() const { return !is_write && succeeded && version > confirmed; }
 };
 
 /// A write to one of the replicas that the writer doesn't wait for.

@@ -168,7 +168,7 @@ void Store::ask_instead_of(int crashed) {
 // Requires a read that has just succeeded.
 Verdict Store::verdict_of(const Request& read) const {
   if (read.stale()) return Verdict::stale;
-  if (read.unacknowledged()) return Verdict::unacknowledged;
+  if (read.version > read.confirmed) return Verdict::unacknowledged;
   if (read.by_luck && !distributed::Quorum{size(), read.waited_for, read.needed}.consistent())
     return Verdict::lucky;
   // Otherwise the read has the newest acknowledged version, which need not be the last write's. It

@@ -328,8 +328,6 @@ class QuorumNarrator final : public NarratorOf<QuorumCalculator, Situation> {
       narration.spoken = "";
     } else if (event == Event::resize || event == Event::quorum_change) {
       narration.spoken = response_to_quorum(outcome, narration.status.news);
-    } else if (event == Event::delivery && outcome.is_busy && outcome.last_write) {
-      narration.spoken = about_last_write(outcome);
     }
     return narration;
   }

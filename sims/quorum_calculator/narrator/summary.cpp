@@ -25,18 +25,6 @@ Text sentence_about_read(const Request& read) {
   return read.stale() ? texts::told_read_stale : texts::told_read_fresh;
 }
 
-}  // namespace
-
-std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version) {
-  if (nodes.empty()) return {};
-  return describe_with(sentence, {.version = version}, nodes);
-}
-
-std::string about_delayed_writes(const Outcome& outcome) {
-  const auto is_waiting = [](const Replica& replica) { return replica.is_awaiting_write; };
-  return about_replicas(texts::told_delayed, outcome.replicas_where(is_waiting));
-}
-
 std::string about_last_write(const Outcome& outcome) {
   const Request& write = *outcome.last_write;
   if (!write.over) {
@@ -47,6 +35,18 @@ std::string about_last_write(const Outcome& outcome) {
   }
   const Text result = write.succeeded ? texts::told_write : texts::told_write_failed;
   return joined(describe_with(result, write, write.answered), about_delayed_writes(outcome));
+}
+
+}  // namespace
+
+std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version) {
+  if (nodes.empty()) return {};
+  return describe_with(sentence, {.version = version}, nodes);
+}
+
+std::string about_delayed_writes(const Outcome& outcome) {
+  const auto is_waiting = [](const Replica& replica) { return replica.is_awaiting_write; };
+  return about_replicas(texts::told_delayed, outcome.replicas_where(is_waiting));
 }
 
 SceneSummary summarize(const Outcome& outcome) {

@@ -12,7 +12,4 @@ SceneSummary summarize(const Outcome& outcome);
 std::string about_replicas(Text sentence, const std::vector<int>& nodes, int version = 0);
 std::string about_delayed_writes(const Outcome& outcome);
 
-/// Requires a write.
-std::string about_last_write(const Outcome& outcome);
-
 }  // namespace microsims::quorum_sim

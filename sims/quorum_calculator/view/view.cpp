@@ -12,8 +12,7 @@ using namespace cast;
 
 struct CalculatorPlan {
   Stretch radius;
-  float
-      shelf_drop;  // from halfway between the clients; negative to make room for two rows of chips
+  float shelf_drop;  // from halfway between the clients; negative for two rows of chips
   Stretch panel_height;
   float bars_width;
   bool has_lines_under_bars;  // otherwise, they are beside the bars
@@ -102,7 +101,8 @@ void draw_panel(Board& board, const Outcome& outcome, const CalculatorPlan& plan
   board.line({box.top_left(), {box.right(), box.y}}, board.theme().board_edge, 2);
   cut_top(box, 0.3f * board.em());
   if (plan.has_lines_under_bars) {
-    Box top = cut_top(box, 0.45f * box.height);
+    Box top = cut_top(box, 0.43f * box.height);
+    cut_top(box, 0.2f * board.em());
     draw_quorums(board, outcome, cut_left(top, plan.bars_width));
     cut_left(top, 0.7f * board.em());
     draw_sum(board, outcome, cut_top(top, 0.42f * top.height));

@@ -72,14 +72,17 @@ Text SplitBrainScenario::why_not_write(int client) const {
   return next_balance(client) < 0 ? texts::account_is_empty : Text{};
 }
 
-// A client's writes are Write A, Write A2 and so on, and a retry has the number of its write.
+// A client's writes are Write A, Write A2 and so on, and a retry or a rejected write's repeat keeps its number.
 void SplitBrainScenario::write(int client, Cause cause) {
-  int number = cause == Cause::retry ? 0 : 1;
-  for (const Request& request : run_.requests)
-    number += request.client == client && request.cause != Cause::retry;
+  int number = 1;
+  for (std::size_t index = 0; index < run_.requests.size(); ++index) {
+    const bool is_repeat = cause == Cause::retry || protocol_.writes()[index].refused;
+    if (run_.requests[index].client == client) number = run_.requests[index].number + !is_repeat;
+  }
   const Text name = cause == Cause::retry ? texts::retries[client] : texts::writes[client].label;
   protocol_.write(recipient_of(client), next_balance(client));
-  run_.requests.push_back({client, cause, number == 1 ? phrase({name}) : phrase({name, number})});
+  run_.requests.push_back(
+      {client, cause, number, number == 1 ? phrase({name}) : phrase({name, number})});
 }
 
 // The cluster sends a write straight to the leader, so it can't tell that a replica is passing it on.
@@ -109,7 +112,6 @@ void SplitBrainScenario::send_due_writes() {
   }
 }
 
-// Whether one of the two writes of Partition Network has yet to be sent, or to be handled by its node.
 bool SplitBrainScenario::has_specified_write_to_come() const {
   if (run_.writes_due[1] != never) return true;
   for (std::size_t index = run_.first_current; index < run_.requests.size(); ++index) {

@@ -43,14 +43,9 @@ void SplitBrainScenario::note_roles() {
       mark_node(MarkKind::cut, "powered-off", texts::powered_off, node);
     } else if (before == Role::down) {
       mark_node(MarkKind::heal, "powered-on", texts::powered_on, node);
-    } else if (before == Role::leader && (protocol_.split() || leaders.empty())) {
+    } else if (before == Role::leader) {
       mark_node(MarkKind::cut, "stood-down", texts::stood_down, node);
       journal.was_deposed = leaders.empty() && !lacks_majority(node);
-    } else if (before == Role::leader) {
-      mark(
-          MarkKind::act, "followed",
-          fill(texts::follows, {{"node", node_name(node)}, {"leader", node_name(leaders.front())}}),
-          lane_of_node(node));
     }
   }
   journal.most_leaders = std::max(journal.most_leaders, leaders.size());

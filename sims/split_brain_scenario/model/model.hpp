@@ -44,6 +44,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   const Outcome& outcome() const;
   /// How every policy handles the chosen partition, which must have a node on each side.
   const Comparison& comparison() const;
+  /// Whether one of the two writes of Partition Network has yet to be sent, or to be handled by its node.
+  bool has_specified_write_to_come() const;
   /// Tests check outcome() against this.
   const LogCluster& cluster() const { return protocol_; }
 
@@ -73,6 +75,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   struct Request {
     int client;
     Cause cause;
+    int number;
     std::string name;
     std::bitset<max_nodes> holders{};    // the nodes whose log has ever held it
     Fate marked_fate = Fate::under_way;  // as the history last told it
@@ -132,7 +135,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_writes();
   Text why_not_partition() const;
   Text why_not_heal() const;
-  Text why_healing_waits() const;
   Text why_not_cut(NodePair link) const;
   Text why_not_restore(NodePair link) const;
   Range balance_range() const;
@@ -157,7 +159,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void drop_writes_across(const std::vector<NodePair>& cuts);
   void schedule_writes(Time first);
   void send_due_writes();
-  bool has_specified_write_to_come() const;
   void retry_if_settled();
 
   // history.cpp

@@ -102,8 +102,7 @@ Situation situation_before_moves(const Outcome& outcome) {
 }
 
 // A node that a candidate reaches, but that refused to vote because it hears a leader.
-std::optional<NodeId> loyal_voter(const Outcome& outcome) {
-  const NodeState& candidate = outcome.nodes[outcome.timed_node];
+std::optional<NodeId> loyal_voter(const NodeState& candidate, const Outcome& outcome) {
   if (!candidate.is_leaderless()) return {};
   for (const NodeId node : candidate.reaches) {
     if (outcome.nodes[node].leader) return node;
@@ -123,7 +122,8 @@ Situation situation_of_leaders(const Outcome& outcome) {
   if (leaders == 0) return Situation::no_leader;
   if (outcome.has_policy(Promotion::majority)) {
     if (leaders > 1) return Situation::stale_leader;
-    return loyal_voter(outcome) ? Situation::vote_refused : Situation::sole_leader;
+    return loyal_voter(outcome.nodes[outcome.timed_node], outcome) ? Situation::vote_refused
+                                                                   : Situation::sole_leader;
   }
   if (leaders > 2) return Situation::many_leaders;
   if (leaders == 2) {
@@ -223,10 +223,12 @@ Narration sole_leader_news(const Outcome& outcome) {
   return new_leader_news(lacks_majority ? texts::lost_majority : texts::sole_majority, outcome);
 }
 
-Narration refusal_news(const Outcome& outcome) {
-  return plain(fill(texts::vote_refused, {{"first", node_name(outcome.timed_node)},
-                                          {"node", node_name(*loyal_voter(outcome))},
-                                          {"leader", node_name(outcome.leaders.front())}}));
+// Requires a loyal voter.
+std::string about_refusal(NodeId candidate, const Outcome& outcome) {
+  const NodeId voter = *loyal_voter(outcome.nodes[candidate], outcome);
+  return fill(texts::vote_refused, {{"first", node_name(candidate)},
+                                    {"node", node_name(voter)},
+                                    {"leader", node_name(*outcome.nodes[voter].leader)}});
 }
 
 // The highest node that lost the leader defers to the highest node that it reaches.
@@ -271,11 +273,23 @@ Narration loss_news(const Outcome& outcome) {
   return plain(joined(loss, about_cost(outcome)));
 }
 
+Narration agreement_news(const Outcome& outcome) {
+  const bool had_rivals = outcome.settings.allows_two_leaders() && outcome.result.leaders > 1;
+  return plain(joined(had_rivals && !outcome.is_resolved() ? texts::logs_agreed : Text{},
+                      fill(texts::whole_again, {{"leader", node_name(outcome.leaders.front())},
+                                                {"balance", money(outcome.stored_balance)}})));
+}
+
 Narration rivals_news(const Outcome& outcome) {
   const std::string reach = fill(
       texts::rivals_reach,
       {{"first", outcome.nodes[0].reaches.size()}, {"second", outcome.nodes[1].reaches.size()}});
   if (outcome.leaders.empty()) return plain(joined(reach, texts::none_leads));
+  for (const NodeId rival : {0U, 1U}) {
+    const NodeState& node = outcome.nodes[rival];
+    if (!node.lacks_majority && loyal_voter(node, outcome))
+      return plain(joined(reach, about_refusal(rival, outcome)));
+  }
   return plain(
       joined(reach, fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}})));
 }
@@ -319,7 +333,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::stale_leader:
       return new_leader_news(texts::stale_leader, outcome);
     case Situation::vote_refused:
-      return refusal_news(outcome);
+      return plain(about_refusal(outcome.timed_node, outcome));
     case Situation::leader_fenced:
       return new_leader_news(texts::one_leads, outcome);
     case Situation::majority_fenced:
@@ -368,8 +382,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::retries_over:
       return plain(about_retries(outcome));
     case Situation::whole_again:
-      return plain(fill(texts::whole_again, {{"leader", node_name(outcome.leaders.front())},
-                                             {"balance", money(outcome.stored_balance)}}));
+      return agreement_news(outcome);
 
     case Situation::rivals_opening:
       return plain(texts::rivals_opening);

@@ -589,7 +589,7 @@ struct Picture {
     if (!asks_balance) return;
     for (const int client : {0, 1}) {
       const std::string kept = money(outcome.node_of(client).balance);
-      const Box middle = Box::around(Point{values.center()} + Point{0, 0.1f * em}, 0, 0);
+      const Box middle = Box::around(Point{values.center()} + Point{0, 0.25f * em}, 0, 0);
       draw_chip(board, beside(middle, client == 0 ? Side::left : Side::right, 0.3f),
                 {kept,
                  {{texts::keep_ids[client], {}},

@@ -59,8 +59,8 @@ struct PencilTally {
     for (const gossip_sim::GossipRun::Contact& contact : contacts) {
       if (before.contains(contact.from) && !contact.lost) informed.insert(contact.to);
     }
-    peak = std::max(peak, messages);
     if (final_round > 0) return;
+    peak = std::max(peak, messages);
     fanouts_used.insert(fanout);
     if (count() < live) return;
     final_round = round;

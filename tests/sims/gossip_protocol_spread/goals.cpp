@@ -97,6 +97,7 @@ TEST_CASE("With fanout 1 the news can always be stopped, and with 4 never",
     const std::uint32_t knew = outcome_in(figure).shown_informed();
     CHECK_THAT(figure.goals().status.sentence,
                HasSentence(texts::goal_stop_outnumbered, {{"count", knew}}));
+    CHECK_THAT(figure.said(), !HasSentence(texts::your_turn));
 
     run_with(figure, 1);
     crash_informed_nodes(figure);

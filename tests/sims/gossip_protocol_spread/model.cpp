@@ -400,8 +400,7 @@ TEST_CASE("Any node can be the one that crashes", "[gossip-protocol-spread]") {
     CHECK(sim.outcome().spread.status(down - 1) == Status::down);
     CHECK(count(sim, Status::spread) == 11);
     CHECK_THAT(play::narrated(sim).describe(), HasSentence(texts::group, {{"down", down}}));
-    CHECK_THAT(gossip_sim::heard_in_words(sim.outcome(), sim.outcome().source),
-               HasSentence(texts::noticed, {{"down", down}}));
+    CHECK_THAT(sim.record().marks().front().words, HasSentence(texts::noticed, {{"down", down}}));
   }
   Gossip sim{1};
   set(sim, "nodes", "40");

@@ -34,7 +34,8 @@ TEST_CASE("A node's teller sent it a message that arrived in the round in which 
           if (!contact.lost && style != "pull") carry(contact.from, contact.to);
           if (!contact.lost && style != "push") carry(contact.to, contact.from);
         }
-        busiest = std::max(busiest, model.outcome().spread.contacts().size());
+        if (knew.size() < model.settings().live())
+          busiest = std::max(busiest, model.outcome().spread.contacts().size());
       }
       CHECK(model.outcome().peak() == busiest);
       for (const auto& [node, round] : heard_in) {

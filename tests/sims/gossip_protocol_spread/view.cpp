@@ -98,7 +98,7 @@ TEST_CASE("The chart and the counter end in the round in which every node knew",
   CHECK(run.informed == std::vector<double>{1, 3, 6, 10, 11});
   CHECK(run.converged_in == 4U);
   CHECK_THAT(play::narrated(*session).status_line().news,
-             HasSentence(texts::converged, {{"live", 11}, {"rounds", 4}, {"peak", 2 * 11}}));
+             HasSentence(texts::converged, {{"live", 11}, {"rounds", 4}, {"peak", 2 * 10}}));
   for (const ImVec2 size : book_sizes) {
     CHECK(play::scene_shows(
         *session, fill(texts::counter, {{"round", 4}, {"informed", 11}, {"live", 11}}), size));
@@ -312,4 +312,22 @@ TEST_CASE("Once every node knows, Start Gossip begins a new run", "[gossip-proto
   play::moves(*session, "...");
   CHECK_THAT(play::narrated(*session).status_line().news,
              HasSentence(texts::fanouts_compared, {{"own", 4}}));
+}
+
+TEST_CASE("In the first step, a tap on a node's disc tells it", "[gossip-protocol-spread]") {
+  for (const ImVec2 size : {ImVec2{1000, 560}, ImVec2{390, 410}, ImVec2{335, 352}}) {
+    for (const std::uint32_t node : {0U, 1U, 2U, 4U, 6U, 11U}) {
+      Session session{sim(), 1};
+      play::moves(session, "pick-6 ...");
+      Watched watched{session};
+      watched.options.size = size;
+      watched.frame();
+      watched.frame(10);
+      for (const auto& area : std::vector{watched.scene.occupied_areas()}) {
+        if (area.words == phrase({node + 1}))
+          REQUIRE_FALSE(session.perform_gesture(watched.click(area.box.center())));
+      }
+      CHECK(model_in(session).outcome().picks == std::vector{node});
+    }
+  }
 }

@@ -249,3 +249,13 @@ TEST_CASE("The second goal has no ten-second wait", "[split-brain-scenario]") {
   const auto session = play::open(*find_sim("split-brain-scenario"), "");
   CHECK(seconds_to_rest(*session, "goal-prevent,partition") < 5);
 }
+
+TEST_CASE("In the third goal, the status line says whose vote the second majority lacks",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", "", play::undrawn_figure};
+  figure.use("goal-rivals,heal-2-4,heal-2-5,cut-1-5");
+  CHECK(figure.has_won());
+  CHECK_THAT(figure.said(),
+             play::HasSentence(texts::vote_refused,
+                               {{"node", "Node 4"}, {"leader", "Node 1"}, {"first", "Node 2"}}));
+}

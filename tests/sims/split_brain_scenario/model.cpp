@@ -212,17 +212,41 @@ TEST_CASE("A partition that heals before the timeout changes nothing", "[split-b
   CHECK(enabled(sim, "partition"));
 }
 
-TEST_CASE("While the clients wait for their answers the partition cannot heal",
+TEST_CASE("A heal before the two writes leaves nothing to conflict, and says so",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press_and_wait(sim, "partition", 10);
-  CHECK_FALSE(enabled(sim, "heal"));
-  CHECK(sim.controls().find("heal")->reason() == texts::wait_for_answers.view());
-  sim.advance(2);
-  CHECK_FALSE(enabled(sim, "heal"));
+  press_and_wait(sim, "partition", 10.5);
   CHECK_THAT(play::narrated(sim).status_line().news, play::HasSentence(texts::two_lead));
-  sim.advance(2);
-  CHECK(enabled(sim, "heal"));
+  press_and_wait(sim, "heal", 60);
+  CHECK(sim.outcome().writes.empty());
+  CHECK(leaders(sim).size() == 1);
+  CHECK_THAT(play::narrated(sim).status_line().news, play::HasSentence(texts::logs_agreed));
+}
+
+TEST_CASE("Whenever the partition heals, the run ends in a conflict or with the right balance",
+          "[split-brain-scenario]") {
+  for (const char* policy : {"timeout", "majority", "bully", "fencing"}) {
+    for (int tenths = 98; tenths <= 180; ++tenths) {
+      CAPTURE(policy, tenths);
+      SplitBrainScenario sim{1};
+      set(sim, "promotion", policy);
+      press_and_wait(sim, "partition", tenths / 10.0);
+      press_and_wait(sim, "heal", 120);
+      CHECK_FALSE(sim.moving());
+      CHECK(play::broken_promise(*find_sim("split-brain-scenario"), sim) == "");
+      CHECK((sim.outcome().in_conflict() || (sim.outcome().is_over && sim.outcome().surplus == 0)));
+    }
+  }
+}
+
+TEST_CASE("A rejected write keeps its name when it is sent again", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  press_and_wait(sim, "partition", 1);
+  press_and_wait(sim, "write-b", 60);
+  REQUIRE(sim.outcome().writes.front().fate == Fate::refused);
+  CHECK(sim.outcome().nodes[1].log.at(0).name == texts::write_b.view());
+  press_and_wait(sim, "write-b", 60);
+  CHECK(sim.outcome().nodes[1].log.at(1).name == phrase({texts::write_b, 2}));
 }
 
 TEST_CASE("An early heal says at once that there was no second leader", "[split-brain-scenario]") {
@@ -384,7 +408,7 @@ TEST_CASE("The events are in order, and the metrics give the outcome", "[split-b
   play_to_conflict(sim);
   press_and_wait(sim, "resolve-lww", 60);
   CHECK(play::events(sim) == play::Ids{"timeout", "elected", "write-confirmed", "write-confirmed",
-                                       "conflict", "followed", "write-lost", "settled"});
+                                       "conflict", "stood-down", "write-lost", "settled"});
   CHECK(sim.record().marks()[1].at == 10s);
   CHECK(sim.record().marks()[1].words == fill(texts::was_elected, {{"node", "Node 2"}}));
   CHECK(sim.record().marks()[1].lane == lane_of_node(1));
@@ -427,16 +451,14 @@ TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brai
   CHECK(session->model().record().find(3)->fate == Delivery::dropped);
 }
 
-TEST_CASE("While a write is late, the partition cannot heal", "[split-brain-scenario]") {
+TEST_CASE("A late write is still acknowledged", "[split-brain-scenario]") {
   const auto session =
       play::open(played_split_brain, "?seed=1&do=partition@0,delay=m3@12,delay=m3@13&at=13");
   const auto& model = play::model_of<SplitBrainScenario>(*session);
   REQUIRE_FALSE(session->advance(2));
   CHECK(model.outcome().writes[0].fate == Fate::under_way);
-  CHECK_FALSE(enabled(model, "heal"));
   REQUIRE_FALSE(session->advance(30));
   CHECK(model.outcome().writes[0].fate == Fate::confirmed);
-  CHECK(enabled(model, "heal"));
 }
 
 TEST_CASE("A duplicate is a message of its own and changes nothing", "[split-brain-scenario]") {

@@ -117,7 +117,7 @@ bool has_one_leader_without_node_1(const SplitBrainScenario& sim) {
   const NodeSet waiting = nodes_where(cluster, [&](NodeId node) { return cluster.timeout(node); });
   return leaders.size() == 1 && in_reach_of_both(cluster, 0, leaders[0]).empty() &&
          2 * reach_of(cluster, leaders[0]) > cluster.size() && waiting.empty() &&
-         !cluster.electing() && sim.controls().find("heal")->is_enabled();
+         !cluster.electing() && !sim.has_specified_write_to_come();
 }
 
 // Whether the goal is won after each of these links is cut or healed, with two nodes trading places.
