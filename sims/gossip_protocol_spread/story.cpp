@@ -136,10 +136,8 @@ int reach_without(const Link& cut, std::uint32_t first) {
   return count;
 }
 
-// If no cut does any harm, this takes one that the news would have crossed.
 std::string cut_worst_link(const Outcome& outcome) {
   const Link* worst = links;
-  while (worst->from != outcome.source) ++worst;
   for (const Link& link : links) {
     if (reach_without(link, outcome.source) < reach_without(*worst, outcome.source)) worst = &link;
   }

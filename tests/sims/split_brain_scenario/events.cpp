@@ -80,7 +80,7 @@ TEST_CASE("The conflict and the lost writes are recorded", "[split-brain-scenari
   press(sim, "resolve-manual");
   const Lines lost = new_marks(sim, noted);
   REQUIRE(lost.size() == 3);
-  CHECK(lost[0].ends_with(fill(texts::follows, {{"node", "Node 1"}, {"leader", "Node 2"}})));
+  CHECK(lost[0].ends_with(fill(texts::stood_down, {{"node", "Node 1"}})));
   CHECK(lost[1].ends_with(fill(texts::event_lost, {{"write", texts::write_a}})));
   CHECK(lost[2].ends_with(fill(texts::event_lost, {{"write", texts::write_b}})));
 }
