@@ -18,7 +18,6 @@ constexpr std::pair<std::string_view, std::string_view> bring_numbers[] = {
     {"consistent-hash-ring", "peak_load"},
     {"sharding-strategies", "join_travels"},
     {"cap-theorem", "written,forgot,lost"},
-    {"gossip-protocol-spread", "crowded_round"},
     {"two-phase-commit", "wants_to_pay,wants_to_pay_each"},
 };
 

@@ -189,7 +189,7 @@ test('the Quorum Calculator plays as specified, and its status line stays true',
     return [
       ...(isSettled ? [] : [sentence(quorum.write_goes, { price, w }), sentence(quorum.new_write_first, { price }), sentence(quorum.read_goes, { r })]),
       latestVersion === 1 && sentence(quorum.opening, { n, price }),
-      latestVersion === 1 && sentence(quorum.new_store, { n, price }),
+      latestVersion === 1 && sentence(quorum.new_cluster, { n, w, r }),
       sentence(quorum.next_write, { w }),
       w + r <= n && sentence(quorum.can_miss, { sum: w + r }),
       w + r > n && sentence(quorum.must_overlap, { sum: w + r }),

@@ -270,7 +270,7 @@ void migrate_quorum_goals(StoredLink& link) {
   const bool had_easier_goal = has_move_after(link, "goal-old-price", random_reads);
   if (had_other_timing || had_easier_goal) link.mark_as_differing();
   link.replace_move("goal-old-price", "n=5,w=3,r=3,goal-old-price");
-  link.replace_move("goal-survive", "n=4,w=3,r=2,goal-survive");
+  link.replace_move("goal-survive", "n=4,goal-survive,w=3,r=2");
 }
 
 void migrate_read_replicas(StoredLink& link) {

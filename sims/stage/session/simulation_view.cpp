@@ -64,8 +64,10 @@ const Control* SimulationView::clear_button() const {
 
 bool SimulationView::has_run_to_clear() const {
   if (!is_on_screen()) return false;
-  const Control* button = clear_button();
-  return button ? button->is_enabled() : !run_.is_empty();
+  // This runs on every update of the page, and clear_button() formats the whole run.
+  const Control* button = run_.model().controls().find(clear_run_command);
+  if (button && button->is_enabled()) return true;
+  return !run_.is_empty() && !clear_button();
 }
 
 bool SimulationView::has_played() const {
