@@ -135,6 +135,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void declare_writes();
   Text why_not_partition() const;
   Text why_not_heal() const;
+  Text why_healing_waits() const;
   Text why_not_cut(NodePair link) const;
   Text why_not_restore(NodePair link) const;
   Range balance_range() const;

@@ -97,7 +97,13 @@ Text SplitBrainScenario::why_not_partition() const {
 
 Text SplitBrainScenario::why_not_heal() const {
   if (run_.has_rivals) return texts::fixed_by_goal;
-  return protocol_.split() ? Text{} : texts::is_whole;
+  return protocol_.split() ? why_healing_waits() : texts::is_whole;
+}
+
+// Once sent, the two writes build on each side's balance, so they must land before the logs are compared.
+Text SplitBrainScenario::why_healing_waits() const {
+  const bool must_wait = run_.writes_due[0] == never && has_specified_write_to_come();
+  return must_wait ? texts::wait_for_answers : Text{};
 }
 
 Text SplitBrainScenario::why_not_cut(NodePair link) const {
@@ -108,7 +114,7 @@ Text SplitBrainScenario::why_not_cut(NodePair link) const {
 
 Text SplitBrainScenario::why_not_restore(NodePair link) const {
   if (run_.has_rivals && !is_contested(link)) return texts::fixed_by_goal;
-  return is_cut(link) ? Text{} : texts::link_is_whole;
+  return is_cut(link) ? why_healing_waits() : texts::link_is_whole;
 }
 
 // More writes can lead to a right balance that lies outside the two specified ones.

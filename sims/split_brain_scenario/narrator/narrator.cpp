@@ -224,11 +224,11 @@ Narration sole_leader_news(const Outcome& outcome) {
 }
 
 // Requires a loyal voter.
-std::string about_refusal(NodeId candidate, const Outcome& outcome) {
+Narration refusal_news(NodeId candidate, const Outcome& outcome) {
   const NodeId voter = *loyal_voter(outcome.nodes[candidate], outcome);
-  return fill(texts::vote_refused, {{"first", node_name(candidate)},
+  return plain(fill(texts::vote_refused, {{"first", node_name(candidate)},
                                     {"node", node_name(voter)},
-                                    {"leader", node_name(*outcome.nodes[voter].leader)}});
+                                    {"leader", node_name(*outcome.nodes[voter].leader)}}));
 }
 
 // The highest node that lost the leader defers to the highest node that it reaches.
@@ -281,15 +281,14 @@ Narration agreement_news(const Outcome& outcome) {
 }
 
 Narration rivals_news(const Outcome& outcome) {
+  for (const NodeId rival : {0U, 1U}) {
+    const NodeState& node = outcome.nodes[rival];
+    if (!node.lacks_majority && loyal_voter(node, outcome)) return refusal_news(rival, outcome);
+  }
+  if (outcome.leaders.empty()) return plain(texts::none_leads);
   const std::string reach = fill(
       texts::rivals_reach,
       {{"first", outcome.nodes[0].reaches.size()}, {"second", outcome.nodes[1].reaches.size()}});
-  if (outcome.leaders.empty()) return plain(joined(reach, texts::none_leads));
-  for (const NodeId rival : {0U, 1U}) {
-    const NodeState& node = outcome.nodes[rival];
-    if (!node.lacks_majority && loyal_voter(node, outcome))
-      return plain(joined(reach, about_refusal(rival, outcome)));
-  }
   return plain(
       joined(reach, fill(texts::who_leads, {{"nodes", names_of(outcome.leaders)}, {"count", 1}})));
 }
@@ -333,7 +332,7 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::stale_leader:
       return new_leader_news(texts::stale_leader, outcome);
     case Situation::vote_refused:
-      return plain(about_refusal(outcome.timed_node, outcome));
+      return refusal_news(outcome.timed_node, outcome);
     case Situation::leader_fenced:
       return new_leader_news(texts::one_leads, outcome);
     case Situation::majority_fenced:

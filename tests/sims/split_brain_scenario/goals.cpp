@@ -191,7 +191,7 @@ TEST_CASE("Healing link by link waits for the two writes, as Heal Partition does
           "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario"};
   figure.use("partition");
-  figure.wait(10.5);
+  figure.wait(11.6);
   figure.tap("heal-1-2");
   figure.tap("heal-1-3");
   figure.settle();

@@ -231,6 +231,7 @@ TEST_CASE("Whenever the partition heals, the run ends in a conflict or with the 
       SplitBrainScenario sim{1};
       set(sim, "promotion", policy);
       press_and_wait(sim, "partition", tenths / 10.0);
+      while (!enabled(sim, "heal") && sim.moving()) sim.advance(0.01);
       press_and_wait(sim, "heal", 120);
       CHECK_FALSE(sim.moving());
       CHECK(play::broken_promise(*find_sim("split-brain-scenario"), sim) == "");
@@ -451,14 +452,16 @@ TEST_CASE("A dropped write gets no answer, and the prompt says so", "[split-brai
   CHECK(session->model().record().find(3)->fate == Delivery::dropped);
 }
 
-TEST_CASE("A late write is still acknowledged", "[split-brain-scenario]") {
+TEST_CASE("While a write is late, the partition cannot heal", "[split-brain-scenario]") {
   const auto session =
       play::open(played_split_brain, "?seed=1&do=partition@0,delay=m3@12,delay=m3@13&at=13");
   const auto& model = play::model_of<SplitBrainScenario>(*session);
   REQUIRE_FALSE(session->advance(2));
   CHECK(model.outcome().writes[0].fate == Fate::under_way);
+  CHECK(model.controls().find("heal")->reason() == texts::wait_for_answers.view());
   REQUIRE_FALSE(session->advance(30));
   CHECK(model.outcome().writes[0].fate == Fate::confirmed);
+  CHECK(enabled(model, "heal"));
 }
 
 TEST_CASE("A duplicate is a message of its own and changes nothing", "[split-brain-scenario]") {
