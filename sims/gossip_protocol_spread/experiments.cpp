@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "gossip_protocol_spread/model/curves.hpp"
-#include "gossip_protocol_spread/narrator/narrator.hpp"
 #include "stage/diagrams/charts.hpp"
 
 namespace microsims::gossip_sim {
@@ -122,8 +121,12 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
   const std::vector<std::uint32_t> runs =
       model.measurements().trials().tally(model.settings().exchange, count).rounds;
   const auto& analytic = model.outcome().theory.complete;
-  const std::string finding = rounds_finding(model);
-  if (!finding.empty()) canvas.answer().lines.push_back(finding);
+  if (const Metric mean = model.costs(model.settings().exchange).front(); mean.value) {
+    canvas.answer().lines.push_back(
+        fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
+             {{"mean", number_text(*mean.value, 2)},
+              {"predicted", number_text(mean.expected.value_or(0), 2)}}));
+  }
   canvas.answer().lines.push_back(count == 0
                                       ? std::string{canvas.call_to_action(texts::press_for_runs)}
                                       : with_count(texts::rounds_in_runs, count));

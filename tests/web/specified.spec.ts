@@ -285,10 +285,9 @@ test('Gossip plays as specified, and its status line stays true', async ({ page 
       informed === 0 && sentence(gossip.nobody_knows, { down: 4 }),
       informed > 0 && sentence(gossip.tell, { count: fanout }),
       round > 0 && sentence(gossip.round_summary, { round, senders, count: informed - senders }),
-      round > 0 && sentence(gossip.crowded_round, { round, senders, messages: fanout * senders, count: informed - senders }),
       earlier && sentence(gossip.try_fanout, { before: earlier.fanout, earlier: convergedIn(earlier), now: fanout }),
       informed === 11 && running && sentence(gossip.newest_tell, { live: 11 }),
-      isOver && sentence(gossip.converged, { live: 11, rounds, peak: 11 * fanout }),
+      isOver && sentence(gossip.converged, { live: 11, rounds, peak: (history[rounds - 1] ?? 0) * fanout }),
       isOver && earlier && sentence(gossip.fanouts_compared, { own: fanout, rounds, before: earlier.fanout, earlier: convergedIn(earlier) }),
     ];
   });

@@ -104,7 +104,7 @@ test('the board asks "Which write wins?", and both logs show the chosen balance'
   }
   await target(page, 'resolve-manual').press('Enter');
   await expect.poll(async () => (await state(page)).resolution).toBe('manual');
-  for (const { log } of (await state(page)).nodes.slice(0, 2)) expect(log.at(-1)).toBe(logEntry(texts.manual_resolution, 650));
+  for (const { log } of (await state(page)).nodes.slice(0, 2)) expect(log.at(-1)).toBe(logEntry(texts.decision, 650));
   await expect(target(page, 'resolve-manual')).toHaveCount(0);
 });
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "gossip_protocol_spread/model/model.hpp"
 #include "gossip_protocol_spread/narrator/summary.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -283,7 +284,7 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
 std::string trial_results(const GossipProtocolSpread& model) {
   const std::uint32_t runs = model.measurements().runs();
   if (runs == 0) return phrase({texts::told_no_runs, " "});
-  std::string text = phrase({with_count(texts::told_runs, runs), " ", rounds_finding(model), " "});
+  std::string text = phrase({with_count(texts::told_runs, runs), " "});
   for (const Exchange exchange : distributed::gossip::all_exchanges) {
     const auto cost = model.costs(exchange);
     append(text, {fill(texts::told_cost, {{"exchange", label_of(exchange)},
@@ -330,14 +331,6 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
 const Narrator& narrator() {
   static constexpr GossipNarrator instance{};
   return instance;
-}
-
-std::string rounds_finding(const GossipProtocolSpread& model) {
-  const Metric mean = model.costs(model.settings().exchange).front();
-  if (!mean.value) return {};
-  return fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
-              {{"mean", number_text(*mean.value, 2)},
-               {"predicted", number_text(mean.expected.value_or(0), 2)}});
 }
 
 }  // namespace microsims::gossip_sim

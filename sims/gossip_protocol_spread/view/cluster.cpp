@@ -138,6 +138,11 @@ void draw_node(const Drawing& drawing, Room& room, std::uint32_t node) {
   }
   if (is_guarded && status == NodeStatus::unknown && drawing.outcome.is_running())
     draw_padlock(board, at + Point{1.1f, 1.1f} * radius, 0.8f * radius, Color::read);
+  // A tooltip would cover the nodes that the reader is about to tap.
+  constexpr Text tips[] = {texts::tip_down, texts::tip_unknown, texts::tip_knows, texts::tip_knows};
+  if (board.shows(Part::details) && !has_moves &&
+      board.canvas().is_hovered(board.to_canvas(at), radius * board.scale()))
+    board.canvas().tooltip(about_node(tips[static_cast<std::size_t>(status)], node));
 }
 
 // --- The labels

@@ -292,10 +292,6 @@ void draw_messages(const Drawing& drawing, Room& room, const std::function<void(
     draw_wire_to(drawing, slot);
     room.take(drawing.grid.route(slot.transfer.from, slot.transfer.to));
   }
-  for (const std::uint32_t peer : outcome.picks) {
-    board.dashes(drawing.grid.route(outcome.source, peer), board.hue(Color::write).fill,
-                 0.8f * wire_width(board), 0, 1.5f * wire_width(board));
-  }
 
   if (!outcome.is_waiting()) draw_minor_messages(drawing);
   draw_nodes();

@@ -227,8 +227,8 @@ Narration sole_leader_news(const Outcome& outcome) {
 Narration refusal_news(NodeId candidate, const Outcome& outcome) {
   const NodeId voter = *loyal_voter(outcome.nodes[candidate], outcome);
   return plain(fill(texts::vote_refused, {{"first", node_name(candidate)},
-                                    {"node", node_name(voter)},
-                                    {"leader", node_name(*outcome.nodes[voter].leader)}}));
+                                          {"node", node_name(voter)},
+                                          {"leader", node_name(*outcome.nodes[voter].leader)}}));
 }
 
 // The highest node that lost the leader defers to the highest node that it reaches.

@@ -81,12 +81,12 @@ TEST_CASE("Time to read the status line never delays a round", "[gossip-protocol
 TEST_CASE("The experiments' results are available as text", "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "run-many", 5);
-  const std::string mean = number_text(*sim.costs(gossip_sim::Exchange::push).front().value, 2);
+  const std::string mean = value_text(sim.costs(gossip_sim::Exchange::push).front());
   CHECK(mean.starts_with("3."));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_runs, {{"count", 500}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
-             HasSentence(texts::mean_predicted, {{"mean", mean}}));
+             HasSentence(texts::told_cost, {{"exchange", texts::push}, {"rounds", mean}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_cost, {{"exchange", texts::push_pull}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
