@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gossip_protocol_spread/narrator/narrator.hpp"
+#include "gossip_protocol_spread/model/curves.hpp"
 #include "stage/diagrams/charts.hpp"
 
 namespace microsims::gossip_sim {
@@ -15,12 +15,8 @@ using distributed::gossip::all_exchanges, distributed::gossip::expected_curve;
 std::vector<double> expected_spread(const Settings& settings, Exchange exchange,
                                     std::uint32_t nodes) {
   constexpr std::uint32_t max_rounds = 200;
-  std::vector<double> informed =
-      expected_curve(exchange, nodes, settings.fanout, settings.loss(), max_rounds);
-  const auto last = std::find_if(informed.begin(), informed.end(),
-                                 [nodes](double count) { return count > nodes - 0.5; });
-  if (last != informed.end()) informed.erase(last + 1, informed.end());
-  return informed;
+  return until_level(expected_curve(exchange, nodes, settings.fanout, settings.loss(), max_rounds),
+                     nodes - 0.5);
 }
 
 void draw_phi(const Canvas& canvas, const Box& box, const GossipProtocolSpread& model,
@@ -67,12 +63,10 @@ void draw_scaling(Canvas& canvas, const Box& box, const GossipProtocolSpread& mo
                  .x_name = texts::scaling_x};
   for (std::uint32_t nodes = 10; nodes <= 1'000'000; nodes *= 10) {
     const std::size_t rounds = expected_spread(settings, settings.exchange, nodes).size() - 1;
-    chart.bars.push_back({.label = nodes < 1000 ? phrase({nodes})
-                                   : nodes < 1'000'000
-                                       ? with_count(texts::scaling_thousands, nodes / 1000)
-                                       : std::string{texts::scaling_million.view()},
-                          .value = static_cast<double>(rounds),
-                          .hue = canvas.theme().orange});
+    std::string label = phrase({nodes});
+    if (nodes >= 1000) label = with_count(texts::scaling_thousands, nodes / 1000);
+    if (nodes == 1'000'000) label = texts::scaling_million.view();
+    chart.bars.push_back({label, static_cast<double>(rounds), canvas.theme().orange});
   }
   const double per_step = (chart.bars.back().value - chart.bars.front().value) /
                           static_cast<double>(chart.bars.size() - 1);
@@ -127,8 +121,12 @@ void draw_distribution(Canvas& canvas, const Box& box, const GossipProtocolSprea
   const std::vector<std::uint32_t> runs =
       model.measurements().trials().tally(model.settings().exchange, count).rounds;
   const auto& analytic = model.outcome().theory.complete;
-  const std::string finding = rounds_finding(model);
-  if (!finding.empty()) canvas.answer().lines.push_back(finding);
+  if (const Metric mean = model.costs(model.settings().exchange).front(); mean.value) {
+    canvas.answer().lines.push_back(
+        fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
+             {{"mean", number_text(*mean.value, 2)},
+              {"predicted", number_text(mean.expected.value_or(0), 2)}}));
+  }
   canvas.answer().lines.push_back(count == 0
                                       ? std::string{canvas.call_to_action(texts::press_for_runs)}
                                       : with_count(texts::rounds_in_runs, count));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "gossip_protocol_spread/model/model.hpp"
 #include "gossip_protocol_spread/narrator/summary.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -15,7 +16,6 @@ enum class Situation {
   // Between runs.
   opening,
   started_over,
-  flooding_turned_off,
   goal_begun,
   broadcast_sent,
   fanout_to_try,
@@ -28,7 +28,6 @@ enum class Situation {
   failure_detected,
   round_in_flight,
   round_ended,
-  crowded_round_ended,
   all_know,
 
   // The reader tries to stop it.
@@ -47,25 +46,16 @@ enum class Situation {
 };
 
 // What the reader's last command did.
-enum class LastMove {
-  cleared_run,
-  changed_cluster,
-  chose_goal,
-  changed_rule,
-  chose_source,
-  played,
-  other
-};
+enum class LastMove { changed_cluster, changed_rule, played, other };
 
 LastMove last_move_in(const Model& model) {
   const Mark* last = model.record().last_command();
   const Control* control = last ? model.controls().find(last->id) : nullptr;
   if (!control) return LastMove::other;
-  if (control->id.starts_with("start-at-")) return LastMove::chose_source;
-  if (matches_any(control->id, "start,next-round,auto,crash-*")) return LastMove::played;
-  if (matches_any(control->id, "goal-*,leave-goal")) return LastMove::chose_goal;
-  if (control->id == "clear-run") return LastMove::cleared_run;
-  if (control->declared_effect == Effect::resets_scene || control->id == "down-node")
+  if (matches_any(control->id, "start,start-at-*,next-round,auto,crash-*,clear-run"))
+    return LastMove::played;
+  if (control->declared_effect == Effect::resets_scene ||
+      matches_any(control->id, "down-node,goal-*,leave-goal"))
     return LastMove::changed_cluster;
   return control->declared_effect ? LastMove::changed_rule : LastMove::other;
 }
@@ -89,7 +79,9 @@ std::optional<Situation> situation_of_crashes(const Outcome& outcome) {
                                            : Situation::crashed_uninformed_node;
   }
   if (outcome.goal != Goal::stop || outcome.spread.round() != head_start) return std::nullopt;
-  return outcome.is_in_head_start() ? Situation::head_start : Situation::readers_turn;
+  if (outcome.is_in_head_start()) return Situation::head_start;
+  if (outcome.informed_in_head_start() > most_crashes) return std::nullopt;  // the goal is lost
+  return Situation::readers_turn;
 }
 
 Situation situation_in_run(const Outcome& outcome) {
@@ -101,24 +93,21 @@ Situation situation_in_run(const Outcome& outcome) {
   if (outcome.converged_in()) return Situation::all_know;
   if (outcome.spread.round() == 0) return Situation::failure_detected;
   const bool pushes = outcome.settings.exchange == Exchange::push;
-  if (!outcome.is_between_rounds() || !pushes) return Situation::round_in_flight;
-  return outcome.is_round_crowded() ? Situation::crowded_round_ended : Situation::round_ended;
+  return outcome.is_between_rounds() && pushes ? Situation::round_ended
+                                               : Situation::round_in_flight;
 }
 
 // Whether the chart has a run with another fanout, but none with the slider's.
 bool has_fanout_to_try(const Outcome& outcome) {
   const std::uint32_t fanout = outcome.settings.fanout;
-  return outcome.results.with_fanout(fanout).empty() && outcome.fanout_to_compare_with(fanout);
+  return !outcome.results.contains(fanout) && outcome.fanout_to_compare_with(fanout);
 }
 
 Situation situation_before_run(const Outcome& outcome, LastMove move) {
   if (outcome.active_broadcast()) return Situation::broadcast_sent;
-  if (outcome.has_left_flooding) return Situation::flooding_turned_off;
   if (has_fanout_to_try(outcome)) return Situation::fanout_to_try;
   if (outcome.has_goal_settings()) return Situation::goal_begun;
-  const bool has_left_goal = move == LastMove::chose_goal && outcome.goal == Goal::none;
-  return move == LastMove::changed_cluster || has_left_goal ? Situation::started_over
-                                                            : Situation::opening;
+  return move == LastMove::changed_cluster ? Situation::started_over : Situation::opening;
 }
 
 Situation situation_in(const Outcome& outcome, LastMove move) {
@@ -141,10 +130,6 @@ std::string rule_with_loss(const Settings& settings) {
   return joined(gossip_rule(settings), fill(texts::loss_rule, {{"loss", settings.loss_percent}}));
 }
 
-std::string cluster_and_rule(const Outcome& outcome) {
-  return joined(about_cluster(outcome), gossip_rule(outcome.settings));
-}
-
 // The same words for the eye and the ear.
 Narration plain(const std::string& status) {
   return {.status = {status}, .spoken = status};
@@ -161,9 +146,8 @@ Text goal_opening(const Outcome& outcome) {
 Narration next_fanout(const Outcome& outcome) {
   const std::uint32_t fanout = outcome.settings.fanout;
   const std::uint32_t other = *outcome.fanout_to_compare_with(fanout);
-  return plain(
-      fill(texts::try_fanout,
-           {{"before", other}, {"earlier", outcome.results.rounds_with(other)}, {"now", fanout}}));
+  return plain(fill(texts::try_fanout,
+                    {{"before", other}, {"earlier", outcome.rounds_with(other)}, {"now", fanout}}));
 }
 
 std::string spoken_round(const Outcome& outcome) {
@@ -196,7 +180,6 @@ std::string source_status(Text sentence, const Outcome& outcome) {
 Narration round_news(Text sentence, const Outcome& outcome) {
   return stepped(fill(sentence, {{"round", outcome.spread.round()},
                                  {"senders", outcome.informed_before()},
-                                 {"messages", outcome.spread.contacts().size()},
                                  {"count", outcome.newly_informed()},
                                  {"live", outcome.spread.live()}}),
                  outcome);
@@ -219,12 +202,11 @@ Narration readers_move(Text sentence, const Outcome& outcome) {
 
 Narration fanouts_result(const Outcome& outcome) {
   const std::uint32_t other = *outcome.fanout_to_compare_with(outcome.run_fanout);
-  return run_result(
-      fill(texts::fanouts_compared, {{"own", outcome.run_fanout},
-                                     {"rounds", *outcome.converged_in()},
-                                     {"before", other},
-                                     {"earlier", outcome.results.rounds_with(other)}}),
-      outcome);
+  return run_result(fill(texts::fanouts_compared, {{"own", outcome.run_fanout},
+                                                   {"rounds", *outcome.converged_in()},
+                                                   {"before", other},
+                                                   {"earlier", outcome.rounds_with(other)}}),
+                    outcome);
 }
 
 Narration words_for(Situation situation, const Outcome& outcome) {
@@ -236,9 +218,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
     case Situation::started_over:
       return plain(
           fill(texts::started_over, {{"nodes", settings.nodes}, {"down", settings.down_number}}));
-    case Situation::flooding_turned_off:
-      return plain(
-          joined(as_sentence(labeled(texts::rumor, stage_texts::off)), texts::rumor_needs));
     case Situation::goal_begun:
       return plain(fill(goal_opening(outcome), {{"nodes", settings.nodes}}));
     case Situation::broadcast_sent:
@@ -249,7 +228,8 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return plain(texts::applies_next);
 
     case Situation::automatic_run:
-      return {.status = {gossip_rule(settings)}, .spoken = cluster_and_rule(outcome)};
+      return {.status = {gossip_rule(settings)},
+              .spoken = joined(about_cluster(outcome), gossip_rule(settings))};
     case Situation::messages_held:
       return plain(with_count(texts::messages_wait, outcome.drops_left()));
     case Situation::round_in_flight:
@@ -260,8 +240,6 @@ Narration words_for(Situation situation, const Outcome& outcome) {
       return stepped(source_status(texts::found_out, outcome), outcome);
     case Situation::round_ended:
       return round_news(texts::round_summary, outcome);
-    case Situation::crowded_round_ended:
-      return round_news(texts::crowded_round, outcome);
     case Situation::all_know:
       return round_news(texts::newest_tell, outcome);
 
@@ -297,11 +275,6 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
                                        const Narration& narration, const Outcome& outcome) {
   // The Announcer has the words for experiments and for faults.
   if (move == LastMove::other) return std::nullopt;
-  if (situation == Situation::flooding_turned_off) return narration.spoken;
-  const bool has_cleared = move == LastMove::cleared_run || move == LastMove::changed_cluster;
-  if (has_cleared && !outcome.has_started) return cluster_and_rule(outcome);
-  if (move == LastMove::chose_source && situation == Situation::automatic_run)
-    return joined(source_status(texts::no_answer, outcome), gossip_rule(outcome.settings));
   if (situation == Situation::messages_held) return narration.spoken;
   if (outcome.has_untried_settings()) return narration.status.news;
   if (move == LastMove::changed_rule && !outcome.is_over()) return rule_with_loss(outcome.settings);
@@ -311,7 +284,7 @@ std::optional<std::string> response_to(LastMove move, Situation situation,
 std::string trial_results(const GossipProtocolSpread& model) {
   const std::uint32_t runs = model.measurements().runs();
   if (runs == 0) return phrase({texts::told_no_runs, " "});
-  std::string text = phrase({with_count(texts::told_runs, runs), " ", rounds_finding(model), " "});
+  std::string text = phrase({with_count(texts::told_runs, runs), " "});
   for (const Exchange exchange : distributed::gossip::all_exchanges) {
     const auto cost = model.costs(exchange);
     append(text, {fill(texts::told_cost, {{"exchange", label_of(exchange)},
@@ -358,14 +331,6 @@ class GossipNarrator final : public NarratorOf<GossipProtocolSpread, Situation> 
 const Narrator& narrator() {
   static constexpr GossipNarrator instance{};
   return instance;
-}
-
-std::string rounds_finding(const GossipProtocolSpread& model) {
-  const Metric mean = model.costs(model.settings().exchange).front();
-  if (!mean.value) return {};
-  return fill(mean.expected ? texts::mean_predicted : texts::mean_rounds,
-              {{"mean", number_text(*mean.value, 2)},
-               {"predicted", number_text(mean.expected.value_or(0), 2)}});
 }
 
 }  // namespace microsims::gossip_sim

@@ -44,6 +44,8 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   const Outcome& outcome() const;
   /// How every policy handles the chosen partition, which must have a node on each side.
   const Comparison& comparison() const;
+  /// Whether one of the two writes of Partition Network has yet to be sent, or to be handled by its node.
+  bool has_specified_write_to_come() const;
   /// Tests check outcome() against this.
   const LogCluster& cluster() const { return protocol_; }
 
@@ -73,6 +75,7 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   struct Request {
     int client;
     Cause cause;
+    int number;
     std::string name;
     std::bitset<max_nodes> holders{};    // the nodes whose log has ever held it
     Fate marked_fate = Fate::under_way;  // as the history last told it
@@ -98,7 +101,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
     std::optional<Countdown> countdown{};          // until its election is won or given up
     NodeId timed_node = 1;                         // of the latest countdown
     bool is_timer_started = false;  // by Partition Network or its own button, in this partition
-    std::vector<Time> manual_decisions{};  // when a conflict was resolved by hand
 
     // The cluster as the history last told it.
     std::array<Role, max_nodes> roles{Role::leader, Role::replica, Role::replica, Role::replica,
@@ -143,8 +145,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   /// Makes these the links that are cut.
   void rewire(const std::vector<NodePair>& cuts);
   void set_cuts(const std::vector<NodePair>& cuts);
-  void start_timer();
-  void send_write(int client);
   /// Resolves the conflict with the given balance, or else with last-write-wins.
   void resolve(std::optional<std::int64_t> balance = {});
   void reopen_conflict();
@@ -160,7 +160,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   void drop_writes_across(const std::vector<NodePair>& cuts);
   void schedule_writes(Time first);
   void send_due_writes();
-  bool has_specified_write_to_come() const;
   void retry_if_settled();
 
   // history.cpp

@@ -9,7 +9,7 @@
 
 using namespace microsims;
 
-TEST_CASE("Each hop of a path is a message that arrived in the round in which its receiver heard",
+TEST_CASE("A node's teller sent it a message that arrived in the round in which it heard",
           "[gossip-protocol-spread]") {
   for (const std::string style : {"push", "pull", "push-pull"}) {
     for (const char* nodes : {"12", "100"}) {
@@ -34,15 +34,14 @@ TEST_CASE("Each hop of a path is a message that arrived in the round in which it
           if (!contact.lost && style != "pull") carry(contact.from, contact.to);
           if (!contact.lost && style != "push") carry(contact.to, contact.from);
         }
-        busiest = std::max(busiest, model.outcome().spread.contacts().size());
+        if (knew.size() < model.settings().live())
+          busiest = std::max(busiest, model.outcome().spread.contacts().size());
       }
       CHECK(model.outcome().peak() == busiest);
       for (const auto& [node, round] : heard_in) {
-        const auto path = model.outcome().path_to(node);
-        REQUIRE(path.front() == model.outcome().source);
-        REQUIRE(path.back() == node);
         CHECK(model.outcome().nodes[node].heard_round == round);
-        for (std::size_t i = 1; i < path.size(); ++i) CHECK(tellers[path[i]].contains(path[i - 1]));
+        const auto teller = model.outcome().teller_of(node);
+        CHECK((teller ? tellers[node].contains(*teller) : node == model.outcome().source));
       }
     }
   }

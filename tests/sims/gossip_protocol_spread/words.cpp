@@ -81,12 +81,12 @@ TEST_CASE("Time to read the status line never delays a round", "[gossip-protocol
 TEST_CASE("The experiments' results are available as text", "[gossip-protocol-spread]") {
   Gossip sim{1};
   press_and_wait(sim, "run-many", 5);
-  const std::string mean = number_text(*sim.costs(gossip_sim::Exchange::push).front().value, 2);
+  const std::string mean = value_text(sim.costs(gossip_sim::Exchange::push).front());
   CHECK(mean.starts_with("3."));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_runs, {{"count", 500}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
-             HasSentence(texts::mean_predicted, {{"mean", mean}}));
+             HasSentence(texts::told_cost, {{"exchange", texts::push}, {"rounds", mean}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
              HasSentence(texts::told_cost, {{"exchange", texts::push_pull}}));
   CHECK_THAT(play::narrated(sim).describe_experiments(),
@@ -172,14 +172,13 @@ TEST_CASE("Pull's traffic peaks in round 1, when all but the source ask",
   }
 }
 
-TEST_CASE("A setting that ends flooding says so", "[gossip-protocol-spread]") {
+TEST_CASE("A setting that doesn't fit the fixed links returns to gossip",
+          "[gossip-protocol-spread]") {
   for (const char* change : {"fanout=3", "exchange=pull", "nodes=16", "loss=10", "down-node=2"}) {
     play::Figure figure{"gossip-protocol-spread", "?rumor=true", play::undrawn_figure};
-    figure.use(change);
-    CHECK(figure.said().starts_with(texts::rumor.view()));
-    CHECK_THAT(figure.said(), HasSentence(texts::rumor_needs));
-    figure.use("start,clear-run");
-    CHECK_THAT(figure.said(), !HasSentence(texts::rumor_needs));
+    figure.use(phrase({"start,", change}));
+    CHECK_FALSE(play::model_of<Gossip>(figure.session()).settings().is_flood);
+    CHECK_FALSE(play::model_of<Gossip>(figure.session()).outcome().has_started);
   }
 }
 

@@ -191,7 +191,7 @@ TEST_CASE("Healing link by link waits for the two writes, as Heal Partition does
           "[split-brain-scenario]") {
   play::Figure figure{"split-brain-scenario"};
   figure.use("partition");
-  figure.wait(10.5);
+  figure.wait(11.6);
   figure.tap("heal-1-2");
   figure.tap("heal-1-3");
   figure.settle();
@@ -248,4 +248,14 @@ TEST_CASE("On a later attempt, the hint about writing early comes first, and the
 TEST_CASE("The second goal has no ten-second wait", "[split-brain-scenario]") {
   const auto session = play::open(*find_sim("split-brain-scenario"), "");
   CHECK(seconds_to_rest(*session, "goal-prevent,partition") < 5);
+}
+
+TEST_CASE("In the third goal, the status line says whose vote the second majority lacks",
+          "[split-brain-scenario]") {
+  play::Figure figure{"split-brain-scenario", "", play::undrawn_figure};
+  figure.use("goal-rivals,heal-2-4,heal-2-5,cut-1-5");
+  CHECK(figure.has_won());
+  CHECK_THAT(figure.said(),
+             play::HasSentence(texts::vote_refused,
+                               {{"node", "Node 4"}, {"leader", "Node 1"}, {"first", "Node 2"}}));
 }

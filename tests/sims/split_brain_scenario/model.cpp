@@ -126,11 +126,11 @@ TEST_CASE("When the partition heals, the sync messages of Nodes 1 and 2 reveal t
   CHECK_THAT(state(sim), ContainsSubstring(R"("phase":"conflict")"));
   CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":{"a":500,"b":750},"resolution":null)"));
   CHECK_THAT(play::narrated(sim).describe(),
-             ContainsSubstring(
-                 phrase({texts::conflict_in_words, " ",
-                         fill(texts::says, {{"node", "Node 1"}, {"balance", money(500)}}), " ",
-                         fill(texts::says, {{"node", "Node 2"}, {"balance", money(750)}}), " ",
-                         texts::which_wins_in_words})));
+             HasSentence(texts::heard_conflict, {{"leader", "Node 1"},
+                                                 {"first", money(500)},
+                                                 {"node", "Node 2"},
+                                                 {"second", money(750)}}) &&
+                 HasSentence(texts::which_wins_in_words));
 }
 
 TEST_CASE("Which write wins is asked only in a conflict, and answered once",
@@ -169,8 +169,7 @@ TEST_CASE("Last-Write-Wins keeps the later write, and the logs of both nodes sho
       REQUIRE(sim.cluster().log(node).size() == 3);
       CHECK(full_entry(sim.outcome().nodes[node].log[0]) == log_line(texts::write_a, 500));
       CHECK(full_entry(sim.outcome().nodes[node].log[1]) == log_line(texts::write_b, 750));
-      CHECK(full_entry(sim.outcome().nodes[node].log.back()) ==
-            log_line(texts::last_write_wins, 750));
+      CHECK(full_entry(sim.outcome().nodes[node].log.back()) == log_line(texts::decision, 750));
     }
     CHECK((sim.outcome().writes[0].lost && !sim.outcome().writes[1].lost));
     CHECK_THAT(state(sim), ContainsSubstring(R"("conflict":null,"resolution":"last-write-wins")"));
@@ -190,8 +189,7 @@ TEST_CASE("Manual Resolution lets the user pick the balance, and the logs of bot
     press(sim, "resolve-manual");
     for (NodeId node : {0u, 1u}) {
       CHECK(sim.cluster().value(node) == balance);
-      CHECK(full_entry(sim.outcome().nodes[node].log.back()) ==
-            log_line(texts::manual_resolution, balance));
+      CHECK(full_entry(sim.outcome().nodes[node].log.back()) == log_line(texts::decision, balance));
     }
     CHECK_THAT(state(sim), ContainsSubstring(R"("resolution":"manual")"));
     CHECK(sim.outcome().result.lost == lost);
@@ -214,17 +212,42 @@ TEST_CASE("A partition that heals before the timeout changes nothing", "[split-b
   CHECK(enabled(sim, "partition"));
 }
 
-TEST_CASE("While the clients wait for their answers the partition cannot heal",
+TEST_CASE("A heal before the two writes leaves nothing to conflict, and says so",
           "[split-brain-scenario]") {
   SplitBrainScenario sim{1};
-  press_and_wait(sim, "partition", 10);
-  CHECK_FALSE(enabled(sim, "heal"));
-  CHECK(sim.controls().find("heal")->reason() == texts::wait_for_answers.view());
-  sim.advance(2);
-  CHECK_FALSE(enabled(sim, "heal"));
+  press_and_wait(sim, "partition", 10.5);
   CHECK_THAT(play::narrated(sim).status_line().news, play::HasSentence(texts::two_lead));
-  sim.advance(2);
-  CHECK(enabled(sim, "heal"));
+  press_and_wait(sim, "heal", 60);
+  CHECK(sim.outcome().writes.empty());
+  CHECK(leaders(sim).size() == 1);
+  CHECK_THAT(play::narrated(sim).status_line().news, play::HasSentence(texts::logs_agreed));
+}
+
+TEST_CASE("Whenever the partition heals, the run ends in a conflict or with the right balance",
+          "[split-brain-scenario]") {
+  for (const char* policy : {"timeout", "majority", "bully", "fencing"}) {
+    for (int tenths = 98; tenths <= 180; ++tenths) {
+      CAPTURE(policy, tenths);
+      SplitBrainScenario sim{1};
+      set(sim, "promotion", policy);
+      press_and_wait(sim, "partition", tenths / 10.0);
+      while (!enabled(sim, "heal") && sim.moving()) sim.advance(0.01);
+      press_and_wait(sim, "heal", 120);
+      CHECK_FALSE(sim.moving());
+      CHECK(play::broken_promise(*find_sim("split-brain-scenario"), sim) == "");
+      CHECK((sim.outcome().in_conflict() || (sim.outcome().is_over && sim.outcome().surplus == 0)));
+    }
+  }
+}
+
+TEST_CASE("A rejected write keeps its name when it is sent again", "[split-brain-scenario]") {
+  SplitBrainScenario sim{1};
+  press_and_wait(sim, "partition", 1);
+  press_and_wait(sim, "write-b", 60);
+  REQUIRE(sim.outcome().writes.front().fate == Fate::refused);
+  CHECK(sim.outcome().nodes[1].log.at(0).name == texts::write_b.view());
+  press_and_wait(sim, "write-b", 60);
+  CHECK(sim.outcome().nodes[1].log.at(1).name == phrase({texts::write_b, 2}));
 }
 
 TEST_CASE("An early heal says at once that there was no second leader", "[split-brain-scenario]") {
@@ -386,7 +409,7 @@ TEST_CASE("The events are in order, and the metrics give the outcome", "[split-b
   play_to_conflict(sim);
   press_and_wait(sim, "resolve-lww", 60);
   CHECK(play::events(sim) == play::Ids{"timeout", "elected", "write-confirmed", "write-confirmed",
-                                       "conflict", "followed", "write-lost", "settled"});
+                                       "conflict", "stood-down", "write-lost", "settled"});
   CHECK(sim.record().marks()[1].at == 10s);
   CHECK(sim.record().marks()[1].words == fill(texts::was_elected, {{"node", "Node 2"}}));
   CHECK(sim.record().marks()[1].lane == lane_of_node(1));
@@ -435,7 +458,7 @@ TEST_CASE("While a write is late, the partition cannot heal", "[split-brain-scen
   const auto& model = play::model_of<SplitBrainScenario>(*session);
   REQUIRE_FALSE(session->advance(2));
   CHECK(model.outcome().writes[0].fate == Fate::under_way);
-  CHECK_FALSE(enabled(model, "heal"));
+  CHECK(model.controls().find("heal")->reason() == texts::wait_for_answers.view());
   REQUIRE_FALSE(session->advance(30));
   CHECK(model.outcome().writes[0].fate == Fate::confirmed);
   CHECK(enabled(model, "heal"));
