@@ -262,6 +262,11 @@ void QuorumCalculator::read_stale() {
     act([this] { protocol_.read_past(quorum().r); });
     return;
   }
+  // The writes that just arrived can leave no replica behind, and too few to write and miss anew.
+  if (outcome_.up < quorum().w + quorum().r) {
+    act([this] { protocol_.read(quorum().r); });
+    return;
+  }
   journal_.sales.clear();
   act([this] { protocol_.write_and_read_past(quorum().w, quorum().r); });
 }
