@@ -24,9 +24,19 @@ const char* missing_for(Fault fault, const ProtocolTest& test);
 bool is_enabled(Fault fault, const ProtocolTest& test);
 
 struct Step {
-  enum class Kind : std::uint8_t { wait, operation, invalid_call, fault, restart, heal, resume };
+  enum class Kind : std::uint8_t {
+    wait,
+    idle,
+    operation,
+    invalid_call,
+    fault,
+    restart,
+    heal,
+    resume
+  };
   Kind kind = Kind::wait;
-  std::size_t which = 0;  ///< the index of the operation or call, or the Fault
+  std::size_t which =
+      0;  ///< the index of the operation or call, the Fault, or the most paces to idle
   std::uint64_t seed = 0;
   std::int64_t serial = 0;  ///< the step's place in the original plan, from 1
 };

@@ -81,6 +81,9 @@ class Player {
       case Step::Kind::wait:
         wait(rng);
         break;
+      case Step::Kind::idle:
+        idle(static_cast<Time>(step.which) * test_.options.pace, rng);
+        break;
       case Step::Kind::operation:
         operate(step);
         break;
@@ -128,6 +131,10 @@ class Player {
     if (bernoulli(rng, 0.5)) return run_until(until);
     const Time limit = until + 100 * test_.options.pace;
     for (std::uint32_t left = 1 + uniform_below(rng, 4); left > 0; --left) handle_instant(limit);
+  }
+
+  void idle(Time most, Generator& rng) {
+    run_until(cluster_.now() + microseconds(static_cast<double>(most) * uniform_unit(rng)));
   }
 
   std::optional<Thrown> attempt(const ProtocolTest::NamedAction& action, const Step& step) {
