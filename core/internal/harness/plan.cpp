@@ -42,6 +42,23 @@ std::vector<Step> draw_mix(const ProtocolTest& test, Generator& rng) {
   return mix;
 }
 
+// Steps that follow closely on one another seldom let a timeout expire. So some runs leave time
+// between their steps, and some first let the cluster elect a leader or hand out its leases.
+void add_idle_time(std::vector<Step>& steps, Generator& rng) {
+  if (bernoulli(rng, 0.5)) {
+    const std::size_t most_paces = 2 + uniform_below(rng, 31);
+    for (Step& step : steps) {
+      if (step.kind == Step::Kind::wait && bernoulli(rng, 0.4))
+        step = {Step::Kind::idle, most_paces, step.seed, step.serial};
+    }
+  }
+  // The clocks, which have no serial, must be set before any time passes.
+  const auto first =
+      std::find_if(steps.begin(), steps.end(), [](const Step& step) { return step.serial > 0; });
+  if (first != steps.end() && bernoulli(rng, 0.5))
+    steps.insert(first, {Step::Kind::idle, 100, rng()});
+}
+
 }  // namespace
 
 bool is_left_out(Fault fault, const HarnessOptions& options) {
@@ -92,19 +109,14 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   // Long runs start at once, so that a search of any size finds the bugs that need one.
   const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : 60);
   const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
-  // Steps that follow closely on one another seldom let a timeout expire. So some runs first let
-  // the cluster elect a leader or hand out its leases, and some leave time between their steps.
-  if (steps > 0 && bernoulli(rng, 0.5)) plan.steps.push_back({Step::Kind::idle, 100, rng()});
-  const std::size_t most_idle = bernoulli(rng, 0.5) ? 2 + uniform_below(rng, 31) : 0;
   for (std::int64_t serial = 1; serial <= steps; ++serial) {
     Step step = mix[uniform_below(rng, static_cast<std::uint32_t>(mix.size()))];
-    if (step.kind == Step::Kind::wait && most_idle > 0 && bernoulli(rng, 0.4))
-      step = {Step::Kind::idle, most_idle};
     step.seed = rng();
     step.serial = serial;
     plan.steps.push_back(step);
   }
   plan.last_serial = steps;
+  add_idle_time(plan.steps, rng);
   return plan;
 }
 
