@@ -5,6 +5,7 @@
 #include "internal/harness/gaps.hpp"
 #include "internal/harness/player.hpp"
 #include "internal/harness/watchdog.hpp"
+#include "random/distributions.hpp"
 #include "simulation/shrink.hpp"
 #include "text/error.hpp"
 
@@ -54,6 +55,27 @@ bool has_leaked_state(const ProtocolTest& test, std::uint64_t first_seed, std::u
   return false;
 }
 
+// A step's target and timing depend on the steps before it, so a shorter run may fail only if its
+// steps make other choices. Deleting alone would keep steps that merely line the others up.
+template <typename Fails>
+void shrink_with_new_choices(std::vector<Step>& steps, Generator rng, const Fails& fails) {
+  constexpr int most_misses = 300;
+  for (int misses = 0; misses < most_misses && steps.size() > 1; ++misses) {
+    std::vector<Step> shorter = steps;
+    for (std::uint32_t left = 1 + uniform_below(rng, 3); left > 0 && shorter.size() > 1; --left)
+      shorter.erase(shorter.begin() +
+                    uniform_below(rng, static_cast<std::uint32_t>(shorter.size())));
+    const double share = uniform_unit(rng);
+    for (Step& step : shorter) {
+      if (bernoulli(rng, share)) step.seed = rng();
+    }
+    if (!fails(shorter)) continue;
+    steps = std::move(shorter);
+    shrink(steps, fails);
+    misses = 0;
+  }
+}
+
 Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::string& broken) {
   Plan plan = plan_run(test, seed);
   const auto replay = [&](const std::vector<Step>& steps, Transcribe transcribe) {
@@ -67,6 +89,7 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
   const Failure flaky{.seed = seed, .property = broken, .kind = Failure::Kind::not_reproducible};
   if (!fails(plan.steps)) return flaky;
   shrink(plan.steps, fails);
+  shrink_with_new_choices(plan.steps, Generator{seed}, fails);
 
   // Only this run calls describe(). If that throws, the transcript says so, and the failure stands.
   const Played shown = replay(plan.steps, Transcribe::yes);

@@ -65,7 +65,8 @@ Injector::Injector(TestedCluster& cluster, Transcript& transcript, const Harness
       transcript_(transcript),
       options_(options),
       coverage_(coverage),
-      stragglers_(cluster, 500 * options.pace),
+      // Even a lost message keeps a cluster from settling until it would have arrived.
+      stragglers_(cluster, std::min(500 * options.pace, options.time_to_settle / 4)),
       has_constructor_read_clock_(cluster.probe().has_read_clock) {}
 
 void Injector::inject(Fault fault, Generator& rng) {
