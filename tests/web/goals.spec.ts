@@ -42,7 +42,10 @@ test("a book's column offers one goal at a time, and the last leads to the puzzl
   }
   await finish(page);
   await cardButton(page, texts.goal_next).click();
-  await page.evaluate(() => microsim.set('r', 3));
+  await page.evaluate(() => {
+    microsim.set('w', 3);
+    microsim.set('r', 3);
+  });
   for (const node of [1, 2]) {
     await settle(page);
     await target(page, `node-${node}-down`).click();

@@ -168,6 +168,14 @@ for (const [name, viewport] of Object.entries(SIZES)) {
   });
 }
 
+test('a figure in a low, narrow frame shows all of a long goal', async ({ page }) => {
+  await page.setViewportSize({ width: 343, height: 470 });
+  await openStory(page, '?figure=1&task=survive');
+  await expect.poll(() => page.locator('.question').evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0);
+  const { y, height } = (await page.locator('.question').boundingBox())!;
+  expect(y + height).toBeLessThanOrEqual((await page.locator('#canvas').boundingBox())!.y + 1);
+});
+
 test('hints that a phone has no room for open from a button, with the solution at their foot', async ({ page }) => {
   await page.setViewportSize(SIZES.phone);
   await openStory(page, '?task=erase', '/sims/leader-election/main.html');

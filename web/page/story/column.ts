@@ -304,12 +304,22 @@ export class Column {
     const hasOpenHints = this.narration?.hints?.shown.length && !card.classList.contains('folded');
     if (this.needsFit && hasOpenHints) words.scrollTop = words.scrollHeight;
     this.hasNewSentence = this.needsFit = false;
+    this.fitGoal();
     this.fitTitle();
     this.fitLabel();
     this.markHintButton();
     // Words that overflow even so, as a translation may, can be scrolled by keyboard.
     if (overflows()) words.tabIndex = 0;
     else words.removeAttribute('tabindex');
+  }
+
+  /** A bare figure has its goal in a row of fixed height (bare.css), and the last words may be a condition. */
+  private fitGoal(): void {
+    const goal = document.querySelector('.bare .question');
+    if (!goal) return;
+    const { style } = requireElement('.layout');
+    style.removeProperty('--long-goal');
+    if (goal.scrollHeight > goal.clientHeight + 2) style.setProperty('--long-goal', `${goal.scrollHeight}px`);
   }
 
   private fitTitle(): void {
