@@ -98,6 +98,21 @@ for (const height of [500, 553]) {
   });
 }
 
+test('a finger’s tap on a replica does what its one chip does', async ({ browser }) => {
+  const context = await browser.newContext({ viewport: { width: 390, height: 664 }, hasTouch: true });
+  const page = await context.newPage();
+  await openPlain(page);
+  await page.evaluate(() => microsim.press('goal-survive'));
+  await finish(page);
+  const chip = (await target(page, 'node-1-down').boundingBox())!;
+  const [x, y] = [chip.x + chip.width / 2, chip.y - 45];
+  expect(await page.evaluate(([x, y]) => document.elementFromPoint(x!, y!)!.id, [x, y])).toBe('canvas');
+  const moves = await commands(page);
+  await page.touchscreen.tap(x, y);
+  await expect.poll(() => commands(page)).toBe(moves + 1);
+  await context.close();
+});
+
 test('a goal is spoken, and Tab reaches the way on from its verdict', async ({ page }) => {
   await page.setViewportSize({ width: 688, height: 642 });
   await openPlain(page);

@@ -146,7 +146,10 @@ export function forwardPointerEvents(
     cancel();
     gesture = undefined;
   });
-  on('lostpointercapture', (event) => event.target === canvas && isGesture(event) && cancel());
+  // A finger also loses its capture when it lifts, just before the click that completes its tap.
+  on('lostpointercapture', (event) => {
+    if (event.target === canvas && isGesture(event) && gesture?.state !== 'lifted') cancel();
+  });
   on('blur', ({ target }) => target === window && cancel());
   on('contextmenu', (event) => blocksContextMenu && event.preventDefault());
   on(
