@@ -132,7 +132,10 @@ test('a step that waits for a renamed value ends, and its prediction can be righ
     until: [{ path: 'outcome', is: 'write-refused' }],
     predict: { question: '?', outcome: { path: 'outcome' }, answers },
   });
-  assert.match(warnings, /^[^\n]*step 1, play 1: this release no longer has the command \["set","write-anyway",false\][^\n]*$/);
+  assert.match(
+    warnings,
+    /^[^\n]*step 1, play 1: this release no longer has the command \["set","write-anyway",false\][^\n]*$/,
+  );
   assert.equal(isSatisfied(sim.state(), until[0]), false);
   for (const [verb, ...parts] of play) assert.equal(engine[verb](...parts), '');
   assert.equal(isSatisfied(sim.state(), until[0]), true);
