@@ -2,7 +2,7 @@
 // with twenty seeds, or with the seed in its link. If something holds only mostly or on average, the lesson
 // must say so. The `play` of a puzzle's explanation starts where the puzzle's stored solution ends.
 //
-//   LESSON=leader-election node --test tests/site/lessons.test.mjs
+//   ONLY_SIMS=leader-election node --test tests/site/lessons.test.mjs
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -12,15 +12,15 @@ import { readStory } from '../../web/generator/engine/story.mjs';
 import { newEngines, simIds, sims } from './play.mjs';
 import { study } from './student.mjs';
 
-const ids = simIds.filter((id) => (process.env.LESSON ?? id) === id);
-
 const ABOUT = /average|\bmean\b/i;
 const MOSTLY = /mostly|\bmost\b|usually|often|rarely|chance|nearly always|of ten|in ten/i;
 
 const open = await sims();
 const engines = await newEngines();
 
-test('a wrong claim in a lesson is found', () => {
+const using = (id) => ({ skip: !simIds.includes(id) });
+
+test('a wrong claim in a lesson is found', using('quorum-calculator'), () => {
   const claims = [{ is: true }, { is: true, share: 0.05 }, { is: true, share: 0.9 }, { mean: true, atMost: 0.9 }, { mean: true, atMost: 0.05 }];
   const play = claims.map((claim) => ['find', { path: 'lastRead.stale', ...claim }]);
   const findings = study('quorum-calculator', '?w=2&r=2', [['press', 'simulate-write'], ['press', 'simulate-read'], ['advance', 4], ...play]);
@@ -28,7 +28,7 @@ test('a wrong claim in a lesson is found', () => {
   assert.deepEqual(findings.map(({ ok }) => ok), [false, true, false, true, false]);
 });
 
-test('a wrong value, an unknown key and an unknown placeholder in a finding are found', () => {
+test('a wrong value, an unknown key and an unknown placeholder in a finding are found', using('read-replica-load'), () => {
   const isSaid = (said, values) => study('read-replica-load', '?read-share=80&explore=true&seed=1', [['find', { said, with: values }]])[0].ok;
   assert.deepEqual([{}, { times: 5 }, { times: 6 }].map((values) => isSaid('{limit}', values)), [true, true, false]);
   assert.throws(() => isSaid('{limits}'), /read-replica-load: \{limits\} is unknown; allowed are the keys of sims/);
@@ -43,7 +43,7 @@ function assertClaim(id, { claim, begin = '', play }) {
   }
 }
 
-for (const id of ids) {
+for (const id of simIds) {
   const { explanation, activities, assessment, misconceptions, runs } = loadAbout(id);
 
   test(`${id}: the answer key explains a solution that works`, () => {

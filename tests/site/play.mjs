@@ -7,19 +7,24 @@ import { existsSync, readdirSync } from 'node:fs';
 import { bundle } from '../../web/generator/common/bundle.mjs';
 import { loadEngine, loadEngines, openLink } from '../../web/generator/engine/engine.mjs';
 
+// `tools/test SIM` builds only some modules, and quickly.
+const { ONLY_SIMS, MODULES = 'build/web' } = process.env;
+
 /** The ids of all sims that have a lesson. */
-export const simIds = readdirSync('sims')
-  .filter((name) => existsSync(`sims/${name}/about.json`))
-  .map((name) => name.replaceAll('_', '-'));
+export const simIds =
+  ONLY_SIMS?.split(',') ??
+  readdirSync('sims')
+    .filter((name) => existsSync(`sims/${name}/about.json`))
+    .map((name) => name.replaceAll('_', '-'));
 
 /** Imports a script of the pages. */
 export const load = async (path) =>
   import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
 
-export const newEngine = (id) => loadEngine('build/web', id);
+export const newEngine = (id) => loadEngine(MODULES, id);
 
 /** An engine for each sim, by its id. */
-export const newEngines = () => loadEngines('build/web', simIds);
+export const newEngines = () => loadEngines(MODULES, simIds);
 
 export async function sims() {
   const engines = await newEngines();
