@@ -92,6 +92,8 @@ async function answer(request, response) {
     response.writeHead(302, { Location: `/sims/${watch}/main.html` }).end();
     return;
   }
+  // The build didn't write the pages of a language that a translator has just added.
+  if (!watch && !sourceOf(request.url)) await resolveFreshFile(filePath(sources[0].folder, request.url) ?? '');
   const source = sourceOf(request.url);
   if (!source) return answerMissing(request, response);
   const path = filePath(source.folder, request.url);
