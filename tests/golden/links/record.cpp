@@ -76,6 +76,7 @@ std::string settings_link(const Sim& sim, const play::Draw& draw) {
     for (const Control* control : play::usable_in_run(session)) {
       if (is_setting(session, *control)) settings.push_back(control);
     }
+    if (settings.empty()) break;  // a move can lock them all
     use(session, *settings[draw(static_cast<std::uint32_t>(settings.size()))], draw);
     if (draw(6) == 0) {
       use(session, choose(session, draw), draw);
