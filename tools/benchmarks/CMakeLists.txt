@@ -1,13 +1,7 @@
 # Google Benchmark programs, one file per topic; never part of the tests. See tools/bench.
 microsims_glob(benchmark_sources . *.cpp)
-add_executable(benchmarks ${benchmark_sources} sims/seeking.cpp)
-target_link_libraries(benchmarks PRIVATE own-code core sims)
-if(EMSCRIPTEN)  # the core as in the pages, with our substitute for Google Benchmark
-  target_sources(benchmarks PRIVATE web/main.cpp)
-  target_include_directories(benchmarks SYSTEM PRIVATE web)
-  target_link_options(benchmarks PRIVATE -sALLOW_MEMORY_GROWTH=1 -sMALLOC=emmalloc -sENVIRONMENT=node)
-  return()
-endif()
+add_executable(benchmarks ${benchmark_sources})
+target_link_libraries(benchmarks PRIVATE own-code core)
 find_package(benchmark REQUIRED)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   target_sources(benchmarks PRIVATE native/keep_memory.cpp)

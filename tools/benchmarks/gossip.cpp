@@ -46,7 +46,7 @@ void gossip_to_completion(benchmark::State& state) {
   state.SetItemsProcessed(static_cast<std::int64_t>(exchanges));
 }
 
-BENCHMARK(gossip_random_writes)->Unit(benchmark::kMillisecond);
-BENCHMARK(gossip_to_completion)->Unit(benchmark::kMillisecond);
+BENCHMARK(gossip_random_writes);
+BENCHMARK(gossip_to_completion);
 
 }  // namespace

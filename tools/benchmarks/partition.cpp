@@ -85,12 +85,6 @@ void upper_bound_hashed_key(benchmark::State& state) {
 }
 BENCHMARK(upper_bound_hashed_key);
 
-void ring_text_key(benchmark::State& state) {
-  const Ring& ring = big_ring();
-  look_up_all(state, benchmarks::key_views(), [&](auto key) { return ring.owner(key); });
-}
-BENCHMARK(ring_text_key);
-
 void hash_points(benchmark::State& state) {
   const std::vector<Node> nodes = thousand_nodes();
   const PlainPoints scheme{.vnodes = 150};

@@ -1,7 +1,7 @@
 // Measures how well Write a Node's search finds bugs in Raft, with the module and the interpreter of the pages. Times
 // are processor time. docs/judge.md has the results.
 //
-//   tools/build && node tools/benchmarks/raft.mjs [--seeds 10] [--no-shrinking] [NAME or FILE]...
+//   tools/build && node tools/benchmarks/raft.mjs [--seeds 10] [NAME or FILE]...
 //
 // Without names, it searches all the programs of raft-bugs.mjs. It fails if the search breaks a correct one.
 
@@ -11,7 +11,7 @@ import { loadEngine, openLink } from '../../web/generator/engine/engine.mjs';
 import { CORRECT_RAFTS, FAULTY_RAFTS } from './raft-bugs.mjs';
 
 const { values, positionals } = parseArgs({
-  options: { seeds: { type: 'string', default: '3' }, 'no-shrinking': { type: 'boolean' } },
+  options: { seeds: { type: 'string', default: '3' } },
   allowPositionals: true,
 });
 const engine = await loadEngine('build/web', 'write-a-node');
@@ -35,7 +35,6 @@ function measure(program, seed) {
   while (engine.findMore()) {
     if (secondsToFind || !JSON.parse(engine.state()).search.found) continue;
     secondsToFind = seconds();
-    if (values['no-shrinking']) break;
   }
   const { status, search } = JSON.parse(engine.state());
   const faults = search.needed.reduce((sum, { count }) => sum + count, 0);
@@ -59,8 +58,7 @@ for (const name of positionals.length ? positionals : Object.keys(programs)) {
   const results = Array.from({ length: Number(values.seeds) }, (_, i) => measure(program, i + 1));
   const found = results.filter((result) => result.found).length;
   const column = (key, digits) => summary(results.map((result) => result[key]), digits);
-  const shrinking = values['no-shrinking'] ? ['', ''] : [column('seconds', 1), column('faults')];
-  const cells = [column('runs'), column('secondsToFind', 1), ...shrinking];
+  const cells = [column('runs'), column('secondsToFind', 1), column('seconds', 1), column('faults')];
   console.log(`| ${name} | ${found} of ${results.length} | ${cells.join(' | ')} |`);
   if (name in CORRECT_RAFTS && found) process.exitCode = 1;
 }

@@ -1,9 +1,9 @@
 // Prints the measurements as one table, with ratios of figures from the same run.
-//   node table.mjs native.json fast.json pages.json peers.json
+//   node table.mjs native.json wasm.json peers.json
 
 import { readFileSync } from 'node:fs';
 
-const [native, fast, pages, peers] = process.argv.slice(2).map((file) => {
+const [native, wasm, peers] = process.argv.slice(2).map((file) => {
   const { benchmarks } = JSON.parse(readFileSync(file, 'utf8'));
   return new Map(benchmarks.filter(({ aggregate_name }) => aggregate_name === 'median')
     .map((benchmark) => [benchmark.run_name, benchmark]));
@@ -15,7 +15,6 @@ const rows = [
   ['Ketama lookup, MD5 included, keys together', 'ketama_together', 'ketama_libmemcached', 'x 6'],
   ['Ketama lookup, MD5 included, one by one', 'ketama_one_by_one', 'ketama_libmemcached'],
   ['hashed key, 150,000 points, against std::upper_bound', 'ring_hashed_key', 'upper_bound_hashed_key', 'x 3'],
-  ['text key, 150,000 points', 'ring_text_key'],
   ['building 150,000 points, against hashing them', 'build_ring', 'hash_points', 'cost 2'],
   ['a node of 1000 leaves or joins, against building', 'node_leaves_and_joins', 'build_ring'],
   ['jump hash, 1000 buckets', 'jump_hashed_key'],
@@ -28,29 +27,10 @@ const rows = [
   ['from JavaScript: jump against npm jump-consistent-hash', 'js_jump', 'npm_jump'],
   ['gossip, 10^6 nodes, to completion, against random writes', 'gossip_to_completion', 'gossip_random_writes', 'cost 2'],
   ['WARS trial, SSD, R1 W1, against the plain way', 'wars_ours/ssd_r1_w1', 'wars_plain/ssd_r1_w1', 'x 4'],
-  ['WARS trial, disk, R1 W1, against the plain way', 'wars_ours/disk_r1_w1', 'wars_plain/disk_r1_w1', 'x 4'],
-  ['WARS trial, disk, R2 W2, against the plain way', 'wars_ours/disk_r2_w2', 'wars_plain/disk_r2_w2', 'x 4'],
   ['Raft schedule', 'raft_schedule'],
-  ...['single_leader', 'multi_leader', 'leaderless', 'tunable_store', 'log_cluster', 'replica_set', 'two_sites', 'replicated_rows',
-    'raft', 'bully', 'electorate', 'lock_service', 'paxos', 'checkout'].map((protocol) =>
-    [`${protocol}: an operation of 20,000, against one of 2,000`, `${protocol}_operations/20000`, `${protocol}_operations/2000`, 'cost 1.5']),
-  ['200 operations of 5 clients, linearizable?', 'judge_linearizable'],
-  ['the same, sequential?', 'judge_sequential'],
-  ['the same, all session guarantees?', 'judge_guarantees'],
-  ['200,000 operations of 5 clients, linearizable?', 'judge_long'],
-  ['broadcast workload, 25 nodes, 100 operations, run and judged', 'workload_broadcast'],
-  ['a request of 20,000 a second to a leader and 6 replicas', 'request_served'],
-  ['any place of that run, sought: Read Replicas', 'place_sought/read_replicas'],
-  ['the same in Gossip, 2,000 nodes', 'place_sought/gossip'],
-  ['the same in Replication, a minute of writes', 'place_sought/replication'],
 ];
 
-// Nanoseconds for an item, or for a run if the benchmark counts no items.
-function nanoseconds(benchmark) {
-  if (!benchmark) return undefined;
-  if (benchmark.items_per_second) return 1e9 / benchmark.items_per_second;
-  return benchmark.cpu_time * { ns: 1, us: 1e3, ms: 1e6, s: 1e9 }[benchmark.time_unit];
-}
+const nanoseconds = (benchmark) => benchmark && 1e9 / benchmark.items_per_second;
 
 function time(ns) {
   if (ns === undefined) return '';
@@ -67,7 +47,7 @@ function figures(ours, against) {
   return [own, other];
 }
 
-const lines = [['what', 'ours', 'theirs', 'ratio', 'goal', 'WebAssembly', 'of native', 'as in the pages']];
+const lines = [['what', 'ours', 'theirs', 'ratio', 'goal', 'WebAssembly', 'of native']];
 for (const [what, ours, against, goal] of rows) {
   const [own, other] = figures(ours, against);
   if (own === undefined) continue;
@@ -75,12 +55,12 @@ for (const [what, ours, against, goal] of rows) {
   const ratio = other === undefined ? '' : cost ? `${(own / other).toFixed(2)} of its time`
     : `${(other / own).toFixed(1)} times as fast`;
   const aim = !goal ? '' : cost ? `at most ${goal.slice(5)}` : `at least ${goal.slice(2)}`;
-  const [inWeb, inPages] = [fast, pages].map((build) => (native.has(ours) ? nanoseconds(build.get(ours)) : undefined));
+  const inWeb = nanoseconds(wasm.get(ours));
   lines.push([what, time(own), time(other), ratio, aim, time(inWeb),
-    inWeb === undefined ? '' : `${Math.round((100 * own) / inWeb)} %`, time(inPages)]);
+    inWeb === undefined ? '' : `${Math.round((100 * own) / inWeb)} %`]);
 }
 const bytes = native.get('build_ring')?.bytes_per_vnode;
-if (bytes) lines.push(['bytes for a point (vnode) of 32 bits', bytes.toFixed(2), '', '', 'at most 10', '', '', '']);
+if (bytes) lines.push(['bytes for a point (vnode) of 32 bits', bytes.toFixed(2), '', '', 'at most 10', '', '']);
 
 const widths = lines[0].map((_, column) => Math.max(...lines.map((line) => line[column].length)));
 const print = (line) => console.log(`| ${line.map((cell, i) => cell.padEnd(widths[i])).join(' | ')} |`);

@@ -87,9 +87,5 @@ void wars_ours(benchmark::State& state, const Quorum& quorum, const LatencyModel
 
 BENCHMARK_CAPTURE(wars_plain, ssd_r1_w1, Quorum{3, 1, 1}, lnkd_ssd());
 BENCHMARK_CAPTURE(wars_ours, ssd_r1_w1, Quorum{3, 1, 1}, lnkd_ssd());
-BENCHMARK_CAPTURE(wars_plain, disk_r1_w1, Quorum{3, 1, 1}, lnkd_disk());
-BENCHMARK_CAPTURE(wars_ours, disk_r1_w1, Quorum{3, 1, 1}, lnkd_disk());
-BENCHMARK_CAPTURE(wars_plain, disk_r2_w2, Quorum{3, 2, 2}, lnkd_disk());
-BENCHMARK_CAPTURE(wars_ours, disk_r2_w2, Quorum{3, 2, 2}, lnkd_disk());
 
 }  // namespace

@@ -17,15 +17,6 @@ extern "C" double cpu_seconds();
 
 namespace benchmark {
 
-struct Counter {
-  enum Flags { kDefaults, kIsRate };
-
-  Counter(double number = 0, Flags kind = kDefaults) : value(number), flags(kind) {}
-
-  double value;
-  Flags flags;
-};
-
 class State {
  public:
   struct Unused {
@@ -36,65 +27,46 @@ class State {
     State* state;
     bool operator!=(const Iterator&) {
       if (left > 0) return true;
-      state->stop();
+      state->seconds_ = cpu_seconds() - state->started_;
       return false;
     }
     void operator++() { --left; }
     Unused operator*() const { return {}; }
   };
 
-  State(std::int64_t iterations, std::int64_t argument)
-      : iterations_(iterations), argument_(argument) {}
+  explicit State(std::int64_t iterations) : iterations_(iterations) {}
 
   Iterator begin() {
-    ResumeTiming();
+    started_ = cpu_seconds();
     return {iterations_, this};
   }
   Iterator end() { return {0, this}; }
 
-  void PauseTiming() { seconds_ += now() - started_; }
-  void ResumeTiming() { started_ = now(); }
   void SetItemsProcessed(std::int64_t items) { items_ = items; }
-  void SkipWithError(const char* reason) { std::fprintf(stderr, "%s\n", reason); }
   std::int64_t iterations() const { return iterations_; }
-  std::int64_t range(std::size_t = 0) const { return argument_; }
   double seconds() const { return seconds_; }
   std::int64_t items() const { return items_; }
 
-  std::map<std::string, Counter> counters;
+  std::map<std::string, double> counters;  // only the native ones are reported
 
  private:
-  static double now() { return cpu_seconds(); }
-  void stop() { PauseTiming(); }
-
-  std::int64_t iterations_, argument_, items_ = 0;
+  std::int64_t iterations_, items_ = 0;
   double seconds_ = 0, started_ = 0;
 };
-
-enum TimeUnit { kNanosecond, kMicrosecond, kMillisecond, kSecond };
 
 struct Benchmark {
   std::string name;
   std::function<void(State&)> run;
-  std::vector<std::int64_t> arguments{};
-
-  Benchmark* Arg(std::int64_t argument) {
-    arguments.push_back(argument);
-    return this;
-  }
-  Benchmark* Unit(TimeUnit) { return this; }
-  Benchmark* Iterations(std::int64_t) { return this; }
-  Benchmark* MinTime(double) { return this; }
 };
 
-inline std::vector<Benchmark*>& all() {
-  static std::vector<Benchmark*> benchmarks;
+inline std::vector<Benchmark>& all() {
+  static std::vector<Benchmark> benchmarks;
   return benchmarks;
 }
 
-inline Benchmark* add(std::string name, std::function<void(State&)> run) {
-  all().push_back(new Benchmark{std::move(name), std::move(run)});
-  return all().back();
+inline bool add(std::string name, std::function<void(State&)> run) {
+  all().push_back({std::move(name), std::move(run)});
+  return true;
 }
 
 template <typename T>
@@ -105,11 +77,10 @@ inline void ClobberMemory() {
   asm volatile("" : : : "memory");
 }
 
-inline void measure(const std::string& name, const Benchmark& benchmark, std::int64_t argument,
-                    bool& first) {
+inline double items_per_second(const Benchmark& benchmark) {
   std::int64_t iterations = 1;
   for (;;) {
-    State state{iterations, argument};
+    State state{iterations};
     benchmark.run(state);
     if (state.seconds() > 0.1) break;
     const double wanted = 0.12 / std::max(state.seconds(), 1e-7);
@@ -119,34 +90,22 @@ inline void measure(const std::string& name, const Benchmark& benchmark, std::in
   }
   std::vector<State> states;
   for (int repetition = 0; repetition < 5; ++repetition) {
-    states.emplace_back(iterations, argument);
+    states.emplace_back(iterations);
     benchmark.run(states.back());
   }
   std::sort(states.begin(), states.end(),
             [](const State& left, const State& right) { return left.seconds() < right.seconds(); });
   const State& median = states[2];
-  std::printf(
-      "%s\n  {\"run_name\": \"%s\", \"aggregate_name\": \"median\", \"cpu_time\": %.6g, "
-      "\"time_unit\": \"ns\", \"items_per_second\": %.6g",
-      first ? "" : ",", name.c_str(), median.seconds() * 1e9 / static_cast<double>(iterations),
-      static_cast<double>(median.items()) / median.seconds());
-  for (const auto& [counter, value] : median.counters) {
-    const bool rate = value.flags == Counter::kIsRate;
-    std::printf(", \"%s\": %.6g", counter.c_str(),
-                rate ? value.value / median.seconds() : value.value);
-  }
-  std::printf("}");
-  first = false;
+  return static_cast<double>(median.items()) / median.seconds();
 }
 
 inline int run_all() {
   std::printf("{\"benchmarks\": [");
-  bool first = true;
-  for (const Benchmark* benchmark : all()) {
-    if (benchmark->arguments.empty()) measure(benchmark->name, *benchmark, 0, first);
-    for (const std::int64_t argument : benchmark->arguments) {
-      measure(benchmark->name + "/" + std::to_string(argument), *benchmark, argument, first);
-    }
+  const char* separator = "";
+  for (const Benchmark& benchmark : all()) {
+    std::printf(R"(%s{"run_name": "%s", "aggregate_name": "median", "items_per_second": %.6g})",
+                separator, benchmark.name.c_str(), items_per_second(benchmark));
+    separator = ",\n";
   }
   std::printf("\n]}\n");
   return 0;
@@ -157,9 +116,9 @@ inline int run_all() {
 #define BENCHMARK_JOIN_(a, b) a##b
 #define BENCHMARK_JOIN(a, b) BENCHMARK_JOIN_(a, b)
 #define BENCHMARK(function)                                                                      \
-  [[maybe_unused]] static benchmark::Benchmark* const BENCHMARK_JOIN(registered_, __COUNTER__) = \
+  [[maybe_unused]] static const bool BENCHMARK_JOIN(registered_, __COUNTER__) = \
       benchmark::add(#function, function)
 #define BENCHMARK_CAPTURE(function, name, ...)                                                   \
-  [[maybe_unused]] static benchmark::Benchmark* const BENCHMARK_JOIN(registered_, __COUNTER__) = \
+  [[maybe_unused]] static const bool BENCHMARK_JOIN(registered_, __COUNTER__) = \
       benchmark::add(#function "/" #name,                                                        \
                      [](benchmark::State& state) { function(state, __VA_ARGS__); })
