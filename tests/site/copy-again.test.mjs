@@ -337,3 +337,26 @@ test('a mistake in the wording is named', () => {
     assert.match(stdout + stderr, message);
   }
 });
+
+test('an edited style sheet that a release has renamed stops the upgrade, unless --replace saves it', () => {
+  for (const isLoadedByLesson of [false, true]) {
+    const site = newBook();
+    const style = site.files().find((path) => /^shared\/reading\..*css$/.test(path));
+    const old = 'shared/reading.00000000.css';
+    rmSync(site.at(style));
+    changeRecord(site, ({ files, hashes }) => {
+      files[files.indexOf(style)] = old;
+      hashes[old] = hashOf('old');
+    });
+    site.write(old);
+    if (isLoadedByLesson) site.write('paxos/students.html', `<link href="../${old}">`);
+    const before = snapshot(site);
+    const { stderr } = site.attempt('docs');
+    assert.ok(stderr.includes(`\n  docs/sims/${old} -> docs/sims/${style}\n`), stderr);
+    assert.match(stderr, /would no longer apply.*--replace/s);
+    assert.deepEqual(snapshot(site), before);
+    const report = site.copy('--replace');
+    assert.equal(isLoadedByLesson ? site.read(old) : saved(site, report, old), 'mine');
+    assert.match(site.copy(), /is up to date/);
+  }
+});

@@ -153,8 +153,19 @@ test('without options or an earlier copy, it copies everything but the answers',
   const site = newSite();
   site.copy();
   const built = readdirSync('dist/sims', { recursive: true }).filter((path) => statSync(`dist/sims/${path}`).isFile());
-  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.md|answers\.(\w+\.)?html|frame\.js|contents\.json|runs\/.*)$/.test(path)), RECORD].sort());
+  const added = [RECORD, ...[...SIM_IDS, 'shared'].map((folder) => `${folder}/.prettierrc`)];
+  assert.deepEqual(site.files(), [...built.filter((path) => !/\/(index\.md|answers\.(\w+\.)?html|frame\.js|contents\.json|runs\/.*)$/.test(path)), ...added].sort());
   assert.doesNotMatch(site.read('paxos/main.html'), /<meta name="microsim-omits"/);
+});
+
+test("Prettier is told to skip our folders, JSON included, but not the author's", () => {
+  const site = newSite();
+  site.write('my-sim/main.html');
+  site.copy('--sims=paxos');
+  const settings = site.files().filter((path) => path.endsWith('.prettierrc'));
+  assert.deepEqual(settings, ['paxos/.prettierrc', 'shared/.prettierrc']);
+  for (const path of settings)
+    assert.deepEqual(JSON.parse(site.read(path)), { requirePragma: true, overrides: [{ files: '*.json', options: { parser: 'yaml' } }] });
 });
 
 test("an upgrade keeps the choices and the author's files, and removes only what an earlier copy wrote", () => {

@@ -41,6 +41,8 @@ export function planCopy(target, files, request) {
   const notOurs = outdated.filter((path) => !isOurs(target, path, earlier));
   const placeholders = notOurs.filter((path) => files.has(path) && isPlaceholder(join(target, path)));
   const authors = notOurs.filter((path) => !placeholders.includes(path));
+  const newPaths = [...files.keys()].filter((path) => !recorded.has(path));
+  if (!request.mayReplace) checkRenamed(target, authors, newPaths);
   // --no-keep-edits is about edits. It spares a lesson that the author wrote from scratch, unless --replace is there too.
   const kept = authors
     .filter((path) => isLesson(path) && files.has(path))
@@ -62,6 +64,23 @@ export function planCopy(target, files, request) {
     before: Object.fromEntries(leaving.map((path) => [path, hashOf(read(path))])),
     hashes,
   };
+}
+
+/**
+ * Throws if the author has edited a style sheet or script that gets a new name, because our pages would stop loading it.
+ * @type {(target: string, edited: string[], newPaths: string[]) => void}
+ */
+function checkRenamed(target, edited, newPaths) {
+  /** @param {string} path */
+  const withoutHash = (path) => path.replace(/\.[0-9a-f]{8}(?=\.\w+$)/, '');
+  const lines = edited.flatMap((path) => {
+    const successor = newPaths.find((other) => other !== path && withoutHash(other) === withoutHash(path));
+    return successor ? `  ${join(target, path)} -> ${join(target, successor)}` : [];
+  });
+  if (!lines.length) return;
+  throw new Error(`nothing was copied, because these files have new versions, so your edits would no longer apply:
+${lines.join('\n')}
+To go on, add --replace, which keeps yours or saves them in .microsims-backup. Then repeat your edits in the new files.`);
 }
 
 /**

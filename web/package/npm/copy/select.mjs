@@ -47,6 +47,16 @@ export const FRAME_SCRIPT = 'frame.js';
 /** Stands for the site's URL in a lesson's embed code, if the build doesn't know it. */
 export const PLACEHOLDER_URL = 'https://YOUR-SITE/';
 
+/**
+ * Keeps Prettier from formatting our folders, since that would pass for the author's edits. Unlike .prettierignore, this
+ * works from a subfolder. Prettier's JSON parser ignores `requirePragma`.
+ */
+const PRETTIER_SETTINGS = `{
+  "requirePragma": true,
+  "overrides": [{ "files": "*.json", "options": { "parser": "yaml" } }]
+}
+`;
+
 /** @type {(source: string) => Contents} */
 export const readContents = (source) => JSON.parse(readFileSync(join(source, 'shared/contents.json'), 'utf8'));
 
@@ -109,7 +119,7 @@ export function selectFiles(source, choices, siteUrl = PLACEHOLDER_URL) {
   const met = conditionsMet(choices, ids, [...languages]);
   const paths = new Set(Object.keys(contents.files).filter((path) => contents.files[path].every((c) => met.has(c))));
   const omitted = [...allLanguages, 'offline'].filter((each) => !met.has(each));
-  return new Map(
+  const files = new Map(
     [...paths].map(
       /** @returns {[string, Buffer | string]} */ (path) => {
         const content = readFileSync(join(source, path));
@@ -122,6 +132,8 @@ export function selectFiles(source, choices, siteUrl = PLACEHOLDER_URL) {
       },
     ),
   );
+  for (const folder of [...ids, 'shared']) files.set(`${folder}/.prettierrc`, PRETTIER_SETTINGS);
+  return files;
 }
 
 /**
