@@ -31,7 +31,6 @@ const SOURCES = [
  */
 export function buildForCopy(choices) {
   const ids = chosenSims({ sims: SIM_IDS.map((id) => ({ id })) }, choices).map(({ id }) => id);
-  if (!ids.length) throw new Error('a copy needs at least one sim; choose some with --sims');
   run(join(root, 'tools/build'), [`--modules=${ids}`]);
 
   const options = [`--dist=${DIST}`, `--copy=${JSON.stringify(copyPlan(ids, choices))}`];

@@ -10,7 +10,7 @@ try {
   const known = { sims: SIM_IDS, languages: Object.keys(LANGUAGES), titles };
   const request = readRequest(process.argv.slice(2), known);
   checkBeforeBuilding(request, known);
-  for (const warning of request.warnings ?? []) console.error(warning);
+  for (const warning of request.warnings) console.error(warning);
   // The copy with the answer keys needs everything that the published one does.
   const source = buildForCopy((request.keys ?? request).choices);
   console.log(`\n${copy(source, request)}`);

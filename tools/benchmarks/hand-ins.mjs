@@ -9,15 +9,14 @@ import { once } from 'node:events';
 import { gunzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { base32nopad } from '@scure/base';
-import { bundle } from '../../web/generator/common/bundle.mjs';
+import { importBundled } from '../../web/generator/common/bundle.mjs';
 import { text } from '../../web/generator/common/files.mjs';
 
 const SIZES = [30, 300];
 const rounds = Number(process.argv[2] ?? 5);
 const port = process.env.PORT ?? '8322';
 
-const writer = await bundle('web/page/results/code.ts', { minify: false, format: 'esm' });
-const { writeCode, START, VERSION, END } = await import(`data:text/javascript,${encodeURIComponent(writer)}`);
+const { writeCode, START, VERSION, END } = await importBundled('web/page/results/code.ts');
 
 // This hand-in has three solved puzzles and two answers.
 const [readable, code] = text('tests/site/hand-in-code-01.txt').split(START + VERSION);

@@ -35,13 +35,13 @@ test('names of controls are not translated', () => {
 
 test('a sim has the terms of its texts, without those in the titles of books', () => {
   const about = { description: 'About gossip.', references: [{ title: 'Quorums' }] };
-  assert.equal(glossaryHtml('none', about), `<dt>gossip protocol</dt><dd>${meaning('gossip protocol')}</dd>`);
+  assert.equal(glossaryHtml({}, about), `<dt>gossip protocol</dt><dd>${meaning('gossip protocol')}</dd>`);
 });
 
 test('an everyday word counts as a term only where it is marked', () => {
   assert.equal(annotator([])('Round robin'), 'Round robin');
-  assert.equal(glossaryHtml('none', { description: 'Round robin' }), '');
-  assert.match(glossaryHtml('none', { description: 'Two [[rounds]]' }), /^<dt>round</);
+  assert.equal(glossaryHtml({}, { description: 'Round robin' }), '');
+  assert.match(glossaryHtml({}, { description: 'Two [[rounds]]' }), /^<dt>round</);
 });
 
 test('the glossary is sorted, and no spelling belongs to two entries', () => {

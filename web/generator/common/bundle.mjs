@@ -37,6 +37,12 @@ export async function bundle(path, { minify, format = 'iife', define = {}, exter
   return outputFiles[0].text.replace(/import\("\.\/([\w.-]+)"\)/g, 'microsimImport("$1")');
 }
 
+/** Imports a module of the browser's code, which must not need a DOM. */
+export async function importBundled(path, define = {}) {
+  const script = await bundle(path, { minify: false, format: 'esm', define });
+  return import(`data:text/javascript,${encodeURIComponent(script)}`);
+}
+
 /** Keeps the lazily imported modules in `external` out of the bundle, and points their imports at their own files. */
 const externalModulesPlugin = (external) => ({
   name: 'left out',

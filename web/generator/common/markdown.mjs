@@ -1,10 +1,9 @@
-// Builds and renders Markdown that works the same in every renderer. Collapsible sections are rendered to HTML up
-// front, because some renderers ignore Markdown inside an HTML block.
+// Builds and renders Markdown that works the same in every renderer.
 
 import { Marked, Renderer } from 'marked';
 import { EXPLICIT_ID } from './heading-id.mjs';
 import { BOLD, EMPHASIS } from '../../common/emphasis.mjs';
-import { escapeHtml, headingId } from './template.mjs';
+import { headingId } from './template.mjs';
 
 export const bullets = (lines) => lines.map((line) => `- ${line}`).join('\n');
 export const numbered = (lines) => lines.map((line, i) => `${i + 1}. ${line}`).join('\n');
@@ -17,10 +16,6 @@ export function table(headings, rows) {
   const line = (cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   return [line(headings), line(headings.map(() => '---')), ...rows.map(line)].join('\n');
 }
-
-/** A collapsible section. `kind` is its CSS class. */
-export const collapsible = (summary, text, kind = 'more') =>
-  `<details class="${kind}">\n<summary>${escapeHtml(summary)}</summary>\n${html(text).trim()}\n</details>`;
 
 /** Renders Markdown. A heading's id comes from its text, unless it is given as in "## Aufgaben { #activities }". */
 export const html = (text) => MARKDOWN.parse(text);

@@ -7,6 +7,12 @@ const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 export const escapeHtml = (plain) => String(plain).replace(/[&<>"]/g, (c) => ESCAPES[c]);
 
+/** JSON that can't end the script element around it. @param {unknown} data */
+export const inlineJson = (data) => JSON.stringify(data).replaceAll('<', '\\u003c');
+
+/** An element with data for a page's script. @type {(id: string, data: unknown) => string} */
+export const jsonScript = (id, data) => `<script type="application/json" id="${id}">${inlineJson(data)}</script>`;
+
 /** A heading's id. Keep it stable, since other sites may link to it. @param {string} text */
 export const headingId = (text) => text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
 

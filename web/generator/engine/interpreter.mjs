@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, parse } from 'node:path';
-import { bundle } from '../common/bundle.mjs';
+import { bundle, importBundled } from '../common/bundle.mjs';
 import { root, text } from '../common/files.mjs';
 import { addStepCounter } from './meter.mjs';
 
@@ -38,10 +38,7 @@ export const constants = once(async () => ({
 }));
 
 /** Bundles and imports a module of web/node. The module must not need a DOM. */
-export async function importEditorModule(name) {
-  const script = await bundle(`web/node/${name}.ts`, { minify: false, format: 'esm', define: await constants() });
-  return import(`data:text/javascript,${encodeURIComponent(script)}`);
-}
+export const importEditorModule = async (name) => importBundled(`web/node/${name}.ts`, await constants());
 
 const loadInstallModule = once(() => importEditorModule('runtime/install'));
 

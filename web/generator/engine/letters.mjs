@@ -3,14 +3,12 @@
 
 import { createCanvas, GlobalFonts } from '@napi-rs/canvas';
 import { join } from 'node:path';
-import { bundle } from '../common/bundle.mjs';
+import { importBundled } from '../common/bundle.mjs';
 import { root } from '../common/files.mjs';
 
 /** This package has each weight as one file, and is a quarter of the size of Fontsource's. */
 const NOTO_SANS = 'node_modules/@openfonts/noto-sans-sc_chinese-simplified/files/noto-sans-sc-chinese-simplified';
-const FONTS = process.env.CHINESE_FONT
-  ? [process.env.CHINESE_FONT]
-  : [400, 700].map((weight) => join(root, `${NOTO_SANS}-${weight}.woff`));
+const FONTS = [400, 700].map((weight) => join(root, `${NOTO_SANS}-${weight}.woff`));
 
 /**
  * Gives the engine a font for Chinese glyphs and returns the engine.
@@ -20,9 +18,8 @@ export async function addFallbackFont(engine) {
   for (const font of GlobalFonts.has('Chinese') ? [] : FONTS) {
     if (!GlobalFonts.registerFromPath(font, 'Chinese')) throw new Error(`${font} is missing or isn't a font`);
   }
-  const script = await bundle('web/screen/letters.ts', { minify: false, format: 'esm' });
   /** @type {typeof import('../../screen/letters')} */
-  const { glyphRenderer } = await import(`data:text/javascript,${encodeURIComponent(script)}`);
+  const { glyphRenderer } = await importBundled('web/screen/letters.ts');
   const letter = glyphRenderer(createCanvas(1, 1).getContext('2d'), 'Chinese, sans-serif');
   return Object.assign(engine, { surface: () => ({ letter }) });
 }

@@ -3,7 +3,7 @@
 import { fill as fillSentence } from '../../common/fill.mjs';
 import { escapeMarkdown, inline } from '../common/markdown.mjs';
 import { translateAbout, translateGlossary, LANGUAGES, mapSentences, completeTable } from './tables.mjs';
-import { escapeHtml, fill } from '../common/template.mjs';
+import { escapeHtml, fill, jsonScript } from '../common/template.mjs';
 
 /**
  * @typedef {Record<string, string | number>} Values
@@ -120,7 +120,7 @@ export class Locale {
    */
   scriptStrings(page) {
     const entries = Object.entries(this.words).filter(([key]) => key.startsWith(`${page}.script.`));
-    return `<script type="application/json" id="words">${JSON.stringify(Object.fromEntries(entries)).replaceAll('<', '\\u003c')}</script>`;
+    return jsonScript('words', Object.fromEntries(entries));
   }
 
   /** A copy of a sim with its title and about.json translated. */

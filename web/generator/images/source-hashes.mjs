@@ -38,23 +38,22 @@ function listFiles(path) {
 
 /**
  * The contents of these files, and of the files in these folders.
- * @type {(paths: string[], tree?: string, isWanted?: (file: string) => boolean) => Buffer[]}
+ * @type {(paths: string[], isWanted?: (file: string) => boolean) => Buffer[]}
  */
-export const readFiles = (paths, tree = root, isWanted = () => true) =>
+export const readFiles = (paths, isWanted = () => true) =>
   paths
-    .flatMap((path) => listFiles(join(tree, path)))
+    .flatMap((path) => listFiles(join(root, path)))
     .filter(isWanted)
     .map((file) => readFileSync(file));
 
 /**
  * One hash for each sim, by its id.
  * @param {string[]} ids
- * @param {string} tree  the root of the project
  * @returns {Record<string, string>}
  */
-export function sourceHashes(ids, tree = root) {
+export function sourceHashes(ids) {
   // The few parts of about.json that affect pictures are hashed in drawing.mjs.
-  const readSources = (paths) => readFiles(paths, tree, (file) => !/(\.md|about\.json)$/.test(file));
+  const readSources = (paths) => readFiles(paths, (file) => !/(\.md|about\.json)$/.test(file));
   const shared = hashOf(readSources(SHARED_SOURCES));
   return Object.fromEntries(
     ids.map((id) => [

@@ -2,7 +2,7 @@
 // the status line, and the main controls.
 
 import { fill as fillPlaceholders } from '../../common/fill.mjs';
-import { bundle } from '../common/bundle.mjs';
+import { importBundled } from '../common/bundle.mjs';
 import { openLink } from '../engine/engine.mjs';
 import { json } from '../common/files.mjs';
 import { TRANSLATED_TAGS, useLanguage } from '../i18n/languages.mjs';
@@ -16,12 +16,10 @@ const FRAME_HEIGHT = 520;
 /** The height that a figure asks for (web/page/figure.css), and that any board needs on a phone. */
 const TALL_FRAME_HEIGHT = 640;
 
-const importScript = async (path) =>
-  import(`data:text/javascript,${encodeURIComponent(await bundle(path, { minify: false, format: 'esm' }))}`);
 /** @type {typeof import('../../controls/kit/markup')} */
-const { controlMarkup } = await importScript('web/controls/kit/markup.ts');
+const { controlMarkup } = await importBundled('web/controls/kit/markup.ts');
 /** @type {typeof import('../../page/story/markup')} */
-const { actionMarkup, sentenceMarkup, stopsMarkup, withoutMarkup } = await importScript('web/page/story/markup.ts');
+const { actionMarkup, sentenceMarkup, stopsMarkup, withoutMarkup } = await importBundled('web/page/story/markup.ts');
 
 const toHtml = (children) => children.map((child) => child.html ?? escapeHtml(child)).join('');
 

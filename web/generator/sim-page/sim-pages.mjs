@@ -7,7 +7,7 @@ import { json, put } from '../common/files.mjs';
 import { withHashedNames } from '../common/hashed-names.mjs';
 import { removeLeftovers } from '../common/leftovers.mjs';
 import { withProgress } from '../common/progress.mjs';
-import { fill } from '../common/template.mjs';
+import { fill, inlineJson } from '../common/template.mjs';
 import { inlineFontRules } from '../common/typeface.mjs';
 import { expandLink, loadEngines, openLink, readFont } from '../engine/engine.mjs';
 import { offlineTables, writeLanguages } from '../i18n/languages.mjs';
@@ -64,7 +64,7 @@ function describeSim(engine, id, quick) {
     console.warn(`    ${file} lacks "drawHeight": the height at which the controls begin, at a width of 700 px`);
   }
   // Expand each scenario's link, but keep the original as `short`, by which the page recognizes the scenario.
-  for (const run of about.runs ?? [])
+  for (const run of about.runs)
     Object.assign(run, { short: run.link, link: expandLink(engine, id, run.link, { play: !quick }) });
   openLink(engine, id, '');
   const controls = JSON.parse(engine.controls()).map(({ rect: _, ...control }) => control);
@@ -138,7 +138,7 @@ const commonValues = ({ id, title, height, printHeight, about, earlyWords }) => 
   title,
   heights: `${height} ${printHeight}`,
   sentence: about.sentence,
-  terms: glossaryHtml(id, about),
+  terms: glossaryHtml(englishTable(id), about),
   scenarios: inlineJson(scenarioOutlines(about)),
   earlyWords: inlineJson(earlyWords),
 });
@@ -155,7 +155,5 @@ const scenarioOutlines = ({ runs }) =>
 
 const englishScenarios = (id) =>
   Object.fromEntries(Object.entries(englishTable(`lessons/${id}`)).filter(([key]) => key.startsWith('runs.')));
-
-const inlineJson = (data) => JSON.stringify(data).replaceAll('<', '\\u003c');
 
 const inlineScript = (code) => code.replace(/<(?=\/script|!--)/gi, '\\x3c');

@@ -2,6 +2,7 @@
 // puzzles, explain one solution, and do the activities.
 
 import { bullets } from '../common/markdown.mjs';
+import { jsonScript } from '../common/template.mjs';
 import { ENGLISH, joinSentences } from '../i18n/locale.mjs';
 
 /**
@@ -90,10 +91,6 @@ export const outlineOf = (sim) => ({
   steps: stepsOf(sim).map(({ id }) => id),
   puzzles: puzzlesOf(sim).map(({ id, title }) => ({ id, title })),
 });
-
-/** An element with data for a page's script. @type {(id: string, data: unknown) => string} */
-export const jsonScript = (id, data) =>
-  `<script type="application/json" id="${id}">${JSON.stringify(data).replaceAll('<', '\\u003c')}</script>`;
 
 /** @param {Sim[]} sims */
 export const outlinesScript = (sims) => jsonScript('outlines', sims.map(outlineOf));

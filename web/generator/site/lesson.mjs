@@ -4,7 +4,7 @@
 
 import { ANSWER_KEY, PLACEHOLDER_URL } from '../../package/npm/copy/select.mjs';
 import { ENGLISH, joinSentences } from '../i18n/locale.mjs';
-import { asTyped, bullets, collapsible, html, numbered } from '../common/markdown.mjs';
+import { asTyped, bullets, html, numbered } from '../common/markdown.mjs';
 import { PARAMETERS_PAGE } from './parameters.mjs';
 import { publicUrl } from '../common/public-url.mjs';
 import { escapeHtml, headingId } from '../common/template.mjs';
@@ -260,7 +260,8 @@ function sectionsWithBoxes(sim, about, locale, { heading, simLink }) {
 function sectionsWithAnswers(sim, plainAbout, locale, { heading, simLink }) {
   const about = locale.aboutAsMarkdown(plainAbout);
   const say = (name, values, links) => locale.markdown(`lesson.${name}`, values, links);
-  const answerBlock = (label, answer) => collapsible(locale.say(label), answer, 'answer');
+  const answerBlock = (label, answer) =>
+    `<details class="answer">\n<summary>${escapeHtml(locale.say(label))}</summary>\n${html(answer).trim()}\n</details>`;
   /** Only a page with questions can give everyone a different run. */
   const setUpLink = ({ begin, ownRun, isStory }) =>
     ownRun

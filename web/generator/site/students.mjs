@@ -2,13 +2,13 @@
 // page. None of them has the answers, or the description, scenarios and misconceptions, which would give them away.
 
 import { handInPhrases, lessonOutline } from './checker.mjs';
-import { homework, jsonScript, lessonMinutes, outlinesScript, questionElement, RESULTS_URL } from './homework.mjs';
+import { homework, lessonMinutes, outlinesScript, questionElement, RESULTS_URL } from './homework.mjs';
 import { neighborLinks, keepFormulasTogether } from './lesson.mjs';
 import { html, inline, numbered } from '../common/markdown.mjs';
 import { localizedPath } from '../i18n/page-language.mjs';
 import { simsInOrder } from './path.mjs';
 import { publicUrl } from '../common/public-url.mjs';
-import { escapeHtml } from '../common/template.mjs';
+import { escapeHtml, jsonScript } from '../common/template.mjs';
 import { annotator } from './words.mjs';
 
 /**

@@ -1,9 +1,7 @@
 // Annotates a page's text. The first use of each glossary term gets a definition, and control labels are protected from
 // browser translation so that they match what the sim shows.
 
-import { existsSync } from 'node:fs';
 import { ENGLISH, joinSentences } from '../i18n/locale.mjs';
-import { json, root } from '../common/files.mjs';
 import { escapeHtml } from '../common/template.mjs';
 
 const escapeRegExp = (form) => form.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&');
@@ -74,11 +72,8 @@ export function annotator(controls, locale = ENGLISH) {
 }
 
 /** The glossary terms that a sim or its lesson uses (ignoring references), as the rows of a definition list. */
-export function glossaryHtml(id, about) {
-  const textsFile = `sims/${id.replaceAll('-', '_')}/texts.json`;
-  const source =
-    JSON.stringify({ ...about, references: [] }) +
-    (existsSync(`${root}/${textsFile}`) ? Object.values(json(textsFile)).join(' ') : '');
+export function glossaryHtml(texts, about) {
+  const source = JSON.stringify({ ...about, references: [] }) + Object.values(texts).join(' ');
   return ENGLISH.glossary
     .filter((entry) => usedTerm(entry).test(source))
     .map(({ term, means }) => `<dt>${escapeHtml(term)}</dt><dd>${escapeHtml(means)}</dd>`)

@@ -115,10 +115,9 @@ inline int run_all() {
 
 #define BENCHMARK_JOIN_(a, b) a##b
 #define BENCHMARK_JOIN(a, b) BENCHMARK_JOIN_(a, b)
-#define BENCHMARK(function)                                                                      \
+#define BENCHMARK(function)                                                     \
   [[maybe_unused]] static const bool BENCHMARK_JOIN(registered_, __COUNTER__) = \
       benchmark::add(#function, function)
-#define BENCHMARK_CAPTURE(function, name, ...)                                                   \
-  [[maybe_unused]] static const bool BENCHMARK_JOIN(registered_, __COUNTER__) = \
-      benchmark::add(#function "/" #name,                                                        \
-                     [](benchmark::State& state) { function(state, __VA_ARGS__); })
+#define BENCHMARK_CAPTURE(function, name, ...)                                                  \
+  [[maybe_unused]] static const bool BENCHMARK_JOIN(registered_, __COUNTER__) = benchmark::add( \
+      #function "/" #name, [](benchmark::State& state) { function(state, __VA_ARGS__); })
