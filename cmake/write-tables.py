@@ -3,7 +3,8 @@
     write-tables.py SIMS OUTPUT
 
 NAME/texts.json becomes NAME/texts.hpp with the keys and NAME/texts.cpp with the sentences, so a
-reworded sentence recompiles one file. colors.json becomes stage/colors.hpp.
+reworded sentence recompiles one file. colors.json becomes stage/colors.hpp, and glossary.json becomes
+stage/glossary_data.hpp.
 """
 
 import json
@@ -96,8 +97,24 @@ def write_colors(source: Path, output: Path) -> None:
     write(output / "stage/colors.hpp", '#pragma once\n#include "stage/draw/theme.hpp"', "colors", lines)
 
 
+def write_glossary(source: Path, output: Path) -> None:
+    entries = json.loads(source.read_text("utf-8-sig"))
+    forms = sorted(((form, index) for index, entry in enumerate(entries) for form in (entry["term"], *entry["also"])),
+                   key=lambda pair: pair[0].lower())
+    for form, _ in forms:
+        if not re.match("[A-Za-z]", form):  # find_term() looks spellings up by their first letter
+            sys.exit(f"{source}: '{form}' must start with a letter from A to Z")
+    write(output / "stage/glossary_data.hpp", '#pragma once\n#include "stage/text/glossary.hpp"', "inline glossary_data", [
+        "constexpr GlossaryEntry glossary_entries[] = {",
+        *(f'    {{R"({entry["term"]})", R"({entry["means"]})"}},' for entry in entries), "};",
+        "constexpr bool is_only_marked[] = {", *(f"    {json.dumps(entry.get('onlyMarked', False))}," for entry in entries), "};",
+        "struct Spelling { const char* text; unsigned char entry; };",
+        "constexpr Spelling spellings[] = {", *(f'    {{R"({form})", {index}}},' for form, index in forms), "};"])
+
+
 if __name__ == "__main__":
     sims, generated = map(Path, sys.argv[1:])
     for table in sims.glob("*/texts.json"):
         write_texts(table, generated)
     write_colors(sims / "colors.json", generated)
+    write_glossary(sims / "glossary.json", generated)

@@ -6,14 +6,14 @@ if(BUILD_TESTING AND NOT EMSCRIPTEN)
   add_compile_options(-O1)
 endif()
 
-# Sentences and colors become C++ once when CMake runs, so that clang-tidy finds them without a build, and again in any
-# build after they have changed.
+# Sentences, colors and the glossary become C++ once when CMake runs, so that clang-tidy finds them without a build, and
+# again in any build after they have changed.
 include("${PROJECT_SOURCE_DIR}/cmake/fonts.cmake")
 set(generated "${CMAKE_CURRENT_BINARY_DIR}/generated")
 set(write_tables "${PROJECT_SOURCE_DIR}/cmake/write-tables.py")
 set(write_command "${PYTHON}" "${write_tables}" "${CMAKE_CURRENT_SOURCE_DIR}" "${generated}")
 execute_process(COMMAND ${write_command} COMMAND_ERROR_IS_FATAL ANY)
-microsims_glob(tables . */texts.json colors.json)
+microsims_glob(tables . */texts.json colors.json glossary.json)
 microsims_glob(written_tables "${generated}" ONCE */*.[ch]pp)
 add_custom_command(OUTPUT tables.stamp BYPRODUCTS ${written_tables} DEPENDS ${tables} "${write_tables}"
                    COMMAND ${write_command} COMMAND "${CMAKE_COMMAND}" -E touch tables.stamp VERBATIM)

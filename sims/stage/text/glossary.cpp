@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "glossary_data.hpp"
+#include "stage/glossary_data.hpp"
 #include "stage/text/script.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/text/wording.hpp"
