@@ -58,7 +58,7 @@ test('a lesson may have parts without a `play`, and keeps the others', () => {
 
 test('a file from before `explanation` and `ownRun` still loads', () => {
   const { explanation, ...about } = good();
-  about.minutes = { min: 10, max: 40 };
+  about.minutes = { typical: 25, min: 10, max: 40 };
   about.activities = [1, 2, 3, 4, 5].map((n) => ({ title: `Activity ${n}`, minutes: 5, text: 'Do it.', answer: 'Done.', begin: '?explore=true' }));
   assert.deepEqual(readAbout(FILE, JSON.stringify(about)), about);
 });
@@ -109,9 +109,10 @@ for (const [name, change, says] of [
   test(`${name} is reported`, () => assert.ok(complaint(change).startsWith(`${FILE}: ${says}`), complaint(change)));
 }
 
-test('scenarios may omit their ids', () => {
-  const runs = [RUN, RUN, RUN];
+test('scenarios may omit their ids and refer to each other by name', () => {
+  const runs = [{ ...RUN, ...JSON.parse('{"then": "The fix"}') }, RUN, { ...RUN, name: 'The fix' }];
   const about = readAbout(FILE, JSON.stringify({ ...good(), runs }));
+  assert.equal(about.runs[0].then, about.runs[2].id);
   assert.equal(new Set(about.runs.map(({ id }) => id)).size, 3);
 });
 

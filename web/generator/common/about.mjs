@@ -34,8 +34,8 @@ export function readAbout(path, content) {
 }
 
 /**
- * Checks what the schema can't express about the scenarios, and returns `about`. Afterward, every scenario has an `id`,
- * even if the file omits it.
+ * Checks what the schema can't express about the scenarios, and returns `about`. Afterward, every scenario has an `id`
+ * and every `then` is an id, although a file may omit the ids and use names in `then`.
  */
 function resolveScenarios(path, about) {
   for (const [i, run] of about.runs.entries()) run.id ??= `scenario-${i + 1}`;
@@ -43,13 +43,16 @@ function resolveScenarios(path, about) {
     const fail = (problem) => {
       throw new Error(`${path}: runs[${i}].${problem}`);
     };
-    const ids = about.runs.filter((other) => other !== run).map(({ id }) => id);
-    if (ids.includes(run.id)) fail(`id is "${run.id}", which another scenario also uses`);
+    const others = about.runs.filter((other) => other !== run);
+    if (others.some(({ id }) => id === run.id)) fail(`id is "${run.id}", which another scenario also uses`);
     if (run.captions?.some(({ at }, j) => (j === 0 ? at !== 0 : at <= run.captions[j - 1].at))) {
       fail('captions must be in ascending order of time, with the first at 0');
     }
-    if (run.then !== undefined && !ids.includes(run.then))
-      fail(`then is ${truncatedJson(run.then)}; expected one of ${ids.join(', ')}`);
+    if (run.then === undefined) continue;
+    const next = others.find(({ id }) => id === run.then) ?? others.find(({ name }) => name === run.then);
+    if (!next) fail(`then is ${truncatedJson(run.then)}; expected one of ${others.map(({ id }) => id).join(', ')}`);
+    // biome-ignore lint/suspicious/noThenProperty: about.json defines this name, and the value is a string
+    run.then = next.id;
   }
   return about;
 }
