@@ -88,6 +88,7 @@ test('a prompted control appears only with its question, and never over a board'
   await page.locator('.prompt [data-id=resolve-lww] button').click();
   await advance(page, 60);
   await expect(page.locator('.prompt')).toBeHidden();
+  await expect(page.locator('.card h2')).toBeFocused();
 
   await openSim(page, '', path);
   for (const id of ['partition', 'heal']) await pressAndAdvance(page, id, 60);

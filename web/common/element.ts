@@ -11,6 +11,9 @@ export function element<Name extends keyof HTMLElementTagNameMap>(
   return created;
 }
 
+export const closeButton = (ariaLabel: string, onclick: () => void): HTMLButtonElement =>
+  element('button', { type: 'button', className: 'round', ariaLabel, onclick }, '×');
+
 const lastContent = new WeakMap<Element, string>();
 
 /**

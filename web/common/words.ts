@@ -10,14 +10,7 @@ import { inlinedFile } from './inlined';
 import { fallbacks, locale, ownWording } from './language';
 import { missingFile } from './missing-file';
 
-export {
-  language,
-  languages,
-  locale,
-  localizedPage,
-  preferredLanguage,
-  rememberLanguage,
-} from './language';
+export { language, locale } from './language';
 
 /** Translated sentences by key. */
 export type Table = Record<string, string>;
@@ -65,27 +58,14 @@ export function loadTable(name: string): Promise<Table> {
   }));
 }
 
+/** The offline page contains all of its tables. */
+let inlinedTables: Promise<Record<string, Table>> | undefined;
+
 /**
  * Fetches a table from shared/languages. A translator may have edited it in place, so its problems are collected for a
  * notice.
  */
-export const fetchTable = (name: string): Promise<Table | undefined> =>
-  fetchLanguageFile(name, async (response, report) => {
-    const { readTranslationFile } = await import('./translation-file');
-    return readTranslationFile(new Uint8Array(await response.arrayBuffer()), report);
-  });
-
-/** Fetches a generated file from shared/languages, which needs no checking. */
-export const fetchGeneratedTable = (name: string): Promise<Table | undefined> =>
-  fetchLanguageFile(name, (response) => response.json());
-
-/** The offline page contains all of its tables. */
-let inlinedTables: Promise<Record<string, Table>> | undefined;
-
-async function fetchLanguageFile(
-  name: string,
-  read: (response: Response, report: (problem: string) => void) => Promise<Table>,
-): Promise<Table | undefined> {
+export async function fetchTable(name: string): Promise<Table | undefined> {
   inlinedTables ??= inlinedFile('languages')?.json();
   if (inlinedTables) return (await inlinedTables)[name];
   const report = (problem: string) => void cache().problems.push(`shared/languages/${name}.json: ${problem}`);
@@ -94,7 +74,8 @@ async function fetchLanguageFile(
     // These files have no hash in their names, so that translators can edit them. Ask the server whether they changed.
     const response = await fetch(href, { cache: 'no-cache' }).catch(() => {});
     if (!response?.ok) throw missingFile(href, response ? `status ${response.status}` : 'no answer');
-    return await read(response, report);
+    const { readTranslationFile } = await import('./translation-file');
+    return readTranslationFile(new Uint8Array(await response.arrayBuffer()), report);
   } catch (error) {
     report((error as Error).message);
     return undefined;

@@ -1,14 +1,13 @@
 // Decides where each control goes: in the main row, under Settings, in the timeline, with an experiment, in a prompt,
 // or over its part of the scene.
 
-import { element, requireElement, setHidden, setText } from '../common/element';
+import { element, requireElement } from '../common/element';
 import type { Control } from '../microsim';
 import { Pane, type Engine, type Page } from '../module/engine';
 import { RESIZED, type Screen } from '../screen/screen';
 import type { Popups } from './overlays/popups';
 import { createTooltipNavigator, showTooltipOnFocus } from './scene/details';
 import { Extras } from './settings/extras';
-import { InFlightList } from './tabs/in-flight';
 import { ResetButtons, UNDO } from './settings/reset';
 import { Stage } from './tabs/stage';
 import { Targets } from './scene/targets';
@@ -29,19 +28,14 @@ export class ControlLayout {
   private readonly mainRow: Row;
   private readonly extras: Extras;
   private readonly resetButtons: ResetButtons;
-  private readonly promptRow: Row;
-  private readonly promptText = element('p', { id: 'prompt' });
-  private readonly prompt = element('div', { className: 'prompt', role: 'group', hidden: true }, this.promptText);
   /** Invisible widgets over the parts of the scene, for the keyboard and screen readers. */
   private readonly hotspots: Row;
   private hotspotControls: Control[] = [];
   private readonly targets: Targets;
-  /** Only the text-only view has these. It lists the messages in a step that is about dropping them. */
   private readonly textView?: TextView;
-  private readonly envelopes?: InFlightList;
 
   constructor(
-    private readonly engine: Engine,
+    engine: Engine,
     private readonly screen: Screen,
     actions: Actions,
     popups: Popups,
@@ -60,7 +54,6 @@ export class ControlLayout {
     );
     trackDrags(engine);
     this.mainRow = new Row(requireElement('.controls'), this.sceneActions);
-    this.promptRow = new Row(element('div', { className: 'row' }), actions);
     this.hotspots = new Row(
       element('div', { className: 'spots', role: 'group', ariaLabel: say('in_picture') }),
       actions,
@@ -69,19 +62,10 @@ export class ControlLayout {
     this.timeline = new Timeline(engine, actions, popups);
     this.stage = new Stage(engine, screen, actions);
     this.extras = new Extras(engine, this.sceneActions, this.stage.tabList, this.timeline.element);
-    this.prompt.setAttribute('aria-labelledby', this.promptText.id);
-    this.prompt.append(this.promptRow.element);
     this.targets = new Targets(engine, screen);
-    scene.append(this.prompt, this.targets.element, this.hotspots.element);
+    scene.append(this.targets.element, this.hotspots.element);
     if (screen.unavailable) {
-      this.textView = new TextView(engine);
-      this.envelopes = new InFlightList(
-        actions,
-        () => {},
-        () => requireElement('.card'),
-      );
-      this.envelopes.element.open = true;
-      scene.append(this.envelopes.element);
+      this.textView = new TextView(engine, actions, scene);
     } else {
       const canvas = requireElement('#canvas');
       scene.append(createTooltipNavigator(Pane.scene, canvas, say('picture_details'), engine, screen));
@@ -118,20 +102,12 @@ export class ControlLayout {
     const { undo = [], reset = [], restore = [] } = this.resetButtons.update(page, resetControl, needsTimeline);
     // The editor's row has no room.
     const isResetInMainRow = page.first.includes('reset') && !document.querySelector('.has-editor');
-    // A board draws its own prompts, with targets for the answers.
-    const drawsPrompts = page.hasBoard && !this.screen.unavailable;
-    this.showPrompt(
-      page,
-      take(({ id }) => id in page.prompts && !drawsPrompts),
-    );
+    // A scene draws its own prompts, with targets for the answers.
+    this.textView?.showPrompt(page, take);
     this.mainRow.show([...take(({ id }) => page.first.includes(id)), ...(isResetInMainRow ? reset : [])]);
     this.mainRow.element.classList.remove('pending');
     for (const [id, { element }] of this.mainRow.widgets) element.classList.toggle('wanted', page.wanted.includes(id));
-    const isAsText = this.textView?.controlsOf(page);
-    const asText = isAsText && take(isAsText);
-    this.envelopes?.show(
-      isAsText?.({ id: 'drop', place: 'timeline' }) ? (limit) => this.engine.messages(limit) : undefined,
-    );
+    const asText = this.textView?.showScene(page, take);
     this.timeline.show(page);
     const hasWidget = (id: string) => listsAll || !page.unlisted.includes(id);
     const isSetting = (id: string) => id in page.settings;
@@ -174,23 +150,13 @@ export class ControlLayout {
   }
 
   private visibleInput(id: string): HTMLElement | undefined {
-    const rows = [this.mainRow, this.promptRow, ...this.extras.rows, this.stage.experiments.row];
+    const rows = [this.mainRow, ...this.extras.rows, this.stage.experiments.row];
     const inputs = [
       ...rows.map((row) => row.widgets.get(id)?.input),
       this.timeline.findInput(id),
       this.stage.findInput(id),
     ];
     return inputs.find((input) => input?.checkVisibility({ visibilityProperty: true }));
-  }
-
-  private showPrompt({ prompts }: Page, prompted: Control[]): void {
-    const shown = prompted.filter(({ id }) => prompts[id]);
-    const hadFocus = this.prompt.contains(document.activeElement);
-    setHidden(this.prompt, !shown.length);
-    setText(this.promptText, shown[0] ? prompts[shown[0].id]! : '');
-    this.promptRow.show(shown);
-    if (hadFocus && !this.prompt.contains(document.activeElement))
-      requireElement('#canvas').focus({ preventScroll: true });
   }
 
   private showHotspots(controls: Control[]): void {

@@ -1,6 +1,6 @@
 // Dismissible notices over the top of the scene, such as a warning about an invalid URL parameter.
 
-import { element } from '../common/element';
+import { closeButton, element } from '../common/element';
 import english from './notice.texts.json';
 import { createTranslator } from '../common/words';
 
@@ -10,12 +10,14 @@ const say = createTranslator('page', english);
  * How long to wait before filling a new live region. Screen readers announce changes to a live region only after it has
  * been in the page for a moment.
  */
-export const LIVE_REGION_DELAY_MS = 100;
+const LIVE_REGION_DELAY_MS = 100;
 
 /** Shows the sentences and any buttons until they are dismissed, in place of an identical notice. */
 export function showNotice(sentences: (string | Node)[], ...buttons: Node[]): void {
-  const dismiss = element('button', { type: 'button', className: 'round', textContent: '×' });
-  dismiss.setAttribute('aria-label', say('dismiss'));
+  const dismiss = closeButton(say('dismiss'), () => {
+    notice.remove();
+    document.querySelector<HTMLElement>('.dots')?.focus({ preventScroll: true }); // keyboard users keep their place
+  });
   const notice = element(
     'div',
     { className: 'notice' },
@@ -23,16 +25,9 @@ export function showNotice(sentences: (string | Node)[], ...buttons: Node[]): vo
     ...buttons,
     dismiss,
   );
-  dismiss.addEventListener('click', () => removeAndRefocus(notice));
   setTimeout(() => {
     const notices = document.querySelector('.notices')!;
     for (const earlier of notices.children) if (earlier.textContent === notice.textContent) earlier.remove();
     notices.prepend(notice);
   }, LIVE_REGION_DELAY_MS);
-}
-
-/** Removes an element and moves focus to the menu's button, so that keyboard users don't lose their place. */
-export function removeAndRefocus(element: HTMLElement): void {
-  element.remove();
-  document.querySelector<HTMLElement>('.dots')?.focus({ preventScroll: true });
 }

@@ -30,13 +30,7 @@ import { showTranslationProblems } from './translation-problems';
 import { say } from './say';
 import { followMinimumFontSize } from '../screen/scale';
 import { Screen } from '../screen/screen';
-import {
-  trackTheme,
-  trackVisibility,
-  trackAccessibilityPreferences,
-  startTextOnlyClock,
-  applyTheme,
-} from '../screen/environment';
+import { trackVisibility, trackPreferences, startTextOnlyClock, applyTheme } from '../screen/environment';
 import type { Workbench } from '../node/editor/workbench';
 import { showWarnings } from './api/warnings';
 import { PageUi } from './around';
@@ -141,8 +135,7 @@ async function loadWorkbench(engine: Promise<Engine>): Promise<Workbench | undef
 /** Resolves after the first frame, or once the page turns out to be hidden, since no frame is drawn then. */
 function startDrawing(engine: Engine): Promise<void> {
   screen.open(engine);
-  trackTheme(engine);
-  trackAccessibilityPreferences(engine);
+  trackPreferences(engine);
   return new Promise((resolve) => {
     onSimChanged = resolve;
     trackVisibility(main, (visible) => {

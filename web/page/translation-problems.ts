@@ -1,7 +1,7 @@
 // Reports the mistakes in a page's translation files, for translators and for authors who didn't copy all the files.
 
 import { errorExceptIn } from '../common/module-words.mjs';
-import { fetchGeneratedTable, loadTable, translationProblems } from '../common/words';
+import { fetchTable, loadTable, translationProblems } from '../common/words';
 import type { Engine } from '../module/engine';
 import { meta } from '../module/meta';
 import { showNotice } from './notice';
@@ -16,10 +16,6 @@ export async function showTranslationProblems(engine: Engine, wasRejected: boole
 /** A file from an earlier release may have keys that have since been removed or changed. Those aren't mistakes. */
 async function findMistake(engine: Engine): Promise<string> {
   const id = meta('microsim');
-  const [shared, own, retired] = await Promise.all([
-    loadTable('shared'),
-    loadTable(id),
-    fetchGeneratedTable('retired'),
-  ]);
+  const [shared, own, retired] = await Promise.all([loadTable('shared'), loadTable(id), fetchTable('retired')]);
   return errorExceptIn([retired?.shared, retired?.[id]].join(' ').split(' '), engine, shared, own);
 }

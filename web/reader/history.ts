@@ -64,11 +64,7 @@ export function createHistoryTable(engine: Engine): HTMLTableElement {
 
 /** A table with column headings and, unless `caption` is empty, a caption. */
 export function createTable(caption: string, columns: string[], rows: HTMLTableSectionElement): HTMLTableElement {
-  const headings = columns.map((name) => {
-    const cell = element('th', {}, name);
-    cell.scope = 'col';
-    return cell;
-  });
+  const headings = columns.map((name) => element('th', { scope: 'col' }, name));
   return element(
     'table',
     {},
@@ -99,8 +95,7 @@ function fillRows(body: HTMLTableSectionElement, entries: Entry[], past: number)
   body.append(...wantedRows.slice(unchangedCount).map(({ entry, key }) => createRow(entry, key)));
   [...body.rows].forEach((row, i) => {
     row.classList.toggle('ahead', omittedCount + i >= past);
-    if (omittedCount + i === past - 1) row.setAttribute('aria-current', 'time');
-    else row.removeAttribute('aria-current');
+    row.ariaCurrent = omittedCount + i === past - 1 ? 'time' : null;
   });
   if (omittedCount) {
     const cell = element('td', { colSpan: 3 }, say('earlier', { count: omittedCount }));

@@ -20,8 +20,7 @@ export function createRunComparison(engine: Engine): HTMLElement | undefined {
   const ids = new Set([...now, ...other].map(({ id }) => id));
   const rows = [...ids].map((id) => {
     const [current, previous] = [now, other].map((facts) => facts.find((fact) => fact.id === id));
-    const name = element('th', {}, (current ?? previous)!.label);
-    name.scope = 'row';
+    const name = element('th', { scope: 'row' }, (current ?? previous)!.label);
     const texts = [current?.text ?? '–', previous?.text ?? '–'];
     return element('tr', {}, name, ...texts.map((text) => element('td', {}, text)));
   });

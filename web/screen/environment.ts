@@ -11,7 +11,7 @@ const root = document.documentElement;
 const prefersDark = matchMedia('(prefers-color-scheme: dark)');
 let wantedTheme: Theme | undefined;
 
-/** Sets the theme for the styles and, through trackTheme(), for the scene. */
+/** Sets the theme for the styles and, through trackPreferences(), for the scene. */
 export function applyTheme(theme: Theme): void {
   if (!wantedTheme && frameElement) watchHostTheme(frameElement.ownerDocument, () => applyTheme(wantedTheme!));
   wantedTheme = theme;
@@ -30,15 +30,15 @@ function watchHostTheme(host: Document, onChange: () => void): void {
 export const isDark = (): boolean =>
   root.dataset.theme === 'dark' || (root.dataset.theme !== 'light' && prefersDark.matches);
 
-/** Keeps the engine's theme in sync with the page's. */
-export function trackTheme(engine: Engine): void {
-  const update = () => engine.setDark(isDark());
-  prefersDark.addEventListener('change', update);
-  new MutationObserver(update).observe(root, { attributeFilter: ['data-theme'] });
-  update();
+/** Calls back now, and whenever isDark() may have changed. */
+export function watchTheme(onChange: () => void): void {
+  prefersDark.addEventListener('change', onChange);
+  new MutationObserver(onChange).observe(root, { attributeFilter: ['data-theme'] });
+  onChange();
 }
 
-export function trackAccessibilityPreferences(engine: Engine): void {
+export function trackPreferences(engine: Engine): void {
+  watchTheme(() => engine.setDark(isDark()));
   watchMedia('(prefers-reduced-motion: reduce)', (reduced) => engine.setReducedMotion(reduced));
   watchMedia('(prefers-contrast: more), (forced-colors: active)', (more) => engine.setMoreContrast(more));
 }

@@ -22,3 +22,11 @@ export function syncChildren<Item>(
     updateChild((parent.children[i] as HTMLElement | undefined) ?? parent.appendChild(createChild(i)), item, i),
   );
 }
+
+/** Makes these the children of `parent`. It moves only those that are out of place, because a move drops the focus. */
+export function placeChildren(parent: Element, children: Element[]): void {
+  for (const child of [...parent.children]) if (!children.includes(child)) child.remove();
+  children.forEach((child, i) => {
+    if (parent.children[i] !== child) parent.insertBefore(child, parent.children[i] ?? null);
+  });
+}

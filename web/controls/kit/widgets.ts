@@ -2,7 +2,7 @@
 
 import { setText } from '../../common/element';
 import { formatNumber } from '../../common/fill.mjs';
-import { createElement } from './dom';
+import { createElement, placeChildren } from './dom';
 import { controlMarkup } from './markup';
 import type { Control, Value } from '../../microsim';
 import type { Engine } from '../../module/engine';
@@ -27,12 +27,8 @@ export interface Actions {
 
 let radioGroupCount = 0;
 
-/** Creates the DOM for a control. See controlMarkup(). */
-export const createControlElement = (control: Control, compact = false): HTMLElement =>
-  controlMarkup(createElement, control, `options-${++radioGroupCount}`, compact);
-
 /** Connects one of the sim's controls to its HTML element. */
-export class Widget {
+class Widget {
   /** The button, input, select or radio group. */
   readonly input: HTMLElement;
   private lastRenderKey = '';
@@ -40,7 +36,7 @@ export class Widget {
   constructor(
     private control: Control,
     actions: Actions,
-    readonly element = createControlElement(control),
+    readonly element: HTMLElement,
   ) {
     this.input = element.querySelector('button, [role=radiogroup], input, select')!;
     this.input.addEventListener(control.kind === 'button' ? 'click' : 'input', ({ target }) => {
@@ -72,10 +68,6 @@ export class Widget {
     if (!why || this.input !== document.activeElement) this.input.title = why;
   }
 
-  private radios(): HTMLInputElement[] {
-    return [...this.input.querySelectorAll('input')];
-  }
-
   private showValue(): void {
     const { kind, value, valueText, min, max, step } = this.control;
     const input = this.input as HTMLInputElement;
@@ -86,7 +78,7 @@ export class Widget {
       placeKnob(input);
     }
     if (input.matches('select')) input.value = `${value}`;
-    for (const radio of this.radios()) radio.checked = radio.value === value;
+    for (const radio of input.querySelectorAll('input')) radio.checked = radio.value === value;
   }
 }
 
@@ -101,22 +93,22 @@ export class Row {
   ) {}
 
   show(controls: Control[]): void {
-    const findExisting = (id: string) => this.element.querySelector<HTMLElement>(`:scope > [data-id="${id}"]`);
-    for (const child of this.element.querySelectorAll<HTMLElement>(':scope > .control')) {
-      if (controls.some(({ id }) => id === child.dataset.id)) continue;
-      child.remove();
-      this.widgets.delete(child.dataset.id!);
-    }
-    controls.forEach((control, i) => {
-      // The first screen's controls are already in the HTML, so reuse them.
-      const widget =
-        this.widgets.get(control.id) ??
-        new Widget(control, this.actions, findExisting(control.id) ?? createControlElement(control, this.compact));
-      this.widgets.set(control.id, widget);
-      // Move an element only if necessary, because moving it drops its focus.
-      if (this.element.children[i] !== widget.element)
-        this.element.insertBefore(widget.element, this.element.children[i] ?? null);
+    for (const id of this.widgets.keys()) if (!controls.some((control) => control.id === id)) this.widgets.delete(id);
+    const elements = controls.map((control) => {
+      const widget = this.widgets.get(control.id) ?? this.add(control);
       widget.show(control);
+      return widget.element;
     });
+    placeChildren(this.element, elements);
+  }
+
+  private add(control: Control): Widget {
+    // The first screen's controls are already in the HTML, so reuse them.
+    const markup =
+      this.element.querySelector<HTMLElement>(`:scope > [data-id="${control.id}"]`) ??
+      controlMarkup(createElement, control, `options-${++radioGroupCount}`, this.compact);
+    const widget = new Widget(control, this.actions, markup);
+    this.widgets.set(control.id, widget);
+    return widget;
   }
 }

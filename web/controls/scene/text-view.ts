@@ -1,16 +1,56 @@
-// Decides which controls stand in for the scene in the text-only view. A task's board may draw any of the sim's controls,
-// including those that have no widget anywhere else.
+// What stands in for the scene in the text-only view. A task's board may draw any of the sim's controls, including those
+// that have no widget anywhere else.
 
-import type { Control, Entry } from '../../microsim';
-import type { Engine, Page, StoryState } from '../../module/engine';
+import { element, requireElement, setHidden, setText } from '../../common/element';
+import { commandsOf, storyOf } from '../../common/read-engine';
+import type { Control } from '../../microsim';
+import type { Engine, Page } from '../../module/engine';
+import { focusHeading } from '../kit/heading-focus';
+import { Row, type Actions } from '../kit/widgets';
+import { InFlightList } from '../tabs/in-flight';
+
+/** Returns the matching controls that have no place yet, which then appear nowhere else. */
+type Take = (matches: (control: Control) => boolean) => Control[];
 
 export class TextView {
   private readonly solutions = new Map<string, string[]>();
+  private readonly promptText = element('p', { id: 'prompt' });
+  private readonly prompt = element('div', { className: 'prompt', role: 'group', hidden: true }, this.promptText);
+  private readonly answers: Row;
+  /** The messages in a step that is about dropping them. */
+  private readonly envelopes: InFlightList;
 
-  constructor(private readonly engine: Engine) {}
+  constructor(
+    private readonly engine: Engine,
+    actions: Actions,
+    scene: HTMLElement,
+  ) {
+    this.answers = new Row(this.prompt.appendChild(element('div', { className: 'row' })), actions);
+    this.prompt.setAttribute('aria-labelledby', this.promptText.id);
+    this.envelopes = new InFlightList(engine, actions, () => requireElement('.card'));
+    this.envelopes.element.open = true;
+    scene.prepend(this.prompt);
+    scene.append(this.envelopes.element);
+  }
+
+  showPrompt({ prompts }: Page, take: Take): void {
+    const shown = take(({ id }) => id in prompts).filter(({ id }) => prompts[id]);
+    const hadFocus = this.prompt.contains(document.activeElement);
+    setHidden(this.prompt, !shown.length);
+    setText(this.promptText, shown[0] ? prompts[shown[0].id]! : '');
+    this.answers.show(shown);
+    if (hadFocus && !this.prompt.contains(document.activeElement)) focusHeading();
+  }
+
+  /** Lists the messages if the task needs them, and returns the controls that take the scene's place. */
+  showScene(page: Page, take: Take): Control[] {
+    const isInScene = this.controlsOf(page);
+    this.envelopes.show(isInScene({ id: 'drop', place: 'timeline' }));
+    return take(isInScene);
+  }
 
   /** Returns a test for whether a control belongs in the scene's place. It also answers for "drop". */
-  controlsOf({ inTask, locked }: Page): (control: Pick<Control, 'id' | 'place'>) => boolean {
+  private controlsOf({ inTask, locked }: Page): (control: Pick<Control, 'id' | 'place'>) => boolean {
     // A puzzle or a prediction locks everything that it isn't about, except for the page's own controls and the experiments'.
     if (Object.keys(locked).length)
       return ({ id, place }) => !(id in locked) && id !== 'explore' && place !== 'explore' && place !== 'timeline';
@@ -22,8 +62,7 @@ export class TextView {
   /** A step locks nothing, so this plays its solution offscreen to see what it takes. */
   private controlsInSolution(): string[] {
     const { engine, solutions } = this;
-    const story = () => JSON.parse(engine.story()) as StoryState;
-    const commands = () => (JSON.parse(engine.history()) as Entry[]).filter(({ kind }) => kind === 'command');
+    const story = () => storyOf(engine)!;
     const { steps, puzzles, current } = story();
     const { id } = [...steps, ...puzzles][current]!;
     if (!solutions.has(id)) {
@@ -31,15 +70,11 @@ export class TextView {
       engine.openTask(id);
       if (story().answers) engine.advanceStory(0);
       // A prediction without controls plays by itself.
-      const start = story().screen === 'challenge' ? commands().length : Infinity;
+      const start = story().screen === 'challenge' ? commandsOf(engine).length : Infinity;
       engine.actInTask('solution');
       while (story().screen === 'playing') engine.advance(1);
-      solutions.set(
-        id,
-        commands()
-          .slice(start)
-          .map((command) => command.id),
-      );
+      const needed = commandsOf(engine).map((command) => command.id);
+      solutions.set(id, needed.slice(start));
       engine.comeBack();
     }
     return solutions.get(id)!;

@@ -1,6 +1,6 @@
 // The Settings button and its popover, which groups the settings by what they do to the run.
 
-import { element, requireElement, setHidden } from '../../common/element';
+import { closeButton, element, requireElement, setHidden } from '../../common/element';
 import type { Control } from '../../microsim';
 import type { Page, SettingEffect } from '../../module/engine';
 import { close } from '../overlays/popovers';
@@ -59,12 +59,8 @@ export class Settings {
 
   private build(): void {
     const { popover } = this;
-    const closeButton = element(
-      'button',
-      { type: 'button', className: 'round', ariaLabel: say('close_settings'), onclick: () => close(popover) },
-      '×',
-    );
-    popover.append(element('div', { className: 'heading' }, say('settings'), closeButton));
+    const closer = closeButton(say('close_settings'), () => close(popover));
+    popover.append(element('div', { className: 'heading' }, say('settings'), closer));
     const headings: [SettingEffect, string | null][] = [
       ['applies', say('settings_apply')],
       ['replays', say('settings_replay')],

@@ -2,7 +2,8 @@
 // hovering over a row highlights its message in the scene and the diagram.
 
 import { element, setHidden, setText } from '../../common/element';
-import type { Message } from '../../module/engine';
+import type { Engine, Message } from '../../module/engine';
+import { placeChildren } from '../kit/dom';
 import type { Actions } from '../kit/widgets';
 import { say } from '../say';
 
@@ -24,24 +25,20 @@ export class InFlightList {
 
   /** `fallbackFocus` returns the element to focus when the last message is removed. */
   constructor(
+    private readonly engine: Engine,
     private readonly actions: Actions,
-    private readonly highlight: (id: string) => void,
     private readonly fallbackFocus: () => HTMLElement | undefined,
   ) {
     for (const type of ['focusin', 'mouseover']) {
       this.list.addEventListener(type, ({ target }) =>
-        this.highlight((target as Element).closest('li')?.dataset.message ?? ''),
+        engine.highlight((target as Element).closest('li')?.dataset.message ?? ''),
       );
     }
-    for (const type of ['focusout', 'mouseleave']) this.list.addEventListener(type, () => this.highlight(''));
+    for (const type of ['focusout', 'mouseleave']) this.list.addEventListener(type, () => engine.highlight(''));
   }
 
-  /**
-   * Updates the list. `getMessagesJson` returns the result of Engine.messages(). Omit it while the sim is running, to
-   * hide the list.
-   */
-  show(getMessagesJson?: (limit: number) => string): void {
-    const currentJson = getMessagesJson ? getMessagesJson(MAX_ROWS) : '';
+  show(isShown: boolean): void {
+    const currentJson = isShown ? this.engine.messages(MAX_ROWS) : '';
     if (currentJson === this.shownJson) return;
     this.shownJson = currentJson;
     const { messages, count } = currentJson
@@ -52,11 +49,7 @@ export class InFlightList {
       const newRows = messages.map((message) =>
         updateRow(rows.get(message.id) ?? createRow('li', message.id, this.actions), message),
       );
-      for (const row of rows.values()) if (!newRows.includes(row)) row.remove();
-      // Existing rows are already in order. Don't move them, because a moved row loses focus.
-      newRows.forEach((row, i) => {
-        if (this.list.children[i] !== row) this.list.insertBefore(row, this.list.children[i] ?? null);
-      });
+      placeChildren(this.list, newRows);
       setText(this.omittedNote, count > messages.length ? say('more', { count: count - messages.length }) : '');
       setText(this.summary, say('in_flight', { count }));
       setHidden(this.element, count === 0);

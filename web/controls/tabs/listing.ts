@@ -10,7 +10,7 @@ export const isListing = (paragraph: string): boolean => paragraph.includes('\n'
 
 export class Listing {
   private readonly code = element('pre', { tabIndex: 0, translate: false, dir: 'ltr' });
-  private readonly copy = element('button', { type: 'button', className: 'plain' });
+  private readonly copy = element('button', { type: 'button', className: 'plain' }, say('copy_code'));
   private readonly status = element('span', { ...LIVE });
   readonly element = element('div', { className: 'listing', hidden: true });
 
@@ -24,7 +24,6 @@ export class Listing {
   /** Hides the listing if `code` is empty. */
   show(code = ''): void {
     setHidden(this.element, !code);
-    setText(this.copy, say('copy_code'));
     if (!contentChanged(this.code, code)) return;
     this.code.textContent = code;
     setText(this.status, '');

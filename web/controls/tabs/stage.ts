@@ -1,7 +1,7 @@
 // The stage's tabs: Scene, Messages and Experiments. They swap in place. The sim tracks which one is open, through the
 // controls 'diagram' and 'explore'.
 
-import { element, requireElement, setHidden, setText } from '../../common/element';
+import { closeButton, element, requireElement, setHidden, setText } from '../../common/element';
 import type { Control } from '../../microsim';
 import { Pane, type Engine, type Page, type QuestionState } from '../../module/engine';
 import type { Screen } from '../../screen/screen';
@@ -21,12 +21,6 @@ export class Stage {
   private readonly tabs = Object.fromEntries(TABS.map((tab) => [tab, this.createTab(tab)])) as Record<Tab, HTMLElement>;
   /** Says that the sim has paused itself. */
   private readonly pauseNote = element('p', { className: 'waits' });
-  /** The way back to the scene when the tabs are folded away. */
-  private readonly closeButton = element(
-    'button',
-    { type: 'button', className: 'round back', ariaLabel: say('back_to_scene') },
-    '×',
-  );
   private readonly messages = element('div', { id: 'messages', hidden: true });
   private readonly inFlight: InFlightList;
   private openTab: Tab = 'scene';
@@ -37,20 +31,18 @@ export class Stage {
     private readonly actions: Actions,
   ) {
     this.experiments = new Experiments(engine, screen, actions);
-    this.inFlight = new InFlightList(
-      actions,
-      (id) => engine.highlight(id),
-      () => this.tabs.messages,
-    );
+    this.inFlight = new InFlightList(engine, actions, () => this.tabs.messages);
     this.messages.append(this.inFlight.element);
     requireElement('.foot').append(this.pauseNote);
-    requireElement('.strip').append(this.closeButton);
-    this.closeButton.addEventListener('click', () => {
+    // The way back to the scene when the tabs are folded away.
+    const back = closeButton(say('back_to_scene'), () => {
       this.open('scene');
       [this.tabs.scene, ...document.querySelectorAll<HTMLElement>('.more-opener, .specified .dots')]
         .find((each) => each.checkVisibility())
         ?.focus();
     });
+    back.classList.add('back');
+    requireElement('.strip').append(back);
     this.element.append(this.messages, this.experiments.element);
     for (const tab of TABS) {
       const panel = requireElement(`#${tab}`);
@@ -91,7 +83,7 @@ export class Stage {
     setHidden(this.messages, open !== 'messages');
     if (open === 'messages' && !this.screen.unavailable && !this.messages.querySelector('canvas'))
       createChart(this.messages, Pane.messages, say('space_time'), this.engine, this.screen);
-    this.inFlight.show(open === 'messages' && !page.running ? (limit) => this.engine.messages(limit) : undefined);
+    this.inFlight.show(open === 'messages' && !page.running);
     this.experiments.show(open === 'experiments' ? questions : undefined, takeControls);
     if (open === this.openTab) return;
     this.openTab = this.element.dataset.tab = open;

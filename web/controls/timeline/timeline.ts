@@ -173,13 +173,8 @@ export class Timeline {
 
   /** A pointer can't hit an exact millisecond, so a time just short of the end means the end. */
   private snapped(seconds: number): number {
-    const { max = 0 } = this.findControl('time')!;
-    return this.isNear(max, seconds) ? max : seconds;
-  }
-
-  private isNear(a: number, b: number): boolean {
     const { min = 0, max = 0 } = this.findControl('time')!;
-    return Math.abs(a - b) * this.trackLength <= SNAP_PIXELS * (max - min);
+    return (max - seconds) * this.trackLength <= SNAP_PIXELS * (max - min) ? max : seconds;
   }
 
   private seek(seconds: number): void {

@@ -8,6 +8,7 @@ import { inputValue, placeKnob } from '../../common/inputs';
 import { embedded, isTeaser } from '../../common/host-page';
 import { resolveTheme } from '../../common/host-theme';
 import { guardSliders } from '../input/sliders';
+import { markAsStoryAction } from '../story/story-action';
 import { applyAccent, parseAccent } from './accent';
 import { translateEarly } from './language';
 import type { Value } from '../../microsim';
@@ -38,8 +39,7 @@ export function showView(view: View, isNarrated = false): void {
   page.classList.toggle('as-figure', page.matches('.specified') && view === 'simulation' && !isNarrated);
   for (const button of document.querySelectorAll<HTMLElement>('.views button')) {
     button.ariaPressed = `${button.dataset.view === view}`;
-    if (button.dataset.view === 'story' && view !== 'story') button.dataset.storyAction = '0';
-    else delete button.dataset.storyAction;
+    markAsStoryAction(button, button.dataset.view === 'story' && view !== 'story');
   }
 }
 

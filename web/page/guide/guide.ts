@@ -4,6 +4,7 @@
 import { equals, isSatisfied, read } from './conditions';
 import { element } from '../../common/element';
 import { LIVE } from '../../common/live';
+import { commandsOf } from '../../common/read-engine';
 import type { Engine } from '../../module/engine';
 import { fill, formatNumber } from '../../common/fill.mjs';
 import { isCloseEnough, parseNumber } from './guess';
@@ -80,7 +81,7 @@ export async function openGuide(
   for (const warning of warnings) console.warn(warning);
   if (warnings.length) showNotice(warnings.slice(0, MAX_WARNINGS).map((each) => element('span', { lang: 'en' }, each)));
   const bookmarkKey = `${sim.id} ${guideMessage.file}${twinSuffix(sim.id)}`;
-  return content.steps.length ? new Guide(sim, engine, column, content, bookmarkKey) : undefined;
+  return new Guide(sim, engine, column, content, bookmarkKey);
 }
 
 /** Looks up the guide's interface text, preferring the author's version. */
@@ -104,7 +105,7 @@ class Guide implements Narrator {
 
   constructor(
     private readonly sim: MicroSim,
-    engine: Engine,
+    private readonly engine: Engine,
     private readonly column: Column,
     { steps, lang, words }: GuideFile,
     bookmarkKey: string,
@@ -170,7 +171,7 @@ class Guide implements Narrator {
   }
 
   private beginStep(at: number): void {
-    this.progress = { ...this.progress, at, done: false, before: this.commandHistory() };
+    this.progress = { ...this.progress, at, done: false, before: commandsOf(this.engine) };
     this.detail = undefined;
     this.status.textContent = '';
     this.hasTried = false;
@@ -237,7 +238,7 @@ class Guide implements Narrator {
 
   /** The commands since the step began, or since the last reset during it. */
   private commandsInStep(): Entry[] {
-    const now = this.commandHistory();
+    const now = commandsOf(this.engine);
     // If the history no longer starts with `before`, the sim was reset. Record that now, because the user could later
     // repeat the same commands at the same times, which would hide the reset.
     if (!this.progress.before.every(({ id, at }, i) => now[i]?.id === id && now[i].at === at))
@@ -266,10 +267,6 @@ class Guide implements Narrator {
       unmatchedPresses.set(control, unmatched - 1);
       return unmatched <= 0;
     });
-  }
-
-  private commandHistory(): Entry[] {
-    return this.sim.history().filter(({ kind }) => kind === 'command');
   }
 
   private checkStep(): void {

@@ -2,21 +2,11 @@
 
 import { clearBookmark, loadBookmark, saveBookmark } from '../../common/bookmark';
 import { hostQuery } from '../../common/url';
+import type { FrameMessage } from '../../microsim';
 import type { Engine } from '../../module/engine';
 import { postToHost } from '../../common/host-page';
 
-interface Score {
-  /** The number of finished steps, out of `steps`. */
-  step: number;
-  steps: number;
-  /** The number of correct predictions, out of `predictions`. */
-  right: number;
-  predictions: number;
-  /** With `score=puzzles`: how many were solved without showing their solution, and microsim.progress(). */
-  solved?: number;
-  puzzles?: number;
-  progress?: string;
-}
+type Score = Omit<Extract<FrameMessage, { type: 'microsim-guide' }>, 'type' | 'id'>;
 
 export const reportProgress = (id: string, state: Score): void => postToHost({ type: 'microsim-guide', id, ...state });
 

@@ -1,14 +1,12 @@
 // Plays a link's attempt at a puzzle, one move at a time. The engine's own playback won't do, because it makes all the
 // moves at once when no simulated time passes between them, as in a design.
 
+import { commandsOf, currentPuzzle, storyOf } from '../../common/read-engine';
 import type { Entry } from '../../microsim';
-import type { Engine, StoryState } from '../../module/engine';
+import type { Engine } from '../../module/engine';
 
 /** In wall-clock seconds: how long a move stays on screen at least and at most, and what all the pauses may add up to. */
 const [PAUSE, LONGEST_MOVE, ALL_PAUSES] = [1.2, 4, 25];
-
-const commandsOf = (engine: Engine): Entry[] =>
-  (JSON.parse(engine.history()) as Entry[]).filter(({ kind }) => kind === 'command');
 
 /** Identifies the run, wherever in it the sim is. It changes when the user makes a move. */
 export const runOf = (engine: Engine): string =>
@@ -29,11 +27,8 @@ export class ReplayPlayer {
 
   /** Returns undefined unless a puzzle is on screen. It must have been opened at the end of the link's run. */
   static open(engine: Engine, seed: number): ReplayPlayer | undefined {
-    const story = JSON.parse(engine.story()) as StoryState | null;
-    if (!story || story.screen === 'away') return undefined;
-    const { steps, puzzles, current } = story;
-    // In a story without puzzles, the challenge in the last step counts as one.
-    const task = puzzles.length ? puzzles[current - steps.length] : current === steps.length - 1 && steps[current];
+    const story = storyOf(engine);
+    const task = story && story.screen !== 'away' && currentPuzzle(story);
     return task && engine.now() + commandsOf(engine).length > 0 ? new ReplayPlayer(engine, seed, task) : undefined;
   }
 

@@ -1,8 +1,9 @@
 // Narrates the replay of a student's solution: the goal, each move, and whether the moves solve the puzzle.
 
 import { element } from '../../common/element';
+import { storyOf } from '../../common/read-engine';
 import { createTranslator } from '../../common/words';
-import type { Engine, StoryState } from '../../module/engine';
+import type { Engine } from '../../module/engine';
 import type { Column } from '../story/column';
 import type { Action, Narration, Narrator } from '../story/narration';
 import { say as sayStoryText } from '../story/say';
@@ -43,7 +44,7 @@ export class ReplayNarrator implements Narrator {
   narrate(): Narration | undefined {
     if (this.isInterrupted()) return undefined;
     const { moves, made, isOver, task } = this.player;
-    const { screen, goal, definitions } = JSON.parse(this.engine.story()) as StoryState;
+    const { screen, goal, definitions } = storyOf(this.engine)!;
     const act = (label: keyof typeof english, kind: Action['kind'], change: () => void): Action => ({
       label: say(label),
       kind,
@@ -91,7 +92,7 @@ export class ReplayNarrator implements Narrator {
   }
 
   private isInterrupted(): boolean {
-    const isAway = (JSON.parse(this.engine.story()) as StoryState | null)?.screen === 'away';
+    const isAway = storyOf(this.engine)?.screen === 'away';
     return (this.isClosed ||= isAway || runOf(this.engine) !== this.run);
   }
 

@@ -4,7 +4,8 @@
 import { element, requireElement } from '../../common/element';
 import { embedded } from '../../common/host-page';
 import { RESULTS_REQUEST } from '../../common/results-request';
-import { createTranslator, languages } from '../../common/words';
+import { languages } from '../../common/language';
+import { createTranslator } from '../../common/words';
 import type { HelpContent } from './content';
 import { language } from './manual.texts.json';
 import { results } from '../results/results.texts.json';

@@ -21,10 +21,8 @@ export function copyableLink(sim: MicroSim, what: 'settings' | 'moment'): HTMLEl
   }
   const id = `link-to-${what}`;
   const field = element('input', { id, type: 'text', readOnly: true, value: href });
-  const copy = element('button', { type: 'button', className: 'plain', textContent: say('copy') });
-  copy.setAttribute('aria-label', say(`copy_${what}`));
-  const copyStatus = element('p', { className: 'quiet' });
-  Object.assign(copyStatus, LIVE);
+  const copy = element('button', { type: 'button', className: 'plain', ariaLabel: say(`copy_${what}`) }, say('copy'));
+  const copyStatus = element('p', { className: 'quiet', ...LIVE });
   copy.addEventListener('click', async () => {
     const copied = await copyFrom(field);
     copyStatus.textContent = say(copied ? 'copied' : 'copy_by_key');

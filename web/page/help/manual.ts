@@ -1,6 +1,6 @@
 // The content of the dialogs that the header's menu opens: Help, Share and Language.
 
-import { element, setHidden, withElement } from '../../common/element';
+import { closeButton, element, setHidden, withElement } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { createHistoryTable } from '../../reader/history';
 import type { HelpContent } from './content';
@@ -14,7 +14,8 @@ import { createRunComparison } from '../../reader/runs';
 import { isDark } from '../../screen/environment';
 import { glossaryTerms } from './terms';
 import english from './manual.texts.json';
-import { language, languages, rememberLanguage, createTranslator } from '../../common/words';
+import { language, languages, rememberLanguage } from '../../common/language';
+import { createTranslator } from '../../common/words';
 import { sayWarning } from '../api/warnings';
 import { resultsContent } from '../results/dialog';
 import { addStyles } from '../styles';
@@ -26,9 +27,7 @@ addStyles(HELP_CSS);
 const say = createTranslator('page', english);
 
 function dialogBody(title: string, onClose: () => void, ...content: HTMLElement[]): HTMLElement {
-  const close = element('button', { type: 'button', className: 'round', textContent: '×', ariaLabel: say('close') });
-  close.addEventListener('click', onClose);
-  const header = element('header', {}, element('h2', { id: 'help-title' }, title), close);
+  const header = element('header', {}, element('h2', { id: 'help-title' }, title), closeButton(say('close'), onClose));
   return element('div', { className: 'help-body' }, header, ...content);
 }
 
@@ -99,8 +98,7 @@ function section(heading: string, ...content: (HTMLElement | undefined)[]): HTML
 /** A button that saves a picture for slides, at the sim's current width. */
 function savePictureButton({ sim, engine }: HelpContent): HTMLElement {
   const save = element('button', { type: 'button', className: 'plain' }, say('save'));
-  const saveStatus = element('p', { className: 'quiet' });
-  Object.assign(saveStatus, LIVE);
+  const saveStatus = element('p', { className: 'quiet', ...LIVE });
   save.addEventListener('click', async () =>
     saveStatus.replaceChildren(say('saved'), await savePicture(engine, sim.id, isDark())),
   );
@@ -118,10 +116,7 @@ function parameterWarnings(parameters: Parameters): HTMLElement | undefined {
 
 /** Wraps a table in a region that the keyboard can scroll. */
 function scrollable(table: HTMLTableElement): HTMLElement {
-  const box = element('div', { className: 'scrollable', tabIndex: 0 }, table);
-  box.setAttribute('role', 'region');
-  box.setAttribute('aria-label', say('happened'));
-  return box;
+  return element('div', { className: 'scrollable', tabIndex: 0, role: 'region', ariaLabel: say('happened') }, table);
 }
 
 type Keys = [names: string[], effect: string][];

@@ -4,9 +4,10 @@
 import { element } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { localizedPage } from '../../common/language';
+import { puzzlesOf, storyOf } from '../../common/read-engine';
 import { readHomework } from '../../common/replays';
 import { hasUnsavedWork } from '../../common/storage';
-import type { StoryState, TaskState } from '../../module/engine';
+import type { TaskState } from '../../module/engine';
 import { type Outline, progressOf } from '../../site/progress-of';
 import type { HelpContent } from '../help/content';
 import { createEraser } from './eraser';
@@ -18,15 +19,14 @@ const WRITTEN = 'written';
 
 function outlineOf({ sim, engine, title }: HelpContent): Outline {
   engine.visit(1); // the page's own story may be hidden
-  const { steps, puzzles } = JSON.parse(engine.story()) as StoryState;
+  const story = storyOf(engine)!;
   engine.comeBack();
-  // In a story without puzzles, the challenge in the last step counts as one.
-  return { id: sim.id, title, steps: steps.map(({ id }) => id), puzzles: puzzles.length ? puzzles : steps.slice(-1) };
+  return { id: sim.id, title, steps: story.steps.map(({ id }) => id), puzzles: puzzlesOf(story) };
 }
 
 /** A scored page may have been given progress that this browser has never seen. */
 function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
-  const story = JSON.parse(engine.story()) as StoryState | null;
+  const story = storyOf(engine);
   return story && parameters.isScored ? [...story.steps, ...story.puzzles] : [];
 }
 

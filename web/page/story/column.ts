@@ -102,9 +102,7 @@ export class Column {
 
   /** Presses the card's button with this index. */
   press(index: number): void {
-    const { run, href } = this.narration?.actions[index] ?? {};
-    if (href) location.assign(href);
-    run?.();
+    this.narration?.actions[index]?.run?.();
   }
 
   /** Whether the sim's own story is on screen or one press away, rather than a guide, a scenario or a status line. */
@@ -277,10 +275,10 @@ export class Column {
       this.buttons,
       actions,
       () => element('button', { type: 'button' }),
-      (button, { label, kind, isMove, isRetry, run, href }, i) => {
+      (button, { label, kind, isMove, isRetry, run }, i) => {
         button.className = isRetry ? `${kind} retry` : kind;
-        button.ariaDisabled = run || href ? null : 'true';
-        markAsStoryAction(button, !!(run || href) && !isMove, i);
+        button.ariaDisabled = run ? null : 'true';
+        markAsStoryAction(button, !!run && !isMove, i);
         setText(button, label);
       },
     );

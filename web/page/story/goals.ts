@@ -2,7 +2,7 @@
 // The engine decides how they stand (Page.goals).
 
 import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
-import { syncChildren } from '../../controls/kit/dom';
+import { placeChildren, syncChildren } from '../../controls/kit/dom';
 import type { Actions } from '../../controls/kit/widgets';
 import type { Goals, Page } from '../../module/engine';
 import { say } from './say';
@@ -130,10 +130,7 @@ export class GoalCard {
       button.onclick = ({ detail }) => detail < 2 && run();
       return button;
     });
-    for (const button of existing) if (!buttons.includes(button)) button.remove();
-    buttons.forEach((button, i) => {
-      if (this.buttons.children[i] !== button) this.buttons.insertBefore(button, this.buttons.children[i] ?? null);
-    });
+    placeChildren(this.buttons, buttons);
   }
 
   private buttonsOfOffer(goals: Goals, shown: number | undefined): GoalButton[] {

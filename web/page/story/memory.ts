@@ -10,6 +10,7 @@ import {
   solvedPuzzles,
   watchProgress,
 } from '../../common/played';
+import { storyOf } from '../../common/read-engine';
 import { twinSuffix } from '../../common/twins';
 import { hostQuery } from '../../common/url';
 import type { Engine, StoryState } from '../../module/engine';
@@ -86,7 +87,7 @@ export class StoryMemory {
 
   private restoreEarlierFormat(): void {
     const place = restoreProgress<EarlierPlace>(this.id, this.engine, () => true);
-    const story = JSON.parse(this.engine.story()) as StoryState | null;
+    const story = storyOf(this.engine);
     if (!place || !story) return;
     const { results = [], answers = {} } = place;
     // That guide had other steps, so each of its correct predictions goes to a step that doesn't have one.

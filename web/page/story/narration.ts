@@ -16,8 +16,9 @@ export interface Action {
   isMove?: boolean;
   /** Whether it goes back to the start, so that its arrow points back too. */
   isRetry?: boolean;
-  /** What the button does, or where it leads. With neither, it only holds the place of the next button. */
+  /** Without this, the button only holds the place of the next one. */
   run?: (() => void) | undefined;
+  /** Makes it a link, in a recap. */
   href?: string;
 }
 

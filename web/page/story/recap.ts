@@ -2,6 +2,7 @@
 
 import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
 import { createElement } from '../../controls/kit/dom';
+import { watchTheme } from '../../screen/environment';
 import { richText, withoutMarkup } from './markup';
 import type { Action, Recap, Topic } from './narration';
 import { say } from './say';
@@ -25,10 +26,8 @@ export class RecapView {
       ({ target }) => (target as HTMLDetailsElement).open && (target as Element).scrollIntoView({ block: 'nearest' }),
       true,
     );
-    const redraw = () => this.fit();
-    addEventListener('resize', redraw);
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
-    new MutationObserver(redraw).observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    addEventListener('resize', () => this.fit());
+    watchTheme(() => this.fit());
   }
 
   show(recap: Recap | undefined): void {

@@ -1,22 +1,7 @@
 // Looks up the localized strings of the story column.
 
-import {
-  early_recap,
-  early_simulation,
-  early_step,
-  early_steps,
-  early_story,
-  story_play,
-} from '../boot/early.texts.json';
+import early from '../boot/early.texts.json';
 import english from './story.texts.json';
 import { createTranslator } from '../../common/words';
 
-export const say = createTranslator('page', {
-  ...english,
-  early_recap,
-  early_simulation,
-  early_step,
-  early_steps,
-  early_story,
-  story_play,
-});
+export const say = createTranslator('page', { ...early, ...english });

@@ -1,5 +1,6 @@
 // Reports a story's score to the host page: its predictions with `guide=1`, or its puzzles with `score=puzzles`.
 
+import { puzzlesOf } from '../../common/read-engine';
 import type { Engine, StoryState } from '../../module/engine';
 import { reportProgress, reportScore } from '../guide/progress';
 
@@ -7,7 +8,8 @@ import { reportProgress, reportScore } from '../guide/progress';
 export function createScorer(id: string, engine: Engine, scoresPuzzles: boolean): (story: StoryState) => void {
   let lastProgress: string | undefined;
   let lastAchievements: string | undefined;
-  return ({ steps, puzzles }) => {
+  return (story) => {
+    const { steps } = story;
     const finished = steps.filter(({ done }) => done);
     const state = {
       step: finished.length,
@@ -15,8 +17,7 @@ export function createScorer(id: string, engine: Engine, scoresPuzzles: boolean)
       right: finished.filter(({ correct }) => correct).length,
       predictions: steps.filter(({ asks }) => asks).length,
     };
-    // In a story without puzzles, the challenge in the last step counts as one.
-    const scorable = puzzles.length ? puzzles : steps.slice(-1);
+    const scorable = puzzlesOf(story);
     const solved = scorable.filter(({ scored }) => scored).length;
     const progress = scoresPuzzles ? engine.progress() : `${state.step}`;
     const achievements = [

@@ -2,6 +2,7 @@
 // this adds the page's wording.
 
 import { language, locale, localizedPage } from '../../common/language';
+import { currentPuzzle, storyOf } from '../../common/read-engine';
 import { requestResults } from '../../common/results-request';
 import { hasUnsavedWork } from '../../common/storage';
 import type { Actions } from '../../controls/kit/widgets';
@@ -28,7 +29,7 @@ export class StoryNarrator {
 
   /** Returns undefined if the sim shows no story. */
   narrate(page: Page): Narration | undefined {
-    const story = this.read();
+    const story = storyOf(this.engine);
     if (!story) return undefined;
     this.onChange(story);
     const definitions = { ...page.terms, ...story.definitions };
@@ -43,7 +44,7 @@ export class StoryNarrator {
   }
 
   openPuzzles(): void {
-    this.open(this.read()!.puzzles[0]!.id);
+    this.open(storyOf(this.engine)!.puzzles[0]!.id);
   }
 
   openRecap(): void {
@@ -63,10 +64,6 @@ export class StoryNarrator {
     this.actions.run(() => this.engine.actInTask(action));
   }
 
-  private read(): StoryState | null {
-    return JSON.parse(this.engine.story()) as StoryState | null;
-  }
-
   /** Whether the page has no navigation. */
   get isFigure(): boolean {
     return isTeaser || this.parameters.isFigure;
@@ -82,9 +79,8 @@ export class StoryNarrator {
   }
 
   /** What has become of the current task's point, unless it has none or has earned it. */
-  private pointOf({ current, steps, puzzles }: StoryState): 'open' | 'lost' | undefined {
-    // In a story without puzzles, the challenge in the last step counts as one.
-    const task = puzzles.length ? puzzles[current - steps.length] : current === steps.length - 1 && steps[current];
+  private pointOf(story: StoryState): 'open' | 'lost' | undefined {
+    const task = currentPuzzle(story);
     if (!this.parameters.chargesForSolutions || !task || task.scored) return undefined;
     return task.shown ? 'lost' : 'open';
   }
