@@ -275,10 +275,12 @@ std::string all_controls_json() {
 }
 
 /// Returns the members that write_page_state() writes, plus "controls", "targets" and "showsChips".
-/// Leaves out the fault controls, which the page offers through a message's menu instead.
+/// Leaves out the fault controls, which the page offers through a message's menu instead, and
+/// the time control, so that the text stays the same while only time passes.
 std::string current_page_json() {
   std::vector<const Control*> shown = session->controls();
-  std::erase_if(shown, [](const Control* control) { return !!fault_of(control->id); });
+  std::erase_if(
+      shown, [](const Control* control) { return fault_of(control->id) || control->id == "time"; });
   Json json;
   json.object([&] {
     write_page_state(json, *session);
@@ -286,6 +288,13 @@ std::string current_page_json() {
     json.key("targets").array([&] { write_targets(json); });
     json.member("showsChips", stage && stage->scene().shows_chips);
   });
+  return json.text();
+}
+
+/// Returns an array with just the time control.
+std::string time_control_json() {
+  Json json;
+  write_controls_with_rects(json, {session->find("time")});
   return json.text();
 }
 
@@ -822,6 +831,7 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("explored", &experiment_results);
   function("frames", &frame_count);
   function("page", &current_page_json);
+  function("timeControl", &time_control_json);
   function("timeline", &timeline_track_json);
   function("pointed", &hover_target_json);
   function("picture", &render_picture);

@@ -41,6 +41,8 @@ export interface Engine {
   controls(): string;
   /** Returns what the HTML around the canvases should show, as JSON (Page). */
   page(): string;
+  /** Returns the control "time" as JSON ([Control]). page() leaves it out, and so stays the same while only time passes. */
+  timeControl(): string;
   /** Returns the clock and the timeline's marks, as JSON (TimelineState). */
   timeline(): string;
   /** Jumps to a TimelineMark. */

@@ -3,6 +3,7 @@
 import { ControlLayout } from '../controls/layout';
 import { requireElement } from '../common/element';
 import type { MicroSimApi } from './api/microsim-api';
+import type { Control } from '../microsim';
 import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early';
 import { embedded } from '../common/host-page';
 import type { Engine, Page, QuestionState, View } from '../module/engine';
@@ -28,12 +29,6 @@ import { ViewSwitch } from './story/view-switch';
 import { trackSidewaysPhone, trackVisiblePart } from './visible-part';
 import type { Actions } from '../controls/kit/widgets';
 
-const TIME_CONTROL = /\{"id":"time",[^}]*/;
-
-/** Compares two results of Engine.page() as text, which is much faster than comparing their objects. */
-const differOnlyInTime = (a: string, b: string) =>
-  a !== b && a.replace(TIME_CONTROL, '') === b.replace(TIME_CONTROL, '');
-
 export class PageUi {
   readonly column: Column;
   /** The guide or the scenario that has taken the place of the story, if any. */
@@ -48,7 +43,9 @@ export class PageUi {
   private readonly reader: ScreenReaderView;
   private readonly nextDecision = new NextDecision();
   private page: Page | undefined;
+  /** The last results of Engine.page() and Engine.timeControl(). Texts compare much faster than their objects. */
   private json = '';
+  private timeJson = '';
   /** Why the HTML is out of date, if it is: 'commanded' after a command, or 'changed' after any other change. */
   private staleReason: 'changed' | 'commanded' | undefined;
   private inCommand = false;
@@ -171,12 +168,16 @@ export class PageUi {
   show(): void {
     const reason = this.staleReason;
     this.staleReason = undefined;
-    const [previousJson, json] = [this.json, this.engine.page()];
-    const page = JSON.parse(json) as Page;
+    const [json, timeJson] = [this.engine.page(), this.engine.timeControl()];
+    const isOnlyTimeNew = json === this.json && timeJson !== this.timeJson;
+    const rest = isOnlyTimeNew ? this.page! : (JSON.parse(json) as Page);
+    const [time] = JSON.parse(timeJson) as [Control];
+    const page = { ...rest, controls: [...rest.controls.filter(({ id }) => id !== time.id), time] };
     this.json = json;
+    this.timeJson = timeJson;
     this.page = page;
     // While a run plays, most updates bring nothing new but the time.
-    if (reason === 'changed' && this.showsOnlyPage(page) && differOnlyInTime(previousJson, json)) {
+    if (reason === 'changed' && isOnlyTimeNew && this.showsOnlyPage(page)) {
       this.layout.timeline.show(page);
       this.reader.changed(false);
       return;
