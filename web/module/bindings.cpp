@@ -10,6 +10,7 @@
 #include <emscripten/val.h>
 
 #include <algorithm>
+#include <forward_list>
 #include <memory>
 #include <optional>
 #include <string>
@@ -47,7 +48,10 @@ std::unique_ptr<Session> session;
 std::unique_ptr<Session> suspended_session;
 std::unique_ptr<Stage> stage;
 std::optional<Announcer> announcer;
-std::unique_ptr<StringTable> string_table;
+// Opens the page's URL, between begin_opening() and finish_opening().
+std::optional<SessionBuilder> opening;
+// The first is in use. The others are kept, because a running session may refer to their strings.
+std::forward_list<StringTable> string_tables;
 
 // clang-format off
 EM_JS(emscripten::EM_VAL, run_callback, (const char* name, const char* first, const char* second), {
@@ -81,6 +85,12 @@ void wake_after_command() {
   if (stage && !suspended_session) stage->wake_after_page_command();
 }
 
+// Calls a method of the stage, unless the page is text only.
+template <auto method, typename... Arguments>
+void on_stage(const Arguments&... arguments) {
+  if (stage) ((*stage).*method)(arguments...);
+}
+
 std::string error_json(const Error& error) {
   Json json;
   json.object([&] {
@@ -111,22 +121,10 @@ void start(double seed) {
   session = std::make_unique<Session>(module_sim(), static_cast<std::uint32_t>(seed));
 }
 
-std::string warnings_json(const std::vector<std::string>& warnings) {
-  Json json;
-  json.array([&] {
-    for (const std::string& warning : warnings) json.value(warning);
-  });
-  return json.text();
-}
-
-OpenedUrl start_and_open(const std::string& query, UrlOptions options) {
-  start(SessionBuilder::seed_of(query));
-  return SessionBuilder{*session}.open(query, options);
-}
-
 /// Returns an array of warnings.
 std::string open_run(const std::string& query) {
-  const OpenedUrl opened = start_and_open(query, {});
+  start(SessionBuilder::seed_of(query));
+  const OpenedUrl opened = SessionBuilder{*session}.open(query);
   Json json;
   json.array([&] {
     for (const UrlWarning& warning : opened.warnings) json.value(warning.words());
@@ -138,19 +136,26 @@ std::string open_run(const std::string& query) {
 std::vector<std::string> unmade_moves() {
   const Timeline& timeline = session->timeline();
   std::vector<std::string> moves;
-  for (const UnmadeMove& move : timeline.unmade_until(timeline.end())) {
-    const auto& [id, value] = move.command;
-    moves.push_back(value ? phrase({id, "=", text_of(*value)}) : id);
-  }
+  for (const UnmadeMove& move : timeline.unmade_until(timeline.end()))
+    moves.push_back(word_for(move.command));
   return moves;
 }
 
+void begin_opening(const std::string& query, bool trusts_program) {
+  start(SessionBuilder::seed_of(query));
+  opening.emplace(*session).begin(query, {.is_page = true, .trusts_program = trusts_program});
+}
+
+/// Returns the progress, which is 1 once nothing is left to play.
+double continue_opening() {
+  return opening->play_slice() ? opening->progress() : 1;
+}
+
 /// Returns the members of an OpenedUrl, and the moves that couldn't be made.
-std::string open_page(const std::string& query, bool trusts_program) {
+std::string finish_opening() {
   // Indexed by UrlWarning::Kind.
   constexpr const char* kinds[] = {"general", "ignored", "bad_comma", "bad_progress"};
-  const OpenedUrl opened =
-      start_and_open(query, {.is_page = true, .trusts_program = trusts_program});
+  const OpenedUrl opened = opening->finish();
   Json json;
   json.object([&] {
     json.member("query", opened.query);
@@ -196,20 +201,17 @@ void end_visit() {
   session = std::move(suspended_session);
 }
 
-/// Switches to a translation. `table` alternates keys and sentences, each terminated by a zero byte.
-/// An invalid sentence stays in English. Returns the first error.
+/// Sets the translation for the next session. `table` alternates keys and sentences, each terminated by a
+/// zero byte. An invalid sentence stays in English. Returns the first error.
 std::string use_texts(const std::string& table) {
-  auto new_table = std::make_unique<StringTable>(module_sim().texts());
+  StringTable& new_table = string_tables.emplace_front(module_sim().texts());
   std::optional<Error> first_error;
   for (std::string_view rest = table; !rest.empty();) {
     const std::string_view key = take_until(rest, '\0');
-    const auto error = new_table->set(key, take_until(rest, '\0'));
+    const auto error = new_table.set(key, take_until(rest, '\0'));
     if (!first_error) first_error = error;
   }
-  string_table = std::move(new_table);
-  set_string_table(string_table.get());
-  if (session) session->retranslate();
-  notify_change();
+  set_string_table(&new_table);
   return first_error ? error_json(*first_error) : std::string{};
 }
 
@@ -366,10 +368,10 @@ std::string run_history_json() {
   return json.text();
 }
 
-/// Plays a link's `do` and `at` parameters, where "" means absent. Returns an array of warnings.
-std::string play(const std::string& commands, const std::string& at) {
+/// Plays a link's `do` and `at` parameters, where "" means absent.
+void play(const std::string& commands, const std::string& at) {
   const auto target_time = at.empty() ? std::nullopt : std::optional<std::string_view>{at};
-  return warnings_json(SessionBuilder{*session}.play(commands, target_time));
+  SessionBuilder{*session}.play(commands, target_time);
 }
 
 /// Returns {"query": "n=5&seed=1"} or an error.
@@ -585,30 +587,6 @@ bool restore_progress(const std::string& text, bool moves) {
   return is_valid;
 }
 
-void activate_target(const std::string& id) {
-  if (stage) stage->activate(id);
-}
-
-void handle_queued_input() {
-  if (stage) stage->handle_queued_input();
-}
-
-void set_spotlight(const std::string& color) {
-  if (stage) stage->set_spotlight(color);
-}
-
-void mark_seen() {
-  if (stage) stage->mark_seen();
-}
-
-void show_chips(bool is_shown) {
-  if (stage) stage->show_chips(is_shown);
-}
-
-void reach_for(const std::string& target) {
-  if (stage) stage->reach_for(target);
-}
-
 void add_caption(double seconds, const std::string& sentence) {
   session->playback().add_caption(milliseconds_of(seconds), sentence);
 }
@@ -717,24 +695,11 @@ float printed_height(int width, float pixel_ratio) {
   return still_height(*session, printout_options(width, pixel_ratio, false));
 }
 
-void set_dark(bool dark) {
-  if (stage) stage->set_dark(dark);
-}
-void set_more_contrast(bool more) {
-  if (stage) stage->set_more_contrast(more);
-}
-void set_reduced_motion(bool reduced) {
-  if (stage) stage->set_reduced_motion(reduced);
-}
 void set_visible(bool visible) {
   if (!stage) return;
   stage->set_visible(visible);
   // Draw the first frame right away, so that it appears in the browser's next paint.
   if (visible && stage->frames() == 0) stage->frame();
-}
-
-void redraw_after_resize() {
-  if (stage) stage->wake();
 }
 
 }  // namespace
@@ -759,7 +724,9 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("setFont", &set_font_file);
   function("start", &start);
   function("openLink", &open_run);
-  function("openPage", &open_page);
+  function("beginOpening", &begin_opening);
+  function("continueOpening", &continue_opening);
+  function("finishOpening", &finish_opening);
   function("migrate", &migrated_link_json);
   function("askFor", &ask_for);
   function("visit", &begin_visit);
@@ -807,11 +774,11 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("actInTask", &act_in_task);
   function("progress", &progress);
   function("restoreProgress", &restore_progress);
-  function("activate", &activate_target);
-  function("handleQueuedInput", &handle_queued_input);
-  function("spotlight", &set_spotlight);
-  function("showChips", &show_chips);
-  function("reachFor", &reach_for);
+  function("activate", &on_stage<&Stage::activate, std::string>);
+  function("handleQueuedInput", &on_stage<&Stage::handle_queued_input>);
+  function("spotlight", &on_stage<&Stage::set_spotlight, std::string>);
+  function("showChips", &on_stage<&Stage::show_chips, bool>);
+  function("reachFor", &on_stage<&Stage::reach_for, std::string>);
   function("addCaption", &add_caption);
   function("pinStory", &pin_story);
   function("passTime", &pass_time);
@@ -828,10 +795,10 @@ EMSCRIPTEN_BINDINGS(microsims) {
   function("taskPicture", &render_task_picture);
   function("printout", &render_printout);
   function("printedHeight", &printed_height);
-  function("setDark", &set_dark);
-  function("setMoreContrast", &set_more_contrast);
-  function("setReducedMotion", &set_reduced_motion);
-  function("markSeen", &mark_seen);
+  function("setDark", &on_stage<&Stage::set_dark, bool>);
+  function("setMoreContrast", &on_stage<&Stage::set_more_contrast, bool>);
+  function("setReducedMotion", &on_stage<&Stage::set_reduced_motion, bool>);
+  function("markSeen", &on_stage<&Stage::mark_seen>);
   function("setVisible", &set_visible);
-  function("resized", &redraw_after_resize);
+  function("resized", &on_stage<&Stage::wake>);
 }

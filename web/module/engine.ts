@@ -16,8 +16,12 @@ export interface Engine {
    * Returns a JSON array with a warning for each invalid part or move, and those of migrate().
    */
   openLink(query: string): string;
-  /** Like openLink(), with the parameters that arrange a page (UrlOptions in session_builder.hpp). Returns an OpenedUrl as JSON. */
-  openPage(query: string, trustsProgram: boolean): string;
+  /** Begins what openLink() does, with the parameters that arrange a page (UrlOptions in session_builder.hpp). */
+  beginOpening(query: string, trustsProgram: boolean): void;
+  /** Plays a little of the query's run. Returns the progress, which is 1 once nothing is left. */
+  continueOpening(): number;
+  /** Returns an OpenedUrl as JSON. If some of the run is left, it ends where it has got to. */
+  finishOpening(): string;
   /** Rewrites a query that an earlier release may have stored. Returns a MigratedLink as JSON. */
   migrate(query: string): string;
   /** Gives this control a widget if it has none and isn't in the scene. */
@@ -26,7 +30,7 @@ export interface Engine {
   visit(seed: number): void;
   /** Ends a visit(), so that calls go to the page's own sim again. */
   comeBack(): void;
-  /** Replaces the string table. `table` alternates keys and strings, each NUL-terminated. */
+  /** Sets the string table, before the sim starts. `table` alternates keys and strings, each NUL-terminated. */
   useTexts(table: string): string;
   /** Starts rendering to the Surface (see loading.ts). */
   openWindow(): void;
@@ -62,8 +66,8 @@ export interface Engine {
   seek(seconds: unknown): string;
   /** Returns the run's commands and events as JSON (Entry[] in microsim.d.ts). */
   history(): string;
-  /** Replays a link, given its `do` and `at` parameters. Returns a JSON array of warnings. */
-  play(commands: string, at: string): string;
+  /** Replays a link, given its `do` and `at` parameters. */
+  play(commands: string, at: string): void;
   /**
    * Builds the query of a link to the current 'settings' or 'moment'. Returns JSON: {"query": "n=5&seed=1"}, or an
    * error.

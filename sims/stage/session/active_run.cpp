@@ -49,9 +49,7 @@ void ActiveRun::start(const RunRecipe& run) {
   for (const TimedCommand& move : run.moves) {
     timeline_.wait_until(move.at);
     timeline_.append(move.command, move.continues_gesture);
-    timeline_.set_dragged_for(move.dragged_for);
   }
-  for (const UnmadeMove& move : run.unmade) timeline_.keep_unmade(move);
   if (run.end > 0ms) timeline_.wait_until(run.end);
   playback_.after_restart();
   after_jump();

@@ -140,18 +140,15 @@ std::vector<LinkEntry> read_commands(std::string_view text, std::vector<std::str
                                                              {"length", text.size()}}));
     return entries;
   }
-  for (std::size_t start = 0; start <= text.size();) {
-    const std::size_t end = std::min(text.find(',', start), text.size());
-    if (end > start) {
-      auto entry = read_entry(text.substr(start, end - start), warnings);
-      if (entry && !entries.empty() && entry->at < entries.back().at) {
-        warnings.push_back(
-            fill_verbatim(stage_texts::entry_too_early, {{"entry", entry->source_text}}));
-      } else if (entry) {
-        entries.push_back(std::move(*entry));
-      }
+  while (!text.empty()) {
+    const std::string_view source = take_until(text, ',');
+    auto entry = source.empty() ? std::nullopt : read_entry(source, warnings);
+    if (entry && !entries.empty() && entry->at < entries.back().at) {
+      warnings.push_back(
+          fill_verbatim(stage_texts::entry_too_early, {{"entry", entry->source_text}}));
+    } else if (entry) {
+      entries.push_back(std::move(*entry));
     }
-    start = end + 1;
   }
   return entries;
 }

@@ -1,6 +1,5 @@
 #include "stage/session/navigator.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "stage/story/goal_card.hpp"
@@ -23,8 +22,7 @@ void Navigator::show_story() {
   const std::size_t index = tasks_.index();
   if (index == tasks_.story()->size()) return show_recap();
   if (tasks_.resume()) return add_opening_settings();
-  switch_to_task(index, (*tasks_.story())[index].start,
-                 saved_runs_.find(SavedRuns::task(index)) != nullptr);
+  switch_to_task(index, (*tasks_.story())[index].start, saved_tasks_[index] != nullptr);
 }
 
 void Navigator::show_recap() {
@@ -58,16 +56,16 @@ std::string Navigator::current_task() const {
   return tasks_.is_in_task() ? tasks_.task().texts.id : "";
 }
 
-// The number of tasks, if none has this id.
 std::size_t Navigator::task_index(std::string_view id) const {
-  const std::vector<std::string_view> ids = task_ids();
-  return static_cast<std::size_t>(std::find(ids.begin(), ids.end(), id) - ids.begin());
+  std::size_t index = 0;
+  while (index < saved_tasks_.size() && run_.sim().tasks()[index].texts.id != id) ++index;
+  return index;
 }
 
 std::optional<Error> Navigator::open_task(std::string_view id) {
   const std::vector<std::string_view> ids = task_ids();
   const std::size_t index = task_index(id);
-  if (index == ids.size()) {
+  if (index >= ids.size()) {
     show_simulation();
     std::string names;
     for (const std::string_view each : ids) append(names, {names.empty() ? "" : ", ", each});
@@ -151,6 +149,10 @@ bool Navigator::restore_progress(std::string_view text, bool moves) {
   return true;
 }
 
+void Navigator::announce_move(const Command& command) {
+  if (is_playing_link_ && linked_attempt_) linked_attempt_->before_move(command);
+}
+
 void Navigator::note_move() {
   has_own_move_ = !is_playing_link_;
   check_goal();
@@ -170,14 +172,6 @@ std::string Navigator::verdict_of_free_play() const {
   return status.kind == tasks::Status::Kind::won ? status.sentence : std::string{};
 }
 
-void Navigator::retranslate_saved_runs() {
-  for (const std::unique_ptr<SavedRun>& saved : saved_runs_.slots()) {
-    if (!saved) continue;
-    saved->timeline.rebuild(run_.new_model(saved->settings));
-    saved->attempt.forget_wording(saved->timeline);
-  }
-}
-
 // A finished task starts over when it is opened again, because the record keeps what it achieved.
 bool Navigator::has_unfinished_attempt(std::size_t index) const {
   const auto is_unfinished = [](const TaskPlayer::State& attempt, const Timeline& run) {
@@ -186,7 +180,7 @@ bool Navigator::has_unfinished_attempt(std::size_t index) const {
   };
   if (tasks_.is_in_task() && tasks_.index() == index)
     return is_unfinished(tasks_.state(), run_.timeline());
-  const SavedRun* saved = saved_runs_.find(SavedRuns::task(index));
+  const SavedRun* saved = saved_tasks_[index].get();
   return saved && is_unfinished(saved->attempt, saved->timeline);
 }
 
@@ -195,12 +189,11 @@ void Navigator::switch_to_task(std::size_t index, std::string_view start, bool c
   const bool was_in_task = tasks_.is_in_task();
   page_.stow_panel();
   set_run_aside();
+  const auto saved = std::move(saved_tasks_[index]);
   if (continues) {
-    const auto saved = saved_runs_.take(SavedRuns::task(index));
     bring_back_run(*saved);
     return tasks_.restore(index, std::move(saved->attempt));
   }
-  saved_runs_.put(SavedRuns::task(index), nullptr);
   // The story has no speed control, so it doesn't take over the Simulation view's speed.
   if (!was_in_task) {
     run_.start({run_.initial()});
@@ -220,12 +213,11 @@ void Navigator::begin_task(std::size_t index, std::string_view start) {
 // This leaves the timeline without a model, so the caller must start or bring back another run.
 void Navigator::set_run_aside() {
   if (run_.editor()) run_.editor()->stop();
-  auto saved = std::make_unique<SavedRun>(SavedRun{run_.initial(), Timeline{nullptr},
-                                                   run_.playback().clock(), tasks_.state(),
-                                                   simulation_.exchange_history({})});
+  auto& saved = tasks_.is_in_task() ? saved_tasks_[tasks_.index()] : saved_simulation_;
+  saved = std::make_unique<SavedRun>(SavedRun{run_.initial(), Timeline{nullptr},
+                                              run_.playback().clock(), tasks_.state(),
+                                              simulation_.exchange_history({})});
   run_.timeline().exchange(saved->timeline);
-  saved_runs_.put(tasks_.is_in_task() ? SavedRuns::task(tasks_.index()) : SavedRuns::simulation,
-                  std::move(saved));
 }
 
 void Navigator::bring_back_run(SavedRun& saved) {
@@ -239,8 +231,7 @@ void Navigator::bring_back_run(SavedRun& saved) {
 void Navigator::bring_back_simulation() {
   set_run_aside();
   tasks_.leave(false);
-  if (saved_runs_.find(SavedRuns::simulation))
-    return bring_back_run(*saved_runs_.take(SavedRuns::simulation));
+  if (const auto saved = std::move(saved_simulation_)) return bring_back_run(*saved);
   run_.start({run_.settings().for_simulation()});
   run_.reset_playback();
 }

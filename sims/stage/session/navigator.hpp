@@ -3,13 +3,14 @@
 // The active run is a task's while that task is on screen, and the Simulation view's at all other times.
 // The others wait here.
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "stage/session/saved_runs.hpp"
 #include "stage/session/simulation_view.hpp"
+#include "stage/story/linked_attempt.hpp"
 
 namespace microsims {
 
@@ -25,7 +26,8 @@ class Navigator {
         tasks_(tasks),
         record_(record),
         page_(page),
-        simulation_(simulation) {}
+        simulation_(simulation),
+        saved_tasks_(task_ids().size()) {}
 
   // The two views.
 
@@ -42,6 +44,8 @@ class Navigator {
 
   /// The ids of its steps, then of its puzzles.
   std::vector<std::string_view> task_ids() const;
+  /// The position of an id among them, even if the story is hidden. If there is none, the number of tasks.
+  std::size_t task_index(std::string_view id) const;
   /// The id of the step or puzzle on screen. Empty in the Simulation view and the recap.
   std::string current_task() const;
   /// Starts a step or puzzle on a new run. An unknown id switches to the Simulation view.
@@ -60,10 +64,9 @@ class Navigator {
   void check_goal();
   /// See GoalCard. It is given once, so that later experiments keep the room that it takes.
   std::string verdict_of_free_play() const;
-  /// Call this after each move. It checks the goal too.
+  /// Call these before and after each move. The second checks the goal too.
+  void announce_move(const Command& command);
   void note_move();
-  /// Replays the runs that aren't on screen in the new language.
-  void retranslate_saved_runs();
 
   // Where the page opens, and Session::reset() returns to (navigator_loading.cpp).
 
@@ -80,8 +83,9 @@ class Navigator {
   void drop_opening_settings();
   /// Leaves the first step if the URL has opened a panel, or changed a setting that the story relies on.
   void leave_story_if_customized();
-  /// Call these around a link's commands, which earn no credit in the story.
-  void begin_link();
+  /// Call these around a link's commands, which earn no credit in the story. `task` is the one that the
+  /// link names, if any, and `shown_at` the time at which it opens.
+  void begin_link(std::string_view task, Milliseconds shown_at);
   void end_link();
   /// See Session::reset().
   void return_to_loaded_state();
@@ -89,7 +93,14 @@ class Navigator {
   bool has_changes_to_reset() const;
 
  private:
-  std::size_t task_index(std::string_view id) const;
+  struct SavedRun {
+    InitialSettings settings;
+    Timeline timeline;
+    Playback::Clock clock;
+    TaskPlayer::State attempt;
+    ReplacedRuns replaced;
+  };
+
   bool has_unfinished_attempt(std::size_t index) const;
   void switch_to_task(std::size_t index, std::string_view start, bool continues);
   void begin_task(std::size_t index, std::string_view start);
@@ -98,6 +109,7 @@ class Navigator {
   void bring_back_simulation();
 
   void hide_story(bool is_hidden);
+  std::unique_ptr<LinkedAttempt> attempt_at(std::size_t index, Milliseconds shown_at);
   void join_task(std::size_t index);
   bool has_default_settings(const Model& initial_model, std::string_view unrelated) const;
   bool is_at_opening_with_settings() const;
@@ -110,7 +122,10 @@ class Navigator {
   StoryRecord& record_;
   PageState& page_;
   SimulationView& simulation_;
-  SavedRuns saved_runs_;
+  // Null for the run on screen, and for those that haven't begun.
+  std::unique_ptr<SavedRun> saved_simulation_;
+  std::vector<std::unique_ptr<SavedRun>> saved_tasks_;
+  std::unique_ptr<LinkedAttempt> linked_attempt_;
   std::string loaded_task_;  // the task in the URL
   bool is_story_pinned_ = false;
   bool is_playing_link_ = false;

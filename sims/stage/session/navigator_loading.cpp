@@ -26,7 +26,7 @@ void Navigator::hide_story(bool is_hidden) {
 
 std::optional<Error> Navigator::load_task(std::string_view id) {
   const std::size_t index = task_index(id);
-  if (index == task_ids().size()) return open_task(id);
+  if (index >= task_ids().size()) return open_task(id);
   loaded_task_ = id;
   page_.stow_panel();
   drop_opening_settings();
@@ -38,9 +38,10 @@ std::optional<Error> Navigator::load_task(std::string_view id) {
   return std::nullopt;
 }
 
-void Navigator::join_task(std::size_t index) {
-  const tasks::Task& task = (*tasks_.story())[index];
-  const auto initial_model = run_.sim().make_model(run_.initial().seed);
+// Null if the run's settings aren't the task's.
+std::unique_ptr<LinkedAttempt> Navigator::attempt_at(std::size_t index, Milliseconds shown_at) {
+  const tasks::Task& task = run_.sim().tasks()[index];
+  auto initial_model = run_.sim().make_model(run_.initial().seed);
   std::string given;
   (void)run_.initial().apply_to(*initial_model, &given);
   const auto has_task_settings = [&] {
@@ -49,19 +50,24 @@ void Navigator::join_task(std::size_t index) {
     (void)settings.apply_to(*run_.sim().make_model(settings.seed), &wanted);
     return given == wanted && settings.seed == run_.initial().seed;
   };
-  const bool has_run = !run_.is_empty();
   // The first step starts from whatever the page has loaded. So does a step in which the learner edits
   // a program, because each edit and each search gives it other settings.
-  const bool is_edited = run_.editor() && (has_run || !has_default_settings(*initial_model, "") ||
-                                           !run_.editor()->query(run_.model()).empty());
-  if (index == 0 || is_edited || has_task_settings()) {
-    tasks_.join(index, *initial_model);
-    if (!run_.editor()) tasks_.find_first_verdict(*initial_model);
-  } else {
-    tasks_.leave(false);
-    tasks_.set_index(index);
-  }
-  if (tasks_.is_in_task() || has_run) return;
+  const bool is_edited =
+      run_.editor() && (!run_.is_empty() || !has_default_settings(*initial_model, "") ||
+                        !run_.editor()->query(run_.model()).empty());
+  if (index > 0 && !is_edited && !has_task_settings()) return nullptr;
+  return std::make_unique<LinkedAttempt>(run_.sim(), index, std::move(initial_model),
+                                         run_.timeline(), run_.playback(), shown_at);
+}
+
+void Navigator::join_task(std::size_t index) {
+  const tasks::Task& task = (*tasks_.story())[index];
+  if (!linked_attempt_ || !linked_attempt_->has_followed(index))
+    linked_attempt_ = attempt_at(index, 0ms);
+  tasks_.leave(false);
+  tasks_.set_index(index);
+  if (linked_attempt_) linked_attempt_->show_in(tasks_);
+  if (tasks_.is_in_task() || !run_.is_empty()) return;
   // The URL has no run. Start the task, and make the URL's settings its first moves.
   const auto values = run_.initial().values;
   begin_task(index, task.start);
@@ -119,9 +125,13 @@ void Navigator::leave_story_if_customized() {
     tasks_.leave(false);
 }
 
-void Navigator::begin_link() {
+void Navigator::begin_link(std::string_view task, Milliseconds shown_at) {
   is_playing_link_ = true;
   leave_story(false);
+  const std::size_t index = task_index(task);
+  // A program is judged by its last run, rather than move by move.
+  const bool is_judged = index < saved_tasks_.size() && !run_.editor();
+  linked_attempt_ = is_judged ? attempt_at(index, shown_at) : nullptr;
 }
 
 void Navigator::end_link() {
@@ -153,11 +163,11 @@ InitialSettings Navigator::settings_after_reset() const {
 void Navigator::reset_story() {
   const bool was_in_story = tasks_.story() && !simulation_.is_on_screen();
   tasks_.leave(false);
-  if (was_in_story) saved_runs_.discard_tasks();
-  if (!loaded_task_.empty() && was_in_story) {
+  if (!was_in_story) return;
+  for (auto& saved : saved_tasks_) saved.reset();
+  if (!loaded_task_.empty()) {
     (void)load_task(std::string{loaded_task_});
-  } else if (was_in_story &&
-             has_default_settings(run_.model(), run_.sim().tasks().unrelated_controls)) {
+  } else if (has_default_settings(run_.model(), run_.sim().tasks().unrelated_controls)) {
     tasks_.begin(0, "");
   }
 }

@@ -15,7 +15,6 @@ struct RunRecipe {
   InitialSettings settings{};
   std::vector<TimedCommand> moves{};
   Milliseconds end = 0ms;
-  std::vector<UnmadeMove> unmade{};
 };
 
 /// Whether Reset keeps the control's value: it is a setting, or a parameter of an experiment.

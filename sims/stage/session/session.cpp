@@ -75,6 +75,7 @@ std::optional<Error> Session::execute(Command command) {
     (void)run_.add_to_gesture();  // the jump has interrupted it
     if (auto error = validate_command(model(), command)) return error;
   }
+  navigator_.announce_move(command);
   playback().execute(std::move(command), kind, continues_gesture);
   timeline().set_dragged_for(dragged_for);
   navigator_.note_move();
@@ -238,15 +239,6 @@ void Session::start_editor_run(std::uint32_t seed, std::string_view overrides, b
   if (!tasks_.is_in_task()) return tasks_.leave(false);
   tasks_.follow_restart();
   navigator_.check_goal();
-}
-
-void Session::retranslate() {
-  timeline().rebuild(run_.new_model(run_.initial()));
-  navigator_.retranslate_saved_runs();
-  playback().after_rebuild();
-  tasks_.reword();
-  declare_builtin_controls(*this);
-  run_.count_jump();
 }
 
 }  // namespace microsims

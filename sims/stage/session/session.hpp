@@ -116,8 +116,6 @@ class Session {
   /// Unless it is `permanent`, reset() undoes it. A task stays on screen, and reset() undoes it there
   /// in any case.
   void start_editor_run(std::uint32_t seed, std::string_view overrides, bool permanent);
-  /// Call this after set_string_table(). It replays each run to put its history into the new language.
-  void retranslate();
 
  private:
   std::optional<Error> execute(Command command);

@@ -1,5 +1,6 @@
 #include "stage/session/session_builder.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -44,14 +45,29 @@ std::uint32_t SessionBuilder::seed_of(std::string_view query) {
 }
 
 OpenedUrl SessionBuilder::open(std::string_view stored_query, UrlOptions options) {
+  begin(stored_query, options);
+  while (play_slice()) {
+  }
+  return finish();
+}
+
+void SessionBuilder::begin(std::string_view stored_query, UrlOptions options) {
+  options_ = options;
   migrate_query(stored_query);
   const Query query{opened_.query};
   choose_defaults(query);
   if (options.is_page) choose_controls(query);
   apply_settings(query);
   apply_program(query, options.trusts_program);
-  play_run(query);
-  if (options.is_page) {
+  const std::string commands = with_plain_separators(query.raw("do").value_or(""));
+  const auto at = read_number(query, "at");
+  if (!commands.empty() || at) begin_run(commands, at, query.text("task").value_or(""));
+}
+
+OpenedUrl SessionBuilder::finish() {
+  end_run();
+  const Query query{opened_.query};
+  if (options_.is_page) {
     open_story_of_page(query);
     if (query.flag("paused") == true) session_->playback().pause(Playback::State::paused_by_script);
   } else {
@@ -118,12 +134,6 @@ void SessionBuilder::apply_program(const Query& query, bool is_trusted) {
                                          : set_initial("program", *text));
 }
 
-void SessionBuilder::play_run(const Query& query) {
-  const std::string commands = with_plain_separators(query.raw("do").value_or(""));
-  const auto at = read_number(query, "at");
-  if (!commands.empty() || at) warn(play(commands, at));
-}
-
 void SessionBuilder::open_story(const Query& query) {
   Navigator& navigator = session_->navigator();
   if (const auto task = query.text("task")) warn_if_rejected("task", navigator.load_task(*task));
@@ -161,11 +171,8 @@ void SessionBuilder::open_story_of_page(const Query& query) {
 
 bool SessionBuilder::names_puzzle(const Query& query) const {
   const tasks::Story* story = session_->tasks().story();
-  const auto id = query.text("task");
-  for (std::size_t i = 0; story && i < story->size(); ++i) {
-    if (id == (*story)[i].texts.id) return story->is_scored(i);
-  }
-  return false;
+  const std::size_t index = session_->navigator().task_index(query.text("task").value_or(""));
+  return story && index < story->size() && story->is_scored(index);
 }
 
 std::optional<std::string> SessionBuilder::read_number(const Query& query, std::string_view name) {
@@ -229,25 +236,67 @@ std::optional<Error> SessionBuilder::add_initial(std::string_view id, std::strin
 
 std::vector<std::string> SessionBuilder::play(std::string_view commands,
                                               std::optional<std::string_view> at) {
+  begin_run(commands, at, "");
+  while (play_slice()) {
+  }
+  end_run();
   std::vector<std::string> warnings;
-  const std::vector<LinkEntry> entries = read_commands(commands, warnings);
-  if (session_->editor() && session_->editor()->defer_link(commands, at)) return warnings;
+  for (const UrlWarning& warning : opened_.warnings) warnings.push_back(warning.reason);
+  return warnings;
+}
 
-  session_->navigator().begin_link();
+void SessionBuilder::begin_run(std::string_view commands, std::optional<std::string_view> at,
+                               std::string_view task) {
+  std::vector<std::string> warnings;
+  entries_ = read_commands(commands, warnings);
+  warn(std::move(warnings));
+  if (session_->editor() && session_->editor()->defer_link(commands, at)) return;
+
+  is_playing_ = true;
+  at_ = at;
+  const auto shown_at = parse_link_time(at.value_or(""));
+  end_ = std::max(shown_at.value_or(0ms), entries_.empty() ? 0ms : entries_.back().at);
+  session_->navigator().begin_link(task, shown_at.value_or(Milliseconds::max()));
   Timeline& timeline = session_->timeline();
   timeline.wait_until(timeline.now());  // if rewound, fork the run even if the link has no commands
-  for (const LinkEntry& entry : entries) {
-    timeline.wait_until(entry.at);
-    if (const auto error = play_entry(entry)) {
-      keep_unmade(entry);
-      warnings.push_back(
-          fill_verbatim(stage_texts::entry_not_made,
-                        {{"entry", entry.source_text}, {"why", as_sentence(error->reason)}}));
-    }
+}
+
+bool SessionBuilder::play_slice() {
+  if (!is_playing_) return false;
+  Timeline& timeline = session_->timeline();
+  const bool has_entry = next_entry_ < entries_.size();
+  const Milliseconds due = has_entry ? entries_[next_entry_].at : end_;
+  if (timeline.now() < due) {
+    timeline.wait_until(timeline.model().moving() ? std::min(due, timeline.now() + 1s) : due);
+    return true;
   }
-  if (at) stop_at(*at, warnings);
+  if (has_entry) make_move(entries_[next_entry_++]);
+  return has_entry;
+}
+
+double SessionBuilder::progress() const {
+  return in_milliseconds(session_->timeline().now()) / in_milliseconds(end_ + 1ms);
+}
+
+void SessionBuilder::end_run() {
+  if (!std::exchange(is_playing_, false)) return;
+  Timeline& timeline = session_->timeline();
+  if (const auto shown_at = parse_link_time(at_.value_or(""))) {
+    if (*shown_at < timeline.now()) timeline.go_to(timeline.position_at(*shown_at));
+    session_->playback().review();
+  } else if (at_) {
+    warn({fill_verbatim(stage_texts::instant_left_out, {{"given", shortened(*at_)}})});
+  }
   session_->navigator().end_link();
-  return warnings;
+}
+
+void SessionBuilder::make_move(const LinkEntry& entry) {
+  const auto error = play_entry(entry);
+  if (!error) return;
+  Timeline& timeline = session_->timeline();
+  timeline.keep_unmade({timeline.now(), timeline.position().applied, {entry.id, entry.value}});
+  warn({fill_verbatim(stage_texts::entry_not_made,
+                      {{"entry", entry.source_text}, {"why", as_sentence(error->reason)}})});
 }
 
 // Rejects controls that are never part of a run, such as Pause and the editor's buttons.
@@ -272,28 +321,6 @@ std::optional<Error> SessionBuilder::play_fault(const LinkEntry& entry) {
   const Message* message = find_by_lasting_name(session_->model(), name);
   if (!message) return Error{Error::Kind::range, stage_texts::message_not_in_flight};
   return session_->set(entry.id, phrase({"m", message->number}));
-}
-
-void SessionBuilder::keep_unmade(const LinkEntry& entry) {
-  Timeline& timeline = session_->timeline();
-  Command command{entry.id, std::nullopt};
-  if (entry.value) command.value = *entry.value;
-  timeline.keep_unmade({timeline.now(), timeline.position().applied, std::move(command)});
-}
-
-void SessionBuilder::stop_at(std::string_view at, std::vector<std::string>& warnings) {
-  const auto target_time = parse_link_time(at);
-  if (!target_time) {
-    warnings.push_back(fill_verbatim(stage_texts::instant_left_out, {{"given", shortened(at)}}));
-    return;
-  }
-  Timeline& timeline = session_->timeline();
-  if (*target_time >= timeline.now()) {
-    timeline.wait_until(*target_time);
-  } else {
-    timeline.go_to(timeline.position_at(*target_time));
-  }
-  session_->playback().review();
 }
 
 }  // namespace microsims

@@ -59,6 +59,16 @@ class SessionBuilder {
   /// Call this once, on a new session.
   OpenedUrl open(std::string_view stored_query, UrlOptions options = {});
 
+  // The same in pieces, so that a long run doesn't freeze the page. Leave the session alone in between.
+
+  void begin(std::string_view stored_query, UrlOptions options);
+  /// Makes one move, or plays up to a second of the run. Returns false if there was nothing left.
+  bool play_slice();
+  /// The share of the run's time that has been played, from 0 to just below 1.
+  double progress() const;
+  /// If slices are left, the run ends where it has got to.
+  OpenedUrl finish();
+
   /// Sets a control's initial value, which Session::reset() returns to.
   std::optional<Error> set_initial(std::string_view id, std::string_view text);
   /// Applies a link's `do` parameter (the commands) and `at` parameter (the time to show). Without
@@ -74,7 +84,6 @@ class SessionBuilder {
   void choose_controls(const Query& query);
   void apply_settings(const Query& query);
   void apply_program(const Query& query, bool is_trusted);
-  void play_run(const Query& query);
   void open_story(const Query& query);
   void open_story_of_page(const Query& query);
   bool names_puzzle(const Query& query) const;
@@ -83,14 +92,23 @@ class SessionBuilder {
   void warn(std::vector<std::string> sentences);
 
   std::optional<Error> add_initial(std::string_view id, std::string_view text);
+  void begin_run(std::string_view commands, std::optional<std::string_view> at,
+                 std::string_view task);
+  void end_run();
+  void make_move(const LinkEntry& entry);
   std::optional<Error> play_entry(const LinkEntry& entry);
   std::optional<Error> play_fault(const LinkEntry& entry);
-  void keep_unmade(const LinkEntry& entry);
-  void stop_at(std::string_view at, std::vector<std::string>& warnings);
 
   Session* session_;
+  UrlOptions options_;
   OpenedUrl opened_;
   bool is_generated_link_ = false;  // written by a sim, not by an author
+
+  bool is_playing_ = false;
+  std::vector<LinkEntry> entries_;
+  std::size_t next_entry_ = 0;
+  std::optional<std::string> at_;
+  Milliseconds end_ = 0ms;  // of the link's run
 };
 
 }  // namespace microsims

@@ -108,33 +108,32 @@ bool SimulationView::prepare_for_move() {
   notice_.clear();
   if (run_.timeline().at_end() || !keeps_settings_on_reset()) return run_.add_to_gesture();
   // The move cuts off the rest of the run, which its Undo must bring back.
-  const bool can_be_undone = !run_.timeline().truncated();
-  auto replacement = begin_replacement();
-  const bool continues_gesture = can_be_undone || replacement->continues_gesture;
-  finish_replacement(std::move(replacement), can_be_undone);
+  Replacement replacement = begin_replacement();
+  const bool continues_gesture = !run_.timeline().truncated() || replacement.continues_gesture;
+  finish_replacement(std::move(replacement));
   return continues_gesture;
 }
 
 bool SimulationView::can_undo() const {
-  return keeps_settings_on_reset() && (!run_.timeline().commands().empty() || replaced_.latest());
+  return keeps_settings_on_reset() && (!run_.timeline().commands().empty() || !replaced_.empty());
 }
 
 void SimulationView::undo() {
   if (!can_undo()) return;
   tasks_.leave(false);
   for (bool is_mid_gesture = true; is_mid_gesture && can_undo();) {
-    const bool has_own_moves = run_.timeline().commands().size() > replaced_.inherited_commands();
-    is_mid_gesture = has_own_moves ? take_back_moves() : take_back_replacement();
+    const std::size_t inherited = replaced_.empty() ? 0 : replaced_.back().after.applied;
+    const bool has_own_moves = run_.timeline().commands().size() > inherited;
+    is_mid_gesture = has_own_moves ? take_back_moves(inherited) : take_back_replacement();
   }
   run_.playback().after_undo();
   show_notice(stage_texts::undone.view());
 }
 
 // These two return whether the gesture began before what they took back.
-bool SimulationView::take_back_moves() {
+bool SimulationView::take_back_moves(std::size_t kept) {
   Timeline& timeline = run_.timeline();
-  const Timeline::Position start =
-      timeline.before_last_move(replaced_.inherited_commands(), timeline.commands().size());
+  const Timeline::Position start = timeline.before_last_move(kept, timeline.commands().size());
   const bool continues_gesture = timeline.commands()[start.applied].continues_gesture;
   // Rewinding starts from a checkpoint, so it is quick even in a long run.
   timeline.go_to(start);
@@ -143,10 +142,12 @@ bool SimulationView::take_back_moves() {
 }
 
 bool SimulationView::take_back_replacement() {
-  const auto replacement = replaced_.pop();
-  run_.start(replacement->before);
-  run_.timeline().go_to(replacement->left_at);
-  return replacement->continues_gesture;
+  Replacement replacement = std::move(replaced_.back());
+  replaced_.pop_back();
+  run_.settings().use(std::move(replacement.settings));
+  run_.timeline().exchange(replacement.before);
+  run_.timeline().on_jump();
+  return replacement.continues_gesture;
 }
 
 std::string_view SimulationView::notice() const {
@@ -159,63 +160,69 @@ void SimulationView::show_notice(std::string_view notice) {
   is_notice_of_replay_ = false;
 }
 
-RunRecipe SimulationView::run_until(Timeline::Position end) const {
-  const auto moves = run_.timeline().commands().first(end.applied);
-  return {run_.initial(), {moves.begin(), moves.end()}, end.at, run_.timeline().unmade_until(end)};
+RunRecipe SimulationView::played_run() const {
+  const auto moves = run_.timeline().past();
+  return {run_.initial(), {moves.begin(), moves.end()}, run_.timeline().now()};
 }
 
-std::unique_ptr<Replacement> SimulationView::begin_replacement() {
-  auto replacement = std::make_unique<Replacement>();
-  replacement->before = run_until(run_.timeline().end());
-  replacement->left_at = run_.timeline().position();
-  replacement->continues_gesture = run_.add_to_gesture();
-  return replacement;
+Replacement SimulationView::begin_replacement() {
+  return {run_.initial(), run_.timeline().copy(), run_.add_to_gesture()};
 }
 
-void SimulationView::finish_replacement(std::unique_ptr<Replacement> replacement,
-                                        bool can_be_undone) {
-  replacement->after = run_.timeline().position();
-  replaced_.push(std::move(replacement));
-  if (!can_be_undone) replaced_ = {};
+void SimulationView::finish_replacement(Replacement replacement) {
+  // Both limits bound memory.
+  constexpr std::size_t most_runs = 30, runs_with_checkpoints = 2;
+  if (replacement.before.truncated()) return replaced_.clear();
+  replacement.after = run_.timeline().position();
+  // One drag of a slider replaces the run many times, but takes up one place.
+  if (replacement.continues_gesture && !replaced_.empty() &&
+      replaced_.back().after.applied == replacement.before.commands().size()) {
+    replacement.settings = std::move(replaced_.back().settings);
+    replacement.before = std::move(replaced_.back().before);
+    replacement.continues_gesture = replaced_.back().continues_gesture;
+    replaced_.pop_back();
+  }
+  if (replaced_.size() == most_runs) replaced_.erase(replaced_.begin());
+  if (replaced_.size() >= runs_with_checkpoints)
+    replaced_[replaced_.size() - runs_with_checkpoints].before.keep_first_checkpoint();
+  replaced_.push_back(std::move(replacement));
 }
 
 RunRecipe SimulationView::empty_run_with(const Model& chosen) const {
   RunRecipe next{run_.settings().for_simulation()};
-  carry_settings(run_until(run_.timeline().position()), chosen, Carry::all_settings, next.settings);
+  carry_settings(played_run(), chosen, Carry::all_settings, next.settings);
   return next;
 }
 
 // Returns the notice, which is empty if there was nothing to replay.
 std::string SimulationView::replay_with(const Model& chosen) {
   const Timeline::Position position = run_.timeline().position();
-  const RunRecipe played = run_until(position);
-  const Replacement* latest = replaced_.latest();
-  const bool follows_replay = latest && latest->is_replay && position.at >= latest->after.at &&
+  const RunRecipe played = played_run();
+  const Replacement* latest = replaced_.empty() ? nullptr : &replaced_.back();
+  const bool follows_replay = latest && latest->original && position.at >= latest->after.at &&
                               position.applied == latest->after.applied;
-  auto replacement = begin_replacement();
-  replacement->is_replay = true;
-  replacement->original = RunRecipe{follows_replay ? latest->original : played};
-  if (follows_replay) replacement->played_on = latest->played_on + position.at - latest->after.at;
+  Replacement replacement = begin_replacement();
+  replacement.original = follows_replay ? *latest->original : played;
+  if (follows_replay) replacement.played_on = latest->played_on + position.at - latest->after.at;
 
   RunRecipe next{run_.initial()};
   carry_settings(played, chosen, Carry::replaying_settings, next.settings);
-  const SkippedMoves skipped = replay_moves(run_.sim(), replacement->original, next);
+  const SkippedMoves skipped = replay_moves(run_.sim(), *replacement.original, next);
   start_instead(next, std::move(replacement));
   if (skipped.count == 0 && !has_actions(run_.model(), next.moves)) return {};
   return replay_notice(skipped);
 }
 
-void SimulationView::start_instead(RunRecipe& next, std::unique_ptr<Replacement> replacement) {
+void SimulationView::start_instead(RunRecipe& next, Replacement replacement) {
   // Once every value is back at the author's, Restore Defaults has nothing to restore.
   InitialSettings authors = run_.settings().for_simulation();
   if (spelled_out(run_.sim(), next.settings) == spelled_out(run_.sim(), authors))
     next.settings = std::move(authors);
-  const bool can_be_undone = !run_.timeline().truncated();
   tasks_.leave(false);
   run_.start(next);
-  run_.timeline().advance(replacement->played_on);
+  run_.timeline().advance(replacement.played_on);
   run_.playback().clear_stops();
-  finish_replacement(std::move(replacement), can_be_undone);
+  finish_replacement(std::move(replacement));
 }
 
 }  // namespace microsims

@@ -3,21 +3,35 @@
 // changed setting, and undo. The rules are in "Settings, Reset and Undo" in stage/README.md.
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "stage/session/active_run.hpp"
 #include "stage/session/page_state.hpp"
-#include "stage/session/replaced_runs.hpp"
 #include "stage/story/task_player.hpp"
 
 namespace microsims {
 
 /// A model that keeps results across Reset declares a button with this id. See Session::clear_run().
 inline constexpr std::string_view clear_run_command = "clear-run";
+
+/// A run that Reset, a changed setting or a move after a rewind has replaced.
+struct Replacement {
+  InitialSettings settings;
+  Timeline before;                 // as the learner left it
+  bool continues_gesture = false;  // as in TimedCommand
+  Timeline::Position after{};      // where the learner took over the new run
+
+  /// A replay keeps the moves as the learner made them, and how long earlier replays of them went on
+  /// playing. The next replay starts from these, so that changing a setting back restores a skipped move.
+  std::optional<RunRecipe> original{};
+  Milliseconds played_on = 0ms;
+};
+/// Oldest first.
+using ReplacedRuns = std::vector<Replacement>;
 
 class SimulationView {
  public:
@@ -60,14 +74,14 @@ class SimulationView {
   void show_notice(std::string_view notice);
 
  private:
-  RunRecipe run_until(Timeline::Position end) const;
-  std::unique_ptr<Replacement> begin_replacement();
-  void finish_replacement(std::unique_ptr<Replacement> replacement, bool can_be_undone);
+  RunRecipe played_run() const;
+  Replacement begin_replacement();
+  void finish_replacement(Replacement replacement);
   // `chosen` is a model that has the learner's settings.
   RunRecipe empty_run_with(const Model& chosen) const;
   std::string replay_with(const Model& chosen);
-  void start_instead(RunRecipe& next, std::unique_ptr<Replacement> replacement);
-  bool take_back_moves();
+  void start_instead(RunRecipe& next, Replacement replacement);
+  bool take_back_moves(std::size_t kept);
   bool take_back_replacement();
 
   ActiveRun& run_;

@@ -5,13 +5,6 @@
 #include <utility>
 
 namespace microsims {
-namespace {
-
-bool is_before(Timeline::Position one, Timeline::Position other) {
-  return one.at < other.at || one.applied < other.applied;
-}
-
-}  // namespace
 
 void TaskPlayer::set_hidden(bool hidden) {
   if (hidden) leave(true);
@@ -125,80 +118,25 @@ void TaskPlayer::follow_restart() {
   left_at_.reset();
 }
 
-void TaskPlayer::join(std::size_t index, const Model& initial) {
-  const tasks::Task& wanted = (*story_)[index];
-  const auto run_of = [&initial](std::string_view script) {
-    auto run = std::make_unique<Timeline>(initial.copy());
-    TaskScript{script, run->model()}.play(*run);
-    return run;
-  };
-  leave(false);
-  index_ = index;
-  auto start = run_of(wanted.start);
-  const Timeline::Position position = timeline_.position();
-  if (is_before(position, start->position())) return;
-  if (wanted.carry && !continues(*start)) {
-    // The start may have been carried over, in which case it carries over to itself.
-    const auto commands = timeline_.commands().first(start->position().applied);
-    Timeline prefix{initial.copy()};
-    for (const TimedCommand& move : commands) {
-      prefix.wait_until(move.at);
-      if (!validate_command(prefix.model(), move.command)) prefix.append(move.command);
-    }
-    prefix.wait_until(start->now());
-    if (const std::string carried = wanted.carry(prefix.model()); !carried.empty())
-      start = run_of(carried);
-  }
-  if (!continues(*start)) return;
-  open(index, marked_position(*start));
-  state_.is_answered = position != start->position();
+void TaskPlayer::join(std::size_t index, const Timeline& start) {
+  open(index, marked_position(start));
+  state_.is_answered = timeline_.position() != start.position();
   state_.is_own = !state_.is_answered;
-  if (wanted.attack && !find_attack(initial)) return leave(false);
+  if (task().attack && !find_attack()) return leave(false);
   check();
 }
 
-void TaskPlayer::find_first_verdict(const Model& initial) {
-  if (!is_in_task() || task().attack || is_only_watched() || !has_moves()) return;
-  Timeline run{initial.copy()};
-  TaskPlayer author{story_, narrator_, run, playback_, record_};
-  author.index_ = index_;
-  author.state_ = {.start = state_.start, .is_answered = true, .is_own = false};
-  for (const TimedCommand& move : timeline_.past()) {
-    const Command& command = move.command;
-    run.wait_until(move.at);
-    if (run.position().applied > state_.start.applied) author.check();
-    author.intercept(command);
-    if (author.has_played_on() || validate_command(run.model(), command)) break;
-    run.append(command);
-  }
-  state_ = std::move(author.state_);
-  check();
-}
-
-// Whether the run up to now begins with all of the other one.
-bool TaskPlayer::continues(const Timeline& other) const {
-  if (is_before(timeline_.position(), other.position())) return false;
-  return std::equal(other.commands().begin(), other.commands().end(), timeline_.commands().begin(),
-                    [](const TimedCommand& a, const TimedCommand& b) {
-                      return a.at == b.at && a.command == b.command;
-                    });
-}
-
-// A link doesn't say where its attack starts, so this looks for the point at which one leads to the
-// rest of the run. Returns false if the run has locked moves that aren't a finished attack.
-bool TaskPlayer::find_attack(const Model& initial) {
-  const auto commands = timeline_.past();
-  Timeline design{initial.copy()};
-  for (std::size_t i = 0; i < commands.size(); ++i) {
-    design.wait_until(commands[i].at);
-    if (i >= state_.start.applied && locks(commands[i].command.id)) {
-      state_.attack_start = marked_position(design);
-      TaskScript{task().attack(design.model()), design.model()}.play(design);
-      state_.attack_end = design.position();
-      return continues(design) && state_.attack_end->applied == commands.size();
-    }
-    if (validate_command(design.model(), commands[i].command)) return false;
-    design.append(commands[i].command);
+// A link doesn't say where its attack starts, which must be at its first locked move. Returns false if
+// the rest of the run isn't the finished attack.
+bool TaskPlayer::find_attack() {
+  const auto moves = timeline_.past();
+  for (std::size_t i = state_.start.applied; i < moves.size(); ++i) {
+    if (!locks(moves[i].command.id)) continue;
+    Timeline design = timeline_.copy_until({moves[i].at, i});
+    state_.attack_start = marked_position(design);
+    TaskScript{task().attack(design.model()), design.model()}.play(design);
+    state_.attack_end = design.position();
+    return design.now() <= timeline_.now() && are_same_moves(design.commands(), moves);
   }
   return true;
 }
@@ -285,11 +223,6 @@ void TaskPlayer::record_win() {
   record_.add(id, StoryRecord::Flag::done);
   record_.set_conclusion(id, state_.status.sentence);
   if (story_->is_scored(index_) && !state_.is_shown) record_.add_solution_by_hand(id);
-}
-
-void TaskPlayer::reword() {
-  state_.forget_wording(timeline_);
-  check();
 }
 
 std::vector<Text> TaskPlayer::hints() const {

@@ -8,7 +8,6 @@
 //
 // The scene never locks. The first win or loss stands until it is undone, and later moves are free play.
 
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,6 +35,7 @@ class TaskPlayer {
   struct MarkedPosition : Timeline::Position {
     std::size_t marks = 0;
   };
+  static MarkedPosition marked_position(const Timeline& timeline);
   /// Everything about an attempt that isn't in its run.
   struct State {
     MarkedPosition start{};
@@ -51,12 +51,6 @@ class TaskPlayer {
     double leftover_ms = 0;
     std::optional<MarkedPosition> attack_start{};
     std::optional<Timeline::Position> attack_end{};
-
-    /// Clears the status, so that check() writes it in the new language. It stays if the learner has
-    /// moved since, because judging the run again could change the verdict.
-    void forget_wording(const Timeline& run) {
-      if (checked_at.applied == run.position().applied || attack_start) status = {};
-    }
   };
 
   /// `story` may be null. Every argument must outlive the player.
@@ -104,11 +98,9 @@ class TaskPlayer {
 
   /// Starts a task on a new run that has its settings.
   void begin(std::size_t index, std::string_view start);
-  /// Puts a task on screen if the run is an attempt at it. `initial` is the model that the task starts
-  /// from. The attempt earns no credit if it has any moves yet.
-  void join(std::size_t index, const Model& initial);
-  /// Replays a link's moves one at a time, because free play at its end must not change the verdict.
-  void find_first_verdict(const Model& initial);
+  /// Puts a task on screen for a run that has gone through `start` already. The attempt earns no credit
+  /// if it has any moves yet.
+  void join(std::size_t index, const Timeline& start);
   /// Puts an earlier attempt back on screen, once the timeline has its run again.
   void restore(std::size_t index, State state);
   /// Carries the attempt over to a new, empty run, such as the one that an edit of a program starts.
@@ -127,11 +119,10 @@ class TaskPlayer {
   bool intercept(const Command& command);
   /// Checks the goal. Call this after each command and jump, and after time has passed.
   void check();
-  /// Call this when the language has changed.
-  void reword();
 
   const tasks::Task& task() const { return (*story_)[index_]; }
   bool is_puzzle() const { return story_->is_puzzle(index_); }
+  bool is_only_watched() const { return task().asks() && task().controls.empty(); }
   const tasks::Status& status() const { return state_.status; }
   /// Whether a puzzle is doomed(), but the learner isn't told yet. They are told once they have opened
   /// a hint, spent the budget, run out of moves or made more than any solution needs.
@@ -165,14 +156,10 @@ class TaskPlayer {
   Milliseconds skip(Milliseconds time);
 
  private:
-  static MarkedPosition marked_position(const Timeline& timeline);
-
   void open(std::size_t index, MarkedPosition start);
   bool is_decided() const;
   bool is_budget_spent() const;
-  bool continues(const Timeline& other) const;
-  bool find_attack(const Model& initial);
-  bool is_only_watched() const { return task().asks() && task().controls.empty(); }
+  bool find_attack();
   void prepare_to_fork();
   void rewind(Timeline::Position position);
   void perform(std::string_view script);

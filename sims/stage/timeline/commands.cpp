@@ -1,5 +1,7 @@
 #include "stage/timeline/commands.hpp"
 
+#include <algorithm>
+
 #include "stage/text/figures.hpp"
 #include "stage/text/sentences.hpp"
 #include "stage/texts.hpp"
@@ -33,6 +35,13 @@ std::string ranked_name(std::string_view route, int rank) {
 }
 
 }  // namespace
+
+bool are_same_moves(std::span<const TimedCommand> one, std::span<const TimedCommand> other) {
+  return std::equal(one.begin(), one.end(), other.begin(), other.end(),
+                    [](const TimedCommand& a, const TimedCommand& b) {
+                      return a.at == b.at && a.command == b.command;
+                    });
+}
 
 std::string lasting_name(const Model& model, const Message& message) {
   const std::string route = route_name(model, message);

@@ -2,6 +2,7 @@
 // Validates, describes and applies commands (model/command.hpp).
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -16,6 +17,9 @@ struct TimedCommand {
   std::string message{};           // for a fault, the lasting_name() of its message
   Milliseconds dragged_for = 0ms;  // for the last value of a slider's drag, how long ago that began
 };
+
+/// Whether both have the same commands at the same times.
+bool are_same_moves(std::span<const TimedCommand> one, std::span<const TimedCommand> other);
 
 /// A move of a link that today's model can't make. It stays with the run, so that sharing doesn't lose it.
 struct UnmadeMove {

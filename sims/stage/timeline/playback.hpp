@@ -76,8 +76,6 @@ class Playback {
   /// Call this after Timeline::restart(). Keeps the speed, any pause() in effect, and the list of
   /// moments already shown.
   void after_restart();
-  /// Call this after Timeline::rebuild().
-  void after_rebuild() { pacer_.reset(); }
   /// Call this after Undo. If it has returned to a moment or to review()'s pause, the clock stops there again.
   void after_undo();
   /// Lifts a user's pause, and lets each moment stop the clock again.

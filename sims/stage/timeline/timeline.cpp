@@ -119,48 +119,52 @@ void Timeline::go_to(Position position) {
 
 void Timeline::swap_runs() {
   if (!other_run_) return;
-  exchange_runs();
+  move_to(end());
+  auto other = std::move(other_run_);
+  exchange(*other);
+  other_run_ = std::move(other);
   if (on_jump) on_jump();
 }
 
 void Timeline::restart(std::unique_ptr<Model> initial) {
-  model_ = std::move(initial);
-  commands_.clear();
-  unmade_.clear();
-  applied_count_ = 0;
-  beginning_ = end_ = 0ms;
-  truncated_ = false;
-  end_model_.reset();
-  other_run_.reset();
-  checkpoints_.clear();
+  Timeline fresh{std::move(initial)};
+  exchange(fresh);
 }
 
-void Timeline::rebuild(std::unique_ptr<Model> initial) {
-  const Position current = position();
-  checkpoint_if_due();
-  if (!truncated_) checkpoints_.front().model = std::move(initial);
-  const auto replay_all = [this] {
-    checkpoints_.erase(checkpoints_.begin() + 1, checkpoints_.end());
-    model_ = checkpoints_.front().model->copy();
-    applied_count_ = 0;
-    end_model_.reset();
-    move_to(end());
-  };
-  if (other_run_) {
-    exchange_runs();
-    replay_all();
-    exchange_runs();
-  }
-  replay_all();
-  move_to(current);
+Timeline Timeline::copy() const {
+  Timeline twin = copy_with(model_->copy(), applied_count_);
+  if (end_model_) twin.end_model_ = end_model_->copy();
+  return twin;
+}
+
+Timeline Timeline::copy_until(Position position) const {
+  Timeline shorter = copy();
+  shorter.move_to(position);
+  shorter.discard_future();
+  return shorter;
+}
+
+// `model` is the state after that many commands.
+Timeline Timeline::copy_with(std::unique_ptr<Model> model, std::size_t applied) const {
+  Timeline twin{std::move(model)};
+  twin.commands_ = commands_;
+  twin.unmade_ = unmade_;
+  twin.applied_count_ = applied;
+  twin.beginning_ = beginning_;
+  twin.end_ = end_;
+  twin.truncated_ = truncated_;
+  twin.checkpoints_ = checkpoints_;
+  twin.checkpoint_interval_ = checkpoint_interval_;
+  twin.commands_per_checkpoint_ = commands_per_checkpoint_;
+  return twin;
 }
 
 void Timeline::apply_next_command() {
   apply_command(*model_, commands_[applied_count_++].command);
 }
 
-// Advances the model to `at` in slices, taking checkpoints along the way. This also rebuilds the
-// checkpoints after exchange_runs(), which keeps only the first.
+// Advances the model to `at` in slices, taking checkpoints along the way. This also rebuilds them
+// after keep_first_checkpoint().
 void Timeline::run_until(Milliseconds at) {
   while (now() < at) {
     model_->wait(std::min(at - now(), checkpoint_interval_));
@@ -199,8 +203,7 @@ void Timeline::move_to(Position position) {
 // Ends the run at the current position, and keeps the longer version as the other run.
 void Timeline::fork() {
   if (at_end()) return;
-  other_run_ =
-      std::make_unique<OtherRun>(OtherRun{commands_, unmade_, end_, std::move(end_model_)});
+  other_run_ = std::make_unique<Timeline>(copy_with(std::move(end_model_), commands_.size()));
   discard_future();
 }
 
@@ -213,18 +216,6 @@ void Timeline::discard_future() {
                                    checkpoints_.back().model->now() > now())) {
     checkpoints_.pop_back();
   }
-}
-
-// Like swap_runs(), but doesn't call on_jump. The other run must exist.
-void Timeline::exchange_runs() {
-  move_to(end());
-  std::swap(model_, other_run_->end_model);
-  std::swap(commands_, other_run_->commands);
-  std::swap(unmade_, other_run_->unmade);
-  std::swap(end_, other_run_->end);
-  applied_count_ = commands_.size();
-  // Only the first checkpoint is sure to belong to both runs.
-  checkpoints_.erase(checkpoints_.begin() + 1, checkpoints_.end());
 }
 
 void Timeline::checkpoint_if_due() {

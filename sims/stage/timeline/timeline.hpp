@@ -10,6 +10,7 @@
 //
 // A timeline knows nothing about the wall clock or the page.
 
+#include <algorithm>
 #include <cstddef>
 #include <memory>
 #include <span>
@@ -32,6 +33,9 @@ class Timeline {
     std::size_t applied = 0;  // how many commands of the log come before this position
 
     bool operator==(const Position&) const = default;
+    friend bool is_before(Position one, Position other) {
+      return one.at < other.at || one.applied < other.applied;
+    }
   };
 
   explicit Timeline(std::unique_ptr<Model> initial) : model_(std::move(initial)) {}
@@ -95,7 +99,7 @@ class Timeline {
   void go_to(Position position);
 
   /// The final state of the run that the latest fork abandoned, or null.
-  const Model* other_run() const { return other_run_ ? other_run_->end_model.get() : nullptr; }
+  const Model* other_run() const { return other_run_ ? &other_run_->model() : nullptr; }
   /// Switches to the end of the other run. The current run becomes the other one.
   void swap_runs();
 
@@ -108,28 +112,29 @@ class Timeline {
   }
   /// Call this after changing the initial model's settings directly, before the first command.
   void discard_checkpoints() { checkpoints_.clear(); }
-  /// Replays both runs on a new initial model and returns to the current position. A truncated run is
-  /// replayed from its first checkpoint instead. Replaces the model object, but doesn't call on_jump.
-  void rebuild(std::unique_ptr<Model> initial);
+
+  // Copies share their checkpoints with the original. They have no other run, and no on_jump.
+
+  Timeline copy() const;
+  /// A copy that ends at this position. If the next command came sooner, the copy waits without it.
+  Timeline copy_until(Position position) const;
+  /// Frees all checkpoints but the first, so the next rewind has to replay the run from there.
+  void keep_first_checkpoint() {
+    checkpoints_.resize(std::min<std::size_t>(checkpoints_.size(), 1));
+  }
 
  private:
   struct Checkpoint {
-    std::size_t applied;  // how many commands of the log this model has applied
-    std::unique_ptr<Model> model;
-  };
-  struct OtherRun {
-    std::vector<TimedCommand> commands;
-    std::vector<UnmadeMove> unmade;
-    Milliseconds end;
-    std::unique_ptr<Model> end_model;
+    std::size_t applied = 0;  // how many commands of the log this model has applied
+    std::shared_ptr<const Model> model;
   };
 
+  Timeline copy_with(std::unique_ptr<Model> model, std::size_t applied) const;
   void apply_next_command();
   void run_until(Milliseconds at);
   void move_to(Position position);
   void fork();
   void discard_future();
-  void exchange_runs();
   void checkpoint_if_due();
   void add_checkpoint();
   void truncate();
@@ -140,8 +145,8 @@ class Timeline {
   std::size_t applied_count_ = 0;
   Milliseconds beginning_ = 0ms, end_ = 0ms;
   bool truncated_ = false;
-  std::unique_ptr<Model> end_model_;  // the model at end(), while the position is earlier
-  std::unique_ptr<OtherRun> other_run_;
+  std::unique_ptr<Model> end_model_;     // the model at end(), while the position is earlier
+  std::unique_ptr<Timeline> other_run_;  // at its end
 
   std::vector<Checkpoint> checkpoints_;  // in order; the first is at beginning()
   // A new checkpoint is due after this much time or this many commands.

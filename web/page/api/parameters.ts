@@ -52,7 +52,7 @@ type WarningKey =
   | 'ignored';
 
 /** Write a Node's editor, which alone can decode the `program` parameter. */
-interface ProgramReader {
+export interface ProgramReader {
   readProgram(packed: string): { text: string; isOwn: boolean } | { error: string };
 }
 
@@ -143,7 +143,14 @@ export class Parameters {
   }
 
   /** Starts the sim in the state that the URL asks for. */
-  openIn(engine: Engine, editor?: ProgramReader): void {
+  openIn(engine: Engine): void {
+    this.beginOpening(engine);
+    while (engine.continueOpening() < 1);
+    this.finishOpening(engine, true);
+  }
+
+  /** openIn() in pieces, for a caller that plays the run itself (opening.ts). */
+  beginOpening(engine: Engine, editor?: ProgramReader): void {
     let query = queryForEngine(this.search);
     let trustsProgram = false;
     const packed = this.urlParams.get('program');
@@ -157,10 +164,12 @@ export class Parameters {
         trustsProgram = program.isOwn;
       }
     }
-    this.noteResult(JSON.parse(engine.openPage(query, trustsProgram)) as OpenedUrl);
+    engine.beginOpening(query, trustsProgram);
   }
 
-  private noteResult({ query, settings, unmadeMoves, warnings }: OpenedUrl): void {
+  finishOpening(engine: Engine, isWhole: boolean): void {
+    const { query, settings, unmadeMoves, warnings } = JSON.parse(engine.finishOpening()) as OpenedUrl;
+    if (!isWhole) this.pendingWarnings.unshift((say) => say('link_stopped'));
     this.unmadeMoves = [...new Set(unmadeMoves)];
     this.search = query;
     this.urlParams = new URLSearchParams(query);

@@ -8,6 +8,9 @@ namespace microsims {
 class Counter : public ModelOf<Counter> {
  public:
   explicit Counter(std::uint64_t) { declare(); }
+  /// By all counters together, as a measure of work.
+  static inline Milliseconds simulated = 0ms;
+
   Milliseconds busy_for() const override { return on_ ? 1000ms - time_ % 1000 : 0ms; }
   void state(Json& json) const override {
     json.member("time", in_milliseconds(time_));
@@ -23,6 +26,7 @@ class Counter : public ModelOf<Counter> {
     controls_.button("double", "Double", [this] { sum_ *= 2; });
   }
   void simulate(Milliseconds time) override {
+    simulated += time;
     time_ += time;
     if (time_ % 1000 == 0ms)
       record_.mark(now() + time, MarkKind::settled, "second", "A second is over");

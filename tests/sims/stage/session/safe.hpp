@@ -10,6 +10,8 @@ class Safe : public ModelOf<Safe> {
   explicit Safe(std::uint64_t /*seed*/) { declare(); }
 
   int dial = 0, locks = 1;
+  /// By all safes together, as a measure of work.
+  static inline Milliseconds simulated = 0ms;
 
   Milliseconds busy_for() const override { return left_; }
   void state(Json& json) const override {
@@ -27,6 +29,7 @@ class Safe : public ModelOf<Safe> {
     controls_.button("knock", "Knock", [] {});
   }
   void simulate(Milliseconds time) override {
+    simulated += time;
     left_ -= time;
     const bool opens = dial == 7 && locks < 3;
     if (left_ == 0ms) record_.mark(now() + time, MarkKind::act, opens ? "opened" : "stuck", "Door");

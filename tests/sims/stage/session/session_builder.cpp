@@ -4,6 +4,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "counter.hpp"
 #include "safe.hpp"
 
 using namespace microsims;
@@ -77,4 +78,76 @@ TEST_CASE("Only a page applies the parameters that arrange a page", "[session]")
   CHECK(SafeUrl{"progress=" + progress}.task() == "defend");
   CHECK(SafeUrl{"progress=" + progress, {}}.task() == "open");
   CHECK(SafeUrl{"do=pull@0&at=2&play=1", {}}.session.timeline().now() == 2000ms);
+}
+
+TEST_CASE("A puzzle's link is simulated once, and its first verdict stands", "[session]") {
+  Safe::simulated = 0ms;
+  // The second and third pulls are over the budget.
+  SafeUrl url{"task=crack&do=dial=7@0,pull@0,pull@2,pull@4&at=6"};
+  CHECK(url.session.tasks().screen() == SafeScreen::result);
+  CHECK(url.session.tasks().has_played_on());
+  CHECK(Safe::simulated == 3s);
+
+  // A page that has stepped through the attempt loads the task again.
+  url.session.timeline().go_to({});
+  url.session.timeline().go_to(url.session.timeline().end());
+  REQUIRE_FALSE(url.session.navigator().load_task("crack"));
+  CHECK(url.session.tasks().screen() == SafeScreen::result);
+  CHECK(Safe::simulated == 3s);
+}
+
+TEST_CASE("Moves after the time that a link shows aren't judged", "[session]") {
+  const SafeUrl url{"task=crack&do=dial=7@0,pull@0,pull@2,pull@4&at=0.5"};
+  CHECK(url.session.tasks().screen() == SafeScreen::task);
+  CHECK_FALSE(url.session.tasks().has_played_on());
+}
+
+TEST_CASE("A link opens in slices of a second or a move, and can be stopped", "[session]") {
+  const Sim sim = play::sim_of_model<Counter>("counter");
+  Session session{sim, 1};
+  SessionBuilder builder{session};
+  Counter::simulated = 0ms;
+  builder.begin("do=double@0,double@0,double@30,on=false@60&at=86400", {.is_page = true});
+  const auto work = [&] {
+    return Counter::simulated + 1s * static_cast<int>(session.timeline().commands().size());
+  };
+  CHECK(work() == 0ms);
+
+  SECTION("To the end") {
+    int slices = 0;
+    for (Milliseconds before = 0ms; builder.play_slice(); before = work(), ++slices) {
+      CHECK(work() - before <= 1s);
+      CHECK(builder.progress() < 1);
+    }
+    CHECK(slices == 60 + 4 + 1);  // all of the idle time is one slice
+    CHECK(builder.finish().warnings.empty());
+    CHECK(session.timeline().position() == Timeline::Position{24h, 4});
+  }
+  SECTION("Stopped") {
+    for (int slice = 0; slice < 12; ++slice) REQUIRE(builder.play_slice());
+    CHECK(builder.finish().warnings.empty());
+    CHECK(session.timeline().end() == Timeline::Position{10s, 2});
+    CHECK(session.playback().paused());
+    play::press(session, "double");
+    CHECK(session.find("add")->number() == 8);
+  }
+}
+
+TEST_CASE("Undo brings back a long run without replaying it", "[session]") {
+  const Sim sim = play::sim_of_model<Counter>("counter");
+  const auto session = play::open(sim, "do=double@0,double@300,double@600&at=601");
+  SECTION("After Reset") {
+    session->clear_run();
+  }
+  SECTION("After a move in the past") {
+    REQUIRE_FALSE(session->seek(0));
+    play::press(*session, "double");
+  }
+  Counter::simulated = 0ms;
+  session->simulation().undo();
+  CHECK(session->timeline().end() == Timeline::Position{601s, 3});
+  CHECK(Counter::simulated == 0ms);
+  session->simulation().undo();
+  CHECK(session->timeline().end() == Timeline::Position{600s, 2});
+  CHECK(Counter::simulated <= 32s);  // from the last checkpoint
 }

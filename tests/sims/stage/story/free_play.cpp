@@ -56,7 +56,6 @@ TEST_CASE("Meeting the goal in free play earns nothing, even after Undo or a see
   const TaskPlayer& player = session.tasks();
   session.navigator().act_in_task(&TaskPlayer::undo);
   REQUIRE(player.task().goal(player.attempt(), session.model()).kind == tasks::Status::Kind::won);
-  session.retranslate();
   const Timeline::Position end = session.timeline().position();
   for (const auto position : {Timeline::Position{}, end}) {
     session.timeline().go_to(position);

@@ -67,38 +67,32 @@ TEST_CASE("A missing value or fact is an error that names it", "[wording]") {
                     "there is no fact 'lost'; there are: sent");
 }
 
-TEST_CASE("Other words in the middle of a run change nothing else", "[all-sims][wording]") {
-  for (const Sim* sim : tested_sims()) {
-    INFO(sim->id);
+TEST_CASE("Other words change nothing else in a run", "[all-sims][wording]") {
+  const auto play_at_random = [](Session& session) {
     distributed::Generator rng{3};
-    Session session{*sim, 1};
     for (int step = 1; step <= 16; ++step) {
       play::use_any(session, rng);
       (void)session.advance(1.5);
-      if (step % 8 == 0)
-        session.timeline().go_to(
-            session.timeline().previous_stop());  // forks, then ends before the end of the run
+      // Forks, then ends before the end of the run.
+      if (step % 8 == 0) session.timeline().go_to(session.timeline().previous_stop());
     }
-    const auto all_text = [&] {
-      const Model* other = session.timeline().other_run();
-      return phrase({play::all_of(play::narrated(session)),
-                     other ? play::all_of({session.narrator(), *other}) : "",
-                     session.timeline().end().at.count(),
-                     session.playback().paused() ? " paused" : ""});
-    };
-    const std::string english = all_text();
-    {
-      const play::ShowKeys keys{*sim};
-      session.retranslate();
-      // A value that contains a key counts as text, so its digits aren't grouped.
-      const auto without_commas = [](std::string text) { return std::erase(text, ','), text; };
-      CHECK(without_commas(without_keys(all_text())) == without_commas(english));
-      for (const Control* each : session.controls())
-        CHECK(each->label != without_keys(each->label));
-      for (const Mark& mark : session.timeline().record().marks())
-        CHECK(mark.words != without_keys(mark.words));
-    }
-    session.retranslate();
-    CHECK(all_text() == english);
+    const Model* other = session.timeline().other_run();
+    return phrase({play::all_of(play::narrated(session)),
+                   other ? play::all_of({session.narrator(), *other}) : "",
+                   session.timeline().end().at.count(),
+                   session.playback().paused() ? " paused" : ""});
+  };
+  // A value that contains a key counts as text, so its digits aren't grouped.
+  const auto without_commas = [](std::string text) { return std::erase(text, ','), text; };
+  for (const Sim* sim : tested_sims()) {
+    INFO(sim->id);
+    Session in_english{*sim, 1};
+    const std::string english = play_at_random(in_english);
+    const play::ShowKeys keys{*sim};
+    Session session{*sim, 1};
+    CHECK(without_commas(without_keys(play_at_random(session))) == without_commas(english));
+    for (const Control* each : session.controls()) CHECK(each->label != without_keys(each->label));
+    for (const Mark& mark : session.timeline().record().marks())
+      CHECK(mark.words != without_keys(mark.words));
   }
 }

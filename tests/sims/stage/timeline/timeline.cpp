@@ -63,18 +63,36 @@ TEST_CASE("advance() stops where the model is idle, and wait_until() doesn't", "
   CHECK(timeline.end() == Timeline::Position{2000ms, 1});
 }
 
-TEST_CASE("rebuild() replays both runs on the new model and keeps the position", "[timeline]") {
+TEST_CASE("A copy keeps the position, and goes its own way", "[timeline]") {
   Timeline timeline = doubled_twice();
   timeline.go_to(timeline.position_at(2000ms));
-  timeline.wait_until(3000ms);
-  timeline.go_to(timeline.position_at(1700ms));
+  Timeline copy = timeline.copy();
+  const Timeline waited = timeline.copy_until({3000ms, 1});
+  timeline.append({"add", 9.0});
 
-  auto initial = std::make_unique<Counter>(1);
-  REQUIRE_FALSE(initial->controls().set("add", 5.0));
-  timeline.rebuild(std::move(initial));
-  CHECK(timeline.position() == Timeline::Position{1700ms, 1});
-  CHECK(timeline.end() == Timeline::Position{3000ms, 1});
-  CHECK(sum_of(timeline.model()) == 10);
-  REQUIRE(timeline.other_run());
-  CHECK(sum_of(*timeline.other_run()) == 20);
+  CHECK(copy.position() == Timeline::Position{2000ms, 1});
+  copy.go_to(copy.position_at(3000ms));
+  CHECK(sum_of(copy.model()) == 4);
+  CHECK(waited.end() == Timeline::Position{3000ms, 1});
+  CHECK(sum_of(waited.model()) == 2);
+}
+
+TEST_CASE("A jump in a long run starts from a checkpoint, even in the other run", "[timeline]") {
+  Timeline timeline{std::make_unique<Counter>(1)};
+  for (int move = 0; move < 500; ++move) {
+    timeline.append({"add", 1.0 * move});
+    timeline.advance(3s);
+  }
+  SECTION("As played") {}
+  SECTION("After a fork and a swap") {
+    timeline.go_to(timeline.position_at(1s));
+    timeline.append({"double", std::nullopt});
+    timeline.swap_runs();
+  }
+  for (Milliseconds at = 1499s; at > 0s; at -= 7s) {
+    Counter::simulated = 0ms;
+    timeline.go_to(timeline.position_at(at));
+    CHECK(sum_of(timeline.model()) == static_cast<double>(at / 3s));
+    CHECK(Counter::simulated <= 64s);
+  }
 }
