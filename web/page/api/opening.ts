@@ -19,8 +19,13 @@ function nextTask(): Promise<unknown> {
 export async function openUrl(parameters: Parameters, engine: Engine, editor?: ProgramReader): Promise<void> {
   let isStopped = false;
   const bar = element('progress', { ariaLabel: sayWarning('link_progress') });
-  const stop = element('button', { type: 'button', onclick: () => (isStopped = true) }, sayWarning('link_stop'));
-  stop.style.pointerEvents = 'auto'; // the loading message lets clicks through
+  const stop = element(
+    'button',
+    { type: 'button', className: 'plain', onclick: () => (isStopped = true) },
+    sayWarning('link_stop'),
+  );
+  const words = element('p', {}, sayWarning('link_progress'));
+  const notice = element('div', { className: 'notice' }, element('div', {}, words, bar), stop);
 
   parameters.beginOpening(engine, editor);
   const begun = performance.now();
@@ -28,10 +33,13 @@ export async function openUrl(parameters: Parameters, engine: Engine, editor?: P
   for (let progress = 0; progress < 1 && !isStopped; progress = engine.continueOpening()) {
     if (performance.now() - resumed < SLICE_MS) continue;
     bar.value = progress;
-    if (!bar.isConnected && performance.now() - begun > QUIET_MS)
-      requireElement('.loading').replaceChildren(sayWarning('link_progress'), element('br'), bar, element('br'), stop);
+    if (!notice.isConnected && performance.now() - begun > QUIET_MS) {
+      document.querySelector('.loading')?.remove();
+      requireElement('.notices').prepend(notice);
+    }
     await nextTask();
     resumed = performance.now();
   }
+  notice.remove();
   parameters.finishOpening(engine, !isStopped);
 }
