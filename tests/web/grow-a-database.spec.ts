@@ -1,8 +1,9 @@
 // Grow a Database: the game, played on its page.
 
 import { expect, test } from './shared-tab';
-import { advance, button, described, settle, simPage, tabTo } from './sim';
+import { advance, button, commands, described, settle, simPage, tabTo, untilReady } from './sim';
 import texts from '../../sims/grow_a_database/texts.json';
+import warnings from '../../web/page/api/warnings.texts.json';
 
 interface State {
   load: { requests: number; writeShare: number; rows: number };
@@ -53,4 +54,18 @@ test('it works by keyboard, and the clock stops after a measurement', async ({ p
   await expect.poll(() => page.evaluate(() => microsim.now), { timeout: 15_000 }).toBe(3);
   await settle(page);
   expect(await described(page)).toContain(texts.all_kept);
+});
+
+test('a long link shows its progress, and Stop leaves a sim that can be played', async ({ page }) => {
+  const moves = [...Array(7).fill('grow@0'), ...Array.from({ length: 390 }, (_, i) => `toggle-index@${3 * i}`)];
+  await page.goto(`/sims/grow-a-database/main.html#by-itself=false&seed=1&do=${moves}`);
+  await expect(page.getByRole('progressbar', { name: warnings.link_progress })).toBeVisible();
+  await button(page, warnings.link_stop).click();
+  await untilReady(page);
+  await expect(page.locator('.notice')).toContainText(warnings.link_stopped);
+  const made = await commands(page);
+  expect(made).toBeGreaterThan(7);
+  expect(made).toBeLessThan(moves.length);
+  await page.evaluate(() => microsim.press('toggle-cache'));
+  expect(await commands(page)).toBe(made + 1);
 });

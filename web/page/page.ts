@@ -24,6 +24,7 @@ import { noticeMissingFiles, showFailure } from './failure';
 import { listenToHost, notifyWatcher } from './api/messages';
 import { meta, instanceName } from '../module/meta';
 import { showNotice } from './notice';
+import { openUrl } from './api/opening';
 import { Parameters } from './api/parameters';
 import { simSummary } from './lesson';
 import { showTranslationProblems } from './translation-problems';
@@ -102,7 +103,7 @@ async function startSim(): Promise<void> {
   const hasEnglishScene = !screen.unavailable && !screen.canSpell(locale());
   if (hasEnglishScene) await translateStoryOnly(engine);
   const wasTranslationRejected = !hasEnglishScene && translate(engine);
-  parameters.openIn(engine, workbench);
+  await openUrl(parameters, engine, workbench);
   api.attach(engine, () => onCommand());
 
   if (screen.unavailable) startTextOnly(engine, screen.unavailable);

@@ -149,6 +149,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   }
 
   Milliseconds busy_for() const override { return ends_ - passed_; }
+  bool is_slow_to_simulate() const override { return true; }
   /// Whether present() is out of date.
   bool measuring() const { return moving() && ends_ == measured; }
   /// Whether the measurement has run long enough to show.

@@ -138,6 +138,7 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   Milliseconds busy_for() const override {
     return std::chrono::floor<Milliseconds>(Microseconds{test_.left()});
   }
+  bool is_slow_to_simulate() const override { return true; }
   void state(Json& json) const override;
   double time_scale() const override;
 

@@ -73,6 +73,10 @@ class Model {
   /// Whether the model is active, so that advancing time can change its state.
   bool moving() const { return busy_for() > 0ms; }
 
+  /// Whether a second of the run can take milliseconds to simulate. The timeline then keeps more
+  /// checkpoints, so that a jump in a long run doesn't freeze the page.
+  virtual bool is_slow_to_simulate() const { return false; }
+
   /// Writes the members of the object that microsim.state() returns for this sim.
   virtual void state(Json& json) const = 0;
 

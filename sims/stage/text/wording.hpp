@@ -1,5 +1,5 @@
 #pragma once
-// A translation table that replaces a sim's English strings, even while the sim is running.
+// A translation table that replaces a sim's English strings.
 //
 //   StringTable german{sim.texts()};
 //   german.set("@plural", "i = 1 and v = 0");            // see plural.hpp
@@ -8,7 +8,7 @@
 //   german.set("term.virtual_node.means", "Eine von mehreren Stellen auf dem Ring …");
 //   german.set("up_of", "Von {all} Knoten {up|läuft|laufen} {up}");
 //   set_string_table(&german);
-//   session.retranslate();
+//   Session session{sim, seed};
 //
 // The keys are those in the sim's texts.json, plus those in stage/texts.json prefixed with
 // "stage.". Strings missing from the table stay in English.

@@ -6,11 +6,16 @@
 namespace microsims {
 namespace {
 
-// The limit on checkpoints, which bounds memory. Reaching it drops every other checkpoint and
-// doubles the spacing between them, both in time and in commands.
-constexpr std::size_t max_checkpoints = 32;
 constexpr Milliseconds initial_checkpoint_interval = 1000ms;
 constexpr std::size_t initial_commands_per_checkpoint = 8;
+
+// The limit on checkpoints, which bounds memory. Reaching it drops every other checkpoint and
+// doubles the spacing between them, both in time and in commands.
+std::size_t max_checkpoints(const Model& model) {
+  constexpr std::size_t usual = 32, most = 512;
+  if (!model.is_slow_to_simulate()) return usual;
+  return std::clamp(static_cast<std::size_t>(model.now() / 2s), usual, most);
+}
 
 }  // namespace
 
@@ -230,7 +235,7 @@ void Timeline::checkpoint_if_due() {
 }
 
 void Timeline::add_checkpoint() {
-  if (checkpoints_.size() == max_checkpoints) {
+  if (checkpoints_.size() >= max_checkpoints(*model_)) {
     std::vector<Checkpoint> kept;
     for (std::size_t i = 0; i < checkpoints_.size(); i += 2) {
       kept.push_back(std::move(checkpoints_[i]));

@@ -143,8 +143,8 @@ export class Parameters {
   }
 
   /** Starts the sim in the state that the URL asks for. */
-  openIn(engine: Engine, editor?: ProgramReader): void {
-    this.beginOpening(engine, editor);
+  openIn(engine: Engine): void {
+    this.beginOpening(engine);
     while (engine.continueOpening() < 1);
     this.finishOpening(engine, true);
   }

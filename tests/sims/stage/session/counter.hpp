@@ -12,6 +12,7 @@ class Counter : public ModelOf<Counter> {
   static inline Milliseconds simulated = 0ms;
 
   Milliseconds busy_for() const override { return on_ ? 1000ms - time_ % 1000 : 0ms; }
+  bool is_slow_to_simulate() const override { return true; }
   void state(Json& json) const override {
     json.member("time", in_milliseconds(time_));
     json.member("sum", sum_);

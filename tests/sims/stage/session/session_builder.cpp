@@ -149,5 +149,5 @@ TEST_CASE("Undo brings back a long run without replaying it", "[session]") {
   CHECK(Counter::simulated == 0ms);
   session->simulation().undo();
   CHECK(session->timeline().end() == Timeline::Position{600s, 2});
-  CHECK(Counter::simulated <= 32s);  // from the last checkpoint
+  CHECK(Counter::simulated <= 4s);  // from the last checkpoint
 }

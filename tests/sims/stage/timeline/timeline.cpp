@@ -77,7 +77,7 @@ TEST_CASE("A copy keeps the position, and goes its own way", "[timeline]") {
   CHECK(sum_of(waited.model()) == 2);
 }
 
-TEST_CASE("A jump in a long run starts from a checkpoint, even in the other run", "[timeline]") {
+TEST_CASE("A jump in a long run replays only a few seconds, even in the other run", "[timeline]") {
   Timeline timeline{std::make_unique<Counter>(1)};
   for (int move = 0; move < 500; ++move) {
     timeline.append({"add", 1.0 * move});
@@ -93,6 +93,6 @@ TEST_CASE("A jump in a long run starts from a checkpoint, even in the other run"
     Counter::simulated = 0ms;
     timeline.go_to(timeline.position_at(at));
     CHECK(sum_of(timeline.model()) == static_cast<double>(at / 3s));
-    CHECK(Counter::simulated <= 64s);
+    CHECK(Counter::simulated <= 4s);
   }
 }
