@@ -107,9 +107,27 @@ std::uint32_t TwoSites::value_of(std::uint32_t version) const {
   return version == 0 ? 0 : static_cast<std::uint32_t>(cluster_.writes()[version - 1].value);
 }
 
+bool TwoSites::has_failed(std::uint32_t version) const {
+  return version > 0 && write_of(version).outcome == SiteRequest::error;
+}
+
 TwoSites::Both TwoSites::both(std::uint32_t value) const {
   const auto found = both_.find(value);
   return found == both_.end() ? Both{} : found->second;
+}
+
+std::int64_t TwoSites::withdrawn(std::initializer_list<std::uint32_t> values) const {
+  std::vector<bool> is_included(written_ + std::size_t{1});
+  for (const std::uint32_t value : values) is_included.at(value) = true;
+  std::int64_t total = 0;
+  // A write follows only earlier versions, so one pass from the newest finds them all.
+  for (auto origin = origins_.rbegin(); origin != origins_.rend(); ++origin) {
+    const SiteRequest& write = requests_[origin->request];
+    if (!is_included[write.value]) continue;
+    total += write.withdrawal.amount;
+    is_included[write.follows] = is_included[both(write.value).older] = true;
+  }
+  return total;
 }
 
 std::array<std::uint32_t, 2> TwoSites::included_in(std::uint32_t version) const {
@@ -127,8 +145,7 @@ bool TwoSites::covers(std::uint32_t version, std::uint32_t other) const {
 std::uint32_t TwoSites::last_majority_write(std::uint32_t at_least) const {
   auto version = static_cast<std::uint32_t>(origins_.size());
   for (; version > at_least; --version) {
-    const SiteRequest& write = requests_[origins_[version - 1].request];
-    if (!write.alone && write.outcome != SiteRequest::error) break;
+    if (!write_of(version).alone && !has_failed(version)) break;
   }
   return version;
 }
@@ -165,12 +182,16 @@ TwoSites::Round TwoSites::begun(std::uint32_t client, bool writes, Needs needs) 
   return {requests_.size() - 1, needs, rules_.otherwise};
 }
 
-std::size_t TwoSites::request(std::uint32_t client, bool writes) {
+std::size_t TwoSites::withdraw(std::uint32_t client, const SiteWithdrawal& withdrawal) {
+  if (withdrawal.from > written_) throw_out_of_range("TwoSites: that value hasn't been written");
+  return request(client, true, withdrawal);
+}
+
+std::size_t TwoSites::request(std::uint32_t client, bool writes, const SiteWithdrawal& withdrawal) {
   check_site(client);
   Round round = begun(client, writes, writes ? rules_.writes : rules_.reads);
-  if (writes && round.needs == Needs::site) {
-    store(round, seen_[client]);
-  } else {
+  requests_.back().withdrawal = withdrawal;
+  if (round.needs == Needs::majority || !try_store(round, seen_[client])) {
     ask(round);
     round.expected = cluster_.reads().back().expected;
   }
@@ -194,7 +215,7 @@ void TwoSites::store(Round& round, std::uint32_t before, std::uint32_t also) {
   SiteRequest& request = requests_[round.request];
   const std::size_t quorum = round.needs == Needs::majority ? majority : 1;
   request.version = round.number = cluster_.write(request.value, {request.client, quorum});
-  request.follows = value_of(before);
+  request.follows = request.withdrawal.from.value_or(value_of(before));
   std::array<std::uint32_t, 2> includes = included_in(before);
   for (const std::uint32_t client : {0u, 1u}) {
     includes[client] = std::max(includes[client], included_in(also)[client]);
@@ -207,32 +228,57 @@ void TwoSites::store(Round& round, std::uint32_t before, std::uint32_t also) {
   round.until = now() + patience();
 }
 
+// Returns false for a read, and for a withdrawal that would exceed its limit.
+bool TwoSites::try_store(Round& round, std::uint32_t before) {
+  const SiteRequest& request = requests_[round.request];
+  const auto& [amount, limit, from] = request.withdrawal;
+  if (!request.writes) return false;
+  if (amount > 0 && !from && withdrawn({value_of(before)}) + amount > limit) return false;
+  store(round, before);
+  return true;
+}
+
 void TwoSites::again(Round& round) {
   if (!round.stores) return ask(round);
   cluster_.repeat(round.number);
   round.until = now() + patience();
 }
 
+// Ends the query phase. Returns whether it has given the request its result.
+bool TwoSites::take_answers(Round& round) {
+  SiteRequest& request = requests_[round.request];
+  const ReadRecord& read = cluster_.reads()[round.number - 1];
+  const bool is_local = round.needs == Needs::site;
+  const std::uint32_t newest = is_local ? seen_[request.client] : last_majority_write(read.version);
+  if (try_store(round, newest)) return false;
+  if (!is_local && newest != read.version && (request.writes || has_failed(read.version))) {
+    // A write in flight decides the result. It may fail and leave the money, or replace a failed write.
+    const SiteRequest& write = write_of(newest);
+    if (write.overdue && !reaches_majority(write.client)) {
+      round.until = never;  // until the network changes
+    } else {
+      ask(round);
+    }
+    return false;
+  }
+  if (!is_local && read.holders < majority) {
+    ask(round);  // read repair has updated the stale nodes meanwhile
+    return false;
+  }
+  request.version = request.writes ? newest : read.version;
+  request.value = value_of(request.version);
+  request.writes = false;
+  if (request.version < round.expected) request.missed = value_of(round.expected);
+  return true;
+}
+
 // Takes the next step if enough nodes have answered. Returns whether the request has ended.
 bool TwoSites::go_on(Round& round) {
-  SiteRequest& request = requests_[round.request];
   if (round.stores) {
     const std::size_t needed = round.needs == Needs::majority ? majority : 1;
     if (cluster_.acknowledged_by(round.number).size() < needed) return false;
-  } else {
-    const ReadRecord& read = cluster_.reads()[round.number - 1];
-    if (!read.done()) return false;
-    if (request.writes) {
-      store(round, last_majority_write(read.version));
-      return false;
-    }
-    if (round.needs == Needs::majority && read.holders < majority) {
-      ask(round);  // read repair has updated the stale nodes meanwhile
-      return false;
-    }
-    request.value = static_cast<std::uint32_t>(read.value);
-    request.version = read.version;
-    if (read.version < round.expected) request.missed = value_of(round.expected);
+  } else if (!cluster_.reads()[round.number - 1].done() || !take_answers(round)) {
+    return false;
   }
   end(round, SiteRequest::ok);
   return true;
@@ -249,7 +295,7 @@ bool TwoSites::time_out(Round& round) {
     round.needs = Needs::site;
     request.alone = true;
     if (round.stores && go_on(round)) return true;  // some node has it
-    request.writes && !round.stores ? store(round, seen_[request.client]) : again(round);
+    if (round.stores || !try_store(round, seen_[request.client])) again(round);
     return false;
   }
   if (round.needs == Needs::majority && !request.overdue) {
@@ -370,8 +416,7 @@ void TwoSites::note_site(std::uint32_t site) {
   if (after <= before) return;
   seen_[site] = after;
   if (covers(after, before)) return;
-  const SiteRequest &older = requests_[origins_[before - 1].request],
-                    &newer = requests_[origins_[after - 1].request];
+  const SiteRequest &older = write_of(before), &newer = write_of(after);
   // Nothing is lost if the old write has failed, or if a majority ordered both writes.
   if (older.outcome == SiteRequest::error || !(older.alone || newer.alone)) return;
   const Both parts{older.value, newer.value};

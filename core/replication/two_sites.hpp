@@ -24,12 +24,18 @@
 //              wins. With keep_both(), the client whose write would be lost instead writes a merged
 //              value that holds both.
 //
+// A withdrawal is a read-modify-write. It checks the value that it would follow, and in the same step
+// is either stored or declined. With majorities, that takes consensus on the order of the writes,
+// which is assumed here rather than simulated. A site alone knows only its own value.
+//
 // The replicas are those of leaderless.hpp. A write that is stored later is newer, as if all clocks
 // agreed (see commit_wait.hpp).
 
 #include <array>
 #include <cstdint>
+#include <initializer_list>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "../history/operation.hpp"
@@ -60,6 +66,13 @@ enum class Cut : std::uint8_t {
   partial   ///< all except those to or from node 2, which stays linked to all nodes
 };
 
+struct SiteWithdrawal {
+  std::uint32_t amount = 0;
+  std::int64_t limit = 0;  ///< the most that this and the withdrawals that it follows may total
+  /// A value that the client read earlier. If set, the write follows that value blindly instead.
+  std::optional<std::uint32_t> from{};
+};
+
 struct SiteRequest {
   enum Outcome : std::uint8_t { waiting, ok, error };
 
@@ -75,6 +88,10 @@ struct SiteRequest {
   /// majority, the last majority write that hadn't failed, if that is newer.
   std::uint32_t follows = 0;
   Time called = 0, ended = simulation::never;
+  SiteWithdrawal withdrawal{};
+
+  /// A declined withdrawal stores nothing, so it ends as a read of the value that it checked.
+  bool is_declined() const { return withdrawal.amount > 0 && !writes; }
 };
 
 /// An event reported by take_events(). Sending a request does not produce one.
@@ -127,10 +144,11 @@ class TwoSites {
   /// How many nodes can exchange messages with a client now.
   NodeId reached(std::uint32_t client) const;
 
-  /// Both return the request's index in requests(), and throw std::out_of_range unless `client` is 0
-  /// or 1.
+  /// These return the request's index in requests(), and throw std::out_of_range unless `client` is 0
+  /// or 1 and `from` has been written.
   std::size_t write(std::uint32_t client) { return request(client, true); }
   std::size_t read(std::uint32_t client) { return request(client, false); }
+  std::size_t withdraw(std::uint32_t client, const SiteWithdrawal& withdrawal);
   /// Both clients write and read at random for `duration`, each about every 60 ms. Throws
   /// std::out_of_range if that is more than a day.
   void steady(Time duration);
@@ -144,6 +162,9 @@ class TwoSites {
     std::uint32_t older = 0, newer = 0;
   };
   Both both(std::uint32_t value) const;
+  /// The total of the withdrawals that any of these values includes. Throws std::out_of_range for a
+  /// value above the last that was written.
+  std::int64_t withdrawn(std::initializer_list<std::uint32_t> values) const;
 
   /// Measured over the requests since the last change of the network or the rules.
   struct Measured {
@@ -199,14 +220,20 @@ class TwoSites {
   };
 
   Round begun(std::uint32_t client, bool writes, Needs needs);
-  std::size_t request(std::uint32_t client, bool writes);
+  std::size_t request(std::uint32_t client, bool writes, const SiteWithdrawal& withdrawal = {});
   void ask(Round& round);
   void store(Round& round, std::uint32_t before, std::uint32_t also = 0);
+  bool try_store(Round& round, std::uint32_t before);
   void again(Round& round);
+  bool take_answers(Round& round);
   bool go_on(Round& round);
   bool time_out(Round& round);
   bool reaches_majority(std::uint32_t client) const { return reached(client) >= majority; }
   std::uint32_t value_of(std::uint32_t version) const;
+  const SiteRequest& write_of(std::uint32_t version) const {
+    return requests_[origins_[version - 1].request];
+  }
+  bool has_failed(std::uint32_t version) const;
   void end(const Round& round, SiteRequest::Outcome outcome);
   void note();
   void note_site(std::uint32_t site);

@@ -31,7 +31,7 @@ enum class Situation {
 
   // It was a withdrawal.
   withdrawal_splits_account,
-  overdrawn,
+  withdrawal_declined,
   paused_after_withdrawal,
   withdrawal_paid,
 
@@ -113,9 +113,8 @@ Situation situation_while_waiting(const CapTheorem& bank, const SiteRequest& req
   return is_local ? Situation::local_read_in_flight : Situation::majority_read_in_flight;
 }
 
-Situation situation_after_withdrawal(const CapTheorem& bank, const SiteRequest& write) {
+Situation situation_after_withdrawal(const CapTheorem& bank) {
   if (bank.has_split_account()) return Situation::withdrawal_splits_account;
-  if (bank.balance(write.value) < 0) return Situation::overdrawn;
   return bank.is_paused() ? Situation::paused_after_withdrawal : Situation::withdrawal_paid;
 }
 
@@ -136,8 +135,8 @@ Situation situation_of_request(const CapTheorem& bank, const SiteRequest& reques
     const bool is_by_design = bank.is_cut() && bank.is_cp() && bank.consistent();
     return is_by_design ? Situation::refused_by_cp : Situation::refused;
   }
-  return request.writes ? situation_after_withdrawal(bank, request)
-                        : situation_after_read(bank, request);
+  if (request.is_declined()) return Situation::withdrawal_declined;
+  return request.writes ? situation_after_withdrawal(bank) : situation_after_read(bank, request);
 }
 
 Situation situation_of_network(const CapTheorem& bank) {
@@ -173,10 +172,10 @@ Text about_partition(const CapTheorem& bank) {
 }
 
 std::string about_failed_write(const SiteRequest& write) {
-  return joined(fill(t::deducted_unpaid,
-                     {{"client", site_letters[write.client]},
-                      {"amount", CapTheorem::dollars(Account::withdrawal[write.client])}}),
-                t::failed_write_counts);
+  return joined(
+      fill(t::deducted_unpaid, {{"client", site_letters[write.client]},
+                                {"amount", CapTheorem::dollars(withdrawal_at[write.client])}}),
+      t::failed_write_counts);
 }
 
 std::string about_loss(const CapTheorem& bank) {
@@ -198,7 +197,7 @@ std::string about_request(Text words, const CapTheorem& bank) {
   const std::string value = bank.money(request.value);
   const bool has_ended = request.outcome != SiteRequest::waiting;
   return fill(words, {{"client", site_letters[request.client]},
-                      {"amount", CapTheorem::dollars(Account::withdrawal[request.client])},
+                      {"amount", CapTheorem::dollars(withdrawal_at[request.client])},
                       {"value", value},
                       {"old", value},
                       {"new", CapTheorem::dollars(bank.correct_balance(request))},
@@ -234,8 +233,11 @@ std::string words_for(Situation situation, const CapTheorem& bank) {
 
     case Situation::withdrawal_splits_account:
       return joined(request(t::written), t::two_values);
-    case Situation::overdrawn:
-      return joined(request(t::written), t::told_overdrawn);
+    case Situation::withdrawal_declined:
+      if (!subject(bank)->missed)
+        return joined(as_sentence(request(t::declined)), about_books(bank));
+      return joined(as_sentence(t::stamp_declined),
+                    words_for(situation_after_read(bank, *subject(bank)), bank));
     case Situation::paused_after_withdrawal:
       return joined(request(t::written), t::time_is_paused);
     case Situation::withdrawal_paid:

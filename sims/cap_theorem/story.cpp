@@ -27,9 +27,10 @@ const SiteRequest* balance_shown_at_b(const CapTheorem& bank) {
   return last && !last->writes && last->outcome == SiteRequest::ok ? last : nullptr;
 }
 
-// Explains an overdraft in a step that isn't about one.
-tasks::Status unless_overdrawn(const CapTheorem& bank, const tasks::Status& usual = {}) {
-  return bank.newest_balance() < 0 ? note(texts::told_overdrawn) : usual;
+// Whether both sites know that nothing is left, which ends a step that needs another withdrawal.
+bool is_emptied(const CapTheorem& bank) {
+  const TwoSites& sites = bank.sites();
+  return !bank.moving() && bank.balance(sites.value(0)) == 0 && bank.balance(sites.value(1)) == 0;
 }
 
 tasks::Status majority_goal(const tasks::Attempt&, const CapTheorem& bank) {
@@ -39,12 +40,13 @@ tasks::Status majority_goal(const tasks::Attempt&, const CapTheorem& bank) {
     return won(did_replies_differ ? texts::majority_result : texts::majority_agreed,
                {{"balance", bank.money(read->value)}});
   }
-  if (bank.is_paused()) return unless_overdrawn(bank, note(texts::time_is_paused));
-  if (bank.cash_paid() > 0) return unless_overdrawn(bank, note(texts::majority_paid));
+  if (bank.is_paused()) return note(texts::time_is_paused);
+  if (bank.cash_paid() > 0) return note(texts::majority_paid);
   return read ? miss(texts::withdraw_first) : tasks::Status{};
 }
 
 tasks::Status partition_goal(const tasks::Attempt&, const CapTheorem& bank) {
+  if (is_emptied(bank)) return lost(texts::account_empty);
   if (!bank.is_cut()) {
     const SiteRequest* read = balance_shown_at_b(bank);
     if (read && read == bank.last_request()) return miss(texts::partition_whole);
@@ -53,8 +55,7 @@ tasks::Status partition_goal(const tasks::Attempt&, const CapTheorem& bank) {
   const SiteRequest *write = bank.last_request_at(0), *read = bank.last_request_at(1);
   const bool has_refused = read && read->outcome == SiteRequest::error;
   if (write && write->outcome == SiteRequest::ok && bank.sites().value(1) != write->value)
-    return has_refused ? won(texts::partition_result)
-                       : unless_overdrawn(bank, note(texts::partition_paid));
+    return has_refused ? won(texts::partition_result) : note(texts::partition_paid);
   return has_refused ? miss(texts::partition_unsure) : note(texts::partition_down);
 }
 
@@ -63,29 +64,30 @@ tasks::Status available_goal(const tasks::Attempt&, const CapTheorem& bank) {
     if (read.missed) return won(texts::available_result, {{"old", bank.money(read.value)}});
   }
   return balance_shown_at_b(bank) && bank.cash_paid() == 0 ? miss(texts::withdraw_first)
-                                                           : unless_overdrawn(bank);
+                                                           : tasks::Status{};
 }
 
 tasks::Status heal_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
   if (attempt.count("overwritten") > 0) {
     // The prediction was about one withdrawal at each ATM.
-    const bool took_more = bank.cash_paid() > Account::withdrawal[0] + Account::withdrawal[1];
+    const bool took_more = bank.cash_paid() > withdrawal_at[0] + withdrawal_at[1];
     return won(took_more ? texts::heal_extra : texts::heal_result,
                {{"cash", cash(bank)}, {"balance", CapTheorem::dollars(bank.newest_balance())}});
   }
   if (attempt.count("agreed") > 0) return lost(texts::heal_no_conflict);
-  return bank.diverged() ? unless_overdrawn(bank, note(texts::heal_diverged)) : tasks::Status{};
+  return bank.diverged() ? note(texts::heal_diverged) : tasks::Status{};
 }
 
 tasks::Status fast_goal(const tasks::Attempt& attempt, const CapTheorem& bank) {
   Time trips_of_last_fresh_read = 0;
   for (const SiteRequest& read : bank.sites().requests()) {
-    if (!read.writes && read.outcome == SiteRequest::ok && !read.missed)
+    if (!read.writes && !read.is_declined() && read.outcome == SiteRequest::ok && !read.missed)
       trips_of_last_fresh_read = bank.round_trips_of(read);
   }
   const bool was_stale = attempt.count("old-value") > 0;
   if (was_stale && trips_of_last_fresh_read > 1) return won(texts::fast_result);
-  if (bank.is_paused()) return unless_overdrawn(bank, note(texts::time_is_paused));
+  if (is_emptied(bank)) return lost(texts::account_empty);
+  if (bank.is_paused()) return note(texts::time_is_paused);
   if (was_stale) return note(texts::fast_stale);
   return attempt.count("read-answered") > 0 ? note(texts::fast_fresh) : tasks::Status{};
 }
@@ -126,7 +128,7 @@ int most_cash(int balance, std::array<int, 2> held, int left) {
   for (int& each : held) each = std::max(each, balance);
   int most = 0;
   for (std::size_t client = 0; client < 2 && left > 0; ++client) {
-    const int amount = Account::withdrawal[client];
+    const int amount = withdrawal_at[client];
     if (held[client] < amount) continue;
     std::array<int, 2> rest = held;
     rest[client] = 0;

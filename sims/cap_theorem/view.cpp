@@ -171,14 +171,13 @@ struct BankScene {
     const Hue& green = light_theme().pieces[static_cast<std::size_t>(Color::good)];
     const Box bill{at.x - 2.1f * em, at.y, 4.2f * em, 1.5f * em};
     board.box(bill, 2, {rgb(0xcfe8d5), green.edge, 1.5f});
-    board.text(bill.center(), CapTheorem::dollars(Account::withdrawal[site]),
-               {.color = green.edge});
+    board.text(bill.center(), CapTheorem::dollars(withdrawal_at[site]), {.color = green.edge});
   }
 
   // The prop: an ATM, with a screen, two keys and a cash slot.
   void draw_atm(std::uint32_t site) const {
     const Hue& steel = board.hue(Color::idle);
-    const std::string amount = CapTheorem::dollars(Account::withdrawal[site]);
+    const std::string amount = CapTheorem::dollars(withdrawal_at[site]);
     const NamedValues values = {{"client", site_letters[site]}, {"amount", amount}};
     const char* write_at_a = board.offers({"write-a", {}}) ? "write-a" : "write-a-and-pause";
     const Command write{site ? "write-b" : write_at_a, {}};

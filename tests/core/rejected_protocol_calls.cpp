@@ -215,7 +215,8 @@ TEST_CASE("Replicated databases check their nodes, clients and writes", "[edges]
                   return std::pair{sites.next_event(), sites.link()};
                 },
                 {[](auto& sites) { sites.write(2); }, [](auto& sites) { sites.set_link(0); },
-                 [](auto& sites) { sites.steady(never); }});
+                 [](auto& sites) { sites.steady(never); },
+                 [](auto& sites) { sites.withdraw(0, {.amount = 1, .from = 99}); }});
 
   Retries retries;
   retries.add(1);

@@ -39,13 +39,13 @@ CapTheorem::CapTheorem(std::uint64_t seed) : ProtocolModelOf({slow_motion}, TwoS
 
 void CapTheorem::send(std::uint32_t client, bool writes) {
   act([=, this] {
-    if (writes && reads_then_writes())
-      account_.base_on(protocol_.requests().size(), last_request_at(client)->value);
-    writes ? protocol_.write(client) : protocol_.read(client);
+    SiteWithdrawal withdrawal{static_cast<std::uint32_t>(withdrawal_at[client]), opening_};
+    if (writes && reads_then_writes()) withdrawal.from = last_request_at(client)->value;
+    writes ? protocol_.withdraw(client, withdrawal) : protocol_.read(client);
     const char* name = site_letters[client];
     news_ = {Tone::plain, t::asks,
              writes ? fill(t::writes_value,
-                           {{"client", name}, {"amount", dollars(Account::withdrawal[client])}})
+                           {{"client", name}, {"amount", dollars(withdrawal_at[client])}})
                     : fill(t::reads, {{"client", name}})};
     replies_[client] = {};
   });
@@ -67,7 +67,7 @@ bool CapTheorem::can_withdraw(std::uint32_t client) const {
   if (!reads_then_writes()) return true;
   const SiteRequest* read = last_request_at(client);
   return read && !read->writes && read->outcome == SiteRequest::ok &&
-         balance(read->value) >= Account::withdrawal[client];
+         balance(read->value) >= withdrawal_at[client];
 }
 
 void CapTheorem::declare() {
@@ -96,7 +96,7 @@ void CapTheorem::declare() {
   controls_.group(t::account);
   controls_.choice("withdrawal", t::withdrawal, withdrawal_, withdrawals)
       .effect(Effect::starts_over);
-  controls_.slider("opening", t::opening, account_.opening, {100, 500, 100})
+  controls_.slider("opening", t::opening, opening_, {100, 500, 100})
       .effect(Effect::starts_over)
       .when([this] { return protocol_.requests().empty(); }, t::account_is_open);
   const auto write_and_pause = [this] {
@@ -120,7 +120,7 @@ bool CapTheorem::is_paused() const {
   if (!last || pausing_request_ != protocol_.requests().size() - 1 || is_cut()) return false;
   const SiteRequest* at_b = last_request_at(1);
   if (at_b && at_b->outcome == SiteRequest::waiting) return false;
-  return last->outcome == SiteRequest::ok && protocol_.value(0) == last->value &&
+  return last->writes && last->outcome == SiteRequest::ok && protocol_.value(0) == last->value &&
          protocol_.value(1) != last->value;
 }
 
@@ -219,7 +219,7 @@ int CapTheorem::cash_paid() const {
   int total = 0;
   for (const SiteRequest& request : protocol_.requests()) {
     if (request.writes && request.outcome == SiteRequest::ok && !is_merged(request)) {
-      total += Account::withdrawal[request.client];
+      total += withdrawal_at[request.client];
     }
   }
   return total;
@@ -294,7 +294,7 @@ const SiteRequest* CapTheorem::last_request_at(std::uint32_t client) const {
 
 bool CapTheorem::diverged() const {
   const std::uint32_t a = protocol_.value(0), b = protocol_.value(1);
-  return account_.missing(a, b) > 0 && account_.missing(b, a) > 0;
+  return missing(a, b) > 0 && missing(b, a) > 0;
 }
 
 // A write that returned an error may still have reached its own site.
@@ -335,7 +335,6 @@ void CapTheorem::update_meters() {
 }
 
 void CapTheorem::record_new_events(Milliseconds) {
-  account_.follow(protocol_);
   for (const SiteEvent& event : protocol_.take_events()) record_event(event);
   update_meters();
   if (consistent()) {

@@ -6,14 +6,13 @@
 // Consistency, availability and latency are measured rather than inferred from the mode. They cover
 // the requests since the network or the mode last changed. One second of run time is 50 ms.
 //
-// model.cpp has the controls and what they do, account.hpp the balances, outcome.cpp what became of the
-// requests, and report.cpp the events, the metrics and state().
+// model.cpp has the controls and what they do, outcome.cpp what became of the requests, and report.cpp
+// the events, the metrics and state().
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "cap_theorem/model/account.hpp"
 #include "replication/pacelc.hpp"
 #include "stage/model/news.hpp"
 #include "stage/protocol/database_messages.hpp"
@@ -27,6 +26,7 @@ using distributed::replication::SiteStudy;
 using distributed::replication::TwoSites;
 
 inline constexpr const char* site_letters[] = {"A", "B"};
+inline constexpr int withdrawal_at[] = {100, 50};  ///< in dollars, by ATM
 
 class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
  public:
@@ -83,7 +83,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   const SiteRequest* failed_write_in_effect() const;
   /// The balance that a stale read got, less the withdrawals that it missed.
   int correct_balance(const SiteRequest& read) const {
-    return balance(read.value) - account_.missing(read.missed, read.value);
+    return balance(read.value) - missing(read.missed, read.value);
   }
   /// Whether a majority read was stale, which takes a write that didn't wait for a majority.
   bool has_missed_ap_write(const SiteRequest& read) const;
@@ -128,7 +128,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
 
   /// The total that both ATMs have paid out.
   int cash_paid() const;
-  int opening_balance() const { return account_.opening; }
+  int opening_balance() const { return opening_; }
   /// The balance with the highest version, which is the one that will last.
   int newest_balance() const;
   /// Whether an ATM writes back the balance that it last read, less the withdrawal.
@@ -149,7 +149,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   /// "3", or "1+2" for a merged value.
   std::string value_label(std::uint32_t value) const;
   /// The balance that a register value stands for.
-  int balance(std::uint32_t value) const { return account_.balance(value); }
+  int balance(std::uint32_t value) const { return opening_ - withdrawn({value}); }
   std::string money(std::uint32_t value) const { return dollars(balance(value)); }
   static std::string dollars(int amount);
   /// How long a finished request took: "81 ms".
@@ -178,11 +178,17 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   enum class CutKind : std::uint8_t { both_ways, one_way, partial };
   enum class Healing : std::uint8_t { last_write_wins, keep_both };
   enum class Regions : std::uint8_t { ireland, oregon, tokyo, sydney, farthest };
-  // `atomic` subtracts without looking at the balance, so it isn't a compare-and-set.
   enum class Withdrawal : std::uint8_t { atomic, read_then_write };
 
   std::size_t index_of(const SiteRequest& request) const {
     return static_cast<std::size_t>(&request - protocol_.requests().data());
+  }
+  int withdrawn(std::initializer_list<std::uint32_t> values) const {
+    return static_cast<int>(protocol_.withdrawn(values));
+  }
+  /// The total of the withdrawals that one value includes and another lacks.
+  int missing(std::uint32_t of, std::uint32_t in) const {
+    return withdrawn({of, in}) - withdrawn({in});
   }
   void declare_experiments();
   void request(const char* id, Text label, std::uint32_t client, bool writes);
@@ -210,7 +216,7 @@ class CapTheorem : public ProtocolModelOf<CapTheorem, TwoSites> {
   Regions regions_ = Regions::ireland;
   int uncertainty_ms_ = 7;
   bool is_down_[TwoSites::nodes] = {};
-  Account account_;
+  int opening_ = 500;
   std::optional<std::size_t> pausing_request_;  // see is_paused()
   bool has_lost_write_ = false;                 // since the network or the mode changed
   Time changed_at_ = 0;                         // when the network or the mode last changed

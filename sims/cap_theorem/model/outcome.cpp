@@ -45,7 +45,7 @@ std::vector<News> CapTheorem::last_reads() const {
   News stale;
   News fresh;
   for (const SiteRequest& read : protocol_.requests()) {
-    if (read.writes || read.outcome != SiteRequest::ok) continue;
+    if (read.writes || read.is_declined() || read.outcome != SiteRequest::ok) continue;
     // Only an AP read can finish without a round trip to the other site.
     const Time trips = round_trips_of(read);
     const std::string head =
@@ -114,6 +114,7 @@ Text CapTheorem::problem_at(std::uint32_t client) const {
   if (shown->outcome != SiteRequest::ok)
     return protocol_.reached(client) < TwoSites::majority ? t::stamp_no_majority : Text{};
   if (shown->missed) return t::old_value;
+  if (shown->is_declined()) return t::stamp_declined;
   if (shown->writes && replies_[client].tone == Tone::bad) return t::stamp_lost;
   return balance(shown->value) < 0 ? t::stamp_overdrawn : Text{};
 }
@@ -138,8 +139,8 @@ const SiteRequest* CapTheorem::failed_write_in_effect() const {
   const SiteRequest* latest = nullptr;
   for (const SiteRequest& write : protocol_.requests()) {
     if (!has_failed_after_sending(write)) continue;
-    if (account_.missing(write.value, protocol_.value(0)) == 0 &&
-        account_.missing(write.value, protocol_.value(1)) == 0)
+    if (missing(write.value, protocol_.value(0)) == 0 &&
+        missing(write.value, protocol_.value(1)) == 0)
       latest = &write;
   }
   return latest;

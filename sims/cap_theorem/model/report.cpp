@@ -128,6 +128,13 @@ void CapTheorem::record_event(const SiteEvent& event) {
                                      {"value", seen},
                                      {"newer", dollars(correct_balance(request))}}),
                   seen};
+      } else if (request.is_declined()) {
+        report = {Tone::plain,
+                  t::stamp_declined,
+                  waits ? MarkKind::read : MarkKind::settled,
+                  "declined",
+                  fill(t::declined, {{"client", client}, {"value", seen}}),
+                  seen};
       } else {
         report = {Tone::good,
                   t::answered,
@@ -139,7 +146,7 @@ void CapTheorem::record_event(const SiteEvent& event) {
                   fill(request.writes ? t::reply_wrote : t::reply_read, {{"time", time}})};
       }
       if (request.writes && reads_then_writes()) {
-        const int amount = Account::withdrawal[request.client];
+        const int amount = withdrawal_at[request.client];
         report.small = fill(t::subtraction, {{"balance", dollars(balance(request.value) + amount)},
                                              {"amount", dollars(amount)}});
       }
@@ -156,15 +163,15 @@ void CapTheorem::record_event(const SiteEvent& event) {
       report.small = t::please_wait;
       break;
     case SiteEvent::lost: {
-      const int missing = account_.missing(event.value, event.other);
-      report = {Tone::bad, fill(t::lost, {{"amount", dollars(missing)}}), MarkKind::lost,
+      const int lost = missing(event.value, event.other);
+      report = {Tone::bad, fill(t::lost, {{"amount", dollars(lost)}}), MarkKind::lost,
                 "overwritten", fill(t::later, {{"newer", other}, {"older", value}})};
       // An ATM builds on its own last withdrawal even before its replicas have it.
-      if (missing == 0) {
+      if (lost == 0) {
         report.head = t::replaced;
         break;
       }
-      resolution_ = Resolution{.at = event.at, .lost = missing};
+      resolution_ = Resolution{.at = event.at, .lost = lost};
       for (const SiteRequest& write : protocol_.requests()) {
         if (!write.writes || write.value != event.value) continue;
         has_lost_write_ = true;
@@ -246,11 +253,11 @@ void CapTheorem::state(Json& json) const {
   });
   json.objects("requests", protocol_.requests(), [&](const SiteRequest& request) {
     json.member("client", client_ids[request.client]);
-    json.member("kind", request.writes ? "write" : "read");
+    json.member("kind", request.writes || request.is_declined() ? "write" : "read");
     json.key("value");
     const bool known = request.writes || request.outcome == SiteRequest::ok;
     known ? write_value(json, request.value) : json.null();
-    json.member("outcome", outcomes[request.outcome]);
+    json.member("outcome", request.is_declined() ? "declined" : outcomes[request.outcome]);
     json.member("at", to_milliseconds(request.called));
   });
   json.key("measured").object([&] {

@@ -115,6 +115,23 @@ void migrate_cap(StoredLink& link) {
   drop_questions(link, "corners,heal,news");
 }
 
+// An atomic withdrawal was paid whatever the balance, and a read could see a failed one that was being replaced.
+void migrate_cap_withdrawals(StoredLink& link) {
+  if (!is_generated(link)) return;
+  Tracked opening{link, "opening", "500"};
+  Tracked kind{link, "withdrawal", "atomic"};
+  std::uint32_t requested = 0;
+  for (const Move& move : link.moves()) {
+    opening.follow(move);
+    kind.follow(move);
+    if (move.is("write-*") && kind.text() == "atomic") requested += move.is("write-b") ? 50 : 100;
+  }
+  const bool may_have_raced = has_move_after(link, "write-*", "cut,node-*=false") &&
+                              has_move_after(link, "heal,node-*=true", "write-*") &&
+                              has_move_after(link, "heal,node-*=true", "read-*");
+  if (requested > opening.number() || may_have_raced) link.mark_as_differing();
+}
+
 void migrate_clocks(StoredLink& link) {
   if (fix_setting(link, "tell=true")) link.mark_as_differing();
   Tracked from{link, "node", "1"};
@@ -479,6 +496,7 @@ void migrate_write_a_node(StoredLink& link) {
 constexpr Migration all_migrations[] = {
     {"*", "2", migrate_any_sim},
     {"cap-theorem", "2", migrate_cap},
+    {"cap-theorem", "0.12.0", migrate_cap_withdrawals},
     {"clocks-and-order", "2", migrate_clocks},
     {"consistency-levels", "2", migrate_levels},
     {"consistent-hash-ring", "2", migrate_ring},

@@ -62,8 +62,13 @@ TEST_CASE("Each CAP task describes what the learner did", "[cap][stories]") {
         key::available_result,
         {pair(atm_b, "$500"), key::old_value, key::not_consistent, key::why_missed,
          key::is_available}},
-       {"available", "write-a ... write-a ... write-a ... write-a ... write-a ... write-a ...",
-        key::told_overdrawn},
+       {"partition", "write-a ... write-a ... write-a ... write-a ... write-a ...",
+        key::account_empty},
+       {"fast", "write-a ... write-a ... write-a ... write-a ... write-a ...", key::account_empty},
+       {"available",
+        "write-a ... write-a ... write-a ... write-a ... write-a ... write-a ...",
+        {},
+        {key::stamp_declined}},
        {"heal", "write-b ...", key::heal_diverged, {pair("$150", key::debited)}},
        {"heal", "heal ...", key::heal_no_conflict},
        {"heal",
@@ -139,8 +144,10 @@ TEST_CASE("A balance is marked until the other site has it", "[cap]") {
 TEST_CASE("An overdraft is pointed out", "[cap]") {
   Session session{*find_sim("cap-theorem"), 1};
   session.navigator().play_freely();
-  play::moves(session, "opening=100 write-a ... write-a ...");
-  check_bank_shows(session, {cap_theorem_texts::stamp_overdrawn, CapTheorem::dollars(-100)});
+  play::moves(
+      session,
+      "opening=100 choice=ap at-heal=keep-both cut write-a write-b ... heal ... read-a ...");
+  check_bank_shows(session, {cap_theorem_texts::stamp_overdrawn, CapTheorem::dollars(-50)});
 }
 
 TEST_CASE("A crashed replica doesn't count toward a majority", "[cap]") {

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "cap_theorem/model/model.hpp"
 #include "cap_theorem/texts.hpp"
 #include "keys.hpp"
@@ -31,14 +33,16 @@ std::string broken(const CapTheorem& sim) {
                       request.outcome == distributed::replication::SiteRequest::ok;
   }
   for (const std::uint32_t client : {0u, 1u}) {
-    std::string violation =
-        fill(key::written, {{"client", client == 0 ? "A" : "B"},
-                            {"amount", sim.dollars(Account::withdrawal[client])},
-                            {"value", "#"}});
+    std::string violation = fill(key::written, {{"client", client == 0 ? "A" : "B"},
+                                                {"amount", sim.dollars(withdrawal_at[client])},
+                                                {"value", "#"}});
     violation.resize(violation.find('#'));  // whatever the balance
     if (news.find(violation) != news.npos && !written[client])
       return "an ATM reports a withdrawal that it never made";
   }
+  const bool has_merged =
+      std::ranges::any_of(sites.requests(), [&](const auto& each) { return sim.is_merged(each); });
+  if (sim.newest_balance() < 0 && !has_merged) return "an ATM paid more than the balance";
   if (says(news, key::no_answer) && sim.available()) return "no request is waiting";
   if ((says(news, key::old_answer) || says(news, key::two_values)) && !sim.is_cut())
     return "there is no partition";
