@@ -32,8 +32,7 @@ NodeId SplitBrainScenario::recipient_of(int client) const {
 }
 
 // A leader applies a write after every entry that it has logged, committed or not.
-std::int64_t SplitBrainScenario::next_balance(int client) const {
-  const NodeId node = recipient_of(client);
+std::int64_t SplitBrainScenario::next_balance(int client, NodeId node) const {
   const LogCluster::Log& log = protocol_.log(node);
   const bool builds_on_log = protocol_.role(node) == Role::leader && !log.empty();
   return (builds_on_log ? log.back().value : protocol_.value(node)) +
@@ -69,7 +68,7 @@ Text SplitBrainScenario::why_not_write(int client) const {
     if (is_own && fate_of(index) == Fate::under_way) return texts::wait_for_answers;
     if (!is_own && write.at == node && protocol_.pending(write)) return texts::wait_for_answers;
   }
-  return next_balance(client) < 0 ? texts::account_is_empty : Text{};
+  return next_balance(client, node) < 0 ? texts::account_is_empty : Text{};
 }
 
 // A client's writes are Write A, Write A2 and so on, and a retry or a rejected write's repeat keeps its number.
@@ -80,7 +79,8 @@ void SplitBrainScenario::write(int client, Cause cause) {
     if (run_.requests[index].client == client) number = run_.requests[index].number + !is_repeat;
   }
   const Text name = cause == Cause::retry ? texts::retries[client] : texts::writes[client].label;
-  protocol_.write(recipient_of(client), next_balance(client));
+  const NodeId node = recipient_of(client);
+  protocol_.write(node, next_balance(client, node));
   run_.requests.push_back(
       {client, cause, number, number == 1 ? phrase({name}) : phrase({name, number})});
 }
@@ -92,6 +92,19 @@ void SplitBrainScenario::drop_writes_across(const std::vector<NodePair>& cuts) {
     const NodeId home = home_of(run_.requests[latest_write_to(message.to)].client);
     const NodePair link = std::minmax(home, message.to);
     if (std::count(cuts.begin(), cuts.end(), link) > 0) (void)protocol_.drop(message.id);
+  }
+}
+
+// A leader may adopt another log while a write is in flight. That write's balance would silently undo the new entries.
+void SplitBrainScenario::drop_outdated_writes() {
+  for (const auto& message : protocol_.in_flight()) {
+    if (message.kind != LogClusterMessage::Kind::write ||
+        protocol_.role(message.to) != Role::leader)
+      continue;
+    const std::size_t index = latest_write_to(message.to);
+    const LogCluster::Write& write = protocol_.writes()[index];
+    if (!write.arrived && write.value != next_balance(run_.requests[index].client, message.to))
+      (void)protocol_.drop(message.id);
   }
 }
 

@@ -103,6 +103,10 @@ void SplitBrainScenario::note_writes() {
         mark(MarkKind::write, "write-confirmed", words(texts::has_confirmed), lane);
       if (write.fate == Fate::refused)
         mark(MarkKind::lost, "write-refused", words(texts::event_refused), lane);
+      // Without a partition, nothing else tells the reader that a write went missing.
+      if (write.fate == Fate::unanswered && !protocol_.split() &&
+          !protocol_.writes()[write.index].arrived)
+        run_.first_current = std::min(run_.first_current, write.index);
       if (write.fate == Fate::unanswered)
         mark(MarkKind::lost, "write-unanswered", words(texts::event_unanswered), write.client);
     }

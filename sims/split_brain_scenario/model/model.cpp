@@ -151,6 +151,7 @@ Time SplitBrainScenario::next_event_time() const {
 // Runs after each of the cluster's steps. The clients write here, so that their messages are recorded as soon as
 // they are sent.
 void SplitBrainScenario::record_messages() {
+  drop_outdated_writes();
   send_due_writes();
   retry_if_settled();
   ProtocolModelOf::record_messages();

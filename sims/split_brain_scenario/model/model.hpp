@@ -152,12 +152,13 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   // clients.cpp
   NodeId home_of(int client) const;
   NodeId recipient_of(int client) const;
-  std::int64_t next_balance(int client) const;
+  std::int64_t next_balance(int client, NodeId node) const;
   std::optional<std::size_t> latest_write_of(int client) const;
   Fate fate_of(std::size_t write) const;
   Text why_not_write(int client) const;
   void write(int client, Cause cause);
   void drop_writes_across(const std::vector<NodePair>& cuts);
+  void drop_outdated_writes();
   void schedule_writes(Time first);
   void send_due_writes();
   void retry_if_settled();

@@ -29,7 +29,20 @@ std::string news_of(const SplitBrainScenario& sim) {
   return play::narrated(sim).status_line().news;
 }
 
+// A decision sets the balance, and after it each write must build on the entry before it.
+void check_no_write_is_overwritten(const SplitBrainScenario& sim) {
+  for (const NodeId leader : sim.cluster().leaders()) {
+    const auto& log = sim.cluster().log(leader);
+    for (std::size_t end = log.size(); end > 0 && log[end - 1].write != 0; --end) {
+      const std::int64_t before = end > 1 ? log[end - 2].value : 600;
+      const std::int64_t change = log[end - 1].value - before;
+      CHECK((change == -100 || change == 150));
+    }
+  }
+}
+
 void check_what_policy_promises(const SplitBrainScenario& sim) {
+  check_no_write_is_overwritten(sim);
   const auto& outcome = sim.outcome();
   CHECK_FALSE(news_of(sim).empty());
   if (outcome.has_policy(Promotion::fencing)) CHECK(outcome.leaders.size() <= 1);
@@ -265,4 +278,24 @@ TEST_CASE("A late write doesn't overwrite the decision", "[split-brain-scenario]
   play::press_and_wait(sim, "heal", 1);
   make_moves(sim, {"resolve-lww"});
   CHECK(balances_of(sim) == Balances{750, 750, 750});
+}
+
+TEST_CASE("A write just before a heal doesn't silently overwrite the other side's",
+          "[split-brain-scenario]") {
+  int unanswered = 0;
+  for (std::uint32_t seed = 1; seed <= 20; ++seed) {
+    INFO("seed " << seed);
+    SplitBrainScenario sim{seed};
+    make_moves(sim, {"cut-1-2", "cut-1-3", "write-a"});
+    play::press_and_wait(sim, "write-b", 0.1);
+    make_moves(sim, {"heal"});
+    if (sim.outcome().in_conflict()) continue;
+    ++unanswered;
+    CHECK(balances_of(sim) == Balances{500, 500, 500});
+    CHECK(sim.outcome().clients[1].fate == Fate::unanswered);
+    CHECK_THAT(news_of(sim), HasSentence(texts::not_answered));
+    make_moves(sim, {"write-b"});
+    CHECK(balances_of(sim) == Balances{650, 650, 650});
+  }
+  CHECK(unanswered > 0);
 }
