@@ -126,9 +126,9 @@ void migrate_cap_withdrawals(StoredLink& link) {
     kind.follow(move);
     if (move.is("write-*") && kind.text() == "atomic") requested += move.is("write-b") ? 50 : 100;
   }
-  const bool may_have_raced = has_move_after(link, "write-*", "cut,node-*=false") &&
-                              has_move_after(link, "heal,node-*=true", "write-*") &&
-                              has_move_after(link, "heal,node-*=true", "read-*");
+  const bool may_have_raced = has_move_after(link, "write-*", "cut,delay,drop,node-*=false") &&
+                              has_move_after(link, "cut,delay,drop,node-*=false", "write-*") &&
+                              has_move_after(link, "heal,delay,drop,node-*=true", "read-*");
   if (requested > opening.number() || may_have_raced) link.mark_as_differing();
 }
 

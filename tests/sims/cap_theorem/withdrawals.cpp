@@ -156,21 +156,24 @@ TEST_CASE("CAP: of two withdrawals that race for the last $100, CP pays one", "[
 
 TEST_CASE("CAP: a read doesn't show a failed withdrawal that another is replacing",
           "[cap-theorem]") {
-  for (int write_at = 30; write_at <= 45; ++write_at) {
-    Bank bank{1};
-    bank.withdraw_at(1);
-    bank.advance_to(milliseconds(100));
-    bank.cut(Cut::whole);
-    bank.advance_to(milliseconds(1000));
-    bank.heal();
-    bank.advance_to(milliseconds(1000 + write_at));
-    bank.withdraw_at(0);
-    bank.advance_to(milliseconds(1008 + write_at));
-    bank.read(0);
-    bank.advance_to(milliseconds(2000));
-    INFO(write_at);
-    CHECK(is_atomic(bank));
+  Bank bank{1};
+  bank.withdraw_at(1);
+  bank.advance_to(milliseconds(100));
+  bank.cut(Cut::whole);
+  bank.advance_to(milliseconds(1000));
+  bank.heal();
+  bank.withdraw_at(0);
+  bank.advance_to(milliseconds(1010));
+  // A's write is still in flight when B's failed one has spread.
+  for (const auto& message : bank.cluster().in_flight()) {
+    if (message.kind == DatabaseMessageKind::write)
+      (void)bank.cluster().delay(message.id, milliseconds(120));
   }
+  bank.advance_to(milliseconds(1100));
+  bank.read(0);
+  bank.advance_to(milliseconds(2000));
+  CHECK(bank.balance(bank.requests().back().value) == opening - 100);
+  CHECK(is_atomic(bank));
 }
 
 TEST_CASE("CAP: an earlier link warns only if it could have overdrawn the account",
