@@ -1,5 +1,8 @@
 #include "quorum/delay_sampler.hpp"
 
+#include <algorithm>
+
+#include "random/bit_cast.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
@@ -7,6 +10,7 @@ namespace distributed {
 namespace {
 
 constexpr std::uint64_t all_steps = std::uint64_t{1} << 53;
+constexpr std::uint64_t one_bits = 0x3ff0000000000000;
 constexpr double ln2 = 6.93147180559945309417e-01;
 
 // The logarithm of u = 2^exponent / count.
@@ -44,7 +48,16 @@ DelaySampler::DelaySampler(const DelayMixture& delay)
 
 double DelaySampler::at(std::uint64_t step) const {
   if (step >= all_steps) throw_out_of_range("delay: the step is ", step, ", must be below 2^53");
-  return delay_at(step);
+  const Branch& branch = branches_[step >= pareto_steps_];
+  const double d = static_cast<double>(static_cast<std::int64_t>(step - branch.first_step + 1));
+  const auto bits = bits_as<std::uint64_t>(d);
+  const Power& power = branch.powers[(bits >> 52) - 1023];
+  const Cubic& cubic = branch.cubics[(bits >> 46) & 63];
+  const std::uint64_t m_bits = (bits & 0x000fffffffffffff) | one_bits;
+  const std::uint64_t left_bits = m_bits & 0xffffc00000000000;
+  const double x = bits_as<double>(m_bits) - bits_as<double>(left_bits);
+  const double within = cubic[0] + x * (cubic[1] + x * (cubic[2] + x * cubic[3]));
+  return std::max(power.add + power.multiply * within, branch.least);
 }
 
 DelaySampler::Branch DelaySampler::pareto_branch(const DelayMixture& delay, std::uint64_t steps) {

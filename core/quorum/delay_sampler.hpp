@@ -19,11 +19,9 @@
 // Source of the idea: interpolated inversion, L. Devroye, "Non-Uniform Random Variate Generation",
 // Springer, 1986, sections II.2 and III.3.
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 
-#include "../random/bit_cast.hpp"
 #include "../random/generator.hpp"
 #include "latency_models.hpp"
 
@@ -35,26 +33,13 @@ class DelaySampler {
   explicit DelaySampler(const DelayMixture& delay);
 
   /// One delay in ms.
-  double draw(Generator& rng) const { return delay_at(rng() >> 11); }
+  double draw(Generator& rng) const { return at(rng() >> 11); }
 
   /// The delay in ms at one of 2^53 equally likely steps. Throws std::out_of_range for any other.
+  /// It isn't inline, because a caller's compiler may fuse its multiplications and additions.
   double at(std::uint64_t step) const;
 
  private:
-  double delay_at(std::uint64_t step) const {
-    const Branch& branch = branches_[step >= pareto_steps_];
-    const double d = static_cast<double>(static_cast<std::int64_t>(step - branch.first_step + 1));
-    const auto bits = bits_as<std::uint64_t>(d);
-    const Power& power = branch.powers[(bits >> 52) - 1023];
-    const Cubic& cubic = branch.cubics[(bits >> 46) & 63];
-    const std::uint64_t m_bits = (bits & 0x000fffffffffffff) | one_bits;
-    const std::uint64_t left_bits = m_bits & 0xffffc00000000000;
-    const double x = bits_as<double>(m_bits) - bits_as<double>(left_bits);
-    const double within = cubic[0] + x * (cubic[1] + x * (cubic[2] + x * cubic[3]));
-    return (std::max)(power.add + power.multiply * within, branch.least);
-  }
-
-  static constexpr std::uint64_t one_bits = 0x3ff0000000000000;
   static constexpr int pieces = 64;
 
   struct Power {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "text/error.hpp"
+#include "internal/arguments.hpp"
 
 namespace distributed {
 
@@ -30,9 +30,7 @@ double LogHistogram<Count, per_octave_bits, lowest, highest>::probability_within
 
 template <typename Count, int per_octave_bits, int lowest, int highest>
 double LogHistogram<Count, per_octave_bits, lowest, highest>::quantile(double share) const {
-  if (!(share >= 0 && share <= 1)) {
-    throw_out_of_range("latency histogram: the share is ", share, ", must be 0 to 1");
-  }
+  require_share("latency histogram: the share", share);
   // 7% of 100 comes out a rounding error above 7, and would reach into the bin of the eighth sample.
   const double rank = share * static_cast<double>(count_);
   const double whole = std::floor(rank);

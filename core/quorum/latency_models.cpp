@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
@@ -68,14 +69,11 @@ LatencyModel latency_model(LatencyProfile profile) {
 }
 
 const DelayMixture& validate(const DelayMixture& delay) {
-  check(delay.pareto_share >= 0 && delay.pareto_share <= 1, "pareto_share", delay.pareto_share,
-        "0 to 1");
-  check(delay.minimum >= 0 && delay.minimum < infinity, "minimum", delay.minimum,
-        "at least 0 and finite");
+  require_share("latency model: pareto_share", delay.pareto_share);
+  require_nonnegative("latency model: minimum", delay.minimum);
   check(delay.shape >= 0.1, "shape", delay.shape, "at least 0.1");
-  check(delay.rate > 0 && delay.rate < infinity, "rate", delay.rate, "above 0 and finite");
-  check(delay.offset >= 0 && delay.offset < infinity, "offset", delay.offset,
-        "at least 0 and finite");
+  require_positive("latency model: rate", delay.rate);
+  require_nonnegative("latency model: offset", delay.offset);
   // The draws of both branches at the least likely of 2^53 steps.
   const double reach = delay.minimum * portable_pow(0x1p53, 1 / delay.shape) + 37 / delay.rate;
   check(delay.offset + reach <= longest, "the longest delay", delay.offset + reach,

@@ -44,6 +44,9 @@ export(EXPORT storage FILE storage.cmake)
 
 add_executable(numbers numbers.cpp)
 target_compile_options(numbers PRIVATE -O2)
+if(NOT WAY STREQUAL "installed" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  target_compile_options(numbers PRIVATE -march=native)  # lets the compiler fuse multiplications and additions
+endif()
 
 add_executable(no-exceptions no_exceptions.cpp "${ALL_HEADERS}")
 target_compile_options(no-exceptions PRIVATE -fno-exceptions)

@@ -1,11 +1,12 @@
 // Fails unless the core rejects NaN and infinity, and prints results that depend on rounding. Both
-// must be the same with and without -ffast-math.
+// must be the same with and without -ffast-math and fused multiply-adds.
 
 #include <cstdio>
 #include <cstdlib>
 #include <distributed/failure/phi_accrual.hpp>
 #include <distributed/failure/phi_course.hpp>
 #include <distributed/partition/bounded_loads.hpp>
+#include <distributed/quorum/delay_sampler.hpp>
 #include <distributed/random/distributions.hpp>
 #include <distributed/simulation/time.hpp>
 #include <stdexcept>
@@ -54,4 +55,9 @@ int main() {
   }
   Generator rng{1};
   for (int draw = 0; draw < 100; ++draw) std::printf("%a\n", exponential(rng, 3));
+  const DelaySampler delay{lnkd_disk().write};
+  for (int draw = 0; draw < 100; ++draw) {
+    const double ms = delay.draw(rng);
+    std::printf("%a %s\n", ms, std::to_string(simulation::milliseconds(ms)).c_str());
+  }
 }
