@@ -65,14 +65,6 @@ bool Database::sees(int id, const Version& version) const {
          (version.deleter == nobody || !includes(id, version.deleter));
 }
 
-std::vector<Row> Database::visible_rows(int id) const {
-  std::vector<Row> rows;
-  for (const Version& version : versions_) {
-    if (sees(id, version)) insert_by_key(rows, version.row);
-  }
-  return rows;
-}
-
 int Database::lock_holder(int key) const {
   for (const Version& version : versions_) {
     if (version.row.key == key && !is_pending_insert(version) && holder(version) != nobody) {
@@ -218,7 +210,7 @@ Database::Progress Database::resume(Pending& pending) {
       if (transactions_[id].level == Level::read_committed) index = newest_version(index);
       const Version& version = versions_[index];
       if (const int blocker = holder(version); blocker != nobody && blocker != id) {
-        return wait(pending.execution, blocker, version.row.key);
+        return wait(pending.execution, blocker);
       }
       if (version.deleter != nobody && transactions_[id].level != Level::read_committed) {
         // For SELECT FOR UPDATE, PostgreSQL reports a deleted row as updated.
@@ -277,7 +269,7 @@ Database::Progress Database::resume_insert(Pending& pending) {
     if (version.row.key != row.key || is_pending_insert(version)) continue;
     // A row that is merely locked is a duplicate whatever its holder does next.
     for (const int writer : {version.creator, version.deleter}) {
-      if (writer != id && is_running(writer)) return wait(pending.execution, writer, row.key);
+      if (writer != id && is_running(writer)) return wait(pending.execution, writer);
     }
     is_duplicate = version.deleter == nobody && (version.creator == id || is_current(version));
     if (is_duplicate) break;
@@ -296,7 +288,6 @@ bool Database::change(Pending& pending, int index) {
   Row row = versions_[index].row;
   if (!ssi_.write(id, row.key, index)) return false;
   versions_[index].deleter = id;
-  versions_[index].deleted_in = pending.execution;
   if (statement.kind != Statement::Kind::remove) {
     row.value = statement.value + (statement.kind == Statement::Kind::add ? row.value : 0);
     versions_[index].successor = static_cast<int>(versions_.size());
@@ -306,7 +297,7 @@ bool Database::change(Pending& pending, int index) {
   return true;
 }
 
-Database::Progress Database::wait(int execution, int blocker, int key) {
+Database::Progress Database::wait(int execution, int blocker) {
   const int id = log_[execution].transaction;
   log_[execution].waited_for = blocker;
   for (int next = blocker; next != nobody; next = transactions_[next].waits_for) {
@@ -314,7 +305,6 @@ Database::Progress Database::wait(int execution, int blocker, int key) {
   }
   transactions_[id].status = Status::waiting;
   transactions_[id].waits_for = blocker;
-  transactions_[id].waits_for_key = key;
   return Progress::blocked;
 }
 
@@ -337,7 +327,6 @@ void Database::abort(int id) {
   for (Version& version : versions_) {
     if (version.deleter != id) continue;
     version.deleter = nobody;
-    version.deleted_in = -1;
     version.successor = -1;
   }
 }

@@ -31,9 +31,8 @@ struct Version {
   int creator = nobody;  ///< PostgreSQL's xmin
   /// PostgreSQL's xmax: who updated or deleted this version. An abort resets it to `nobody`.
   int deleter = nobody;
-  /// The statements that created and deleted this version, as indexes into Database::log(), or -1.
+  /// The statement that created this version, as an index into Database::log(), or -1.
   int created_in = -1;
-  int deleted_in = -1;
   /// The version that an UPDATE replaced this one with, as an index into versions(), or -1.
   int successor = -1;
   /// The last transaction to lock this version without changing it. Database::lock_holder() also
@@ -53,9 +52,8 @@ struct Transaction {
   int commit_number = 0;
   /// Why it aborted. Empty after a plain ROLLBACK.
   std::optional<Error> error = {};
-  /// While it waits: for which transaction, and for which row.
+  /// While it waits: for which transaction.
   int waits_for = nobody;
-  int waits_for_key = 0;
 
   bool has_ended() const { return status == Status::committed || status == Status::aborted; }
 };
@@ -113,9 +111,6 @@ class Database {
   /// Whether the transaction's latest snapshot, together with its own writes, shows the version.
   /// Before its first statement, this uses the snapshot that it would get now.
   bool sees(int id, const Version& version) const;
-  /// The rows whose versions the transaction sees(), in key order.
-  std::vector<Row> visible_rows(int id) const;
-
   /// The running transaction that has written or locked the row, or `nobody`.
   int lock_holder(int key) const;
   /// The keys that the transaction's waiting statement has yet to lock, starting with the one that
@@ -149,7 +144,7 @@ class Database {
   void observe_again(Execution& execution, const Version& newest) const;
   Progress resume_insert(Pending& pending);
   bool change(Pending& pending, int index);
-  Progress wait(int execution, int blocker, int key);
+  Progress wait(int execution, int blocker);
   Progress answer(int execution, Reply reply);
   Progress fail(int execution, Error error);
   void abort(int id);

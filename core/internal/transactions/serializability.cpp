@@ -10,7 +10,6 @@ namespace {
 /// A row as one committed transaction left it. `value` is empty if the row doesn't exist.
 struct RowState {
   int writer = nobody;
-  int statement = -1;
   std::optional<int> value = {};
 };
 
@@ -37,22 +36,17 @@ std::map<int, std::vector<RowState>> row_histories(const Database& database) {
       if (version.creator != id && version.deleter != id) continue;
       std::vector<RowState>& states = histories[version.row.key];
       if (states.back().writer != id) states.push_back({id});
-      RowState& state = states.back();
-      if (version.deleter != id) {
-        state = {id, version.created_in, version.row.value};
-      } else if (!state.value) {
-        state.statement = std::max(state.statement, version.deleted_in);
-      }
+      if (version.deleter != id) states.back().value = version.row.value;
     }
   }
   return histories;
 }
 
-/// Adds the dependencies that arise because statement `index` saw the row as `seen.writer` left it.
-void add_read_dependencies(const Database& database, int index, Observation seen,
+/// Adds the dependencies that arise because a statement saw the row as `seen.writer` left it.
+void add_read_dependencies(const Execution& execution, Observation seen,
                            const std::vector<RowState>& states, std::vector<Dependency>& edges) {
-  const Statement& statement = database.log()[index].statement;
-  const int reader = database.log()[index].transaction;
+  const Statement& statement = execution.statement;
+  const int reader = execution.transaction;
   const auto matches = [&](const RowState& state) {
     return state.value && statement.where.matches({seen.key, *state.value});
   };
@@ -67,20 +61,17 @@ void add_read_dependencies(const Database& database, int index, Observation seen
   std::size_t before = position;
   while (before > 0 && !matters(before)) --before;
   if (before > 0) {
-    const RowState& state = states[before];
     // An UPDATE also reads the version that it replaces, which the ww edge already covers.
     const bool is_covered =
         statement.writes() && before + 1 < states.size() && states[before + 1].writer == reader;
-    if (!is_covered) {
-      edges.push_back(
-          {Dependency::Kind::wr, state.writer, reader, seen.key, state.statement, index});
-    }
+    if (!is_covered)
+      edges.push_back({Dependency::Kind::wr, states[before].writer, reader, seen.key});
   }
   for (std::size_t after = position + 1; after < states.size(); ++after) {
     const RowState& state = states[after];
     if (state.writer == reader) return;
     if (!matters(after)) continue;
-    edges.push_back({Dependency::Kind::rw, reader, state.writer, seen.key, index, state.statement});
+    edges.push_back({Dependency::Kind::rw, reader, state.writer, seen.key});
     return;
   }
 }
@@ -110,12 +101,10 @@ std::vector<Dependency> dependencies(const Database& database) {
   std::vector<Dependency> edges;
   for (const auto& [key, states] : histories) {
     for (std::size_t i = 2; i < states.size(); ++i) {
-      edges.push_back({Dependency::Kind::ww, states[i - 1].writer, states[i].writer, key,
-                       states[i - 1].statement, states[i].statement});
+      edges.push_back({Dependency::Kind::ww, states[i - 1].writer, states[i].writer, key});
     }
   }
-  for (int index = 0; index < static_cast<int>(database.log().size()); ++index) {
-    const Execution& execution = database.log()[index];
+  for (const Execution& execution : database.log()) {
     if (database.transaction(execution.transaction).status != Status::committed) continue;
     // An INSERT only needs its key to be free, and the ww edges keep it after any DELETE.
     const Statement& statement = execution.statement;
@@ -126,10 +115,10 @@ std::vector<Dependency> dependencies(const Database& database) {
         if (seen.key != key) continue;
         is_listed = true;
         if (seen.writer != execution.transaction) {
-          add_read_dependencies(database, index, seen, states, edges);
+          add_read_dependencies(execution, seen, states, edges);
         }
       }
-      if (!is_listed) add_read_dependencies(database, index, {key, nobody}, states, edges);
+      if (!is_listed) add_read_dependencies(execution, {key, nobody}, states, edges);
     }
   }
   return edges;

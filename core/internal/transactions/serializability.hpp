@@ -23,9 +23,6 @@ struct Dependency {
   int from = nobody;
   int to = nobody;
   int key = 0;
-  /// The two statements involved, as indexes into Database::log().
-  int from_statement = -1;
-  int to_statement = -1;
 };
 
 struct Verdict {

@@ -17,6 +17,11 @@ std::string rows_text(const std::vector<Row>& rows) {
   return text.empty() ? "none" : text;
 }
 
+std::string select_all(Database database, int id) {
+  const int execution = database.execute(id, Statement::select({}));
+  return rows_text(database.log()[execution].reply.value().rows);
+}
+
 std::string reply_code(const Statement& statement, const Reply& reply) {
   if (reply.error == Error::concurrent_update) return "U";
   if (reply.error == Error::dependencies) return "D";
@@ -59,8 +64,8 @@ TEST_CASE("An update adds a version, and each snapshot sees its own", "[transact
   CHECK(database.versions()[0].deleter == 1);
   CHECK(database.versions()[0].successor == 2);
   CHECK(database.versions()[2].creator == 1);
-  CHECK(rows_text(database.visible_rows(1)) == "1=11,2=20");
-  CHECK(rows_text(database.visible_rows(2)) == "1=10,2=20");
+  CHECK(select_all(database, 1) == "1=11,2=20");
+  CHECK(select_all(database, 2) == "1=10,2=20");
 
   Database rolled_back = database;
   rolled_back.execute(1, Statement::rollback());
@@ -68,8 +73,8 @@ TEST_CASE("An update adds a version, and each snapshot sees its own", "[transact
   CHECK_FALSE(rolled_back.sees(1, rolled_back.versions()[2]));
 
   database.execute(1, Statement::commit());
-  CHECK(rows_text(database.visible_rows(0)) == "1=10,2=20");
-  CHECK(rows_text(database.visible_rows(2)) == "1=11,2=20");
+  CHECK(select_all(database, 0) == "1=10,2=20");
+  CHECK(select_all(database, 2) == "1=11,2=20");
 }
 
 TEST_CASE("A writer waits for the lock holder, and takes over if it aborts", "[transactions]") {
@@ -122,10 +127,11 @@ TEST_CASE("In random histories, keys stay unique and every wait ends", "[transac
   const auto check_invariants = [&](const Database& database) {
     const std::vector<Row> rows = database.committed_rows();
     for (std::size_t i = 1; i < rows.size(); ++i) REQUIRE(rows[i - 1].key < rows[i].key);
-    for (const Transaction& transaction : database.transactions()) {
+    for (int id = 0; id < std::ssize(database.transactions()); ++id) {
+      const Transaction& transaction = database.transaction(id);
       if (transaction.status != Status::waiting) continue;
       ++waits;
-      REQUIRE(database.lock_holder(transaction.waits_for_key) == transaction.waits_for);
+      REQUIRE(database.lock_holder(database.wanted_keys(id).at(0)) == transaction.waits_for);
     }
   };
   for (const Level level : all_levels) {

@@ -85,8 +85,6 @@ TEST_CASE("A serial order replays the history, and a cycle is closed", "[transac
         const Dependency& edge = verdict.cycle[i];
         REQUIRE(edge.from != edge.to);
         REQUIRE(edge.to == verdict.cycle[(i + 1) % verdict.cycle.size()].from);
-        REQUIRE(database.log()[edge.from_statement].transaction == edge.from);
-        REQUIRE(database.log()[edge.to_statement].transaction == edge.to);
       }
     }
     CHECK((cycles == 0) == (level == Level::serializable));
