@@ -169,20 +169,6 @@ class StringMachine final : public StateMachine {
   std::vector<Prefix> path_;                 // the value after each write so far
 };
 
-std::optional<Verdict> decide_gets_and_puts(CallList<KeyValueModel> calls) {
-  const auto is_append = [](const auto* call) { return call->input.kind == KeyValueModel::append; };
-  if (std::any_of(calls.begin(), calls.end(), is_append)) return std::nullopt;
-  std::vector<ValueAccess<std::string_view>> accesses;
-  accesses.reserve(calls.size());
-  for (const Call<KeyValueModel>* call : calls) {
-    const bool is_put = call->input.kind == KeyValueModel::put;
-    if (!is_put && !call->result()) continue;
-    accesses.push_back(
-        {is_put ? call->input.value : call->output, is_put, call->call, call->answer});
-  }
-  return decide_by_zones(std::move(accesses));
-}
-
 }  // namespace
 
 bool KeyValueModel::step(State& state, const Input& input, const Output* output) {
@@ -203,7 +189,7 @@ std::string KeyValueModel::describe(const Input& input, const Output* output) {
 
 Verdict KeyValueModel::search(CallList<KeyValueModel> calls, std::size_t limit) {
   // Timeouts can keep the search from ever refuting a long history.
-  if (const std::optional<Verdict> verdict = decide_gets_and_puts(calls)) return *verdict;
+  if (const auto verdict = decide_by_zones<std::string_view>(calls, get, put)) return *verdict;
   StringMachine machine{calls};
   return search_order(problem_of(KeyValueModel{}, calls), machine, limit);
 }

@@ -18,20 +18,6 @@ CasOperation cas_operation_of(const Call<RegisterModel>& call) {
   return operation;
 }
 
-std::optional<Verdict> decide_reads_and_writes(CallList<RegisterModel> calls) {
-  const auto is_cas = [](const auto* call) { return call->input.kind == RegisterModel::cas; };
-  if (std::any_of(calls.begin(), calls.end(), is_cas)) return std::nullopt;
-  std::vector<ValueAccess<std::int64_t>> accesses;
-  accesses.reserve(calls.size());
-  for (const Call<RegisterModel>* call : calls) {
-    const bool is_write = call->input.kind == RegisterModel::write;
-    if (!is_write && !call->result()) continue;
-    accesses.push_back(
-        {is_write ? call->input.value : call->output, is_write, call->call, call->answer});
-  }
-  return decide_by_zones(std::move(accesses));
-}
-
 }  // namespace
 
 bool RegisterModel::step(State& state, const Input& input, const Output* output) {
@@ -51,7 +37,7 @@ std::string RegisterModel::describe(const Input& input, const Output* output) {
 
 Verdict RegisterModel::search(CallList<RegisterModel> calls, std::size_t limit) {
   // Timeouts can keep the search from ever refuting a long history.
-  if (const std::optional<Verdict> verdict = decide_reads_and_writes(calls)) return *verdict;
+  if (const auto verdict = decide_by_zones<std::int64_t>(calls, read, write)) return *verdict;
   CasHistory history;
   history.reserve(calls.size());
   for (const Call<RegisterModel>* call : calls) history.push_back(cas_operation_of(*call));

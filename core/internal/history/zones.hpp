@@ -14,7 +14,7 @@
 #include <optional>
 #include <vector>
 
-#include "../../history/search.hpp"
+#include "../../history/model_search.hpp"
 
 namespace distributed::history {
 
@@ -23,7 +23,7 @@ struct ValueAccess {
   Value value;  ///< that was written or returned
   bool is_write;
   std::int64_t call;
-  std::int64_t answer;  ///< a write's may be `unanswered`; leave out such reads
+  std::int64_t answer;  ///< a write's may be `unanswered`
 };
 
 struct Zone {
@@ -34,9 +34,19 @@ struct Zone {
 /// Whether the groups can be put in order, after reads of the initial value up to `initial_call`.
 bool can_order(std::vector<Zone> zones, std::int64_t initial_call);
 
-/// None if a value that was read has several sources. The register holds Value{} at first.
-template <typename Value>
-std::optional<Verdict> decide_by_zones(std::vector<ValueAccess<Value>> accesses) {
+/// None if a call is neither a read nor a write, or if a value that was read has several sources.
+/// The register holds Value{} at first.
+template <typename Value, typename Model, typename Kind>
+std::optional<Verdict> decide_by_zones(CallList<Model> calls, Kind read_kind, Kind write_kind) {
+  std::vector<ValueAccess<Value>> accesses;
+  accesses.reserve(calls.size());
+  for (const Call<Model>* call : calls) {
+    const bool is_write = call->input.kind == write_kind;
+    if (!is_write && call->input.kind != read_kind) return std::nullopt;
+    if (!is_write && !call->result()) continue;
+    accesses.push_back(
+        {is_write ? call->input.value : call->output, is_write, call->call, call->answer});
+  }
   std::sort(accesses.begin(), accesses.end(), [](const auto& a, const auto& b) {
     return a.value != b.value ? a.value < b.value : a.is_write > b.is_write;
   });
