@@ -240,11 +240,6 @@ class Harness {
       }
       return flights;
     }
-    ClientTraffic client_traffic() const override {
-      if constexpr (protocol_members::has_client_traffic<Protocol>)
-        return protocol.client_traffic();
-      return {};
-    }
     bool drop([[maybe_unused]] MessageId message) override {
       if constexpr (has_messages) return is_done([&] { return engine().drop(message); });
       return false;

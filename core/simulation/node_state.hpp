@@ -24,6 +24,9 @@ struct State {
 struct Probe {
   bool has_read_clock = false;
   std::optional<NodeId> last_to_act;  ///< the node that last sent a message or set a timer
+  /// Without a Recorder, these reveal a request that gets no reply.
+  std::uint64_t requests = 0;  ///< messages from a client to a server
+  std::uint64_t replies = 0;   ///< messages from a server to a client
   /// Counts down at each sync() before which a crash would leave a handler half done, and throws
   /// InterruptedSync on reaching 0. It is 0 unless the harness is there to catch that.
   std::uint32_t syncs_until_crash = 0;

@@ -39,7 +39,6 @@
 #include <utility>
 #include <vector>
 
-#include "client_traffic.hpp"
 #include "cluster.hpp"
 #include "node_state.hpp"
 
@@ -70,9 +69,6 @@ class ProtocolBase : public Cluster<Message> {
   /// How many messages and timers have been handled, and how many are still in the queue.
   std::uint64_t events_handled() const { return this->simulation_.handled(); }
   std::size_t events_pending() const { return this->simulation_.pending(); }
-
-  /// What send() has sent between clients and servers.
-  ClientTraffic client_traffic() const { return client_traffic_; }
 
   /// What the node's own clock reads. It never jumps or goes back, even across a crash. The harness
   /// sets the clocks after your constructor, so don't read them there, but in a timer with no delay.
@@ -132,8 +128,8 @@ class ProtocolBase : public Cluster<Message> {
     if (!this->up(from)) return;  // nothing was sent, so it mustn't count as a reply
     last_event_with_effect_ = events_handled();
     probe_.last_to_act = from;
-    if (from >= servers_ && to < servers_) ++client_traffic_.requests;
-    if (from < servers_ && to >= servers_) ++client_traffic_.replies;
+    if (from >= servers_ && to < servers_) ++probe_.requests;
+    if (from < servers_ && to >= servers_) ++probe_.replies;
   }
   /// Calls timer(node, token) after `delay` on the node's clock, unless the node crashes first.
   void set_timer(NodeId node, Time delay, std::uint64_t token) {
@@ -190,7 +186,6 @@ class ProtocolBase : public Cluster<Message> {
   std::vector<node_state::State<Memory, Disk>> states_;
   mutable node_state::Probe probe_;
   std::uint64_t last_event_with_effect_ = 0;
-  ClientTraffic client_traffic_;
 };
 
 }  // namespace distributed::simulation

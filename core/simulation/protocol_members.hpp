@@ -63,11 +63,6 @@ concept has_up = requires(Protocol& protocol, NodeId node) {
 };
 
 template <typename Protocol>
-concept has_client_traffic = requires(Protocol& protocol) {
-  { protocol.client_traffic() } -> std::same_as<ClientTraffic>;
-};
-
-template <typename Protocol>
 concept has_cluster = requires(Protocol& protocol) { (&protocol.cluster())->in_flight(); };
 
 template <typename Engine>

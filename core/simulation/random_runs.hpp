@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "client_traffic.hpp"
 #include "draw.hpp"
 #include "node_state.hpp"
 
@@ -176,7 +175,6 @@ class TestedCluster {
   virtual std::optional<std::uint64_t> messages_sent() const = 0;
   virtual std::uint64_t events_handled() const = 0;
   virtual std::size_t events_pending() const = 0;
-  virtual ClientTraffic client_traffic() const = 0;
   /// These return false if the protocol says that the message was left as it is.
   virtual bool drop(MessageId message) = 0;
   virtual bool delay(MessageId message, Time by) = 0;

@@ -129,18 +129,10 @@ NodeId Injector::pick_node(std::size_t among, Generator& rng) const {
 
 Injector::Effect Injector::crash(Fault fault, Generator& rng) {
   if (!cluster_.can_crash() || cluster_.servers() == 0) return Effect::no_target;
-  const NodeId node = pick_node(cluster_.servers(), rng);
-  const Effect effect = crash_server(node, fault);
-  if (effect != Effect::ignored) restart_now_and_then(node, rng);
-  return effect;
+  return crash_server(pick_node(cluster_.servers(), rng), fault, rng);
 }
 
-// A restart that the others don't notice tests what the node keeps on disk.
-void Injector::restart_now_and_then(NodeId node, Generator& rng) {
-  if (bernoulli(rng, 0.25)) restart(node);
-}
-
-Injector::Effect Injector::crash_server(NodeId node, Fault fault) {
+Injector::Effect Injector::crash_server(NodeId node, Fault fault, Generator& rng) {
   const bool is_listed = std::find(crashed_.begin(), crashed_.end(), node) != crashed_.end();
   const bool was_up = cluster_.up(node).value_or(!is_listed);
   const Network* network = cluster_.network();
@@ -163,6 +155,8 @@ Injector::Effect Injector::crash_server(NodeId node, Fault fault) {
   }
   if (!is_listed) crashed_.push_back(node);
   if (sent_before_pause_.contains(node)) resume(node, Backlog::in_order);
+  // A restart that the others don't notice tests what the node keeps on disk.
+  if (bernoulli(rng, 0.25)) restart(node);
   return was_up ? Effect::done : Effect::no_target;
 }
 
@@ -178,18 +172,13 @@ Injector::Effect Injector::crash_before_sync(Generator& rng) {
     sync_crash_rng_ = rng;
     return Effect::not_yet;
   }
-  const NodeId node = any_of(exposed, rng);
-  const Effect effect = crash_server(node, Fault::crash);
-  if (effect != Effect::ignored) restart_now_and_then(node, rng);
-  return effect;
+  return crash_server(any_of(exposed, rng), Fault::crash, rng);
 }
 
 void Injector::advance_to(Time time) {
   if (const std::optional<NodeId> node = cluster_.advance_to_sync(time, syncs_until_crash_)) {
     say(phrase({"* node ", *node, " is about to sync its disk"}));
-    const Effect effect = crash_server(*node, Fault::crash);
-    count(Fault::crash_before_sync, effect);
-    if (effect != Effect::ignored) restart_now_and_then(*node, sync_crash_rng_);
+    count(Fault::crash_before_sync, crash_server(*node, Fault::crash, sync_crash_rng_));
     cluster_.advance_to(time);
   }
   follow_messages();

@@ -50,8 +50,7 @@ class Injector {
   Effect attempt(Fault fault, Generator& rng);
   NodeId pick_node(std::size_t among, Generator& rng) const;
   Effect crash(Fault fault, Generator& rng);
-  Effect crash_server(NodeId node, Fault fault);
-  void restart_now_and_then(NodeId node, Generator& rng);
+  Effect crash_server(NodeId node, Fault fault, Generator& rng);
   Effect crash_before_sync(Generator& rng);
   Effect crash_client(Generator& rng);
   void restart(NodeId node);

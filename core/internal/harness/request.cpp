@@ -3,7 +3,7 @@
 namespace distributed::simulation {
 
 Activity activity_of(TestedCluster& cluster) {
-  Activity activity{cluster.recorded_calls(), cluster.client_traffic()};
+  Activity activity{cluster.recorded_calls(), cluster.probe()};
   if (const Network* network = cluster.network()) {
     activity.faults = network->cuts();
     for (NodeId node = 0; node < network->size(); ++node) activity.faults += network->crashes(node);
@@ -19,7 +19,7 @@ Request::Evidence Request::evidence(const ProtocolTest& test) const {
   if (has_injected_fault()) return Evidence::none;
   if (test.operations[step.which].succeeded) return Evidence::property;
   if (after.calls > before.calls) return Evidence::recorder;
-  if (after.traffic.requests > before.traffic.requests) return Evidence::reply;
+  if (after.probe.requests > before.probe.requests) return Evidence::reply;
   return Evidence::none;
 }
 
@@ -33,7 +33,7 @@ bool Request::has_succeeded(const ProtocolTest& test, TestedCluster& cluster) co
       }
       return true;
     case Evidence::reply:
-      return cluster.client_traffic().replies > before.traffic.replies;
+      return cluster.probe().replies > before.probe.replies;
     case Evidence::none:
       break;
   }

@@ -11,7 +11,7 @@ namespace distributed::simulation {
 /// Running totals. Their growth during an operation shows what it did.
 struct Activity {
   std::size_t calls = 0;  ///< in the Recorder
-  ClientTraffic traffic;
+  node_state::Probe probe;
   std::uint64_t faults = 0;  ///< crashes, cut links and paused nodes
 };
 
