@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "internal/arguments.hpp"
 #include "order/counter.hpp"
 #include "text/error.hpp"
 
@@ -10,10 +11,7 @@ namespace distributed {
 using simulation::Time;
 
 Time BoundedClock::uncertainty(Time since_first_poll) const {
-  if (since_first_poll < 0) {
-    throw_out_of_range("bounded clock: the time since the first poll is ", since_first_poll,
-                       ", must be at least 0");
-  }
+  require_at_least("bounded clock: the time since the first poll", since_first_poll, 0);
   // A negative bound would give an interval that ends before it begins.
   if (base < 0 || !(drift >= 0) || poll_interval < 0)
     throw_out_of_range("bounded clock: base, drift and poll_interval must be at least 0");

@@ -1,8 +1,8 @@
 #include "clocks/stamp_study.hpp"
 
 #include "clocks/stamped_copies.hpp"
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
-#include "text/error.hpp"
 
 namespace distributed {
 namespace {
@@ -61,9 +61,7 @@ void judge(const StampedEvents& run, Stamp stamp, Counts& reversed, Counts& told
 }  // namespace
 
 StampStudies study_stamps(Time most) {
-  if (most < 0 || most > milliseconds(1000)) {
-    throw_out_of_range("stamps: clocks are ahead by up to ", most, " µs; must be 0 to 1000000 µs");
-  }
+  require_between("stamps: the most that a clock is ahead, in µs,", most, 0, milliseconds(1000));
   StampStudies studies;
   for (std::size_t i = 0; i < studies.size(); ++i) {
     Generator rng{1};

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -30,29 +32,16 @@ void StampedCopies::set_clocks(const std::vector<Time>& offsets, const BoundedCl
   events_.set_bounds(bounds);
 }
 
-void StampedCopies::learn(NodeId node, std::size_t write) {
-  auto& known = known_[node];
-  const auto place = std::lower_bound(known.begin(), known.end(), write);
-  if (place == known.end() || *place != write) known.insert(place, write);
-}
-
 std::size_t StampedCopies::write(NodeId node, bool broadcast) {
   const std::size_t event = events_.write(node, now());
-  learn(node, event);
-  if (broadcast) {
-    std::vector<NodeId> others;
-    for (NodeId other = 0; other < known_.size(); ++other) {
-      if (other != node) others.push_back(other);
-    }
-    send(node, others);
-  }
+  insert_once(known_[node], event);
+  const auto is_other = [node](NodeId other) { return other != node; };
+  if (broadcast) send(node, indexes_where(known_.size(), is_other));
   return event;
 }
 
 void StampedCopies::send(NodeId from, const std::vector<NodeId>& to) {
-  for (const NodeId other : to) {
-    if (other >= known_.size()) throw_out_of_range("stamped copies: there is no node ", other);
-  }
+  for (const NodeId other : to) require_index("stamped copies: node", other, known_.size());
   const std::size_t event = events_.send(from, now());
   for (const NodeId other : to) {
     simulation_.send(from, other, {CopyMessage::Kind::value, event, known_[from]});
@@ -61,7 +50,7 @@ void StampedCopies::send(NodeId from, const std::vector<NodeId>& to) {
 
 void StampedCopies::receive(NodeId, NodeId to, const CopyMessage& message) {
   events_.receive(to, now(), message.sent);
-  for (const std::size_t write : message.writes) learn(to, write);
+  for (const std::size_t write : message.writes) insert_once(known_[to], write);
 }
 
 Time StampedCopies::next_event() const {

@@ -69,8 +69,6 @@ class StampedCopies : public simulation::Cluster<CopyMessage> {
   void timer(NodeId, std::uint64_t) {}
 
  private:
-  void learn(NodeId node, std::size_t write);
-
   StampedEvents events_;
   std::vector<std::vector<std::size_t>> known_;  // per node, the writes it has seen, ascending
   bool writers_wait_ = false;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "order/counter.hpp"
 #include "text/error.hpp"
 
@@ -34,9 +36,7 @@ std::size_t StampedEvents::receive(NodeId node, Time at, std::size_t message) {
 }
 
 std::size_t StampedEvents::add(Event event) {
-  if (event.node >= nodes_.size()) {
-    throw_out_of_range("stamped events: there is no node ", event.node, ", only ", nodes_.size());
-  }
+  require_index("stamped events: node", event.node, nodes_.size());
   if (!events_.empty() && event.at < events_.back().at) {
     throw_invalid_argument("stamped events: the event at ", event.at,
                            " µs comes before the last one, at ", events_.back().at, " µs");
@@ -86,11 +86,8 @@ Order StampedEvents::compare(Stamp stamp, std::size_t a, std::size_t b) const {
 }
 
 std::vector<std::size_t> StampedEvents::writes() const {
-  std::vector<std::size_t> writes;
-  for (std::size_t i = 0; i < events_.size(); ++i) {
-    if (events_[i].kind == Event::write) writes.push_back(i);
-  }
-  return writes;
+  const auto is_write = [this](std::size_t i) { return events_[i].kind == Event::write; };
+  return indexes_where<std::size_t>(events_.size(), is_write);
 }
 
 std::optional<std::size_t> StampedEvents::last_of(Stamp stamp,
@@ -146,7 +143,7 @@ std::vector<std::size_t> StampedEvents::lost_writes(Stamp stamp) const {
     const bool last = std::all_of(stay.begin(), stay.end(), [&](std::size_t other) {
       return done(stamp, other) < events_[write].at;
     });
-    if (last && std::find(stay.begin(), stay.end(), write) == stay.end()) lost.push_back(write);
+    if (last && !contains(stay, write)) lost.push_back(write);
   }
   return lost;
 }

@@ -2,15 +2,13 @@
 
 #include <numeric>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
-#include "text/error.hpp"
 
 namespace distributed::coordination {
 
 HandOver hand_over(std::uint32_t clients, Watch watch, Generator& rng) {
-  if (clients < 1 || clients > 10000) {
-    throw_out_of_range("lock: the number of clients is ", clients, ", must be 1 to 10000");
-  }
+  require_between("lock: the number of clients", clients, 1, 10000);
   std::vector<std::uint32_t> waiting(clients);
   std::iota(waiting.begin(), waiting.end(), 0u);
   HandOver result;

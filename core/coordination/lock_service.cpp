@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "text/error.hpp"
 
 namespace distributed::coordination {
@@ -19,12 +20,8 @@ namespace {
 enum Timer : std::uint64_t { keep_alive_timer, expiry_timer, first_task_timer };
 
 const LockServiceOptions& checked(const LockServiceOptions& options) {
-  if (options.servers < 1 || options.servers > 9) {
-    throw_invalid_argument("lock service: the number of servers must be 1 to 9");
-  }
-  if (options.workers < 1 || options.workers > 64) {
-    throw_invalid_argument("lock service: the number of workers must be 1 to 64");
-  }
+  validate_between("lock service: the number of servers", options.servers, 1, 9);
+  validate_between("lock service: the number of workers", options.workers, 1, 64);
   if (options.keep_alive_interval <= 0 || options.keep_alive_interval > simulation::end_of_time ||
       options.session_timeout <= 2 * options.keep_alive_interval) {
     throw_invalid_argument(
@@ -146,9 +143,7 @@ void LockService::serve(NodeId server, NodeId worker, const LockMessage& message
     session.heard = now();
     simulation_.set_timer(server, options_.session_timeout, expiry_timer);
     if (!table_.has(session.id)) log(LockOperation::open, session.id);
-    const auto& line = table_.line();
-    const bool stands = std::find(line.begin(), line.end(), session.id) != line.end();
-    if (!stands) log(LockOperation::join, session.id);
+    if (!contains(table_.line(), session.id)) log(LockOperation::join, session.id);
   }
   notify(session);
 }
@@ -319,20 +314,16 @@ void LockService::timer(NodeId node, std::uint64_t token) {
 }
 
 void LockService::crash(NodeId server) {
-  if (server >= options_.servers) throw_no_server(server);
+  require_index("lock service: server", server, options_.servers);
   servers_.crash(server);
   network().crash(server);
   follow_log();
 }
 
 void LockService::restart(NodeId server) {
-  if (server >= options_.servers) throw_no_server(server);
+  require_index("lock service: server", server, options_.servers);
   servers_.restart(server);
   network().restart(server);
-}
-
-void LockService::throw_no_server(NodeId server) const {
-  throw_out_of_range("lock service: there is no server ", server, ", only ", options_.servers);
 }
 
 // --- Seen from outside ---------------------------------------------------------------------------
@@ -359,11 +350,10 @@ bool LockService::settled() const {
 }
 
 bool LockService::agrees() const {
-  std::vector<std::optional<NodeId>> holders;
-  for (NodeId server = 0; server < options_.servers; ++server) {
-    if (servers_.up(server)) holders.push_back(holder_known_by(server));
-  }
-  return std::adjacent_find(holders.begin(), holders.end(), std::not_equal_to{}) == holders.end();
+  const auto are_alike = [this](NodeId a, NodeId b) {
+    return holder_known_by(a) == holder_known_by(b);
+  };
+  return live_nodes_agree(servers_, size(), are_alike);
 }
 
 std::optional<NodeId> LockService::holder() const {
@@ -398,11 +388,8 @@ std::optional<NodeId> LockService::holder_known_by(NodeId server) const {
 
 std::vector<NodeId> LockService::present() const {
   std::vector<NodeId> present;
-  for (const SessionId session : table_.sessions())
-    present.push_back(sessions_[session - 1].worker);
-  std::sort(present.begin(), present.end());
   // A worker has two sessions if the message that closes the first was lost.
-  present.erase(std::unique(present.begin(), present.end()), present.end());
+  for (const SessionId id : table_.sessions()) insert_once(present, sessions_[id - 1].worker);
   return present;
 }
 

@@ -217,7 +217,6 @@ class LockService : public simulation::Cluster<LockMessage> {
   void forget_lock(NodeId worker);
   void plan(NodeId worker, Task task, Time delay);
   void do_task(NodeId worker);
-  [[noreturn]] void throw_no_server(NodeId server) const;
 
   LockServiceOptions options_;
   election::Raft servers_;

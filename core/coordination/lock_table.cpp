@@ -1,17 +1,9 @@
 #include "coordination/lock_table.hpp"
 
-#include <algorithm>
-
+#include "internal/lists.hpp"
 #include "text/error.hpp"
 
 namespace distributed::coordination {
-namespace {
-
-bool contains(const std::vector<SessionId>& all, SessionId session) {
-  return std::find(all.begin(), all.end(), session) != all.end();
-}
-
-}  // namespace
 
 bool LockTable::has(SessionId session) const {
   return contains(sessions_, session);

@@ -66,9 +66,7 @@ class OrSet {
     seen_.merge(other.seen_);
   }
 
-  friend bool operator==(const OrSet& a, const OrSet& b) {
-    return a.elements_ == b.elements_ && a.seen_ == b.seen_;
-  }
+  friend bool operator==(const OrSet&, const OrSet&) = default;
 
  private:
   using Dot = std::pair<ReplicaId, std::uint64_t>;

@@ -1,20 +1,14 @@
 #include "crdt/replica_counts.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace distributed {
 
 std::uint64_t& ReplicaCounts::operator[](ReplicaId replica) {
-  for (Entry& entry : entries_) {
-    if (entry.replica == replica) return entry.count;
-  }
-  entries_.push_back({replica, 0});
-  std::size_t place = entries_.size() - 1;
-  for (; place > 0 && entries_[place - 1].replica > replica; --place) {
-    std::swap(entries_[place - 1], entries_[place]);
-  }
-  return entries_[place].count;
+  auto place = entries_.begin();
+  while (place != entries_.end() && place->replica < replica) ++place;
+  if (place != entries_.end() && place->replica == replica) return place->count;
+  return entries_.insert(place, {replica, 0})->count;
 }
 
 std::uint64_t ReplicaCounts::at(ReplicaId replica) const {

@@ -17,6 +17,7 @@
 // Source: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX
 // ATC 2014, sections 5.2 and 5.4.1.
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -92,11 +93,7 @@ class Votes {
   }
   constexpr bool has(NodeId voter) const { return voter < 64 && (voters_ >> voter & 1) != 0; }
 
-  constexpr std::size_t count() const {
-    std::size_t members = 0;
-    for (std::uint64_t left = voters_; left != 0; left &= left - 1) ++members;
-    return members;
-  }
+  constexpr std::size_t count() const { return static_cast<std::size_t>(std::popcount(voters_)); }
 
  private:
   std::uint64_t voters_ = 0;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "text/error.hpp"
 
 namespace distributed::election {
@@ -10,13 +12,9 @@ namespace {
 using Kind = ElectionMessage::Kind;
 
 simulation::Network network_of(const BullyOptions& options) {
-  if (options.answer_timeout <= 0) {
-    throw_invalid_argument("Bully: the answer timeout must be above 0");
-  }
-  if (options.heartbeat_interval < 0 || options.timeout_low <= 0 ||
-      options.timeout_high < options.timeout_low) {
-    throw_invalid_argument("Bully: needs a heartbeat interval >= 0 and timeouts 0 < low <= high");
-  }
+  validate_positive("Bully: the answer timeout", options.answer_timeout);
+  validate_at_least("Bully: the heartbeat interval", options.heartbeat_interval, 0);
+  validate_between("Bully: timeout_low", options.timeout_low, 1, options.timeout_high);
   return {options.nodes, options.latency};
 }
 
@@ -80,21 +78,12 @@ void Bully::restart(NodeId node) {
 }
 
 std::vector<NodeId> Bully::coordinators() const {
-  std::vector<NodeId> found;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (up(node) && coordinator(node) == node) found.push_back(node);
-  }
-  return found;
+  return indexes_where(size(), [&](NodeId node) { return up(node) && coordinator(node) == node; });
 }
 
 bool Bully::agrees() const {
-  const Node* first = nullptr;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (!up(node)) continue;
-    if (!first) first = &nodes_[node];
-    if (coordinator(node) != first->coordinator) return false;
-  }
-  return true;
+  const auto are_alike = [this](NodeId a, NodeId b) { return coordinator(a) == coordinator(b); };
+  return live_nodes_agree(*this, size(), are_alike);
 }
 
 bool Bully::settled() const {

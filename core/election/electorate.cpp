@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "election/failover_times.hpp"
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::election {
@@ -17,9 +18,7 @@ constexpr Time longest_scene = simulation::seconds(3);
 constexpr Time links_lost_for = milliseconds(800), links_back_for = milliseconds(1000);
 
 RaftOptions raft_options(const Electorate::Settings& settings) {
-  if (settings.nodes < 3 || settings.nodes > 64) {
-    throw_invalid_argument("Electorate: there are ", settings.nodes, " nodes, must be 3 to 64");
-  }
+  validate_between("Electorate: the number of nodes", settings.nodes, 3, 64);
   RaftOptions options = continental_raft();
   options.nodes = settings.nodes;
   options.pre_vote = settings.pre_vote;

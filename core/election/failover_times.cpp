@@ -1,5 +1,6 @@
 #include "election/failover_times.hpp"
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::election {
@@ -16,12 +17,9 @@ RaftOptions continental_raft() {
 }
 
 FailoverTimes::FailoverTimes(std::uint32_t down, std::size_t crashes, Generator rng) {
-  if (down > 2 || crashes < 1) {
-    throw_invalid_argument(
-        "failover: of five servers ", down, " are down in ", crashes,
-        " crashes; at most 2 may be down, so that the others can elect a leader, "
-        "and there must be a crash");
-  }
+  // More would leave the five servers without a majority, and the loop would never end.
+  validate_between("failover: the number of servers that are down", down, 0, 2);
+  validate_positive("failover: the number of crashes", crashes);
   const RaftOptions options = continental_raft();
   for (std::size_t i = 0; i < crashes; ++i) {
     Raft raft(options, rng.split());

@@ -3,21 +3,16 @@
 #include <algorithm>
 
 #include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "text/error.hpp"
 
 namespace distributed::election {
 namespace {
 
 simulation::Network network_of(const RaftOptions& options) {
-  if (options.nodes < 1 || options.nodes > 64) {
-    throw_invalid_argument("Raft: the number of nodes must be 1 to 64");
-  }
-  if (options.timeout_low <= 0 || options.timeout_high < options.timeout_low) {
-    throw_invalid_argument("Raft: the timeouts must satisfy 0 < low <= high");
-  }
-  if (options.heartbeat_interval <= 0) {
-    throw_invalid_argument("Raft: the heartbeat interval must be above 0");
-  }
+  validate_between("Raft: the number of nodes", options.nodes, 1, 64);
+  validate_between("Raft: timeout_low", options.timeout_low, 1, options.timeout_high);
+  validate_positive("Raft: the heartbeat interval", options.heartbeat_interval);
   return {options.nodes, options.latency, options.loss};
 }
 
@@ -71,13 +66,7 @@ Raft::Fate Raft::fate(std::uint32_t write) const {
 }
 
 bool Raft::agrees() const {
-  const Log* first = nullptr;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (!up(node)) continue;
-    if (!first) first = &log(node);
-    if (log(node) != *first) return false;
-  }
-  return true;
+  return live_nodes_agree(*this, size(), [this](NodeId a, NodeId b) { return log(a) == log(b); });
 }
 
 bool Raft::settled() const {
@@ -107,11 +96,8 @@ void Raft::set_timeout(NodeId node, Time delay) {
 }
 
 std::vector<NodeId> Raft::leaders() const {
-  std::vector<NodeId> found;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (up(node) && role(node) == RaftRole::leader) found.push_back(node);
-  }
-  return found;
+  const auto leads = [this](NodeId node) { return up(node) && role(node) == RaftRole::leader; };
+  return indexes_where(size(), leads);
 }
 
 std::optional<NodeId> Raft::leader() const {

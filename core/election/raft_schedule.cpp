@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "internal/lists.hpp"
 #include "random/distributions.hpp"
 
 namespace distributed::election {
@@ -61,11 +62,8 @@ void mishap(Raft& raft, Generator& rng) {
       raft.restart(node);
       break;
     case 4: {
-      std::vector<NodeId> group;
-      for (NodeId member = 0; member < nodes; ++member) {
-        if (uniform_below(rng, 2) == 0) group.push_back(member);
-      }
-      raft.network().partition({group});
+      const auto joins = [&rng](NodeId) { return uniform_below(rng, 2) == 0; };
+      raft.network().partition({indexes_where(nodes, joins)});
       break;
     }
     case 5:

@@ -3,20 +3,16 @@
 #include <algorithm>
 #include <limits>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed::election {
 
 double split_vote_probability(std::uint32_t servers, std::uint32_t up, double latency) {
-  if (up < 1 || up > servers || servers > 1000) {
-    throw_invalid_argument(
-        "split_vote_probability: the servers must satisfy 1 <= up <= servers <= 1000");
-  }
-  if (!(latency >= 0 && latency <= 1)) {
-    throw_invalid_argument(
-        "split_vote_probability: the latency is a fraction of the timeout range, 0 to 1");
-  }
+  validate_between("split_vote_probability: the number of servers", servers, 1, 1000);
+  validate_between("split_vote_probability: the number that are up", up, 1, servers);
+  validate_between("split_vote_probability: the latency, as a share of the range,", latency, 0, 1);
   if (servers == 1) return 0;
   const std::uint32_t half = servers / 2;
   if (up <= half) return 1;

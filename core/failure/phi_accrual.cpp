@@ -77,21 +77,20 @@ PhiExponential::PhiExponential(const PhiExponentialOptions& options)
 
 void PhiExponential::heartbeat(double now) {
   require(std::isfinite(now), "phi: a heartbeat comes at a finite instant");
-  if (!monitoring_) {
+  if (!last_) {
     intervals_.add(options_.first_interval);
   } else {
-    require(now >= last_, "phi: heartbeats must come in order");
-    if (now - last_ <= options_.longest_interval) intervals_.add(now - last_);
+    require(now >= *last_, "phi: heartbeats must come in order");
+    if (now - *last_ <= options_.longest_interval) intervals_.add(now - *last_);
   }
-  monitoring_ = true;
   last_ = now;
 }
 
 double PhiExponential::phi(double now) const {
   require(!std::isnan(now), "phi: the time must be a number");
-  if (!monitoring_) return 0.0;
+  if (!last_) return 0.0;
   // If all heartbeats came at once, the mean is 0, and any delay makes phi infinite.
-  return phi_exponential(now - last_, std::max(intervals_.mean(), 1e-300));
+  return phi_exponential(now - *last_, std::max(intervals_.mean(), 1e-300));
 }
 
 PhiNormal::PhiNormal(const PhiNormalOptions& options)
@@ -106,24 +105,23 @@ PhiNormal::PhiNormal(const PhiNormalOptions& options)
 
 void PhiNormal::heartbeat(double now) {
   require(std::isfinite(now), "phi: a heartbeat comes at a finite instant");
-  if (!monitoring_) {
+  if (!last_) {
     // Seed the window with two intervals that average to the first estimate and vary widely.
     const double deviation = std::floor(options_.first_estimate / 4.0);  // Akka counts whole ms
     intervals_.add(options_.first_estimate - deviation);
     intervals_.add(options_.first_estimate + deviation);
   } else {
-    require(now >= last_, "phi: heartbeats must come in order");
-    if (available(now)) intervals_.add(now - last_);
+    require(now >= *last_, "phi: heartbeats must come in order");
+    if (available(now)) intervals_.add(now - *last_);
   }
-  monitoring_ = true;
   last_ = now;
 }
 
 double PhiNormal::phi(double now) const {
   require(!std::isnan(now), "phi: the time must be a number");
-  if (!monitoring_) return 0.0;
+  if (!last_) return 0.0;
   const double deviation = std::max(std::sqrt(intervals_.variance()), options_.least_deviation);
-  return phi_normal(now - last_, intervals_.mean() + options_.acceptable_pause, deviation);
+  return phi_normal(now - *last_, intervals_.mean() + options_.acceptable_pause, deviation);
 }
 
 }  // namespace distributed::failure

@@ -16,6 +16,7 @@
 // org.apache.cassandra.gms.FailureDetector; Akka, akka.remote.PhiAccrualFailureDetector.
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 namespace distributed::failure {
@@ -75,8 +76,7 @@ class PhiExponential {
  private:
   PhiExponentialOptions options_;
   IntervalWindow intervals_;
-  bool monitoring_ = false;
-  double last_ = 0.0;
+  std::optional<double> last_;  // the time of the latest heartbeat
 };
 
 struct PhiNormalOptions {
@@ -108,8 +108,7 @@ class PhiNormal {
  private:
   PhiNormalOptions options_;
   IntervalWindow intervals_;
-  bool monitoring_ = false;
-  double last_ = 0.0;
+  std::optional<double> last_;  // the time of the latest heartbeat
 };
 
 }  // namespace distributed::failure

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "gossip/memberlist.hpp"
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "order/counter.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
@@ -11,30 +13,18 @@ namespace distributed::failure {
 
 bool overrides(const MemberUpdate& update, const MemberUpdate& known) {
   if (known.state == MemberState::dead) return false;
-  switch (update.state) {
-    case MemberState::dead:
-      return true;
-    case MemberState::suspect:
-      return known.state == MemberState::alive ? update.incarnation >= known.incarnation
-                                               : update.incarnation > known.incarnation;
-    case MemberState::alive:
-      break;
-  }
-  return update.incarnation > known.incarnation;
+  if (update.state == MemberState::dead) return true;
+  const bool wins_tie = update.state == MemberState::suspect && known.state == MemberState::alive;
+  return wins_tie ? update.incarnation >= known.incarnation
+                  : update.incarnation > known.incarnation;
 }
 
 Swim::Swim(const SwimOptions& options, Generator& rng) : options_(options) {
   const std::uint32_t count = options_.members;
   if (count < 2) throw_invalid_argument("Swim: it takes two members or more");
-  if (options_.piggyback == 0) {
-    throw_invalid_argument("Swim: a message must have room for an update");
-  }
-  if (options_.retransmit_multiplier == 0) {
-    throw_invalid_argument("Swim: the retransmit multiplier must be 1 or more");
-  }
-  if (!(options_.loss >= 0.0 && options_.loss <= 1.0)) {
-    throw_invalid_argument("Swim: the loss must lie between 0 and 1");
-  }
+  validate_positive("Swim: the number of updates in a message", options_.piggyback);
+  validate_positive("Swim: the retransmit multiplier", options_.retransmit_multiplier);
+  validate_between("Swim: the loss", options_.loss, 0, 1);
   retransmit_limit_ = gossip::retransmit_limit(options_.retransmit_multiplier, count);
   running_.assign(count, 1);
   cut_.assign(std::size_t{count} * count, 0);
@@ -43,9 +33,7 @@ Swim::Swim(const SwimOptions& options, Generator& rng) : options_(options) {
   order_.resize(count);
   position_.assign(count, 0);
   for (std::uint32_t member = 0; member < count; ++member) {
-    for (std::uint32_t other = 0; other < count; ++other) {
-      if (other != member) order_[member].push_back(other);
-    }
+    order_[member] = candidates(member);
     shuffle(rng, order_[member]);
   }
 }
@@ -84,14 +72,15 @@ bool Swim::eligible(std::uint32_t observer, std::uint32_t target) const {
   return target != observer && opinion(observer, target).state != MemberState::dead;
 }
 
+std::vector<std::uint32_t> Swim::candidates(std::uint32_t member) const {
+  return indexes_where(members(), [&](std::uint32_t other) { return eligible(member, other); });
+}
+
 bool Swim::next_target(std::uint32_t member, Generator& rng, std::uint32_t& target) {
   if (options_.probing == Probing::random) {
-    std::vector<std::uint32_t> choice;
-    for (std::uint32_t other = 0; other < options_.members; ++other) {
-      if (eligible(member, other)) choice.push_back(other);
-    }
+    const std::vector<std::uint32_t> choice = candidates(member);
     if (choice.empty()) return false;
-    target = choice[uniform_below(rng, static_cast<std::uint32_t>(choice.size()))];
+    target = random_item(rng, choice);
     return true;
   }
   std::vector<std::uint32_t>& order = order_[member];
@@ -129,10 +118,8 @@ void Swim::probe(std::uint32_t member, Generator& rng) {
   if (!next_target(member, rng, target)) return;
   if (round_trip(member, target, rng)) return;
 
-  std::vector<std::uint32_t> proxies;
-  for (std::uint32_t other = 0; other < options_.members; ++other) {
-    if (other != target && eligible(member, other)) proxies.push_back(other);
-  }
+  std::vector<std::uint32_t> proxies = candidates(member);
+  std::erase(proxies, target);
   shuffle(rng, proxies);
   if (proxies.size() > options_.indirect) proxies.resize(options_.indirect);
   bool reached = false;
@@ -195,14 +182,8 @@ void Swim::conclude(std::uint32_t observer, const MemberUpdate& update) {
   opinions_[place(observer, update.member)] = {update.state, update.incarnation, period_};
   changes_.push_back({observer, update});
   std::vector<Rumor>& rumors = rumors_[observer];
-  const auto found = std::find_if(rumors.begin(), rumors.end(), [&](const Rumor& rumor) {
-    return rumor.update.member == update.member;
-  });
-  if (found != rumors.end()) {
-    *found = {update, 0};
-  } else {
-    rumors.push_back({update, 0});
-  }
+  std::erase_if(rumors, [&](const Rumor& rumor) { return rumor.update.member == update.member; });
+  rumors.push_back({update, 0});
 }
 
 }  // namespace distributed::failure

@@ -127,6 +127,7 @@ class Swim {
 
   std::size_t place(std::uint32_t from, std::uint32_t to) const;
   bool eligible(std::uint32_t observer, std::uint32_t target) const;
+  std::vector<std::uint32_t> candidates(std::uint32_t member) const;
   bool next_target(std::uint32_t member, Generator& rng, std::uint32_t& target);
   void probe(std::uint32_t member, Generator& rng);
   bool round_trip(std::uint32_t from, std::uint32_t to, Generator& rng);

@@ -4,20 +4,17 @@
 #include <bit>
 #include <cstddef>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed::gossip {
 namespace {
 
-void check_share(double share, const char* message) {
-  if (!(share >= 0.0 && share <= 1.0)) throw_invalid_argument(message);
-}
-
 void check(std::uint32_t nodes, std::uint32_t fanout, double loss) {
   if (nodes == 0) throw_invalid_argument("gossip: there must be a node");
   if (fanout == 0) throw_invalid_argument("gossip: the fanout must be 1 or more");
-  check_share(loss, "gossip: the loss must lie between 0 and 1");
+  validate_between("gossip: the loss", loss, 0, 1);
 }
 
 // (1 - share)^exponent for 0 <= share <= 1, with 0^0 = 1.
@@ -115,6 +112,22 @@ class Chain {
     return state;
   }
 
+  // The same for a whole distribution of that number.
+  std::vector<double> advanced(const std::vector<double>& state) {
+    transitions_.resize(nodes_);
+    std::vector<double> next(nodes_, 0.0);
+    next[0] = state[0];
+    for (std::uint32_t uninformed = 1; uninformed < nodes_; ++uninformed) {
+      if (state[uninformed] == 0.0) continue;
+      std::vector<double>& transition = transitions_[uninformed];
+      if (transition.empty()) transition = after(uninformed);
+      for (std::uint32_t left = 0; left <= uninformed; ++left) {
+        next[left] += state[uninformed] * transition[left];
+      }
+    }
+    return next;
+  }
+
  private:
   // The distribution of the number of uninformed nodes after each of them has pulled, independently
   // of the others.
@@ -148,31 +161,8 @@ class Chain {
   std::uint32_t nodes_, fanout_;
   double arrives_;
   std::vector<std::vector<double>> leaves_;
+  std::vector<std::vector<double>> transitions_;  // the results of after() so far
 };
-
-// Advances the distribution of the number of uninformed nodes round by round, starting from
-// nodes - 1, until visit(state) returns false.
-template <typename Visit>
-void follow(Exchange exchange, std::uint32_t nodes, std::uint32_t fanout, double loss,
-            Visit visit) {
-  const Chain chain{exchange, nodes, fanout, loss};
-  std::vector<std::vector<double>> transitions(nodes);
-  std::vector<double> state(nodes, 0.0);
-  state[nodes - 1] = 1.0;
-  while (visit(state)) {
-    std::vector<double> next(nodes, 0.0);
-    next[0] = state[0];
-    for (std::uint32_t uninformed = 1; uninformed < nodes; ++uninformed) {
-      if (state[uninformed] == 0.0) continue;
-      std::vector<double>& transition = transitions[uninformed];
-      if (transition.empty()) transition = chain.after(uninformed);
-      for (std::uint32_t left = 0; left <= uninformed; ++left) {
-        next[left] += state[uninformed] * transition[left];
-      }
-    }
-    state = next;
-  }
-}
 
 }  // namespace
 
@@ -219,17 +209,18 @@ SpreadLaw spread_law(Exchange exchange, std::uint32_t nodes, std::uint32_t fanou
                        : rounds == 1                             ? n
                                                                  : infinity;
   if (n * calls * calls * calls > 1e8 || n * steps > 1e11) check_exact(nodes, fanout);
-  SpreadLaw analytic;
-  follow(exchange, nodes, fanout, loss, [&](const std::vector<double>& state) {
+  Chain chain{exchange, nodes, fanout, loss};
+  std::vector<double> state(nodes, 0.0);  // the distribution of the number of uninformed nodes
+  state[nodes - 1] = 1.0;
+  for (SpreadLaw analytic;; state = chain.advanced(state)) {
     double mean = 0.0;
     for (std::uint32_t uninformed = 0; uninformed < nodes; ++uninformed) {
       mean += state[uninformed] * (nodes - uninformed);
     }
     analytic.expected.push_back(std::clamp(mean, 1.0, n));  // rounding can exceed the bounds
     analytic.complete.push_back(std::min(state[0], 1.0));
-    return analytic.complete.size() <= rounds;
-  });
-  return analytic;
+    if (analytic.complete.size() > rounds) return analytic;
+  }
 }
 
 double expected_rounds(Exchange exchange, std::uint32_t nodes, std::uint32_t fanout, double loss) {
@@ -266,8 +257,8 @@ double push_rounds_upper(std::uint32_t nodes) {
 double serf_convergence(std::uint32_t nodes, std::uint32_t fanout, double loss, double failed,
                         double rounds) {
   if (nodes == 0) throw_invalid_argument("gossip: there must be a node");
-  check_share(loss, "gossip: the loss must lie between 0 and 1");
-  check_share(failed, "gossip: the share of failed nodes must lie between 0 and 1");
+  validate_between("gossip: the loss", loss, 0, 1);
+  validate_between("gossip: the share of failed nodes", failed, 0, 1);
   if (!(rounds >= 0)) throw_invalid_argument("gossip: the rounds must be 0 or more");
   const double n = nodes;
   const double contact = fanout / n * (1.0 - loss) * (1.0 - failed) * 0.5;
@@ -286,7 +277,7 @@ double rumor_residue(std::uint32_t k) {
 
 double anti_entropy_residue(Exchange exchange, std::uint32_t nodes, double uninformed) {
   if (nodes == 0) throw_invalid_argument("gossip: there must be a node");
-  check_share(uninformed, "gossip: the uninformed share must lie between 0 and 1");
+  validate_between("gossip: the uninformed share", uninformed, 0, 1);
   double left = uninformed;
   if (exchange != Exchange::push) left *= uninformed;
   if (exchange != Exchange::pull) left *= power_of_rest(1.0 / nodes, nodes * (1.0 - uninformed));

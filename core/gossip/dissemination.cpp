@@ -6,6 +6,8 @@
 #include <cstddef>
 #include <numeric>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
 
@@ -24,16 +26,6 @@ bool repeated(std::uint32_t caller, const std::array<std::uint32_t, fanout>& pee
     for (std::size_t j = 0; j < i; ++j) found |= peers[i] == peers[j];
   }
   return found;
-}
-
-void check_fanout(std::uint32_t fanout) {
-  if (fanout == 0) throw_invalid_argument("Dissemination: the fanout must be 1 or more");
-}
-
-void check_loss(double loss) {
-  if (!(loss >= 0.0 && loss <= 1.0)) {
-    throw_invalid_argument("Dissemination: the loss must lie between 0 and 1");
-  }
 }
 
 std::uint32_t receiver(const Contact& contact) {
@@ -93,26 +85,21 @@ class Dissemination::Choices {
 
 Dissemination::Dissemination(const DisseminationOptions& options) : options_(options) {
   if (options_.nodes == 0) throw_invalid_argument("Dissemination: there must be a node");
-  check_fanout(options_.fanout);
-  check_loss(options_.loss);
+  set_fanout(options.fanout);
+  set_loss(options.loss);
 
   const std::size_t words = (std::size_t{options_.nodes} + 63) / 64;
   alive_.assign(words, ~std::uint64_t{0});
   if (options_.nodes % 64 != 0) alive_.back() = (std::uint64_t{1} << (options_.nodes % 64)) - 1;
   for (const std::uint32_t node : options_.down) {
-    if (node >= options_.nodes) {
-      throw_out_of_range("Dissemination: a node that is down must be one of the nodes");
-    }
+    require_index("Dissemination: the down node", node, options_.nodes);
     alive_[node >> 6] &= ~(std::uint64_t{1} << (node & 63));
   }
   for (const std::uint64_t word : alive_) live_ += static_cast<std::uint32_t>(std::popcount(word));
   if (live_ == 0) throw_invalid_argument("Dissemination: at least one node must be up");
 
   if (live_ < options_.nodes && !options_.contact_down) {
-    candidates_.reserve(live_);
-    for (std::uint32_t node = 0; node < options_.nodes; ++node) {
-      if (has(alive_, node)) candidates_.push_back(node);
-    }
+    candidates_ = indexes_where(nodes(), [this](std::uint32_t node) { return has(alive_, node); });
   }
   informed_.assign(words, 0);
   reached_.assign(words, 0);
@@ -143,12 +130,12 @@ std::uint32_t Dissemination::inform_random(Generator& rng) {
 }
 
 void Dissemination::set_fanout(std::uint32_t fanout) {
-  check_fanout(fanout);
+  validate_positive("Dissemination: the fanout", fanout);
   options_.fanout = fanout;
 }
 
 void Dissemination::set_loss(double loss) {
-  check_loss(loss);
+  validate_between("Dissemination: the loss", loss, 0, 1);
   options_.loss = loss;
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "../internal/history/registers.hpp"
+#include "../internal/lists.hpp"
 #include "../order/stable_sort.hpp"
 
 namespace distributed::history {
@@ -58,10 +59,8 @@ std::vector<std::size_t> contradicting(const CasHistory& history, std::size_t li
     return verdict.answer == Verdict::no;
   };
 
-  std::vector<std::size_t> kept;
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    if (is_certain(history[i])) kept.push_back(i);
-  }
+  const auto has_result = [&](std::size_t i) { return is_certain(history[i]); };
+  std::vector<std::size_t> kept = indexes_where<std::size_t>(history.size(), has_result);
   stable_sort(kept,
               [&](std::size_t a, std::size_t b) { return history[a].answer < history[b].answer; });
   for (std::size_t too_few = 0; too_few + 1 < kept.size();) {

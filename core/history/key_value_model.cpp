@@ -3,6 +3,7 @@
 
 #include "history/models.hpp"
 #include "internal/history/zones.hpp"
+#include "internal/lists.hpp"
 
 namespace distributed::history {
 namespace {
@@ -138,10 +139,8 @@ class StringMachine final : public StateMachine {
   }
 
   void link_sources() {
-    std::vector<std::size_t> puts;
-    for (std::size_t i = 0; i < calls_.size(); ++i) {
-      if (calls_[i]->input.kind == KeyValueModel::put) puts.push_back(i);
-    }
+    const auto is_put = [&](std::size_t i) { return calls_[i]->input.kind == KeyValueModel::put; };
+    std::vector<std::size_t> puts = indexes_where<std::size_t>(calls_.size(), is_put);
     std::sort(puts.begin(), puts.end(), [&](std::size_t a, std::size_t b) {
       return calls_[a]->input.value < calls_[b]->input.value;
     });

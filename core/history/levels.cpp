@@ -6,7 +6,7 @@
 #include "history/guarantees.hpp"
 #include "history/linearizability.hpp"
 #include "history/sequential.hpp"
-#include "text/error.hpp"
+#include "internal/arguments.hpp"
 
 namespace distributed::history {
 namespace {
@@ -46,11 +46,6 @@ History parse(const char* text, std::int64_t& quiet) {
   return history;
 }
 
-void check_level(std::size_t level) {
-  if (level < levels.size()) return;
-  throw_out_of_range("history: the level is ", level, ", must be below ", levels.size());
-}
-
 }  // namespace
 
 const std::array<NamedLevel, 9> levels{{
@@ -79,7 +74,7 @@ unsigned judge(const History& history, std::int64_t quiet) {
 
 std::vector<std::size_t> what_breaks(const History& history, std::size_t level,
                                      std::int64_t quiet) {
-  check_level(level);
+  require_index("history: level", level, levels.size());
   return level == eventual ? what_is_unsettled(history, quiet)
                            : contradiction(history, levels[level].holds);
 }
@@ -91,7 +86,7 @@ std::vector<LevelExample> level_examples() {
 }
 
 std::optional<History> example(std::size_t is, std::size_t is_not, std::int64_t* quiet) {
-  check_level(std::max(is, is_not));
+  require_index("history: level", std::max(is, is_not), levels.size());
   for (const auto& [history, rest] : level_examples()) {
     if (rest != Operation::none && !quiet) continue;
     const unsigned holds = judge(history, rest);

@@ -1,7 +1,6 @@
-#include <algorithm>
-
 #include "history/contradiction.hpp"
 #include "history/sequential.hpp"
+#include "internal/lists.hpp"
 
 namespace distributed::history {
 namespace {
@@ -45,7 +44,7 @@ class Inquiry {
 
   bool are_all(std::initializer_list<std::size_t> places) const {
     for (std::size_t i = 0; i < some_.size(); ++i) {
-      if (std::find(places.begin(), places.end(), i) == places.end()) return false;
+      if (!contains(places, i)) return false;
     }
     return true;
   }

@@ -52,9 +52,7 @@ double mean_backlog(const ApplyLoad& load) {
 }
 
 double drain_time(const ApplyLoad& load, double backlog) {
-  if (!(backlog >= 0)) {
-    throw_out_of_range("apply queue: the backlog is ", backlog, ", must be at least 0");
-  }
+  require_at_least("apply queue: the backlog", backlog, 0);
   const double spare = spare_rate(load);
   return spare > 0 ? backlog / spare : infinity;
 }

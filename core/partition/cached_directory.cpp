@@ -63,40 +63,20 @@ void CachedDirectory::remember(std::uint32_t row, NodeId node) {
   if (remembered_ == capacity_) forget(oldest_);
   rows_[row].believed = node;
   rows_[row].remembered = true;
-  link_as_newest(row);
+  rows_[row].older = newest_;
+  (remembered_ == 0 ? oldest_ : rows_[newest_].newer) = row;
+  newest_ = row;
   ++remembered_;
 }
 
 void CachedDirectory::forget(std::uint32_t row) {
   if (!rows_[row].remembered) return;
   out_of_date_ -= out_of_date(row);
-  rows_[row].remembered = false;
-  unlink(row);
+  Row& gone = rows_[row];
+  gone.remembered = false;
+  (row == oldest_ ? oldest_ : rows_[gone.older].newer) = gone.newer;
+  (row == newest_ ? newest_ : rows_[gone.newer].older) = gone.older;
   --remembered_;
-}
-
-void CachedDirectory::link_as_newest(std::uint32_t row) {
-  if (remembered_ == 0) {
-    oldest_ = row;
-  } else {
-    rows_[newest_].newer = row;
-    rows_[row].older = newest_;
-  }
-  newest_ = row;
-}
-
-void CachedDirectory::unlink(std::uint32_t row) {
-  const Row& gone = rows_[row];
-  if (row == oldest_) {
-    oldest_ = gone.newer;
-  } else {
-    rows_[gone.older].newer = gone.newer;
-  }
-  if (row == newest_) {
-    newest_ = gone.older;
-  } else {
-    rows_[gone.newer].older = gone.older;
-  }
 }
 
 double lru_hit_share(std::span<const double> probabilities, std::size_t capacity) {

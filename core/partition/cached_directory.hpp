@@ -92,8 +92,6 @@ class CachedDirectory {
   const Row& at(std::size_t row) const;
   void remember(std::uint32_t row, NodeId node);
   void forget(std::uint32_t row);
-  void link_as_newest(std::uint32_t row);
-  void unlink(std::uint32_t row);
 
   std::vector<Row> rows_;
   std::size_t capacity_;

@@ -2,20 +2,13 @@
 
 #include <numbers>
 
+#include "internal/arguments.hpp"
+#include "internal/whole_power.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
 namespace {
-
-double whole_power(double base, std::size_t exponent) {
-  double power = 1;
-  for (; exponent > 0; exponent /= 2) {
-    if (exponent % 2 == 1) power *= base;
-    base *= base;
-  }
-  return power;
-}
 
 // 1 + 1/2 + ... + 1/k. Above 1000 terms, Euler's series gives full precision.
 double harmonic(std::size_t k) {
@@ -32,8 +25,7 @@ double harmonic(std::size_t k) {
 }  // namespace
 
 double slow_probability(double p, std::size_t shards) {
-  if (!(p >= 0 && p <= 1))
-    throw_out_of_range("fan-out: the probability is ", p, ", must be 0 to 1");
+  require_share("fan-out: the probability", p);
   if (shards == 0) return 0;
   return -portable_expm1(static_cast<double>(shards) * portable_log1p(-p));
 }
@@ -48,9 +40,7 @@ double share_for_slowest(double share, std::size_t shards) {
 }
 
 double mean_slowest_exponential(double mean, std::size_t shards) {
-  if (!(mean >= 0 && mean < infinity)) {
-    throw_out_of_range("fan-out: the mean is ", mean, ", must be at least 0 and finite");
-  }
+  require_nonnegative("fan-out: the mean", mean);
   return mean * harmonic(shards);
 }
 

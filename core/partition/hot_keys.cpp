@@ -1,5 +1,6 @@
 #include "partition/hot_keys.hpp"
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -21,10 +22,8 @@ std::vector<double> zipf_shares(const Zipf& keys, std::span<const std::uint32_t>
 }
 
 double hot_shard_share(double hot, std::size_t shards, std::size_t parts) {
-  if (!(hot >= 0 && hot <= 1) || parts < 1 || parts > shards) {
-    throw_out_of_range("hot key: its share is ", hot, ", in ", parts, " parts on ", shards,
-                       " shards");
-  }
+  require_share("hot key: its share", hot);
+  require_between("hot key: the number of parts", parts, 1, shards);
   return hot / static_cast<double>(parts) + (1 - hot) / static_cast<double>(shards);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "internal/lists.hpp"
 #include "internal/partition/total_rows.hpp"
 #include "text/error.hpp"
 
@@ -65,10 +66,7 @@ std::int64_t best_assignment(const std::vector<std::int64_t>& gain, std::size_t 
 // The distinct owners in a list, in ascending order.
 std::vector<std::uint32_t> names_in(std::span<const std::uint32_t> owners) {
   std::vector<std::uint32_t> names;
-  for (const std::uint32_t owner : owners) {
-    const auto place = std::lower_bound(names.begin(), names.end(), owner);
-    if (place == names.end() || *place != owner) names.insert(place, owner);
-  }
+  for (const std::uint32_t owner : owners) insert_once(names, owner);
   return names;
 }
 

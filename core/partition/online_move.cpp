@@ -14,14 +14,12 @@ OnlineMove::OnlineMove(std::vector<NodeId> before, std::vector<NodeId> after)
                            after_.size(), " after");
   }
   for (std::size_t row = 0; row < before_.size(); ++row) {
-    if (before_[row] == after_[row]) continue;
-    turn_[row] = static_cast<std::uint32_t>(moving_.size());
-    moving_.push_back(static_cast<std::uint32_t>(row));
+    if (before_[row] != after_[row]) turn_[row] = static_cast<std::uint32_t>(moving_++);
   }
 }
 
 void OnlineMove::copy(std::size_t rows) {
-  copied_ += std::min(rows, moving_.size() - copied_);
+  copied_ += std::min(rows, moving_ - copied_);
 }
 
 void OnlineMove::delete_old(std::size_t rows) {
@@ -64,7 +62,7 @@ std::size_t OnlineMove::held(NodeId node) const {
 }
 
 double OnlineMove::requests_per_read() const {
-  return distributed::requests_per_read(rows(), moving_.size() - copied_);
+  return distributed::requests_per_read(rows(), moving_ - copied_);
 }
 
 double requests_per_read(std::size_t rows, std::size_t waiting) {

@@ -50,10 +50,10 @@ class OnlineMove {
   std::vector<NodeId> writers(std::size_t row) const;
 
   std::size_t rows() const { return before_.size(); }
-  std::size_t moving() const { return moving_.size(); }
+  std::size_t moving() const { return moving_; }
   std::size_t copied() const { return copied_; }
   std::size_t deleted() const { return deleted_; }
-  bool finished() const { return deleted_ == moving_.size(); }
+  bool finished() const { return deleted_ == moving_; }
 
   /// How many rows a node holds, copies included.
   std::size_t held(NodeId node) const;
@@ -63,9 +63,8 @@ class OnlineMove {
 
  private:
   std::vector<NodeId> before_, after_;
-  std::vector<std::uint32_t> moving_;  // rows, in the order in which they are copied
-  std::vector<std::uint32_t> turn_;    // each moving row's index in moving_
-  std::size_t copied_ = 0, deleted_ = 0;
+  std::vector<std::uint32_t> turn_;  // how many rows are copied before each moving one
+  std::size_t moving_ = 0, copied_ = 0, deleted_ = 0;
 };
 
 /// The mean requests per read for `rows` rows, of which `waiting` are not copied yet. Throws

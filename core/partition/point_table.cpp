@@ -180,22 +180,17 @@ void PointTable<Point>::reserve_index() {
 }
 
 template <typename Point>
-void PointTable<Point>::rebuild_index() {
+void PointTable<Point>::replace(std::vector<Point> points, std::vector<NodeId> owners) {
+  size_ = owners.size();
+  points_ = std::move(points);
+  points_.resize(size_ + run, std::numeric_limits<Point>::max());
+  owners_ = std::move(owners);
   reserve_index();
   // The last point of a bucket says where the next bucket begins.
   for (std::size_t i = 0; i < size_; ++i) {
     index_[bucket_of(points_[i]) + 1] = static_cast<std::uint32_t>(i + 1);
   }
   for (std::size_t i = 1; i < index_.size(); ++i) index_[i] = std::max(index_[i], index_[i - 1]);
-}
-
-template <typename Point>
-void PointTable<Point>::replace(std::vector<Point> points, std::vector<NodeId> owners) {
-  size_ = owners.size();
-  points_ = std::move(points);
-  points_.resize(size_ + run, std::numeric_limits<Point>::max());
-  owners_ = std::move(owners);
-  rebuild_index();
 }
 
 template class PointTable<std::uint32_t>;

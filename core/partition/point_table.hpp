@@ -101,7 +101,6 @@ class PointTable {
   void sort(std::size_t begin, std::size_t end);
   void sink(std::size_t place);
   void reserve_index();
-  void rebuild_index();
   void replace(std::vector<Point> points, std::vector<NodeId> owners);
 
   std::size_t size_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "internal/lists.hpp"
 #include "partition/least_moves.hpp"
 #include "text/error.hpp"
 
@@ -41,7 +42,7 @@ std::vector<NodeId> RangePartitioner::owners_between(std::string_view low,
   for (std::size_t range = range_of(low); range <= splits_.size(); ++range) {
     if (range > 0 && splits_[range - 1] >= high) break;
     const NodeId owner = ranges_.owner(range);
-    if (std::find(owners.begin(), owners.end(), owner) == owners.end()) owners.push_back(owner);
+    if (!contains(owners, owner)) owners.push_back(owner);
   }
   return owners;
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "internal/partition/scaled_weights.hpp"
 #include "partition/relative_weights.hpp"
 #include "text/error.hpp"
@@ -31,35 +33,32 @@ void ShardMap::reweight(NodeId id, double weight) {
 }
 
 NodeId ShardMap::owner(std::size_t shard) const {
-  check_shard(shard);
+  require_index("shard", shard, size_);
   if (owners_.empty()) throw_out_of_range("no node has joined");
   return owners_[shard];
 }
 
 std::vector<std::size_t> ShardMap::shards_of(NodeId id) const {
   nodes_.index(id);
-  std::vector<std::size_t> shards;
-  for (std::size_t shard = 0; shard < owners_.size(); ++shard) {
-    if (owners_[shard] == id) shards.push_back(shard);
-  }
-  return shards;
+  const auto is_its = [&](std::size_t shard) { return owners_[shard] == id; };
+  return indexes_where<std::size_t>(owners_.size(), is_its);
 }
 
 void ShardMap::move(std::size_t shard, NodeId to) {
-  check_shard(shard);
+  require_index("shard", shard, size_);
   nodes_.index(to);
   owners_[shard] = to;
 }
 
 void ShardMap::split(std::size_t shard) {
-  check_shard(shard);
+  require_index("shard", shard, size_);
   ++size_;
   if (!owners_.empty()) owners_.insert(owners_.begin() + static_cast<long>(shard), owners_[shard]);
 }
 
 void ShardMap::merge(std::size_t shard) {
-  check_shard(shard);  // or the sum below could wrap around
-  check_shard(shard + 1);
+  require_index("shard", shard, size_);  // or the sum below could wrap around
+  require_index("shard", shard + 1, size_);
   --size_;
   if (!owners_.empty()) owners_.erase(owners_.begin() + static_cast<long>(shard) + 1);
 }
@@ -86,30 +85,20 @@ void ShardMap::level() {
   }
   std::vector<std::size_t> due = shares();
   std::vector<std::size_t> free;
-  if (owners_.empty()) {
-    owners_.resize(size_);
-    for (std::size_t shard = 0; shard < size_; ++shard) free.push_back(shard);
-  } else {
-    for (std::size_t shard = 0; shard < size_; ++shard) {
-      const bool stays = nodes_.contains(owners_[shard]) && due[nodes_.index(owners_[shard])] > 0;
-      if (stays) {
-        --due[nodes_.index(owners_[shard])];
-      } else {
-        free.push_back(shard);
-      }
+  for (std::size_t shard = 0; shard < size_; ++shard) {
+    const bool has_owner = !owners_.empty() && nodes_.contains(owners_[shard]);
+    if (has_owner && due[nodes_.index(owners_[shard])] > 0) {
+      --due[nodes_.index(owners_[shard])];
+    } else {
+      free.push_back(shard);
     }
   }
+  owners_.resize(size_);
   std::size_t node = 0;
   for (const std::size_t shard : free) {
     while (due[node] == 0) ++node;
     --due[node];
     owners_[shard] = nodes_[node].id;
-  }
-}
-
-void ShardMap::check_shard(std::size_t shard) const {
-  if (shard >= size_) {
-    throw_out_of_range("there is no shard ", shard, "; the last one is ", size_ - 1);
   }
 }
 

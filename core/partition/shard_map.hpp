@@ -55,7 +55,6 @@ class ShardMap {
  private:
   std::vector<std::size_t> shares() const;
   void level();
-  void check_shard(std::size_t shard) const;
 
   Nodes nodes_;
   std::size_t size_;

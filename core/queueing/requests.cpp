@@ -6,11 +6,9 @@
 namespace distributed::queueing {
 
 const Retries& validate(const Retries& retries) {
-  if (retries.timeout <= 0 || retries.attempts < 1 || retries.pause < 0) {
-    throw_invalid_argument("retries: the time-out is ", retries.timeout, ", the attempts ",
-                           retries.attempts, " and the pause ", retries.pause,
-                           ", must be above 0, at least 1 and at least 0");
-  }
+  validate_positive("retries: the timeout", retries.timeout);
+  validate_positive("retries: the number of attempts", retries.attempts);
+  validate_at_least("retries: the pause", retries.pause, 0);
   return retries;
 }
 

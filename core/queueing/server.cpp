@@ -6,8 +6,7 @@
 namespace distributed::queueing {
 
 void Server::add(Job job, Time now) {
-  if (!(job.work >= 0))
-    throw_out_of_range("server: the work is ", job.work, ", must be at least 0");
+  require_at_least("server: the work", job.work, 0);
   job.entered = now;
   (job.kind == Job::apply ? log_ : requests_).push(job);
   if (!serving()) begin(now);

@@ -1,16 +1,14 @@
 #include "queueing/two_choices.hpp"
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
-#include "text/error.hpp"
 
 namespace distributed {
 namespace {
 
 void check(double lambda, std::uint32_t choices) {
-  if (!(lambda >= 0) || choices < 1) {
-    throw_out_of_range("choices: the load is ", lambda, " and there are ", choices,
-                       " choices, must be at least 0 and 1");
-  }
+  require_at_least("choices: the load", lambda, 0);
+  require_positive("choices: their number", choices);
 }
 
 // (d^i - 1)/(d - 1) = 1 + d + ... + d^(i-1)

@@ -5,14 +5,11 @@
 #include <limits>
 
 #include "internal/arguments.hpp"
-#include "text/error.hpp"
 
 namespace distributed {
 
 double at_least_up_probability(int nodes, int count, double node_availability) {
-  if (nodes < 0) {
-    throw_out_of_range("availability: the number of nodes is ", nodes, ", must be at least 0");
-  }
+  require_at_least("availability: the number of nodes", nodes, 0);
   require_share("availability: the availability of a node", node_availability);
   if (count <= 0) return 1.0;
   if (count > nodes) return 0.0;

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "order/counter.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
 namespace {
 
+using simulation::end_of_time;
 using simulation::Latency;
 using simulation::MessageId;
 using simulation::NodeId;
@@ -18,10 +21,8 @@ template <typename Test>
 std::vector<int> nodes_of(const std::vector<Trip>& trips, Test is_in) {
   std::vector<int> nodes;
   for (const Trip& trip : trips) {
-    if (is_in(trip)) nodes.push_back(trip.node);
+    if (is_in(trip)) insert_once(nodes, trip.node);
   }
-  std::sort(nodes.begin(), nodes.end());
-  nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
   return nodes;
 }
 
@@ -42,11 +43,6 @@ void for_each_moving(auto& requests, const auto& visit) {
       if (is_moving(trip)) visit(trip);
     }
   }
-}
-
-void check_time(const char* name, Time time) {
-  if (time >= 0 && time <= simulation::end_of_time) return;
-  throw_out_of_range("quorum: ", name, " is ", time, " µs, must be 0 to 2^61 µs");
 }
 
 std::size_t checked_count(int replicas) {
@@ -117,7 +113,8 @@ void QuorumClient::check_request(int needed, const std::vector<Trip>& trips) con
   if (needed < 0) throw_out_of_range("quorum: a request cannot need ", needed, " answers");
   for (const Trip& trip : trips) {
     node_of(trip.node);
-    check_time("a trip's last time", std::max({Time{0}, trip.sent, trip.arrived, trip.answered}));
+    const Time last = std::max({Time{0}, trip.sent, trip.arrived, trip.answered});
+    require_between("quorum: a trip's last time", last, 0, end_of_time);
     // The engine has no message for such a trip, so the request would never end.
     if (trip.leg != Leg::waiting || trip.held)
       throw_invalid_argument("quorum: a new trip must be waiting, and not held");
@@ -236,9 +233,9 @@ void QuorumClient::reschedule(Trip& trip) {
 
 void QuorumClient::deliver(MessageId message, Time back) {
   Trip& chosen = carrying(message).second;
-  check_time("back", back);
+  require_between("quorum: back", back, 0, end_of_time);
   if (chosen.held) release(message, 0);
-  check_time("the arrival", chosen.next());  // one that was held arrives now
+  require_between("quorum: the arrival", chosen.next(), 0, end_of_time);  // a held one arrives now
   if (chosen.leg == Leg::there) chosen.answered = chosen.arrived + back;
   const Time at = std::max(chosen.next(), now());
   for (const auto& other : in_flight()) {
@@ -255,9 +252,7 @@ void QuorumClient::give_up(bool write) {
 void QuorumClient::decide(Request& request, const Trip& ended) {
   if (request.over) return;
   std::vector<int>& counted = request.counted;
-  if (ended.leg == Leg::done && std::count(counted.begin(), counted.end(), ended.node) == 0) {
-    counted.push_back(ended.node);
-  }
+  if (ended.leg == Leg::done && !contains(counted, ended.node)) counted.push_back(ended.node);
   request.succeeded = static_cast<int>(counted.size()) >= request.needed;
   if (request.succeeded && request.is_write) confirmed_ = std::max(confirmed_, request.version);
   if (request.succeeded && !request.is_write) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -18,23 +20,16 @@ Coordinator::Coordinator(int most, const Quorum& quorum, TravelTime travel, Gene
 }
 
 void Coordinator::change(const Quorum& quorum) {
-  if (quorum.n > static_cast<int>(replicas.size())) {
-    throw_out_of_range("quorum: n is ", quorum.n, ", must be at most ", replicas.size());
-  }
-  if (quorum.n < 0) throw_out_of_range("quorum: n is ", quorum.n, ", must not be negative");
-  if (quorum.w < 0) throw_out_of_range("quorum: w is ", quorum.w, ", must not be negative");
-  if (quorum.r < 0) throw_out_of_range("quorum: r is ", quorum.r, ", must not be negative");
+  require_between("quorum: n", quorum.n, 0, static_cast<int>(replicas.size()));
+  require_at_least("quorum: w", quorum.w, 0);
+  require_at_least("quorum: r", quorum.r, 0);
   quorum_ = quorum;
   refused_ = Outcome::none;
   start_over();
 }
 
 std::vector<int> Coordinator::up() const {
-  std::vector<int> nodes;
-  for (int i = 0; i < quorum_.n; ++i) {
-    if (is_up(i)) nodes.push_back(i);
-  }
-  return nodes;
+  return indexes_where<int>(quorum_.n, [this](int node) { return is_up(node); });
 }
 
 void Coordinator::arrive(Time now) {
@@ -88,8 +83,7 @@ void Coordinator::read_past(Time now, Time pause) {
     throw_out_of_range("quorum: no read can miss a write, because only ", live(),
                        " replicas are up");
   }
-  if (pause < 0 || pause > end_of_time)
-    throw_out_of_range("quorum: the pause is ", pause, " µs, must be 0 to 2^61 µs");
+  require_between("quorum: the pause", pause, 0, end_of_time);
   arrive(now);
   refused_ = Outcome::none;
   const std::vector<int> written = some_of(up(), quorum_.w);
@@ -130,13 +124,9 @@ std::vector<Coordinator::Member> Coordinator::members() const {
 }
 
 std::vector<int> Coordinator::overlap() const {
-  std::vector<int> both;
-  int node = 0;
-  for (const Member& member : members()) {
-    if (member.overlap()) both.push_back(node);
-    ++node;
-  }
-  return both;
+  const std::vector<Member> all = members();
+  const auto is_in_both = [&](int node) { return all[static_cast<std::size_t>(node)].overlap(); };
+  return indexes_where<int>(all.size(), is_in_both);
 }
 
 }  // namespace distributed

@@ -64,7 +64,7 @@ LatencyModel wan() {
 LatencyModel latency_model(LatencyProfile profile) {
   constexpr LatencyModel (*models[])() = {lnkd_ssd, lnkd_disk, ymmr, wan};
   const int index = static_cast<int>(profile);
-  check(index >= 0 && index < std::ssize(models), "the profile", index, "a published one");
+  require_between("latency model: the profile", index, 0, int{std::size(models)} - 1);
   return models[index]();
 }
 
@@ -86,8 +86,7 @@ const LatencyModel& validate(const LatencyModel& model) {
        {&model.write, &model.acknowledge, &model.read, &model.respond}) {
     validate(*delay);
   }
-  check(model.remote_delay >= 0 && model.remote_delay <= longest, "remote_delay",
-        model.remote_delay, "0 to 1e307");
+  require_between("latency model: remote_delay", model.remote_delay, 0, longest);
   return model;
 }
 

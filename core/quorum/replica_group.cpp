@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
 
@@ -10,10 +11,7 @@ namespace distributed {
 
 ReplicaGroup::ReplicaGroup(const Quorum& quorum, int nodes, QuorumKind kind)
     : quorum_(validate(quorum)), kind_(kind) {
-  if (nodes < quorum.n) {
-    throw_out_of_range("replica group: there are ", nodes,
-                       " nodes, must be at least n = ", quorum.n);
-  }
+  require_at_least("replica group: the number of nodes", nodes, quorum.n);
   up_.assign(static_cast<std::size_t>(nodes), true);
   own_.assign(static_cast<std::size_t>(nodes), 0);
 }
@@ -68,17 +66,14 @@ ReplicaGroup::ReadOutcome ReplicaGroup::read(Generator& rng) {
 }
 
 std::vector<ReplicaGroup::Hint> ReplicaGroup::hand_off() {
-  std::vector<Hint> delivered, waiting;
-  for (const Hint& hint : hints_) {
-    if (!is_up(hint.holder) || !is_up(hint.owner)) {
-      waiting.push_back(hint);
-      continue;
-    }
+  std::vector<Hint> delivered;
+  std::erase_if(hints_, [&](const Hint& hint) {
+    if (!is_up(hint.holder) || !is_up(hint.owner)) return false;
     std::uint64_t& own = own_[index(hint.owner)];
     own = std::max(own, hint.version);
     delivered.push_back(hint);
-  }
-  hints_ = std::move(waiting);
+    return true;
+  });
   return delivered;
 }
 

@@ -1,5 +1,6 @@
 #include "quorum/rules.hpp"
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
@@ -13,9 +14,7 @@ void check_count(const char* name, int count, int n) {
 }  // namespace
 
 const Quorum& validate(const Quorum& quorum) {
-  if (quorum.n < 1) {
-    throw_out_of_range("quorum: n is ", quorum.n, ", must be at least 1");
-  }
+  require_at_least("quorum: n", quorum.n, 1);
   check_count("w", quorum.w, quorum.n);
   check_count("r", quorum.r, quorum.n);
   return quorum;

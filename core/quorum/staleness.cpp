@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <limits>
 
+#include "internal/arguments.hpp"
+#include "internal/whole_power.hpp"
 #include "random/elementary.hpp"
-#include "text/error.hpp"
 
 namespace distributed {
 
@@ -24,12 +25,10 @@ double stale_read_probability(const Quorum& quorum) {
 }
 
 double k_staleness_probability(const Quorum& quorum, int k) {
-  if (k < 0) {
-    throw_out_of_range("k-staleness: k is ", k, ", must be at least 0");
-  }
-  double square = stale_read_probability(quorum);
+  require_at_least("k-staleness: k", k, 0);
+  const double once = stale_read_probability(quorum);
   // A high power would multiply the rounding error of a probability near 1.
-  if (k > 1000 && square > 0.5) {
+  if (k > 1000 && once > 0.5) {
     const auto [fewer, more] = std::minmax(quorum.w, quorum.r);
     double logarithm = 0;
     for (int i = 0; i < fewer; ++i) {
@@ -37,12 +36,7 @@ double k_staleness_probability(const Quorum& quorum, int k) {
     }
     return portable_exp(k * logarithm);
   }
-  double power = 1.0;
-  for (; k > 0; k >>= 1) {
-    if (k & 1) power *= square;
-    square *= square;
-  }
-  return power;
+  return whole_power(once, k);
 }
 
 }  // namespace distributed

@@ -1,5 +1,6 @@
 #include "random/zipf.hpp"
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -35,10 +36,8 @@ double inverse_powers(std::uint32_t first, double exponent) {
 }  // namespace
 
 Zipf::Zipf(std::uint32_t keys, double exponent) : keys_(keys), exponent_(exponent) {
-  if (keys == 0 || !(exponent >= 0 && exponent <= 20)) {
-    throw_out_of_range("Zipf: there are ", keys, " keys and the exponent is ", exponent,
-                       ", must be at least 1 and 0 to 20");
-  }
+  require_positive("Zipf: the number of keys", keys);
+  require_between("Zipf: the exponent", exponent, 0, 20);
   sum_ = inverse_powers(keys, exponent);
   first_area_ = area(1.5) - 1;
   last_area_ = area(keys + 0.5);

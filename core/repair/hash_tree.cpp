@@ -1,5 +1,6 @@
 #include "repair/hash_tree.hpp"
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
 #include "random/generator.hpp"
 #include "text/error.hpp"
@@ -8,9 +9,7 @@ namespace distributed {
 namespace {
 
 int checked(int levels) {
-  if (levels < 0 || levels > 24) {
-    throw_out_of_range("hash tree: the number of levels is ", levels, ", must be 0 to 24");
-  }
+  require_between("hash tree: the number of levels", levels, 0, 24);
   return levels;
 }
 

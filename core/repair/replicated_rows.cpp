@@ -4,7 +4,8 @@
 #include <array>
 #include <utility>
 
-#include "text/error.hpp"
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 
 namespace distributed {
 
@@ -19,16 +20,10 @@ constexpr Time hint_timeout =
     milliseconds(500);  // how long a fallback node waits before it resends
 
 ReplicatedRowsOptions checked(const ReplicatedRowsOptions& options) {
-  if (options.copies < 1 || options.nodes < options.copies || options.nodes > 64) {
-    throw_out_of_range(
-        "replicated rows: ", options.copies, " copies on ", options.nodes,
-        " nodes; there must be 1 copy or more, and no more copies than nodes, 64 at most");
-  }
-  if (options.rows < 1 || options.rows > 1024 || options.tree_levels < 0 ||
-      options.tree_levels > 8) {
-    throw_out_of_range("replicated rows: ", options.rows, " rows and ", options.tree_levels,
-                       " levels; must be 1 to 1024 rows and 0 to 8 levels");
-  }
+  require_between("replicated rows: the number of nodes", options.nodes, 1, 64);
+  require_between("replicated rows: the number of copies", options.copies, 1, options.nodes);
+  require_between("replicated rows: the number of rows", options.rows, 1, 1024);
+  require_between("replicated rows: the number of levels", options.tree_levels, 0, 8);
   return options;
 }
 
@@ -60,7 +55,7 @@ ReplicatedRows::ReplicatedRows(const ReplicatedRowsOptions& options, Generator r
 }
 
 std::uint32_t ReplicatedRows::leaf_of(RowId row) const {
-  check_row(row);
+  require_index("replicated rows: row", row, options_.rows);
   return (row << options_.tree_levels) / options_.rows;
 }
 
@@ -73,7 +68,7 @@ bool ReplicatedRows::take(NodeId node, const RowMessage::Row& row) {
 }
 
 void ReplicatedRows::put(RowId row, bool deleted) {
-  check_row(row);
+  require_index("replicated rows: row", row, options_.rows);
   const RowCopy copy{++versions_, deleted, age()};
   NodeId keeper = options_.copies;  // the next fallback node
   for (NodeId owner = 0; owner < options_.copies; ++owner) {
@@ -134,17 +129,12 @@ bool ReplicatedRows::settled() const {
 }
 
 bool ReplicatedRows::agrees() const {
-  const Node* first = nullptr;
-  for (NodeId node = 0; node < options_.copies; ++node) {
-    if (!up(node)) continue;
-    if (!first) first = &nodes_[node];
-    if (nodes_[node].copies != first->copies) return false;
-  }
-  return true;
+  const auto are_alike = [&](NodeId a, NodeId b) { return nodes_[a].copies == nodes_[b].copies; };
+  return live_nodes_agree(*this, options_.copies, are_alike);
 }
 
 void ReplicatedRows::read(RowId row) {
-  check_row(row);
+  require_index("replicated rows: row", row, options_.rows);
   Reading reading{row, ++reads_, 0};
   for (NodeId node = 0; node < options_.copies; ++node) {
     if (!up(node)) continue;
@@ -277,25 +267,15 @@ void ReplicatedRows::receive(NodeId from, NodeId to, const RowMessage& message) 
   }
 }
 
-void ReplicatedRows::check_row(RowId row) const {
-  if (row < options_.rows) return;
-  throw_out_of_range("replicated rows: there is no row ", row, ", only ", options_.rows);
-}
-
-void ReplicatedRows::check_node(NodeId node) const {
-  if (node >= size())
-    throw_out_of_range("replicated rows: there is no node ", node, ", only ", size());
-}
-
 void ReplicatedRows::crash(NodeId node) {
-  check_node(node);
+  require_index("replicated rows: node", node, size());
   if (!up(node)) return;
   network().crash(node);
   if (node < options_.copies) nodes_[node].down_since = age();
 }
 
 void ReplicatedRows::restart(NodeId node) {
-  check_node(node);
+  require_index("replicated rows: node", node, size());
   if (up(node)) return;
   network().restart(node);
   forget_tombstones();

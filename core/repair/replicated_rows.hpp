@@ -171,8 +171,6 @@ class ReplicatedRows : public simulation::Cluster<RowMessage> {
   };
 
   Time age() const { return now() + skipped_; }
-  void check_node(NodeId node) const;
-  void check_row(RowId row) const;
   void put(RowId row, bool deleted);
   bool take(NodeId node, const RowMessage::Row& row);
   void keep(const Hint& hint);

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "order/counter.hpp"
-#include "random/distributions.hpp"
-#include "text/error.hpp"
 
 namespace distributed::replication {
 
@@ -63,23 +63,16 @@ void Database::reconnect_links_of(NodeId node) {
 }
 
 bool Database::agrees() const {
-  std::optional<NodeId> first;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (!up(node)) continue;
-    if (!first) first = node;
-    if (!have_same_writes(*first, node)) return false;
-  }
-  return true;
+  return live_nodes_agree(*this, size(),
+                          [&](NodeId a, NodeId b) { return have_same_writes(a, b); });
 }
 
 void Database::check_node(NodeId node) const {
-  if (node >= size()) throw_out_of_range("Database: there is no node ", node, " among ", size());
+  require_index("Database: node", node, size());
 }
 
 NodeId Database::client(std::size_t which) const {
-  if (which >= clients_) {
-    throw_out_of_range("Database: there is no client ", which, " among ", clients_);
-  }
+  require_index("Database: client", which, clients_);
   return static_cast<NodeId>(size() + which);
 }
 
@@ -102,9 +95,7 @@ std::optional<Figures> Database::figures() const {
 }
 
 const ReadResult& Database::result_of(std::uint32_t read) const {
-  if (read < 1 || read > read_count()) {
-    throw_out_of_range("Database: there is no read ", read, " among ", read_count());
-  }
+  require_between("Database: the read's number", std::size_t{read}, 1, read_count());
   return read_at(read - 1);
 }
 
@@ -151,12 +142,8 @@ void Database::tell_client(std::size_t write) {
 }
 
 NodeId Database::random_live_node(Generator& rng) const {
-  std::vector<NodeId> nodes;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (up(node)) nodes.push_back(node);
-  }
-  if (nodes.empty()) return 0;
-  return nodes[uniform_below(rng, static_cast<std::uint32_t>(nodes.size()))];
+  const std::vector<NodeId> nodes = indexes_where(size(), [this](NodeId node) { return up(node); });
+  return nodes.empty() ? 0 : random_item(rng, nodes);
 }
 
 bool Database::reachable(NodeId from, NodeId to) const {

@@ -1,5 +1,6 @@
 #include "replication/commit_wait.hpp"
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
@@ -9,9 +10,8 @@ namespace distributed::replication {
 namespace {
 
 void check_clocks(double uncertainty, double wait) {
-  if (uncertainty >= 0 && uncertainty < infinity && wait >= 0) return;
-  throw_out_of_range("commit wait: the uncertainty is ", uncertainty, " and the wait ", wait,
-                     "; both must be at least 0, and the uncertainty finite");
+  require_nonnegative("commit wait: the uncertainty", uncertainty);
+  require_at_least("commit wait: the wait", wait, 0);
 }
 
 }  // namespace

@@ -1,8 +1,7 @@
 #include "replication/conflict.hpp"
 
-#include <algorithm>
-#include <limits>
-
+#include "internal/lists.hpp"
+#include "order/counter.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
@@ -19,17 +18,13 @@ void ConflictLog::add(const Conflict& conflict) {
   if (conflict.second == 0) throw_out_of_range("ConflictLog: writes are numbered from 1");
   if (rivals_.size() < conflict.second) rivals_.resize(conflict.second);
   std::vector<std::uint32_t>& rivals = rivals_[conflict.second - 1];
-  if (std::find(rivals.begin(), rivals.end(), conflict.first) != rivals.end()) return;
+  if (contains(rivals, conflict.first)) return;
   rivals.push_back(conflict.first);
   conflicts_.push_back(conflict);
 }
 
 void CounterRange::admit(std::int64_t amount) {
-  using Limits = std::numeric_limits<std::int64_t>;
-  const bool fits =
-      amount > 0 ? highest_ <= Limits::max() - amount : lowest_ >= Limits::min() - amount;
-  if (!fits) throw_out_of_range("counter: adding ", amount, " could overflow 64 bits");
-  (amount > 0 ? highest_ : lowest_) += amount;
+  count_up(amount > 0 ? highest_ : lowest_, "counter: the sum of the amounts", amount);
 }
 
 }  // namespace distributed::replication

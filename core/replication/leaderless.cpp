@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "order/stable_sort.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
@@ -12,31 +14,18 @@ namespace {
 // In the token of a client's timer, beside the write's number.
 constexpr std::uint64_t for_redirect = std::uint64_t{1} << 32;
 
-void check_interval(Time interval) {
-  if (interval <= 0) throw_invalid_argument("Leaderless: an interval must be above 0");
-}
-
 LeaderlessOptions checked(LeaderlessOptions options) {
   if (options.write_targets == 0) options.write_targets = options.nodes;
   if (options.read_targets == 0) options.read_targets = options.nodes;
-  if (options.write_quorum < 1 || options.write_quorum > options.write_targets ||
-      options.write_targets > options.nodes) {
-    throw_invalid_argument("Leaderless: must satisfy 1 <= W <= write targets <= N");
-  }
-  if (options.read_quorum < 1 || options.read_quorum > options.read_targets ||
-      options.read_targets > options.nodes) {
-    throw_invalid_argument("Leaderless: must satisfy 1 <= R <= read targets <= N");
-  }
-  check_interval(options.anti_entropy_interval);
-  check_interval(options.retry_interval);
-  if (options.redirect_after < 0 || options.clients < 1) {
-    throw_invalid_argument("Leaderless: needs redirect_after >= 0 and clients >= 1");
-  }
+  validate_between("Leaderless: write_targets", options.write_targets, 1, options.nodes);
+  validate_between("Leaderless: W", options.write_quorum, 1, options.write_targets);
+  validate_between("Leaderless: read_targets", options.read_targets, 1, options.nodes);
+  validate_between("Leaderless: R", options.read_quorum, 1, options.read_targets);
+  validate_positive("Leaderless: the anti-entropy interval", options.anti_entropy_interval);
+  validate_positive("Leaderless: the retry interval", options.retry_interval);
+  validate_at_least("Leaderless: redirect_after", options.redirect_after, 0);
+  validate_positive("Leaderless: the number of clients", options.clients);
   return options;
-}
-
-bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
 simulation::Network network_of(const LeaderlessOptions& options) {
@@ -65,7 +54,7 @@ Leaderless::Leaderless(const LeaderlessOptions& options, Generator rng)
 }
 
 bool Leaderless::Progress::awaits(NodeId node) const {
-  return !is_among(answered, node);
+  return !contains(answered, node);
 }
 
 void Leaderless::check(const LeaderlessRequest& by) const {
@@ -77,9 +66,7 @@ void Leaderless::check(const LeaderlessRequest& by) const {
       throw_invalid_argument("Leaderless: replica ", node, " is a target twice");
     }
   }
-  if (by.quorum > size()) {
-    throw_invalid_argument("Leaderless: a quorum of ", by.quorum, " needs more replicas");
-  }
+  validate_between("Leaderless: the quorum", by.quorum, 0, size());
   if (options_.policy && by.context && !includes(latest_, *by.context)) {
     throw_invalid_argument("Leaderless: the context includes a write that has not been sent");
   }
@@ -137,7 +124,7 @@ void Leaderless::repeat(std::uint32_t write) {
 
 void Leaderless::extend(std::uint32_t write, NodeId node) {
   check_node(node);
-  if (!is_among(targets(write), node)) write_progress_[write - 1].targets.push_back(node);
+  if (!contains(targets(write), node)) write_progress_[write - 1].targets.push_back(node);
   stable_sort(write_progress_[write - 1].targets);
   send_write(write, node);
   redirect_soon(write);
@@ -151,7 +138,7 @@ void Leaderless::send_write(std::uint32_t write, NodeId node) {
 }
 
 bool Leaderless::should_resend(const WriteProgress& progress, NodeId node) const {
-  return is_among(progress.targets, node) && progress.awaits(node) &&
+  return contains(progress.targets, node) && progress.awaits(node) &&
          reachable(progress.client, node);
 }
 
@@ -162,7 +149,7 @@ bool Leaderless::has_down_target(const WriteProgress& progress) const {
 
 std::optional<NodeId> Leaderless::live_spare(const WriteProgress& progress) const {
   for (const NodeId spare : progress.spares) {
-    if (up(spare) && !is_among(progress.targets, spare)) return spare;
+    if (up(spare) && !contains(progress.targets, spare)) return spare;
   }
   return std::nullopt;
 }
@@ -235,7 +222,7 @@ void Leaderless::reconnect(NodeId from, NodeId to) {
 }
 
 void Leaderless::set_anti_entropy_interval(Time interval) {
-  check_interval(interval);
+  validate_positive("Leaderless: the anti-entropy interval", interval);
   options_.anti_entropy_interval = interval;
   compare_all_soon();
 }
@@ -258,7 +245,7 @@ std::vector<NodeId> Leaderless::targets() const {
 }
 
 bool Leaderless::acked(NodeId node) const {
-  return Database::acked(node) && is_among(targets(), node);
+  return Database::acked(node) && contains(targets(), node);
 }
 
 Figures Leaderless::law() const {
@@ -338,12 +325,8 @@ void Leaderless::timer(NodeId node, std::uint64_t token) {
 void Leaderless::compare_with_random_peer(NodeId node) {
   nodes_[node].compares = false;
   if (options_.anti_entropy_interval == simulation::never || other_view(node) == node) return;
-  std::vector<NodeId> peers;
-  for (NodeId peer = 0; peer < size(); ++peer) {
-    if (peer != node && reachable(node, peer)) peers.push_back(peer);
-  }
-  const NodeId peer =
-      peers[uniform_below(simulation_.chance(), static_cast<std::uint32_t>(peers.size()))];
+  const auto is_peer = [&](NodeId other) { return other != node && reachable(node, other); };
+  const NodeId peer = random_item(simulation_.chance(), indexes_where(size(), is_peer));
   simulation_.send(node, peer, state_of(node, Kind::anti_entropy));
   compare_soon(node);
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "replication/cluster.hpp"
 #include "text/error.hpp"
 
@@ -11,15 +13,8 @@ namespace {
 
 using Kind = LogClusterMessage::Kind;
 
-bool lists_message(const std::vector<simulation::MessageId>& messages,
-                   simulation::MessageId message) {
-  return std::find(messages.begin(), messages.end(), message) != messages.end();
-}
-
 simulation::Network network_of(const LogClusterOptions& options) {
-  if (options.nodes < 2 || options.nodes > 64) {
-    throw_invalid_argument("LogCluster: the number of nodes must be 2 to 64");
-  }
+  validate_between("LogCluster: the number of nodes", options.nodes, 2, 64);
   if (options.heartbeat_timeout <= 0 || options.stagger <= 0 || options.answer_timeout <= 0 ||
       options.fencing_delay <= 0 || options.repeat_after <= 0) {
     throw_invalid_argument("LogCluster: all durations must be above 0");
@@ -62,7 +57,7 @@ simulation::Disturbance LogCluster::duplicate(simulation::MessageId message, Tim
     if (pulse.id != message || pulse.kind != Kind::write) continue;
     // A request that is still in flight is almost always one of the latest.
     const auto trail = std::find_if(trails_.rbegin(), trails_.rend(), [&](const Trail& each) {
-      return lists_message(each.messages, message);
+      return contains(each.messages, message);
     });
     if (trail != trails_.rend()) trail->messages.push_back(messages_sent());
   }
@@ -76,13 +71,7 @@ bool LogCluster::settled() const {
 }
 
 bool LogCluster::agrees() const {
-  const Log* first = nullptr;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (!up(node)) continue;
-    if (!first) first = &log(node);
-    if (log(node) != *first) return false;
-  }
-  return true;
+  return live_nodes_agree(*this, size(), [this](NodeId a, NodeId b) { return log(a) == log(b); });
 }
 
 bool LogCluster::cut(NodeId a, NodeId b) {
@@ -143,7 +132,7 @@ bool LogCluster::pending(const Write& write) const {
   if (write.arrived) return role(write.at) == Role::leader && epoch(write.at) == trail.epoch;
   const auto flying = in_flight();
   return std::any_of(flying.begin(), flying.end(), [&](const auto& pulse) {
-    return !pulse.lost() && lists_message(trail.messages, pulse.id);
+    return !pulse.lost() && contains(trail.messages, pulse.id);
   });
 }
 
@@ -154,11 +143,7 @@ LogCluster::Role LogCluster::role(NodeId node) const {
 }
 
 std::vector<NodeId> LogCluster::leaders() const {
-  std::vector<NodeId> found;
-  for (NodeId node = 0; node < size(); ++node) {
-    if (role(node) == Role::leader) found.push_back(node);
-  }
-  return found;
+  return indexes_where(size(), [this](NodeId node) { return role(node) == Role::leader; });
 }
 
 std::int64_t LogCluster::value(NodeId node) const {

@@ -65,9 +65,7 @@ double lost_probability(double writes_per_second, double lag_seconds, std::size_
 
 std::vector<std::size_t> losses_of_failovers(const SingleLeader& fresh, double writes_per_second,
                                              Time writing, std::size_t failovers, Generator& rng) {
-  if (writing < 0 || writing > simulation::end_of_time) {
-    throw_out_of_range("lost writes: cannot write for ", writing, " microseconds");
-  }
+  require_between("lost writes: the time of writing", writing, 0, simulation::end_of_time);
   // Time is in whole microseconds: with a higher rate all writes would fall into one microsecond,
   // and the loop would never end.
   if (!(writes_per_second > 0 && writes_per_second <= 1e6)) {

@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "internal/arguments.hpp"
 #include "order/stable_sort.hpp"
 #include "text/error.hpp"
 
@@ -18,9 +19,7 @@ const MultiLeaderOptions& checked(const MultiLeaderOptions& options) {
       throw_invalid_argument("MultiLeader: the leaders must be nodes in ascending order");
     }
   }
-  if (options.retry_interval <= 0) {
-    throw_invalid_argument("MultiLeader: the retry interval must be above 0");
-  }
+  validate_positive("MultiLeader: the retry interval", options.retry_interval);
   if (options.acks >= options.nodes || options.redirect_after < 0 || options.clients < 1) {
     throw_invalid_argument("MultiLeader: needs acks < nodes, redirect_after >= 0 and clients >= 1");
   }

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "internal/arguments.hpp"
+#include "internal/lists.hpp"
 #include "random/distributions.hpp"
 #include "replication/lost_writes.hpp"
 #include "text/error.hpp"
@@ -47,13 +49,11 @@ ReplicaSet::ReplicaSet(std::uint64_t seed)
 }
 
 void ReplicaSet::change(const Settings& settings) {
-  if (settings.acks < 1 || settings.acks >= static_cast<int>(Settings::nodes) ||
-      settings.ack_timeout_ms <= 0 || settings.link_ms < 0 || settings.apply_ms < 0 ||
-      settings.rate <= 0 || settings.rate > 1'000'000) {
-    throw_invalid_argument(
-        "ReplicaSet: needs 1 <= acks <= 3, ack_timeout_ms > 0, link_ms >= 0, apply_ms >= 0 and "
-        "0 < rate <= 10^6");
-  }
+  validate_between("ReplicaSet: acks", settings.acks, 1, int{Settings::nodes} - 1);
+  validate_positive("ReplicaSet: ack_timeout_ms", settings.ack_timeout_ms);
+  validate_at_least("ReplicaSet: link_ms", settings.link_ms, 0);
+  validate_at_least("ReplicaSet: apply_ms", settings.apply_ms, 0);
+  validate_between("ReplicaSet: rate", settings.rate, 1, 1'000'000);
   // Ignore changes to apply_ms and rate, which don't affect the latency of a pending write.
   Settings same = settings;
   same.apply_ms = settings_.apply_ms;
@@ -87,10 +87,8 @@ std::uint32_t ReplicaSet::write(Time apply) {
 
 std::uint32_t ReplicaSet::read(std::optional<NodeId> node) {
   if (node && *node >= Settings::nodes) throw_out_of_range("ReplicaSet: there is no node ", *node);
-  std::vector<NodeId> candidates;
-  for (NodeId each = 0; each < Settings::nodes; ++each) {
-    if (node ? each == *node : cluster_.up(each)) candidates.push_back(each);
-  }
+  const auto may_ask = [&](NodeId each) { return node ? each == *node : cluster_.up(each); };
+  std::vector<NodeId> candidates = indexes_where(size(), may_ask);
   if (candidates.empty()) candidates.push_back(leader());
   const Session::Plan plan = client_.next_read(leader(), candidates, rng_, now());
   // The read names the client's own write even if it does not wait for it: the answer then says
@@ -161,9 +159,7 @@ void ReplicaSet::take_over(const std::optional<Failover>& failover) {
   // The new leader may have writes that an earlier failover lost, and may lack them like the old one.
   std::erase_if(lost_, [this](std::uint32_t write) { return !cluster_.writes()[write - 1].lost; });
   std::vector<std::uint32_t> newly_lost = failover->lost_confirmed;
-  std::erase_if(newly_lost, [this](std::uint32_t write) {
-    return std::find(lost_.begin(), lost_.end(), write) != lost_.end();
-  });
+  std::erase_if(newly_lost, [this](std::uint32_t write) { return contains(lost_, write); });
   lost_last_ = newly_lost.size();
   expected_lost_.reset();
   // The writes since the partition, plus those that were in flight to the new leader at the time.
@@ -216,10 +212,7 @@ int ReplicaSet::reads_that_are(bool Outcome::*bad) const {
 std::vector<std::uint32_t> ReplicaSet::diverged() const {
   std::vector<std::uint32_t> writes;
   for (const Dropped& dropped : cluster_.dropped()) {
-    for (const std::uint32_t write : dropped.writes) {
-      const auto place = std::lower_bound(writes.begin(), writes.end(), write);
-      if (place == writes.end() || *place != write) writes.insert(place, write);
-    }
+    for (const std::uint32_t write : dropped.writes) insert_once(writes, write);
   }
   return writes;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "order/counter.hpp"
 #include "order/stable_sort.hpp"
 #include "replication/log_divergence.hpp"
@@ -11,24 +12,18 @@ namespace distributed::replication {
 namespace {
 
 void check_acks(std::size_t nodes, std::size_t acks, Time timeout) {
-  if (acks >= 1 && acks < nodes && timeout > 0) return;
-  throw_invalid_argument("SingleLeader: a leader of ", nodes, " nodes cannot wait for ", acks,
-                         " acknowledgements, ", timeout, " long");
+  validate_between("SingleLeader: acks", acks, 1, nodes - 1);
+  validate_positive("SingleLeader: ack_timeout", timeout);
 }
 
 simulation::Network network_of(const SingleLeaderOptions& options) {
   if (options.nodes < 2) throw_invalid_argument("SingleLeader: needs at least two nodes");
-  if (options.retry_interval <= 0) {
-    throw_invalid_argument("SingleLeader: the retry interval must be above 0");
-  }
-  if (options.leader >= options.nodes)
-    throw_invalid_argument("SingleLeader: the leader must be one of the nodes");
+  validate_positive("SingleLeader: the retry interval", options.retry_interval);
+  validate_between("SingleLeader: the leader", std::size_t{options.leader}, 0, options.nodes - 1);
   check_acks(options.nodes, options.acks, options.ack_timeout);
-  if (options.failover_after < 0 || options.failover_quorum < 1 ||
-      options.failover_quorum >= options.nodes || options.clients < 1) {
-    throw_invalid_argument(
-        "SingleLeader: needs failover_after >= 0, 1 <= failover_quorum < nodes and clients >= 1");
-  }
+  validate_at_least("SingleLeader: failover_after", options.failover_after, 0);
+  validate_between("SingleLeader: failover_quorum", options.failover_quorum, 1, options.nodes - 1);
+  validate_positive("SingleLeader: the number of clients", options.clients);
   return network_with_clients(options.nodes, options.link, options.loss, options.client_link, 0,
                               options.clients);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "internal/arguments.hpp"
 #include "text/error.hpp"
 
 namespace distributed::replication {
@@ -22,11 +23,8 @@ constexpr unsigned bit(NodeId node) {
 }
 
 const simulation::Network& checked(const simulation::Network& network, NodeId nodes) {
-  if (nodes < 1 || nodes > 32 || nodes > network.size()) {
-    throw_invalid_argument("TunableStore: there are ", nodes, " nodes in a network of ",
-                           network.size(),
-                           "; the store takes 1 to 32, and no more than the network has");
-  }
+  const auto most = static_cast<NodeId>(std::min<std::size_t>(network.size(), 32));
+  validate_between("TunableStore: the number of nodes", nodes, 1, most);
   return network;
 }
 
@@ -39,7 +37,7 @@ TunableStore::TunableStore(const simulation::Network& network, NodeId nodes, Tim
       nodes_(nodes),
       writes_(1),
       lists_(1 + 2 * (network.size() - nodes), {.applied = std::vector<std::size_t>(nodes)}) {
-  if (wait < 0) throw_invalid_argument("TunableStore: the lag is ", wait, ", must be at least 0");
+  validate_at_least("TunableStore: the lag", wait, 0);
   simulation_.watch_links();
 }
 

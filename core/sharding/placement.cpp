@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "hash/xxh64.hpp"
+#include "internal/arguments.hpp"
 #include "partition/hash_mod.hpp"
 #include "partition/range.hpp"
 #include "partition/value_ranges.hpp"
@@ -15,8 +16,7 @@ namespace {
 
 // Shard numbers are indexes and loop bounds, which would wrap around at 2^32.
 void check_shards(NodeId shards) {
-  if (shards >= 1 && shards <= Placement::most_shards) return;
-  throw_invalid_argument("placement: there must be 1 to ", Placement::most_shards, " shards");
+  validate_between("placement: the number of shards", shards, 1, Placement::most_shards);
 }
 
 std::vector<Node> nodes_up_to(NodeId shards) {

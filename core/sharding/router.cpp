@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "random/zipf.hpp"
 #include "text/error.hpp"
 
@@ -16,9 +17,7 @@ auto& checked(auto& directory) {
 }  // namespace
 
 Router::Router(const Placement& placement, double cache_share, bool shards_redirect) {
-  if (!(cache_share >= 0)) {
-    throw_out_of_range("router: the share of the cache is ", cache_share, ", must be at least 0");
-  }
+  require_at_least("router: the share of the cache", cache_share, 0);
   if (placement.scheme().strategy != Strategy::directory) return;
   const auto values = static_cast<double>(placement.owners().size());
   // 70% of 730 is 511, but comes out a rounding error below that.

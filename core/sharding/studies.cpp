@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "partition/hot_keys.hpp"
 #include "partition/least_moves.hpp"
 #include "random/distributions.hpp"
@@ -94,10 +95,9 @@ std::array<Fullest, 4> compare_keys(const Users& users, Scheme scheme, NodeId sh
 }
 
 double slow_queries(double p, int shards, int queries, Generator& rng) {
-  if (!(p >= 0 && p <= 1) || shards < 0 || queries < 1) {
-    throw_invalid_argument("slow queries: ", queries, " ask ", shards, " shards, slow with ", p,
-                           ": there must be one, and a probability");
-  }
+  validate_between("slow queries: the probability", p, 0, 1);
+  validate_at_least("slow queries: the number of shards", shards, 0);
+  validate_positive("slow queries: their number", queries);
   int slow = 0;
   for (int query = 0; query < queries; ++query) {
     bool any = false;

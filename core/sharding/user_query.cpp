@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/lists.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
 
@@ -47,12 +48,8 @@ std::vector<NodeId> UserQuery::asked(const Placement& placement) const {
   // A range of countries is a list of values, and a rule can place each one without a lookup.
   if (column == Column::country && placement.scheme().strategy != Strategy::directory) {
     std::vector<NodeId> shards;
-    for (NodeId shard = 1; shard <= placement.shards(); ++shard) {
-      bool owns_one = false;
-      for (std::uint32_t country = low; country < std::min(high, Users::countries); ++country)
-        owns_one |= placement.owner(country) == shard;
-      if (owns_one) shards.push_back(shard);
-    }
+    for (std::uint32_t country = low; country < std::min(high, Users::countries); ++country)
+      insert_once(shards, placement.owner(country));
     return shards;
   }
   return placement.asked(of_one_value(placement) ? Query::one_key : Query::key_range, low, high);

@@ -1,5 +1,6 @@
 #include "sharding/users.hpp"
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
 
@@ -40,12 +41,8 @@ std::string date(std::uint32_t day) {
 }
 
 void check_value(Column column, std::uint32_t value) {
-  if (column == Column::name && value >= Users::names) {
-    throw_out_of_range("users: there is no name ", value, ", only ", Users::names);
-  }
-  if (column == Column::country && value >= Users::countries) {
-    throw_out_of_range("users: there is no country ", value, ", only ", Users::countries);
-  }
+  if (column == Column::name) require_index("users: name", value, Users::names);
+  if (column == Column::country) require_index("users: country", value, Users::countries);
 }
 
 }  // namespace

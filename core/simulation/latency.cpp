@@ -2,35 +2,31 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "random/elementary.hpp"
-#include "text/error.hpp"
 
 namespace distributed::simulation {
 
 Latency Latency::constant(Time delay) {
-  if (delay < 0) throw_invalid_argument("Latency::constant: the delay must not be negative");
+  validate_at_least("Latency::constant: the delay", delay, 0);
   return {Kind::constant, delay, 0, 0};
 }
 
 Latency Latency::uniform(Time low, Time high) {
-  if (low < 0 || high < low) {
-    throw_invalid_argument("Latency::uniform: the bounds must satisfy 0 <= low <= high");
-  }
+  validate_between("Latency::uniform: the lower bound", low, 0, high);
   return {low == high ? Kind::constant : Kind::uniform, low, high, 0};
 }
 
 Latency Latency::exponential(Time minimum, Time mean_wait) {
-  if (minimum < 0 || mean_wait < 0) {
-    throw_invalid_argument("Latency::exponential: minimum and mean wait must be 0 or more");
-  }
+  validate_at_least("Latency::exponential: the minimum", minimum, 0);
+  validate_at_least("Latency::exponential: the mean wait", mean_wait, 0);
   return {mean_wait == 0 ? Kind::constant : Kind::exponential, minimum, mean_wait, 0};
 }
 
 Latency Latency::pareto(Time minimum, double shape) {
-  if (minimum < 0 || !(shape > 0)) {
-    throw_invalid_argument("Latency::pareto: the minimum must be 0 or more, the shape above 0");
-  }
+  validate_at_least("Latency::pareto: the minimum", minimum, 0);
+  validate_positive("Latency::pareto: the shape", shape);
   return {minimum == 0 ? Kind::constant : Kind::pareto, minimum, 0, shape};
 }
 

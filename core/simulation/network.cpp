@@ -2,17 +2,12 @@
 
 #include <string>
 
+#include "internal/arguments.hpp"
 #include "random/distributions.hpp"
 #include "text/error.hpp"
 
 namespace distributed::simulation {
 namespace {
-
-void require_probability(double loss) {
-  if (!(loss >= 0 && loss <= 1)) {
-    throw_invalid_argument("Network: the loss must be a probability between 0 and 1");
-  }
-}
 
 [[noreturn]] void no_such_node(NodeId node, std::size_t size) {
   throw_out_of_range("Network: node ", node, " does not exist; there are ", size,
@@ -24,7 +19,7 @@ void require_probability(double loss) {
 Network::Network(std::size_t nodes, const Latency& latency, double loss)
     : nodes_(nodes), links_(nodes * nodes, Link{latency, loss}) {
   if (nodes == 0) throw_invalid_argument("Network: there must be at least one node");
-  require_probability(loss);
+  validate_between("Network: the loss", loss, 0, 1);
 }
 
 void Network::set_latency(NodeId from, NodeId to, const Latency& latency) {
@@ -32,7 +27,7 @@ void Network::set_latency(NodeId from, NodeId to, const Latency& latency) {
 }
 
 void Network::set_loss(NodeId from, NodeId to, double loss) {
-  require_probability(loss);
+  validate_between("Network: the loss", loss, 0, 1);
   link(from, to).loss = loss;
 }
 

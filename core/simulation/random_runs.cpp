@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/arguments.hpp"
 #include "internal/harness/gaps.hpp"
 #include "internal/harness/player.hpp"
 #include "internal/harness/watchdog.hpp"
@@ -108,18 +109,11 @@ Failure shrink_failure(const ProtocolTest& test, std::uint64_t seed, const std::
 void check_test(const ProtocolTest& test) {
   constexpr Time longest = seconds(1e9);  // so that no wait overflows the clock
   const HarnessOptions& options = test.options;
-  if (options.pace <= 0 || options.pace > longest / 1000) {
-    throw_invalid_argument("Harness: the pace must be positive and at most 10^6 seconds");
-  }
-  if (options.time_to_settle < 0 || options.time_to_settle > longest) {
-    throw_invalid_argument("Harness: the time to settle must be 0 to 10^9 seconds");
-  }
+  validate_between("Harness: the pace, in µs,", options.pace, 1, longest / 1000);
+  validate_between("Harness: the time to settle, in µs,", options.time_to_settle, 0, longest);
   const ClockBounds clocks = options.clocks.value_or(ClockBounds{});
-  if (clocks.max_offset < 0 || clocks.max_offset > longest ||
-      !(clocks.max_drift >= 0 && clocks.max_drift <= 0.5)) {
-    throw_invalid_argument(
-        "Harness: the clocks' max_offset must be 0 to 10^9 seconds, and their max_drift 0 to 0.5");
-  }
+  validate_between("Harness: the clocks' max_offset, in µs,", clocks.max_offset, 0, longest);
+  validate_between("Harness: the clocks' max_drift", clocks.max_drift, 0, 0.5);
   for (const ProtocolTest::Exemption& exemption : test.exemptions) {
     const auto is_meant = [&](const auto& operation) {
       return operation.name == exemption.operation;

@@ -3,21 +3,13 @@
 #include <cmath>
 #include <cstdint>
 
+#include "internal/whole_power.hpp"
 #include "text/error.hpp"
 
 namespace distributed {
 namespace {
 
 constexpr int significant = 12;
-
-// Exact up to 10^22, by squaring; std::pow would be a kilobyte and differ between libraries.
-double power_of_ten(int exponent) {
-  double power = 1;
-  for (double square = 10; exponent > 0; exponent /= 2, square *= square) {
-    if (exponent % 2 == 1) power *= square;
-  }
-  return power;
-}
 
 // `digits` with the decimal point `decimals` places from the right, without trailing zeros.
 std::string with_point(std::uint64_t digits, int decimals) {
@@ -38,7 +30,7 @@ std::string number_text(double value, int decimals) {
   if (std::isnan(value)) return "not a number";
   if (std::isinf(value)) return value < 0 ? "-infinity" : "infinity";
   const double size = std::fabs(value);
-  const double scale = power_of_ten(decimals);
+  const double scale = whole_power(10, decimals);
   if (size * scale >= 1e18) return significant_text(value);
   // A large product is rounded, which would show as decimals that the value doesn't have.
   const double whole = size * scale < 0x1p50 ? 0 : std::floor(size);
@@ -55,9 +47,9 @@ std::string significant_text(double value) {
   int exponent = static_cast<int>(std::floor(std::log10(size)));
   const int shift = significant - 1 - exponent;
   // Powers of ten are exact up to 10^22. From 10^300 on, scale in two steps to avoid overflow.
-  double scaled = shift < 0     ? size / power_of_ten(-shift)
-                  : shift < 300 ? size * power_of_ten(shift)
-                                : size * 1e300 * power_of_ten(shift - 300);
+  double scaled = shift < 0     ? size / whole_power(10, -shift)
+                  : shift < 300 ? size * whole_power(10, shift)
+                                : size * 1e300 * whole_power(10, shift - 300);
   if (std::nearbyint(scaled) >= 1e12) scaled /= 10, ++exponent;
   auto digits = static_cast<std::uint64_t>(std::nearbyint(scaled));
   const bool plain = exponent >= -4 && exponent < significant;

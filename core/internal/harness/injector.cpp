@@ -6,14 +6,10 @@
 #include "../../random/distributions.hpp"
 #include "../../text/number.hpp"
 #include "../../text/phrase.hpp"
+#include "../lists.hpp"
 
 namespace distributed::simulation {
 namespace {
-
-template <typename Item>
-Item any_of(const std::vector<Item>& items, Generator& rng) {
-  return items[uniform_below(rng, static_cast<std::uint32_t>(items.size()))];
-}
 
 std::string groups_text(const std::vector<std::vector<NodeId>>& groups) {
   std::string text;
@@ -31,7 +27,8 @@ double share_of_bound(Generator& rng) {
 }
 
 Backlog any_order(Generator& rng) {
-  return any_of<Backlog>({Backlog::in_order, Backlog::messages_first, Backlog::timers_first}, rng);
+  return random_item<Backlog>(rng,
+                              {Backlog::in_order, Backlog::messages_first, Backlog::timers_first});
 }
 
 const char* order_text(Backlog order) {
@@ -133,7 +130,7 @@ Injector::Effect Injector::crash(Fault fault, Generator& rng) {
 }
 
 Injector::Effect Injector::crash_server(NodeId node, Fault fault, Generator& rng) {
-  const bool is_listed = std::find(crashed_.begin(), crashed_.end(), node) != crashed_.end();
+  const bool is_listed = contains(crashed_, node);
   const bool was_up = cluster_.up(node).value_or(!is_listed);
   const Network* network = cluster_.network();
   const std::uint32_t crashes = network ? network->crashes(node) : 0;
@@ -161,10 +158,8 @@ Injector::Effect Injector::crash_server(NodeId node, Fault fault, Generator& rng
 }
 
 Injector::Effect Injector::crash_before_sync(Generator& rng) {
-  std::vector<NodeId> exposed;
-  for (NodeId node = 0; node < cluster_.servers(); ++node) {
-    if (cluster_.has_unsynced_writes(node)) exposed.push_back(node);
-  }
+  const std::vector<NodeId> exposed = indexes_where(
+      cluster_.servers(), [this](NodeId node) { return cluster_.has_unsynced_writes(node); });
   // Some server may always have unsynced writes, which mustn't keep every sync from being hit.
   if (exposed.empty() || bernoulli(rng, 0.25)) {
     // Not always the next one, or a handler's later syncs would never be reached.
@@ -172,7 +167,7 @@ Injector::Effect Injector::crash_before_sync(Generator& rng) {
     sync_crash_rng_ = rng;
     return Effect::not_yet;
   }
-  return crash_server(any_of(exposed, rng), Fault::crash, rng);
+  return crash_server(random_item(rng, exposed), Fault::crash, rng);
 }
 
 void Injector::advance_to(Time time) {
@@ -203,7 +198,7 @@ Injector::Effect Injector::crash_client(Generator& rng) {
     for (NodeId node = servers; node < cluster_.nodes()->size(); ++node) clients.push_back(node);
   }
   if (clients.empty()) return Effect::no_target;
-  const NodeId client = any_of(clients, rng);
+  const NodeId client = random_item(rng, clients);
   const std::uint32_t crashes = cluster_.nodes()->crashes(client);
   say(phrase({"* client ", client, " crashes and restarts"}));
   cluster_.crash_client(client);
@@ -229,18 +224,15 @@ void Injector::resume(NodeId node, Backlog order) {
 
 // An operation may have paused some of them.
 std::vector<NodeId> Injector::paused_nodes() const {
-  std::vector<NodeId> paused;
   const Network* nodes = cluster_.nodes();
-  for (NodeId node = 0; nodes && node < nodes->size(); ++node) {
-    if (nodes->paused(node)) paused.push_back(node);
-  }
-  return paused;
+  if (!nodes) return {};
+  return indexes_where(nodes->size(), [nodes](NodeId node) { return nodes->paused(node); });
 }
 
 bool Injector::resume_one(Generator& rng) {
   const std::vector<NodeId> paused = paused_nodes();
   if (paused.empty()) return false;
-  const NodeId node = any_of(paused, rng);
+  const NodeId node = random_item(rng, paused);
   resume(node, any_order(rng));
   return true;
 }
@@ -297,7 +289,7 @@ void Injector::restart(NodeId node) {
 }
 
 void Injector::restart_one(Generator& rng) {
-  if (!crashed_.empty()) restart(any_of(crashed_, rng));
+  if (!crashed_.empty()) restart(random_item(rng, crashed_));
 }
 
 bool Injector::restart_majority() {
@@ -322,15 +314,11 @@ std::uint32_t Injector::linked_nodes() const {
 // their messages were among them.
 std::vector<Flight> Injector::exposed_flights() const {
   std::vector<Flight> flights = cluster_.in_flight();
-  if (const Network* nodes = cluster_.nodes()) {
-    std::erase_if(flights, [&](const Flight& flight) {
-      return nodes->paused(flight.to) && flight.arrives_at <= cluster_.now();  // it has piled up
-    });
-  }
-  if (options_.cuts_client_links) return flights;
-  const std::size_t servers = cluster_.servers();
+  const Network* nodes = cluster_.nodes();
   std::erase_if(flights, [&](const Flight& flight) {
-    return flight.from >= servers || flight.to >= servers;
+    if (nodes && nodes->paused(flight.to) && flight.arrives_at <= cluster_.now())
+      return true;  // it has piled up
+    return !options_.cuts_client_links && std::max(flight.from, flight.to) >= cluster_.servers();
   });
   return flights;
 }
@@ -371,7 +359,7 @@ Injector::Effect Injector::spoil_link(Fault fault, Generator& rng) {
 Injector::Effect Injector::disturb_message(Fault fault, Generator& rng) {
   const std::vector<Flight> flights = exposed_flights();
   if (flights.empty()) return Effect::no_target;
-  const Flight flight = any_of(flights, rng);
+  const Flight flight = random_item(rng, flights);
   const Time later = std::max<Time>(1, random_wait(rng, options_.pace));
   if (fault == Fault::delay && flight.arrives_at == never) return Effect::no_target;  // it is held
   // Nothing would release its copy, which could then arrive long after the faults have stopped.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "../../random/distributions.hpp"
+#include "../lists.hpp"
 
 namespace distributed::simulation {
 namespace {
@@ -62,12 +63,9 @@ void add_idle_time(std::vector<Step>& steps, Generator& rng) {
 }  // namespace
 
 bool is_left_out(Fault fault, const HarnessOptions& options) {
-  const auto is_listed = [&](Fault kind) {
-    return std::find(options.without.begin(), options.without.end(), kind) != options.without.end();
-  };
   // These are crashes too, so they would break a protocol that doesn't tolerate crashes.
   const bool is_crash = fault == Fault::power_loss || fault == Fault::crash_before_sync;
-  return is_listed(fault) || (is_crash && is_listed(Fault::crash));
+  return contains(options.without, fault) || (is_crash && contains(options.without, Fault::crash));
 }
 
 const char* missing_for(Fault fault, const ProtocolTest& test) {
@@ -110,7 +108,7 @@ Plan plan_run(const ProtocolTest& test, std::uint64_t seed) {
   const std::uint32_t most_steps = test.options.steps.value_or(seed % 8 == 0 ? 300 : 60);
   const std::int64_t steps = most_steps == 0 ? 0 : 1 + uniform_below(rng, most_steps);
   for (std::int64_t serial = 1; serial <= steps; ++serial) {
-    Step step = mix[uniform_below(rng, static_cast<std::uint32_t>(mix.size()))];
+    Step step = random_item(rng, mix);
     step.seed = rng();
     step.serial = serial;
     plan.steps.push_back(step);

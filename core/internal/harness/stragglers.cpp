@@ -38,16 +38,12 @@ void Stragglers::hold(const Flight& flight) {
 
 // Not at every chance, so that some are several requests or a restart out of date.
 void Stragglers::release_replies_to(const Flight& request) {
-  std::vector<Flight> still_held;
-  for (const Flight& flight : held_) {
+  std::erase_if(held_, [&](const Flight& flight) {
     const bool could_be_reply = flight.to == request.from && flight.from == request.to;
-    if (could_be_reply && bernoulli(rng_, 0.25)) {
-      cluster_.deliver_now(flight.id);
-    } else {
-      still_held.push_back(flight);
-    }
-  }
-  held_ = std::move(still_held);
+    if (!could_be_reply || !bernoulli(rng_, 0.25)) return false;
+    cluster_.deliver_now(flight.id);
+    return true;
+  });
 }
 
 void Stragglers::release_all() {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "../invariant.hpp"
+#include "../lists.hpp"
 
 namespace distributed::paxos {
 namespace {
@@ -97,9 +98,7 @@ void Cluster::receive_request(NodeId from, NodeId to, const Message& request) {
   if (is_majority(votes)) return;
   votes |= only(to - first_acceptor);
   if (!is_majority(votes)) return;
-  if (std::find(chosen_.begin(), chosen_.end(), reply.proposal.value) == chosen_.end()) {
-    chosen_.push_back(reply.proposal.value);
-  }
+  if (!contains(chosen_, reply.proposal.value)) chosen_.push_back(reply.proposal.value);
   events_.push_back({Event::Kind::chosen, to, reply.proposal});
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "../../election/ballot.hpp"
+#include "../lists.hpp"
 
 namespace distributed::raft_turns {
 namespace {
@@ -42,8 +43,7 @@ Log Cluster::copy_to(std::size_t follower) {
   own.erase(conflict, own.end());
   own.push_back(*entry);
   for (const Entry& each : overwritten) {
-    if (is_committed(each) && std::count(erased_.begin(), erased_.end(), each) == 0)
-      erased_.push_back(each);
+    if (is_committed(each) && !contains(erased_, each)) erased_.push_back(each);
   }
   commit();
   return overwritten;
@@ -60,7 +60,7 @@ std::optional<Entry> Cluster::next_entry(std::size_t node) const {
 }
 
 bool Cluster::is_committed(const Entry& entry) const {
-  return std::count(committed_.begin(), committed_.end(), entry) > 0;
+  return contains(committed_, entry);
 }
 
 std::size_t Cluster::matching(std::size_t node) const {

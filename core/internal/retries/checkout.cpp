@@ -4,6 +4,7 @@
 
 #include "../../text/error.hpp"
 #include "../invariant.hpp"
+#include "../lists.hpp"
 
 namespace distributed::retries {
 namespace {
@@ -192,11 +193,9 @@ MessageId Checkout::send(NodeId from, NodeId to, const Message& message) {
 void Checkout::lose_message(MessageId id) {
   if (drop(id) != simulation::Disturbance::done) return;
   for (AttemptId attempt = 0; attempt < attempts_.size(); ++attempt) {
-    const std::vector<MessageId>& replies = attempts_[attempt].replies;
     if (attempts_[attempt].request == id) events_.push_back({Event::What::lost_request, attempt});
-    if (std::find(replies.begin(), replies.end(), id) != replies.end()) {
+    if (contains(attempts_[attempt].replies, id))
       events_.push_back({Event::What::lost_reply, attempt});
-    }
   }
 }
 

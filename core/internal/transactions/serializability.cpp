@@ -4,6 +4,8 @@
 #include <map>
 #include <optional>
 
+#include "../lists.hpp"
+
 namespace distributed::transactions {
 namespace {
 
@@ -86,7 +88,7 @@ std::vector<Dependency> shortest_cycle_through(int start, const std::vector<Depe
       std::vector<Dependency> path = paths[i];
       path.push_back(edge);
       if (edge.to == start) return path;
-      if (std::find(reached.begin(), reached.end(), edge.to) != reached.end()) continue;
+      if (contains(reached, edge.to)) continue;
       reached.push_back(edge.to);
       paths.push_back(path);
     }
@@ -130,8 +132,7 @@ Verdict check_serializability(const Database& database) {
   std::vector<int> remaining = commit_order(database);
   const auto is_ready = [&](int id) {
     return std::none_of(edges.begin(), edges.end(), [&](const Dependency& edge) {
-      return edge.to == id &&
-             std::find(remaining.begin(), remaining.end(), edge.from) != remaining.end();
+      return edge.to == id && contains(remaining, edge.from);
     });
   };
   for (;;) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "../invariant.hpp"
+#include "../lists.hpp"
 
 namespace distributed::transactions {
 
@@ -35,9 +36,7 @@ bool Ssi::write(int id, int key, int version) {
     const bool overlaps =
         reader.state != State::committed || reader.commit_number > writer.snapshot;
     const std::vector<int>& marks = version < 0 ? reader.keys_read : reader.versions_read;
-    const bool has_read =
-        reader.has_read_table ||
-        std::find(marks.begin(), marks.end(), version < 0 ? key : version) != marks.end();
+    const bool has_read = reader.has_read_table || contains(marks, version < 0 ? key : version);
     if (other != id && overlaps && has_read && !add_conflict({other, id}, id)) return false;
   }
   return true;
@@ -94,7 +93,7 @@ bool Ssi::add_conflict(Conflict conflict, int actor) {
   const int reader = conflict.reader;
   const int writer = conflict.writer;
   if (!can_commit(reader) || !can_commit(writer)) return true;
-  if (std::find(conflicts_.begin(), conflicts_.end(), conflict) != conflicts_.end()) return true;
+  if (contains(conflicts_, conflict)) return true;
   conflicts_.push_back(conflict);
   const bool is_safe = std::none_of(conflicts_.begin(), conflicts_.end(), [&](Conflict other) {
     return (other.reader == writer && is_dangerous(reader, writer, other.writer)) ||

@@ -1,6 +1,6 @@
 #include "statement.hpp"
 
-#include <algorithm>
+#include "../lists.hpp"
 
 namespace distributed::transactions {
 
@@ -9,7 +9,7 @@ bool Where::matches(const Row& row) const {
     case Kind::all:
       return true;
     case Kind::keys:
-      return std::find(keys.begin(), keys.end(), row.key) != keys.end();
+      return contains(keys, row.key);
     case Kind::value_is:
       return row.value == operand;
     case Kind::value_divisible_by:
