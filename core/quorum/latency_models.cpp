@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include "internal/arguments.hpp"
 #include "random/elementary.hpp"
 #include "text/error.hpp"
 
@@ -63,19 +64,16 @@ LatencyModel wan() {
 LatencyModel latency_model(LatencyProfile profile) {
   constexpr LatencyModel (*models[])() = {lnkd_ssd, lnkd_disk, ymmr, wan};
   const int index = static_cast<int>(profile);
-  check(index >= 0 && index < std::ssize(models), "the profile", index, "a published one");
+  require_between("latency model: the profile", index, 0, int{std::size(models)} - 1);
   return models[index]();
 }
 
 const DelayMixture& validate(const DelayMixture& delay) {
-  check(delay.pareto_share >= 0 && delay.pareto_share <= 1, "pareto_share", delay.pareto_share,
-        "0 to 1");
-  check(delay.minimum >= 0 && delay.minimum < infinity, "minimum", delay.minimum,
-        "at least 0 and finite");
+  require_share("latency model: pareto_share", delay.pareto_share);
+  require_nonnegative("latency model: minimum", delay.minimum);
   check(delay.shape >= 0.1, "shape", delay.shape, "at least 0.1");
-  check(delay.rate > 0 && delay.rate < infinity, "rate", delay.rate, "above 0 and finite");
-  check(delay.offset >= 0 && delay.offset < infinity, "offset", delay.offset,
-        "at least 0 and finite");
+  require_positive("latency model: rate", delay.rate);
+  require_nonnegative("latency model: offset", delay.offset);
   // The draws of both branches at the least likely of 2^53 steps.
   const double reach = delay.minimum * portable_pow(0x1p53, 1 / delay.shape) + 37 / delay.rate;
   check(delay.offset + reach <= longest, "the longest delay", delay.offset + reach,
@@ -88,8 +86,7 @@ const LatencyModel& validate(const LatencyModel& model) {
        {&model.write, &model.acknowledge, &model.read, &model.respond}) {
     validate(*delay);
   }
-  check(model.remote_delay >= 0 && model.remote_delay <= longest, "remote_delay",
-        model.remote_delay, "0 to 1e307");
+  require_between("latency model: remote_delay", model.remote_delay, 0, longest);
   return model;
 }
 
