@@ -172,23 +172,6 @@ Situation situation_in_agreement(const ClocksAndOrder& model) {
                                    : Situation::latest_write_everywhere;
 }
 
-Situation situation_in(const ClocksAndOrder& model) {
-  if (model.copies().events().writes().empty()) return Situation::opening;
-  if (const auto loss = latest_loss(model)) return situation_of_loss(model, *loss);
-  if (model.is_by_hand() && model.just_lost()) return Situation::lost_and_overwritten;
-  if (const auto situation = situation_in_progress(model)) return *situation;
-  if (!model.is_logical() && model.has_new_skew()) return Situation::skew_changed;
-  if (model.got_nothing_new()) return Situation::nothing_new;
-  if (nodes_agree(model) && model.participants() == ClocksAndOrder::nodes)
-    return situation_in_agreement(model);
-  if (surviving_writes(model) > 1) return Situation::siblings;
-  const bool has_just_saved = latest_write(model) == latest_event(model);
-  if (has_just_saved && model.last_write_merged()) return Situation::siblings_replaced;
-  if (has_just_saved && model.stamp() == Stamp::bounded) return Situation::commit_wait_over;
-  if (const auto contest = latest_contest(model)) return situation_of_contest(model, *contest);
-  return nodes_agree(model) ? Situation::two_nodes_agree : Situation::nodes_disagree;
-}
-
 // Names the latest save or message.
 std::string move_news(const ClocksAndOrder& model) {
   if (!model.is_by_hand()) return {};
@@ -354,60 +337,69 @@ StatusLine status_line_for(Situation situation, const ClocksAndOrder& model) {
           .control = needs_second_writer ? "node" : "write"};
 }
 
-std::string describe_scene(const ClocksAndOrder& model) {
-  std::string text = status_line_for(situation_in(model), model).news;
-  for (NodeId i = 0; i < ClocksAndOrder::nodes; ++i) {
-    const Writes kept = model.copies().values(i, model.stamp());
-    append(text, {" ",
-                  fill(model.offset(i) > 0 ? texts::told_clock_ahead : texts::told_clock_right,
-                       {{"editor", ClocksAndOrder::editor(i)},
-                        {"time", ms_text(to_milliseconds(model.offset(i)))}}),
-                  " ",
-                  fill(kept.empty() ? texts::told_no_headline : texts::told_headlines,
-                       {{"node", node_name(static_cast<int>(i))},
-                        {"headlines", model.quoted_headlines(kept)}})});
-  }
-  const Writes writes = model.copies().events().writes();
-  for (std::size_t i = writes.size() > 2 ? writes.size() - 2 : 0; i < writes.size(); ++i) {
-    append(text, {" ", fill(texts::told_write, {{"editor", model.writer(writes[i])},
-                                                {"headline", model.quoted_headlines({writes[i]})},
-                                                {"stamp", model.timestamp(writes[i])}})});
-  }
-  if (const auto decision = model.latest_decision())
-    append(text, {" ", fill(texts::describe_decision,
-                            {{"node", node_name(static_cast<int>(decision->node))},
-                             {"decision", decision->words}})});
-  if (const Writes lost = model.ever_lost(model.stamp()); !lost.empty())
-    append(text, {" ", fill(texts::describe_lost, {{"headline", model.headline(lost.back())}})});
-  return phrase({text, " ", metrics_as_sentences(model.metrics())});
-}
-
-std::string experiment_findings() {
-  std::string text;
-  const Text* name = texts::clock_names;
-  for (const auto& study : ClocksAndOrder::studies()) {
-    text += fill(texts::study_said, {{"stamp", *name++},
-                                     {"reversed", percent_text(study.reversed)},
-                                     {"lost", percent_text(study.lost)}});
-    text += " ";
-  }
-  return text + texts::study_finding;
-}
-
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class ClocksNarrator final : public NarratorOf<ClocksAndOrder, Situation> {
-  Situation situation_of(const ClocksAndOrder& model) const override { return situation_in(model); }
+  Situation situation_of(const ClocksAndOrder& model) const override {
+    if (model.copies().events().writes().empty()) return Situation::opening;
+    if (const auto loss = latest_loss(model)) return situation_of_loss(model, *loss);
+    if (model.is_by_hand() && model.just_lost()) return Situation::lost_and_overwritten;
+    if (const auto situation = situation_in_progress(model)) return *situation;
+    if (!model.is_logical() && model.has_new_skew()) return Situation::skew_changed;
+    if (model.got_nothing_new()) return Situation::nothing_new;
+    if (nodes_agree(model) && model.participants() == ClocksAndOrder::nodes)
+      return situation_in_agreement(model);
+    if (surviving_writes(model) > 1) return Situation::siblings;
+    const bool has_just_saved = latest_write(model) == latest_event(model);
+    if (has_just_saved && model.last_write_merged()) return Situation::siblings_replaced;
+    if (has_just_saved && model.stamp() == Stamp::bounded) return Situation::commit_wait_over;
+    if (const auto contest = latest_contest(model)) return situation_of_contest(model, *contest);
+    return nodes_agree(model) ? Situation::two_nodes_agree : Situation::nodes_disagree;
+  }
 
   Narration narrate(Situation situation, const ClocksAndOrder& model) const override {
     return {status_line_for(situation, model)};
   }
 
   SceneSummary summary_of(const ClocksAndOrder&) const override { return {}; }
+
   std::string description_of(const ClocksAndOrder& model) const override {
-    return describe_scene(model);
+    std::string text = status_line_for(situation_of(model), model).news;
+    for (NodeId i = 0; i < ClocksAndOrder::nodes; ++i) {
+      const Writes kept = model.copies().values(i, model.stamp());
+      append(text, {" ",
+                    fill(model.offset(i) > 0 ? texts::told_clock_ahead : texts::told_clock_right,
+                         {{"editor", ClocksAndOrder::editor(i)},
+                          {"time", ms_text(to_milliseconds(model.offset(i)))}}),
+                    " ",
+                    fill(kept.empty() ? texts::told_no_headline : texts::told_headlines,
+                         {{"node", node_name(static_cast<int>(i))},
+                          {"headlines", model.quoted_headlines(kept)}})});
+    }
+    const Writes writes = model.copies().events().writes();
+    for (std::size_t i = writes.size() > 2 ? writes.size() - 2 : 0; i < writes.size(); ++i) {
+      append(text, {" ", fill(texts::told_write, {{"editor", model.writer(writes[i])},
+                                                  {"headline", model.quoted_headlines({writes[i]})},
+                                                  {"stamp", model.timestamp(writes[i])}})});
+    }
+    if (const auto decision = model.latest_decision())
+      append(text, {" ", fill(texts::describe_decision,
+                              {{"node", node_name(static_cast<int>(decision->node))},
+                               {"decision", decision->words}})});
+    if (const Writes lost = model.ever_lost(model.stamp()); !lost.empty())
+      append(text, {" ", fill(texts::describe_lost, {{"headline", model.headline(lost.back())}})});
+    return phrase({text, " ", metrics_as_sentences(model.metrics())});
   }
+
   std::string experiment_results_of(const ClocksAndOrder&) const override {
-    return experiment_findings();
+    std::string text;
+    const Text* name = texts::clock_names;
+    for (const auto& study : ClocksAndOrder::studies()) {
+      text += fill(texts::study_said, {{"stamp", *name++},
+                                       {"reversed", percent_text(study.reversed)},
+                                       {"lost", percent_text(study.lost)}});
+      text += " ";
+    }
+    return text + texts::study_finding;
   }
 };
 

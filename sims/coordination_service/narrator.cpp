@@ -79,18 +79,6 @@ Situation situation_of_pause(const CoordinationService& locks, NodeId paused) {
   return holder == paused ? Situation::holder_paused : Situation::two_believers;
 }
 
-Situation situation_in(const CoordinationService& locks) {
-  const CoordinationService::Move& move = locks.last_move();
-  if (move.server) return situation_of_servers(locks, *move.server);
-  if (locks.is_writing()) return Situation::write_in_flight;
-  if (const auto* write = fresh_write(locks)) return situation_of_write(locks, *write);
-  if (move.worker && !locks.service().worker(*move.worker).paused && locks.is_blocked(*move.worker))
-    return Situation::worker_blocked;
-  if (const auto paused = paused_worker(locks)) return situation_of_pause(locks, *paused);
-  if (locks.service().about_to_write()) return Situation::about_to_write;
-  return locks.moving() ? Situation::acquiring : Situation::idle;
-}
-
 std::string about_worker(Text words, const CoordinationService& locks, NodeId worker) {
   return fill(words, {{"worker", CoordinationService::name(worker)},
                       {"token", locks.service().worker(worker).token}});
@@ -270,29 +258,19 @@ std::string describe_storage(const CoordinationService& locks) {
   return text;
 }
 
-std::string describe_scene(const CoordinationService& locks) {
-  std::string text = phrase({describe_lock(locks), " ", describe_storage(locks), " "});
-  for (NodeId worker = 0; worker < CoordinationService::workers; ++worker)
-    append(text, {describe_worker(locks, worker), " "});
-  return text + metrics_as_sentences(locks.metrics());
-}
-
-std::string experiment_findings(const CoordinationService& locks) {
-  constexpr double longer_lease = 8;
-  std::string text = lease_finding(locks.tested_lease());
-  if (locks.tested_lease() < longer_lease) {
-    append(text, {" ", fill(texts::timeout_compared,
-                            {{"less", percent_text(share_of_leases_lost(longer_lease))},
-                             {"idle", seconds_text(wait_after_crash(longer_lease))}})});
-  }
-  append(text, {" ", herd_finding()});
-  return text;
-}
-
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class LockNarrator final : public NarratorOf<CoordinationService, Situation> {
   Situation situation_of(const CoordinationService& locks) const override {
-    return situation_in(locks);
+    const CoordinationService::Move& move = locks.last_move();
+    if (move.server) return situation_of_servers(locks, *move.server);
+    if (locks.is_writing()) return Situation::write_in_flight;
+    if (const auto* write = fresh_write(locks)) return situation_of_write(locks, *write);
+    if (move.worker && !locks.service().worker(*move.worker).paused &&
+        locks.is_blocked(*move.worker))
+      return Situation::worker_blocked;
+    if (const auto paused = paused_worker(locks)) return situation_of_pause(locks, *paused);
+    if (locks.service().about_to_write()) return Situation::about_to_write;
+    return locks.moving() ? Situation::acquiring : Situation::idle;
   }
 
   Narration narrate(Situation situation, const CoordinationService& locks) const override {
@@ -302,11 +280,24 @@ class LockNarrator final : public NarratorOf<CoordinationService, Situation> {
   }
 
   SceneSummary summary_of(const CoordinationService&) const override { return {}; }
+
   std::string description_of(const CoordinationService& locks) const override {
-    return describe_scene(locks);
+    std::string text = phrase({describe_lock(locks), " ", describe_storage(locks), " "});
+    for (NodeId worker = 0; worker < CoordinationService::workers; ++worker)
+      append(text, {describe_worker(locks, worker), " "});
+    return text + metrics_as_sentences(locks.metrics());
   }
+
   std::string experiment_results_of(const CoordinationService& locks) const override {
-    return experiment_findings(locks);
+    constexpr double longer_lease = 8;
+    std::string text = lease_finding(locks.tested_lease());
+    if (locks.tested_lease() < longer_lease) {
+      append(text, {" ", fill(texts::timeout_compared,
+                              {{"less", percent_text(share_of_leases_lost(longer_lease))},
+                               {"idle", seconds_text(wait_after_crash(longer_lease))}})});
+    }
+    append(text, {" ", herd_finding()});
+    return text;
   }
 };
 

@@ -92,18 +92,6 @@ Situation situation_once_measured(const ReadReplicaLoad& model) {
   return model.test().under_load() ? Situation::keeping_up : Situation::kept_up;
 }
 
-Situation situation_in(const ReadReplicaLoad& model) {
-  if (const auto situation = situation_in_trouble(model)) return *situation;
-  const bool is_running = model.test().under_load();
-  const bool is_too_early = is_running
-                                ? model.test().measured() < distributed::simulation::seconds(2)
-                                : model.nothing_measured();
-  if (!is_too_early) return situation_once_measured(model);
-  if (has_new_gain(model)) return Situation::capacity_changed;
-  if (is_running) return model.had_spike() ? Situation::spike_sent : Situation::warming_up;
-  return model.has_retries() ? Situation::opening_with_retries : Situation::opening;
-}
-
 // What the replicas do to the reads or add to the capacity, if that is worth saying now.
 std::string layout_remark(const ReadReplicaLoad& model) {
   const auto& options = model.options();
@@ -186,61 +174,18 @@ std::string describe_metrics(const ReadReplicaLoad& model, std::initializer_list
   return metrics_as_sentences(pick(model.displayed_metrics(), ids));
 }
 
-std::string describe_scene(const ReadReplicaLoad& model) {
-  std::string text = fill(texts::situation, {{"rate", model.options().traffic.mean_rate},
-                                             {"share", percent(model.options().read_share)},
-                                             {"count", model.options().replicas}});
-  const bool is_running = model.test().under_load();
-  const auto add = [&text](std::string_view sentence) { append(text, {" ", sentence}); };
-  add(model.nothing_measured()
-          ? std::string{model.analytic_model_applies() ? texts::no_load : texts::no_load_no_law}
-          : fill(is_running ? texts::measured_so_far : texts::measured_all,
-                 {{"time", seconds_text(
-                               distributed::simulation::to_seconds(model.test().measured()), 0)}}));
-  for (std::uint32_t node = 0; node < model.test().database().nodes(); ++node) {
-    if (!model.nothing_measured()) {
-      add(describe_node(model, node));
-    } else if (const auto busy = model.predicted_busy(static_cast<int>(node))) {
-      add(fill(node == 0 ? texts::leader_will_be_busy : texts::will_be_busy,
-               {{"node", ReadReplicaLoad::node_name(static_cast<int>(node))},
-                {"share", percent(*busy)}}));
-    }
-  }
-  if (const auto shared = model.test().database().waiting();
-      shared > 0 && !model.nothing_measured())
-    add(fill(texts::shared_queue_length, {{"line", shared}}));
-  append(text,
-         {" ", metrics_as_sentences(model.table()), " ", describe_metrics(model, {"ceiling"})});
-  if (has_gains(model)) add(about_gains(model));
-  const ReadReplicaLoad::Demand demand = model.busiest_node();
-  add(as_sentence(fill(demand.heading, {{"rate", number_text(demand.total(), 0)}})));
-  if (!model.diagnosis().empty()) add(as_sentence(model.diagnosis()));
-  if (model.troubled_by(Trouble::storm))
-    add(is_running ? texts::in_a_storm : texts::was_in_a_storm);
-  if (model.troubled_by(Trouble::refusing))
-    add(is_running ? texts::lines_full : texts::lines_were_full);
-  return text;
-}
-
-std::string experiment_findings(const ReadReplicaLoad& model) {
-  std::string text = phrase({describe_metrics(model, {"capacity", "ceiling", "speedup"}), " ",
-                             describe_metrics(model, {"failedShare", "refusedShare", "wastedShare",
-                                                      "attemptsPerRequest"}),
-                             model.nothing_measured() ? "" : " ", describe_limit(model)});
-  int routing = 0;
-  for (const ReadReplicaLoad::Trial& trial : model.trials()) {
-    append(text, {" ", fill(texts::trial_told,
-                            {{"routing", ReadReplicaLoad::routing_label(routing++).view()},
-                             {"mean", number_text(trial.mean)},
-                             {"most", number_text(trial.p99)}})});
-  }
-  return text;
-}
-
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class LoadNarrator final : public NarratorOf<ReadReplicaLoad, Situation> {
   Situation situation_of(const ReadReplicaLoad& model) const override {
-    return situation_in(model);
+    if (const auto situation = situation_in_trouble(model)) return *situation;
+    const bool is_running = model.test().under_load();
+    const bool is_too_early = is_running
+                                  ? model.test().measured() < distributed::simulation::seconds(2)
+                                  : model.nothing_measured();
+    if (!is_too_early) return situation_once_measured(model);
+    if (has_new_gain(model)) return Situation::capacity_changed;
+    if (is_running) return model.had_spike() ? Situation::spike_sent : Situation::warming_up;
+    return model.has_retries() ? Situation::opening_with_retries : Situation::opening;
   }
 
   Narration narrate(Situation situation, const ReadReplicaLoad& model) const override {
@@ -251,11 +196,57 @@ class LoadNarrator final : public NarratorOf<ReadReplicaLoad, Situation> {
   }
 
   SceneSummary summary_of(const ReadReplicaLoad&) const override { return {}; }
+
   std::string description_of(const ReadReplicaLoad& model) const override {
-    return describe_scene(model);
+    std::string text = fill(texts::situation, {{"rate", model.options().traffic.mean_rate},
+                                               {"share", percent(model.options().read_share)},
+                                               {"count", model.options().replicas}});
+    const bool is_running = model.test().under_load();
+    const auto add = [&text](std::string_view sentence) { append(text, {" ", sentence}); };
+    add(model.nothing_measured()
+            ? std::string{model.analytic_model_applies() ? texts::no_load : texts::no_load_no_law}
+            : fill(is_running ? texts::measured_so_far : texts::measured_all,
+                   {{"time",
+                     seconds_text(distributed::simulation::to_seconds(model.test().measured()),
+                                  0)}}));
+    for (std::uint32_t node = 0; node < model.test().database().nodes(); ++node) {
+      if (!model.nothing_measured()) {
+        add(describe_node(model, node));
+      } else if (const auto busy = model.predicted_busy(static_cast<int>(node))) {
+        add(fill(node == 0 ? texts::leader_will_be_busy : texts::will_be_busy,
+                 {{"node", ReadReplicaLoad::node_name(static_cast<int>(node))},
+                  {"share", percent(*busy)}}));
+      }
+    }
+    if (const auto shared = model.test().database().waiting();
+        shared > 0 && !model.nothing_measured())
+      add(fill(texts::shared_queue_length, {{"line", shared}}));
+    append(text,
+           {" ", metrics_as_sentences(model.table()), " ", describe_metrics(model, {"ceiling"})});
+    if (has_gains(model)) add(about_gains(model));
+    const ReadReplicaLoad::Demand demand = model.busiest_node();
+    add(as_sentence(fill(demand.heading, {{"rate", number_text(demand.total(), 0)}})));
+    if (!model.diagnosis().empty()) add(as_sentence(model.diagnosis()));
+    if (model.troubled_by(Trouble::storm))
+      add(is_running ? texts::in_a_storm : texts::was_in_a_storm);
+    if (model.troubled_by(Trouble::refusing))
+      add(is_running ? texts::lines_full : texts::lines_were_full);
+    return text;
   }
+
   std::string experiment_results_of(const ReadReplicaLoad& model) const override {
-    return experiment_findings(model);
+    std::string text = phrase({describe_metrics(model, {"capacity", "ceiling", "speedup"}), " ",
+                               describe_metrics(model, {"failedShare", "refusedShare",
+                                                        "wastedShare", "attemptsPerRequest"}),
+                               model.nothing_measured() ? "" : " ", describe_limit(model)});
+    int routing = 0;
+    for (const ReadReplicaLoad::Trial& trial : model.trials()) {
+      append(text, {" ", fill(texts::trial_told,
+                              {{"routing", ReadReplicaLoad::routing_label(routing++).view()},
+                               {"mean", number_text(trial.mean)},
+                               {"most", number_text(trial.p99)}})});
+    }
+    return text;
   }
 };
 

@@ -139,25 +139,6 @@ Situation situation_while_up(const ReplicaRepair& album) {
   return album.written_row() ? Situation::in_sync : Situation::opening;
 }
 
-Situation situation_in(const ReplicaRepair& album) {
-  using enum Situation;
-  if (album.moving()) return situation_in_flight(album);
-  const Move move = album.last_move().kind;
-  const bool was_write = move == Move::edit || move == Move::erase;
-  if (was_write && album.replicas_up() == 0 && !album.has_new_messages()) return write_failed;
-  const auto result = album.read_result();
-  if (result && album.repairs().empty() && !album.has_dropped_message()) {
-    // In the order of ReadResult.
-    constexpr Situation by_result[] = {read_revived, read_stale, read_unrepaired, read_deleted,
-                                       read_latest};
-    return by_result[static_cast<std::size_t>(*result)];
-  }
-  const auto down = album.first_replica_down();
-  if (album.revived() > 0 && (!down || album.has_just_revived()))
-    return album.replicas().differing() > 0 && album.reviver() ? photo_back : photo_spread;
-  return down ? situation_while_down(album, *down) : situation_while_up(album);
-}
-
 // Names a crash that matters, and that the situation leaves out. May be empty.
 std::string other_outage(const ReplicaRepair& album) {
   if (album.replicas_up() == 0) return {};
@@ -299,41 +280,53 @@ const char* next_control(const ReplicaRepair& album) {
   return needs_repair ? "compare" : "write";
 }
 
-std::string describe_scene(const ReplicaRepair& album) {
-  std::string text = words_for(situation_in(album), album) + " ";
-  const auto add = [&](std::string_view subject, std::string_view words) {
-    append(text, {fill(texts::node_sentence, {{"node", subject}, {"words", words}}), " "});
-  };
-  for (NodeId node = 0; node < ReplicaRepair::nodes; ++node) {
-    add(name_of(node), album.node_status(node));
-    // This leaves out the photo's number, which a search by hand is meant to find.
-    if (const auto diagnosis =
-            node < ReplicaRepair::replica_count ? album.diagnose(node) : std::nullopt)
-      add(name_of(node), diagnosis->words);
-  }
-  if (album.tree_diff()) add(texts::tree, album.hashes_compared());
-  if (const auto& last = album.replicas().comparison(); last.hashes > 0 && !album.moving()) {
-    text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}}) + " ";
-  }
-  return text + metrics_as_sentences(album.metrics());
-}
-
-std::string experiment_findings() {
-  return phrase({repair_experiments::tree_finding(), " ", repair_experiments::read_finding()});
-}
-
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class AlbumNarrator final : public NarratorOf<ReplicaRepair, Situation> {
-  Situation situation_of(const ReplicaRepair& album) const override { return situation_in(album); }
+  Situation situation_of(const ReplicaRepair& album) const override {
+    using enum Situation;
+    if (album.moving()) return situation_in_flight(album);
+    const Move move = album.last_move().kind;
+    const bool was_write = move == Move::edit || move == Move::erase;
+    if (was_write && album.replicas_up() == 0 && !album.has_new_messages()) return write_failed;
+    const auto result = album.read_result();
+    if (result && album.repairs().empty() && !album.has_dropped_message()) {
+      // In the order of ReadResult.
+      constexpr Situation by_result[] = {read_revived, read_stale, read_unrepaired, read_deleted,
+                                         read_latest};
+      return by_result[static_cast<std::size_t>(*result)];
+    }
+    const auto down = album.first_replica_down();
+    if (album.revived() > 0 && (!down || album.has_just_revived()))
+      return album.replicas().differing() > 0 && album.reviver() ? photo_back : photo_spread;
+    return down ? situation_while_down(album, *down) : situation_while_up(album);
+  }
+
   Narration narrate(Situation situation, const ReplicaRepair& album) const override {
     return {{.news = words_for(situation, album), .control = next_control(album)}};
   }
   SceneSummary summary_of(const ReplicaRepair&) const override { return {}; }
+
   std::string description_of(const ReplicaRepair& album) const override {
-    return describe_scene(album);
+    std::string text = words_for(situation_of(album), album) + " ";
+    const auto add = [&](std::string_view subject, std::string_view words) {
+      append(text, {fill(texts::node_sentence, {{"node", subject}, {"words", words}}), " "});
+    };
+    for (NodeId node = 0; node < ReplicaRepair::nodes; ++node) {
+      add(name_of(node), album.node_status(node));
+      // This leaves out the photo's number, which a search by hand is meant to find.
+      if (const auto diagnosis =
+              node < ReplicaRepair::replica_count ? album.diagnose(node) : std::nullopt)
+        add(name_of(node), diagnosis->words);
+    }
+    if (album.tree_diff()) add(texts::tree, album.hashes_compared());
+    if (const auto& last = album.replicas().comparison(); last.hashes > 0 && !album.moving()) {
+      text += fill(texts::last_comparison, {{"hashes", last.hashes}, {"rows", last.rows}}) + " ";
+    }
+    return text + metrics_as_sentences(album.metrics());
   }
+
   std::string experiment_results_of(const ReplicaRepair&) const override {
-    return experiment_findings();
+    return phrase({repair_experiments::tree_finding(), " ", repair_experiments::read_finding()});
   }
 };
 
