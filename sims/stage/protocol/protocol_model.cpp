@@ -63,19 +63,37 @@ void ProtocolModelBase::mark(MarkKind kind, std::string_view id, std::string wor
 void ProtocolModelBase::track_message(distributed::simulation::Happening what, Time at,
                                       const distributed::simulation::Flight& flight,
                                       std::uint8_t kind) {
-  using distributed::simulation::Happening;
+  using distributed::simulation::Happening, distributed::simulation::Loss;
   if (what == Happening::sent) {
     if (kind >= sent_by_kind_.size()) sent_by_kind_.resize(kind + std::size_t{1});
     ++sent_by_kind_[kind];
   }
   lost_count_ += what == Happening::lost;
   const RunMapping mapping = pace_.run_mapping(first_message_number_);
-  const Message message{.number = mapping.number(flight.id),
-                        .from = lane_of(flight.from, flight.to),
-                        .to = lane_of(flight.to, flight.from),
-                        .kind = kind};
-  record_trace_event(record_, mapping, what, at, flight, message,
-                     what == Happening::arrived && refused(message));
+  Message message{.number = mapping.number(flight.id),
+                  .from = lane_of(flight.from, flight.to),
+                  .to = lane_of(flight.to, flight.from),
+                  .kind = kind};
+  switch (what) {
+    case Happening::sent:
+    case Happening::duplicated:
+      message.sent = mapping.at(flight.sent_at);
+      message.due = mapping.at(flight.arrives_at);
+      message.copy_of = flight.copy_of ? mapping.number(flight.copy_of) : 0;
+      record_.send(message);
+      break;
+    case Happening::delayed:
+      record_.postpone(message.number, mapping.at(flight.arrives_at));
+      break;
+    case Happening::arrived:
+      record_.end(message.number, refused(message) ? Delivery::refused : Delivery::arrived,
+                  mapping.at(at));
+      break;
+    case Happening::lost:
+      record_.end(message.number, flight.loss == Loss::dropped ? Delivery::dropped : Delivery::lost,
+                  mapping.at(at));
+      break;
+  }
 }
 
 void ProtocolModelBase::after_protocol_step(Microseconds at) {

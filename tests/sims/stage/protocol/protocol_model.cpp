@@ -93,6 +93,7 @@ TEST_CASE("A message is dropped, delayed or sent twice by its number in the reco
   game.serve();
   game.inject_fault(game.record().messages()[0], Fault::delay);  // by 60 ms
   CHECK(game.busy_for() == milliseconds_of(1.4));
+  CHECK(game.record().messages()[0].due == 1400ms);
   game.inject_fault(game.record().messages()[0], Fault::duplicate);
   CHECK(game.record().messages()[1].copy_of == 1);
   game.inject_fault(game.record().messages()[0], Fault::drop);
