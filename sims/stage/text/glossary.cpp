@@ -1,8 +1,6 @@
 #include "stage/text/glossary.hpp"
 
 #include <algorithm>
-#include <array>
-#include <cstdint>
 #include <utility>
 
 #include "glossary_data.hpp"
@@ -14,37 +12,6 @@
 namespace microsims {
 namespace {
 
-constexpr bool is_ascii_word_character(char code_point) {
-  return (code_point >= 'a' && code_point <= 'z') || (code_point >= 'A' && code_point <= 'Z') ||
-         code_point == '-' || (code_point >= '0' && code_point <= '9');
-}
-
-// A case-insensitive letter index from 1 to 26.
-constexpr std::size_t letter_index(char code_point) {
-  return static_cast<std::size_t>(code_point & 31);
-}
-
-// For each letter, the index in `spellings` of the first entry that starts with it. This speeds up
-// the search, which runs for every word of every line.
-constexpr auto first_spelling_by_letter = [] {
-  std::array<std::uint16_t, 33> first{};
-  for (const Spelling& spelling : spellings) {
-    for (std::size_t letter = letter_index(spelling.text[0]) + 1; letter < first.size(); ++letter) {
-      ++first[letter];
-    }
-  }
-  return first;
-}();
-
-bool starts_with_term(std::string_view line, std::string_view spelling) {
-  if (line.size() < spelling.size()) return false;
-  const char first = spelling[0];
-  // Also accept a capitalized first letter.
-  if (line[0] != first && !(first >= 'a' && line[0] == first - 'a' + 'A')) return false;
-  return line.substr(1, spelling.size() - 1) == spelling.substr(1) &&
-         (line.size() == spelling.size() || !is_ascii_word_character(line[spelling.size()]));
-}
-
 // Everyday words such as "term" and "round" count only when they are the whole text, which is how a
 // story looks up a [[marked]] phrase.
 bool counts_as_term(std::size_t entry, std::string_view spelling, std::string_view line) {
@@ -55,6 +22,12 @@ bool counts_as_term(std::size_t entry, std::string_view spelling, std::string_vi
 const StringTable::Term* translated_term(std::size_t entry) {
   const StringTable* table = active_string_table();
   return table && !table->terms().empty() ? &table->terms()[entry] : nullptr;
+}
+
+// Empty if the entry keeps its English spellings.
+std::string_view translated_spellings(std::size_t entry) {
+  const StringTable::Term* term = translated_term(entry);
+  return term ? term->spellings : std::string_view{};
 }
 
 bool would_form_one_word(std::string_view before, std::string_view after) {
@@ -87,21 +60,6 @@ void find_spelling(std::string spelling, std::size_t entry, std::string_view lin
   }
 }
 
-FoundTerm find_translated_term(std::string_view line, std::size_t from) {
-  const std::vector<StringTable::Term>& terms = active_string_table()->terms();
-  FoundTerm best;
-  for (std::size_t entry = 0; entry < terms.size(); ++entry) {
-    for (std::string_view rest = terms[entry].spellings; !rest.empty();) {
-      find_spelling(std::string{take_until(rest, ',')}, entry, line, from, best);
-      while (rest.starts_with(' ')) rest.remove_prefix(1);
-    }
-  }
-  for (const auto& [text, entry] : spellings) {
-    if (terms[entry].spellings.empty()) find_spelling(text, entry, line, from, best);
-  }
-  return best;
-}
-
 }  // namespace
 
 std::string_view definition_of(std::size_t entry) {
@@ -112,8 +70,8 @@ std::string_view definition_of(std::size_t entry) {
 
 std::string explanation_of(std::size_t entry) {
   const std::string_view english = glossary_entries[entry].term;
-  const StringTable::Term* term = translated_term(entry);
-  std::string_view variants = term && !term->spellings.empty() ? term->spellings : english;
+  std::string_view variants = translated_spellings(entry);
+  if (variants.empty()) variants = english;
   const std::string_view name = take_until(variants, ',');
   const bool same_as_english = std::equal(name.begin(), name.end(), english.begin(), english.end(),
                                           [](char a, char b) { return (a | 32) == (b | 32); });
@@ -127,21 +85,17 @@ std::span<const GlossaryEntry> glossary() {
 }
 
 FoundTerm find_term(std::string_view line, std::size_t from) {
-  if (translated_term(0)) return find_translated_term(line, from);
-  for (std::size_t at = from; at < line.size(); ++at) {
-    if (!is_ascii_word_character(line[at]) || (at > 0 && is_ascii_word_character(line[at - 1])))
-      continue;
-    const std::size_t letter = letter_index(line[at]);
-    // Search backward so that a longer spelling wins over its prefix.
-    for (std::size_t i = first_spelling_by_letter[letter + 1];
-         i-- > first_spelling_by_letter[letter];) {
-      const std::string_view spelling = spellings[i].text;
-      if (starts_with_term(line.substr(at), spelling) &&
-          counts_as_term(spellings[i].entry, spelling, line))
-        return {at, spelling.size(), spellings[i].entry};
+  FoundTerm best;
+  for (std::size_t entry = 0; entry < glossary().size(); ++entry) {
+    for (std::string_view rest = translated_spellings(entry); !rest.empty();) {
+      find_spelling(std::string{take_until(rest, ',')}, entry, line, from, best);
+      while (rest.starts_with(' ')) rest.remove_prefix(1);
     }
   }
-  return {};
+  for (const auto& [text, entry] : spellings) {
+    if (translated_spellings(entry).empty()) find_spelling(text, entry, line, from, best);
+  }
+  return best;
 }
 
 }  // namespace microsims
