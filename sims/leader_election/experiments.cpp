@@ -5,7 +5,6 @@
 #include "leader_election/narrator/summary.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/metrics.hpp"
 
 namespace microsims::election_sim {
 

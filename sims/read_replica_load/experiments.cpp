@@ -5,9 +5,7 @@
 
 #include "read_replica_load/narrator.hpp"
 #include "read_replica_load/texts.hpp"
-#include "stage/diagrams/axis.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/metrics.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 

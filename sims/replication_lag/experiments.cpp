@@ -8,7 +8,6 @@
 #include "replication_lag/narrator/captions.hpp"
 #include "replication_lag/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/metrics.hpp"
 #include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"

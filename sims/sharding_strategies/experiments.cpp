@@ -7,7 +7,6 @@
 #include "sharding_strategies/narrator/labels.hpp"
 #include "sharding_strategies/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
-#include "stage/diagrams/metrics.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::sharding_sim {
@@ -82,7 +81,7 @@ void draw_keys(const Canvas& canvas, const Box& box, const ShardingStrategies& m
   }
   draw_bar_chart(canvas, box,
                  {.bars = bars,
-                  .levels = {{even, texts::even_share, theme.text_soft}},
+                  .level = Level{even, texts::even_share, theme.text_soft},
                   .max_bar_width = 110,
                   .min_y_max = 100,
                   .y_name = texts::keys_axis,
@@ -117,7 +116,11 @@ void draw_fan_out(const Canvas& canvas, const Box& box, const ShardingStrategies
 void explain_lookups(const Canvas& canvas, const Box&, const ShardingStrategies& model) {
   const bool has_directory = model.router().has_directory();
   canvas.answer().lines = {has_directory ? texts::cached_with : texts::cached_without};
-  if (has_directory) canvas.answer().table = table_of({texts::cached, model.lookups()});
+  if (!has_directory) return;
+  Table& table = canvas.answer().table;
+  table = {{{texts::cached}, {stage_texts::predicted}, {stage_texts::measured}}};
+  for (const Metric& metric : model.lookups())
+    table.push_back({{metric.label}, {expected_text(metric)}, {value_text(metric)}});
 }
 
 }  // namespace microsims::sharding_sim

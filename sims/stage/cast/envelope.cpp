@@ -110,7 +110,7 @@ void draw_traffic(Board& board,
     const std::optional<MessagePosition> position = place_of(message, model.now());
     const std::optional<Flight> flight = position ? flight_of(message) : std::nullopt;
     if (!flight) continue;
-    if (position->sign != MessagePosition::Sign::dot) {
+    if (position->has_failed) {
       // A faded piece is still opaque, so one that is too faint to read would only hide others.
       if (position->opacity < 0.4f) continue;
       const Pen::Scope fading = board.fade(1 - position->opacity);

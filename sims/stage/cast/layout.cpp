@@ -124,12 +124,6 @@ Route Route::rounded(float radius) const {
   return smooth;
 }
 
-Route elbow(Point from, Point to) {
-  const Point way = to - from;
-  const float diagonal = std::min(std::abs(way.x), std::abs(way.y));
-  return {from, from + Point{std::copysign(diagonal, way.x), std::copysign(diagonal, way.y)}, to};
-}
-
 Route via_height(Point from, Point to, float y) {
   return {from, {from.x, y}, {to.x, y}, to};
 }

@@ -89,8 +89,6 @@ class Route {
   std::vector<Point> points_;
 };
 
-/// Leaves `from` at 45 degrees, and arrives at `to` horizontally or vertically.
-Route elbow(Point from, Point to);
 /// Goes vertically to the height `y`, along it, and vertically to `to`.
 Route via_height(Point from, Point to, float y);
 

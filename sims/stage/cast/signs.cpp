@@ -111,17 +111,11 @@ Box draw_stamp(Board& board, const Anchor& at, std::string_view words, Color col
   return outer;
 }
 
-Box draw_client(Board& board, const Anchor& at, std::string_view name, std::string_view detail,
-                float width) {
-  const Type bold{.color = white, .width = width};
-  const Type light{.color = white, .width = width, .is_bold = false};
-  const Point first = board.measure(name, bold), second = board.measure(detail, light);
-  const Box box =
-      box_for(board, at, {std::max(first.x, second.x), first.y + second.y}, {1.6f, 0.8f});
+Box draw_client(Board& board, const Anchor& at, std::string_view name) {
+  const Box box = box_for(board, at, board.measure(name), {1.6f, 0.8f});
   const Pen::Scope piece = board.piece(box, Color::idle);
   board.box(box, 6, {board.theme().cloth});
-  board.text(Point{box.center()} - Point{0, second.y / 2}, name, bold);
-  board.text(Point{box.center()} + Point{0, first.y / 2}, detail, light);
+  board.text(box.center(), name, {.color = white});
   return box;
 }
 

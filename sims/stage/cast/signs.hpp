@@ -44,8 +44,7 @@ Point label_size(const Board& board, std::string_view words, float width = 0);
 Box draw_stamp(Board& board, const Anchor& at, std::string_view words, Color color = Color::bad,
                Size size = Size::label, float width = 0);
 /// A program that sends requests.
-Box draw_client(Board& board, const Anchor& at, std::string_view name, std::string_view detail = "",
-                float width = 0);
+Box draw_client(Board& board, const Anchor& at, std::string_view name);
 /// Speech, with a tail that ends at `speaker`.
 Box draw_bubble(Board& board, const Anchor& at, std::string_view words, Point speaker,
                 float width = 0);

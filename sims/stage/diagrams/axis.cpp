@@ -4,16 +4,13 @@
 
 namespace microsims {
 
-double nice_ceil(double value) {
+float tick_step(float span, int tick_count) {
+  const double least = span / static_cast<float>(tick_count);
   for (double power = 1e-9;; power *= 10) {
     for (const int digit : {1, 2, 5}) {
-      if (!(digit * power < value * 0.999)) return digit * power;
+      if (!(digit * power < least * 0.999)) return static_cast<float>(digit * power);
     }
   }
-}
-
-float tick_step(float span, int tick_count) {
-  return static_cast<float>(nice_ceil(span / static_cast<float>(tick_count)));
 }
 
 }  // namespace microsims

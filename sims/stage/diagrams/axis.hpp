@@ -7,7 +7,4 @@ namespace microsims {
 /// `tick_count` steps.
 float tick_step(float span, int tick_count);
 
-/// Rounds up to 1, 2 or 5 times a power of ten.
-double nice_ceil(double value);
-
 }  // namespace microsims

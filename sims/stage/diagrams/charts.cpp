@@ -76,10 +76,6 @@ void show_values_tooltip(const Canvas& canvas, const Box& plot, const LineChart&
   canvas.tooltip(tooltip_text);
 }
 
-}  // namespace
-
-namespace {
-
 // The plain hue's fill is too pale to stand out from the background.
 ImU32 bar_color(const Theme& theme, const Hue& hue) {
   return is_idle(theme, hue) ? mixed(theme.line, theme.track, 0.45f) : hue.fill;
@@ -106,18 +102,17 @@ BarLayout lay_out_bars(const Canvas& canvas, const Box& box, const BarChart& cha
   const float line_height = canvas.line_height(TextSize::small) + 3;
   double max_value = std::max(1e-9, chart.min_y_max);
   for (const Bar& bar : chart.bars) {
-    max_value = std::max({max_value, bar.value + bar.stacked, bar.expected.value_or(0)});
+    max_value = std::max({max_value, bar.value, bar.expected.value_or(0)});
   }
-  float level_labels_width = 0;
-  for (const Level& level : chart.levels) {
-    max_value = std::max(max_value, level.value);
-    level_labels_width =
-        std::max(level_labels_width, 10 + canvas.text_width(level.name, TextSize::small));
+  float level_label_width = 0;
+  if (chart.level) {
+    max_value = std::max(max_value, chart.level->value);
+    level_label_width = 10 + canvas.text_width(chart.level->name, TextSize::small);
   }
   const bool has_header = !chart.y_name.empty() || !chart.expected_label.empty();
   BarLayout layout{};
   layout.line_height = line_height;
-  layout.pitch = (box.width - level_labels_width) /
+  layout.pitch = (box.width - level_label_width) /
                  static_cast<float>(std::max<std::size_t>(1, chart.bars.size()));
   float max_label_width = 0;
   // Numeric labels can be skipped, since readers can infer them, but names can't. Check whether any
@@ -134,7 +129,7 @@ BarLayout lay_out_bars(const Canvas& canvas, const Box& box, const BarChart& cha
   const int lines_below = 1 + !chart.x_name.empty() + layout.staggered;
   const float top_margin = has_header ? 2 * line_height + 4 : line_height,
               bottom_margin = line_height * static_cast<float>(lines_below);
-  layout.plot = {box.x, box.y + top_margin, box.width - level_labels_width,
+  layout.plot = {box.x, box.y + top_margin, box.width - level_label_width,
                  box.height - top_margin - bottom_margin};
   layout.bar_width = std::max(1.5f, std::min(layout.pitch * 0.72f, chart.max_bar_width));
   layout.y_max = max_value;
@@ -159,26 +154,21 @@ void draw_bar_legend(const Canvas& canvas, const Box& box, const BarLayout& layo
   }
 }
 
-void draw_levels(const Canvas& canvas, const BarLayout& layout, const BarChart& chart) {
-  float label_y = 1e9f;
-  for (const Level& level : chart.levels) {
-    const float y = layout.y(level.value);
-    const float right = layout.plot.right();
-    draw_dashes(canvas, LineSegment{{layout.plot.x, y}, {right + 4, y}}, level.color, 1.25f);
-    // Keep each label at least a line above the previous one, so that they don't overlap.
-    label_y = std::min(y, label_y - 14);
-    canvas.text({right + 8, label_y}, level.name, {.size = TextSize::small, .color = level.color});
-  }
+void draw_level(const Canvas& canvas, const BarLayout& layout, const Level& level) {
+  const float y = layout.y(level.value);
+  const float right = layout.plot.right();
+  draw_dashes(canvas, LineSegment{{layout.plot.x, y}, {right + 4, y}}, level.color, 1.25f);
+  canvas.text({right + 8, y}, level.name, {.size = TextSize::small, .color = level.color});
 }
 
 }  // namespace
 
-int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) {
+void draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) {
   const Theme& theme = canvas.theme();
   const BarLayout layout = lay_out_bars(canvas, box, chart);
   const Box& plot = layout.plot;
   const float line_height = layout.line_height, half_width = layout.bar_width / 2;
-  draw_levels(canvas, layout, chart);
+  if (chart.level) draw_level(canvas, layout, *chart.level);
   draw_bar_legend(canvas, box, layout, chart);
 
   // The emphasized bar always gets its label, and labels that would overlap it are skipped.
@@ -192,29 +182,16 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
       return layout.staggered || distance_to_strong == 0;
     return i % static_cast<std::size_t>(layout.label_stride) == 0;
   };
-  int hovered_bar = -1;
   for (std::size_t i = 0; i < chart.bars.size(); ++i) {
     const Bar& bar = chart.bars[i];
-    const bool is_dimmed =
-        chart.highlighted_bar >= 0 && static_cast<std::size_t>(chart.highlighted_bar) != i;
-    const float bar_opacity = is_dimmed ? 0.3f : 1.f;
     const float center = layout.x(static_cast<double>(i));
-    const auto animated_value = bar.key.empty()
-                                    ? static_cast<float>(bar.value)
-                                    : canvas.tween(bar.key, static_cast<float>(bar.value));
-    const float bar_top = layout.y(animated_value),
-                stack_top = layout.y(animated_value + bar.stacked);
-    const auto draw_part = [&](float part_top, float part_bottom, float opacity) {
-      if (part_top >= part_bottom) return;
-      const Box part{center - half_width, part_top, layout.bar_width, part_bottom - part_top};
-      const ImU32 color = mixed(theme.region, bar_color(theme, bar.hue), opacity);
-      const float radius = layout.bar_width > 6 ? std::min(4.f, part.height / 2) : 0;
-      canvas.fill(part, color, radius);
-      canvas.rounded({part.x, part_bottom - radius, part.width, radius}, color,
-                     0);  // a square foot
-    };
-    draw_part(stack_top, bar_top, 0.35f * bar_opacity);
-    draw_part(bar_top, plot.bottom(), bar_opacity);
+    const float top = layout.y(bar.value);
+    const Box column{center - half_width, top, layout.bar_width, plot.bottom() - top};
+    const ImU32 color = bar_color(theme, bar.hue);
+    const float radius = layout.bar_width > 6 ? std::min(4.f, column.height / 2) : 0;
+    canvas.rounded(column, color, radius);
+    canvas.rounded({column.x, plot.bottom() - radius, column.width, radius}, color,
+                   0);  // a square foot
     if (bar.expected) {
       const float y = layout.y(*bar.expected);
       draw_dashes(canvas, LineSegment{{center - half_width - 3, y}, {center + half_width + 3, y}},
@@ -227,11 +204,10 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
     const float value_width = canvas.text_width(value, value_size);
     if (value_width <= layout.pitch) {
       // Move the value above the expected-value line if that would strike through it.
-      const float expected_y = bar.expected ? layout.y(*bar.expected) : stack_top;
-      const float y = (expected_y < stack_top && expected_y > stack_top - line_height ? expected_y
-                                                                                      : stack_top) -
-                      line_height / 2;
-      if (!chart.levels.empty()) {
+      const float expected_y = bar.expected ? layout.y(*bar.expected) : top;
+      const float y =
+          (expected_y < top && expected_y > top - line_height ? expected_y : top) - line_height / 2;
+      if (chart.level) {
         // Clear the space around the value so that a level's dashes don't look like a minus sign.
         const float half_clear_width = std::min(value_width / 2 + 7, layout.pitch * 0.63f);
         canvas.draw_list().AddRectFilled({center - half_clear_width, y - 7},
@@ -246,13 +222,11 @@ int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart) 
                   {.size = size, .align = Align::center});
     }
     if (canvas.is_hovered(Box{center - layout.pitch / 2, box.y, layout.pitch, box.height})) {
-      hovered_bar = static_cast<int>(i);
       canvas.tooltip(bar.tip.empty() ? labeled(bar.label, value) : bar.tip);
     }
   }
   canvas.draw_list().AddLine({plot.x, plot.bottom()}, {plot.right(), plot.bottom()}, theme.line,
                              1.25f);
-  return hovered_bar;
 }
 
 void draw_bar_rows(const Canvas& canvas, const Box& box, const std::vector<Bar>& bars) {
@@ -360,15 +334,6 @@ void draw_line_chart(const Canvas& canvas, const Box& box, const LineChart& char
       for (const ImVec2 point : points) {
         canvas.disc(point, points.size() <= 2 ? 5 : 3.5f, color);
       }
-    }
-    if (!series.label.empty()) {
-      const ImVec2 end = points.back();
-      const float half_label_width = canvas.text_width(series.label, TextSize::small) / 2;
-      canvas.text({std::min(end.x, plot.right() - half_label_width), end.y - line_height / 2 - 3},
-                  series.label,
-                  {.size = TextSize::small,
-                   .color = text_color(theme, series.hue),
-                   .align = Align::center});
     }
     if (series.name.empty()) continue;
     legend_x -= canvas.text_width(series.name, TextSize::small);

@@ -17,10 +17,8 @@ struct Bar {
   Hue hue;
   bool strong = false;  // emphasizes this bar, e.g. because it matches the current settings
   std::optional<double> expected{};  // the theoretical value, drawn as a dashed line
-  double stacked = 0;                // an extra value, drawn as a paler segment on top
   std::string value_label{};         // shown instead of the number
   std::string tip{};                 // replaces the "label: value" tooltip
-  std::string key{};  // if set, the bar's height animates under this key (see Canvas::tween)
 };
 
 /// A dashed reference line across all bars, labeled at its right end.
@@ -35,15 +33,13 @@ struct Level {
 struct BarChart {
   std::vector<Bar> bars;
   int decimals = 0;  // the maximum number of decimal places in a value
-  std::vector<Level> levels{};
+  std::optional<Level> level{};
   float max_bar_width = 56;
   double min_y_max = 0;  // the y axis extends to at least this value
   /// The axis titles, and the legend label for the expected values. Empty ones aren't drawn.
   std::string_view y_name{}, x_name{}, expected_label{};
-  int highlighted_bar = -1;  // if >= 0, all bars but this one are dimmed
 };
-/// Returns the index of the hovered bar, or -1.
-int draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart);
+void draw_bar_chart(const Canvas& canvas, const Box& box, const BarChart& chart);
 
 /// Horizontal bars with the label on the left and the value on the right, for long labels.
 void draw_bar_rows(const Canvas& canvas, const Box& box, const std::vector<Bar>& bars);
@@ -78,7 +74,6 @@ struct Series {
   Hue hue;
   bool dashed = false;   // draws a dashed line, as for theoretical values
   bool markers = false;  // a dot at every point
-  std::string label{};   // drawn next to the last point
 };
 
 /// Two series: the theoretical curve as a dashed line, and the measurements with markers.

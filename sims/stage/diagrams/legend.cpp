@@ -14,13 +14,8 @@ float symbol_width(Sign sign) {
   return sign == Sign::line || sign == Sign::dashes ? 30.f : 20.f;
 }
 
-std::string_view legend_label(const LegendEntry& entry, bool shortened) {
-  return shortened && !entry.short_text.empty() ? entry.short_text : entry.words;
-}
-
-float width_of(const Canvas& canvas, const LegendEntry& entry, bool shortened) {
-  return symbol_width(entry.sign) +
-         canvas.text_width(legend_label(entry, shortened), TextSize::small);
+float width_of(const Canvas& canvas, const LegendEntry& entry) {
+  return symbol_width(entry.sign) + canvas.text_width(entry.words, TextSize::small);
 }
 
 void draw_symbol(const Canvas& canvas, ImVec2 at, const LegendEntry& entry) {
@@ -29,8 +24,7 @@ void draw_symbol(const Canvas& canvas, ImVec2 at, const LegendEntry& entry) {
   const ImVec2 center{at.x + 7, at.y};
   switch (entry.sign) {
     case Sign::disc:
-      canvas.disc(center, entry.letter.empty() ? 5 : 8, hue.fill, hue.edge, 1);
-      canvas.text(center, entry.letter, {TextSize::small_strong, hue.ink, Align::center});
+      canvas.disc(center, 5, hue.fill, hue.edge, 1);
       break;
     case Sign::line:
       canvas.draw_list().AddLine(at, {at.x + 23, at.y}, line_color, 2.25f);
@@ -41,66 +35,53 @@ void draw_symbol(const Canvas& canvas, ImVec2 at, const LegendEntry& entry) {
     case Sign::cross:
       draw_cross(canvas, center, 5, hue.text);
       break;
-    case Sign::tick:
-      draw_check_mark(canvas, center, 5, hue.text);
-      break;
     case Sign::square:
       canvas.draw_list().AddRectFilled({center.x - 5, center.y - 5}, {center.x + 5, center.y + 5},
                                        hue.fill, 1);
-      break;
-    case Sign::outline:
-      canvas.draw_list().AddRect({center.x - 5, center.y - 5}, {center.x + 5, center.y + 5},
-                                 hue.text, 1, 0, 1.75f);
       break;
   }
 }
 
 }  // namespace
 
-std::vector<LegendEntryLayout> lay_out_legend(const Canvas& canvas, const Box& box,
-                                              const std::vector<LegendEntry>& entries) {
-  const auto row_width = [&](std::size_t from, std::size_t to, bool shortened, float gap) {
+std::vector<ImVec2> lay_out_legend(const Canvas& canvas, const Box& box,
+                                   const std::vector<LegendEntry>& entries) {
+  const auto row_width = [&](std::size_t from, std::size_t to, float gap) {
     float width = -gap;
-    for (std::size_t i = from; i < to; ++i) width += width_of(canvas, entries[i], shortened) + gap;
+    for (std::size_t i = from; i < to; ++i) width += width_of(canvas, entries[i]) + gap;
     return width;
   };
   const std::size_t count = entries.size();
-  bool shortened = false;
-  float gap = wide_gap;
-  if (row_width(0, count, false, gap) > box.width) {
-    gap = tight_gap;
-    shortened = row_width(0, count, false, gap) > box.width;
-  }
+  const float gap = row_width(0, count, wide_gap) > box.width ? tight_gap : wide_gap;
   // Fill rows greedily.
   std::vector<std::size_t> row_ends;
   for (std::size_t from = 0; from < count;) {
     std::size_t to = from + 1;
-    while (to < count && row_width(from, to + 1, shortened, gap) <= box.width) ++to;
+    while (to < count && row_width(from, to + 1, gap) <= box.width) ++to;
     row_ends.push_back(to);
     from = to;
   }
-  std::vector<LegendEntryLayout> layouts;
+  std::vector<ImVec2> places;
   float y = box.center().y - legend_row_height * (static_cast<float>(row_ends.size()) - 1) / 2;
   std::size_t from = 0;
   for (const std::size_t to : row_ends) {
-    float x = box.center().x - row_width(from, to, shortened, gap) / 2;
+    float x = box.center().x - row_width(from, to, gap) / 2;
     for (; from < to; ++from) {
-      layouts.push_back({{x, y}, shortened});
-      x += width_of(canvas, entries[from], shortened) + gap;
+      places.push_back({x, y});
+      x += width_of(canvas, entries[from]) + gap;
     }
     y += legend_row_height;
   }
-  return layouts;
+  return places;
 }
 
 void draw_legend(const Canvas& canvas, const Box& box, const std::vector<LegendEntry>& entries) {
-  const auto layouts = lay_out_legend(canvas, box, entries);
+  const auto places = lay_out_legend(canvas, box, entries);
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const LegendEntry& entry = entries[i];
-    const ImVec2 at = layouts[i].at;
+    const ImVec2 at = places[i];
     draw_symbol(canvas, at, entry);
-    canvas.muted_text({at.x + symbol_width(entry.sign), at.y},
-                      legend_label(entry, layouts[i].shortened));
+    canvas.muted_text({at.x + symbol_width(entry.sign), at.y}, entry.words);
   }
 }
 

@@ -1,7 +1,6 @@
 #include "stage/draw/canvas.hpp"
 
 #include <algorithm>
-#include <cstring>
 
 #include "stage/draw/easing.hpp"
 #include "stage/text/figures.hpp"
@@ -55,8 +54,6 @@ float Tweens::entrance(std::string_view key, float seconds, bool immediately) {
   return toward(key, 1, seconds, immediately);
 }
 
-void fill_clip_rect(const ImDrawList*, const ImDrawCmd*) {}
-
 Canvas::Canvas(const Box& region, const Theme& theme, const Fonts& fonts, ImDrawList& draw_list,
                Tweens& tweens, Pointer& pointer, MessageHighlight& message_highlight,
                bool reduced_motion, bool for_print)
@@ -78,19 +75,6 @@ const Disc* Canvas::disc_for(float radius) const {
   return nullptr;
 }
 
-void Canvas::fill(const Box& box, ImU32 color, float rounding) const {
-  // The smallest area, in square pixels, that is worth filling through fill_clip_rect().
-  constexpr float min_fast_fill_area = 16000;
-  if (box.width * box.height < min_fast_fill_area) return rounded(box, color, rounding);
-  if (rounding > 0) draw_rounded_ends(box, color, rounding);
-  const Box middle{box.x, box.y + rounding, box.width, box.height - 2 * rounding};
-  void* data = nullptr;
-  std::memcpy(&data, &color, sizeof color);
-  draw_list().PushClipRect(middle.top_left(), middle.bottom_right(), true);
-  draw_list().AddCallback(fill_clip_rect, data);
-  draw_list().PopClipRect();
-}
-
 void Canvas::rounded(const Box& box, ImU32 color, float radius) const {
   if (box.width <= 0 || box.height <= 0) return;
   radius = std::min({radius, box.width / 2, box.height / 2});
@@ -100,15 +84,11 @@ void Canvas::rounded(const Box& box, ImU32 color, float radius) const {
 }
 
 void Canvas::framed(const Box& box, const Hue& hue, float radius, float thickness) const {
-  framed(box, hue.fill, hue.edge, radius, thickness);
-}
-
-void Canvas::framed(const Box& box, ImU32 inside, ImU32 edge, float radius, float thickness) const {
   // Only frames wider than this confine text. Narrower ones hold just a number or a symbol.
   constexpr float min_text_frame_width = 60;
-  if (box.width > min_text_frame_width) confine_text(box);
-  rounded(box, edge, radius);
-  rounded(box.inset_by(thickness), inside, radius - thickness);
+  if (box.width > min_text_frame_width) text_bounds_.push_back(box);
+  rounded(box, hue.edge, radius);
+  rounded(box.inset_by(thickness), hue.fill, radius - thickness);
 }
 
 // Draws the top and bottom strips of a rounded box: the quarter-circle corners and the bands
@@ -160,14 +140,8 @@ const Face& Canvas::face(TextSize size) const {
       return fonts_->medium;
     case TextSize::medium_strong:
       return fonts_->medium_strong;
-    case TextSize::large:
-      return fonts_->large;
     case TextSize::strong:
       return fonts_->strong;
-    case TextSize::title:
-      return fonts_->title;
-    case TextSize::display:
-      return fonts_->display;
     case TextSize::body:
       break;
   }
@@ -199,7 +173,6 @@ float Canvas::available_width(ImVec2 at, Align align) const {
 
 // The longest start of `text` that fits in `width` with an ellipsis after it.
 std::string Canvas::truncated(std::string_view text, TextSize size, float width) const {
-  const auto is_continuation_byte = [](char byte) { return (byte & 0xc0) == 0x80; };
   width -= text_width("…", size);
   while (!text.empty() && (text.back() == ' ' || text_width(text, size) > width)) {
     while (text.size() > 1 && is_continuation_byte(text.back())) text.remove_suffix(1);

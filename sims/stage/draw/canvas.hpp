@@ -38,10 +38,7 @@ enum class TextSize {
   medium,         ///< 14 px
   medium_strong,  ///< 14 px, semibold
   body,           ///< 16 px
-  strong,         ///< 16 px, semibold
-  large,          ///< 20 px, semibold
-  title,          ///< 24 px, semibold
-  display         ///< 32 px, semibold
+  strong          ///< 16 px, semibold
 };
 enum class Align { left, center, right };
 
@@ -77,12 +74,6 @@ class Tweens {
   bool moving_ = false;
   bool is_asked_ = false, is_first_frame_ = true;  // as far as entrance() is concerned
 };
-
-/// An empty Dear ImGui draw callback whose address serves as a tag. It marks a draw command as
-/// "fill the clip rectangle with the opaque color in the callback data". The rasterizer writes
-/// those pixels directly, because alpha blending a large rectangle in software would cost more than
-/// the rest of the frame.
-void fill_clip_rect(const ImDrawList* list, const ImDrawCmd* command);
 
 /// Returns the end of the text starting at `from` that must stay on one line, usually a single word.
 /// A number sticks to the word before it, as in "Node 1", unless that word ends with a period or
@@ -154,21 +145,16 @@ class Canvas {
   /// The controls whose budget a puzzle has used up, as in "cut-*,crash-1".
   std::string_view spent_controls;
 
-  /// Fills an optionally rounded box with an opaque color. This is the fast path for large boxes.
-  void fill(const Box& box, ImU32 color, float rounding = 0) const;
+  void fill(const Box& box, ImU32 color, float radius = 0) const { rounded(box, color, radius); }
 
-  /// These draw a rounded box. framed() adds an opaque border on the inside.
+  /// These draw a rounded box. framed() adds an opaque border on the inside, and later text that
+  /// starts in it shrinks to fit, just as text does at the edge of the canvas.
   void rounded(const Box& box, ImU32 color, float radius) const;
-  void framed(const Box& box, ImU32 inside, ImU32 edge, float radius, float thickness = 1) const;
   void framed(const Box& box, const Hue& hue, float radius, float thickness = 1) const;
 
   /// A filled circle, optionally with a border centered on its radius.
   void disc(ImVec2 center, float radius, ImU32 color) const;
   void disc(ImVec2 center, float radius, ImU32 color, ImU32 edge, float thickness) const;
-
-  /// Makes any later text that starts in this box shrink to fit it, just as text does at the edge
-  /// of the canvas. framed() calls this for all but narrow boxes.
-  void confine_text(const Box& box) const { text_bounds_.push_back(box); }
 
   /// Draws one line of text, vertically centered on `at`. Text that would overflow the box it
   /// starts in is shrunk, but not below 12 px unless it is a translation.

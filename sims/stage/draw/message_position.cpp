@@ -23,10 +23,8 @@ std::optional<MessagePosition> place_of(const Message& message, Microseconds now
   }
   if (message.fate == Delivery::arrived || now >= ended + visible_for) return std::nullopt;
   const float fade_progress = progress_between(now, ended, ended + visible_for);
-  if (message.fate == Delivery::refused) {
-    return MessagePosition{1, 1 - fade_progress, MessagePosition::Sign::bar};
-  }
-  return MessagePosition{progress_at(ended), 1 - fade_progress, MessagePosition::Sign::cross};
+  const float share = message.fate == Delivery::refused ? 1 : progress_at(ended);
+  return MessagePosition{.share = share, .opacity = 1 - fade_progress, .has_failed = true};
 }
 
 }  // namespace microsims

@@ -11,10 +11,9 @@ namespace microsims {
 constexpr Microseconds fade_duration = 600'000us;
 
 struct MessagePosition {
-  float share;        // progress along its path, from 0 to 1
-  float opacity = 1;  // fades out after a loss or rejection
-  /// A dot is a message in flight, a cross is a lost one, and a bar is a rejected one.
-  enum class Sign { dot, cross, bar } sign = Sign::dot;
+  float share;              // progress along its path, from 0 to 1
+  float opacity = 1;        // fades out after a loss or rejection
+  bool has_failed = false;  // it was lost or rejected
 };
 /// Where a message is at a given run time, or nullopt before it is sent and once it has disappeared.
 std::optional<MessagePosition> place_of(const Message& message, Microseconds now);

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "stage/draw/shapes.hpp"
 #include "stage/text/text.hpp"
 
 namespace microsims {
@@ -24,13 +25,8 @@ float gap_to_box(ImVec2 at, const Box& box) {
 
 float gap_to_path(ImVec2 at, std::span<const ImVec2> path) {
   float least = 1e6f;
-  for (std::size_t i = 1; i < path.size(); ++i) {
-    const ImVec2 from = path[i - 1], along{path[i].x - from.x, path[i].y - from.y};
-    const float share = std::clamp(((at.x - from.x) * along.x + (at.y - from.y) * along.y) /
-                                       std::max(along.x * along.x + along.y * along.y, 1e-6f),
-                                   0.f, 1.f);
-    least = std::min(least, gap_between(at, {from.x + share * along.x, from.y + share * along.y}));
-  }
+  for (std::size_t i = 1; i < path.size(); ++i)
+    least = std::min(least, distance(at, path[i - 1], path[i]));
   return least;
 }
 

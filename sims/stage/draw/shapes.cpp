@@ -12,16 +12,13 @@ ImVec2 translated(ImVec2 point, float x, float y) {
 
 }  // namespace
 
-void draw_arrow(const Canvas& canvas, const LineSegment& segment, ImU32 color, float thickness) {
-  const float dx = segment.to.x - segment.from.x, dy = segment.to.y - segment.from.y;
-  const float length = std::max(std::sqrt(dx * dx + dy * dy), 1e-3f);
-  const float unit_x = dx / length, unit_y = dy / length;
-  const float head_length = 5 + 2 * thickness;
-  const ImVec2 shaft_end = translated(segment.to, -unit_x * head_length, -unit_y * head_length);
-  canvas.draw_list().AddLine(segment.from, shaft_end, color, thickness);
-  canvas.draw_list().AddTriangleFilled(
-      segment.to, translated(shaft_end, -unit_y * head_length * 0.5f, unit_x * head_length * 0.5f),
-      translated(shaft_end, unit_y * head_length * 0.5f, -unit_x * head_length * 0.5f), color);
+float distance(ImVec2 point, ImVec2 from, ImVec2 to) {
+  const float dx = to.x - from.x, dy = to.y - from.y;
+  const float length_squared = dx * dx + dy * dy;
+  const float along =
+      ((point.x - from.x) * dx + (point.y - from.y) * dy) / std::max(length_squared, 1e-6f);
+  const float fraction = std::clamp(along, 0.f, 1.f);
+  return std::hypot(point.x - from.x - dx * fraction, point.y - from.y - dy * fraction);
 }
 
 void draw_dashes(const Canvas& canvas, const LineSegment& segment, ImU32 color, float thickness,

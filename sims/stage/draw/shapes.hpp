@@ -16,8 +16,9 @@ struct LineSegment {
     return {from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share};
   }
 };
-void draw_arrow(const Canvas& canvas, const LineSegment& segment, ImU32 color,
-                float thickness = 1.5f);
+/// The distance from a point to a line segment.
+float distance(ImVec2 point, ImVec2 from, ImVec2 to);
+
 void draw_dashes(const Canvas& canvas, const LineSegment& segment, ImU32 color,
                  float thickness = 1.5f, float dash_length = 6);
 

@@ -122,9 +122,6 @@ Fonts load_fonts(ImFontAtlas& atlas, float pixel_ratio) {
   fonts.medium_strong = face(semibold, 14.1f);
   fonts.body = face(regular, 16);
   fonts.strong = face(semibold, 16);
-  fonts.large = face(semibold, 20);
-  fonts.title = face(semibold, 24);
-  fonts.display = face(semibold, 32);
   for (std::size_t i = 0; i < disc_radii.size(); ++i)
     fonts.discs[i] = add_disc(atlas, disc_radii[i]);
   fonts.scale = scale;

@@ -57,9 +57,6 @@ struct Fonts {
   Face medium_strong;         // 14 px, semibold
   Face body;                  // 16 px
   Face strong;                // 16 px, semibold
-  Face large;                 // 20 px, semibold
-  Face title;                 // 24 px, semibold
-  Face display;               // 32 px, semibold
   std::array<Disc, 9> discs;  // in increasing size
   float scale = 1;            // CSS pixels per atlas pixel
   ImFontAtlas* atlas = nullptr;

@@ -5,41 +5,15 @@
 namespace microsims {
 namespace {
 
-const char* name_of(ControlKind kind) {
-  switch (kind) {
-    case ControlKind::button:
-      return "button";
-    case ControlKind::slider:
-      return "slider";
-    case ControlKind::toggle:
-      return "toggle";
-    case ControlKind::choice:
-      break;
-  }
-  return "choice";
-}
-
-const char* name_of(ControlPlace place) {
-  switch (place) {
-    case ControlPlace::picture:
-      return "picture";
-    case ControlPlace::panel:
-      return "panel";
-    case ControlPlace::timeline:
-      return "timeline";
-    case ControlPlace::explore:
-      return "explore";
-    case ControlPlace::parameter:
-      break;
-  }
-  return "parameter";
-}
+// Indexed by ControlKind and by ControlPlace.
+constexpr const char* kind_names[] = {"button", "slider", "toggle", "choice"};
+constexpr const char* place_names[] = {"picture", "panel", "timeline", "explore", "parameter"};
 
 void write_control(Json& json, const Control& control) {
   json.member("id", control.id);
-  json.member("kind", name_of(control.kind));
+  json.member("kind", kind_names[static_cast<int>(control.kind)]);
   json.member("label", control.label);
-  json.member("place", name_of(control.place));
+  json.member("place", place_names[static_cast<int>(control.place)]);
   if (!control.section.empty()) json.member("section", control.section);
   json.member("enabled", control.is_enabled());
   if (!control.reason().empty()) json.member("why", control.reason());
@@ -56,12 +30,9 @@ void write_control(Json& json, const Control& control) {
   }
   if (control.kind == ControlKind::choice) {
     const std::vector<Option> options = control.choices();
-    json.key("options").array([&] {
-      for (const Option& option : options) json.value(option.id);
-    });
-    json.key("optionLabels").array([&] {
-      for (const Option& option : options) json.value(localize_number(option.label));
-    });
+    json.values("options", options, [](const Option& option) { return option.id; });
+    json.values("optionLabels", options,
+                [](const Option& option) { return localize_number(option.label); });
   }
 }
 

@@ -54,13 +54,6 @@ class PrimitiveSplitter {
     const ImVec4& clip = command.ClipRect;
     clip_ = intersect_boxes(picture, box_between({clip.x, clip.y}, {clip.z, clip.w}));
     texture_ = command.TexRef._TexData;
-    // The only callback is fill_clip_rect (see draw/canvas.hpp), whose data is the fill color.
-    if (command.UserCallback) {
-      ImU32 color = 0;
-      std::memcpy(&color, &command.UserCallbackData, sizeof color);
-      return add({color, {clip.x, clip.y}, {clip.z, clip.w}},
-                 {.payload = color, .kind = Primitive::Kind::plain});
-    }
     const ImDrawIdx* index = draw_list_.IdxBuffer.Data + command.IdxOffset;
     const ImDrawIdx* const end = index + command.ElemCount;
     while (index < end) {

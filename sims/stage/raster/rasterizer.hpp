@@ -6,7 +6,7 @@
 //   for (const PixelBox& box : rasterizer.draw(context, options)) show(rasterizer.picture(), box);
 //
 // It supports only what Canvas emits: each triangle has one color, with an alpha that either varies
-// per vertex or comes from the font atlas, and the only callback is fill_clip_rect.
+// per vertex or comes from the font atlas, and there are no draw callbacks.
 
 #include <vector>
 

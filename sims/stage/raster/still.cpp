@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "stage/cast/board.hpp"
-#include "stage/diagrams/metrics.hpp"
 #include "stage/raster/rasterizer.hpp"
 #include "stage/scene/scene.hpp"
 #include "stage/text/sentences.hpp"
@@ -61,13 +60,15 @@ std::string settings_summary(const Session& session, const Still& still) {
 
 float draw_answer_table(const Canvas& canvas, const Box& column, float y, const Table& table) {
   constexpr float table_row_height = 20;
+  const Theme& theme = canvas.theme();
+  const ImU32 tone_colors[] = {theme.text, theme.green.text, theme.red.text};  // indexed by Tone
   for (const std::vector<Cell>& row : table) {
     // The first column holds the row's label and is 1.7 times as wide as the others.
     const float column_width = column.width / (static_cast<float>(row.size()) + 0.7f);
     for (std::size_t i = 0; i < row.size(); ++i) {
       const float right = column.x + column_width * (static_cast<float>(i) + 1.7f);
       const ImU32 color =
-          &row == table.data() ? canvas.theme().text_soft : color_of(canvas.theme(), row[i].tone);
+          &row == table.data() ? theme.text_soft : tone_colors[static_cast<int>(row[i].tone)];
       canvas.text({i == 0 ? column.x : right, y + table_row_height / 2}, row[i].words,
                   {TextSize::small, color, i == 0 ? Align::left : Align::right,
                    column_width * (i == 0 ? 1.7f : 1) - 6});
@@ -92,7 +93,7 @@ float draw_settings(const Canvas& canvas, const Box& column, float y, const std:
       static_cast<float>(canvas.wrap_lines(text, column.width, TextSize::small).size());
   const float height = std::ceil(lines * canvas.line_height(TextSize::small) * 1.12f) + 16;
   // The site generator finds this band by its color, to crop it off.
-  canvas.fill({0, y, canvas.region().width, height}, canvas.theme().board);
+  canvas.rounded({0, y, canvas.region().width, height}, canvas.theme().board, 0);
   canvas.paragraph({column.x, y + 8}, column.width, text, {.size = TextSize::small});
   return y + height;
 }

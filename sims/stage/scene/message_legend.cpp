@@ -68,22 +68,22 @@ const MessageStyle& style_of(const std::vector<MessageStyle>& styles, const Mess
 
 float message_legend_height(const Canvas& canvas, float width,
                             const std::vector<MessageStyle>& styles) {
-  const auto layouts =
+  const auto places =
       lay_out_legend(canvas, {0, 0, width, 0}, legend_entries_for(canvas.theme(), styles));
-  return message_legend_row + (layouts.empty() ? 0 : layouts.back().at.y - layouts.front().at.y);
+  return message_legend_row + (places.empty() ? 0 : places.back().y - places.front().y);
 }
 
 bool draw_message_legend(const Canvas& canvas, const Box& box,
                          const std::vector<MessageStyle>& styles) {
   const std::vector<LegendEntry> entries = legend_entries_for(canvas.theme(), styles);
   draw_legend(canvas, box, entries);
-  const auto layouts = lay_out_legend(canvas, box, entries);
+  const auto places = lay_out_legend(canvas, box, entries);
   bool is_on_heartbeats = false;
   for (std::size_t i = 0; i < entries.size(); ++i) {
     if (entries[i].sign != Sign::disc) continue;
     const float width = 20 + canvas.text_width(entries[i].words, TextSize::small);
     is_on_heartbeats |= canvas.is_hovered(
-        {layouts[i].at.x, layouts[i].at.y - message_legend_row / 2, width, message_legend_row});
+        {places[i].x, places[i].y - message_legend_row / 2, width, message_legend_row});
   }
   return is_on_heartbeats;
 }

@@ -220,13 +220,4 @@ void draw_message_lines(Canvas& canvas, const Session& session, const SpaceTime&
   point_at_lines(canvas, session, view.plot, lines);
 }
 
-float distance(ImVec2 point, ImVec2 from, ImVec2 to) {
-  const float dx = to.x - from.x, dy = to.y - from.y;
-  const float length_squared = dx * dx + dy * dy;
-  const float along =
-      ((point.x - from.x) * dx + (point.y - from.y) * dy) / std::max(length_squared, 1e-6f);
-  const float fraction = std::clamp(along, 0.f, 1.f);
-  return std::hypot(point.x - from.x - dx * fraction, point.y - from.y - dy * fraction);
-}
-
 }  // namespace microsims

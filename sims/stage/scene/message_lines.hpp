@@ -29,7 +29,4 @@ void draw_message_lines(Canvas& canvas, const Session& session, const SpaceTime&
                         const std::vector<MessageLine>& lines,
                         const std::vector<MessageStyle>& styles);
 
-/// The distance from a point to a line segment.
-float distance(ImVec2 point, ImVec2 from, ImVec2 to);
-
 }  // namespace microsims

@@ -154,14 +154,10 @@ void write_goals(Json& json, const GoalCard& card) {
   // Indexed by Status::Kind.
   constexpr const char* states[] = {"open", "open", "missed", "lost", "won"};
   json.key("goals").object([&] {
-    json.key("all").array([&] {
-      for (const GoalCard::Entry& goal : card.goals) {
-        json.object([&] {
-          json.member("id", goal.button->id);
-          json.member("title", goal.button->label);
-          json.member("isDone", goal.is_done);
-        });
-      }
+    json.objects("all", card.goals, [&](const GoalCard::Entry& goal) {
+      json.member("id", goal.button->id);
+      json.member("title", goal.button->label);
+      json.member("isDone", goal.is_done);
     });
     if (card.next) json.member("next", *card.next);
     if (!card.verdict_of_free_play.empty()) json.member("verdict", card.verdict_of_free_play);

@@ -38,5 +38,4 @@ TEST_CASE("A route is measured along its legs", "[cast]") {
   CHECK((is_at(trimmed.at(0), 10, 10) && is_at(trimmed.at(1), 60, 30)));
   CHECK(route.trimmed(70, 70).length() == 0);
   CHECK((is_at(route.rounded(5).at(1), 60, 40) && route.rounded(5).length() < 100));
-  CHECK(is_at(elbow({0, 0}, {-50, 20}).points()[1], -20, 20));
 }

@@ -16,27 +16,27 @@ BarChart three_bars() {
 
 constexpr Box box{0, 0, 300, 200};
 
-// What is pointed at and told at a place.
-std::pair<int, std::string> pointed(const BarChart& chart, ImVec2 at) {
+// The tooltip at a place.
+std::string pointed(const BarChart& chart, ImVec2 at) {
   Paper paper;
   paper.pointer.move(at);
   paper.pointer.begin_frame();
-  const int bar = draw_bar_chart(paper.canvas(), box, chart);
-  return {bar, paper.pointer.tip};
+  draw_bar_chart(paper.canvas(), box, chart);
+  return paper.pointer.tip;
 }
 
 }  // namespace
 
 TEST_CASE("Pointing at a bar tells its label and value, or its own words", "[charts]") {
   BarChart chart = three_bars();
-  CHECK(pointed(chart, {150, 100}) == std::pair{1, std::string{"b: 2"}});
-  CHECK(pointed(chart, {290, 100}).first == 2);
-  CHECK(pointed(chart, {150, 300}).first == -1);
+  CHECK(pointed(chart, {150, 100}) == "b: 2");
+  CHECK(pointed(chart, {290, 100}) == "c: 4");
+  CHECK(pointed(chart, {150, 300}).empty());
   chart.bars[1].tip = "the second";
-  CHECK(pointed(chart, {150, 100}).second == "the second");
+  CHECK(pointed(chart, {150, 100}) == "the second");
 }
 
-TEST_CASE("Laws, levels, bands and stacked parts add to what is drawn", "[charts]") {
+TEST_CASE("Expected values and a level add to what is drawn", "[charts]") {
   Paper paper;
   draw_bar_chart(paper.canvas(), box, three_bars());
   const int plain = paper.vertices();
@@ -46,11 +46,7 @@ TEST_CASE("Laws, levels, bands and stacked parts add to what is drawn", "[charts
   draw_bar_chart(paper.canvas(), box, chart);
   CHECK(paper.vertices() > plain);
   chart = three_bars();
-  chart.bars[0].stacked = 2;
-  draw_bar_chart(paper.canvas(), box, chart);
-  CHECK(paper.vertices() > plain);
-  chart = three_bars();
-  chart.levels = {{3, "even: 3", light_theme().text_soft}};
+  chart.level = Level{3, "even: 3", light_theme().text_soft};
   draw_bar_chart(paper.canvas(), box, chart);
   CHECK(paper.vertices() > plain);
 }
@@ -71,7 +67,7 @@ TEST_CASE("Rows tell what a bar says, and the highest fills its row", "[charts]"
 
 TEST_CASE("A chart without bars draws no more than its axis", "[charts]") {
   Paper paper;
-  CHECK(draw_bar_chart(paper.canvas(), box, {}) == -1);
+  draw_bar_chart(paper.canvas(), box, {});
   CHECK(paper.vertices() < 20);
 }
 

@@ -40,7 +40,7 @@ TEST_CASE("A rounded box takes up its box, a framed one has its edge inside", "[
   constexpr ImU32 red = IM_COL32(200, 0, 0, 255), blue = IM_COL32(0, 0, 200, 255);
   Paper paper;
   for (const Box& box : {Box{10, 20, 100, 40}, Box{10, 20, 6, 40}, Box{10, 20, 100, 4}}) {
-    paper.canvas().framed(box, red, blue, 8, 1);
+    paper.canvas().framed(box, {red, blue, 0, 0}, 8, 1);
     const Box edge = paper.extent(blue), inside = paper.extent(red);
     // Beyond it is the soft margin of the discs, less than a quarter of the radius.
     const float soft = std::min({8.f, box.width / 2, box.height / 2}) / 4;
@@ -63,7 +63,7 @@ TEST_CASE("A line ends in the frame that it begins in, as long as it can be read
     canvas.text({x, 50}, text, {.color = color});
     return paper.extent(color).right();
   };
-  canvas.framed({20, 20, 100, 60}, theme.card, theme.line, 8);
+  canvas.framed({20, 20, 100, 60}, theme.plain, 8);
   CHECK(right_of(30, "twelve signs") <= 120);
   // In the page, but not in the frame.
   CHECK(right_of(200, "twelve signs") > 250);

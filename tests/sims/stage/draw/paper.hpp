@@ -26,7 +26,6 @@ class Paper {
     ImFont* const font = atlas_.AddFont(&config);
     fonts_.small = fonts_.small_strong = fonts_.medium = fonts_.medium_strong = {font, 13 * 1.21f};
     fonts_.body = fonts_.strong = {font, 16 * 1.21f};
-    fonts_.large = fonts_.title = fonts_.display = {font, 24 * 1.21f};
     fonts_.atlas = &atlas_;
     for (std::size_t i = 0; i < fonts_.discs.size(); ++i) {
       fonts_.discs[i].radius = 4 * static_cast<float>(i * i + 1);

@@ -49,7 +49,6 @@ TEST_CASE("A face is as high as its em and the pixel ratio ask for, in whole pix
   CHECK(fonts.small.device_height == 31);  // 2 x 13 x 3408 / 2816, rounded down
   CHECK(fonts.body.device_height == 38);
   CHECK(fonts.strong.device_height == 38);
-  CHECK(fonts.title.device_height == 58);
   CHECK(glyphs_of(fonts.body).Ascent == 31);
   CHECK(glyphs_of(fonts.body).Descent == -8);
 }
@@ -59,7 +58,7 @@ TEST_CASE("A letter advances by its fraction of a pixel", "[fonts]") {
   ImFontAtlas atlas;
   const Fonts fonts = load_fonts(atlas, 1);
   CHECK(fonts.body.width_of("M") == Catch::Approx(2504.f * 19 / 3408));
-  CHECK(fonts.title.width_of("M") == Catch::Approx(2552.f * 29 / 3408));
+  CHECK(fonts.strong.width_of("M") == Catch::Approx(2552.f * 19 / 3408));
   CHECK(fonts.body.width_of("—") == Catch::Approx(fonts.body.em()));
   CHECK(fonts.body.width_of({}) == 0);
 }
@@ -91,7 +90,7 @@ TEST_CASE("A glyph is rasterized when a face first needs it", "[fonts]") {
   fonts.body.width_of("Anna");
   CHECK(glyphs_of(fonts.body).IsGlyphLoaded('A'));
   CHECK_FALSE(glyphs_of(fonts.body).IsGlyphLoaded('B'));
-  CHECK_FALSE(glyphs_of(fonts.title).IsGlyphLoaded('A'));
+  CHECK_FALSE(glyphs_of(fonts.strong).IsGlyphLoaded('A'));
 }
 
 TEST_CASE("Panes that take turns with one context don't evict each other's glyphs", "[fonts]") {

@@ -57,8 +57,8 @@ std::string chinese_letter(int number) {
   return bytes;
 }
 
-constexpr TextSize all_text_sizes[] = {TextSize::small, TextSize::body, TextSize::strong,
-                                       TextSize::title};
+constexpr TextSize all_text_sizes[] = {TextSize::small, TextSize::medium_strong, TextSize::body,
+                                       TextSize::strong};
 
 TEST_CASE("Without a source a missing letter is a box, one em wide", "[letters]") {
   Proof proof;

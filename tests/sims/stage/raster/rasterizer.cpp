@@ -20,8 +20,6 @@ class Sheet {
   template <typename Draw>
   const std::vector<PixelBox>& draw(Draw draw) {
     context.begin(options_.size);
-    // NOLINTNEXTLINE(performance-no-int-to-ptr): the callback's data is the color itself
-    context.draw_list().AddCallback(fill_clip_rect, reinterpret_cast<void*>(std::uintptr_t{white}));
     draw(context.draw_list());
     return rasterizer.draw(context, options_);
   }

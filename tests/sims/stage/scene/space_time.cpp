@@ -5,6 +5,7 @@
 
 #include "../draw/paper.hpp"
 #include "../draw/post.hpp"
+#include "stage/draw/shapes.hpp"
 #include "stage/scene/message_lines.hpp"
 
 using namespace microsims;
