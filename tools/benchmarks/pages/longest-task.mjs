@@ -1,97 +1,148 @@
-// Lets each sim play itself at random (web/page/monkey.ts), starting with every slider at its maximum, and prints the
-// longest time for which its page was blocked. Fails if that is over the limit. It needs an otherwise idle machine.
-//   tools/build && CHROMIUM=$(command -v chromium) node tools/benchmarks/pages/longest-task.mjs [SIM...]
-//
-//   --ours FOLDER  measures the build in FOLDER/sims (default: dist)
-//   --seconds N    how long to play each sim (default: 20)
-//   --seed N       of the monkey (default: 1)
-//
-// The monkey also calls microsim.advance(), which by design doesn't yield. Its action is then "… s pass".
+// Plays each sim at random with its largest settings, in every view, and finds the longest tasks of the page's main
+// thread. A task's length is its CPU time, which a busy machine hardly changes.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { serve } from './sites.mjs';
+import { servePlain } from './sites.mjs';
 
-/** @typedef {{ ms: number, action: string }} Task */
+/** @typedef {{ name: string, ph: string, pid: number, tid: number, ts: number, dur: number, tdur?: number }} TraceEvent */
 
 const LIMIT_MS = 200;
+const MARK = 'action: ';
 
-/** Runs in the page, and returns its URL parameters. A slider that is disabled at first would only bring a notice. */
-async function largestSettings() {
-  await microsim.ready;
-  return microsim
-    .controls()
-    .filter(({ kind, enabled, place }) => kind === 'slider' && enabled && (place === 'panel' || place === 'explore'))
-    .map(({ id, max }) => `&${id}=${max}`)
-    .join('');
+/**
+ * Runs in the page. Each action is a task of its own, and leaves a mark in the trace. Returns a link to the run.
+ * @type {(options: { seconds: number, seed: number, mark: string }) => Promise<string>}
+ */
+async function play({ seconds, seed, mark }) {
+  /** @type {<Item>(list: Item[]) => Item} */
+  const pick = (list) => {
+    seed = (seed * 48271) % 2147483647;
+    return list[seed % list.length];
+  };
+  let view = 'Simulation';
+  /** @type {(words: string, action: () => void) => Promise<void>} */
+  async function act(words, action) {
+    performance.mark(`${mark}${view}: ${words}`);
+    try {
+      action();
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error; // a sim may refuse a move
+    }
+    await new Promise(requestAnimationFrame);
+    await new Promise((done) => setTimeout(done, 20));
+  }
+  /** @type {(id: string, value: import('../../../web/microsim').Value) => Promise<void>} */
+  const set = (id, value) => act(`${id}=${value}`, () => microsim.set(id, value));
+  /** @param {HTMLElement} [button] */
+  const click = (button) => button && act(`"${button.ariaLabel ?? button.textContent}"`, () => button.click());
+  /** @type {(selector: string) => HTMLElement[]} */
+  const find = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+  /** @param {string} selector */
+  const clickAny = (selector) => click(pick(find(selector).filter((button) => button.checkVisibility())));
+  const offered = () =>
+    microsim
+      .controls()
+      .filter(({ id, enabled, place }) => enabled && place !== 'parameter' && !['reset', 'explore'].includes(id));
+
+  async function maximize() {
+    for (const { id, kind, value, max = 0 } of offered())
+      if (kind === 'slider' && id !== 'time' && value !== max) await set(id, max);
+  }
+  // A slider stays near its maximum, and a choice tries every option sooner or later.
+  async function useControl() {
+    const { id, kind, value, options = [], min = 0, max = 0, step = 0 } = pick(offered());
+    if (kind === 'button') await act(id, () => microsim.press(id));
+    else if (kind === 'toggle') await set(id, !value);
+    else if (kind === 'choice') await set(id, pick(options));
+    else await set(id, value === max ? (id === 'time' ? min : max - step) : max);
+  }
+  // Time passes in short stretches, because microsim.advance() doesn't yield, and no control calls it.
+  const wait = () => act('0.5 s pass', () => microsim.advance(0.5));
+
+  await maximize();
+  for (const end = performance.now() + 1000 * seconds; performance.now() < end; )
+    await pick([useControl, useControl, useControl, useControl, () => clickAny('.scene button'), wait, maximize])();
+  let link = '';
+  await act('Share', () => (link = microsim.link('moment')));
+
+  for (const question of microsim.controls().find(({ id }) => id === 'question')?.options ?? []) {
+    view = `Experiments, ${question}`;
+    await set('explore', true);
+    await set('question', question);
+    await maximize();
+  }
+
+  await click(find('[data-view=story]')[0]);
+  const { steps, puzzles } = microsim.story();
+  for (const { id } of [...steps, ...puzzles]) {
+    view = `task=${id}`;
+    await click(find(`[data-task="${id}"]`)[0]);
+    for (const selector of ['.scene button', '.scene button', '[data-story-action]', '[data-story-action]'])
+      await clickAny(selector);
+  }
+  return link;
 }
 
 /**
- * Runs in the page, whose browser reports only tasks of 50 ms or more.
- * @type {(seconds: number) => Promise<Task & { actions: number }>}
+ * The longest task of each action, longest first. A task belongs to the last action that began before it ended.
+ * @type {(events: TraceEvent[]) => [action: string, ms: number][]}
  */
-async function watchTasks(seconds) {
-  const monkey = /** @type {HTMLElement} */ (document.querySelector('#monkey'));
-  const actions = [{ at: 0, words: 'Loading' }];
-  const noteAction = () => actions.push({ at: performance.now(), words: monkey.lastChild?.textContent ?? '' });
-  new MutationObserver(noteAction).observe(monkey, { attributes: true });
-  /** @type {Task} */
-  let longest = { ms: 0, action: '' };
-  new PerformanceObserver((tasks) => {
-    for (const { startTime, duration } of tasks.getEntries()) {
-      // An action is noted at the end of its task, and durations are rounded.
-      const [action] = actions.filter(({ at }) => at <= startTime + duration + 2).slice(-1);
-      if (duration > longest.ms) longest = { ms: duration, action: action.words };
-    }
-  }).observe({ type: 'longtask', buffered: true });
-  await new Promise((done) => setTimeout(done, 1000 * seconds));
-  return { ...longest, actions: Number(monkey.dataset.actions) };
+function longestTasks(events) {
+  const marks = events.filter(({ name }) => name.startsWith(MARK)).sort((a, b) => b.ts - a.ts);
+  const threads = new Set(marks.map(({ pid, tid }) => `${pid} ${tid}`));
+  const longest = new Map();
+  for (const { name, pid, tid, ts, dur, tdur } of events) {
+    if (name !== 'RunTask' || !tdur || !threads.has(`${pid} ${tid}`)) continue;
+    const action = marks.find((mark) => mark.ts <= ts + dur)?.name.slice(MARK.length) ?? 'Loading';
+    longest.set(action, Math.max(longest.get(action) ?? 0, Math.round(tdur / 1000)));
+  }
+  return [...longest].sort((a, b) => b[1] - a[1]);
 }
 
-async function main() {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      ours: { type: 'string', default: 'dist' },
-      seconds: { type: 'string', default: '20' },
-      seed: { type: 'string', default: '1' },
-    },
-  });
-  const folder = join(values.ours, 'sims');
-  const built = readdirSync(folder).filter((id) => existsSync(join(folder, id, 'main.html')));
-  const unknown = positionals.find((id) => !built.includes(id));
-  if (unknown) throw new Error(`${folder} has no sim "${unknown}"`);
-  const seconds = Number(values.seconds);
-  const seed = Number(values.seed);
-  if (!(seconds >= 1 && seed >= 1)) throw new Error('--seconds and --seed take a number of at least 1');
+/** @type {(browser: import('@playwright/test').Browser, page: string, seconds: number, seed: number) => Promise<TraceEvent[]>} */
+async function tracePlay(browser, page, seconds, seed) {
+  const tab = await browser.newPage({ viewport: { width: 1366, height: 700 } });
+  /** @param {string} url */
+  async function open(url) {
+    await tab.goto(url);
+    await tab.evaluate(() => microsim.ready);
+  }
+  await browser.startTracing(tab, { categories: ['disabled-by-default-devtools.timeline', 'blink.user_timing'] });
+  await open(`${page}?story=0`);
+  const link = await tab.evaluate(play, { seconds, seed, mark: MARK });
+  if (link) {
+    await tab.addInitScript((mark) => performance.mark(`${mark}Opening the run's link`), MARK);
+    await tab.goto('about:blank');
+    await open(link);
+  }
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing()));
+  await tab.close();
+  return traceEvents;
+}
 
-  const { url } = await serve(values.ours);
+/**
+ * Prints each sim's longest task, and the next few if they are over the limit too. Returns whether none is.
+ * @type {(folder: string, sims: string[], seconds: number, seed: number) => Promise<boolean>}
+ */
+export async function printLongestTasks(folder, sims, seconds, seed) {
+  const built = readdirSync(join(folder, 'sims')).filter((id) => existsSync(join(folder, 'sims', id, 'main.html')));
+  const unknown = sims.find((id) => !built.includes(id));
+  if (unknown) throw new Error(`${join(folder, 'sims')} has no sim "${unknown}"`);
+  const url = await servePlain(folder);
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu'] });
+  let isWithinLimit = true;
   try {
-    console.log('| Sim | Actions | Longest task, ms | During or after |\n| --- | ---: | ---: | --- |');
-    for (const id of positionals.length ? positionals : built) {
-      const tab = await browser.newPage({ viewport: { width: 1366, height: 700 } });
-      tab.setDefaultTimeout(120_000); // the server compresses each file on its first request
-      const page = `${url}/sims/${id}/main.html?story=0`;
-      await tab.goto(page);
-      await tab.waitForFunction(() => window.microsim?.frames > 0);
-      await tab.goto(`${page}${await tab.evaluate(largestSettings)}&fuzz=${seed}`);
-      await tab.waitForSelector('#monkey', { state: 'attached' });
-      const { ms, action, actions } = await tab.evaluate(watchTasks, seconds);
-      await tab.close();
-      console.log(`| ${id} | ${actions} | ${ms || '< 50'} | ${action} |`);
-      if (ms > LIMIT_MS) process.exitCode = 1;
+    console.log('| Sim | Longest task, ms | During or after |\n| --- | ---: | --- |');
+    for (const id of sims.length ? sims : built) {
+      const tasks = longestTasks(await tracePlay(browser, `${url}/sims/${id}/main.html`, seconds, seed));
+      for (const [action, ms] of tasks.filter(([, ms], i) => i === 0 || (i < 5 && ms > LIMIT_MS)))
+        console.log(`| ${id} | ${ms} | ${action} |`);
+      isWithinLimit &&= tasks[0][1] <= LIMIT_MS;
     }
   } finally {
     await browser.close();
   }
-}
-
-try {
-  await main();
-} catch (error) {
-  console.error(`longest-task: ${error.message}`);
-  process.exitCode = 1;
+  return isWithinLimit;
 }

@@ -8,6 +8,7 @@ import { chromium } from '@playwright/test';
 import { root } from '../../../web/generator/common/files.mjs';
 import { GESTURES, measureGesture, SCREENS } from './dragging.mjs';
 import { timeUntilReady, timeUntilReadyOnBroadband, timeUntilTouch } from './loading.mjs';
+import { printLongestTasks } from './longest-task.mjs';
 import { measurePlay, PLAYS } from './playing.mjs';
 import { P5, serve } from './sites.mjs';
 
@@ -114,25 +115,28 @@ function table(ours, theirs, baseline) {
 }
 
 function readOptions() {
-  const { values } = parseArgs({
+  const { values, positionals: sims } = parseArgs({
+    allowPositionals: true,
     options: {
       ours: { type: 'string' },
       against: { type: 'string', multiple: true, default: [P5] },
       rounds: { type: 'string', default: '5' },
       seconds: { type: 'string', default: '6' },
       only: { type: 'string', default: 'loading,playing' },
+      'longest-task': { type: 'boolean' },
+      seed: { type: 'string', default: '1' },
     },
   });
-  const { ours, against } = values;
-  for (const folder of [ours, ...against])
-    if (folder && folder !== P5 && !Object.keys(PLAYS).every((id) => existsSync(join(folder, 'sims', id, 'main.html'))))
-      throw new Error(`${join(folder, 'sims')} doesn't have the five specified sims`);
+  const { ours, against, 'longest-task': findsLongestTask } = values;
+  if (sims.length && !findsLongestTask) throw new Error('only --longest-task takes the ids of sims');
   const phases = values.only.split(',');
   if (!phases.every((phase) => phase in PHASES)) throw new Error(`--only takes ${Object.keys(PHASES).join(', ')}`);
   const rounds = Number(values.rounds);
   const seconds = Number(values.seconds);
-  if (!(rounds >= 1 && seconds >= 1)) throw new Error('--rounds and --seconds take a number of at least 1');
-  return { ours, against, phases, rounds, seconds };
+  const seed = Math.floor(Number(values.seed));
+  if (!(rounds >= 1 && seconds >= 1 && seed >= 1))
+    throw new Error('--rounds, --seconds and --seed take a number of at least 1');
+  return { ours, against, phases, rounds, seconds, findsLongestTask, sims, seed };
 }
 
 /** Builds what an author would put in a book, and returns its folder. */
@@ -143,8 +147,12 @@ function buildCopy() {
   return folder;
 }
 
-async function main() {
-  const { ours = buildCopy(), against, phases, rounds, seconds } = readOptions();
+/** @param {ReturnType<typeof readOptions>} options */
+async function compare({ ours, against, phases, rounds, seconds }) {
+  for (const folder of [ours, ...against])
+    if (folder && folder !== P5 && !Object.keys(PLAYS).every((id) => existsSync(join(folder, 'sims', id, 'main.html'))))
+      throw new Error(`${join(folder, 'sims')} doesn't have the five specified sims`);
+  ours ??= buildCopy();
   const sites = await Promise.all([ours, ...against].map(serve));
   // The first visit isn't timed, because the server is still compressing.
   for (const site of sites) await inNewBrowser(site, (tab) => timeUntilReady(tab, site));
@@ -163,7 +171,10 @@ async function main() {
 }
 
 try {
-  await main();
+  const options = readOptions();
+  const { ours = join(root, 'dist'), sims, seconds, seed } = options;
+  if (!options.findsLongestTask) await compare(options);
+  else if (!(await printLongestTasks(ours, sims, seconds, seed))) process.exitCode = 1;
 } catch (error) {
   console.error(`bench-pages: ${error.message}`);
   process.exitCode = 1;

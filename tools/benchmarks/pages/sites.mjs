@@ -34,6 +34,14 @@ function contentOf(folder, path) {
   return text(`${PORTS}/${basename(path)}`).replaceAll('{{id}}', basename(dirname(path)));
 }
 
+/** @type {(respond: import('node:http').RequestListener) => Promise<string>} */
+async function listen(respond) {
+  const server = createServer(respond);
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return `http://127.0.0.1:${port}`;
+}
+
 /**
  * Compresses each file on its first request, and lets the browser cache everything but pages.
  * @type {(folder: string) => Promise<Site>}
@@ -47,7 +55,7 @@ export async function serve(folder) {
     setHeaders: (response, path) =>
       response.setHeader('Cache-Control', path.endsWith('.html') ? 'no-cache' : 'max-age=31536000, immutable'),
   });
-  const server = createServer((request, response) => {
+  const url = await listen((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://host');
     const file = join(cache, `${pathname}.br`);
     try {
@@ -58,7 +66,11 @@ export async function serve(folder) {
       response.writeHead(404).end();
     }
   });
-  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
-  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  return { url: `http://127.0.0.1:${port}`, isP5: folder === P5 };
+  return { url, isP5: folder === P5 };
 }
+
+/**
+ * Serves a build as it is, for a measurement that doesn't depend on the network. Returns its URL.
+ * @param {string} folder
+ */
+export const servePlain = (folder) => listen(sirv(folder, { dev: true }));
