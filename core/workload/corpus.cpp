@@ -85,14 +85,14 @@ void Corpus::add(const Scenario& scenario, const Run& run, const TrafficProfile&
   }
 }
 
-Scenario Corpus::pick(Generator& rng) {
+Scenario Corpus::pick(Generator& rng) const {
   if (entries_.empty()) throw_out_of_range("Corpus: it is empty");
   const auto any_entry = [&] {
     return &entries_[uniform_below(rng, static_cast<std::uint32_t>(entries_.size()))];
   };
-  Entry* rarest = any_entry();
+  const Entry* rarest = any_entry();
   for (int i = 0; i < 2; ++i) {
-    if (Entry* other = any_entry(); other->visits < rarest->visits) rarest = other;
+    if (const Entry* other = any_entry(); other->visits < rarest->visits) rarest = other;
   }
   Scenario start = *rarest->scenario;
   Schedule& schedule = start.schedule;

@@ -33,7 +33,7 @@ class Corpus {
   /// Picks a situation at random, favoring rare ones, and returns an earlier scenario cut off at
   /// the moment when it reached that situation. Faults that were active then keep their end times.
   /// Throws std::out_of_range if the corpus is empty.
-  Scenario pick(Generator& rng);
+  Scenario pick(Generator& rng) const;
 
  private:
   struct Entry {

@@ -35,25 +35,10 @@ const Scenario* failure_of(const SwarmSearch& swarm) {
 FailureSearch::FailureSearch(Settings settings, std::uint32_t seeds) {
   if (seeds < 1) throw_invalid_argument("failure search: seeds is 0, must be at least 1");
   settings.disturbances.clear();
-  swarm_ = std::make_unique<SwarmSearch>(
+  swarm_ = std::make_shared<SwarmSearch>(
       scenario_for(settings), SwarmSearch::Plan{.faults = faults_of(settings), .runs = seeds});
   observes_ = settings.observe;
 }
-
-FailureSearch::FailureSearch(const FailureSearch& other)
-    : swarm_(std::make_unique<SwarmSearch>(*other.swarm_)),
-      observes_(other.observes_),
-      runs_(other.runs_),
-      progress_(other.progress_),
-      found_(other.found_),
-      remarked_(other.remarked_) {}
-FailureSearch::FailureSearch(FailureSearch&&) noexcept = default;
-FailureSearch& FailureSearch::operator=(const FailureSearch& other) {
-  if (this != &other) *this = FailureSearch(other);
-  return *this;
-}
-FailureSearch& FailureSearch::operator=(FailureSearch&&) noexcept = default;
-FailureSearch::~FailureSearch() = default;
 
 bool FailureSearch::done() const {
   return swarm_->done();
@@ -62,7 +47,7 @@ bool FailureSearch::done() const {
 void FailureSearch::step(Program& program) {
   if (done()) return;
   // The program may throw in either of two runs, so nothing changes until both are over.
-  auto swarm = std::make_unique<SwarmSearch>(*swarm_);
+  auto swarm = std::make_shared<SwarmSearch>(*swarm_);
   swarm->step(program);
   if (const Scenario* failure = failure_of(*swarm)) {
     Settings settings = settings_of(*failure);

@@ -319,11 +319,6 @@ class SwarmSearch;
 class FailureSearch {
  public:
   explicit FailureSearch(Settings settings, std::uint32_t seeds = 200);
-  FailureSearch(const FailureSearch& other);
-  FailureSearch(FailureSearch&&) noexcept;
-  FailureSearch& operator=(const FailureSearch& other);
-  FailureSearch& operator=(FailureSearch&&) noexcept;
-  ~FailureSearch();
 
   /// Tries one more run, unless the search is done.
   void step(Program& program);
@@ -337,7 +332,8 @@ class FailureSearch {
   double progress() const { return progress_; }
 
  private:
-  std::unique_ptr<SwarmSearch> swarm_;  // a pointer, because its header depends on this one
+  // A pointer, because its header depends on this one. Copies share it until step() replaces it.
+  std::shared_ptr<const SwarmSearch> swarm_;
   bool observes_ = false;
   std::uint32_t runs_ = 0;
   double progress_ = 0;

@@ -34,8 +34,30 @@ bool belongs_to(Workload workload, Operation::Kind kind) {
   }
 }
 
+Run empty_run(const Scenario& scenario) {
+  check_settings(scenario.settings);
+  check_schedule(scenario.schedule);
+  Run run{.settings = scenario.settings};
+  run.settings.duration = scenario.schedule.duration;
+  run.settings.delay = scenario.schedule.delay;
+  run.settings.jitter = scenario.schedule.jitter;
+  return run;
+}
+
+void excuse_echoes(Run& run) {
+  for (Operation& operation : run.operations) {
+    if (operation.kind != Operation::echo) continue;
+    operation.excused = std::any_of(run.faults.begin(), run.faults.end(), [&](const Fault& fault) {
+      return fault.kind != Fault::skew && fault.from <= operation.ended_at &&
+             operation.called_at <= fault.until + fault.amount;
+    });
+  }
+}
+
+}  // namespace
+
 // Plays a schedule, which a nemesis may extend along the way.
-class Player {
+class ScenarioPlayer::Player {
  public:
   Player(Program& program, Run& run, const Scenario& scenario)
       : run_(run),
@@ -56,6 +78,7 @@ class Player {
   }
 
   bool over() const { return cluster_.stopped() || final_.done(); }
+  Time now() const { return cluster_.now(); }
 
   void step() {
     queue_new_items();
@@ -216,35 +239,6 @@ class Player {
   std::size_t waiting_ = 0, requests_queued_ = 0, faults_queued_ = 0;
 };
 
-Run empty_run(const Scenario& scenario) {
-  check_settings(scenario.settings);
-  check_schedule(scenario.schedule);
-  Run run{.settings = scenario.settings};
-  run.settings.duration = scenario.schedule.duration;
-  run.settings.delay = scenario.schedule.delay;
-  run.settings.jitter = scenario.schedule.jitter;
-  return run;
-}
-
-void excuse_echoes(Run& run) {
-  for (Operation& operation : run.operations) {
-    if (operation.kind != Operation::echo) continue;
-    operation.excused = std::any_of(run.faults.begin(), run.faults.end(), [&](const Fault& fault) {
-      return fault.kind != Fault::skew && fault.from <= operation.ended_at &&
-             operation.called_at <= fault.until + fault.amount;
-    });
-  }
-}
-
-void conclude(Run& run, Player& player, const Scenario& scenario) {
-  const auto unrecovered = player.finish();
-  excuse_echoes(run);
-  judge(run, scenario.must_replicate ? unrecovered : std::nullopt);
-  run.figures = measure(run);
-}
-
-}  // namespace
-
 Scenario scenario_for(const Settings& settings) {
   check_settings(settings);
   if (settings.schedule.empty()) return {settings, plain_schedule(settings)};
@@ -253,23 +247,48 @@ Scenario scenario_for(const Settings& settings) {
   return {settings, std::move(*schedule)};
 }
 
+ScenarioPlayer::ScenarioPlayer(Program& program, Scenario scenario, Adversary* nemesis)
+    : scenario_(std::move(scenario)),
+      nemesis_(nemesis),
+      run_(empty_run(scenario_)),
+      player_(std::make_unique<Player>(program, run_, scenario_)) {}
+
+ScenarioPlayer::~ScenarioPlayer() = default;
+
+bool ScenarioPlayer::done() const {
+  return !player_ || player_->over();
+}
+
+Time ScenarioPlayer::now() const {
+  return player_ ? player_->now() : run_.ended_at;
+}
+
+void ScenarioPlayer::step() {
+  if (done()) return;
+  player_->step();
+  while (nemesis_ && watched_ < run_.messages.size())
+    nemesis_->watch(run_.messages[watched_++], scenario_.schedule);
+}
+
+Run ScenarioPlayer::finish() {
+  if (!player_) throw_invalid_argument("workload: the run was finished already");
+  while (!done()) step();
+  const auto unrecovered = std::exchange(player_, nullptr)->finish();
+  excuse_echoes(run_);
+  judge(run_, scenario_.must_replicate ? unrecovered : std::nullopt);
+  run_.figures = measure(run_);
+  if (nemesis_) scenario_.schedule.sort();
+  return std::exchange(run_, {.ended_at = run_.ended_at});
+}
+
 Run run_scenario(Program& program, const Scenario& scenario) {
-  Run run = empty_run(scenario);
-  Player player(program, run, scenario);
-  while (!player.over()) player.step();
-  conclude(run, player, scenario);
-  return run;
+  return ScenarioPlayer(program, scenario).finish();
 }
 
 Run run_scenario(Program& program, Scenario& scenario, Adversary& nemesis) {
-  Run run = empty_run(scenario);
-  Player player(program, run, scenario);
-  for (std::size_t seen = 0; !player.over();) {
-    player.step();
-    for (; seen < run.messages.size(); ++seen) nemesis.watch(run.messages[seen], scenario.schedule);
-  }
-  conclude(run, player, scenario);
-  scenario.schedule.sort();
+  ScenarioPlayer player(program, scenario, &nemesis);
+  Run run = player.finish();
+  scenario = player.scenario();
   return run;
 }
 

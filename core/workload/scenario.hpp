@@ -6,6 +6,8 @@
 //
 // run_workload does the same with scenario_for(settings).
 
+#include <memory>
+
 #include "schedule.hpp"
 
 namespace distributed::workload {
@@ -44,6 +46,43 @@ class Adversary {
 /// Lets the nemesis change the schedule as it watches the run. Afterward, the scenario gives the
 /// same run without the nemesis.
 Run run_scenario(Program& program, Scenario& scenario, Adversary& nemesis);
+
+/// A run that a search wants made.
+struct Trial {
+  Scenario scenario{};
+  std::unique_ptr<Adversary> nemesis{};  ///< may be null
+};
+
+/// What run_scenario does, one event at a time, for a caller that can't wait for a whole run.
+///
+///   ScenarioPlayer player(program, scenario);
+///   while (!player.done()) player.step();
+///   const Run run = player.finish();
+class ScenarioPlayer {
+ public:
+  /// The program and the nemesis must outlive this object. Throws as run_scenario does.
+  ScenarioPlayer(Program& program, Scenario scenario, Adversary* nemesis = nullptr);
+  ~ScenarioPlayer();
+
+  /// Handles one event, unless the run is over.
+  void step();
+  bool done() const;
+  /// The simulated time that the run has reached.
+  Time now() const;
+  /// Plays whatever is left, and judges the run. Call it once.
+  Run finish();
+  /// After finish(), it includes what the nemesis added.
+  const Scenario& scenario() const { return scenario_; }
+
+ private:
+  class Player;
+
+  Scenario scenario_;
+  Adversary* nemesis_;
+  Run run_;
+  std::unique_ptr<Player> player_;
+  std::size_t watched_ = 0;  // how many messages the nemesis has seen
+};
 
 /// Roughly what the run cost, in units of one call of the program with a small message. Unlike
 /// time, it is the same on every machine.

@@ -91,12 +91,7 @@ bool read_item(char letter, Numbers numbers, Schedule& schedule) {
 
 void Schedule::sort() {
   stable_sort(requests, [](const Request& a, const Request& b) { return a.at < b.at; });
-  std::vector<std::size_t> order(faults.size());
-  for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-  stable_sort(order, [&](std::size_t a, std::size_t b) { return faults[a].from < faults[b].from; });
-  std::vector<Fault> sorted;
-  for (const std::size_t i : order) sorted.push_back(std::move(faults[i]));
-  faults = std::move(sorted);
+  stable_sort(faults, [](const Fault& a, const Fault& b) { return a.from < b.from; });
 }
 
 std::size_t Schedule::count(Fault::Kind kind) const {

@@ -247,6 +247,10 @@ std::string without_digits(std::string text) {
   return text;
 }
 
+std::string name_of(const Scenario& candidate) {
+  return std::to_string(candidate.settings.nodes) + schedule_text(candidate.schedule);
+}
+
 // The cheapest and most effective come first.
 constexpr Change passes[] = {
     drop_the_end,     drop_a_kind,     drop_the_start,        drop_nodes,    drop_faults,
@@ -282,7 +286,7 @@ bool Shrinker::next_pass() {
   return true;
 }
 
-void Shrinker::step(Program& program) {
+std::optional<Scenario> Shrinker::next() {
   while (!done_) {
     Scenario candidate = smallest_;
     if (!passes[pass_](candidate, {index_, block_, failure_.at})) {
@@ -293,27 +297,28 @@ void Shrinker::step(Program& program) {
                   candidate.schedule.faults.size() <= smallest_.schedule.faults.size(),
               "shrinking adds no node and no fault");
     candidate.schedule.sort();
-    const std::string name =
-        std::to_string(candidate.settings.nodes) + schedule_text(candidate.schedule);
-    if (candidate == smallest_ || tried_.contains(name)) {
-      ++index_;
-      continue;
-    }
-    const Run run = run_scenario(program, candidate);
-    tried_.insert(name);  // only now, so that a program that throws gets this candidate again
-    effort_ +=
-        run.verdict.kind == Verdict::too_many_steps ? effort_of_endless_loop : effort_of(run);
-    done_ = effort_ > most_shrinking_effort;
-    if (is_same_failure(run.verdict)) {
-      // The index stays, since the next item has moved up to it.
-      smallest_ = std::move(candidate);
-      failure_.at = run.verdict.at;
-      improved_ = true;
-    } else {
-      ++index_;
-    }
-    return;
+    if (candidate != smallest_ && !tried_.contains(name_of(candidate))) return candidate;
+    ++index_;
   }
+  return std::nullopt;
+}
+
+void Shrinker::learn(Scenario candidate, const Run& run) {
+  tried_.insert(name_of(candidate));
+  effort_ += run.verdict.kind == Verdict::too_many_steps ? effort_of_endless_loop : effort_of(run);
+  done_ = effort_ > most_shrinking_effort;
+  if (is_same_failure(run.verdict)) {
+    // The index stays, since the next item has moved up to it.
+    smallest_ = std::move(candidate);
+    failure_.at = run.verdict.at;
+    improved_ = true;
+  } else {
+    ++index_;
+  }
+}
+
+void Shrinker::step(Program& program) {
+  if (const auto candidate = next()) learn(*candidate, run_scenario(program, *candidate));
 }
 
 }  // namespace distributed::workload

@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -28,6 +29,10 @@ class Shrinker {
 
   /// Makes one run, unless there is nothing left to try.
   void step(Program& program);
+  /// The halves of step(), for a caller that makes the runs. next() gives the same scenario until
+  /// learn() has had its run, and nothing once there is nothing left to try.
+  std::optional<Scenario> next();
+  void learn(Scenario candidate, const Run& run);
   bool done() const { return done_; }
   const Scenario& smallest() const { return smallest_; }
 

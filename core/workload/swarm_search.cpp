@@ -69,6 +69,10 @@ bool SwarmSearch::is_guided() const {
   return first_.settings.workload == Workload::lin_kv;
 }
 
+bool SwarmSearch::is_next_small() const {
+  return runs_ > 0 && runs_ <= small_runs;
+}
+
 void SwarmSearch::crash_minority(Scenario& scenario, Generator& rng) const {
   if (!plan_.faults.has(Fault::crash) || uniform_below(rng, 100) >= minority_percent) return;
   Schedule& schedule = scenario.schedule;
@@ -79,7 +83,7 @@ void SwarmSearch::crash_minority(Scenario& scenario, Generator& rng) const {
   }
 }
 
-Run SwarmSearch::play_rounds(Program& program, Scenario& scenario, Generator& rng) {
+Trial SwarmSearch::plan_rounds(Scenario scenario, Generator& rng) const {
   const bool waits = ambush_.earliest() > slow_start && uniform_below(rng, 3) > 0;
   const bool mutates = !waits && corpus_.size() > 0 && uniform_below(rng, 100) < mutated_percent;
   if (mutates) {
@@ -90,18 +94,14 @@ Run SwarmSearch::play_rounds(Program& program, Scenario& scenario, Generator& rn
   // A program with slow heartbeats is also slow to elect leaders.
   const Time longest = profile_.silence() * (mutates ? 12 : 22);
   const Time more = rounded_up(std::max(shortest, longest / (1 + cut_short_)));
-  RoundNemesis nemesis(scenario.settings.nodes, plan_.faults, profile_, rng.split());
-  nemesis.extend(scenario.schedule, time_between(rng, rounded_up(more / 3), more));
+  auto nemesis =
+      std::make_unique<RoundNemesis>(scenario.settings.nodes, plan_.faults, profile_, rng.split());
+  nemesis->extend(scenario.schedule, time_between(rng, rounded_up(more / 3), more));
   if (!mutates) crash_minority(scenario, rng);
-  return run_scenario(program, scenario, nemesis);
+  return {std::move(scenario), std::move(nemesis)};
 }
 
-// Reruns the suspect's scenario, with different random numbers during the recovery.
-void SwarmSearch::repeat(Program& program, Suspect& suspect) {
-  Scenario scenario = suspect.scenario;
-  scenario.schedule.skips.push_back(
-      {scenario.schedule.duration, (suspect.repeats + 1) * millisecond});
-  const Run run = run_scenario(program, scenario);
+void SwarmSearch::learn_from_repeat(Suspect& suspect, const Run& run) {
   ++suspect.repeats;
   effort_ += effort_of(run);
   if (run.verdict.passed()) return suspect_.reset();
@@ -110,55 +110,69 @@ void SwarmSearch::repeat(Program& program, Suspect& suspect) {
   suspect_.reset();
 }
 
-Run SwarmSearch::explore(Program& program, Scenario& scenario, bool small, Generator rng) {
+Trial SwarmSearch::explore(Generator rng) const {
+  const bool small = is_next_small();
+  Scenario scenario = first_;
   Settings& settings = scenario.settings;
   settings.seed = 1 + uniform_below(rng, 99'999);
   settings.nodes = small ? 3 : draw_nodes(cut_short_ > 0 ? 3 : settings.nodes, rng);
   if (!small && is_guided() && !profile_.heartbeat().empty() &&
       uniform_below(rng, 100) < rounds_percent) {
-    return play_rounds(program, scenario, rng);
+    return plan_rounds(std::move(scenario), rng);
   }
   const Time grown = std::min(plan_.longest, shortest + runs_ * growth_per_run);
   const Time longest = small ? shortest : std::max(shortest, grown / (1 + cut_short_));
-  Nemesis nemesis(settings.workload, settings.nodes, small ? FaultKinds{} : plan_.faults, longest,
-                  rng);
-  scenario.schedule = nemesis.plan();
+  auto nemesis = std::make_unique<Nemesis>(settings.workload, settings.nodes,
+                                           small ? FaultKinds{} : plan_.faults, longest, rng);
+  scenario.schedule = nemesis->plan();
   if (small) {
     // Fast messages or many requests could make a correct program hit a resource limit.
     scenario.schedule.delay = Schedule{}.delay;
     scenario.schedule.jitter = 0;
     scenario.schedule.requests.resize(std::min<std::size_t>(scenario.schedule.requests.size(), 8));
-    return run_scenario(program, scenario);
+    return {std::move(scenario)};
   }
   crash_minority(scenario, rng);
-  return run_scenario(program, scenario, nemesis);
+  return {std::move(scenario), std::move(nemesis)};
 }
 
-// Works on copies until the run is over, because the program may throw.
-Run SwarmSearch::run_next(Program& program, Scenario& scenario, bool small, bool is_ambush) {
-  if (runs_ == 0) return run_scenario(program, scenario);
-  Generator seeds = seeds_;
-  Run run;
-  if (is_ambush) {
-    Ambush ambush = ambush_;
-    scenario = ambush.next(plan_.faults, seeds.split());
-    run = run_scenario(program, scenario);
-    ambush_ = std::move(ambush);
-  } else {
-    run = explore(program, scenario, small, seeds.split());
+// It draws from copies, so that a run that is abandoned leaves no trace.
+std::optional<Trial> SwarmSearch::next() {
+  if (done()) return std::nullopt;
+  if (shrinker_) {
+    std::optional<Scenario> candidate = shrinker_->next();
+    return candidate ? std::optional{Trial{std::move(*candidate)}} : std::nullopt;
   }
-  seeds_ = seeds;
-  return run;
+  if (suspect_) {
+    // The same scenario, with different random numbers during the recovery.
+    Trial repeat{suspect_->scenario};
+    Schedule& schedule = repeat.scenario.schedule;
+    schedule.skips.push_back({schedule.duration, (suspect_->repeats + 1) * millisecond});
+    return repeat;
+  }
+  if (runs_ == 0) return Trial{first_};
+  const Generator rng = Generator{seeds_}.split();
+  return is_next_ambush() ? Trial{Ambush{ambush_}.next(plan_.faults, rng)} : explore(rng);
 }
 
 void SwarmSearch::step(Program& program) {
-  if (done()) return;
-  if (shrinker_) return shrinker_->step(program);
-  if (suspect_) return repeat(program, *suspect_);
-  const bool small = runs_ > 0 && runs_ <= small_runs;
-  const bool is_ambush = runs_ >= planned_before_ambushes();
-  Scenario scenario = first_;
-  Run run = run_next(program, scenario, small, is_ambush);
+  const std::optional<Trial> trial = next();
+  if (!trial) return;
+  ScenarioPlayer player(program, trial->scenario, trial->nemesis.get());
+  Run run = player.finish();
+  learn(player.scenario(), std::move(run));
+}
+
+void SwarmSearch::learn(Scenario scenario, Run run) {
+  if (shrinker_) return shrinker_->learn(std::move(scenario), run);
+  if (suspect_) return learn_from_repeat(*suspect_, run);
+  const bool small = is_next_small();
+  const bool is_ambush = is_next_ambush();
+  if (runs_ > 0) {
+    // Make the draws that next() made from copies.
+    const Generator rng = seeds_.split();
+    if (is_ambush) ambush_.next(plan_.faults, rng);
+  }
   if (!is_ambush) ++runs_;
   (is_ambush ? effort_of_ambushes_ : effort_) += effort_of(run);
   survey_.learn(run);

@@ -46,6 +46,11 @@ class SwarmSearch {
 
   /// Makes at most one run. If the program throws, the search stays as it was.
   void step(Program& program);
+  /// The halves of step(), for a caller that makes the runs, as with a ScenarioPlayer. next() gives
+  /// the same trial until learn() has had its played scenario and its run, and nothing once the search
+  /// is done. A trial is valid until the search changes.
+  std::optional<Trial> next();
+  void learn(Scenario scenario, Run run);
   bool done() const { return shrinker_ ? shrinker_->done() : !suspect_ && runs() >= planned(); }
 
   /// The smallest failing scenario so far, or null.
@@ -76,11 +81,12 @@ class SwarmSearch {
 
   std::uint32_t planned_before_ambushes() const;
   bool is_guided() const;
-  Run run_next(Program& program, Scenario& scenario, bool small, bool is_ambush);
-  Run explore(Program& program, Scenario& scenario, bool small, Generator rng);
-  Run play_rounds(Program& program, Scenario& scenario, Generator& rng);
+  bool is_next_small() const;
+  bool is_next_ambush() const { return runs_ >= planned_before_ambushes(); }
+  Trial explore(Generator rng) const;
+  Trial plan_rounds(Scenario scenario, Generator& rng) const;
   void crash_minority(Scenario& scenario, Generator& rng) const;
-  void repeat(Program& program, Suspect& suspect);
+  void learn_from_repeat(Suspect& suspect, const Run& run);
 
   Scenario first_;
   Plan plan_;

@@ -1,4 +1,5 @@
 // The editor state of Write a Node: receives the program, defers a link until Run, and drives the search.
+// A command whose run takes long to compute waits here, and is then given again.
 
 #include <utility>
 
@@ -83,8 +84,13 @@ class NodeEditorState : public EditorState {
     const Control* control = session.model().controls().find(command.id);
     if (control && command.value && control->value() == *command.value) return false;
     stop();
-    const std::optional<DeferredLink> held = std::exchange(deferred_, std::nullopt);
+    std::optional<DeferredLink> held = std::exchange(deferred_, std::nullopt);
     if (command.id == "run" && run_example(session)) return true;
+    if (const auto fault = fault_of(command.id)) {
+      const WriteANode& model = node_sim(session.model());
+      return must_wait(model, command,
+                       model.scenario_with(targeted_message(model, command), *fault));
+    }
     // A step is about one exercise, and only the last one is about a search.
     if (is_listed(command.id, "challenge,hunt") ||
         (command.id == "find" && session.tasks().is_in_task() &&
@@ -100,7 +106,7 @@ class NodeEditorState : public EditorState {
       workspace_->search.emplace(setup, session.run().initial().seed);
       return true;
     }
-    if (command.id == "run") return prepare_run(session, held);
+    if (command.id == "run") return prepare_run(session, command, std::move(held));
     if (!control) return false;
     if (command.id == "schedule") return use_schedule(session, command);
     // What a search has set for its own run doesn't carry over to the next.
@@ -114,29 +120,24 @@ class NodeEditorState : public EditorState {
     return false;
   }
 
-  bool working() const override { return workspace_->search && !workspace_->search->done(); }
+  bool working() const override {
+    return waiting_ || (workspace_->search && !workspace_->search->done());
+  }
 
   void work(Session& session) override {
-    if (!workspace_->search) return;
-    const WriteANode& model = node_sim(session.model());
-    if (model.example() != Example::none) return stop();  // the user has gone back to the story
-    workspace_->search->step(*load_program(model.setup().exercise(), model.source()));
-    if (!workspace_->search->done()) return;
-    // Pressing Run discards a search, so it is put back afterward.
-    Search search = std::move(*workspace_->search);
-    stop();
-    start_over(session, search.outcome().seed, query_of(search.outcome().setup), false);
-    (void)session.press("run");
-    workspace_->solved = search.solved();  // before time passes, so that the story sees it
-    (void)session.advance(seconds_of(session.model().busy_for()));
-    if (const auto at = program_failure_time(session.model())) (void)session.seek(seconds_of(*at));
-
-    workspace_->search = std::move(search);
+    if (workspace_->unfinished && workspace_->unfinished->is_interrupted())
+      workspace_->unfinished.reset();
+    if (!waiting_) return continue_search(session);
+    if (workspace_->unfinished && !compute_slice()) return;
+    const Command command = *std::exchange(waiting_, std::nullopt);
+    (void)(command.value ? session.set(command.id, *command.value) : session.press(command.id));
   }
 
   void stop() override {
+    workspace_->unfinished.reset();
     workspace_->search.reset();
     workspace_->solved.reset();
+    waiting_.reset();
   }
 
   void reset() override {
@@ -206,25 +207,88 @@ class NodeEditorState : public EditorState {
     return true;
   }
 
-  // True if a link has run the program already.
-  bool prepare_run(Session& session, const std::optional<DeferredLink>& held) {
+  // True if the model isn't to get the command, because it has to wait or a link has run the program.
+  bool prepare_run(Session& session, const Command& command, std::optional<DeferredLink> held) {
     if (node_sim(session.model()).needs_review()) workspace_->needs_review = false;
-    workspace_->finished.clear();
-    if (held) {
-      const auto warnings = SessionBuilder{session}.play(held->commands, held->at);
-      if (!warnings.empty()) session.simulation().show_notice(warnings.front());
-      if (node_sim(session.model()).run_shown()) return true;
-    }
     // Each run begins at 0 ms, so that the times in its verdict are those of the timeline.
-    if (session.timeline().end().at > 0ms || node_sim(session.model()).run_shown() ||
-        node_sim(session.model()).example() != Example::none) {
-      start_over(session, session.run().initial().seed, "", false);
+    const auto clear = [&session] {
+      const WriteANode& model = node_sim(session.model());
+      if (session.timeline().end().at > 0ms || model.run_shown() ||
+          model.example() != Example::none) {
+        start_over(session, session.run().initial().seed, "", false);
+      }
+    };
+    if (!held) clear();
+    const WriteANode& model = node_sim(session.model());
+    if (must_wait(model, command, model.setup().observed_scenario(model.seed()))) {
+      deferred_ = std::move(held);
+      return true;
     }
+    if (!held) return false;
+    const auto warnings = SessionBuilder{session}.play(held->commands, held->at);
+    if (!warnings.empty()) session.simulation().show_notice(warnings.front());
+    if (node_sim(session.model()).run_shown()) return true;
+    clear();
     return false;
+  }
+
+  void begin(const WriteANode& model, workload::Trial trial) {
+    computed_for_ = model.setup().exercise();
+    workspace_->unfinished =
+        std::make_unique<SlicedRun>(load_program(computed_for_, model.source()), std::move(trial));
+  }
+
+  // Two slices are enough for every challenge's default run, whose verdict a script can read at once.
+  bool must_wait(const WriteANode& model, const Command& command, workload::Scenario scenario) {
+    if (workspace_->find(model.setup().exercise(), scenario)) return false;
+    begin(model, {std::move(scenario)});
+    for (int slice = 0; slice < 2; ++slice) {
+      if (compute_slice()) return false;
+    }
+    waiting_ = command;
+    return true;
+  }
+
+  // True once the run is among the workspace's finished ones.
+  bool compute_slice() {
+    std::unique_ptr<SlicedRun>& run = workspace_->unfinished;
+    if (!run->advance()) return false;
+    workspace_->keep(computed_for_,
+                     std::make_shared<const RecordedRun>(run->finish(), run->scenario()));
+    run.reset();
+    return true;
+  }
+
+  void continue_search(Session& session) {
+    if (!workspace_->search || workspace_->search->done()) return;
+    const WriteANode& model = node_sim(session.model());
+    if (model.example() != Example::none) return stop();  // the user has gone back to the story
+    std::unique_ptr<SlicedRun>& run = workspace_->unfinished;
+    if (!run) begin(model, workspace_->search->next());
+    if (!run->advance()) return;
+    Run finished = run->finish();
+    workspace_->search->learn(run->scenario(), std::move(finished));
+    run.reset();
+    if (workspace_->search->done()) show_outcome(session, std::move(*workspace_->search));
+  }
+
+  // Pressing Run discards a search, so it is put back afterward.
+  void show_outcome(Session& session, Search search) {
+    stop();
+    start_over(session, search.outcome().seed, query_of(search.outcome().setup), false);
+    workspace_->keep(computed_for_, search.shown());
+    (void)session.press("run");
+    workspace_->solved = search.solved();  // before time passes, so that the story sees it
+    (void)session.advance(seconds_of(session.model().busy_for()));
+    if (const auto at = program_failure_time(session.model())) (void)session.seek(seconds_of(*at));
+
+    workspace_->search = std::move(search);
   }
 
   std::shared_ptr<Workspace> workspace_ = std::make_shared<Workspace>();
   std::optional<DeferredLink> deferred_;
+  std::optional<Command> waiting_;  // for Workspace::unfinished
+  Exercise computed_for_;           // that run's
   bool is_adopted_ = false;   // the workspace's program came from the story, not from the editor
   std::string own_settings_;  // as the user had them before a search changed them
 };

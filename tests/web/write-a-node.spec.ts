@@ -281,6 +281,25 @@ test('a search shows its progress, and can be stopped', async ({ page }) => {
   await expect(button(page, texts.find)).toBeFocused();
 });
 
+test('a long run is computed in the background, can be stopped, and gets its whole trace', async ({ page }) => {
+  await open(page, '?challenge=raft&nodes=25&operations=100&program=solution');
+  // The page itself presses Stop, so that the run can't end first.
+  const progressLabel = await page.evaluate(async () => {
+    microsim.press('run');
+    const bar = document.querySelector<HTMLElement>('.search')!;
+    while (bar.hidden) await new Promise(requestAnimationFrame);
+    const label = bar.querySelector('progress')!.ariaLabel;
+    bar.querySelector('button')!.click();
+    return label;
+  });
+  expect(progressLabel).toBe(editorTexts.computing);
+  expect(await state(page)).toMatchObject({ running: false, verdict: null });
+  await button(page, texts.run).click();
+  await expect.poll(() => verdict(page), SEARCH).toMatchObject({ ok: true });
+  await tab(page, 'tab.trace').click();
+  await expect(page.locator('.events > li:last-child')).toHaveClass(/is-verdict/, SEARCH);
+});
+
 test('advance() makes 100 runs of a search for each second, and leaves the rest to the page', async ({ page }) => {
   await open(page, '?challenge=echo&program=solution&seeds=80');
   const [first, second] = await page.evaluate(() => {

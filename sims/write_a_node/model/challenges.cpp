@@ -50,6 +50,12 @@ workload::Scenario Setup::scenario(std::uint64_t seed) const {
   return result;
 }
 
+workload::Scenario Setup::observed_scenario(std::uint64_t seed) const {
+  workload::Scenario result = scenario(seed);
+  result.settings.observe = true;
+  return result;
+}
+
 workload::Scenario Setup::scenario_for_search(std::uint64_t seed) const {
   workload::Scenario result = scenario(seed);
   turn_off_services(result);

@@ -69,6 +69,8 @@ struct Setup {
 
   /// What Run does.
   workload::Scenario scenario(std::uint64_t seed) const;
+  /// The same run with the nodes' states, for the screen.
+  workload::Scenario observed_scenario(std::uint64_t seed) const;
   /// The same run as a search makes it. A service never fails, so a program can't leave its work to one.
   workload::Scenario scenario_for_search(std::uint64_t seed) const;
 };

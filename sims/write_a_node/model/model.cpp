@@ -11,8 +11,6 @@ namespace {
 using distributed::simulation::milliseconds;
 
 constexpr Time delayed_by = milliseconds(500), copy_later_by = milliseconds(150);
-// Each injected fault recomputes the run, also when a link is opened.
-constexpr std::size_t most_faults = 20;
 
 bool affects(const workload::Fault& fault, NodeId node, Time at) {
   return fault.from <= at && at < fault.until &&
@@ -20,6 +18,22 @@ bool affects(const workload::Fault& fault, NodeId node, Time at) {
 }
 
 }  // namespace
+
+std::shared_ptr<const RecordedRun> Workspace::find(const Exercise& exercise,
+                                                   const workload::Scenario& scenario) const {
+  for (const auto& [run_for, recorded] : finished) {
+    if (run_for == exercise && recorded->scenario == scenario) return recorded;
+  }
+  return nullptr;
+}
+
+void Workspace::keep(const Exercise& exercise, std::shared_ptr<const RecordedRun> recorded) const {
+  constexpr std::size_t most_events_kept = 300'000;
+  std::size_t events = 0;
+  for (const auto& each : finished) events += each.second->events.size();
+  if (events > most_events_kept || finished.size() > 2 * most_faults) finished.clear();
+  finished.emplace_back(exercise, std::move(recorded));
+}
 
 void WriteANode::declare() {
   controls_.choice("challenge", texts::challenge, setup_.challenge, challenges)
@@ -103,8 +117,7 @@ void WriteANode::begin_run() {
   clear_run();
   if (record_.clock().empty()) record_.add_clock_segment({});  // the timeline counts milliseconds
   origin_ = now();
-  workload::Scenario scenario = setup_.scenario(seed_);
-  scenario.settings.observe = true;
+  workload::Scenario scenario = setup_.observed_scenario(seed_);
   // Runs are cached by scenario, so each example's program needs a seed that nothing else has.
   if (example_ != Example::none)
     scenario.settings.seed = (1ULL << 32) + static_cast<std::uint64_t>(example_);
@@ -114,20 +127,13 @@ void WriteANode::begin_run() {
   note_events();
 }
 
+// The editor state has usually computed the run already, in slices.
 void WriteANode::compute(const workload::Scenario& scenario) {
-  constexpr std::size_t most_events_kept = 300'000;
-  std::vector<std::shared_ptr<const RecordedRun>> none;
-  auto& finished = workspace_ ? workspace_->finished : none;
-  std::size_t events = 0;
-  for (const auto& recorded : finished) {
-    if (recorded->scenario == scenario) return void(recorded_ = recorded);
-    events += recorded->events.size();
-  }
-  const auto program = load_program(setup_.exercise(), source());
-  recorded_ =
-      std::make_shared<const RecordedRun>(workload::run_scenario(*program, scenario), scenario);
-  if (events > most_events_kept || finished.size() > 2 * most_faults) finished.clear();
-  finished.push_back(recorded_);
+  recorded_ = workspace_ ? workspace_->find(setup_.exercise(), scenario) : nullptr;
+  if (recorded_) return;
+  SlicedRun run(load_program(setup_.exercise(), source()), {scenario});
+  recorded_ = std::make_shared<const RecordedRun>(run.finish(), scenario);
+  if (workspace_) workspace_->keep(setup_.exercise(), recorded_);
 }
 
 void WriteANode::note_events() {
@@ -245,16 +251,21 @@ std::optional<std::string> WriteANode::why_fault_not_allowed(const Message&, Fau
   return fill(texts::enough_disturbed, {{"count", most_faults}});
 }
 
-void WriteANode::inject_fault(const Message& message, Fault fault) {
+workload::Scenario WriteANode::scenario_with(const Message& message, Fault fault) const {
   using workload::Disturbance;
-  const MessageNumber number = message.number;  // the record may move its messages
-  const MessageNumber id = number - earlier_messages_;
+  const MessageNumber id = message.number - earlier_messages_;
   workload::Scenario scenario = recorded_->scenario;
   scenario.settings.disturbances.push_back(
       fault == Fault::drop    ? Disturbance{Disturbance::drop, id, played_}
       : fault == Fault::delay ? Disturbance{Disturbance::delay, id, played_, delayed_by}
                               : Disturbance{Disturbance::duplicate, id, played_, copy_later_by});
-  compute(scenario);
+  return scenario;
+}
+
+void WriteANode::inject_fault(const Message& message, Fault fault) {
+  const MessageNumber number = message.number;  // the record may move its messages
+  const MessageNumber id = number - earlier_messages_;
+  compute(scenario_with(message, fault));
   // The record already has the unchanged past, so add only the fault's immediate effects.
   next_event_ = recorded_->first_after(played_);
   const std::vector<workload::Message>& messages = recorded_->run.messages;

@@ -1,6 +1,6 @@
 #pragma once
 // Write a Node: the user's program runs on each node while clients send requests and faults are injected,
-// and a checker judges the replies. Run computes the whole run at once, and the model then plays it
+// and a checker judges the replies. Run computes the whole run first, and the model then plays it
 // back. The space-time diagram has lanes for the nodes, their clients and the service.
 
 #include <memory>
@@ -37,6 +37,10 @@ class WriteANode : public ModelOf<WriteANode> {
   /// The search that is in progress or has just ended, or null.
   const Search* last_search() const {
     return uses_workspace() && workspace_->search ? &*workspace_->search : nullptr;
+  }
+  /// Null unless a command is waiting for its run to be computed.
+  const SlicedRun* awaited_run() const {
+    return workspace_ && !search() ? workspace_->unfinished.get() : nullptr;
   }
   /// Whether that search has changed the user's number of nodes.
   bool has_search_set_nodes() const {
@@ -82,6 +86,8 @@ class WriteANode : public ModelOf<WriteANode> {
   std::string payload_text(const Message& message) const override;
   std::optional<std::string> why_fault_not_allowed(const Message& message,
                                                    Fault fault) const override;
+  /// What the run shown would become with that fault.
+  workload::Scenario scenario_with(const Message& message, Fault fault) const;
   void inject_fault(const Message& message, Fault fault) override;
 
  protected:

@@ -132,12 +132,29 @@ std::vector<std::string> Search::missing_handlers() const {
   return types;
 }
 
-void Search::step(workload::Program& program) {
-  if (done_) return;
-  if (swarm().done() && current_ + 1 == swarms_.size()) return measure(program);
-  if (swarm().done()) ++current_;
-  swarms_[current_].step(program);
-  if (swarm().done() && swarm().failure()) show(*swarm().failure());
+workload::Trial Search::next() {
+  if (has_outcome_) return {outcome_.setup.observed_scenario(outcome_.seed)};
+  if (swarm().done() && !swarm().failure() && current_ + 1 < swarms_.size()) ++current_;
+  if (auto trial = swarms_[current_].next()) return std::move(*trial);
+  if (const workload::Scenario* failure = swarm().failure()) {
+    show(*failure);
+    return next();
+  }
+  const Challenge challenge = outcome_.setup.challenge;
+  const Setup measured{.challenge = challenge,
+                       .nodes = demands_of(challenge).nodes,
+                       .operations = measured_operations_};
+  return {measured.scenario_for_search(1)};
+}
+
+void Search::learn(const workload::Scenario& scenario, Run run) {
+  if (has_outcome_) {
+    shown_ = std::make_shared<const RecordedRun>(std::move(run), scenario);
+  } else if (swarm().done()) {
+    measure(scenario, run);
+  } else {
+    swarms_[current_].learn(scenario, std::move(run));
+  }
 }
 
 // A schedule takes the place of every setting but the number of nodes.
@@ -146,23 +163,19 @@ void Search::show(const workload::Scenario& scenario) {
   setup.nodes = scenario.settings.nodes;
   setup.schedule = workload::schedule_text(scenario.schedule);
   outcome_.seed = static_cast<std::uint32_t>(scenario.settings.seed);
-  done_ = true;
+  has_outcome_ = true;
 }
 
-void Search::measure(workload::Program& program) {
+void Search::measure(const workload::Scenario& scenario, const Run& run) {
   const Challenge challenge = outcome_.setup.challenge;
   const Demands& asked = demands_of(challenge);
-  const Setup setup{
-      .challenge = challenge, .nodes = asked.nodes, .operations = measured_operations_};
-  const workload::Scenario scenario = setup.scenario_for_search(1);
-  const Run run = workload::run_scenario(program, scenario);
   const bool cut_short = workload::hit_limit(run.verdict);
   if (!run.verdict.passed() && !cut_short) return show(scenario);
   // The figures are complete unless the limit came while messages were still being counted.
   const bool is_measured = !cut_short || 2 * run.ended_at > 3 * run.settings.duration;
   if (!is_measured && std::exchange(measured_operations_, light_load) != light_load) return;
 
-  done_ = true;
+  has_outcome_ = true;
   is_measured_ = true;
   Solved solved{.runs = tried(), .limit = run.verdict.kind};
   const workload::Scenario* last_cut_short = &scenario;
@@ -206,17 +219,17 @@ bool Search::is_inconclusive() const {
 }
 
 void Search::write(Json& json) const {
-  json.member("done", done_);
+  json.member("done", done());
   json.member("runs", tried());
   json.member("tried", tried());
-  json.member("of", done_ ? tried() : planned());
+  json.member("of", done() ? tried() : planned());
   json.member("seeds", seeds_);
   json.member("found", is_shrinking());
   json.member("cutShort", cut_short_);
   json.values("faults", faults_tried(), [](KindOfFault kind) { return fault_ids[kind]; });
   json.member("missingHandlers", missing_handlers());
   json.objects("needed",
-               done_ && !is_measured_ ? needed_faults(outcome_.setup) : std::vector<NeededFault>{},
+               done() && !is_measured_ ? needed_faults(outcome_.setup) : std::vector<NeededFault>{},
                [&](const NeededFault& fault) {
                  json.member("kind", fault_ids[fault.kind]);
                  json.member("count", fault.count);

@@ -7,13 +7,14 @@
 // for whoever grades it. If the settings ask for more faults or nodes than it has, the first stage is
 // a whole search with them. With Setup::seeds, there are only searches with the given settings.
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "stage/text/json.hpp"
 #include "workload/swarm_search.hpp"
-#include "write_a_node/model/challenges.hpp"
+#include "write_a_node/model/recorded_run.hpp"
 
 namespace microsims::write_a_node_sim {
 
@@ -56,9 +57,10 @@ class Search {
 
   Search(const Setup& setup, std::uint32_t seed);
 
-  /// Tries one more run, unless the search is done.
-  void step(workload::Program& program);
-  bool done() const { return done_; }
+  /// The run to make next, until learn() has had it. The last one is the outcome's.
+  workload::Trial next();
+  void learn(const workload::Scenario& scenario, Run run);
+  bool done() const { return shown_ != nullptr; }
 
   /// How many runs it has made, not counting those for shrinking, and how many it expects to make.
   std::uint32_t tried() const;
@@ -73,6 +75,7 @@ class Search {
   /// When it is done: the run to show. It fails unless the program has solved the challenge, and
   /// has a remark if any run had one.
   const Outcome& outcome() const { return outcome_; }
+  const std::shared_ptr<const RecordedRun>& shown() const { return shown_; }
   const std::optional<Solved>& solved() const { return solved_; }
   /// How many runs a limit ended, if it is done and none failed.
   std::uint32_t cut_short() const { return cut_short_; }
@@ -85,7 +88,7 @@ class Search {
  private:
   const workload::SwarmSearch& swarm() const { return swarms_[current_]; }
   void show(const workload::Scenario& scenario);
-  void measure(workload::Program& program);
+  void measure(const workload::Scenario& scenario, const Run& run);
 
   Outcome outcome_;
   std::uint32_t seeds_;
@@ -96,7 +99,8 @@ class Search {
   std::optional<Solved> solved_;
   std::uint32_t cut_short_ = 0;
   bool is_measured_ = false;  // whether it has made all of its runs without a failure
-  bool done_ = false;
+  bool has_outcome_ = false;
+  std::shared_ptr<const RecordedRun> shown_;
 };
 
 /// One kind of fault in a schedule. In a shrunk schedule, the failure needs each of them.

@@ -53,10 +53,6 @@ void write_solved(Json& json, const Solved& solved) {
   });
 }
 
-void write_search(Json& json, const Search& search) {
-  search.write(json);
-}
-
 // The result of a finished search, as the terminal reports it.
 void write_status(Json& json, const WriteANode& model) {
   const Search* search = model.last_search();
@@ -67,9 +63,8 @@ void write_status(Json& json, const WriteANode& model) {
   json.member("inconclusive", search->is_inconclusive());
 }
 
-template <typename Part>
-void write_or_null(Json& json, const char* name, const Part* part,
-                   void (*write)(Json&, const Part&)) {
+template <typename Part, typename Write>
+void write_or_null(Json& json, const char* name, const Part* part, Write write) {
   json.key(name);
   part ? json.object([&] { write(json, *part); }) : json.null();
 }
@@ -85,10 +80,11 @@ void WriteANode::state(Json& json) const {
   example_ == Example::none ? json.null() : json.value(id_of(examples, example_));
   json.member("nodes", setup_.nodes);
   json.member("program", needs_review() ? "link" : source_ids[static_cast<int>(source().kind)]);
-  json.member("running", search() != nullptr);
+  json.member("running", search() || awaited_run());
   json.member("judged", judged());
   write_status(json, *this);
-  write_or_null(json, "search", last_search(), write_search);
+  write_or_null(json, "search", last_search(),
+                [](Json& to, const Search& each) { each.write(to); });
   write_or_null(json, "solved", solved(), write_solved);
   write_or_null(json, "verdict", run, write_verdict);
   write_metrics(json, metrics());

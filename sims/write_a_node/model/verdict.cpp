@@ -40,35 +40,24 @@ std::string advice_on_missing(const Run& run, const Verdict& verdict, Time since
 
 Judgment duplicate_id(const Run& run, const Verdict& verdict) {
   const Operation &first = named(run, verdict, 0), &second = named(run, verdict, 1);
-  const std::string id = value_in_words(verdict.value);
-  const std::string at = time_of(first.ended_at), later = time_of(second.ended_at);
   const bool restarted = !verdict.restarts.empty();
+  Text sentence = restarted ? texts::id_twice_after_restart : texts::id_twice;
+  Text advice = restarted ? texts::advice_restart : texts::advice_same_node;
   if (first.node != second.node) {
-    return {"duplicate-id",
-            fill(texts::id_at_two_nodes, {{"node", first.node + 1},
-                                          {"id", id},
-                                          {"client", first.client},
-                                          {"time", at},
-                                          {"other_node", second.node + 1},
-                                          {"other", second.client},
-                                          {"later", later}}),
-            texts::advice_two_nodes};
+    sentence = texts::id_at_two_nodes;
+    advice = texts::advice_two_nodes;
+  } else if (first.client == second.client) {
+    sentence = restarted ? texts::id_again_after_restart : texts::id_again;
   }
-  const std::string words = first.client == second.client
-                                ? fill(restarted ? texts::id_again_after_restart : texts::id_again,
-                                       {{"node", first.node + 1},
-                                        {"id", id},
-                                        {"client", first.client},
-                                        {"time", at},
-                                        {"later", later}})
-                                : fill(restarted ? texts::id_twice_after_restart : texts::id_twice,
-                                       {{"node", first.node + 1},
-                                        {"id", id},
-                                        {"client", first.client},
-                                        {"time", at},
-                                        {"other", second.client},
-                                        {"later", later}});
-  return {"duplicate-id", words, restarted ? texts::advice_restart : texts::advice_same_node};
+  return {"duplicate-id",
+          fill(sentence, {{"node", first.node + 1},
+                          {"id", value_in_words(verdict.value)},
+                          {"client", first.client},
+                          {"time", time_of(first.ended_at)},
+                          {"other_node", second.node + 1},
+                          {"other", second.client},
+                          {"later", time_of(second.ended_at)}}),
+          advice};
 }
 
 Judgment lost_message(const Run& run, const Verdict& verdict) {
@@ -208,8 +197,8 @@ Judgment stopped(const Run& run, const Verdict& verdict) {
   const NodeId node = verdict.node + 1;
   const std::string value = value_in_words(verdict.value), time = time_of(verdict.at);
   const auto at_line = [&](Text with, Text without) {
-    return verdict.line ? fill(with, {{"node", node}, {"line", verdict.line}})
-                        : fill(without, {{"node", node}});
+    return fill(verdict.line ? with : without,
+                {{"node", node}, {"line", verdict.line}, {"error", clipped(verdict.value, 120)}});
   };
   switch (verdict.kind) {
     case Verdict::too_many_steps:
@@ -248,14 +237,9 @@ Judgment stopped(const Run& run, const Verdict& verdict) {
     case Verdict::no_setup:
       return {"no-setup", fill(texts::no_setup, {{"node", node}, {"type", value}}),
               fill(texts::advice_setup, {{"type", value}})};
-    default: {
-      const std::string error = clipped(verdict.value, 120);
-      return {"error",
-              verdict.line ? fill(texts::error_in_line,
-                                  {{"node", node}, {"line", verdict.line}, {"error", error}})
-                           : fill(texts::error, {{"node", node}, {"error", error}}),
+    default:
+      return {"error", at_line(texts::error_in_line, texts::error),
               verdict.line ? texts::advice_error_in_line : texts::advice_error};
-    }
   }
 }
 

@@ -102,6 +102,7 @@ std::string setup_text(const Setup& setup) {
 }
 
 std::string run_text(const WriteANode& model) {
+  if (model.awaited_run()) return texts::computing;
   if (!model.run_shown()) return task_of(model);
   if (!shows_verdict(model)) return texts::playing;
   std::string words = judgment_of(*model.run_shown()).words;
@@ -126,6 +127,7 @@ class NodeNarrator final : public NarratorOf<WriteANode, Situation> {
   Narration narrate(Situation situation, const WriteANode& model) const override {
     // The scene shows the progress, which would change too fast to read here.
     if (model.search()) return {{.news = texts::searching}};
+    if (model.awaited_run()) return {{.news = texts::computing}};
     if (const Solved* solved = model.solved()) return {solved_status(*solved, model)};
     switch (situation) {
       case Situation::unreviewed:

@@ -74,16 +74,18 @@ void draw_goals(Board& board, const Box& box, const WriteANode& model) {
     draw_note_if_room(board, table, texts::not_a_proof);
 }
 
+void draw_progress(Board& board, const Box& box, std::string_view words, double share,
+                   Color color) {
+  const Box title = board.text(inside(box, Side::above, 2), words, {.width = box.width});
+  draw_meter(board, below(title, 1), 0.85f * box.width, static_cast<float>(share), color, "", "");
+}
+
 void draw_search(Board& board, const Box& box, const Search& search) {
-  const Box title = board.text(
-      inside(box, Side::above, 2),
-      search.is_shrinking()
-          ? texts::shrinking
-          : fill(texts::runs_tried, {{"tried", search.tried()}, {"all", search.planned()}}),
-      {.width = box.width});
-  draw_meter(board, below(title, 1), 0.85f * box.width,
-             static_cast<float>(search.tried()) / static_cast<float>(search.planned()),
-             search.is_shrinking() ? Color::bad : Color::read, "", "");
+  const double share = static_cast<double>(search.tried()) / search.planned();
+  if (search.is_shrinking()) return draw_progress(board, box, texts::shrinking, share, Color::bad);
+  draw_progress(board, box,
+                fill(texts::runs_tried, {{"tried", search.tried()}, {"all", search.planned()}}),
+                share, Color::read);
 }
 
 }  // namespace microsims::write_a_node_sim

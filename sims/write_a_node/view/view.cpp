@@ -214,7 +214,7 @@ void draw_scene(Canvas& canvas, const Box& area, const WriteANode& model) {
   Board board{canvas, model};
   const Run* run = model.run_shown();
   const NodeId count = run ? run->settings.nodes : model.setup().nodes;
-  const bool has_summary = model.search() || model.solved();
+  const bool has_summary = model.search() || model.awaited_run() || model.solved();
   Box room = area;
   const Box caption = cut_top(room, caption_height);
   cut_bottom(room, 6);
@@ -229,6 +229,8 @@ void draw_scene(Canvas& canvas, const Box& area, const WriteANode& model) {
   }
   const Box summary = room.middle(620, 8);
   if (const Search* search = model.search()) return draw_search(board, summary, *search);
+  if (const SlicedRun* awaited = model.awaited_run())
+    return draw_progress(board, summary, texts::computing, awaited->progress(), Color::read);
   if (model.solved()) return draw_goals(board, summary, model);
   const bool has_stamp = layout.is_row && draw_columns(board, layout, model, count);
   if (!layout.is_row) draw_requests(board, compact, layout.cards, model, std::nullopt);

@@ -43,6 +43,8 @@ void draw_requests(cast::Board& board, const Plan& plan, const Box& box, const W
 
 /// The measurements of a program that passed the search, beside the goals.
 void draw_goals(cast::Board& board, const Box& box, const WriteANode& model);
+void draw_progress(cast::Board& board, const Box& box, std::string_view words, double share,
+                   cast::Color color);
 void draw_search(cast::Board& board, const Box& box, const Search& search);
 
 }  // namespace microsims::write_a_node_sim

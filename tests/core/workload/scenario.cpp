@@ -219,4 +219,19 @@ TEST_CASE("An explanation opens at the lost message and leaves out unrelated one
   CHECK(explanation.messages.size() < 15);
 }
 
+TEST_CASE("A player that is stepped makes the same run, and finishes once", "[workload]") {
+  const Scenario scenario = scenario_for({.workload = Workload::broadcast, .lose = true});
+  const auto program = right_program(Workload::broadcast);
+  const Run whole = run_scenario(*program, scenario);
+  ScenarioPlayer player(*program, scenario);
+  while (!player.done() && player.now() < seconds(1)) player.step();
+  CHECK_FALSE(player.done());
+  const Run run = player.finish();
+  CHECK(run.figures.calls == whole.figures.calls);
+  CHECK(run.verdict.at == whole.verdict.at);
+  CHECK(player.done());
+  CHECK(player.now() == whole.ended_at);
+  CHECK_THROWS_AS(player.finish(), std::invalid_argument);
+}
+
 }  // namespace workload_test

@@ -26,6 +26,14 @@ void search(Session& session) {
   REQUIRE_FALSE(session.advance(0));
 }
 
+constexpr std::string_view long_run = "?challenge=raft&nodes=25&operations=100&program=solution";
+
+int count_slices(Session& session) {
+  int slices = 0;
+  for (; session.run().working(); ++slices) session.editor()->work(session);
+  return slices;
+}
+
 double watch(Session& session) {
   double wall = 0;
   for (; session.running() && wall < 60; wall += 0.02) session.tick(0.02);
@@ -177,7 +185,12 @@ TEST_CASE("A search fails a program that uses a service, and Run repeats that", 
     const Setup setup{.challenge = challenge};
     CHECK(workload::run_scenario(program, setup.scenario(1)).verdict.passed());
     Search found(setup, 1);
-    while (!found.done()) found.step(program);
+    while (!found.done()) {
+      const workload::Trial trial = found.next();
+      workload::ScenarioPlayer player(program, trial.scenario, trial.nemesis.get());
+      Run run = player.finish();
+      found.learn(player.scenario(), std::move(run));
+    }
     CHECK(found.solved().has_value() == (kind == Verdict::ok));
     const auto& [shown, seed] = found.outcome();
     CHECK(workload::run_scenario(program, shown.scenario(seed)).verdict.kind == kind);
@@ -204,6 +217,88 @@ TEST_CASE("A search works in slices, also while paused, and any command ends it"
   std::vector<std::string> warnings;
   CHECK_FALSE(play::open(session->sim(), "?do=find@0", &warnings)->run().working());
   CHECK(warnings.size() == 1);
+}
+
+TEST_CASE("A slice of a run has a bounded number of calls, and slicing changes nothing",
+          "[write-a-node]") {
+  struct Counted : workload::Program {
+    explicit Counted(std::uint64_t& counter) : calls(counter) {}
+    workload::Effects handle(const workload::Call& call) override {
+      ++calls;
+      return program->handle(call);
+    }
+
+    std::uint64_t& calls;
+    std::unique_ptr<workload::Program> program =
+        load_program({Challenge::raft}, {Source::Kind::solution});
+  };
+  const Setup setup{.challenge = Challenge::raft, .nodes = 25, .operations = 100, .cut = true};
+  std::uint64_t calls = 0;
+  SlicedRun sliced(std::make_unique<Counted>(calls), {setup.scenario(1)});
+  int slices = 0;
+  for (bool is_over = false; !is_over; ++slices) {
+    calls = 0;
+    const double before = sliced.progress();
+    is_over = sliced.advance();
+    CHECK(calls <= SlicedRun::slice_cost + setup.nodes);  // one event may call every node
+    CHECK(sliced.progress() >= before);
+  }
+  CHECK(slices > 3);
+  Counted whole(calls);
+  const Run expected = workload::run_scenario(whole, setup.scenario(1));
+  const Run run = sliced.finish();
+  CHECK(run.verdict.kind == expected.verdict.kind);
+  CHECK(run.ended_at == expected.ended_at);
+  CHECK(std::ranges::equal(run.messages, expected.messages, [](const auto& a, const auto& b) {
+    return a.sent_at == b.sent_at && a.to == b.to && a.body == b.body;
+  }));
+}
+
+TEST_CASE("Run and a fault wait for a long run, and a link repeats both", "[write-a-node]") {
+  const auto session = open_node(long_run);
+  const auto model = [&]() -> const WriteANode& { return play::model_of<WriteANode>(*session); };
+  play::press(*session, "run");
+  CHECK_FALSE(model().run_shown());
+  CHECK(play::state(model()).find("\"running\":true") != std::string::npos);
+  CHECK(Presenter{*session}.status_line().news == texts::computing.view());
+  CHECK(count_slices(*session) > 3);
+  REQUIRE(model().run_shown());
+  CHECK(session->timeline().now() == 0ms);
+
+  play::set(*session, "drop", phrase({"m", first_between_nodes(*session).number}));
+  CHECK(model().run_shown()->settings.disturbances.empty());
+  CHECK(count_slices(*session) > 3);
+  CHECK(model().run_shown()->settings.disturbances.size() == 1);
+  CHECK(session->timeline().commands().size() == 2);
+
+  std::string query;
+  REQUIRE_FALSE(moment_query(*session, query));
+  CHECK(play::state(open_node(query)->model()) == play::state(model()));
+}
+
+TEST_CASE("Any command ends the wait for a long run", "[write-a-node]") {
+  const auto session = open_node(long_run);
+  play::press(*session, "run");
+  REQUIRE(session->run().working());
+  play::set(*session, "nodes", "4");
+  CHECK_FALSE(session->run().working());
+  CHECK_FALSE(play::model_of<WriteANode>(*session).run_shown());
+}
+
+TEST_CASE("A search's long run takes several slices, and starts over if another run intervenes",
+          "[write-a-node]") {
+  const auto slices_of_first_run = [](bool is_interrupted) {
+    const auto session = open_node(long_run);
+    play::press(*session, "find");
+    int slices = 0;
+    for (; play::model_of<WriteANode>(*session).search()->tried() == 0; ++slices) {
+      if (is_interrupted && slices == 2) (void)open_node("?do=run@0");
+      session->editor()->work(*session);
+    }
+    return slices;
+  };
+  CHECK(slices_of_first_run(false) > 3);
+  CHECK(slices_of_first_run(true) == slices_of_first_run(false) + 2);
 }
 
 TEST_CASE("Reset and the next challenge undo what a search has set", "[write-a-node]") {

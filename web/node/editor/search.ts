@@ -1,4 +1,5 @@
-// Drives the search for a failing run in short time slices, so the page stays responsive, and shows its progress.
+// Drives the search for a failing run, or the computing of a long run, in short time slices, so the page stays
+// responsive, and shows its progress.
 
 import { element, requireElement, setHidden } from '../../common/element';
 import type { Engine } from '../../module/engine';
@@ -11,9 +12,11 @@ const RUNS_PER_SECOND = 100;
 
 export class Search {
   /** For screen readers only. The scene draws the visible progress bar. */
-  private readonly progress = element('progress', { className: 'unseen', ariaLabel: say('searching') });
+  private readonly progress = element('progress', { className: 'unseen' });
   private readonly bar: HTMLElement;
   private isRunning = false;
+  /** The id of the button that started the work. */
+  private starter = 'find';
 
   /** `onProgress` updates the rest of the page. */
   constructor(
@@ -25,14 +28,17 @@ export class Search {
     requireElement('.scene').append(this.bar);
   }
 
-  /** Shows the progress (`tried` runs out of `of`) and keeps the search going. null means that no search is running. */
-  show(search: { tried: number; of: number } | null): void {
-    // The Stop button is about to disappear, so move the focus to the button that started the search.
-    if (!search && this.bar.contains(document.activeElement))
-      document.querySelector<HTMLElement>('[data-id=find] button')?.focus({ preventScroll: true });
-    setHidden(this.bar, !search);
-    if (!search) return;
-    Object.assign(this.progress, { max: search.of, value: search.tried });
+  /** Shows the progress, and keeps the work going. A search has made `tried` runs out of `of`. */
+  show(isWorking: boolean, search: { tried: number; of: number } | null): void {
+    // The Stop button is about to disappear, so move the focus.
+    if (!isWorking && this.bar.contains(document.activeElement))
+      document.querySelector<HTMLElement>(`[data-id=${this.starter}] button`)?.focus({ preventScroll: true });
+    setHidden(this.bar, !isWorking);
+    if (!isWorking) return;
+    this.starter = search ? 'find' : 'run';
+    this.progress.ariaLabel = say(search ? 'searching' : 'computing');
+    if (search) Object.assign(this.progress, { max: search.of, value: search.tried });
+    else this.progress.removeAttribute('value');
     if (!this.isRunning) setTimeout(() => this.runSlice());
     this.isRunning = true;
   }
@@ -40,8 +46,16 @@ export class Search {
   /** See ProgramEditor.advanceSearch(). */
   advance(seconds: number): boolean {
     if (!Number.isFinite(seconds) || seconds < 0) return false; // the engine reports the error
-    let runs = seconds * RUNS_PER_SECOND;
-    while (this.engine.findMore()) if (--runs <= 0) return true;
+    const search = () =>
+      (JSON.parse(this.engine.state()) as { search: { tried: number; found: boolean } | null }).search;
+    let tried = search()?.tried;
+    if (tried === undefined) return false;
+    for (let runs = seconds * RUNS_PER_SECOND; this.engine.findMore(); ) {
+      // A run may take several slices. Those for shrinking aren't in `tried`, so each of their slices counts.
+      const now = search()!;
+      if ((now.found || now.tried > tried) && --runs <= 0) return true;
+      tried = now.tried;
+    }
     return false;
   }
 

@@ -84,9 +84,8 @@ function changesOf(name: string, old: unknown, value: unknown): Change[] {
   })).filter((change) => change.old !== change.value);
 }
 
-/** Adds to each state event what changed, and drops those that changed nothing. */
-export function withStateChanges(events: TraceEvent[]): TraceEvent[] {
-  const latest = new Map<number | undefined, Map<string, unknown>>();
+/** Adds to each state event what changed, and drops those that changed nothing. `latest` has each node's fields so far. */
+export function withStateChanges(events: TraceEvent[], latest: Map<unknown, Map<string, unknown>>): TraceEvent[] {
   return events.flatMap((event) => {
     if (event.kind !== 'state') return [event];
     const state = parse(event.text);

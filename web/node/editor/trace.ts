@@ -39,6 +39,20 @@ interface Row {
   folded?: TraceEvent[];
 }
 
+/** A long run's trace takes over a second to prepare and lay out, so that is done in batches. */
+const BATCH = { events: 400, rows: 200 };
+
+/** Does the first batch now, and each other in a task of its own. Returns a function that cancels the rest. */
+function inBatches<Item>(items: Item[], size: number, work: (batch: Item[], isLast: boolean) => void): () => void {
+  let timer: ReturnType<typeof setTimeout>;
+  const next = () => {
+    work(items.splice(0, size), !items.length);
+    if (items.length) timer = setTimeout(next);
+  };
+  next();
+  return () => clearTimeout(timer);
+}
+
 /** The name of the filter that hides this event. Faults, clients and the verdict are always shown. */
 const filterOf = ({ kind, type }: TraceEvent): string | undefined =>
   kind === 'message' ? type : kind === 'state' ? say('filterState') : kind === 'output' ? say('tab.output') : undefined;
@@ -52,6 +66,8 @@ export class TraceView {
   private rows: Row[] = [];
   private current: Row | undefined;
   private nowMs = 0;
+  private cancelEvents = () => {};
+  private cancelRows = () => {};
   private readonly hiddenFilters = new Set<string>();
   private readonly unfolded = new WeakSet<TraceEvent>();
 
@@ -76,10 +92,19 @@ export class TraceView {
   }
 
   show(trace: Trace | null, isOutputOnly: boolean): void {
+    const wanted = trace?.events.filter(({ kind }) => !isOutputOnly || kind === 'output') ?? [];
+    const events: TraceEvent[] = [];
+    const latestFields = new Map();
+    this.cancelEvents();
+    this.cancelEvents = inBatches(wanted, BATCH.events, (batch, isLast) => {
+      events.push(...withStateChanges(batch, latestFields));
+      if (isLast) this.render(trace, events, isOutputOnly);
+    });
+  }
+
+  private render(trace: Trace | null, events: TraceEvent[], isOutputOnly: boolean): void {
     const hadFocus = this.element.contains(document.activeElement);
-    Object.assign(this, { trace, isOutputOnly });
-    const events = withStateChanges(trace?.events ?? []);
-    this.events = isOutputOnly ? events.filter(({ kind }) => kind === 'output') : events;
+    Object.assign(this, { trace, events, isOutputOnly });
     this.list.ariaLabel = say(isOutputOnly ? 'tab.output' : 'events');
     const lanes = trace && trace.nodes <= MAX_LANES && !isOutputOnly ? trace.nodes : 0;
     this.element.style.setProperty('--lanes', `${lanes}`);
@@ -156,17 +181,27 @@ export class TraceView {
       if (last && isFolded(event) && isFolded(last[0]!)) last.push(event);
       else groups.push([event]);
     }
-    this.rows = groups.map((group, i) => {
+    this.cancelRows();
+    this.rows = [];
+    this.list.replaceChildren();
+    this.cancelRows = inBatches(groups, BATCH.rows, (batch) => this.addRows(batch));
+  }
+
+  private addRows(groups: TraceEvent[][]): void {
+    const hasReachedNow = this.rows.some(({ atMs }) => atMs > this.nowMs);
+    for (const group of groups) {
       const first = group[0]!;
       const row =
         group.length > 1
           ? { element: foldedRow(group.length), folded: group }
           : { element: rowOf(first, this.trace!.originMs) };
-      Object.assign(row.element, { id: `event-${i}`, role: 'option', ariaSelected: 'false' });
-      return { ...row, atMs: first.atMs, type: first.node === undefined ? undefined : first.type };
-    });
-    this.list.replaceChildren(...this.rows.map((row) => row.element));
-    this.markLatest();
+      Object.assign(row.element, { id: `event-${this.rows.length}`, role: 'option', ariaSelected: 'false' });
+      this.rows.push({ ...row, atMs: first.atMs, type: first.node === undefined ? undefined : first.type });
+      this.list.append(row.element);
+    }
+    if (!hasReachedNow) this.markLatest();
+    // Reading the height lays these rows out now. Otherwise one frame would get several batches.
+    void this.list.scrollHeight;
   }
 
   private markLatest(): void {
@@ -181,7 +216,7 @@ export class TraceView {
       for (const event of row.folded) this.unfolded.add(event);
       this.renderRows();
     }
-    this.mark(this.rows[index]);
+    this.mark(this.rows[index] ?? this.current);
     if (row.type) this.actions.showHandler(row.type);
     this.actions.seek((this.trace!.originMs + row.atMs) / 1000);
   }

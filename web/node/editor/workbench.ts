@@ -56,6 +56,7 @@ const exerciseOf = ({ challenge, hunt }: State) =>
 export async function loadWorkbench(engine: Engine): Promise<Workbench> {
   const translate = createTranslator('', english);
   await Promise.all([install(engine, loadInterpreterFile, translate), loadTable('editor')]);
+  await new Promise((resolve) => setTimeout(resolve)); // Building the interpreter was enough for one task.
   return new Workbench(engine);
 }
 
@@ -168,7 +169,7 @@ export class Workbench implements ProgramEditor {
     const state = this.state();
     const { verdict, running, search, solved, log } = state;
     this.syncExercise(state);
-    this.search.show(running ? search : null);
+    this.search.show(running, search);
     requireElement('.page').dataset.challenge = state.challenge;
     const canGoOn = solved && this.nextExercise() && document.querySelector('[data-id=challenge]:not([hidden])');
     setHidden(this.nextChallenge, !canGoOn);
@@ -182,7 +183,7 @@ export class Workbench implements ProgramEditor {
 
     const hasFailed = verdict?.ok === false && !state.example;
     const hasJustFailed = hasFailed && this.isAwaitingFailure;
-    this.isAwaitingFailure = running || state.program === 'link';
+    this.isAwaitingFailure = (running && (!!search || this.isAwaitingFailure)) || state.program === 'link';
     this.tabs.mark('trace', hasFailed);
     this.tabs.mark('output', log.length > 0);
     // An error in the program is best seen at its line, and any other failure in the trace.

@@ -7,14 +7,11 @@ import { MAX_LINES } from './output';
 import type { QuickJs } from './quickjs';
 
 export class Dispatcher {
-  private built: Interpreter | undefined;
+  private readonly interpreter: Interpreter;
   private states: NodeStates | undefined;
 
-  constructor(private readonly js: QuickJs) {}
-
-  /** Building it takes a moment, so that waits for the first run. */
-  private get interpreter(): Interpreter {
-    return (this.built ??= new Interpreter(this.js));
+  constructor(private readonly js: QuickJs) {
+    this.interpreter = new Interpreter(js);
   }
 
   /** Runs one call from the core and returns its effects. `program` is passed only with the call `begin`. */
