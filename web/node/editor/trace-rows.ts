@@ -85,7 +85,10 @@ function changesOf(name: string, old: unknown, value: unknown): Change[] {
 }
 
 /** Adds to each state event what changed, and drops those that changed nothing. `latest` has each node's fields so far. */
-export function withStateChanges(events: TraceEvent[], latest: Map<unknown, Map<string, unknown>>): TraceEvent[] {
+export function withStateChanges(
+  events: TraceEvent[],
+  latest = new Map<unknown, Map<string, unknown>>(),
+): TraceEvent[] {
   return events.flatMap((event) => {
     if (event.kind !== 'state') return [event];
     const state = parse(event.text);
