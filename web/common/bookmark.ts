@@ -2,7 +2,7 @@
 
 import { readFromTab, removeFromTab, tabKeys, writeToTab } from './browser-storage';
 import type { TabKey } from './stored';
-import { isReopened } from './url';
+import { isReopened, navigationOf } from './url';
 
 interface Bookmark {
   /** When it was saved, in milliseconds since the epoch, so that it can be compared with a later page's load time. */
@@ -25,9 +25,6 @@ export function loadBookmark(sim: string, isScored = true): unknown {
   const bookmark = readFromTab(storageKey(sim)) as Bookmark | undefined;
   return bookmark && continuesVisit(bookmark, isScored) ? bookmark.what : undefined;
 }
-
-const navigationOf = ({ performance }: Window) =>
-  performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined;
 
 /** Whether this page or its host was reloaded or reached with Back, or this page has reopened itself. */
 function continuesVisit({ when }: Bookmark, isScored: boolean): boolean {

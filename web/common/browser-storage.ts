@@ -1,20 +1,13 @@
 // All access to localStorage and sessionStorage. A browser may block either, and neither takes anything from a page
 // that was open when the learner's work was erased.
 
+import { attempt } from './attempt.mjs';
 import { ERASED_KEY, type LocalKey, TAB, type TabKey } from './stored';
 
 declare global {
   /** The latest erasure when this page opened. It is global because separately bundled scripts share it. */
   var microsimErasure: string | undefined;
   var microsimMissedErasure: boolean | undefined;
-}
-
-function attempt<Result>(use: () => Result): Result | undefined {
-  try {
-    return use();
-  } catch {
-    return undefined; // storage is blocked or full
-  }
 }
 
 export const readLocal = (key: string): string | undefined => attempt(() => localStorage.getItem(key)) ?? undefined;

@@ -14,6 +14,9 @@ export function element<Name extends keyof HTMLElementTagNameMap>(
 export const closeButton = (ariaLabel: string, onclick: () => void): HTMLButtonElement =>
   element('button', { type: 'button', className: 'round', ariaLabel, onclick }, '×');
 
+export const newTabLink = (href: string, label: string): HTMLAnchorElement =>
+  element('a', { href, target: '_blank', rel: 'noopener' }, label);
+
 const lastContent = new WeakMap<Element, string>();
 
 /**

@@ -1,5 +1,6 @@
 // Remembers what the learner hands in: their name, their written answers and how they solved each puzzle.
 
+import { attempt } from './attempt.mjs';
 import { keysStartingWith, read, save } from './storage';
 
 const PREFIX = 'microsims-result-';
@@ -46,12 +47,8 @@ export const saveHomework = (page: string, assignment: Assignment): void =>
   save(`${PREFIX}homework-${page}`, JSON.stringify(assignment));
 
 function readAssignment(page: string): Assignment {
-  const unknown = { title: page, questions: [], puzzles: [] };
-  try {
-    return { ...unknown, ...JSON.parse(read(`${PREFIX}homework-${page}`)) };
-  } catch {
-    return unknown; // its answers still count
-  }
+  // If the record is damaged, the page's answers still count.
+  return { title: page, questions: [], puzzles: [], ...attempt(() => JSON.parse(read(`${PREFIX}homework-${page}`))) };
 }
 
 /** The pages with at least one answer. An answer whose question has since been removed comes last. */

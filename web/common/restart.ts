@@ -3,7 +3,7 @@
 import { catchUpWithErasure, predatesErasure, stopStoring } from './browser-storage';
 import { embedded } from './host-page';
 import { PARAMETERS } from './stored';
-import { hostQuery, isReopened, repairedQuery } from './url';
+import { hostQuery, isReopened, navigationOf, repairedQuery } from './url';
 
 /** A frame keeps what its host asked for, such as a run to start from. A change of language replaces that URL. */
 function queryWithoutWork(): string {
@@ -29,6 +29,5 @@ export function restartOnErasure(): void {
   check();
   for (const type of ['storage', 'pageshow']) addEventListener(type, check);
   // A tab that was closed or on another site comes back with its old URL.
-  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  if (catchUpWithErasure() && visit?.type !== 'navigate') restartPage();
+  if (catchUpWithErasure() && navigationOf(window)?.type !== 'navigate') restartPage();
 }

@@ -10,7 +10,7 @@ export const PROGRESS = [
   'microsims-finished',
   'microsims-solved',
   'microsims-result-replay-', // replays.ts
-  'microsims-chapter', // site/progress.ts
+  'microsims-chapter', // site/chapter.ts
 ] as const;
 
 /** What the learner wrote, in localStorage. Only erasing removes it. */

@@ -69,14 +69,16 @@ function plainCommands(raw: string): string {
   return commands.replace(/(?<=[=@])\d+,\d+(?=[@,]|$)/g, withDecimalPoint);
 }
 
+export const navigationOf = ({ performance }: Window) =>
+  performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined;
+
 /**
  * This page's parameters. Some servers redirect "main.html?w=2" to "main" and drop the query. In a same-origin iframe,
  * the query can be recovered from the `src` attribute.
  */
 export function pageQuery(): string {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const src = (frameElement as HTMLIFrameElement | null)?.src;
-  const lostQuery = src && navigation?.redirectCount && !/[?#]/.test(location.href) && new URL(src).search;
+  const lostQuery = src && navigationOf(window)?.redirectCount && !/[?#]/.test(location.href) && new URL(src).search;
   if (lostQuery) history.replaceState(history.state, '', lostQuery);
   return repairedQuery(location);
 }

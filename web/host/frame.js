@@ -21,6 +21,11 @@
 
   const host = parent;
 
+  // The host page outlives this one, for example if a link opens another run in the frame.
+  const lifetime = new AbortController();
+  const { signal } = lifetime;
+  addEventListener('pagehide', ({ persisted }) => persisted || lifetime.abort());
+
   /** The heading right above the sim, or above the folded specification that precedes it. */
   const findHeading = () => {
     const sim = /** @type {ShadowRoot} */ (frame.getRootNode()).host ?? frame;
@@ -52,12 +57,8 @@
     // A browser may not run the observers of a frame that is out of sight, so this one is the host's.
     const observer = new /** @type {typeof window} */ (host).ResizeObserver(aim);
     observer.observe(frame);
-    host.addEventListener('resize', aim);
-    addEventListener('pagehide', ({ persisted }) => {
-      if (persisted) return;
-      observer.disconnect();
-      host.removeEventListener('resize', aim);
-    });
+    host.addEventListener('resize', aim, { signal });
+    signal.addEventListener('abort', () => observer.disconnect());
   }
 
   if (frame.hasAttribute('data-height') || frame.style.height) return;
@@ -89,16 +90,9 @@
     sendWindowHeight();
   };
 
-  host.addEventListener('message', onMessage);
-  host.addEventListener('resize', sendWindowHeight);
-
-  // The host page outlives this one, for example if a link opens another run in the frame.
-  addEventListener('pagehide', ({ persisted }) => {
-    if (persisted) return;
-    host.removeEventListener('message', onMessage);
-    host.removeEventListener('resize', sendWindowHeight);
-    if (!hasEmbedScript()) frame.style.removeProperty('height');
-  });
+  host.addEventListener('message', onMessage, { signal });
+  host.addEventListener('resize', sendWindowHeight, { signal });
+  signal.addEventListener('abort', () => hasEmbedScript() || frame.style.removeProperty('height'));
 
   // The sim may have sent its height before this script loaded.
   const id = document.querySelector('meta[name=microsim]')?.getAttribute('content');

@@ -7,6 +7,7 @@
 // loads.
 
 import { DATA_SIMS_ADVICE, diagnoseMissingSim } from './diagnose';
+import { attempt } from '../common/attempt.mjs';
 import { element, setHidden } from '../common/element';
 import { countEarlierTwins, TWIN_NAME } from '../common/twins';
 import { lacksEndTag } from './end-tag';
@@ -250,12 +251,8 @@ export class SimElement extends (globalThis.HTMLElement ?? Object) implements Mi
   #load(): void {
     const { name, ...settings } = Object.fromEntries(this.#wantedSettings());
     if (!name) return this.#showError('This sim lacks its name.');
-    let url: URL;
-    try {
-      url = new URL(`${name}/main.html`, simsFolderUrl(this));
-    } catch {
-      return this.#showError(DATA_SIMS_ADVICE); // the host page has no usable base URL
-    }
+    const url = attempt(() => new URL(`${name}/main.html`, simsFolderUrl(this)));
+    if (!url) return this.#showError(DATA_SIMS_ADVICE); // the host page has no usable base URL
     const frame = this.#frame;
     frame.title = this.title || name.replace(/-/g, ' ');
     const twins = countEarlierTwins(this, name);

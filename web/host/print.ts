@@ -1,5 +1,6 @@
 // Makes each sim print as a complete image with the right aspect ratio.
 
+import { attempt } from '../common/attempt.mjs';
 import { element } from '../common/element';
 import type { PrintRequest } from '../common/print-request';
 import { frameUrl, frameOf, connectedFrames, imageUrl, settingsFromUrl, sims } from './frames';
@@ -43,11 +44,8 @@ function renderWithLoadedSim(url: string, show: PrintRequest['show']): void {
   const detail: PrintRequest = { address: url, show };
   for (const frame of sims().map(frameOf)) {
     if (detail.isAnswered || !connectedFrames.has(frame)) continue;
-    try {
-      frame.contentWindow!.dispatchEvent(new CustomEvent('microsim-paper', { detail }));
-    } catch {
-      // The iframe is cross-origin, so try the next one.
-    }
+    // If the iframe is cross-origin, try the next one.
+    attempt(() => frame.contentWindow!.dispatchEvent(new CustomEvent('microsim-paper', { detail })));
   }
 }
 

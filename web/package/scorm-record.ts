@@ -1,5 +1,7 @@
 // Writes to cmi, a learning platform's record of an attempt, and keeps track of what the platform really has.
 
+import { attempt } from '../common/attempt.mjs';
+
 /** The SCORM 1.2 `API` object. Every method returns a string. */
 export interface ScormApi {
   LMSInitialize(nothing: ''): string;
@@ -67,11 +69,8 @@ export class AttemptRecord {
   }
 
   private commit(): boolean {
-    try {
-      return String(this.platform.LMSCommit('')) === 'true';
-    } catch {
-      return false; // a platform's synchronous request throws when the browser is offline
-    }
+    // A platform's synchronous request throws when the browser is offline.
+    return String(attempt(() => this.platform.LMSCommit(''))) === 'true';
   }
 }
 

@@ -3,6 +3,7 @@
 // takes no more scores once a completed lesson has been closed, so the lesson stays incomplete until every step is done
 // and either no point is left to earn or the learner chooses to finish.
 
+import { attempt } from '../common/attempt.mjs';
 import { requireElement, setHidden } from '../common/element';
 import { ERASED_KEY } from '../common/stored';
 import type { FrameMessage, MicroSim } from '../microsim';
@@ -41,12 +42,9 @@ const startTime = Date.now();
 function findPlatform(): ScormApi | undefined {
   for (const first of [window.parent, window.opener as Window | null]) {
     for (let candidate = first; candidate; candidate = candidate.parent === candidate ? null : candidate.parent) {
-      try {
-        const { API } = candidate as Window & { API?: ScormApi };
-        if (API) return API;
-      } catch {
-        // This window is cross-origin, but one further up may still have the API.
-      }
+      // This window may be cross-origin, while one further up has the API.
+      const api = attempt(() => (candidate as Window & { API?: ScormApi }).API);
+      if (api) return api;
     }
   }
   return undefined;
@@ -181,7 +179,6 @@ function readStanding(sim: MicroSim): [string[], Report] {
 
 /** Formats a duration for SCORM, as in 0001:02:03. */
 function formatDuration(ms: number): string {
-  const seconds = Math.floor(ms / 1000);
-  const twoDigits = (number: number) => String(number % 60).padStart(2, '0');
-  return `${String(Math.floor(seconds / 3600)).padStart(4, '0')}:${twoDigits(Math.floor(seconds / 60))}:${twoDigits(seconds)}`;
+  const hours = String(Math.floor(ms / 3_600_000)).padStart(4, '0');
+  return hours + new Date(ms).toISOString().slice(13, 19);
 }

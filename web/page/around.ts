@@ -7,7 +7,7 @@ import type { Control } from '../microsim';
 import { STORY_ACTION, STORY_TASK, takeEarlyCommands, VIEW } from './boot/early';
 import { embedded } from '../common/host-page';
 import type { Engine, Page, QuestionState, View } from '../module/engine';
-import { Help } from './help/help';
+import { createHelp } from './help/help';
 import { NextDecision } from './input/next-decision';
 import { ignoreStrayRepeats } from './input/repeats';
 import type { Parameters } from './api/parameters';
@@ -111,8 +111,8 @@ export class PageUi {
     });
     this.layout = new ControlLayout(engine, screen, this.actions, popups);
     this.reader = new ScreenReaderView(summary, engine, (text) => this.layout.timeline.announces(text));
-    const help = new Help({ title: document.title, about: summary, sim, engine, parameters });
-    requireElement('main').append(help.dialog);
+    const help = createHelp({ title: document.title, about: summary, sim, engine, parameters });
+    requireElement('main').append(help);
     if (embedded) {
       trackVisiblePart();
       trackSidewaysPhone();

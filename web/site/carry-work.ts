@@ -1,6 +1,8 @@
 // Carries work that the browser won't store from one of our pages to the next, such as to the worksheet and back. The
 // window's name is the only thing that outlasts a page when all storage is blocked.
 
+import { attempt } from '../common/attempt.mjs';
+
 const PREFIX = 'microsims-unsaved:';
 
 /** Call this before reading any work. */
@@ -37,10 +39,6 @@ function unpack(): void {
   window.name = packed.name;
 }
 
-function readPacked(): { name: string; work: Record<string, string> } | undefined {
-  try {
-    return window.name.startsWith(PREFIX) ? JSON.parse(window.name.slice(PREFIX.length)) : undefined;
-  } catch {
-    return undefined; // another page chose this name
-  }
-}
+/** Another page may have chosen the name. */
+const readPacked = (): { name: string; work: Record<string, string> } | undefined =>
+  window.name.startsWith(PREFIX) ? attempt(() => JSON.parse(window.name.slice(PREFIX.length))) : undefined;

@@ -1,10 +1,13 @@
 // The chapter page's script. It shows reading progress and solved puzzles, and restores the reader's last position.
 
+import { attempt } from '../common/attempt.mjs';
+import { readLocal, writeLocal } from '../common/browser-storage';
 import { requireElement, setHidden } from '../common/element';
 import { solvedPuzzles, watchProgress } from '../common/played';
 import { restartOnErasure } from '../common/restart';
-import { saveProgress, loadProgress } from './progress';
 
+/** Its `place` is a heading's id, and how many pixels past it the reader has scrolled. */
+const STORAGE_KEY = 'microsims-chapter';
 const RESUME_NOTICE_MS = 5000;
 
 const headings = [...document.querySelectorAll('main :is(h1, h2)')];
@@ -29,13 +32,13 @@ function showProgress(): void {
 
 function savePosition(): void {
   const i = sectionAt(0);
-  saveProgress({ place: [headings[i]!.id, -topOf(headings[i]!)] });
+  writeLocal(STORAGE_KEY, JSON.stringify({ place: [headings[i]!.id, -topOf(headings[i]!)] }));
 }
 
 /** Restores the saved position, unless the URL has a fragment or the browser restores it (after Back or a reload). */
 function resumeReading(): void {
   const [navigationEntry] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const { place } = loadProgress();
+  const place: [string, number] | undefined = attempt(() => JSON.parse(readLocal(STORAGE_KEY)!).place);
   const i = headings.findIndex(({ id }) => id === place?.[0]);
   if (location.hash || navigationEntry?.type !== 'navigate' || i < 1) return;
   // Don't overshoot the section, which is shorter if the window is wider than last time.

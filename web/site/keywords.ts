@@ -30,19 +30,14 @@ export const isChinese = (word: string): boolean => /\p{sc=Han}/u.test(word);
 const pairsOf = (word: string): string[] =>
   word.length < 2 ? [word] : Array.from({ length: word.length - 1 }, (_, i) => word.slice(i, i + 2));
 
-export class Keywords {
-  /** English is included because readers of every language type English terms. */
-  readonly filler: Set<string>;
-  private readonly chineseFiller = new RegExp(FILLER.zh!.replaceAll(' ', '|'));
+/** English is included because readers of every language type English terms. */
+export const fillerOf = (language: string): Set<string> =>
+  new Set(`${FILLER.en} ${FILLER[language] ?? ''}`.match(/\S+/g));
 
-  constructor(language: string) {
-    this.filler = new Set(`${FILLER.en} ${FILLER[language] ?? ''}`.match(/\S+/g));
-  }
+const CHINESE_FILLER = new RegExp(FILLER.zh!.replaceAll(' ', '|'));
 
-  of(text: string): string[] {
-    return wordsOf(text).flatMap((word) => {
-      if (isChinese(word)) return word.split(this.chineseFiller).filter(Boolean).flatMap(pairsOf);
-      return this.filler.has(word) ? [] : [word];
-    });
-  }
-}
+export const keywordsOf = (text: string, filler: Set<string>): string[] =>
+  wordsOf(text).flatMap((word) => {
+    if (isChinese(word)) return word.split(CHINESE_FILLER).filter(Boolean).flatMap(pairsOf);
+    return filler.has(word) ? [] : [word];
+  });

@@ -2,7 +2,7 @@
 
 // MiniSearch finds keywords by prefix and by edit distance, and weighs them by how rare they are (BM25).
 import MiniSearch from 'minisearch';
-import { isChinese, Keywords, wordsOf } from './keywords';
+import { fillerOf, isChinese, keywordsOf, wordsOf } from './keywords';
 
 export interface Searchable {
   /** The title, followed by any aliases. */
@@ -37,7 +37,7 @@ const EXACT_SCORE = 1e6;
 const CUTOFF = 0.1;
 
 export class Matcher<Entry extends Searchable> {
-  private readonly keywords: Keywords;
+  private readonly filler: Set<string>;
   private readonly phrases: Phrase<Entry>[];
   private readonly index = new MiniSearch({ fields: ['keywords'], tokenize: (text) => text.split(' ') });
   /** The keywords of all names. Slips are corrected to these. */
@@ -47,11 +47,11 @@ export class Matcher<Entry extends Searchable> {
     private readonly entries: Entry[],
     language: string,
   ) {
-    this.keywords = new Keywords(language);
+    this.filler = fillerOf(language);
     const phrase = (entry: Entry, kind: Phrase<Entry>['kind'], text: string) => ({
       entry,
       kind,
-      keywords: this.keywords.of(text),
+      keywords: keywordsOf(text, this.filler),
       squeezed: wordsOf(text).join(''),
     });
     this.phrases = entries.flatMap((entry) => [
@@ -66,7 +66,7 @@ export class Matcher<Entry extends Searchable> {
 
   /** Returns the matches, best first. They are a guess if every word of the query had to be corrected. */
   search(query: string): { matches: Match<Entry>[]; isGuess: boolean } {
-    const meaningful = this.keywords.of(query);
+    const meaningful = keywordsOf(query, this.filler);
     // "in" is filler, unless it is all there is. Then it may be the start of "index".
     const typed = meaningful.length ? meaningful : wordsOf(query);
     const readings = typed.map((word) => (this.isKnown(word) ? [word] : (this.respace(word) ?? [])));
@@ -121,7 +121,7 @@ export class Matcher<Entry extends Searchable> {
     for (let end = 1; end <= word.length; ++end) {
       for (let start = 0; start < end && !splits[end]; ++start) {
         const [before, piece] = [splits[start], word.slice(start, end)];
-        if (before && this.keywords.filler.has(piece)) splits[end] = before;
+        if (before && this.filler.has(piece)) splits[end] = before;
         else if (before && piece.length > 2 && this.vocabulary.has(piece)) splits[end] = [...before, piece];
       }
     }

@@ -1,5 +1,6 @@
 // localStorage with a fallback. A value that the browser refuses to store stays in memory, and every later write retries it.
 
+import { attempt } from '../../common/attempt.mjs';
 import { localKeys, readLocal, removeLocal, writeLocal } from '../../common/browser-storage';
 import type { LocalKey } from '../../common/stored';
 
@@ -12,13 +13,8 @@ export const hasUnsavedData = (): boolean => unsaved.size > 0;
  * Reads a stored object, or returns undefined if the key is missing or doesn't hold JSON. Callers must validate the
  * fields, because another release may have written them.
  */
-export function load(key: LocalKey): Record<string, unknown> | undefined {
-  try {
-    return JSON.parse(unsaved.get(key) ?? readLocal(key)!) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
+export const load = (key: LocalKey): Record<string, unknown> | undefined =>
+  attempt(() => JSON.parse(unsaved.get(key) ?? readLocal(key)!)) ?? undefined;
 
 export function store(key: LocalKey, value: object): void {
   unsaved.set(key, JSON.stringify(value));

@@ -1,9 +1,10 @@
 // What this tab's editor shows, so that it survives a reload or a change of language whatever the URL says and whatever
 // other tabs have saved. It lives in sessionStorage, which is private to the tab.
 
+import { attempt } from '../../common/attempt.mjs';
 import { readFromTab, writeToTab } from '../../common/browser-storage';
 import type { TabKey } from '../../common/stored';
-import { isReopened } from '../../common/url';
+import { isReopened, navigationOf } from '../../common/url';
 import { language } from '../../common/words';
 import { findExampleName, storedProgramText } from '../programs';
 
@@ -58,10 +59,7 @@ export function stateToResume(query: string, linkedProgram?: string): TabState |
 }
 
 /** Whether the window was reloaded, or reached with Back or Forward. */
-function wasReloaded({ performance }: Window): boolean {
-  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return !!visit && visit.type !== 'navigate';
-}
+const wasReloaded = (page: Window): boolean => (navigationOf(page)?.type ?? 'navigate') !== 'navigate';
 
 /**
  * Whether the page that embeds this iframe has reloaded since the state was saved. We have to ask that page, because the
@@ -69,20 +67,13 @@ function wasReloaded({ performance }: Window): boolean {
  */
 function wasHostReloaded({ savedAt }: SavedState, query: string): boolean {
   if (top === window) return false;
-  try {
-    return wasReloaded(top!) && savedAt < top!.performance.timeOrigin;
-  } catch {
-    // The host is on another origin, so we can't tell. Resuming is harmless unless the URL asks for a specific program.
-    return !specifiesProgram(query);
-  }
+  // A host on another origin doesn't tell. Resuming is harmless unless the URL asks for a specific program.
+  return attempt(() => wasReloaded(top!) && savedAt < top!.performance.timeOrigin) ?? !specifiesProgram(query);
 }
 
+/** Undefined if nothing is stored, or it names a challenge that no longer exists. */
 function read(key: TabKey): SavedState | undefined {
-  try {
-    const stored = readFromTab(key) as SavedState;
-    const text = storedProgramText(stored.challenge, { ...stored });
-    return text === undefined ? undefined : { ...stored, text };
-  } catch {
-    return undefined; // nothing is stored, or it names a challenge that no longer exists
-  }
+  const stored = readFromTab(key) as SavedState;
+  const text = attempt(() => storedProgramText(stored.challenge, { ...stored }));
+  return text === undefined ? undefined : { ...stored, text };
 }

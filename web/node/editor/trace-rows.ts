@@ -1,5 +1,6 @@
 // Turns the events of a run into the rows of the Trace tab. sims/write_a_node/narrator/trace.cpp writes the data.
 
+import { attempt } from '../../common/attempt.mjs';
 import { element } from '../../common/element';
 import { displayText } from '../runtime/output';
 import { say } from '../words';
@@ -53,13 +54,8 @@ function compact(value: unknown): string {
   return `{${fields.map(([name, each]) => `${name}: ${compact(each)}`).join(', ')}}`;
 }
 
-function parse(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return json; // A long body is cut off.
-  }
-}
+/** Undefined for a long body, which is cut off. */
+export const parse = (json: string): unknown => attempt(() => JSON.parse(json));
 
 export function bodyText(json: string): string {
   const body = parse(json);

@@ -4,7 +4,7 @@
 import { displayText } from '../runtime/output';
 import { say } from '../words';
 import type { Trace } from './trace';
-import { bodyText, withStateChanges, type TraceEvent } from './trace-rows';
+import { bodyText, parse, withStateChanges, type TraceEvent } from './trace-rows';
 
 /** A run that couldn't be shrunk may have thousands of events. The last ones lead to the failure. */
 const MAX_ROWS = 200;
@@ -19,14 +19,6 @@ const VALUE_FIELDS = /^(value|to|message|delta|id|echo)$/;
 /** A change of a log or a store is worth its space only next to the message that caused it. */
 const isBulky = ({ changes }: TraceEvent) => !!changes?.every(({ value }) => /^[[{]/.test(value));
 
-function parseBody(json: string): object | undefined {
-  try {
-    return JSON.parse(json) as object;
-  } catch {
-    return undefined; // A very long body is cut off.
-  }
-}
-
 /** Shortens long values, but keeps those from the requests and replies that the verdict rests on. */
 class Abridger {
   /** Each is a field's name and its value as JSON. */
@@ -35,7 +27,7 @@ class Abridger {
   constructor(events: TraceEvent[]) {
     this.blamed = events
       .filter(({ blamed, type }) => blamed && type)
-      .flatMap(({ text }) => Object.entries(parseBody(text) ?? {}))
+      .flatMap(({ text }) => Object.entries(parse(text) ?? {}))
       .filter(([name]) => VALUE_FIELDS.test(name))
       .map(([name, value]) => [name, JSON.stringify(value)]);
   }
@@ -55,7 +47,7 @@ class Abridger {
 
   /** Keeps every field of the message. A long list keeps its last item and those that matter. */
   body(json: string): string {
-    const body = parseBody(json);
+    const body = parse(json);
     return body ? bodyText(JSON.stringify(this.data(body, true))).replace(/'…'|…: '…'/g, '…') : this.text(json);
   }
 

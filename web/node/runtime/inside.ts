@@ -5,7 +5,7 @@
 import { fill } from '../../common/fill.mjs';
 import { badBody, badDest, badHandler, badRequest, badTimer, noHandler, rpcError, rpcTimeOut } from './texts.json';
 
-/** interpreter.ts takes its entry points from this array, in the order that newNode() lists them. */
+/** interpreter.ts takes its entry points from this array, in the order of its ENTRY_POINTS. */
 declare const functions: Callback[];
 
 /**

@@ -24,7 +24,10 @@ export const isIndex = (key: string | symbol): key is string =>
 /** Lists an object's own enumerable properties in the order of Reflect.ownKeys: indexes, then strings, then symbols. */
 export function enumerableProperties(object: HeapObject): Property[] {
   const rank = ({ key }: Property) => (isIndex(key) ? Number(key) : typeof key === 'string' ? 1e9 : 2e9);
-  return [...object.properties()].filter(({ enumerable }) => enumerable).sort((a, b) => rank(a) - rank(b));
+  return object
+    .properties()
+    .filter(({ enumerable }) => enumerable)
+    .sort((a, b) => rank(a) - rank(b));
 }
 
 function constructorName(object: HeapObject): string | undefined {

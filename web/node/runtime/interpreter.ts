@@ -3,7 +3,6 @@
 // Every node has its own globals. Every run starts from the same memory snapshot, so a program runs out of steps or
 // memory at the same point on every machine.
 
-import { explainError } from './advice';
 import type { Context, Handle } from './c-api';
 import { describeThrown, NodeConsole } from './console';
 import { unwrapDownload } from './downloaded';
@@ -11,8 +10,10 @@ import { translateError } from './errors';
 import { HeapObject, type Value } from './values';
 import { addLineMarkers } from './lines';
 import { asScript } from './modules';
+import { explainName } from './name-errors';
 import { fitLine, Output } from './output';
 import { type QuickJs, Thrown } from './quickjs';
+import { explainSyntaxError } from './syntax-errors';
 import { explainUnsupported, explainUnsupportedSyntax } from './unsupported';
 import { sayInOneLine } from '../words';
 
@@ -30,11 +31,10 @@ const PREBUILT_NODES = 10;
 /** The globals that node-js.ts adds. Loading it takes time, so we do that only for a program that mentions one. */
 const NODE_JS_GLOBALS = /\b(require|process|crypto|structuredClone|(set|clear)Immediate|module|exports|global)\b/;
 
-/** A node's context, and the functions that inside.ts exports from it. */
-type Node = { context: Context } & Record<
-  'enter' | 'leave' | 'fail' | 'getDisk' | 'setDisk' | 'getErrorLine' | 'getInternals',
-  Handle
->;
+/** The functions that inside.ts exports from a node's context, in their order. */
+const ENTRY_POINTS = ['enter', 'leave', 'fail', 'getDisk', 'setDisk', 'getErrorLine', 'getInternals'] as const;
+
+type Node = { context: Context } & Record<(typeof ENTRY_POINTS)[number], Handle>;
 
 interface ProgramError {
   /** The line in the learner's program, or 0 if it is unknown. */
@@ -130,8 +130,10 @@ export class Interpreter {
     const unsupported = this.unsupported ?? this.findUnsupported(kind === 'start');
     if (unsupported) effects += `unsupported\t${fitLine(unsupported)}\n`;
     if (this.failure) {
-      const { line, message } = this.failure;
-      const text = explainError(translateError(message), this.program.text, line, kind === 'start');
+      const { line } = this.failure;
+      const message = translateError(this.failure.message);
+      const explain = kind === 'start' && message.startsWith('SyntaxError') ? explainSyntaxError : explainName;
+      const text = explain(message, this.program.text, line) ?? message;
       effects += `fail\terror\t${line}\t${fitLine(text)}\n`;
     }
     return this.output.take() + effects;
@@ -303,16 +305,7 @@ export class Interpreter {
   private newNode(): Node {
     const context = this.js.newContext();
     const at = this.loadScript(context, SCRIPTS.inside);
-    return {
-      context,
-      enter: at(0),
-      leave: at(1),
-      fail: at(2),
-      getDisk: at(3),
-      setDisk: at(4),
-      getErrorLine: at(5),
-      getInternals: at(6),
-    };
+    return { context, ...Object.fromEntries(ENTRY_POINTS.map((name, i) => [name, at(i)])) } as Node;
   }
 
   /** Runs one of our own scripts. The result gives access to what the script pushed onto `functions`. */

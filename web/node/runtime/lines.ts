@@ -3,8 +3,7 @@
 // record a position and do nothing else.
 
 import { javascriptLanguage } from '@codemirror/lang-javascript';
-
-type SyntaxNode = ReturnType<typeof javascriptLanguage.parser.parse>['topNode'];
+import { childrenOf, isFunction, type SyntaxNode } from './modules';
 
 export interface MarkedProgram {
   code: string;
@@ -15,7 +14,6 @@ export interface MarkedProgram {
 const STATEMENT_LISTS = /^(Script|Block|SwitchBody)$/;
 /** The statements for which QuickJS records no position. */
 const UNRECORDED_STATEMENTS = /^(Variable|Class)Declaration$|^(If|For|While|Do|Switch|Return)Statement$/;
-const FUNCTIONS = /^(ArrowFunction|Function(Expression|Declaration)|MethodDeclaration)$/;
 /**
  * Expressions that can throw and so need a marker. Literals can't throw. Functions and classes are left out because
  * wrapping one would change its inferred `name`.
@@ -29,9 +27,6 @@ const FALLIBLE_EXPRESSIONS =
 const VALUE_PARENTS =
   /^(ArgList|ArrowFunction|CaseLabel|ForSpec|Interpolation|Property|PropertyDeclaration|ReturnStatement|VariableDeclaration|(Array|Assignment|Binary|Conditional|Parenthesized|Sequence)Expression)$/;
 
-const isFunction = (node: SyntaxNode) =>
-  FUNCTIONS.test(node.name) || (node.name === 'Property' && !!node.getChild('ParamList'));
-
 function isPlainValue({ name, from, parent }: SyntaxNode): boolean {
   // Parentheses don't turn a reference into a value: `(a.b)()` still passes `this`, and `typeof (a)` still can't throw.
   if (parent!.name === 'ParenthesizedExpression' && /^(VariableName|MemberExpression)$/.test(name))
@@ -39,12 +34,7 @@ function isPlainValue({ name, from, parent }: SyntaxNode): boolean {
   return VALUE_PARENTS.test(parent!.name) && from > parent!.from;
 }
 
-function argumentsOf(list: SyntaxNode): SyntaxNode[] {
-  const found = [];
-  for (let child = list.firstChild; child; child = child.nextSibling)
-    if (!/^[(),]$|Comment$/.test(child.name)) found.push(child);
-  return found;
-}
+const argumentsOf = (list: SyntaxNode): SyntaxNode[] => childrenOf(list).filter(({ name }) => !/^[(),]$/.test(name));
 
 /** Text to insert around a range of the program. */
 interface Marker {

@@ -2,25 +2,24 @@
 
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 
-type SyntaxNode = ReturnType<typeof javascriptLanguage.parser.parse>['topNode'];
+export type SyntaxNode = ReturnType<typeof javascriptLanguage.parser.parse>['topNode'];
 type Edit = [from: number, to: number, text: string];
 
 const FUNCTIONS = /^(ArrowFunction|Function(Expression|Declaration)|MethodDeclaration)$/;
 /** Follows `Promise.resolve(name)`, in place of `import(name)`. */
 const THEN_REQUIRE = '.then(require).then((module) => Object.assign(Object.create(module), { default: module }))';
 
-function childrenOf(node: SyntaxNode): SyntaxNode[] {
+export function childrenOf(node: SyntaxNode): SyntaxNode[] {
   const children = [];
   for (let child = node.firstChild; child; child = child.nextSibling)
     if (!child.name.endsWith('Comment')) children.push(child);
   return children;
 }
 
-function isInFunction({ parent }: SyntaxNode): boolean {
-  if (!parent) return false;
-  const isMethod = parent.name === 'Property' && !!parent.getChild('ParamList');
-  return FUNCTIONS.test(parent.name) || isMethod || isInFunction(parent);
-}
+export const isFunction = (node: SyntaxNode): boolean =>
+  FUNCTIONS.test(node.name) || (node.name === 'Property' && !!node.getChild('ParamList'));
+
+const isInFunction = ({ parent }: SyntaxNode): boolean => !!parent && (isFunction(parent) || isInFunction(parent));
 
 function importAsRequire(node: SyntaxNode, textOf: (node: SyntaxNode) => string): string | undefined {
   const children = childrenOf(node);

@@ -34,73 +34,61 @@ const byteLength = (text: string) => (/[^ -~]/.test(text) ? encoder.encode(text)
 
 function toJson(value: Value, maxBytes: number): string {
   for (const maxItems of ITEM_LIMITS) {
-    const json = new Abbreviator(maxItems, maxBytes).write(value, []);
+    const json = abbreviate(value, maxItems, maxBytes);
     if (byteLength(json) <= maxBytes) return json;
   }
   return JSON.stringify(MORE);
 }
 
 /** Writes a Set as an array and a Map as an object. A long array keeps its last items, which are the newest in a log. */
-class Abbreviator {
-  constructor(
-    private readonly maxItems: number,
-    /** Counts down, so that a huge value is abandoned early. */
-    private room: number,
-  ) {}
+function abbreviate(root: Value, maxItems: number, maxBytes: number): string {
+  /** Counts down, so that a huge value is abandoned early. */
+  let room = maxBytes;
 
   /** `path` has the addresses of the enclosing objects. */
-  write(value: Value, path: number[]): string {
-    if (this.room-- < 0) return 'null';
-    if (!(value instanceof HeapObject)) return this.primitive(value);
-    if (path.length === MAX_DEPTH || path.includes(value.address)) return this.primitive(MORE);
+  function write(value: Value, path: number[]): string {
+    if (room-- < 0) return 'null';
+    if (!(value instanceof HeapObject)) return primitive(value);
+    if (path.length === MAX_DEPTH || path.includes(value.address)) return primitive(MORE);
     const inner = [...path, value.address];
-    switch (value.kind) {
-      case 'Array':
-        if (value.get('length') === value.elementCount) return this.list(value.elements(), value.elementCount, inner);
-        return this.object(properties(value), inner); // It has holes, so show the indexes.
-      case 'Set':
-        return this.list(keys(value), value.size, inner);
-      case 'Map':
-        return this.object(value.entries(), inner);
-      case 'Object':
-        return this.object(properties(value), inner);
-      default:
-        return this.primitive(inspect(value, 0));
-    }
+    const { kind } = value;
+    if (kind === 'Set') return list(keys(value), value.size, inner);
+    if (kind === 'Map') return object(value.entries(), inner);
+    if (kind === 'Array' && value.get('length') === value.elementCount)
+      return list(value.elements(), value.elementCount, inner);
+    // An array with holes shows its indexes.
+    return kind === 'Object' || kind === 'Array' ? object(properties(value), inner) : primitive(inspect(value, 0));
   }
 
-  private primitive(value: Exclude<Value, HeapObject>): string {
+  function primitive(value: Exclude<Value, HeapObject>): string {
     if (value === undefined || value === null) return 'null';
     if (typeof value === 'boolean' || Number.isFinite(value)) return String(value);
     const text = String(value);
-    this.room -= Math.min(text.length, MAX_STRING_LENGTH);
+    room -= Math.min(text.length, MAX_STRING_LENGTH);
     return JSON.stringify(text.length > MAX_STRING_LENGTH ? text.slice(0, MAX_STRING_LENGTH) + MORE : text);
   }
 
-  private list(items: Iterable<Value>, count: number, path: number[]): string {
-    const skipped = Math.max(0, count - this.maxItems);
+  function list(items: Iterable<Value>, count: number, path: number[]): string {
+    const skipped = Math.max(0, count - maxItems);
     const parts = skipped ? [`"${MORE} +${skipped}"`] : [];
     let index = 0;
-    for (const item of items) if (index++ >= skipped) parts.push(this.write(item, path));
+    for (const item of items) if (index++ >= skipped) parts.push(write(item, path));
     return `[${parts}]`;
   }
 
-  private object(entries: Iterable<[Value, Value]>, path: number[]): string {
-    const parts: string[] = [];
-    let skipped = 0;
-    for (const [key, member] of entries) {
-      // The fields of a record matter more than the items of a list, so keep more of them.
-      if (parts.length >= this.maxItems + 6) skipped++;
-      else parts.push(`${this.primitive(typeof key === 'string' ? key : inspect(key, 0))}:${this.write(member, path)}`);
-    }
-    if (skipped) parts.push(`"${MORE}":"+${skipped}"`);
+  function object(entries: [Value, Value][], path: number[]): string {
+    // The fields of a record matter more than the items of a list, so keep more of them.
+    const parts = entries
+      .slice(0, maxItems + 6)
+      .map(([key, member]) => `${primitive(typeof key === 'string' ? key : inspect(key, 0))}:${write(member, path)}`);
+    if (entries.length > parts.length) parts.push(`"${MORE}":"+${entries.length - parts.length}"`);
     return `{${parts}}`;
   }
+
+  return write(root, []);
 }
 
-function* keys(set: HeapObject): Generator<Value> {
-  for (const [key] of set.entries()) yield key;
-}
+const keys = (set: HeapObject): Value[] => set.entries().map(([key]) => key);
 
 const properties = (object: HeapObject): [Value, Value][] =>
   enumerableProperties(object).map(({ key, value, accessor }) => [key, accessor ? `[${accessor}]` : value]);

@@ -5,8 +5,7 @@
 // (web/generator/engine/meter.mjs). We rarely free anything, because every run starts by restoring a snapshot.
 
 import { CApi, type Context, type Handle } from './c-api';
-import { Reader } from './reader';
-import type { HeapObject, Value } from './values';
+import { type HeapObject, Reader, type Value } from './values';
 
 const PAGE_BYTES = 1 << 16;
 /** The C stack comes first in the memory, and grows toward address 0. */

@@ -3,28 +3,17 @@
 import { decodeText } from '../../common/decode.mjs';
 import { parseJson, repeatedKeys } from '../../common/json.mjs';
 import { checkFileSize } from '../../common/limits';
+import english from './guide.texts.json';
 import { lintNulls, lintStep } from './lint';
 import type { Control, MicroSim, OwnGuide } from '../../microsim';
 import type { MigrateSteps } from './migrate';
 import type { Step } from './step';
 
-/** The keys of the guide's labels and messages (guide.texts.json). An author's file can override each one. */
-export const WORDS = [
-  'title',
-  'close',
-  'step',
-  'doIt',
-  'doneAlready',
-  'skip',
-  'next',
-  'finish',
-  'end',
-  'question',
-  'guess',
-  'happened',
-  'farewell',
-] as const;
-export type Word = (typeof WORDS)[number];
+type Unprefixed<Key> = Key extends `guide_${infer Name}` ? Name : never;
+
+/** An author's file can override each of the guide's texts, except the one that shows until that file arrives. */
+export type Word = Exclude<Unprefixed<keyof typeof english>, 'waits'>;
+export const WORDS = Object.keys(english).flatMap((key) => (key === 'guide_waits' ? [] : key.replace('guide_', '')));
 
 export interface GuideFile {
   steps: Step[];

@@ -11,12 +11,10 @@ export function lintStep({ until, predict }: Step, state: object, location: stri
   if (!predict) return problems;
   const { outcome, answers } = predict;
   const value = read(state, outcome);
-  problems.push(...lintCondition(outcome, state, `${location}, predict, outcome`));
-  if (!answers) return [...problems, ...lintNumber(value, `${location}, predict, outcome`)];
-  return [
-    ...problems,
-    ...answers.flatMap(({ is }, i) => lintValue(value, is, `${location}, predict, answers ${i + 1}`)),
-  ];
+  const where = `${location}, predict`;
+  const ofAnswers = answers?.flatMap(({ is }, i) => lintValue(value, is, `${where}, answers ${i + 1}`));
+  problems.push(...lintCondition(outcome, state, `${where}, outcome`));
+  return [...problems, ...(ofAnswers ?? lintNumber(value, `${where}, outcome`))];
 }
 
 /** Finds conditions that wait for null in a setting, a flag, a list or a count. Other values may become null later. */

@@ -14,10 +14,8 @@ export const stepMigrator =
       engine,
       steps.flatMap(({ play }) => play),
     );
-    let end = 0;
     return steps.map((step, i) => {
-      end += step.play.length;
-      const play = commands.slice(end - step.play.length, end);
+      const play = commands.splice(0, step.play.length);
       return migrateStep(simId, step, play, (problem) => report(`step ${i + 1}, ${problem}`));
     });
   };

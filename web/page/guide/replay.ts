@@ -19,54 +19,47 @@ const LONGEST_FRAME_SECONDS = 0.25;
 const FALLS_SHORT = { verdict: 'replay_unsolved', sentence: 'replay_falls_short' } as const;
 const OTHER_RELEASE = { verdict: 'replay_by_hand', sentence: 'replay_other_release' } as const;
 
-export class ReplayNarrator implements Narrator {
+export function narrateReplay(
+  player: ReplayPlayer,
+  engine: Engine,
+  column: Column,
+  { isPaused, isFromThisRelease }: { isPaused: boolean; isFromThisRelease: boolean },
+): Narrator {
   /** Identifies the run. The replay ends when the viewer changes it. */
-  private readonly run: string;
-  private readonly marker = element('span', { className: 'replaying', hidden: true });
-  private isClosed = false;
+  const run = runOf(engine);
+  const marker = element('span', { className: 'replaying', hidden: true });
+  let isClosed = false;
   /** The pending animation frame, or 0 while paused. */
-  private frame = 0;
+  let frame = 0;
+  const isInterrupted = () => (isClosed ||= storyOf(engine)?.screen === 'away' || runOf(engine) !== run);
 
-  constructor(
-    private readonly player: ReplayPlayer,
-    private readonly engine: Engine,
-    private readonly column: Column,
-    private readonly options: { isPaused: boolean; isFromThisRelease: boolean },
-  ) {
-    // The card has the replay's controls, and the page's own would work against them.
-    addStyles(`.page:has(.replaying) :is(.foot, .extras, :has(> [data-view])) { display: none; }
-      .page:has(.replaying) .story { --lines: 5; }`);
-    this.run = runOf(this.engine);
-    player.goTo(0);
-    if (!options.isPaused) this.play();
-  }
-
-  narrate(): Narration | undefined {
-    if (this.isInterrupted()) return undefined;
-    const { moves, made, isOver, task } = this.player;
-    const { screen, goal, definitions } = storyOf(this.engine)!;
+  function narrate(): Narration | undefined {
+    if (isInterrupted()) return undefined;
+    const { moves, made, isOver, task } = player;
+    const { screen, goal, definitions } = storyOf(engine)!;
     const act = (label: keyof typeof english, kind: Action['kind'], change: () => void): Action => ({
       label: say(label),
       kind,
       run: () => {
-        this.pause();
+        cancelAnimationFrame(frame);
+        frame = 0;
         change();
-        this.column.refresh();
+        column.refresh();
       },
     });
     const again = () => {
-      this.player.goTo(0);
-      this.play();
+      player.goTo(0);
+      play();
     };
     const isSolved = screen === 'result';
     // A program passes by surviving a search for bugs, which a link can't record.
-    const needsSearch = !isSolved && !!this.engine.program();
-    const miss = this.options.isFromThisRelease ? FALLS_SHORT : OTHER_RELEASE;
+    const needsSearch = !isSolved && !!engine.program();
+    const miss = isFromThisRelease ? FALLS_SHORT : OTHER_RELEASE;
     const lastMove = moves[made - 1];
     return {
       kind: 'story',
       isPuzzle: true,
-      detail: this.marker,
+      detail: marker,
       state: isOver && isSolved ? 'won' : 'open',
       eyebrow: say('replay'),
       title: task.title,
@@ -81,33 +74,30 @@ export class ReplayNarrator implements Narrator {
           ? say('replay_move', { move: made, moves: moves.length, words: lastMove.words })
           : say('replay_start'),
       actions: isOver
-        ? [act('replay_again', 'primary', again), act('replay_close', 'key', () => (this.isClosed = true))]
+        ? [act('replay_again', 'primary', again), act('replay_close', 'key', () => (isClosed = true))]
         : [
-            this.frame ? act('replay_pause', 'primary', () => {}) : act('replay_play', 'primary', () => this.play()),
-            act('replay_next', 'key', () => this.player.goTo(made + 1)),
+            frame ? act('replay_pause', 'primary', () => {}) : act('replay_play', 'primary', () => play()),
+            act('replay_next', 'key', () => player.goTo(made + 1)),
           ],
       definitions,
       isAnnounced: true,
     };
   }
 
-  private isInterrupted(): boolean {
-    const isAway = storyOf(this.engine)?.screen === 'away';
-    return (this.isClosed ||= isAway || runOf(this.engine) !== this.run);
-  }
-
-  private play(before = performance.now()): void {
-    this.frame = requestAnimationFrame(() => {
+  function play(before = performance.now()): void {
+    frame = requestAnimationFrame(() => {
       const now = performance.now();
-      if (this.isInterrupted()) return;
-      const hasMoved = this.player.tick(Math.min((now - before) / 1000, LONGEST_FRAME_SECONDS));
-      if (!this.player.isOver) this.play(now);
-      if (hasMoved) this.column.refresh();
+      if (isInterrupted()) return;
+      const hasMoved = player.tick(Math.min((now - before) / 1000, LONGEST_FRAME_SECONDS));
+      if (!player.isOver) play(now);
+      if (hasMoved) column.refresh();
     });
   }
 
-  private pause(): void {
-    cancelAnimationFrame(this.frame);
-    this.frame = 0;
-  }
+  // The card has the replay's controls, and the page's own would work against them.
+  addStyles(`.page:has(.replaying) :is(.foot, .extras, :has(> [data-view])) { display: none; }
+      .page:has(.replaying) .story { --lines: 5; }`);
+  player.goTo(0);
+  if (!isPaused) play();
+  return { narrate };
 }

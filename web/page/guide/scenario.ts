@@ -6,9 +6,9 @@ import type { MicroSim } from '../../microsim';
 import type { Engine, Page } from '../../module/engine';
 import { scenarios, type Scenario } from '../lesson';
 import type { Column } from '../story/column';
-import type { Action, Narration, Narrator, Recap } from '../story/narration';
+import type { Narration, Narrator, Recap } from '../story/narration';
 import { say as sayStoryText } from '../story/say';
-import { ReplayNarrator } from './replay';
+import { narrateReplay } from './replay';
 import { ReplayPlayer, runOf } from './replay-player';
 import english from './scenario.texts.json';
 
@@ -30,7 +30,7 @@ export async function narrateScenario(
   const params = new URLSearchParams(query);
   const player = params.has('task') && ReplayPlayer.open(engine, Number(params.get('seed')) || 1);
   if (player) {
-    return new ReplayNarrator(player, engine, column, {
+    return narrateReplay(player, engine, column, {
       isPaused: !!parseBoolean(params.get('paused') ?? '0'),
       isFromThisRelease: params.get('link-version') === engine.version(),
     });
@@ -42,79 +42,62 @@ export async function narrateScenario(
     .map((scenario) => ({ scenario, run: new URLSearchParams(scenario.parameters) }))
     .filter(({ run }) => [...run].every(([name, value]) => params.get(name) === value))
     .sort((a, b) => [...b.run].length - [...a.run].length);
-  return found && new ScenarioNarrator(found.scenario, all[found.scenario.followUp], commands, sim, engine, column);
+  return found && scenarioNarrator(found.scenario, all[found.scenario.followUp], commands, { sim, engine, column });
 }
 
-class ScenarioNarrator implements Narrator {
-  private readonly captions: string[];
-  private isClosed = false;
-  private isRecapOpen = false;
+/** `commands` identifies the run. The narration ends when the user changes it. */
+function scenarioNarrator(
+  { name, sentence, captions: written, captionTimes, afterward, source }: Scenario,
+  followUp: Scenario | undefined,
+  commands: string,
+  { sim, engine, column }: { sim: MicroSim; engine: Engine; column: Column },
+): Narrator {
+  const captions = written.length ? written : sentence.split(BETWEEN_SENTENCES).slice(0, 1);
+  captions.forEach((caption, i) => engine.addCaption(captionTimes[i] ?? 0, caption));
+  let isClosed = false;
+  let isRecapOpen = false;
+  const close = () => {
+    isClosed = true;
+    column.refresh();
+  };
+  const openRecap = () => {
+    isRecapOpen = true;
+    column.refresh();
+  };
+  const heading = { eyebrow: say(source ? 'scenario_incident' : 'scenario'), title: name };
+  const recap: Recap = {
+    ...heading,
+    topics: [
+      { heading: say('scenario_happened'), text: sentence },
+      ...(afterward ? [{ heading: say('scenario_afterward'), text: afterward }] : []),
+    ],
+    links: source ? [{ label: say('scenario_source', source), href: source.url }] : [],
+    actions: [
+      { label: say('scenario_explore'), kind: 'quiet', run: close },
+      { label: say('scenario_again'), kind: 'plain', run: () => sim.resume() },
+      ...(followUp
+        ? [{ label: say('scenario_fix', { scenario: followUp.name }), kind: 'primary', href: followUp.href } as const]
+        : []),
+    ],
+  };
 
-  /** `commands` identifies the run. The narration ends when the user changes it. */
-  constructor(
-    private readonly scenario: Scenario,
-    private readonly followUp: Scenario | undefined,
-    private readonly commands: string,
-    private readonly sim: MicroSim,
-    private readonly engine: Engine,
-    private readonly column: Column,
-  ) {
-    const hasCaptions = scenario.captions.length > 0;
-    this.captions = hasCaptions ? scenario.captions : scenario.sentence.split(BETWEEN_SENTENCES).slice(0, 1);
-    this.captions.forEach((caption, i) => engine.addCaption(scenario.captionTimes[i] ?? 0, caption));
-  }
-
-  narrate(page: Page): Narration | undefined {
-    if (this.isClosed || runOf(this.engine) !== this.commands) return undefined;
-    const { scenario, captions } = this;
+  function narrate(page: Page): Narration | undefined {
+    if (isClosed || runOf(engine) !== commands) return undefined;
     const current = page.told ? captions.length : page.caption;
     const isOver = current === captions.length;
-    const fitsCard = scenario.sentence.length <= MAX_CARD_CHARACTERS;
-    const resume = { label: say('scenario_continue'), kind: 'primary', run: () => this.sim.resume() } as const;
-    const seeRecap = { label: sayStoryText('recap_open'), kind: 'primary', run: () => this.openRecap() } as const;
+    const resume = { label: say('scenario_continue'), kind: 'primary', run: () => sim.resume() } as const;
+    const seeRecap = { label: sayStoryText('recap_open'), kind: 'primary', run: openRecap } as const;
     // The recap covers the scene, so it waits until the user has seen how the run ended.
-    this.isRecapOpen &&= isOver;
+    isRecapOpen &&= isOver;
     return {
       kind: 'scenario',
-      eyebrow: say(scenario.source ? 'scenario_incident' : 'scenario'),
-      title: scenario.name,
-      sentence: captions[current] ?? (fitsCard ? scenario.sentence : captions.at(-1)!),
+      ...heading,
+      sentence: captions[current] ?? (sentence.length <= MAX_CARD_CHARACTERS ? sentence : captions.at(-1)!),
       actions: [isOver ? seeRecap : page.running ? { label: say('scenario_playing'), kind: 'plain' } : resume],
-      recap: this.isRecapOpen ? this.recap() : undefined,
-      dismiss: { label: say('scenario_close'), run: () => this.close() },
+      recap: isRecapOpen ? recap : undefined,
+      dismiss: { label: say('scenario_close'), run: close },
       isAnnounced: true,
     };
   }
-
-  private openRecap(): void {
-    this.isRecapOpen = true;
-    this.column.refresh();
-  }
-
-  private close(): void {
-    this.isClosed = true;
-    this.column.refresh();
-  }
-
-  private recap(): Recap {
-    const { name, sentence, afterward, source } = this.scenario;
-    const { followUp } = this;
-    const again: Action = { label: say('scenario_again'), kind: 'plain', run: () => this.sim.resume() };
-    return {
-      eyebrow: say(source ? 'scenario_incident' : 'scenario'),
-      title: name,
-      topics: [
-        { heading: say('scenario_happened'), text: sentence },
-        ...(afterward ? [{ heading: say('scenario_afterward'), text: afterward }] : []),
-      ],
-      links: source ? [{ label: say('scenario_source', source), href: source.url }] : [],
-      actions: [
-        { label: say('scenario_explore'), kind: 'quiet', run: () => this.close() },
-        again,
-        ...(followUp
-          ? [{ label: say('scenario_fix', { scenario: followUp.name }), kind: 'primary', href: followUp.href } as const]
-          : []),
-      ],
-    };
-  }
+  return { narrate };
 }

@@ -7,14 +7,13 @@ import { RESULTS_REQUEST } from '../../common/results-request';
 import { languages } from '../../common/language';
 import { createTranslator } from '../../common/words';
 import type { HelpContent } from './content';
+import type { DialogKind } from './manual';
 import { language } from './manual.texts.json';
 import { results } from '../results/results.texts.json';
 import { closeOnChoice } from '../../controls/overlays/popovers';
 import { say } from '../../controls/say';
 
 const sayPageText = createTranslator('page', { language, results });
-
-type Kind = 'share' | 'help' | 'language' | 'results';
 
 /** The page stays loaded, so it keeps its run and its score. */
 function createFullScreenButton(): HTMLElement {
@@ -29,61 +28,51 @@ function createFullScreenButton(): HTMLElement {
   return button;
 }
 
-export class Help {
-  readonly dialog = element('dialog', { id: 'help' });
+/** Adds the menu's button to the header, and returns the dialog. */
+export function createHelp(content: HelpContent): HTMLDialogElement {
+  const dialog = element('dialog', { id: 'help' });
   /** The checkbox, shown in the help, that turns the “?” shortcut on or off. */
-  private readonly shortcutToggle = element('input', { type: 'checkbox', checked: true });
+  const shortcutToggle = element('input', { type: 'checkbox', checked: true });
+  const menu = requireElement('#menu');
 
-  constructor(private readonly content: HelpContent) {
-    const menu = requireElement('#menu');
-    menu.before(
-      element('button', { type: 'button', className: 'dots', ariaLabel: say('menu'), popoverTargetElement: menu }),
-    );
-    menu.addEventListener('beforetoggle', () => this.fillMenu(menu), { once: true });
-    closeOnChoice(menu);
-    this.dialog.setAttribute('aria-labelledby', 'help-title');
-    this.dialog.addEventListener(RESULTS_REQUEST, () => this.open('results'));
-    // Close on a backdrop click, whose target is the dialog element itself.
-    this.dialog.addEventListener('click', (event) => {
-      if (event.target === this.dialog) this.dialog.close();
-    });
-    // The shortcut works only while the sim has focus. Elsewhere the key may mean something else or come from
-    // dictation.
-    const hasFocus = ({ target }: Event) => !!(target as Element).closest?.('.page');
-    window.addEventListener('keydown', (event) => {
-      const hasNoModifier = !event.ctrlKey && !event.metaKey && !event.altKey;
-      if (event.key !== '?' || !hasNoModifier || !this.shortcutToggle.checked || !hasFocus(event)) return;
-      event.preventDefault();
-      this.open('help');
-    });
+  async function open(kind: DialogKind): Promise<void> {
+    const { dialogBody } = await import('./manual');
+    if (dialog.open) return;
+    dialog.replaceChildren(await dialogBody(kind, content, { shortcutToggle, close: () => dialog.close() }));
+    dialog.showModal();
   }
 
-  private fillMenu(menu: HTMLElement): void {
-    const lesson = menu.querySelector('.lesson');
-    menu.append(
-      ...(embedded && document.fullscreenEnabled ? [createFullScreenButton()] : []),
-      this.createButton('share', say('share')),
-      ...(lesson ? [lesson] : []),
-      this.createButton('results', sayPageText('results')),
-      this.createButton('help', say('help')),
-      ...(languages().length > 1 ? [this.createButton('language', sayPageText('language'))] : []),
-    );
-  }
-
-  private createButton(kind: Kind, label: string): HTMLElement {
-    const onclick = () => this.open(kind);
+  function createButton(kind: DialogKind, label: string): HTMLElement {
+    const onclick = () => open(kind);
     return element('button', { type: 'button', className: `opens-${kind}`, ariaHasPopup: 'dialog', onclick }, label);
   }
 
-  private async open(kind: Kind): Promise<void> {
-    const { helpDialog, languageDialog, resultsDialog, shareDialog } = await import('./manual');
-    const close = () => this.dialog.close();
-    if (this.dialog.open) return;
-    this.dialog.replaceChildren(
-      kind === 'help'
-        ? await helpDialog(this.content, this.shortcutToggle, close)
-        : await { share: shareDialog, language: languageDialog, results: resultsDialog }[kind](this.content, close),
+  const fillMenu = () =>
+    menu.append(
+      embedded && document.fullscreenEnabled ? createFullScreenButton() : '',
+      createButton('share', say('share')),
+      menu.querySelector('.lesson') ?? '',
+      createButton('results', sayPageText('results')),
+      createButton('help', say('help')),
+      languages().length > 1 ? createButton('language', sayPageText('language')) : '',
     );
-    this.dialog.showModal();
-  }
+
+  menu.before(
+    element('button', { type: 'button', className: 'dots', ariaLabel: say('menu'), popoverTargetElement: menu }),
+  );
+  menu.addEventListener('beforetoggle', fillMenu, { once: true });
+  closeOnChoice(menu);
+  dialog.setAttribute('aria-labelledby', 'help-title');
+  dialog.addEventListener(RESULTS_REQUEST, () => open('results'));
+  // Close on a backdrop click, whose target is the dialog element itself.
+  dialog.addEventListener('click', ({ target }) => target === dialog && dialog.close());
+  // The shortcut works only while the sim has focus. Elsewhere the key may mean something else or come from dictation.
+  const hasFocus = ({ target }: Event) => !!(target as Element).closest?.('.page');
+  addEventListener('keydown', (event) => {
+    const hasNoModifier = !event.ctrlKey && !event.metaKey && !event.altKey;
+    if (event.key !== '?' || !hasNoModifier || !shortcutToggle.checked || !hasFocus(event)) return;
+    event.preventDefault();
+    open('help');
+  });
+  return dialog;
 }

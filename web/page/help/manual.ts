@@ -26,51 +26,52 @@ addStyles(HELP_CSS);
 
 const say = createTranslator('page', english);
 
-function dialogBody(title: string, onClose: () => void, ...content: HTMLElement[]): HTMLElement {
-  const header = element('header', {}, element('h2', { id: 'help-title' }, title), closeButton(say('close'), onClose));
-  return element('div', { className: 'help-body' }, header, ...content);
+/** What help.ts keeps between one dialog and the next. */
+interface Shell {
+  shortcutToggle: HTMLElement;
+  close: () => void;
 }
 
-/** The share dialog, opened by Share. `onClose` closes it. */
-export function shareDialog(content: HelpContent, onClose: () => void): HTMLElement {
+type Parts = [title: string, ...content: HTMLElement[]];
+
+const DIALOGS = { share: shareDialog, help: helpDialog, language: languageDialog, results: resultsContent };
+export type DialogKind = keyof typeof DIALOGS;
+
+export async function dialogBody(kind: DialogKind, content: HelpContent, shell: Shell): Promise<HTMLElement> {
+  const [title, ...parts] = await DIALOGS[kind](content, shell);
+  const close = closeButton(say('close'), shell.close);
+  const header = element('header', {}, element('h2', { id: 'help-title' }, title), close);
+  return element('div', { className: 'help-body' }, header, ...parts);
+}
+
+function shareDialog(content: HelpContent): Parts {
   const { sim, parameters } = content;
   const settingsLink = copyableLink(sim, 'settings');
   // A task or the sim itself may have chosen another seed than the URL's.
   const seed = /[?#&]seed=(\d+)/.exec(settingsLink.querySelector('input')?.value ?? '')?.[1] ?? parameters.seed;
-  return dialogBody(
+  return [
     say('sharing'),
-    onClose,
     settingsLink,
     copyableLink(sim, 'moment'),
     element('p', {}, textViewToggle(content)),
     element('p', { className: 'quiet' }, say('seed', { seed })),
     ...section(say('picture'), savePictureButton(content)),
-  );
+  ];
 }
 
-export const languageDialog = (content: HelpContent, onClose: () => void): HTMLElement =>
-  dialogBody(say('language'), onClose, languageMenu(content), ...translationNote());
-
-export async function resultsDialog(content: HelpContent, onClose: () => void): Promise<HTMLElement> {
-  const [title, body] = await resultsContent(content);
-  return dialogBody(title, onClose, body);
+function languageDialog(content: HelpContent): Parts {
+  return [say('language'), languageMenu(content), ...translationNote()];
 }
 
-/** The help dialog, opened by Help or the “?” key. */
-export async function helpDialog(
-  content: HelpContent,
-  shortcutToggle: HTMLElement,
-  onClose: () => void,
-): Promise<HTMLElement> {
+async function helpDialog(content: HelpContent, { shortcutToggle, close }: Shell): Promise<Parts> {
   const { title, sim, engine, parameters } = content;
   const [about, scenarioList] = await Promise.all([content.about, scenarios(parameters.displayQuery)]);
   const controls = sim.controls();
   const comparison = createRunComparison(engine);
   const history = createHistoryTable(engine);
   const hasTimeline = controls.some(({ id, place }) => id === 'time' && place === 'timeline');
-  return dialogBody(
+  return [
     title,
-    onClose,
     element('p', {}, about),
     ...(parameters.ownGuideQuery ? [element('p', {}, restartLink(content, say('guide_me')))] : []),
     ...translationNote(),
@@ -85,8 +86,8 @@ export async function helpDialog(
     ),
     ...section(say('timeline_keys'), hasTimeline ? keyList(timelineKeys()) : undefined),
     ...section(say('terms'), glossary()),
-    versionAndLicensesFooter(sim.version, onClose),
-  );
+    versionAndLicensesFooter(sim.version, close),
+  ];
 }
 
 /** A section with a heading, or nothing if it has no content. */

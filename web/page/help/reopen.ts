@@ -1,5 +1,6 @@
 // Builds every link that loads this page again: in another language, in the text-only view, or to restart a guide.
 
+import { attempt } from '../../common/attempt.mjs';
 import { clearGuideBookmarks } from '../../common/bookmark';
 import { element } from '../../common/element';
 import { hostQuery, isReopened, reopenedQuery } from '../../common/url';
@@ -49,14 +50,6 @@ function scoredUrl(query: string, changes: Record<string, string>): string {
   return location.href.split(/[?#]/)[0] + reopenedQuery(query, { ...Object.fromEntries(earlier), ...changes });
 }
 
-/** A link to the current moment, falling back to the current settings and then to the page's URL. */
-function currentLink(sim: MicroSim): string {
-  for (const what of ['moment', 'settings'] as const) {
-    try {
-      return sim.link(what);
-    } catch {
-      // The run or the program is too long for a URL.
-    }
-  }
-  return location.href;
-}
+/** A link to the current moment. If the run is too long for a URL, the settings will do, or else the page's own URL. */
+const currentLink = (sim: MicroSim): string =>
+  attempt(() => sim.link('moment')) ?? attempt(() => sim.link('settings')) ?? location.href;

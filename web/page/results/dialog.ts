@@ -1,7 +1,7 @@
 // A sim's own results. Browsers give a frame on another site separate storage, which the results page can't see, so the
 // work has to be handed in from here.
 
-import { element } from '../../common/element';
+import { element, newTabLink } from '../../common/element';
 import { LIVE } from '../../common/live';
 import { localizedPage } from '../../common/language';
 import { puzzlesOf, storyOf } from '../../common/read-engine';
@@ -32,11 +32,6 @@ function scoredTasks({ engine, parameters }: HelpContent): TaskState[] {
 
 /** Whether the sim is on an author's page with questions, which may assign other sims too. */
 const isOnHomeworkPage = (): boolean => !!frameElement?.ownerDocument.querySelector('micro-question:not([sim])');
-
-function wholeHomeworkLink(): HTMLElement {
-  const href = localizedPage('../shared/results.html');
-  return element('p', {}, element('a', { href, target: '_blank', rel: 'noopener' }, say('results_whole')));
-}
 
 /** The dialog's title and content. */
 export async function resultsContent(content: HelpContent): Promise<[string, HTMLElement]> {
@@ -71,12 +66,13 @@ export async function resultsContent(content: HelpContent): Promise<[string, HTM
   };
   oninput();
   const onclick = () => copyAsText([read()], readPages(), text, status);
+  const wholeHomework = newTabLink(localizedPage('../shared/results.html'), say('results_whole'));
   const mayBeErased = isInForeignFrame() && !hasUnsavedWork();
   const body = element(
     'div',
     { className: 'report', oninput },
     warning,
-    isOnHomeworkPage() && !hasUnsavedWork() ? wholeHomeworkLink() : '',
+    isOnHomeworkPage() && !hasUnsavedWork() ? element('p', {}, wholeHomework) : '',
     element('p', {}, element('b', {}, summary(result))),
     element('ul', {}, ...puzzles),
     element('p', { className: 'quiet' }, footnote([result])),

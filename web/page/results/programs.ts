@@ -1,5 +1,6 @@
 // The programs that a student has written in Write a Node. A hand-in has them even if they don't work yet.
 
+import { attempt } from '../../common/attempt.mjs';
 import { keysStartingWith, read } from '../../common/storage';
 import { pack } from '../../node/link';
 
@@ -8,12 +9,8 @@ const PREFIX = 'microsims-program-';
 
 /** What the editor last contained, unless that was one of our examples. */
 function ownText(challenge: string): string {
-  try {
-    const { text, which } = JSON.parse(read(`${PREFIX}${challenge}`));
-    return typeof text === 'string' && !which ? text : '';
-  } catch {
-    return '';
-  }
+  const { text, which } = attempt(() => JSON.parse(read(`${PREFIX}${challenge}`))) ?? {};
+  return typeof text === 'string' && !which ? text : '';
 }
 
 /** The latest program for each challenge, except one that a solution's replay already has. */

@@ -1,6 +1,7 @@
 // What a student hands in. The results page has it for every sim, and a sim's own dialog for that sim.
 
-import { element } from '../../common/element';
+import { attempt } from '../../common/attempt.mjs';
+import { element, newTabLink } from '../../common/element';
 import type { Homework } from '../../common/replays';
 import { createTranslator, language, locale } from '../../common/words';
 import { type Outline, progressOf } from '../../site/progress-of';
@@ -68,11 +69,9 @@ export const footnote = (results: Result[]): string =>
 
 /** The link opens a new tab, so that a frame keeps its place and its score. */
 export const solutionLink = ({ title, url }: Solution): HTMLElement =>
-  url
-    ? element('a', { href: url, target: '_blank', rel: 'noopener' }, title)
-    : element('span', {}, say('results_no_replay', { title }));
+  url ? newTabLink(url, title) : element('span', {}, say('results_no_replay', { title }));
 
-export const answerList = (answers: Homework['answers']): HTMLElement =>
+export const answerList = (answers: Homework['answers'], ifUnanswered = say('results_unanswered')): HTMLElement =>
   element(
     'dl',
     { className: 'answers' },
@@ -80,15 +79,9 @@ export const answerList = (answers: Homework['answers']): HTMLElement =>
       element('dt', {}, question),
       answer
         ? element('dd', { translate: false, dir: 'auto' }, answer)
-        : element('dd', { className: 'unanswered' }, say('results_unanswered')),
+        : element('dd', { className: 'unanswered' }, ifUnanswered),
     ]),
   );
 
 /** Safari keeps the storage of a frame on another site only until it quits, and a page can't test for that. */
-export function isInForeignFrame(): boolean {
-  try {
-    return top!.origin !== origin;
-  } catch {
-    return true;
-  }
-}
+export const isInForeignFrame = (): boolean => attempt(() => top!.origin) !== origin;

@@ -1,6 +1,6 @@
 // The recap of a story or a scenario, which takes the whole stage.
 
-import { contentChanged, element, requireElement, setHidden, setText } from '../../common/element';
+import { contentChanged, element, newTabLink, requireElement, setHidden, setText } from '../../common/element';
 import { createElement } from '../../controls/kit/dom';
 import { watchTheme } from '../../screen/environment';
 import { richText, withoutMarkup } from './markup';
@@ -47,9 +47,7 @@ export class RecapView {
     const heading = element('h2', { tabIndex: -1 }, element('span', { className: 'eyebrow' }, eyebrow), ' ');
     heading.append(...rich(title));
     heading.classList.toggle('long', withoutMarkup(title).length > MAX_HEADLINE);
-    const linkLines = links.map(({ label, href }) =>
-      element('p', {}, element('a', { href, target: '_blank', rel: 'noopener' }, label)),
-    );
+    const linkLines = links.map(({ label, href }) => element('p', {}, newTabLink(href, label)));
     const folded = (label: string, ...content: HTMLElement[]) =>
       element('details', {}, element('summary', { className: 'textual' }, label), ...content);
     const parts = [heading, ...topics.map(renderTopic)];

@@ -9,15 +9,15 @@ import type PostalMime from 'postal-mime';
 import { element, requireElement } from '../../common/element';
 import { meta } from '../../module/meta';
 import { say } from '../say';
-import type { Lesson, Puzzle, Replay } from './compare';
+import type { Lesson, Replay } from './compare';
 import { groupByReplay } from './distinct';
 import { LIMITS, LimitError } from './limits';
-import { statusOf } from './outcome';
+import { type Outcome, statusOf } from './outcome';
 import type { Phrases } from './phrases';
 import { readHandIns } from './read';
 import { hasProgram, Replayer } from './replayer';
 import type { HandIn } from './row';
-import { formatted, handInView, WorkView } from './view';
+import { formatted, handInView } from './view';
 
 const MAX_WORKERS = 4;
 
@@ -75,11 +75,7 @@ async function check(text: string): Promise<string> {
   if (!handIns.length) return say('check.script.none');
 
   const jobs: Job[] = [];
-  const articles = handIns.map((handIn) => {
-    const views = handIn.works.map((work) => new WorkView(work, handIn));
-    jobs.push(...views.flatMap(jobsOf));
-    return handInView(handIn, views);
-  });
+  const articles = handIns.map((handIn) => handInView(handIn, (replay, report) => jobs.push({ replay, report })));
   progress.max = jobs.length;
   progress.value = 0;
   // Each change to the page costs time in proportion to the list's length, so the list waits for the quick replays.
@@ -111,23 +107,16 @@ function sumUp(handIns: HandIn[]): string {
 }
 
 interface Job {
-  view: WorkView;
-  puzzle: Puzzle;
   replay: Replay;
+  report: (outcome: Outcome) => void;
 }
-
-const jobsOf = (view: WorkView): Job[] =>
-  view.work.puzzles.flatMap((puzzle) => (puzzle.replay ? { view, puzzle, replay: puzzle.replay } : []));
 
 async function replayAll(jobs: Job[]): Promise<void> {
   const queue = groupByReplay(jobs);
   const workThroughQueue = async (replayer: Replayer) => {
     for (let next = queue.shift(); next; next = queue.shift()) {
       const outcome = await replayer.check(next.replay);
-      for (const { view, puzzle } of next.jobs) {
-        puzzle.outcome = outcome;
-        view.showOutcome(puzzle);
-      }
+      for (const { report } of next.jobs) report(outcome);
       progress.value += next.jobs.length;
     }
     replayer.stop();

@@ -55,18 +55,6 @@ function lengthOfWork(text: string, patterns: Patterns): number {
   return length;
 }
 
-/** Cuts the headings that `isNew` accepts out of text that belongs to no hand-in. */
-export function cutAtHeadings(text: string, patterns: Patterns, isNew: (heading: string) => boolean): Piece[] {
-  const pieces: Piece[] = [];
-  let position = 0;
-  for (const { 0: heading, index } of text.matchAll(patterns.bareHeading)) {
-    if (!isNew(heading)) continue;
-    pieces.push({ text: text.slice(position, index), isHandIn: false }, { text: heading, isHandIn: true });
-    position = index + heading.length;
-  }
-  return [...pieces, { text: text.slice(position), isHandIn: false }];
-}
-
 function findMarks(text: string, patterns: Patterns): Mark[] {
   const sifted = new Sifted(text);
   let searched = 0;

@@ -1,12 +1,11 @@
 // Replays a link without drawing it, and decides whether it solves its puzzle. Only the link's settings and moves are
 // used, so a parameter such as `progress` can't claim anything.
 
-import type { Engine, StoryState } from '../../module/engine';
+import { puzzlesOf, storyOf } from '../../common/read-engine';
+import type { Engine } from '../../module/engine';
 import { unpack } from '../../node/link';
 import type { Replay } from './compare';
 import type { Outcome } from './outcome';
-
-const storyOf = (engine: Engine) => JSON.parse(engine.story()) as StoryState;
 
 /** What a rule that has changed since can do to a real solution. */
 const MISSES: Outcome[] = ['falls_short', 'not_an_attempt', 'has_bug'];
@@ -25,17 +24,16 @@ function judgeQuery(engine: Engine, query: string): Outcome {
   const task = parameters.get('task') ?? '';
   if (!/^\d{1,10}$/.test(parameters.get('seed') ?? '1')) return 'garbled';
   engine.start(1);
-  const { steps, puzzles } = storyOf(engine);
-  if (![...steps, ...puzzles].some(({ id }) => id === task)) return 'garbled';
-  // In a story without puzzles, the challenge in the last step counts as one.
-  if (!(puzzles.length ? puzzles : steps.slice(-1)).some(({ id }) => id === task)) return 'other_puzzle';
+  const story = storyOf(engine)!;
+  if (![...story.steps, ...story.puzzles].some(({ id }) => id === task)) return 'garbled';
+  if (!puzzlesOf(story).some(({ id }) => id === task)) return 'other_puzzle';
   if (engine.program()) return judgeProgram(engine, task, parameters.get('program'));
   return judgeMoves(engine, query);
 }
 
 function judgeMoves(engine: Engine, query: string): Outcome {
   const warnings: string[] = JSON.parse(engine.openLink(query));
-  const { screen } = storyOf(engine);
+  const { screen } = storyOf(engine)!;
   if (screen === 'result') return 'solved';
   if (!isWellFormed(new URLSearchParams(query))) return 'garbled';
   if (warnings.length) return 'not_whole';
@@ -61,12 +59,7 @@ function judgeProgram(engine: Engine, task: string, packed: string | null): Outc
   if (stateOf().program === 'solution') return 'built_in';
   engine.press('find');
   while (engine.findMore());
-  switch (stateOf().status) {
-    case 'passed':
-      return 'solved';
-    case 'failed':
-      return 'has_bug';
-    default:
-      return 'no_verdict';
-  }
+  const { status } = stateOf();
+  if (status === 'passed') return 'solved';
+  return status === 'failed' ? 'has_bug' : 'no_verdict';
 }

@@ -83,10 +83,7 @@ export function readFrame(text: string, patterns: Patterns): Frame {
 
 export function parseText(text: string, patterns: Patterns): ParsedText {
   const frame = readFrame(text, patterns);
-  const reader = new SectionReader(patterns);
-  for (const { prose, answer } of splitAtAnswers(frame.body))
-    reader.read(prose.join('\n').replace(patterns.footnote, ''), answer.join('\n').trim());
-  return { ...frame, sections: reader.sections, linkNotes: reader.linkNotes };
+  return { ...frame, ...readSections(frame.body, patterns) };
 }
 
 /** Pairs the lines of each answer with the lines before it. An answer is never searched for claims. */
@@ -109,77 +106,72 @@ function splitAtAnswers(body: string): { prose: string[]; answer: string[] }[] {
   return blocks;
 }
 
-class SectionReader {
-  readonly sections: Section[] = [];
-  readonly linkNotes: string[] = [];
+function readSections(body: string, patterns: Patterns): { sections: Section[]; linkNotes: string[] } {
+  const sections: Section[] = [];
+  const linkNotes: string[] = [];
 
-  constructor(private readonly patterns: Patterns) {}
+  /** Text before the first summary gets a section without one. */
+  function section(): Section {
+    if (!sections.length) sections.push({ title: '', summary: '', claimedCount: 0, claims: [], answers: [] });
+    return sections.at(-1)!;
+  }
 
-  read(prose: string, answer: string): void {
-    for (const [i, { before, url }] of splitAtUrls(prose).entries()) {
-      const text = i ? this.readLinkNote(before, !!(url || answer)) : before;
-      const items = itemsOf(this.readSummaries(text.trim()));
-      // The last item introduces the link or the answer.
-      const last = items.at(-1) ?? '';
-      const isLabel = url ? BULLET.test(last) || /:[\s<[]*$/.test(last.slice(-5)) : !!answer;
-      const label = isLabel ? (items.pop() ?? '') : '';
-      for (const item of items) this.addItem(item);
-      if (url) this.addLink(label, url);
-      else if (answer) this.section().answers.push({ question: oneLine(label), answer });
-    }
+  function addItem(item: string): void {
+    const { claims, answers, summary } = section();
+    if (BULLET.test(item) && summary && !answers.length) claims.push(claimOf(item, patterns));
+    else answers.push({ question: '', answer: item });
+  }
+
+  function addLink(label: string, url: string): void {
+    const link = readLink(url);
+    const isClaim = link.task || BULLET.test(label) || /\/(main|offline)\b/.test(url);
+    if (isClaim) section().claims.push({ ...claimOf(label, patterns), link });
+    else addItem(`${label} ${url}`.trim());
   }
 
   /** Sets aside what a platform has added to the link before the text, and returns the rest. */
-  private readLinkNote(text: string, endsWithLabel: boolean): string {
+  function readLinkNote(text: string, endsWithLabel: boolean): string {
     const note = LINK_NOTE.exec(text)?.[0] ?? '';
     const rest = text.slice(note.length);
-    if (this.patterns.counts.test(note) || (endsWithLabel && !rest.trim())) return text;
-    this.linkNotes.push(note);
+    if (patterns.counts.test(note) || (endsWithLabel && !rest.trim())) return text;
+    linkNotes.push(note);
     return rest;
   }
 
   /** Starts a section for each summary, and returns the text after the last one. */
-  private readSummaries(text: string): string {
+  function readSummaries(text: string): string {
     let position = 0;
-    for (const match of text.matchAll(this.patterns.summary)) {
-      for (const item of itemsOf(text.slice(position, match.index))) this.addItem(item);
-      const [summary, title, count] = match.filter(Boolean);
-      const section = this.startSection(title, oneLine(summary!), Number(count ?? 0));
-      if (count === undefined) section.isPage = true;
-      position = match.index + summary!.length;
+    for (const match of text.matchAll(patterns.summary)) {
+      itemsOf(text.slice(position, match.index)).forEach(addItem);
+      const [summary = '', title = '', count] = match.filter(Boolean);
+      const heading = { title, summary: oneLine(summary), claimedCount: Number(count ?? 0), isPage: !count };
+      sections.push({ ...heading, claims: [], answers: [] });
+      position = match.index + summary.length;
     }
     return text.slice(position);
   }
 
-  private addItem(item: string): void {
-    const { claims, answers, summary } = this.section();
-    if (BULLET.test(item) && summary && !answers.length) claims.push(this.claimOf(item));
-    else answers.push({ question: '', answer: item });
-  }
-
-  private addLink(label: string, url: string): void {
-    const link = readLink(url);
-    if (!link.task && !BULLET.test(label) && !/\/(main|offline)\b/.test(url)) {
-      this.addItem(`${label} ${url}`.trim());
-      return;
+  for (const block of splitAtAnswers(body)) {
+    const prose = block.prose.join('\n').replace(patterns.footnote, '');
+    const answer = block.answer.join('\n').trim();
+    for (const [i, { before, url }] of splitAtUrls(prose).entries()) {
+      const text = i ? readLinkNote(before, !!(url || answer)) : before;
+      const items = itemsOf(readSummaries(text.trim()));
+      // The last item introduces the link or the answer.
+      const last = items.at(-1) ?? '';
+      const isLabel = url ? BULLET.test(last) || /:[\s<[]*$/.test(last.slice(-5)) : !!answer;
+      const label = isLabel ? (items.pop() ?? '') : '';
+      items.forEach(addItem);
+      if (url) addLink(label, url);
+      else if (answer) section().answers.push({ question: oneLine(label), answer });
     }
-    this.section().claims.push({ ...this.claimOf(label), link });
   }
+  return { sections, linkNotes };
+}
 
-  private claimOf(item: string): Claim {
-    const title = oneLine(item.replace(BULLET, '').replace(this.patterns.noReplay, '')).replace(/ ?: ?[<[]?$/, '');
-    return { title: title.replace(/ ?\*$/, ''), wasShown: title.endsWith('*') };
-  }
-
-  private section(): Section {
-    return this.sections.at(-1) ?? this.startSection();
-  }
-
-  private startSection(title = '', summary = '', claimedCount = 0): Section {
-    const section = { title, summary, claimedCount, claims: [], answers: [] };
-    this.sections.push(section);
-    return section;
-  }
+function claimOf(item: string, { noReplay }: Patterns): Claim {
+  const title = oneLine(item.replace(BULLET, '').replace(noReplay, '')).replace(/ ?: ?[<[]?$/, '');
+  return { title: title.replace(/ ?\*$/, ''), wasShown: title.endsWith('*') };
 }
 
 /** The paragraphs and list items of a text. */

@@ -41,19 +41,23 @@ function letterPatternOf(sentence: string, placeholders: Record<string, string> 
   });
 }
 
+/** A sim's summary without its title. */
+const countsPattern = (languages: Phrases[], toPattern: typeof patternOf): RegExp => {
+  const counts = languages.map(({ results_sim, results_share }) =>
+    toPattern(results_sim, { title: '', steps: toPattern(results_share), puzzles: toPattern(results_share) }),
+  );
+  return new RegExp(either(counts));
+};
+
 function letterPatternsFor(languages: Phrases[]) {
   const anyLanguage = (key: keyof Phrases) => either(languages.map((each) => letterPatternOf(each[key])));
-  const counts = languages.map(({ results_sim, results_share }) => {
-    const share = letterPatternOf(results_share);
-    return letterPatternOf(results_sim, { title: '', steps: share, puzzles: share });
-  });
   const codeNote = anyLanguage('results_code');
   const closing = `${anyLanguage('results_practice')}${codeNote}?|${codeNote}`;
   return {
     title: new RegExp(anyLanguage('results'), 'g'),
     /** The totals, which it captures, or the closing sentences. */
     marks: new RegExp(`(${anyLanguage('results_total')})|${closing}`, 'g'),
-    counts: new RegExp(either(counts)),
+    counts: countsPattern(languages, letterPatternOf),
     codeNote: new RegExp(codeNote),
   };
 }
@@ -74,9 +78,6 @@ export function patternsFor(languages: Phrases[]) {
   // A mail's subject may repeat the title, so the match starts at the last one.
   const afterTitle = `${title}${GAP}${dot}((?:(?!${title})[^]){0,300}?)`;
   const afterRewordedTitle = `·((?:(?!${title}).){1,120}?(?:\\n.{1,40}?)??)${GAP}`;
-  const counts = languages.map(({ results_sim, results_share }) =>
-    patternOf(results_sim, { title: '', steps: patternOf(results_share), puzzles: patternOf(results_share) }),
-  );
   return {
     letters: letterPatternsFor(languages),
     /** Captures the name and the date, if they are there, in one of two groups. The third has the totals. */
@@ -86,8 +87,7 @@ export function patternsFor(languages: Phrases[]) {
     dot: new RegExp(dot),
     /** Captures a sim's title and its number of solved puzzles, in one pair of groups per language, or else a page's title. */
     summary: new RegExp(`^${either([...summaries, ...pageHeadings])}`, 'gm'),
-    /** A summary without its title, anywhere in a line. */
-    counts: new RegExp(either(counts)),
+    counts: countsPattern(languages, patternOf),
     noReplay: new RegExp(anyLanguage('results_no_replay')),
     footnote: new RegExp(`[*•]?${GAP}${anyLanguage('results_shown')}`),
     footer: new RegExp(anyLanguage('results_practice'), 'g'),

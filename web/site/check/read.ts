@@ -4,7 +4,7 @@
 import { type Contents, START } from '../../page/results/code';
 import { audit } from './audit';
 import { compareWithLesson, type Lesson, looseReplays, numberOf, pageWork, type Work } from './compare';
-import { cutAtHeadings, cutText } from './cut';
+import { cutText } from './cut';
 import type { MailContext } from './email';
 import { LIMITS, LimitError } from './limits';
 import { type Message, readMessages } from './mail';
@@ -63,9 +63,16 @@ function withBareHeadings(itemsByMessage: Item[][], patterns: Patterns): Item[][
       lettersOf(name || date),
     );
   const known = new Set(itemsByMessage.flat().filter(isPair).flatMap(signaturesOf));
-  const isNew = (heading: string) => !known.has(lettersOf(readFrame(heading, patterns).name));
-  const split = (text: string): Item[] =>
-    cutAtHeadings(text, patterns, isNew).map((piece) => (piece.isHandIn ? { text: piece.text } : piece.text));
+  const split = (text: string): Item[] => {
+    const items: Item[] = [];
+    let position = 0;
+    for (const { 0: heading, index } of text.matchAll(patterns.bareHeading)) {
+      if (known.has(lettersOf(readFrame(heading, patterns).name))) continue;
+      items.push(text.slice(position, index), { text: heading });
+      position = index + heading.length;
+    }
+    return [...items, text.slice(position)];
+  };
   return itemsByMessage.map((items) => items.flatMap((item) => (isPair(item) ? item : split(item))));
 }
 

@@ -1,13 +1,12 @@
 // Shows a checked hand-in. Everything that a student wrote goes into text nodes.
 
-import { element } from '../../common/element';
+import { element, newTabLink } from '../../common/element';
 import { locale } from '../../common/language';
-import { replayUrl, say as sayResult } from '../../page/results/report';
+import { answerList, replayUrl, say as sayResult } from '../../page/results/report';
 import { say } from '../say';
-import type { Puzzle, Work } from './compare';
+import type { Puzzle, Replay, Work } from './compare';
 import { LIMITS } from './limits';
-import { type Source, statusOf } from './outcome';
-import type { Answer } from './parse';
+import { type Outcome, type Source, statusOf } from './outcome';
 import type { HandIn, OtherText } from './row';
 
 const warning = (...content: (string | HTMLElement)[]) => element('p', { className: 'unsaved' }, ...content);
@@ -60,8 +59,11 @@ function twinView({ name, age, hasTwin }: HandIn): HTMLElement | string {
   return remark(say(name ? 'check.script.same_name' : 'check.script.same_work'));
 }
 
-export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
-  const { name, formerName, text, problem, others, envelopes, copies } = handIn;
+/** Is asked to play a puzzle's replay, and to report the outcome once. */
+type Check = (replay: Replay, report: (outcome: Outcome) => void) => void;
+
+export function handInView(handIn: HandIn, check: Check): HTMLElement {
+  const { name, formerName, text, problem, works, others, envelopes, copies } = handIn;
   return element(
     'article',
     {},
@@ -80,59 +82,46 @@ export function handInView(handIn: HandIn, works: WorkView[]): HTMLElement {
     text && foldedText(textLabel(handIn), text, !!problem),
     ...otherViews(others),
     works.length || problem ? '' : element('p', {}, say('check.script.no_work')),
-    ...works.map((work) => work.element),
+    ...works.map((work) => workView(work, handIn, check)),
   );
 }
 
 /** A student's work in one sim, with the puzzles beside the answers. */
-export class WorkView {
-  readonly element: HTMLElement;
-  private readonly tally = element('div', { className: 'tally' });
-  private readonly rows: Map<Puzzle, HTMLElement>;
-  private readonly source: Source;
-  private unchecked: number;
-
-  constructor(
-    readonly work: Work,
-    handIn: HandIn,
-  ) {
-    const { source } = handIn;
-    this.source = source;
-    const { title, isPage, summary, lesson, puzzles, answers } = work;
-    this.rows = new Map(puzzles.map((puzzle) => [puzzle, puzzleRow(puzzle, source)]));
-    this.unchecked = puzzles.filter(({ outcome }) => !outcome).length;
-    this.element = element(
+function workView(work: Work, handIn: HandIn, check: Check): HTMLElement {
+  const { title, isPage, summary, lesson, puzzles, answers } = work;
+  const tally = element('div', { className: 'tally' }, tallyOf(work, handIn.source));
+  const rows = puzzles.map((puzzle) => {
+    const row = puzzleRow(puzzle, handIn.source);
+    if (!puzzle.replay) return row;
+    check(puzzle.replay, (outcome) => {
+      puzzle.outcome = outcome;
+      row.replaceWith(puzzleRow(puzzle, handIn.source));
+      tally.replaceChildren(tallyOf(work, handIn.source));
+    });
+    return row;
+  });
+  return element(
+    'div',
+    { className: 'work' },
+    element(
       'div',
-      { className: 'work' },
-      element(
-        'div',
-        {},
-        title && element('h3', {}, title),
-        title && !lesson && !isPage ? warning(say('check.script.missing_sim', { title })) : this.tally,
-        element('ul', {}, ...this.rows.values()),
-        summary && element('small', {}, say('check.script.summary', { summary })),
-      ),
-      element('dl', { className: 'answers' }, ...answers.flatMap((answer) => answerItem(answer, handIn))),
-    );
-    this.showTally();
-  }
+      {},
+      title && element('h3', {}, title),
+      title && !lesson && !isPage ? warning(say('check.script.missing_sim', { title })) : tally,
+      element('ul', {}, ...rows),
+      summary && element('small', {}, say('check.script.summary', { summary })),
+    ),
+    answerList(answers, missingAnswer(handIn)),
+  );
+}
 
-  /** Call this once for each puzzle that had no outcome, as soon as it has one. */
-  showOutcome(puzzle: Puzzle): void {
-    this.rows.get(puzzle)!.replaceWith(puzzleRow(puzzle, this.source));
-    this.unchecked--;
-    this.showTally();
-  }
-
-  private showTally(): void {
-    const { lesson, puzzles, claimedCount } = this.work;
-    if (!lesson?.puzzles.length || this.unchecked || this.source === 'fragments') return;
-    // A puzzle that is listed twice counts once.
-    const solved = new Set(puzzles.filter(({ outcome }) => outcome === 'solved').map(({ title }) => title)).size;
-    const counts = { solved, puzzles: lesson.puzzles.length, claimed: claimedCount };
-    if (claimedCount > solved) this.tally.append(warning(say('check.script.claims_more', counts)));
-    else this.tally.append(say('check.script.tally', counts));
-  }
+/** Empty until every puzzle has its outcome. */
+function tallyOf({ lesson, puzzles, claimedCount }: Work, source: Source): HTMLElement | string {
+  if (!lesson?.puzzles.length || source === 'fragments' || puzzles.some(({ outcome }) => !outcome)) return '';
+  // A puzzle that is listed twice counts once.
+  const solved = new Set(puzzles.filter(({ outcome }) => outcome === 'solved').map(({ title }) => title)).size;
+  const counts = { solved, puzzles: lesson.puzzles.length, claimed: claimedCount };
+  return claimedCount > solved ? warning(say('check.script.claims_more', counts)) : say('check.script.tally', counts);
 }
 
 function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source): HTMLElement {
@@ -147,12 +136,7 @@ function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source)
     'li',
     { className: status },
     element('b', {}, say(`check.script.${status}`)),
-    element(
-      'div',
-      {},
-      href ? element('a', { href, target: '_blank', rel: 'noopener' }, label) : label,
-      element('small', {}, note),
-    ),
+    element('div', {}, href ? newTabLink(href, label) : label, element('small', {}, note)),
   );
 }
 
@@ -160,13 +144,4 @@ function puzzleRow({ title, wasShown, replay, outcome }: Puzzle, source: Source)
 function missingAnswer({ source, problem, others }: HandIn): string {
   if (problem || others.length) return say('check.script.answer_elsewhere');
   return source === 'code' ? sayResult('results_unanswered') : say('check.script.no_answer_found');
-}
-
-function answerItem({ question, answer }: Answer, handIn: HandIn): HTMLElement[] {
-  return [
-    element('dt', {}, question),
-    answer
-      ? element('dd', { translate: false, dir: 'auto' }, answer)
-      : element('dd', { className: 'unanswered' }, missingAnswer(handIn)),
-  ];
 }

@@ -1,10 +1,11 @@
 // The `judge` command, which runs Write a Node's search on program files, with no browser.
 
+import { setMaxListeners } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism, constants } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { FORMATS, formatSkipped, Progress } from './report.mjs';
+import { FORMATS, formatSkipped, startProgress } from './report.mjs';
 import { findSubmissions } from './submissions.mjs';
 
 export const HELP = `distributed-data-microsims judge --challenge NAME [OPTIONS] FILE-OR-FOLDER...
@@ -136,7 +137,7 @@ async function judgeAll({ submissions, skipped, jobs, format, settings, extras }
   /** @type {Result[]} */
   const results = [];
   const modules = await compileModules();
-  const progress = new Progress(submissions.length);
+  const progress = startProgress(submissions.length);
   const interruption = watchForInterruption();
   let [started, printed] = [0, 0];
   async function work() {
@@ -156,7 +157,7 @@ async function judgeAll({ submissions, skipped, jobs, format, settings, extras }
         warnings: [...(outcome.warnings ?? []), ...warnings],
         ...settings,
       };
-      interruption.exitStatus ? progress.clear() : progress.finish(index, file);
+      progress.finish(index, file, interruption.aborted);
       for (; format.row && results[printed]; printed++) console.log(format.row(results[printed]));
     }
   }
@@ -164,42 +165,36 @@ async function judgeAll({ submissions, skipped, jobs, format, settings, extras }
   await Promise.all(Array.from({ length: jobs }, work));
   if (format.end) console.log(format.end(results));
   if (skipped.length) console.error(formatSkipped(skipped));
-  return interruption.exitStatus || (results.every(({ status }) => status === 'passed') ? 0 : 1);
+  return interruption.reason ?? (results.every(({ status }) => status === 'passed') ? 0 : 1);
 }
 
-/** @typedef {{ exitStatus: number, happened: Promise<void> }} Interruption  The status is 0 until it happens. */
-
-/** Notices Ctrl+C, and a reader such as `head` that has seen enough. @returns {Interruption} */
+/** Notices Ctrl+C, and a reader such as `head` that has seen enough. The signal's `reason` is the exit status. */
 function watchForInterruption() {
-  const interruption = { exitStatus: 0 };
-  interruption.happened = new Promise((resolve) => {
-    const stop = (signal) => {
-      interruption.exitStatus ||= 128 + (constants.signals[signal] ?? 0);
-      resolve();
-    };
-    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, stop);
-    for (const stream of [process.stdout, process.stderr]) {
-      stream.on('error', (error) => {
-        if (error.code !== 'EPIPE') throw error;
-        stop('SIGPIPE');
-      });
-    }
-  });
-  return interruption;
+  const controller = new AbortController();
+  setMaxListeners(0, controller.signal); // each worker listens
+  const stop = (signal) => controller.abort(128 + (constants.signals[signal] ?? 0));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, stop);
+  for (const stream of [process.stdout, process.stderr]) {
+    stream.on('error', (error) => {
+      if (error.code !== 'EPIPE') throw error;
+      stop('SIGPIPE');
+    });
+  }
+  return controller.signal;
 }
 
 /**
  * Each program gets a thread of its own, so that nothing it does can affect the others.
- * @type {(workerData: object, onProgress: (runs: number) => void, interruption: Interruption) => Promise<Outcome>}
+ * @type {(workerData: object, onProgress: (runs: number) => void, interruption: AbortSignal) => Promise<Outcome>}
  */
 const judgeInWorker = (workerData, onProgress, interruption) =>
   new Promise((resolve) => {
     const giveUp = (message) => resolve({ status: 'error', message });
     const interrupted = 'The judge was interrupted before it had a verdict.';
-    if (interruption.exitStatus) return giveUp(interrupted);
+    if (interruption.aborted) return giveUp(interrupted);
     const worker = new Worker(new URL('worker.mjs', import.meta.url), { workerData })
       .on('message', (message) => (typeof message === 'number' ? onProgress(message) : resolve(message)))
       .on('error', ({ message }) => giveUp(message))
-      .on('exit', () => giveUp(interruption.exitStatus ? interrupted : 'The judge stopped without a verdict.'));
-    interruption.happened.then(() => worker.terminate());
+      .on('exit', () => giveUp(interruption.aborted ? interrupted : 'The judge stopped without a verdict.'));
+    interruption.addEventListener('abort', () => worker.terminate());
   });

@@ -66,34 +66,26 @@ export const formatSkipped = (files) =>
   ].join('\n');
 
 /** In a terminal, this keeps one status line up to date. In a log, it prints a line for each finished file. */
-export class Progress {
+export function startProgress(/** @type {number} */ total) {
+  const { stderr } = process;
   /** The status of each file that is being judged, by its index. @type {Map<number, string>} */
-  #running = new Map();
-  #finished = 0;
-  #total;
+  const running = new Map();
+  let finished = 0;
+  return {
+    /** @type {(index: number, file: string, runs: number) => void} */
+    update(index, file, runs) {
+      if (!stderr.isTTY) return;
+      running.set(index, `${printable(file)}: ${runs} runs`);
+      const line = `[${finished}/${total}] ${[...running.values()].join(', ')}`;
+      stderr.write(`\r${line.slice(0, (stderr.columns || 80) - 1)}\x1b[K`);
+    },
 
-  /** @param {number} total */
-  constructor(total) {
-    this.#total = total;
-  }
-
-  /** @type {(index: number, file: string, runs: number) => void} */
-  update(index, file, runs) {
-    if (!process.stderr.isTTY) return;
-    this.#running.set(index, `${printable(file)}: ${runs} runs`);
-    const line = `[${this.#finished}/${this.#total}] ${[...this.#running.values()].join(', ')}`;
-    process.stderr.write(`\r${line.slice(0, (process.stderr.columns || 80) - 1)}\x1b[K`);
-  }
-
-  /** Also clears the status line, to make room for the result. @type {(index: number, file: string) => void} */
-  finish(index, file) {
-    this.#running.delete(index);
-    this.#finished++;
-    this.clear();
-    if (!process.stderr.isTTY) process.stderr.write(`[${this.#finished}/${this.#total}] ${printable(file)}\n`);
-  }
-
-  clear() {
-    if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
-  }
+    /** Clears the status line, to make room for the result. @type {(index: number, file: string, isQuiet: boolean) => void} */
+    finish(index, file, isQuiet) {
+      running.delete(index);
+      finished++;
+      if (stderr.isTTY) stderr.write('\r\x1b[K');
+      else if (!isQuiet) stderr.write(`[${finished}/${total}] ${printable(file)}\n`);
+    },
+  };
 }

@@ -3,6 +3,7 @@
 
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { attempt } from '../../../common/attempt.mjs';
 import { parseName } from './names.mjs';
 import { problemWithName, readText } from './programs.mjs';
 
@@ -30,25 +31,14 @@ const SCRIPT = /\.[cm]?js$/i;
 const TOOLING = /(^|[\\/._-])(tests?|spec|__tests__|config)[\\/.]/i;
 
 /** @param {string} path */
-function isFolder(path) {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
-}
+const isFolder = (path) => attempt(() => statSync(path).isDirectory()) ?? false;
 
 /** The paths in a folder, sorted by name. A folder that can't be read has none. @param {string} folder */
-function entriesOf(folder) {
-  try {
-    return readdirSync(folder)
-      .filter((name) => !HIDDEN.test(name))
-      .sort(byName)
-      .map((name) => join(folder, name));
-  } catch {
-    return [];
-  }
-}
+const entriesOf = (folder) =>
+  (attempt(() => readdirSync(folder)) ?? [])
+    .filter((name) => !HIDDEN.test(name))
+    .sort(byName)
+    .map((name) => join(folder, name));
 
 /** Throws a RangeError that names the limit if the paths hold too much. @param {string[]} paths */
 function filesIn(paths) {
@@ -72,13 +62,7 @@ function filesIn(paths) {
 }
 
 /** Empty if it can't be read, which judging it will report. @param {string} file */
-function textOf(file) {
-  try {
-    return readText(file);
-  } catch {
-    return '';
-  }
-}
+const textOf = (file) => attempt(() => readText(file)) ?? '';
 
 const withoutExtension = (path) => path.replace(/(\.[cm]?[jt]s)?(\.\w+)?$/i, '');
 const ownName = (file) => parseName(file).own;

@@ -12,6 +12,7 @@ import {
   unwrapDownload,
   withoutComments,
 } from '../../../../build/judge/runtime.mjs';
+import { attempt } from '../../../common/attempt.mjs';
 import { problemWithName, readText, TYPESCRIPT } from './programs.mjs';
 
 /**
@@ -56,13 +57,7 @@ function check(error) {
 }
 
 /** Whether Node.js would accept the program's syntax. This doesn't run it. @param {string} text */
-function isJavaScript(text) {
-  try {
-    return !!compileFunction(asScript(text).replace(/^#!.*/, ''));
-  } catch {
-    return false;
-  }
-}
+const isJavaScript = (text) => !!attempt(() => compileFunction(asScript(text).replace(/^#!.*/, '')));
 
 /** Reads a program without the code that downloading it added. Strips its comments if it is over the size limit. */
 function readProgram() {
