@@ -11,7 +11,7 @@ import { Extras } from './settings/extras';
 import { ResetButtons, UNDO } from './settings/reset';
 import { Stage } from './tabs/stage';
 import { Targets } from './scene/targets';
-import { TextView } from './scene/text-view';
+import { TextScene } from './scene/text-view';
 import { Timeline } from './timeline/timeline';
 import { onUndoKey, trackDrags } from './settings/undo-key';
 import { Row, type Actions } from './kit/widgets';
@@ -32,7 +32,7 @@ export class ControlLayout {
   private readonly hotspots: Row;
   private hotspotControls: Control[] = [];
   private readonly targets: Targets;
-  private readonly textView?: TextView;
+  private readonly textScene?: TextScene;
 
   constructor(
     engine: Engine,
@@ -65,7 +65,7 @@ export class ControlLayout {
     this.targets = new Targets(engine, screen);
     scene.append(this.targets.element, this.hotspots.element);
     if (screen.unavailable) {
-      this.textView = new TextView(engine, actions, scene);
+      this.textScene = new TextScene(engine, actions, scene);
     } else {
       const canvas = requireElement('#canvas');
       scene.append(createTooltipNavigator(Pane.scene, canvas, say('picture_details'), engine, screen));
@@ -103,11 +103,11 @@ export class ControlLayout {
     // The editor's row has no room.
     const isResetInMainRow = page.first.includes('reset') && !document.querySelector('.has-editor');
     // A scene draws its own prompts, with targets for the answers.
-    this.textView?.showPrompt(page, take);
+    this.textScene?.showPrompt(page, take);
     this.mainRow.show([...take(({ id }) => page.first.includes(id)), ...(isResetInMainRow ? reset : [])]);
     this.mainRow.element.classList.remove('pending');
     for (const [id, { element }] of this.mainRow.widgets) element.classList.toggle('wanted', page.wanted.includes(id));
-    const asText = this.textView?.showScene(page, take);
+    const asText = this.textScene?.showScene(page, take);
     this.timeline.show(page);
     const hasWidget = (id: string) => listsAll || !page.unlisted.includes(id);
     const isSetting = (id: string) => id in page.settings;

@@ -12,19 +12,16 @@ import { InFlightList } from '../tabs/in-flight';
 /** Returns the matching controls that have no place yet, which then appear nowhere else. */
 type Take = (matches: (control: Control) => boolean) => Control[];
 
-export class TextView {
-  private readonly solutions = new Map<string, string[]>();
+export class TextScene {
+  private readonly view: TextView;
   private readonly promptText = element('p', { id: 'prompt' });
   private readonly prompt = element('div', { className: 'prompt', role: 'group', hidden: true }, this.promptText);
   private readonly answers: Row;
   /** The messages in a step that is about dropping them. */
   private readonly envelopes: InFlightList;
 
-  constructor(
-    private readonly engine: Engine,
-    actions: Actions,
-    scene: HTMLElement,
-  ) {
+  constructor(engine: Engine, actions: Actions, scene: HTMLElement) {
+    this.view = new TextView(engine);
     this.answers = new Row(this.prompt.appendChild(element('div', { className: 'row' })), actions);
     this.prompt.setAttribute('aria-labelledby', this.promptText.id);
     this.envelopes = new InFlightList(engine, actions, () => requireElement('.card'));
@@ -44,13 +41,20 @@ export class TextView {
 
   /** Lists the messages if the task needs them, and returns the controls that take the scene's place. */
   showScene(page: Page, take: Take): Control[] {
-    const isInScene = this.controlsOf(page);
+    const isInScene = this.view.controlsOf(page);
     this.envelopes.show(isInScene({ id: 'drop', place: 'timeline' }));
     return take(isInScene);
   }
+}
+
+/** Decides which controls take the scene's place. It needs no page. */
+export class TextView {
+  private readonly solutions = new Map<string, string[]>();
+
+  constructor(private readonly engine: Engine) {}
 
   /** Returns a test for whether a control belongs in the scene's place. It also answers for "drop". */
-  private controlsOf({ inTask, locked }: Page): (control: Pick<Control, 'id' | 'place'>) => boolean {
+  controlsOf({ inTask, locked }: Page): (control: Pick<Control, 'id' | 'place'>) => boolean {
     // A puzzle or a prediction locks everything that it isn't about, except for the page's own controls and the experiments'.
     if (Object.keys(locked).length)
       return ({ id, place }) => !(id in locked) && id !== 'explore' && place !== 'explore' && place !== 'timeline';
