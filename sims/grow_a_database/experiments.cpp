@@ -44,8 +44,9 @@ void draw_map(const Canvas& canvas, const Box& box, const GrowADatabase& model) 
       canvas.muted_text({plot.x - 6, y + height / 2}, number_text(100 * map.write_shares[row], 0),
                         Align::right);
     for (int column = 0; column < DesignMap::columns; ++column) {
-      canvas.fill({plot.x + width * static_cast<float>(column) + 1, y + 1, width - 2, height - 2},
-                  hues[map.kinds[row][column]]->fill);
+      canvas.rounded(
+          {plot.x + width * static_cast<float>(column) + 1, y + 1, width - 2, height - 2},
+          hues[map.kinds[row][column]]->fill, 0);
     }
   }
   canvas.draw_list().AddCircle({plot.x + width * (static_cast<float>(map.own_column) + 0.5f),

@@ -406,9 +406,6 @@ export interface Page {
   thingsToTry: string[];
   /** Whether a hands-on task is on screen, and whether the learner has yet to make a move in it. */
   inTask: boolean;
-  showsHand: boolean;
-  /** The move that the hand points at, while `showsHand`. */
-  hand?: { control: string; value?: Value };
   /** The id of the hand's control if that is outside the scene, and why each control that the task locks is locked. */
   wanted: string[];
   locked: Record<string, string>;

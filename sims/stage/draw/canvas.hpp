@@ -145,8 +145,6 @@ class Canvas {
   /// The controls whose budget a puzzle has used up, as in "cut-*,crash-1".
   std::string_view spent_controls;
 
-  void fill(const Box& box, ImU32 color, float radius = 0) const { rounded(box, color, radius); }
-
   /// These draw a rounded box. framed() adds an opaque border on the inside, and later text that
   /// starts in it shrinks to fit, just as text does at the edge of the canvas.
   void rounded(const Box& box, ImU32 color, float radius) const;

@@ -102,7 +102,7 @@ struct Control {
   /// Otherwise empty.
   Callback<Text()> warning;
   /// If set, the control appears only while this returns a question, such as "Which write wins?".
-  /// The page shows the question over the stage, with all the controls that return it.
+  /// The scene must draw the question. The text-only view shows it with all the controls that return it.
   Callback<Text()> prompt;
 
   // Only the callbacks for the control's kind are set. A button has `press`. The others have a

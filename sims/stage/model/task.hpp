@@ -134,8 +134,6 @@ struct Task {
 
   /// For a prediction, the number of the correct answer, from 1.
   std::size_t correct = 0;
-  /// Lets the learner answer by pointing: the control in the scene that stands for each answer.
-  std::string_view answer_controls{};
 
   /// Checked after each command and as time passes. It must look at the history, not at a passing state.
   ModelFunction<Status, const Attempt&> goal;

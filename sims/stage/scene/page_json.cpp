@@ -124,17 +124,9 @@ void write_task_controls(Json& json, const Session& session) {
   json.member("inTask", player.is_in_task());
   const std::optional<Command> hand = player.hand();
   const Control* pointed = hand ? session.find(hand->id) : nullptr;
-  const bool shows_hand = pointed && session.page().offers(*pointed);
-  json.member("showsHand", shows_hand);
-  if (shows_hand) {
-    json.key("hand").object([&] {
-      json.member("control", hand->id);
-      if (hand->value) write_value(json.key("value"), *hand->value);
-    });
-  }
   json.member("paused", session.playback().paused());
   json.key("wanted").array([&] {
-    if (shows_hand && is_wanted(session, *pointed)) json.value(pointed->id);
+    if (pointed && is_wanted(session, *pointed)) json.value(pointed->id);
     const auto move = Presenter{session}.invitation();
     const Control* invited = move ? session.find(move->id) : nullptr;
     if (invited && invited->place <= ControlPlace::panel) json.value(move->id);

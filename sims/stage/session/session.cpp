@@ -60,7 +60,7 @@ std::optional<Error> Session::execute(Command command) {
     return error;
   }
   if (editor() && editor()->intercept(*this, command)) return std::nullopt;
-  if (tasks_.intercept(command)) return std::nullopt;
+  tasks_.before_command(command);
   // The player may have taken back an attack, and with it the state in which the command was valid.
   if (auto error = tasks_.is_in_task() ? validate_command(model(), command) : std::nullopt)
     return error;

@@ -28,7 +28,7 @@ void LinkedAttempt::before_move(const Command& command) {
         author_.index(),
         {.start = TaskPlayer::marked_position(*start), .is_answered = true, .is_own = false});
   }
-  author_.intercept(command);
+  author_.before_command(command);
 }
 
 bool LinkedAttempt::has_followed(std::size_t index) const {

@@ -56,14 +56,12 @@ bool TaskPlayer::hides_loss() const {
 
 bool TaskPlayer::offers_in_scene(std::string_view control) const {
   if (!is_in_task()) return true;
-  if (screen() == Screen::question) return is_listed(control, task().answer_controls);
-  return task().uses(control);
+  return screen() != Screen::question && task().uses(control);
 }
 
 bool TaskPlayer::locks(std::string_view control) const {
   if (!is_in_task() || is_listed(control, story_->unrelated_controls)) return false;
-  if (screen() == Screen::question) return !is_listed(control, task().answer_controls);
-  return is_puzzle() && !task().uses(control);
+  return screen() == Screen::question || (is_puzzle() && !task().uses(control));
 }
 
 std::string_view TaskPlayer::spent_controls() const {
@@ -163,22 +161,15 @@ bool TaskPlayer::resume() {
   return !is_free_;
 }
 
-bool TaskPlayer::intercept(const Command& command) {
+void TaskPlayer::before_command(const Command& command) {
   left_at_.reset();
   if (story() && screen() == Screen::finished) leave(false);
   prepare_to_fork();
-  if (!is_in_task() || is_listed(command.id, story_->unrelated_controls)) return false;
-  std::string_view pointable = screen() == Screen::question ? task().answer_controls : "";
-  for (std::size_t answer = 0; !pointable.empty(); ++answer) {
-    if (take_until(pointable, ',') != command.id) continue;
-    give_answer(answer);
-    return true;
-  }
+  if (!is_in_task() || is_listed(command.id, story_->unrelated_controls)) return;
   state_.script.reset();
   if (is_decided() && !has_played_on()) state_.first_free_move = timeline_.position().applied;
   // A new design starts from the cluster as it was before the attack.
   if (state_.attack_start && task().uses(command.id)) rewind(*state_.attack_start);
-  return false;
 }
 
 tasks::Attempt TaskPlayer::attempt() const {

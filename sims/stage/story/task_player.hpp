@@ -115,8 +115,7 @@ class TaskPlayer {
   /// Sets the task that the Story view returns to.
   void set_index(std::size_t index) { index_ = index; }
 
-  /// Call this before each command. Returns true if the command only answered a question.
-  bool intercept(const Command& command);
+  void before_command(const Command& command);
   /// Checks the goal. Call this after each command and jump, and after time has passed.
   void check();
 

@@ -75,7 +75,7 @@ void draw_row(Canvas& canvas, const Plan& plan, const Box& box, const WriteANode
   const bool has_ended = operation.ended_at <= model.played();
   if (canvas.is_hovered(box)) canvas.tooltip(tip_of(run, operation, has_ended));
   const Hue hue = row.is_wrong ? theme.red : row.is_named ? theme.orange : Hue{};
-  canvas.fill(box, row.is_named ? tint_color(theme, hue) : theme.region, 6);
+  canvas.rounded(box, row.is_named ? tint_color(theme, hue) : theme.region, 6);
 
   std::string request = row_of(operation, false);
   const bool has_keys = std::any_of(run.operations.begin(), run.operations.end(),

@@ -178,7 +178,6 @@ export function firstScreen(engine, { id, title, about }) {
     title,
     about: about.sentence,
     kind: [
-      stops.length && ' has-story',
       (firstStep ?? opening).page.inTask && ' hands-on',
       page.inTask && ' in-task',
       page.hasBoard && ' has-board',

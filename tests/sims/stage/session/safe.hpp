@@ -64,7 +64,6 @@ inline const tasks::Story& safe_story() {
                  }},
             .start = "dial=7 pull +500",
             .correct = 2,
-            .answer_controls = "knock,pull",
             .goal = tasks::goal<open_the_safe>,
             .solution = "..."}},
       .puzzles = {{.texts = {"crack",

@@ -158,7 +158,7 @@ TEST_CASE("The clock waits at a question, and only the first answer counts", "[t
   play::set(session, "pause", "false");
   CHECK_FALSE(session.tick(5));
   CHECK(session.tasks().locks("dial"));
-  play::press(session, "knock");  // points at the first answer
+  session.navigator().advance_story(0);
   play::watch(session);
   CHECK(task_words(session.tasks()).explanation.view() == "It was 7.");
   session.reset();
