@@ -59,7 +59,9 @@ async function play({ seconds, seed, mark }) {
     else await set(id, value === max ? (id === 'time' ? min : max - step) : max);
   }
   // Time passes in short stretches, because microsim.advance() doesn't yield, and no control calls it.
-  const wait = () => act('0.5 s pass', () => microsim.advance(0.5));
+  // It would also do at once what Write a Node is doing in the background.
+  const isComputing = () => microsim.id === 'write-a-node' && microsim.state().running;
+  const wait = () => act('0.5 s pass', () => isComputing() || microsim.advance(0.5));
 
   await maximize();
   for (const end = performance.now() + 1000 * seconds; performance.now() < end; )
