@@ -263,6 +263,10 @@ void SessionBuilder::begin_run(std::string_view commands, std::optional<std::str
 
 bool SessionBuilder::play_slice() {
   if (!is_playing_) return false;
+  if (next_entry_ > 0 && session_->run().working()) {  // the last move is waiting for its run
+    session_->editor()->work(*session_);
+    return true;
+  }
   Timeline& timeline = session_->timeline();
   const bool has_entry = next_entry_ < entries_.size();
   const Milliseconds due = has_entry ? entries_[next_entry_].at : end_;
