@@ -5,7 +5,7 @@
 //
 //   <iframe src="sims/quorum-calculator/main.html" title="Quorum Calculator" allow="fullscreen"></iframe>
 //   <micro-sim id="quorum" name="quorum-calculator" n="5" w="3" seed="7"></micro-sim>
-//   <a target="quorum" href="sims/quorum-calculator/main.html?n=3">with three replicas</a>
+//   <a target="quorum" href="sims/quorum-calculator/main.html#n=3">with three replicas</a>
 //
 // An iframe is looked up when it sends a message, so a single-page app doesn't need to call anything after navigating.
 
