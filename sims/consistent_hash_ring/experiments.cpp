@@ -4,14 +4,11 @@
 #include <cmath>
 
 #include "consistent_hash_ring/narrator/summary.hpp"
-#include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/dial.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::ring_sim {
-
-namespace texts = consistent_hash_ring_texts;
 
 void draw_methods(const Canvas& canvas, const Box& box, const ConsistentHashRing& model) {
   const Theme& theme = canvas.theme();

@@ -3,12 +3,10 @@
 #include "consistent_hash_ring/goals.hpp"
 
 #include "consistent_hash_ring/model/model.hpp"
-#include "consistent_hash_ring/texts.hpp"
 
 namespace microsims::ring_sim {
 namespace {
 
-namespace texts = consistent_hash_ring_texts;
 using namespace tasks;
 
 Status join_goal(const Attempt&, const ConsistentHashRing& model) {

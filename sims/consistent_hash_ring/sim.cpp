@@ -5,14 +5,12 @@
 #include "consistent_hash_ring/narrator/narrator.hpp"
 #include "consistent_hash_ring/staging.hpp"
 #include "consistent_hash_ring/story.hpp"
-#include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/view.hpp"
 
 namespace microsims {
 
 namespace {
 
-namespace texts = consistent_hash_ring_texts;
 using namespace ring_sim;
 
 constexpr Question questions[] = {{.id = "methods",

@@ -5,20 +5,13 @@
 #include "consistent_hash_ring/model/model.hpp"
 #include "consistent_hash_ring/narrator/narrator.hpp"
 #include "consistent_hash_ring/staging.hpp"
-#include "consistent_hash_ring/texts.hpp"
 
 namespace microsims::ring_sim {
 namespace {
 
-namespace texts = consistent_hash_ring_texts;
 using namespace tasks;
 
 constexpr NodeId node_c = 3, node_f = 6;
-
-// The Simulation view's sentence, for a move that has nothing to do with the goal.
-Status status_as_note(const ConsistentHashRing& model) {
-  return {Status::Kind::note, {}, narrator().status_line(model).news};
-}
 
 bool has_one_arc_each(const ConsistentHashRing& model) {
   return model.settings().vnodes == 1 && !model.settings().has_limit();
@@ -35,7 +28,9 @@ bool was_rebuilt(const Attempt& attempt) {
 
 Status look_up_goal(const Attempt& attempt, const ConsistentHashRing& model) {
   const Outcome& outcome = model.outcome();
-  if (outcome.picked == 0) return attempt.marks.empty() ? Status{} : status_as_note(model);
+  if (outcome.picked == 0 && attempt.marks.empty()) return {};
+  // A move that has nothing to do with the goal gets the Simulation view's sentence.
+  if (outcome.picked == 0) return {Status::Kind::note, {}, narrator().status_line(model).news};
   if (model.settings().has_limit()) return note(texts::needs_one_position);
   const std::string node = node_label(outcome.picked);
   if (outcome.found >= 2) return model.moving() ? Status{} : won(texts::look_up_result);

@@ -2,8 +2,6 @@
 
 #include "quorum_calculator/story.hpp"
 
-#include <algorithm>
-
 #include "quorum_calculator/model/model.hpp"
 #include "quorum_calculator/staging.hpp"
 
@@ -20,10 +18,10 @@ std::string same_write_quorum(const QuorumCalculator& model) {
   const Outcome& outcome = model.outcome();
   const auto& write = outcome.last_write;
   if (model.quorum().n != 5 || !write || write->answered.size() != 3) return {};
-  std::vector<int> nodes = write->answered;
-  std::sort(nodes.begin(), nodes.end());
+  const auto has_acknowledged = [](const Replica& replica) { return replica.has_acknowledged; };
   std::string script;
-  for (const int node : nodes) append(script, {"deliver-", node + 1, " "});
+  for (const int node : outcome.replicas_where(has_acknowledged))
+    append(script, {"deliver-", node + 1, " "});
   return script + "...";
 }
 

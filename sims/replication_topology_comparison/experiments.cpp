@@ -1,8 +1,6 @@
 #include "replication_topology_comparison/experiments.hpp"
 
-#include "replication_topology_comparison/model/model.hpp"
 #include "replication_topology_comparison/narrator/narrator.hpp"
-#include "stage/draw/view.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::topology_sim {

@@ -4,13 +4,10 @@
 #include <cmath>
 #include <utility>
 
-#include "consistent_hash_ring/texts.hpp"
 #include "order/stable_sort.hpp"
 #include "random/distributions.hpp"
 
 namespace microsims::ring_sim {
-
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
@@ -415,7 +412,10 @@ void ConsistentHashRing::start_migration() {
   change.moved = place_keys();
   outcome_.total_migrated += change.moved;
   if (!is_load_goal()) schedule_moves();  // the sample's keys change owners at once
-  note_handover();
+  if (settings_.vnodes == 1 && !settings_.has_limit()) {
+    change.handover = arc_of(change.kind == Kind::left ? compared_.before : ring_, change.node);
+    change.neighbor = change.handover->neighbor;
+  }
   note_piles();
 }
 
@@ -454,13 +454,6 @@ void ConsistentHashRing::simulate(Milliseconds time) {
 double ConsistentHashRing::time_scale() const {
   constexpr double longest_wait = 2;
   return outcome_.is_migrating() ? std::max(1., seconds_of(outcome_.ends) / longest_wait) : 1;
-}
-
-void ConsistentHashRing::note_handover() {
-  if (settings_.vnodes > 1 || settings_.has_limit()) return;
-  Change& change = outcome_.change;
-  change.handover = arc_of(change.kind == Kind::left ? compared_.before : ring_, change.node);
-  change.neighbor = change.handover->neighbor;
 }
 
 // Counts each node's keys as they are right now.

@@ -180,7 +180,6 @@ class ConsistentHashRing : public ModelOf<ConsistentHashRing> {
   void start_migration();
   void schedule_moves();
 
-  void note_handover();
   void note_piles();
   void note_landings(Milliseconds before);
   Sample measure_sample() const;

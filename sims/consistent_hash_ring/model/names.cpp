@@ -1,10 +1,6 @@
 #include "consistent_hash_ring/model/names.hpp"
 
-#include "consistent_hash_ring/texts.hpp"
-
 namespace microsims::ring_sim {
-
-namespace texts = consistent_hash_ring_texts;
 
 std::string node_label(NodeId node) {
   const std::string letter(1, static_cast<char>('A' + (node - 1) % 8));

@@ -5,9 +5,12 @@
 #include <string>
 
 #include "consistent_hash_ring/model/outcome.hpp"
+#include "consistent_hash_ring/texts.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims::ring_sim {
+
+namespace texts = consistent_hash_ring_texts;
 
 /// "A" to "H" for the first eight nodes, "A2" to "H2" for the next eight, and so on up to "H8".
 std::string node_label(NodeId node);

@@ -1,11 +1,8 @@
 // The ring's metrics, and the state that scripts can read.
 
 #include "consistent_hash_ring/model/model.hpp"
-#include "consistent_hash_ring/texts.hpp"
 
 namespace microsims::ring_sim {
-
-namespace texts = consistent_hash_ring_texts;
 
 std::vector<Metric> ConsistentHashRing::metrics() const {
   const auto keys = static_cast<double>(outcome_.keys.size());

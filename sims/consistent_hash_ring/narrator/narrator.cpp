@@ -3,12 +3,9 @@
 #include "consistent_hash_ring/narrator/narrator.hpp"
 
 #include "consistent_hash_ring/narrator/summary.hpp"
-#include "consistent_hash_ring/texts.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::ring_sim {
-
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 

@@ -2,13 +2,10 @@
 
 #include <algorithm>
 
-#include "consistent_hash_ring/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::ring_sim {
-
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
@@ -85,7 +82,9 @@ Text sentence_for(Kind kind) {
   return kind == Kind::left ? texts::node_left : texts::node_moved;
 }
 
-std::vector<std::string> summary_items(const ConsistentHashRing& model) {
+}  // namespace
+
+SceneSummary summarize(const ConsistentHashRing& model) {
   std::vector<std::string> items;
   const auto add = [&](std::string item) {
     if (!item.empty()) items.push_back(std::move(item));
@@ -105,17 +104,11 @@ std::vector<std::string> summary_items(const ConsistentHashRing& model) {
       fill(texts::vnodes_now, {{"count", model.settings().vnodes}})));
   add(lists_nodes(model) && model.settings().vnodes <= 2 ? describe_order(model.ring())
                                                          : describe_range(model));
-  return items;
-}
-
-}  // namespace
-
-SceneSummary summarize(const ConsistentHashRing& model) {
-  return {summary_items(model), lists_nodes(model) ? table_of_nodes(model) : SummaryTable{}};
+  return {std::move(items), lists_nodes(model) ? table_of_nodes(model) : SummaryTable{}};
 }
 
 std::string describe_scene(const ConsistentHashRing& model) {
-  const std::string text = SceneSummary{summary_items(model)}.text();
+  const std::string text = summarize(model).text();
   return lists_nodes(model) ? joined(text, describe_nodes(model)) : text;
 }
 

@@ -1,14 +1,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_sim {
 
 using namespace cast;
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 

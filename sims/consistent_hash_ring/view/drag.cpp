@@ -4,14 +4,12 @@
 #include <cmath>
 #include <map>
 
-#include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/ring.hpp"
 #include "stage/cast/movable.hpp"
 
 namespace microsims::ring_sim {
 
 using namespace cast;
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 

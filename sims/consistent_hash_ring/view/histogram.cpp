@@ -1,13 +1,11 @@
 #include <algorithm>
 
 #include "consistent_hash_ring/staging.hpp"
-#include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
 
 namespace microsims::ring_sim {
 
 using namespace cast;
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 
@@ -75,7 +73,7 @@ struct Histogram {
     for (std::size_t i = 0; i < pile.keys.size(); ++i) {
       const auto level = static_cast<double>(i);
       const auto& key = model.outcome().keys[pile.keys[i]];
-      const bool is_copy = level >= pile.kept + pile.gained;
+      const bool is_copy = level >= pile.owned();
       const bool is_orange =
           !is_copy && (is_figure ? model.outcome().is_moving(key) : key.migrates());
       Hue hue = is_orange ? board.hue(Color::write) : own;
@@ -130,7 +128,7 @@ struct Histogram {
     };
     draw_up_to("stored ", pile.stored(), pale(own).fill, Color::idle);
     // A new node's whole bar would be orange, and no longer match its arcs.
-    draw_up_to("owned ", pile.kept + pile.gained,
+    draw_up_to("owned ", pile.owned(),
                pile.gained > 0 && pile.kept > 0 ? board.hue(Color::write).fill : own.fill,
                Color::write);
     draw_up_to("kept ", pile.kept, own.fill, Color::idle);

@@ -4,13 +4,11 @@
 #include <cmath>
 
 #include "consistent_hash_ring/staging.hpp"
-#include "consistent_hash_ring/texts.hpp"
 #include "stage/draw/easing.hpp"
 
 namespace microsims::ring_sim {
 
 using namespace cast;
-namespace texts = consistent_hash_ring_texts;
 
 int key_limit(const Board& board) {
   if (board.shows(Part::limit_three)) return even_share;

@@ -5,13 +5,11 @@
 #include <algorithm>
 
 #include "consistent_hash_ring/staging.hpp"
-#include "consistent_hash_ring/texts.hpp"
 #include "consistent_hash_ring/view/parts.hpp"
 
 namespace microsims::ring_sim {
 
 using namespace cast;
-namespace texts = consistent_hash_ring_texts;
 
 namespace {
 

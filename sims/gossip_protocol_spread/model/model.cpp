@@ -72,7 +72,13 @@ void GossipProtocolSpread::declare_settings() {
       .on_change([&values] { values.down_number = std::min(values.down_number, values.nodes); });
   unless_goal_sets(controls_.slider("loss", texts::loss, values.loss_percent, {0, 80, 5}))
       .effect(Effect::applies_from_now_on)
-      .on_change([this] { change_loss(); });
+      .on_change([this] {
+        // Results from another loss rate can't be compared.
+        outcome_.run_fanout = 0;
+        outcome_.broadcast.reset();
+        outcome_.results.clear();
+        apply_settings();
+      });
   controls_.toggle("rumor", texts::rumor, values.is_flood)
       .shown(Shown::never)
       .effect(Effect::resets_scene)
@@ -171,10 +177,7 @@ void GossipProtocolSpread::start(std::optional<std::uint32_t> source) {
   if (source) outcome_.spread.inform(*source);
   outcome_.source = source ? *source : outcome_.spread.inform_random(rng_);
   outcome_.is_paused = false;
-  for (Node& node : outcome_.nodes) {
-    node.recorded = false;
-    node.heard_round = node.sent = 0;
-  }
+  std::fill(outcome_.nodes.begin(), outcome_.nodes.end(), Node{});
   hear(outcome_.source, settings().down(), notice_after);
   outcome_.arrivals.assign(1, notice_after);
   recorded_ = 0;
@@ -284,14 +287,6 @@ void GossipProtocolSpread::list_arrivals() {
       outcome_.arrivals.push_back(outcome_.nodes[i].heard_at);
   }
   distributed::stable_sort(outcome_.arrivals);
-}
-
-// Results from another loss rate can't be compared.
-void GossipProtocolSpread::change_loss() {
-  outcome_.run_fanout = 0;
-  outcome_.broadcast.reset();
-  outcome_.results.clear();
-  apply_settings();
 }
 
 // A run in progress switches to the new settings in its next round, and so does the expected curve.

@@ -68,7 +68,6 @@ class GossipProtocolSpread : public ModelOf<GossipProtocolSpread> {
   void run_round(Milliseconds at);
   void hear(std::uint32_t node, std::uint32_t from, Milliseconds at);
   void list_arrivals();
-  void change_loss();
   void apply_settings();
   void update_theory();
   void expect(std::vector<double> curve, std::uint32_t from);

@@ -13,6 +13,7 @@
 #include "gossip/convergence.hpp"
 #include "gossip_protocol_spread/model/links.hpp"
 #include "gossip_protocol_spread/model/run.hpp"
+#include "internal/lists.hpp"
 #include "stage/model/record.hpp"
 
 namespace microsims::gossip_sim {
@@ -249,9 +250,7 @@ struct Outcome {
   int drops_used = 0;
   std::uint32_t cuts = 0;  // a bit for each link
 
-  bool is_picked(std::uint32_t node) const {
-    return std::count(picks.begin(), picks.end(), node) > 0;
-  }
+  bool is_picked(std::uint32_t node) const { return distributed::contains(picks, node); }
   /// Whether the round's messages are held in flight, for the reader to drop some.
   bool is_waiting() const { return waiting_since.has_value(); }
   /// Whether a contact of this round waits to be delivered or dropped. Only one that would bring news does.

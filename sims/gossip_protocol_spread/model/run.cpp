@@ -1,4 +1,5 @@
 #include "gossip_protocol_spread/model/run.hpp"
+#include "internal/lists.hpp"
 
 #include <algorithm>
 
@@ -7,8 +8,7 @@ namespace microsims::gossip_sim {
 using namespace distributed::gossip;
 
 Status GossipRun::status(std::uint32_t node) const {
-  const bool has_crashed = std::count(crashed_.begin(), crashed_.end(), node) > 0;
-  return has_crashed ? Status::down : Dissemination::status(node);
+  return distributed::contains(crashed_, node) ? Status::down : Dissemination::status(node);
 }
 
 std::uint32_t GossipRun::informed() const {
@@ -47,7 +47,7 @@ void GossipRun::run_round(distributed::Generator& rng, std::uint32_t caller,
   Dissemination& spread = *this;
   const Dissemination before = spread;
   const auto is_chosen = [&](const Contact& contact) {
-    return contact.from == caller && std::count(peers.begin(), peers.end(), contact.to) > 0;
+    return contact.from == caller && distributed::contains(peers, contact.to);
   };
   do {
     spread = before;

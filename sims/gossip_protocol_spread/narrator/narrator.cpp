@@ -156,10 +156,8 @@ std::string spoken_round(const Outcome& outcome) {
       fill(texts::round_count,
            {{"round", spread.round()}, {"informed", spread.informed()}, {"live", spread.live()}});
   if (outcome.converged_in()) return joined(count, about_curve(outcome));
-  std::vector<int> fresh;
-  for (std::uint32_t node = 0; node < outcome.nodes.size(); ++node) {
-    if (outcome.shown(node) == NodeStatus::fresh) fresh.push_back(static_cast<int>(node));
-  }
+  const auto is_fresh = [&](int node) { return outcome.shown(node) == NodeStatus::fresh; };
+  const auto fresh = distributed::indexes_where<int>(outcome.nodes.size(), is_fresh);
   if (fresh.empty() || fresh.size() > longest_spoken_list)
     return joined(count, as_sentence(with_count(texts::heard_now, fresh.size())));
   return joined(count, fill(texts::round_reached, {{"nodes", node_names(fresh)}}));

@@ -90,10 +90,8 @@ std::string about_crashes(const Outcome& outcome) {
 }
 
 std::string about_informed(const Outcome& outcome) {
-  std::vector<int> nodes;
-  for (std::uint32_t node = 0; node < outcome.nodes.size(); ++node) {
-    if (outcome.knows(node)) nodes.push_back(static_cast<int>(node));
-  }
+  const auto knows = [&](std::uint32_t node) { return outcome.knows(node); };
+  const auto nodes = distributed::indexes_where<int>(outcome.nodes.size(), knows);
   if (nodes.empty()) return {};
   return fill(texts::who_knows, {{"nodes", node_names(nodes)}, {"count", nodes.size()}});
 }

@@ -85,7 +85,12 @@ void QuorumCalculator::declare_requests() {
     return outcome_.delayed_writes > 0 &&
            (outcome_.last_write->over || outcome_.last_write->is_held);
   };
-  controls_.button("let-them-arrive", texts::let_arrive, MarkKind::write, [this] { let_arrive(); })
+  const auto let_arrive = [this] {
+    act([this] { protocol_.finish(); });
+    note_event(Event::delivery);
+    act([this] { protocol_.release_all(); });
+  };
+  controls_.button("let-them-arrive", texts::let_arrive, MarkKind::write, let_arrive)
       .shown(Shown::never)
       .when(has_delayed_writes, texts::nothing_in_flight);
   const auto read_oldest = [this] {
@@ -269,12 +274,6 @@ void QuorumCalculator::read_stale() {
   }
   journal_.sales.clear();
   act([this] { protocol_.write_and_read_past(quorum().w, quorum().r); });
-}
-
-void QuorumCalculator::let_arrive() {
-  act([this] { protocol_.finish(); });
-  note_event(Event::delivery);
-  act([this] { protocol_.release_all(); });
 }
 
 void QuorumCalculator::note_event(Event event, int node) {

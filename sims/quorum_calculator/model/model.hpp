@@ -85,7 +85,6 @@ class QuorumCalculator : public ProtocolModelOf<QuorumCalculator, Store> {
   void deliver(int node);
   void ask(int node);
   void read_stale();
-  void let_arrive();
 
   /// False while a URL's settings are being applied.
   bool has_begun() const { return !record_.marks().empty(); }

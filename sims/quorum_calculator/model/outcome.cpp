@@ -1,5 +1,7 @@
 #include "quorum_calculator/model/outcome.hpp"
 
+#include <algorithm>
+
 #include "quorum_calculator/model/store.hpp"
 
 namespace microsims::quorum_sim {

@@ -3,15 +3,17 @@
 // and work none of it out again. Record a fact where it happens: on its Request in store.cpp, or in the Journal in
 // model.cpp.
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
+#include "internal/lists.hpp"
 #include "quorum/rules.hpp"
 
 namespace microsims::quorum_sim {
+
+using distributed::contains;
 
 /// What happened last. The start and the end of a request both count as `request`.
 enum class Event {
@@ -151,19 +153,12 @@ struct Outcome {
   bool has_read_failed() const { return read == Progress::failed || read == Progress::rejected; }
   /// The zero-based numbers of the replicas for which `is_wanted` is true.
   std::vector<int> replicas_where(const auto& is_wanted) const {
-    std::vector<int> nodes;
-    for (std::size_t node = 0; node < replicas.size(); ++node) {
-      if (is_wanted(replicas[node])) nodes.push_back(static_cast<int>(node));
-    }
-    return nodes;
+    return distributed::indexes_where<int>(replicas.size(),
+                                           [&](int node) { return is_wanted(replicas[node]); });
   }
 };
 
 class Store;
 Outcome outcome_of(const distributed::Quorum& quorum, const Store& store, const Journal& journal);
-
-inline bool contains(const std::vector<int>& nodes, int node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
 
 }  // namespace microsims::quorum_sim

@@ -117,27 +117,26 @@ std::vector<NodeId> Clusters::receivers(Topology topology, std::size_t write) co
   return {deposits(topology)[write - 1].single_leader};
 }
 
-std::vector<BalanceVersion> Clusters::siblings(Topology topology, NodeId node) const {
+std::vector<std::uint32_t> Clusters::siblings(Topology topology, NodeId node) const {
   if (topology == Topology::single_leader || rules_.policy != ConflictPolicy::application)
     return {};
   const bool is_leaderless = topology == Topology::leaderless;
-  const NodeId second_writer = is_leaderless ? 1 : leaders[1];
-  std::vector<BalanceVersion> versions;
+  std::vector<std::uint32_t> versions;
   for (const Sibling& each : is_leaderless ? leaderless_.siblings(node) : multi_.siblings(node))
-    versions.push_back({each.write, {each.clock.at(0), each.clock.at(second_writer)}});
+    versions.push_back(each.write);
   if (versions.size() < 2) return {};
-  if (versions[0].write > versions[1].write) std::swap(versions[0], versions[1]);
+  if (versions[0] > versions[1]) std::swap(versions[0], versions[1]);
   return versions;
 }
 
-std::vector<BalanceVersion> Clusters::undecided(Topology topology) const {
+std::vector<std::uint32_t> Clusters::undecided(Topology topology) const {
   const Database& database = of(topology);
   for (const NodeId node : World::all) {
     if (!up(node) || database.role(node) == Role::replica) continue;
-    std::vector<BalanceVersion> versions = siblings(topology, node);
+    std::vector<std::uint32_t> versions = siblings(topology, node);
     if (versions.empty()) continue;
     // Any later leaderless write replaces both versions, even if it is still in flight.
-    if (topology == Topology::leaderless && versions[1].write < database.writes().size()) continue;
+    if (topology == Topology::leaderless && versions[1] < database.writes().size()) continue;
     return versions;
   }
   return {};
@@ -148,11 +147,11 @@ bool Clusters::has_undecided() const {
 }
 
 std::string Clusters::value(Topology topology, NodeId node) const {
-  const std::vector<BalanceVersion> versions = siblings(topology, node);
+  const std::vector<std::uint32_t> versions = siblings(topology, node);
   const Ledger ledger{*this, topology};
   if (versions.empty()) return phrase({ledger.balance(node)});
-  const std::int64_t first = ledger.balance_after(versions[0].write);
-  const std::int64_t second = ledger.balance_after(versions[1].write);
+  const std::int64_t first = ledger.balance_after(versions[0]);
+  const std::int64_t second = ledger.balance_after(versions[1]);
   return phrase({std::min(first, second), " | ", std::max(first, second)});
 }
 
@@ -318,9 +317,9 @@ bool Clusters::can_miss_last_write(std::size_t from, NodeId first_asked) const {
 
 void Clusters::keep(std::size_t which) {
   for (const Topology topology : all_topologies) {
-    const std::vector<BalanceVersion> versions = undecided(topology);
+    const std::vector<std::uint32_t> versions = undecided(topology);
     if (versions.empty()) continue;
-    const std::uint32_t chosen = versions[which].write;
+    const std::uint32_t chosen = versions[which];
     Deposit resolution{.amount = 0, .client = 0, .parent = chosen};
     if (topology == Topology::leaderless) {
       deposit(topology, resolution);

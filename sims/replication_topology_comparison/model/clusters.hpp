@@ -56,12 +56,6 @@ struct Rules {
 /// How the application combines two versions of the balance.
 enum class MergeRule : std::uint8_t { larger, sum, per_writer };
 
-/// One version of the balance.
-struct BalanceVersion {
-  std::uint32_t write;                 // its number
-  std::array<std::uint64_t, 2> clock;  // how many writes of each leader or client it includes
-};
-
 /// A write as its client sees it.
 struct Deposit {
   std::int64_t amount;  // 0 for a write that only resolves a conflict
@@ -135,10 +129,10 @@ class Clusters {
   /// The client whose recent write has been sent from one node to the other, if any.
   std::optional<std::size_t> whose_copy(Topology topology, NodeId from, NodeId to,
                                         bool of_both) const;
-  /// The two versions that the node holds until the application picks one, oldest first, or nothing.
-  std::vector<BalanceVersion> siblings(Topology topology, NodeId node) const;
+  /// The writes of the two versions that the node holds until the application picks one, oldest first, or nothing.
+  std::vector<std::uint32_t> siblings(Topology topology, NodeId node) const;
   /// The same for any live node that could resolve them.
-  std::vector<BalanceVersion> undecided(Topology topology) const;
+  std::vector<std::uint32_t> undecided(Topology topology) const;
   bool has_undecided() const;
   /// What a read of the node returns: "100", or "100 | 200" for siblings.
   std::string value(Topology topology, NodeId node) const;

@@ -4,6 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "internal/lists.hpp"
+
 namespace microsims {
 
 using distributed::replication::ConflictPolicy;
@@ -15,10 +17,7 @@ Ledger::Ledger(const Clusters& clusters, Topology topology)
       database_(clusters.of(topology)),
       topology_(topology),
       entries_(database_.writes().size() + 1) {
-  if (!database_.writes().empty()) enter_deposits();
-}
-
-void Ledger::enter_deposits() {
+  if (database_.writes().empty()) return;
   find_parents();
   for (std::size_t write = 1; write < entries_.size(); ++write) {
     const Deposit& deposit = clusters_.deposits(topology_)[write - 1];
@@ -71,8 +70,8 @@ void Ledger::find_holdings(NodeId node) {
     for (const WriteRecord& write : database_.writes()) is_held[write.number] = write.had(node);
   } else {
     add_history(database_.version(node), is_held);
-    for (const BalanceVersion& sibling : clusters_.siblings(topology_, node))
-      add_history(sibling.write, is_held);
+    for (const std::uint32_t sibling : clusters_.siblings(topology_, node))
+      add_history(sibling, is_held);
   }
   for (std::size_t write = 1; write < entries_.size(); ++write)
     entries_[write].is_held_by[node] = is_held[write];
@@ -174,13 +173,9 @@ bool Ledger::is_behind(NodeId node) const {
 }
 
 bool Ledger::has_diverged() const {
-  if (clusters_.moving(topology_)) return false;
-  for (const NodeId a : World::all) {
-    for (NodeId b = 0; b < a; ++b) {
-      if (clusters_.up(a) && clusters_.up(b) && balance(a) != balance(b)) return true;
-    }
-  }
-  return false;
+  const auto agree = [this](NodeId a, NodeId b) { return balance(a) == balance(b); };
+  return !clusters_.moving(topology_) &&
+         !distributed::live_nodes_agree(clusters_, World::nodes, agree);
 }
 
 bool Ledger::is_unanswered() const {

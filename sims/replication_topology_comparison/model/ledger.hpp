@@ -66,7 +66,6 @@ class Ledger {
     DepositFate fate = DepositFate::in_flight;
   };
 
-  void enter_deposits();
   void find_parents();
   void find_holdings(NodeId node);
   void add_history(std::size_t write, std::vector<std::uint8_t>& is_included) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "internal/lists.hpp"
 #include "stage/model/words.hpp"
 
 namespace microsims {
@@ -113,8 +114,7 @@ void ReplicationTopologyComparison::declare_hands_on() {
         if (full()) return false;
         const std::size_t write = protocol_.unfinished_write(client);
         if (topology_ != Topology::leaderless || write == 0) return true;
-        const std::vector<NodeId> visited = protocol_.receivers(Topology::leaderless, write);
-        return std::find(visited.begin(), visited.end(), node) == visited.end();
+        return !distributed::contains(protocol_.receivers(Topology::leaderless, write), node);
       };
       controls_
           .button(carry_id(client, node),
@@ -177,8 +177,7 @@ bool ReplicationTopologyComparison::is_usual_receiver(Topology topology, NodeId 
   const std::size_t count = rules_.write_to_all ? World::nodes : rules_.w;
   const std::size_t first = (World::nodes - count) / 2;
   if (database.writes().empty()) return node >= first && node < first + count;
-  const std::vector<NodeId>& last = protocol_.leaderless().targets();
-  return std::find(last.begin(), last.end(), node) != last.end();
+  return distributed::contains(protocol_.leaderless().targets(), node);
 }
 
 bool ReplicationTopologyComparison::has_only_the_race() const {

@@ -11,10 +11,6 @@ using distributed::replication::WriteRecord;
 
 namespace {
 
-bool is_gone(DepositFate fate) {
-  return fate == DepositFate::lost || fate == DepositFate::stranded;
-}
-
 std::optional<TopologyOutcome> conflict_outcome(const Clusters& clusters, Topology topology,
                                                 const Ledger& ledger) {
   if (!clusters.undecided(topology).empty()) return TopologyOutcome::conflict;
@@ -47,8 +43,8 @@ std::string balances_text(const Clusters& clusters, Topology topology) {
   for (const NodeId node : World::all) {
     if (!clusters.up(node)) continue;
     balances.push_back(ledger.balance(node));
-    for (const BalanceVersion& version : clusters.siblings(topology, node))
-      balances.push_back(ledger.balance_after(version.write));
+    for (const std::uint32_t version : clusters.siblings(topology, node))
+      balances.push_back(ledger.balance_after(version));
   }
   if (balances.empty()) return {};
   const auto [least, most] = std::minmax_element(balances.begin(), balances.end());
@@ -122,8 +118,9 @@ DepositVerdict verdict_of(const Clusters& clusters, Topology topology) {
   std::int64_t missing = 0;
   for (const WriteRecord& write : clusters.of(topology).writes()) {
     const Deposit& deposit = clusters.deposits(topology)[write.number - 1];
-    if (write.confirmed && !deposit.merge && is_gone(ledger.fate(write.number)))
-      missing += deposit.amount;
+    const DepositFate fate = ledger.fate(write.number);
+    const bool is_gone = fate == DepositFate::lost || fate == DepositFate::stranded;
+    if (write.confirmed && !deposit.merge && is_gone) missing += deposit.amount;
   }
   if (missing > 0 &&
       (receipt_of(clusters, topology, 0).is_gone || receipt_of(clusters, topology, 1).is_gone))
@@ -134,8 +131,8 @@ DepositVerdict verdict_of(const Clusters& clusters, Topology topology) {
     return {outcome, fill(texts::counted_twice, {{"amount", dollars_text(amount)}})};
   }
   if (const auto versions = clusters.undecided(topology); !versions.empty()) {
-    const std::int64_t first = ledger.balance_after(versions[0].write);
-    const std::int64_t second = ledger.balance_after(versions[1].write);
+    const std::int64_t first = ledger.balance_after(versions[0]);
+    const std::int64_t second = ledger.balance_after(versions[1]);
     const Text question = first == second ? texts::fate_conflict : texts::either_balance;
     return {outcome,
             fill(question, {{"first", dollars_text(first)}, {"second", dollars_text(second)}})};

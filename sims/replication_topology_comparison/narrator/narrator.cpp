@@ -355,11 +355,9 @@ std::string spoken_promotion(const Record& record) {
 std::string spoken_receivers(const Comparison& model) {
   if (model.record().last_command_id() != "simulate-write") return {};
   const Clusters& clusters = model.clusters();
-  std::vector<int> nodes;
-  for (const NodeId node :
-       clusters.receivers(model.topology(), clusters.deposits(model.topology()).size()))
-    nodes.push_back(static_cast<int>(node));
-  return fill(texts::spoken_receivers, {{"nodes", node_names(nodes, true)}});
+  const auto nodes =
+      clusters.receivers(model.topology(), clusters.deposits(model.topology()).size());
+  return fill(texts::spoken_receivers, {{"nodes", node_names({nodes.begin(), nodes.end()}, true)}});
 }
 
 std::string spoken_trial(const Comparison& model, const std::string& news) {

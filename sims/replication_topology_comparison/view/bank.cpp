@@ -8,7 +8,6 @@
 
 namespace microsims::topology_scene {
 
-namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
 // Indexed by Receipt::Standing.

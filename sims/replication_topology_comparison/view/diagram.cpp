@@ -4,7 +4,6 @@
 
 namespace microsims::topology_scene {
 
-namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 using distributed::replication::DatabaseMessageKind;
 using distributed::replication::Role;

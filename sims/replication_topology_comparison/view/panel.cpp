@@ -11,7 +11,6 @@
 namespace microsims::topology_scene {
 namespace {
 
-namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
 // The bars keep their scale when a switch changes, unless a wait is longer than this.
@@ -308,7 +307,7 @@ class Panel : Diagram {
   bool draw_choices() const {
     if (!is_highlighted_) return false;
     const Point at = foot().center();
-    const std::vector<BalanceVersion> versions = clusters_.undecided(topology_);
+    const std::vector<std::uint32_t> versions = clusters_.undecided(topology_);
     if (clusters_.is_cable_cut()) {
       draw_chip(board_, at, {texts::repair, {{"cable-cut", false}, texts::repair_cable}});
     } else if (board_.allows({"sync", {}})) {
@@ -316,7 +315,7 @@ class Panel : Diagram {
     } else if (!versions.empty() && board_.allows({texts::keeps[0].id, {}})) {
       for (const int which : {0, 1}) {
         const std::string balance =
-            dollars_text(ledger_.balance_after(versions[static_cast<std::size_t>(which)].write));
+            dollars_text(ledger_.balance_after(versions[static_cast<std::size_t>(which)]));
         const std::string label = fill(texts::keep_balance, {{"balance", balance}});
         draw_chip(board_, row(2, at, 0.5f * box_.width)[which],
                   {balance, {{texts::keeps[which].id, {}}, label}});

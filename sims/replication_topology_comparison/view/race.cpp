@@ -5,7 +5,6 @@
 namespace microsims::topology_scene {
 namespace {
 
-namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
 struct RacePlan {

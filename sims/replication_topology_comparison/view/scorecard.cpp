@@ -6,7 +6,6 @@
 namespace microsims::topology_scene {
 namespace {
 
-namespace texts = replication_topology_comparison_texts;
 using namespace cast;
 
 void draw_in_columns(Board& board, const Box& line, const Text (&words)[3], const Type& type) {

@@ -6,6 +6,8 @@
 
 namespace microsims::topology_scene {
 
+namespace texts = replication_topology_comparison_texts;
+
 void draw_comparison(cast::Board& board, const ReplicationTopologyComparison& model);
 void draw_bank(cast::Board& board, const ReplicationTopologyComparison& model);
 void draw_race(cast::Board& board, const ReplicationTopologyComparison& model);

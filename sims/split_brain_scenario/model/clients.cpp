@@ -15,8 +15,7 @@ NodeId SplitBrainScenario::home_of(int client) const {
   std::erase(leaders, anns);
   for (std::size_t index = run_.journal.first_write; index < run_.requests.size(); ++index) {
     const LogCluster::Write& write = protocol_.writes()[index];
-    if (write.confirmed && std::count(leaders.begin(), leaders.end(), write.at) > 0)
-      return write.at;
+    if (write.confirmed && contains(leaders, write.at)) return write.at;
   }
   if (!leaders.empty()) return leaders.front();
   for (NodeId node = 1; node < protocol_.size(); ++node) {
@@ -91,7 +90,7 @@ void SplitBrainScenario::drop_writes_across(const std::vector<NodePair>& cuts) {
     if (message.kind != LogClusterMessage::Kind::write) continue;
     const NodeId home = home_of(run_.requests[latest_write_to(message.to)].client);
     const NodePair link = std::minmax(home, message.to);
-    if (std::count(cuts.begin(), cuts.end(), link) > 0) (void)protocol_.drop(message.id);
+    if (contains(cuts, link)) (void)protocol_.drop(message.id);
   }
 }
 

@@ -181,7 +181,6 @@ class SplitBrainScenario : public ProtocolModelOf<SplitBrainScenario, LogCluster
   bool is_cut(NodePair link) const;
   bool is_over() const { return !run_.journal.is_recovering && protocol_.leaders().size() == 1; }
   Phase phase() const;
-  Election election() const;
   double timer() const;
   std::vector<NodeId> reach_of(NodeId node) const;
   bool lacks_majority(NodeId node) const;

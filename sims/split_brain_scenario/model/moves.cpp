@@ -167,7 +167,7 @@ void SplitBrainScenario::set_cuts(const std::vector<NodePair>& cuts) {
   }
   drop_writes_across(cuts);
   for (const NodePair& link : links_among(settings_.nodes())) {
-    if (std::count(cuts.begin(), cuts.end(), link) == 0) {
+    if (!contains(cuts, link)) {
       protocol_.restore(link.first, link.second);
     } else if (!is_cut(link)) {
       protocol_.cut(link.first, link.second);

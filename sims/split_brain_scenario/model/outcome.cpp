@@ -3,7 +3,6 @@
 #include "split_brain_scenario/model/outcome.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <numeric>
 
 #include "replication/log_divergence.hpp"
@@ -43,13 +42,6 @@ void add_ending(Outcome& outcome) {
       outcome.retrier && !outcome.is_moving && !outcome.first_victim && outcome.surplus == 0;
 }
 
-template <typename Condition>
-std::vector<NodeId> nodes_for_which(NodeId count, Condition holds) {
-  std::vector<NodeId> nodes = nodes_up_to(count);
-  std::erase_if(nodes, std::not_fn(holds));
-  return nodes;
-}
-
 }  // namespace
 
 std::vector<NodeId> nodes_up_to(NodeId count) {
@@ -67,7 +59,7 @@ std::vector<NodePair> links_among(NodeId count) {
 }
 
 std::vector<NodeId> Sides::members(bool is_beside_node_1) const {
-  return nodes_for_which(nodes, [&](NodeId node) { return beside[node] == is_beside_node_1; });
+  return indexes_where(nodes, [&](NodeId node) { return beside[node] == is_beside_node_1; });
 }
 
 std::vector<NodePair> Sides::cuts() const {
@@ -77,32 +69,22 @@ std::vector<NodePair> Sides::cuts() const {
 }
 
 std::vector<NodeId> Outcome::nodes_in(Role role) const {
-  return nodes_for_which(settings.nodes(), [&](NodeId id) { return nodes[id].role == role; });
+  return indexes_where(settings.nodes(), [&](NodeId id) { return nodes[id].role == role; });
 }
 
 std::vector<NodeId> Outcome::leaderless_nodes() const {
-  return nodes_for_which(settings.nodes(), [this](NodeId id) { return nodes[id].is_leaderless(); });
+  return indexes_where(settings.nodes(), [this](NodeId id) { return nodes[id].is_leaderless(); });
 }
 
 std::vector<NodeId> Outcome::nodes_fenced_by(NodeId leader) const {
-  return nodes_for_which(settings.nodes(), [&](NodeId id) {
-    return !nodes[id].is_up() && nodes[id].fencer == leader;
-  });
-}
-
-bool Outcome::are_linked(NodeId a, NodeId b) const {
-  return std::count(nodes[a].reaches.begin(), nodes[a].reaches.end(), b) > 0;
+  return indexes_where(settings.nodes(),
+                       [&](NodeId id) { return !nodes[id].is_up() && nodes[id].fencer == leader; });
 }
 
 Phase SplitBrainScenario::phase() const {
   if (in_conflict()) return Phase::conflict;
   if (!run_.journal.elected) return protocol_.split() ? Phase::partitioned : Phase::healthy;
   return run_.journal.is_recovering ? Phase::elected : Phase::resolved;
-}
-
-Election SplitBrainScenario::election() const {
-  if (!run_.countdown) return Election::none;
-  return is_timer_held() ? Election::held : Election::running;
 }
 
 double SplitBrainScenario::timer() const {
@@ -112,7 +94,7 @@ double SplitBrainScenario::timer() const {
 }
 
 std::vector<NodeId> SplitBrainScenario::reach_of(NodeId node) const {
-  return nodes_for_which(settings_.nodes(), [&](NodeId other) { return !is_cut({node, other}); });
+  return indexes_where(settings_.nodes(), [&](NodeId other) { return !is_cut({node, other}); });
 }
 
 bool SplitBrainScenario::lacks_majority(NodeId node) const {
@@ -234,10 +216,9 @@ void SplitBrainScenario::add_clients(Outcome& outcome) const {
 
 void SplitBrainScenario::add_recovery(Outcome& outcome) const {
   outcome.is_syncing = is_syncing();
-  outcome.conflicting = protocol_.contradiction();
   Time latest = 0;
   std::vector<const LogCluster::Log*> logs;
-  for (const NodeId leader : outcome.conflicting) {
+  for (const NodeId leader : protocol_.contradiction()) {
     logs.push_back(&protocol_.log(leader));
     if (protocol_.log(leader).empty()) continue;
     const LogClusterEntry& entry = protocol_.log(leader).back();
@@ -263,7 +244,7 @@ Outcome SplitBrainScenario::read_cluster() const {
   outcome.is_moving = moving();
   outcome.has_waited = specified_partitions_ > 0;
   outcome.has_left_node_1_out = run_.has_left_node_1_out;
-  outcome.election = election();
+  if (run_.countdown) outcome.election = is_timer_held() ? Election::held : Election::running;
   outcome.timed_node = run_.timed_node;
   outcome.leaders = protocol_.leaders();
   outcome.cuts = cuts();

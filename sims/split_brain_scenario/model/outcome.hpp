@@ -11,11 +11,14 @@
 #include <utility>
 #include <vector>
 
+#include "internal/lists.hpp"
 #include "replication/log_cluster.hpp"
 #include "stage/text/text.hpp"
 
 namespace microsims::split_brain {
 
+using distributed::contains;
+using distributed::indexes_where;
 using distributed::replication::Promotion;
 using distributed::simulation::NodeId;
 using Role = distributed::replication::LogCluster::Role;
@@ -211,11 +214,10 @@ struct Outcome {
   bool has_diverged = false;  // each client's leader lacks the other client's acknowledged write
 
   // The recovery.
-  bool is_syncing = false;          // the partition has healed, and its leaders have yet to agree
-  std::vector<NodeId> conflicting;  // the leaders, while their logs conflict
-  std::size_t agreed_entries = 0;   // how many those logs have in common
-  int last_writer = 1;              // in a conflict, the client with the later timestamp
-  bool is_over = false;             // the cluster is whole, has one leader, and isn't recovering
+  bool is_syncing = false;         // the partition has healed, and its leaders have yet to agree
+  std::size_t agreed_entries = 0;  // in a conflict, how many their logs have in common
+  int last_writer = 1;             // in a conflict, the client with the later timestamp
+  bool is_over = false;            // the cluster is whole, has one leader, and isn't recovering
   std::optional<int> retrier;  // the client that sent the latest write, if that is a current retry
 
   // The result so far, which is final once `is_over`.
@@ -244,7 +246,7 @@ struct Outcome {
   std::vector<NodeId> nodes_in(Role role) const;
   std::vector<NodeId> leaderless_nodes() const;
   std::vector<NodeId> nodes_fenced_by(NodeId leader) const;
-  bool are_linked(NodeId a, NodeId b) const;
+  bool are_linked(NodeId a, NodeId b) const { return contains(nodes[a].reaches, b); }
   /// Whether a node is within reach of both Node 1 and Node 2.
   bool is_shared(NodeId node) const { return are_linked(0, node) && are_linked(1, node); }
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
