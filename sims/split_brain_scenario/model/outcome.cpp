@@ -216,9 +216,10 @@ void SplitBrainScenario::add_clients(Outcome& outcome) const {
 
 void SplitBrainScenario::add_recovery(Outcome& outcome) const {
   outcome.is_syncing = is_syncing();
+  outcome.conflicting = protocol_.contradiction();
   Time latest = 0;
   std::vector<const LogCluster::Log*> logs;
-  for (const NodeId leader : protocol_.contradiction()) {
+  for (const NodeId leader : outcome.conflicting) {
     logs.push_back(&protocol_.log(leader));
     if (protocol_.log(leader).empty()) continue;
     const LogClusterEntry& entry = protocol_.log(leader).back();

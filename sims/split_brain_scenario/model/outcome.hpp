@@ -214,10 +214,11 @@ struct Outcome {
   bool has_diverged = false;  // each client's leader lacks the other client's acknowledged write
 
   // The recovery.
-  bool is_syncing = false;         // the partition has healed, and its leaders have yet to agree
-  std::size_t agreed_entries = 0;  // in a conflict, how many their logs have in common
-  int last_writer = 1;             // in a conflict, the client with the later timestamp
-  bool is_over = false;            // the cluster is whole, has one leader, and isn't recovering
+  bool is_syncing = false;          // the partition has healed, and its leaders have yet to agree
+  std::vector<NodeId> conflicting;  // the leaders, while their logs conflict
+  std::size_t agreed_entries = 0;   // how many those logs have in common
+  int last_writer = 1;              // in a conflict, the client with the later timestamp
+  bool is_over = false;             // the cluster is whole, has one leader, and isn't recovering
   std::optional<int> retrier;  // the client that sent the latest write, if that is a current retry
 
   // The result so far, which is final once `is_over`.
