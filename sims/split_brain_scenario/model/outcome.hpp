@@ -11,11 +11,14 @@
 #include <utility>
 #include <vector>
 
+#include "internal/lists.hpp"
 #include "replication/log_cluster.hpp"
 #include "stage/text/text.hpp"
 
 namespace microsims::split_brain {
 
+using distributed::contains;
+using distributed::indexes_where;
 using distributed::replication::Promotion;
 using distributed::simulation::NodeId;
 using Role = distributed::replication::LogCluster::Role;
@@ -244,7 +247,7 @@ struct Outcome {
   std::vector<NodeId> nodes_in(Role role) const;
   std::vector<NodeId> leaderless_nodes() const;
   std::vector<NodeId> nodes_fenced_by(NodeId leader) const;
-  bool are_linked(NodeId a, NodeId b) const;
+  bool are_linked(NodeId a, NodeId b) const { return contains(nodes[a].reaches, b); }
   /// Whether a node is within reach of both Node 1 and Node 2.
   bool is_shared(NodeId node) const { return are_linked(0, node) && are_linked(1, node); }
   /// Whether one node hears the other's heartbeats, which the protocol doesn't send as messages.
