@@ -1,8 +1,6 @@
 #pragma once
 // The scene's layouts and parts, for the story and the view to agree on.
 
-#include "stage/model/staging.hpp"
-
 namespace microsims::lock_scene {
 
 enum class Layout { three_workers, two_workers };

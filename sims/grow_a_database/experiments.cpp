@@ -7,7 +7,6 @@
 #include "grow_a_database/text_lists.hpp"
 #include "stage/diagrams/charts.hpp"
 #include "stage/diagrams/legend.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::growth_sim {
 

@@ -6,7 +6,6 @@
 #include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/staging.hpp"
 #include "grow_a_database/texts.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims {
 namespace {

@@ -2,8 +2,6 @@
 // What a task or the Simulation view can choose to show. A cluster that is run by hand has only one
 // picture, so the layouts apply to the cluster that runs by itself.
 
-#include "stage/model/staging.hpp"
-
 namespace microsims::election_scene {
 
 enum class Layout {

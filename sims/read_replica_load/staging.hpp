@@ -1,8 +1,6 @@
 #pragma once
 // The scene's layout and parts, for the story and the view to agree on.
 
-#include "stage/model/staging.hpp"
-
 namespace microsims::replica_scene {
 
 enum class Layout { cluster };

@@ -5,7 +5,6 @@
 #include "read_replica_load/model/model.hpp"
 #include "read_replica_load/staging.hpp"
 #include "read_replica_load/texts.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims {
 namespace {

@@ -1,8 +1,6 @@
 #pragma once
 // The scene's layouts and parts, for the story and the view to agree on.
 
-#include "stage/model/staging.hpp"
-
 namespace microsims::repair_scene {
 
 enum class Layout {

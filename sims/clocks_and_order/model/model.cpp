@@ -49,12 +49,11 @@ Time ClocksAndOrder::offset(NodeId node) const {
 
 void ClocksAndOrder::declare() {
   controls_.choice("node", texts::node, node_, node_choices).shown(Shown::never);
-  controls_
-      .button("write", texts::write, MarkKind::write,
-              [this] {
-                is_by_hand_ = false;
-                act_and_track_send([this] { protocol_.write(chosen(), true); });
-              })
+  const auto write = [this] {
+    is_by_hand_ = false;
+    act_and_track_send([this] { protocol_.write(chosen(), true); });
+  };
+  controls_.button("write", texts::write, MarkKind::write, write)
       .shown(Shown::never)
       .when([this] { return !is_full(); }, texts::run_is_full);
   controls_.choice("stamp", texts::stamp, stamp_, stamp_names)

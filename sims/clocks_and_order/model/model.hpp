@@ -64,9 +64,8 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   Time offset(NodeId node) const;
   /// An event's timestamp under the selected clock, for display: "120 ms", "[1,0,2]".
   std::string timestamp(std::size_t event) const;
-  /// A reading of a physical clock, for display. Clearing the nodes restarts their clocks but not the
-  /// timeline's, so this adds the time that passed before.
-  std::string clock_text(Time time) const;
+  /// A reading of a physical clock, or a duration, for display.
+  static std::string clock_text(Time time);
   /// The messages that will still arrive, in order of arrival.
   std::vector<Transfer> transfers() const;
   /// Whether the selected clock reports two writes as concurrent.
@@ -134,7 +133,8 @@ class ClocksAndOrder : public ProtocolModelOf<ClocksAndOrder, StampedCopies> {
   /// The timestamp as state() reports it, which is the same in every language.
   std::string stamp_text(std::size_t event) const;
   void record_change(Milliseconds at, NodeId of, const Writes& before);
-  static std::string node(NodeId node) { return node_name(static_cast<int>(node)); }
+  /// The event before this one on the same node.
+  std::optional<std::size_t> previous_event(std::size_t of) const;
 
   Node node_ = Node::first;
   Stamp stamp_ = Stamp::wall;

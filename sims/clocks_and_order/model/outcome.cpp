@@ -1,16 +1,23 @@
 // What a node made of its latest save or arrival.
 
 #include <algorithm>
-#include <cmath>
 
 #include "clocks_and_order/model/model.hpp"
 #include "clocks_and_order/text_lists.hpp"
+#include "internal/lists.hpp"
 
 namespace microsims {
 
 namespace texts = clocks_and_order_texts;
 
-using distributed::simulation::to_milliseconds;
+using distributed::contains;
+
+std::optional<std::size_t> ClocksAndOrder::previous_event(std::size_t of) const {
+  for (std::size_t before = of; before-- > 0;) {
+    if (event(before).node == event(of).node) return before;
+  }
+  return std::nullopt;
+}
 
 std::optional<std::size_t> ClocksAndOrder::rival_at(std::size_t latest) const {
   const NodeId node = event(latest).node;
@@ -19,16 +26,12 @@ std::optional<std::size_t> ClocksAndOrder::rival_at(std::size_t latest) const {
   const std::optional<std::size_t> sent = event(latest).sent;
   const std::size_t offered = sent ? stored_after(*sent) : latest;
   if (offered != kept[0]) return offered;
-  for (std::size_t before = latest; before-- > 0;) {
-    if (event(before).node != node) continue;
-    const std::size_t replaced = stored_after(before);
-    if (replaced != offered) return replaced;
-    // The sender had the same headline, but may have brought a later write that lost to it.
-    const std::size_t newest = protocol_.known(node).back();
-    if (newest != offered) return newest;
-    break;
-  }
-  return std::nullopt;
+  const auto before = previous_event(latest);
+  if (!before) return std::nullopt;
+  if (const std::size_t replaced = stored_after(*before); replaced != offered) return replaced;
+  // The sender had the same headline, but may have brought a later write that lost to it.
+  const std::size_t newest = protocol_.known(node).back();
+  return newest != offered ? std::optional{newest} : std::nullopt;
 }
 
 std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const {
@@ -38,7 +41,7 @@ std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const 
   while (event(last).kind == StampedEvents::Event::send) --last;
   const NodeId node = event(last).node;
   if (const Time done = history.done(stamp_, last); !event(last).sent && done > protocol_.now()) {
-    const std::string wait = ms_text(std::round(to_milliseconds(done - event(last).at)));
+    const std::string wait = clock_text(done - event(last).at);
     return Decision{
         .node = node, .words = fill(texts::choice_waiting, {{"time", wait}}), .is_waiting = true};
   }
@@ -53,33 +56,25 @@ std::optional<ClocksAndOrder::Decision> ClocksAndOrder::latest_decision() const 
   return Decision{node,
                   fill(words, {{"comparison", phrase({high, " ", sign, " ", low})},
                                {"winner", headline(kept[0])}}),
-                  std::count(lost.begin(), lost.end(), *rival) > 0 ? Tone::bad : Tone::plain};
+                  contains(lost, *rival) ? Tone::bad : Tone::plain};
 }
 
 std::optional<std::size_t> ClocksAndOrder::just_lost() const {
-  const std::size_t latest = protocol_.events().events().size() - 1;
-  for (std::size_t before = latest; before-- > 0;) {
-    if (event(before).node != event(latest).node) continue;
-    const std::size_t replaced = stored_after(before);
-    const Writes lost = ever_lost(stamp_);
-    if (std::count(lost.begin(), lost.end(), replaced) > 0) return replaced;
-    break;
-  }
-  return std::nullopt;
+  const auto before = previous_event(protocol_.events().events().size() - 1);
+  if (!before) return std::nullopt;
+  const std::size_t replaced = stored_after(*before);
+  return contains(ever_lost(stamp_), replaced) ? std::optional{replaced} : std::nullopt;
 }
 
 bool ClocksAndOrder::got_nothing_new() const {
   const StampedEvents& history = protocol_.events();
   const std::size_t latest = history.events().size() - 1;
-  if (!is_by_hand_ || !event(latest).sent) return false;
-  for (std::size_t before = latest; before-- > 0;) {
-    if (event(before).node != event(latest).node) continue;
-    const auto& known = protocol_.known(event(latest).node);
-    return std::all_of(known.begin(), known.end(), [&](std::size_t write) {
-      return write == before || history.happened_before(write, before);
-    });
-  }
-  return false;
+  const auto before = previous_event(latest);
+  if (!is_by_hand_ || !event(latest).sent || !before) return false;
+  const auto& known = protocol_.known(event(latest).node);
+  return std::all_of(known.begin(), known.end(), [&](std::size_t write) {
+    return write == *before || history.happened_before(write, *before);
+  });
 }
 
 bool ClocksAndOrder::last_write_merged() const {

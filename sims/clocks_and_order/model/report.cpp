@@ -55,7 +55,7 @@ std::string ClocksAndOrder::stamp_text(std::size_t of) const {
   return phrase({ms(stamped.bounded.earliest), " to ", ms(stamped.bounded.latest)});
 }
 
-std::string ClocksAndOrder::clock_text(Time time) const {
+std::string ClocksAndOrder::clock_text(Time time) {
   return ms_text(std::round(to_milliseconds(time)));
 }
 
@@ -105,13 +105,14 @@ void ClocksAndOrder::record_change(Milliseconds at, NodeId of, const Writes& bef
   const Writes& now = shown_[of];
   if (now.empty() || (now.size() == 1 && event(now[0]).node == of)) return;
   const bool lost = now.size() == 1 && !before.empty() && before.back() > now[0];
+  const auto node = static_cast<int>(of);
+  const std::string words =
+      fill(lost ? texts::later_lost : texts::heard, {{"node", node_name(node)},
+                                                     {"later", quoted_headlines(before)},
+                                                     {"earlier", quoted_headlines(now)},
+                                                     {"headlines", quoted_headlines(now)}});
   record_.mark(at, lost ? MarkKind::conflict : MarkKind::settled, lost ? "later-lost" : "heard",
-               lost
-                   ? fill(texts::later_lost, {{"node", node(of)},
-                                              {"later", quoted_headlines(before)},
-                                              {"earlier", quoted_headlines(now)}})
-                   : fill(texts::heard, {{"node", node(of)}, {"headlines", quoted_headlines(now)}}),
-               static_cast<int>(of));
+               words, node);
 }
 
 std::vector<Metric> ClocksAndOrder::metrics() const {
@@ -121,10 +122,7 @@ std::vector<Metric> ClocksAndOrder::metrics() const {
     const Time done = protocol_.events().done(stamp_, writes.back());
     wait = std::round(to_milliseconds(done - event(writes.back()).at));
   }
-  return {{.id = "laterWritesLost",
-           .label = texts::fact_lost,
-           .value = static_cast<double>(lost.size()),
-           .tone = lost.empty() ? Tone::plain : Tone::bad},
+  return {count_metric("laterWritesLost", texts::fact_lost, static_cast<double>(lost.size()), true),
           {.id = "waitMs", .label = texts::fact_wait, .value = wait, .unit = milliseconds_unit}};
 }
 

@@ -199,14 +199,11 @@ Time CoordinationService::next_event_time() const {
 
 void CoordinationService::declare() {
   controls_.choice("worker", texts::worker, worker_, letters).shown(Shown::never);
-  controls_
-      .button("take-lock", texts::take_lock,
-              [this] {
-                act([this] {
-                  set_by_hand(false);
-                  take_lock(chosen());
-                });
-              })
+  const auto run_by_itself = [this] {
+    set_by_hand(false);
+    take_lock(chosen());
+  };
+  controls_.button("take-lock", texts::take_lock, [this, run_by_itself] { act(run_by_itself); })
       .shown(Shown::never)
       .when([this] { return can_take(chosen()); },
             [this] { return is_full() ? texts::run_is_full : texts::wants_it_already; });
@@ -225,10 +222,7 @@ void CoordinationService::declare() {
       .effect(Effect::replays_moves)
       .on_change([this] { act([this] { protocol_.check_tokens(is_fencing_); }); });
   declare_scene_controls();
-  declare_experiments();
-}
 
-void CoordinationService::declare_experiments() {
   controls_.group(texts::section_servers);
   controls_.slider("servers", texts::servers, servers_, {3, most_servers, 2})
       .effect(Effect::starts_over);

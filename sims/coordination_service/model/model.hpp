@@ -162,7 +162,6 @@ class CoordinationService : public ProtocolModelOf<CoordinationService, LockServ
   enum class Worker : std::uint8_t { a, b, c };
 
   static int total_of(const Grant& grant) { return grant.read + prices[grant.worker]; }
-  void declare_experiments();
   void declare_scene_controls();
   void declare_moves(NodeId worker);
   void take_lock(NodeId worker);

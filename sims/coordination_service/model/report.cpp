@@ -3,7 +3,6 @@
 #include <numeric>
 
 #include "coordination_service/model/model.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 

@@ -5,13 +5,11 @@
 
 #include "grow_a_database/text_lists.hpp"
 #include "random/distributions.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims {
 
 namespace texts = grow_a_database_texts;
 
-using distributed::Generator;
 using distributed::growth::Failure, distributed::growth::Goals, distributed::growth::GrownDatabase;
 using distributed::simulation::milliseconds;
 
@@ -115,13 +113,13 @@ void GrowADatabase::declare() {
           [this] { return is_in_use(setup_, remedy_) ? texts::exhausted : texts::needs_replica; });
   controls_.button("take-back", texts::take_back, MarkKind::heal, [this] { apply(remedy_, true); })
       .shown(Shown::never)
-      .when([this] { return changes(remedy_, true); },
-            [this] {
-              return is_in_use(setup_, remedy_) ? texts::needs_replica
-                                                : texts::nothing_to_take_back;
-            });
+      .when([this] { return changes(remedy_, true); }, [this] { return why_not_undo(remedy_); });
   declare_remedies();
   declare_experiments();
+}
+
+Text GrowADatabase::why_not_undo(Remedy remedy) const {
+  return is_in_use(setup_, remedy) ? texts::needs_replica : texts::nothing_to_take_back;
 }
 
 void GrowADatabase::declare_remedies() {
@@ -138,10 +136,7 @@ void GrowADatabase::declare_remedies() {
       }).when([this, remedy] { return changes(remedy, false); }, texts::exhausted);
       button(texts::remove_remedy, true, [this, remedy] { apply(remedy, true); })
           .when([this, remedy] { return changes(remedy, true); },
-                [this, remedy] {
-                  return is_in_use(setup_, remedy) ? texts::needs_replica
-                                                   : texts::nothing_to_take_back;
-                });
+                [this, remedy] { return why_not_undo(remedy); });
     } else {
       button(texts::toggle_remedy, false, [this, remedy] { apply(remedy, changes(remedy, true)); })
           .when([this, remedy] { return remedy != Remedy::region || setup_.replicas > 0; },
@@ -278,18 +273,14 @@ void GrowADatabase::simulate(Milliseconds time) {
 }
 
 void GrowADatabase::finish_measuring(Milliseconds at) {
-  evaluate();
-  const bool kept = meets_targets();
-  if (kept && counts_as_challenge()) solved_ |= 1u << static_cast<int>(challenge_);
-  record_.mark(at, kept ? MarkKind::settled : MarkKind::lost, kept ? "kept" : "broken", verdict());
-  if (kept && event_is_due_) ends_ += incident_delay;
-}
-
-void GrowADatabase::evaluate() {
   present_ = solution(setup_, database_.gauges());
   const auto best = distributed::growth::cheapest(demand_, goals(), costs_);
   cheapest_.reset();
   if (best) cheapest_ = solution(*best, distributed::growth::gauges(*best, demand_, costs_));
+  const bool kept = meets_targets();
+  if (kept && counts_as_challenge()) solved_ |= 1u << static_cast<int>(challenge_);
+  record_.mark(at, kept ? MarkKind::settled : MarkKind::lost, kept ? "kept" : "broken", verdict());
+  if (kept && event_is_due_) ends_ += incident_delay;
 }
 
 GrowADatabase::Solution GrowADatabase::solution(const Setup& setup, const Gauges& gauges) const {
@@ -349,9 +340,8 @@ void GrowADatabase::start_event(Event event, Milliseconds at) {
 // An incident outlasts changes to the design, so this runs after each one.
 void GrowADatabase::apply_event() {
   for (std::uint32_t i = 0; i < database_.machines(); ++i) {
-    const bool fails = event_ == Event::machine  ? i == 0
-                       : event_ == Event::region ? !database_.is_far(i)
-                                                 : false;
+    const bool fails =
+        (event_ == Event::machine && i == 0) || (event_ == Event::region && !database_.is_far(i));
     fails ? database_.crash(i) : database_.restart(i);
   }
   database_.set_cache_up(event_ != Event::region);  // the cache is in the main region

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "grow_a_database/model/remedies.hpp"
@@ -175,7 +174,7 @@ class GrowADatabase : public ModelOf<GrowADatabase> {
   void start_challenge();
   void start_measuring();
   void finish_measuring(Milliseconds at);
-  void evaluate();
+  Text why_not_undo(Remedy remedy) const;
   void apply(Remedy remedy, bool undo);
   void start_event(Event event, Milliseconds at);
   void apply_event();

@@ -6,8 +6,6 @@
 
 #include "grow_a_database/model/model.hpp"
 #include "grow_a_database/text_lists.hpp"
-#include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 

@@ -5,7 +5,6 @@
 
 #include "grow_a_database/text_lists.hpp"
 #include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims::growth_sim {
 

@@ -8,7 +8,6 @@
 #include "grow_a_database/narrator/labels.hpp"
 #include "grow_a_database/narrator/summary.hpp"
 #include "grow_a_database/text_lists.hpp"
-#include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
 
 namespace microsims::growth_sim {
@@ -196,13 +195,12 @@ std::string news_of(Situation situation, const GrowADatabase& model) {
     case Situation::cores_fall_short:
       return two_sentences(model.verdict(), contention_words(model));
     case Situation::target_missed:
+    case Situation::challenge_met:
       return two_sentences(model.verdict(), headline(model).words);
 
     case Situation::lone_quorum:
       return two_sentences(model.verdict(), texts::lone_quorum);
 
-    case Situation::challenge_met:
-      return two_sentences(model.verdict(), headline(model).words);
     case Situation::largest_traffic_met:
       return fill(texts::the_end, {{"times", requests / GrowADatabase::Demand{}.requests}});
     case Situation::repaired:

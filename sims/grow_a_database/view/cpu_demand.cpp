@@ -7,7 +7,6 @@
 #include "grow_a_database/staging.hpp"
 #include "grow_a_database/text_lists.hpp"
 #include "grow_a_database/view/view.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::growth_scene {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "grow_a_database/texts.hpp"
 #include "grow_a_database/view/view.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::growth_scene {
 namespace {

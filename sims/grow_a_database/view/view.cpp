@@ -73,7 +73,6 @@ struct Storefront {
   GrowADatabase::Queue queue = model.queue();
   bool is_dashboard = board.has_layout(Layout::dashboard);
   const Plan& plan = board.pick(wide_plans, narrow_plans)[is_dashboard ? 1 : 0];
-  bool is_rejecting = queue.refused > 0;
   float em = board.em();
   Box queue_box = board.box_at(left_of(plan.servers, plan.queue_gap), plan.queue_size);
   Route inflow{{plan.shop.right(), queue_box.center().y}, queue_box.left_middle()};
@@ -218,7 +217,7 @@ struct Storefront {
   }
 
   void draw() const {
-    if (is_rejecting) draw_rejected();
+    if (queue.refused > 0) draw_rejected();
     if (setup.cache) draw_cache();
     draw_wire(board, inflow.trimmed(0, 3), Color::read);
     draw_shop();

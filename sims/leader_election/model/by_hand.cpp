@@ -3,7 +3,6 @@
 #include "leader_election/model/model.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
-#include "stage/text/sentences.hpp"
 
 namespace microsims {
 
@@ -87,10 +86,7 @@ void LeaderElection::declare_moves_by_hand() {
 
 void LeaderElection::take_turn(LogsByHand::Move kind, Callback<void()> move) {
   const std::size_t before = by_hand_.cluster.committed().size();
-  by_hand_.election.reset();
-  by_hand_.copied_to.reset();
-  by_hand_.overwritten.clear();
-  by_hand_.last_move = kind;
+  by_hand_ = {.cluster = by_hand_.cluster, .last_move = kind};
   move();
   const raft_turns::Log& committed = by_hand_.cluster.committed();
   for (std::size_t i = before; i < committed.size(); ++i) {

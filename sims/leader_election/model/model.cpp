@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "internal/lists.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 
@@ -123,8 +124,7 @@ void LeaderElection::declare_writes() {
     };
     const auto has_rival = [this, node] {
       const std::vector<NodeId> leaders = protocol_.leaders();
-      return is_raft() && !full() && leaders.size() > 1 &&
-             std::count(leaders.begin(), leaders.end(), node) > 0 &&
+      return is_raft() && !full() && leaders.size() > 1 && distributed::contains(leaders, node) &&
              protocol_.raft().log(node).size() < request_limit / 4;
     };
     controls_
@@ -291,15 +291,11 @@ std::vector<int> LeaderElection::contenders() const {
     }
   }
   const auto first = front_runner();
-  std::vector<int> all;
-  for (NodeId node = 0; node < protocol_.size(); ++node) {
-    if (votes(node) == 0) continue;
+  return distributed::indexes_where<int>(protocol_.size(), [&](NodeId node) {
+    if (votes(node) == 0) return false;
     const bool in_latest_term = protocol_.allegiance(node) == protocol_.allegiance(*first);
-    if (asking.has(node) || (in_latest_term && reaches_majority(node))) {
-      all.push_back(static_cast<int>(node));
-    }
-  }
-  return all;
+    return asking.has(node) || (in_latest_term && reaches_majority(node));
+  });
 }
 
 std::optional<NodeId> LeaderElection::working_leader() const {

@@ -51,8 +51,8 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
 
   /// What has happened since the last fault or repair.
   struct Episode {
-    std::vector<std::uint32_t> discarded{};
-    std::uint32_t unseated = 0;
+    std::vector<std::uint32_t> discarded{};  // writes, some of them by `discarded_by`
+    std::uint32_t unseated = 0;  // leaders that were deposed though they could reach a majority
     NodeId discarded_by = 0, last_unseated = 0;
     bool elected = false;
     bool is_new = false;               // the cluster was just reset
@@ -100,16 +100,6 @@ class LeaderElection : public ProtocolModelOf<LeaderElection, Electorate> {
   std::optional<NodeId> working_leader() const;
   /// The latest committed write. Writes are numbered, and write 3 is shown as x=3.
   std::uint32_t last_committed() const;
-  /// Since the last fault or repair: the writes that were discarded, a node that discarded them,
-  /// and how many leaders were deposed even though they could reach a majority.
-  const std::vector<std::uint32_t>& discarded() const { return episode_.discarded; }
-  NodeId discarded_by() const { return episode_.discarded_by; }
-  std::uint32_t unseated() const { return episode_.unseated; }
-  NodeId last_unseated() const { return episode_.last_unseated; }
-  /// The node that asked for pre-votes while the leader was healthy, if no election followed.
-  std::optional<NodeId> failed_pre_voter() const {
-    return episode_.elected ? std::nullopt : episode_.asked;
-  }
   /// The Raft leader that stepped down last, its term after that, and whether that term was news to it.
   struct StepDown {
     NodeId node;

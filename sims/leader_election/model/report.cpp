@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/lists.hpp"
 #include "leader_election/model/model.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
@@ -48,9 +49,6 @@ constexpr EventText event_texts[] = {{MarkKind::act, "asked", texts::asked},
 
 constexpr const char* roles[] = {"leader", "follower", "candidate", "down"};
 
-std::string name(NodeId node) {
-  return node_name(static_cast<int>(node));
-}
 std::string id(NodeId node) {
   return node_id(static_cast<int>(node));
 }
@@ -91,18 +89,17 @@ std::string LeaderElection::arrow_label(const Message& message) const {
 
 void LeaderElection::record_event(const ElectionEvent& event) {
   const EventText& how = event_texts[event.kind];
+  const auto& victories = protocol_.raft().victories();
   episode_.is_new = false;
   if (event.kind == ElectionEvent::given_up) {
     // If several nodes discard the write, point at a former leader.
-    const auto& victories = protocol_.raft().victories();
     const bool has_led = std::any_of(victories.begin(), victories.end(),
                                      [&](const auto& won) { return won.leader == event.node; });
     std::vector<std::uint32_t>& writes = episode_.discarded;
     if (writes.empty() || has_led) episode_.discarded_by = event.node;
-    if (std::count(writes.begin(), writes.end(), event.write) == 0) writes.push_back(event.write);
+    if (!distributed::contains(writes, event.write)) writes.push_back(event.write);
   }
   if (event.kind == ElectionEvent::deposed && is_raft()) {
-    const auto& victories = protocol_.raft().victories();
     const bool is_own_term = std::any_of(victories.begin(), victories.end(), [&](const auto& won) {
       return won.leader == event.node && won.term == event.term;
     });
@@ -127,9 +124,10 @@ void LeaderElection::record_event(const ElectionEvent& event) {
                         : event.kind == ElectionEvent::stood   ? texts::stood_in_term
                         : event.kind == ElectionEvent::elected ? texts::elected_in_term
                                                                : how.words;
+  const auto node = static_cast<int>(event.node);
   const std::string words =
-      fill(sentence, {{"node", name(event.node)}, {"write", event.write}, {"term", event.term}});
-  record_.mark(to_run_time(event.at), how.kind, how.id, words, static_cast<int>(event.node));
+      fill(sentence, {{"node", node_name(node)}, {"write", event.write}, {"term", event.term}});
+  record_.mark(to_run_time(event.at), how.kind, how.id, words, node);
 }
 
 std::vector<News> LeaderElection::writes_of(NodeId node) const {
@@ -159,26 +157,20 @@ std::vector<Metric> LeaderElection::metrics() const {
 }
 
 std::vector<Metric> LeaderElection::message_counts() const {
-  constexpr Named sorts[] = {{"electionMessages", texts::count_election},
-                             {"okMessages", texts::count_ok},
-                             {"coordinatorMessages", texts::count_coordinator},
-                             {"messagesOfElection", texts::count_all}};
   const auto sent = protocol_.bully_messages();
   // The formula applies only to a finished election with no injected faults.
   const bool holds = protocol_.settled() && !fault_injected_ && !protocol_.elections().empty();
   const auto analytic = holds ? protocol_.bully_messages_by_law() : std::nullopt;
-  const auto expected_count = analytic.value_or(sent);
-  const std::uint64_t counts[][2] = {{sent.election, expected_count.election},
-                                     {sent.answer, expected_count.answer},
-                                     {sent.coordinator, expected_count.coordinator},
-                                     {sent.total(), expected_count.total()}};
-  std::vector<Metric> metrics;
-  for (int i = 0; i < 4; ++i) {
-    Metric metric{sorts[i].id, sorts[i].label, double(counts[i][0])};
-    if (analytic) metric.expected = double(counts[i][1]);
-    metrics.push_back(std::move(metric));
-  }
-  return metrics;
+  const auto expected = analytic.value_or(sent);
+  const auto count = [&](const char* id, Text label, std::uint64_t actual, std::uint64_t formula) {
+    return Metric{id, label, double(actual), plain_number,
+                  analytic ? std::optional{double(formula)} : std::nullopt};
+  };
+  return {count("electionMessages", texts::count_election, sent.election, expected.election),
+          count("okMessages", texts::count_ok, sent.answer, expected.answer),
+          count("coordinatorMessages", texts::count_coordinator, sent.coordinator,
+                expected.coordinator),
+          count("messagesOfElection", texts::count_all, sent.total(), expected.total())};
 }
 
 void LeaderElection::state(Json& json) const {

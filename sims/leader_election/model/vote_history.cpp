@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "internal/lists.hpp"
+
 namespace microsims {
 
 using distributed::election::ElectionMessage;
@@ -41,11 +43,8 @@ void update_outcome(TermVotes& votes, const Electorate& nodes) {
 }  // namespace
 
 std::vector<NodeId> TermVotes::candidates() const {
-  std::vector<NodeId> all;
-  for (NodeId node = 0; node < choices.size(); ++node) {
-    if (choices[node] == node) all.push_back(node);
-  }
-  return all;
+  return distributed::indexes_where(choices.size(),
+                                    [this](NodeId node) { return choices[node] == node; });
 }
 
 void VoteHistory::update(const Electorate& nodes) {

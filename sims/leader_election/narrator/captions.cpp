@@ -2,13 +2,14 @@
 
 #include <algorithm>
 
+#include "internal/lists.hpp"
 #include "leader_election/texts.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::election_scene {
 namespace {
 
 namespace texts = leader_election_texts;
+using distributed::contains;
 
 // Once links are cut, a node can be the only candidate in a later term just by being alone.
 bool timed_out_first(const LeaderElection& model, NodeId node) {
@@ -21,15 +22,11 @@ bool timed_out_first(const LeaderElection& model, NodeId node) {
   });
 }
 
-bool has_entry(const raft_turns::Log& log, const raft_turns::Entry& entry) {
-  return std::find(log.begin(), log.end(), entry) != log.end();
-}
-
 Caption caption_of_leader(const LogsByHand& logs) {
   const raft_turns::Cluster& cluster = logs.cluster;
   const raft_turns::Log& log = cluster.log(*cluster.leader());
   for (const raft_turns::Entry& entry : cluster.committed()) {
-    if (!has_entry(log, entry))
+    if (!contains(log, entry))
       return {fill(texts::won_without, {{"term", cluster.term()}, {"write", entry.write}}),
               Tone::bad};
   }
@@ -43,7 +40,7 @@ Caption caption_of_leader(const LogsByHand& logs) {
   const raft_turns::Entry& entry = open == log.end() ? log.back() : *open;
   int copies = 0;
   for (std::size_t node = 0; node < raft_turns::node_count; ++node)
-    copies += has_entry(cluster.log(node), entry);
+    copies += contains(cluster.log(node), entry);
   if (copies == 1) return {fill(texts::on_one_node, {{"write", entry.write}})};
   if (open != log.end()) return {fill(texts::from_older_term, {{"write", entry.write}})};
   return {fill(texts::on_majority, {{"write", entry.write}, {"copies", copies}}), Tone::good};
@@ -92,6 +89,7 @@ std::optional<Finding> finding_of(const LeaderElection& model) {
   using Kind = Finding::Kind;
   const Electorate& nodes = model.nodes();
   const auto leaders = nodes.leaders();
+  const LeaderElection::Episode& episode = model.episode();
   const auto fault = [](Kind kind, NodeId node, std::string words) {
     return Finding{kind, node, {std::move(words), Tone::bad}};
   };
@@ -99,10 +97,10 @@ std::optional<Finding> finding_of(const LeaderElection& model) {
     if (leaders.size() < 2) return {};
     return fault(Kind::split_brain, leaders.front(), texts::callout_split_brain);
   }
-  if (const auto& writes = model.discarded(); !writes.empty()) {
+  if (const auto& writes = episode.discarded; !writes.empty()) {
     const Text words =
         writes.size() > 1 ? texts::callout_several_discarded : texts::callout_discarded;
-    return fault(Kind::discarded, model.discarded_by(),
+    return fault(Kind::discarded, episode.discarded_by,
                  fill(words, {{"write", writes.front()}, {"count", writes.size()}}));
   }
   for (const NodeId leader : leaders) {
@@ -111,15 +109,15 @@ std::optional<Finding> finding_of(const LeaderElection& model) {
   }
   if (const auto candidate = model.front_runner(); candidate && !model.is_electable())
     return fault(Kind::no_majority, *candidate, texts::callout_no_majority);
-  if (model.unseated() && nodes.role(model.last_unseated()) != Electorate::Role::leader)
-    return fault(Kind::deposed, model.last_unseated(), texts::callout_deposed);
+  if (episode.unseated > 0 && nodes.role(episode.last_unseated) != Electorate::Role::leader)
+    return fault(Kind::deposed, episode.last_unseated, texts::callout_deposed);
   for (NodeId node = 0; node < nodes.size() && leaders.empty(); ++node) {
     if (nodes.up(node) && model.lacks_write(node))
       return fault(Kind::stale, node,
                    fill(texts::callout_stale, {{"write", model.last_committed()}}));
   }
-  if (const auto node = model.failed_pre_voter(); node && nodes.cluster().in_flight().empty())
-    return Finding{Kind::pre_vote_failed, *node, {texts::callout_pre_vote, Tone::good}};
+  if (episode.asked && !episode.elected && nodes.cluster().in_flight().empty())
+    return Finding{Kind::pre_vote_failed, *episode.asked, {texts::callout_pre_vote, Tone::good}};
   return {};
 }
 
@@ -163,7 +161,7 @@ Caption caption_of(const LogsByHand& logs, std::size_t node) {
   }
   if (!logs.overwritten.empty() && logs.copied_to == node) {
     for (const raft_turns::Entry& entry : logs.overwritten) {
-      if (has_entry(cluster.erased(), entry))
+      if (contains(cluster.erased(), entry))
         return {fill(texts::stamp_overwritten, {{"write", entry.write}}), Tone::bad, true};
     }
     const std::uint32_t first = logs.overwritten.front().write;
@@ -172,7 +170,7 @@ Caption caption_of(const LogsByHand& logs, std::size_t node) {
             Tone::bad};
   }
   for (const raft_turns::Entry& entry : cluster.erased()) {
-    if (has_entry(cluster.log(node), entry))
+    if (contains(cluster.log(node), entry))
       return {fill(texts::counted_copies, {{"write", entry.write}})};
   }
   return {};

@@ -373,7 +373,7 @@ std::string last_move_news(const LeaderElection& model) {
     return with_node(model.nodes().up(*node) ? texts::node_is_back : texts::node_crashed, *node);
   if (model.episode().toggled_link != 0) return link_news(model, model.episode().toggled_link);
   if (model.episode().healed && model.nodes().is_whole()) return texts::all_healed;
-  if (model.episode().write == 0 || !model.discarded().empty()) return {};
+  if (model.episode().write == 0 || !model.episode().discarded.empty()) return {};
   bool is_committed = false;
   for (const auto& entry : model.nodes().raft().promises().applied())
     is_committed |= entry.write == model.episode().write;
@@ -389,15 +389,10 @@ const char* next_control(const Electorate& nodes) {
 
 // A red caption or a new leader that the situation's own words leave out.
 std::string aside_to(Situation situation, const LeaderElection& model) {
-  switch (situation) {
-    case Situation::writes_discarded:
-    case Situation::two_leaders:
-    case Situation::leader_cut_off:
-    case Situation::leader_lost_majority:
-    case Situation::healthy_leader_deposed:
-      return {};
-    default:
-      break;
+  using enum Situation;
+  for (const Situation own_account : {writes_discarded, two_leaders, leader_cut_off,
+                                      leader_lost_majority, healthy_leader_deposed}) {
+    if (situation == own_account) return {};
   }
   if (const auto finding = finding_of(model)) {
     const std::string node = called(finding->node);
@@ -406,10 +401,9 @@ std::string aside_to(Situation situation, const LeaderElection& model) {
     if (finding->kind == Finding::Kind::deposed) return fill(texts::was_deposed, values);
     if (finding->kind == Finding::Kind::stale) return fill(texts::lacks_write, values);
   }
-  if (situation == Situation::bully_keeps_trying && model.episode().elected)
-    return with_node(texts::took_over, model.working_leader());
-  const bool has_new_leader = model.is_raft() && model.episode().elected && model.working_leader();
-  if (!has_new_leader || model.nodes().settled() || situation == Situation::took_over) return {};
+  if (!model.episode().elected || !model.working_leader()) return {};
+  const bool is_taking_over = model.is_raft() && !model.nodes().settled() && situation != took_over;
+  if (!is_taking_over && situation != bully_keeps_trying) return {};
   return with_node(texts::took_over, model.working_leader());
 }
 

@@ -1,5 +1,6 @@
 #include "leader_election/narrator/summary.hpp"
 
+#include "internal/lists.hpp"
 #include "leader_election/texts.hpp"
 #include "stage/model/words.hpp"
 #include "stage/text/sentences.hpp"
@@ -19,13 +20,12 @@ News news_without_leader(const LeaderElection& model) {
   const NodeId size = model.nodes().size();
   const auto needed = majority_of(size);
   const NodeId first = model.front_runner().value_or(0);
-  std::vector<int> asking;
-  for (NodeId node = 0; node < size; ++node) {
-    if (model.nodes().role(node) == Role::candidate) asking.push_back(static_cast<int>(node));
-  }
-  bool is_any_up = false;
-  for (NodeId node = 0; node < model.nodes().size(); ++node) is_any_up |= model.nodes().up(node);
-  if (!is_any_up) return {Tone::bad, texts::all_down, ""};
+  const auto in_role = [&](Role role) {
+    return distributed::indexes_where<int>(
+        size, [&](NodeId node) { return model.nodes().role(node) == role; });
+  };
+  const std::vector<int> asking = in_role(Role::candidate);
+  if (in_role(Role::down).size() == size) return {Tone::bad, texts::all_down, ""};
   if (!model.is_electable()) {
     return {Tone::bad, texts::nobody_electable,
             fill(texts::no_majority, {{"majority", needed}, {"nodes", size}})};
@@ -152,10 +152,8 @@ std::string describe(const LeaderElection& model) {
   std::string nameless[LeaderElection::most_nodes];
   for (NodeId node = 0; node < model.nodes().size(); ++node) nameless[node] = standing(node, {0});
   for (NodeId node = 0; node < model.nodes().size(); ++node) {
-    std::vector<int> all;
-    for (NodeId other = 0; other < model.nodes().size(); ++other) {
-      if (nameless[node] == nameless[other]) all.push_back(static_cast<int>(other));
-    }
+    const auto all = distributed::indexes_where<int>(
+        model.nodes().size(), [&](NodeId other) { return nameless[node] == nameless[other]; });
     if (all.front() < static_cast<int>(node)) continue;  // already described with that node
     append(text, {" ", standing(node, all)});
   }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "internal/lists.hpp"
+
 namespace microsims::election_story {
 namespace {
 
@@ -56,10 +58,9 @@ bool can_erase_committed(const distributed::raft_turns::Cluster& cluster) {
     case 3:
       return can_come_back(logs.one, logs.other) || can_come_back(logs.other, logs.one);
     default:
-      return std::any_of(cluster.committed().begin(), cluster.committed().end(),
-                         [&](const auto& entry) {
-                           return std::count(logs.leader.begin(), logs.leader.end(), entry) == 0;
-                         });
+      return std::any_of(
+          cluster.committed().begin(), cluster.committed().end(),
+          [&](const auto& entry) { return !distributed::contains(logs.leader, entry); });
   }
 }
 

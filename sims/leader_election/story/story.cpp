@@ -9,10 +9,10 @@
 #include "stage/model/words.hpp"
 
 namespace microsims {
-namespace election_story {
 namespace {
 
 namespace texts = leader_election_texts;
+using namespace election_story;
 using election_scene::Layout, election_scene::Part;
 using tasks::doomed, tasks::lost, tasks::miss, tasks::note, tasks::won;
 
@@ -106,12 +106,9 @@ tasks::Status erase_goal(const tasks::Attempt&, const LeaderElection& model) {
 }
 
 }  // namespace
-}  // namespace election_story
 
 const tasks::Story& leader_election_story() {
-  using namespace election_story;
   using tasks::goal;
-  namespace texts = leader_election_texts;
   constexpr std::string_view by_hand = "by-hand=true";
   static const tasks::Story story{
       .steps = {{.texts = texts::tasks::crash(),

@@ -1,7 +1,6 @@
 // The picture for moves by hand: three logs, one above the other, and what Ann was told.
 
-#include <algorithm>
-
+#include "internal/lists.hpp"
 #include "leader_election/texts.hpp"
 #include "leader_election/view/view.hpp"
 #include "stage/model/words.hpp"
@@ -125,7 +124,7 @@ struct LogsPicture {
 
   void draw_entry(const Box& cell, const raft_turns::Entry& entry) const {
     const bool is_committed = cluster.is_committed(entry);
-    const bool is_erased = std::count(cluster.erased().begin(), cluster.erased().end(), entry) > 0;
+    const bool is_erased = distributed::contains(cluster.erased(), entry);
     const Color color = is_erased ? Color::bad : is_committed ? Color::good : Color::write;
     draw_tile(board, cell,
               {name_of(entry), color, is_committed, term_label(board, entry.term, cell.width),

@@ -1,7 +1,6 @@
 #include "leader_election/view/view.hpp"
 
 #include "leader_election/texts.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::election_scene {
 

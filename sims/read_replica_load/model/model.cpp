@@ -82,27 +82,24 @@ ReadReplicaLoad::ReadReplicaLoad(std::uint64_t seed)
   declare();
 }
 
+Control& ReadReplicaLoad::load_setting(Control& control) {
+  return control.effect(Effect::applies_from_now_on).on_change([this] { apply(); });
+}
+
 void ReadReplicaLoad::declare() {
-  const auto apply_it = [this] { apply(); };
-  controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500})
+  load_setting(
+      controls_.slider("rate", texts::rate, options_.traffic.mean_rate, {500, 20'000, 500}))
       .shown(Shown::in_scene)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it)
       .value_text = [this] { return number_text(options_.traffic.mean_rate, 0); };
-  controls_.slider("read-share", texts::read_share, read_percent_, {0, 100, 1})
-      .shown(Shown::main)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it);
+  load_setting(controls_.slider("read-share", texts::read_share, read_percent_, {0, 100, 1}))
+      .shown(Shown::main);
   controls_.group(texts::group_reads);
-  controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it);
+  load_setting(controls_.choice("reads-go-to", texts::reads_go_to, options_.readers, readers));
   controls_.group({});
   // Links apply settings in the order of declaration, so this must stay last.
-  controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1})
-      .shown(Shown::in_scene)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it);
+  load_setting(
+      controls_.slider("replicas", texts::replicas, options_.replicas, {0, max_replicas, 1}))
+      .shown(Shown::in_scene);
   const auto measure = [this] {
     start();
     had_burst_ = false;
@@ -149,7 +146,6 @@ void ReadReplicaLoad::apply_under_load() {
 }
 
 void ReadReplicaLoad::declare_experiments() {
-  const auto apply_it = [this] { apply(); };
   controls_.group(texts::routing);
   controls_.choice("routing", texts::routing, options_.routing, routing_names)
       .in_experiment(texts::ask_routing)
@@ -158,19 +154,12 @@ void ReadReplicaLoad::declare_experiments() {
   controls_.button("compare-routings", texts::compare_all, [this] { compare_routings(); })
       .shown(Shown::never);
   controls_.group(texts::section_trouble);
-  controls_.toggle("slow-replica", texts::slow_replica, slow_)
-      .in_experiment(texts::ask_routing)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it);
-  controls_.toggle("bursts", texts::bursts, bursts_)
-      .in_experiment(texts::ask_storm)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it);
-  controls_.toggle("retries", texts::retries, retries_)
+  load_setting(controls_.toggle("slow-replica", texts::slow_replica, slow_))
+      .in_experiment(texts::ask_routing);
+  load_setting(controls_.toggle("bursts", texts::bursts, bursts_)).in_experiment(texts::ask_storm);
+  load_setting(controls_.toggle("retries", texts::retries, retries_))
       .shown(Shown::main)
-      .in_experiment(texts::ask_storm)
-      .effect(Effect::applies_from_now_on)
-      .on_change(apply_it);
+      .in_experiment(texts::ask_storm);
   const auto send_spike = [this] {
     if (!test_.under_load()) start();
     test_.burst(spike_requests);
@@ -180,7 +169,7 @@ void ReadReplicaLoad::declare_experiments() {
   controls_.group({});
   controls_.choice("applying", texts::applying, options_.applying, applying_names)
       .shown(Shown::never)
-      .on_change(apply_it);
+      .on_change([this] { apply(); });
 }
 
 // Applies the controls to the load test, which restarts its measurement.

@@ -5,7 +5,6 @@
 // The model is idle until the load starts, and then runs until it has measured a full minute.
 
 #include <optional>
-#include <span>
 #include <vector>
 
 #include "queueing/load_test.hpp"
@@ -152,6 +151,8 @@ class ReadReplicaLoad : public ModelOf<ReadReplicaLoad> {
   static constexpr auto first_measurement = distributed::simulation::seconds(5);
 
   void declare_experiments();
+  /// Makes a setting apply to the running load.
+  Control& load_setting(Control& control);
   void apply();
   void restart_measurement();
   void start();

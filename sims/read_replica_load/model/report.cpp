@@ -30,11 +30,6 @@ std::optional<double> in_ms(std::optional<double> seconds) {
 }  // namespace
 
 std::vector<Metric> ReadReplicaLoad::metrics() const {
-  std::vector<Metric> metrics;
-  const auto add = [&metrics](const char* id, std::string_view label, std::optional<double> value,
-                              const Unit& unit, std::optional<double> analytic = {}) {
-    metrics.push_back({id, std::string{label}, value, unit, analytic});
-  };
   const auto tally = test_.tally();
   const bool known = !nothing_measured();
   const auto if_known = [known](double value) {
@@ -63,25 +58,26 @@ std::vector<Metric> ReadReplicaLoad::metrics() const {
     return holds ? analytic : std::nullopt;
   };
 
-  add("throughput", texts::throughput, if_known(tally.throughput()), per_second,
-      if_holds(analytic_applies, answers));
-  add("readThroughput", texts::read_throughput, if_known(tally.read_throughput()), per_second,
-      if_holds(analytic_applies && answers && all_written, std::min(reads, capacity)));
-  add("meanLatencyMs", texts::mean_latency, if_known(tally.mean_ms()), milliseconds_unit,
-      if_holds(none_rejected, in_ms(mean_time_law(options_))));
-  add("p99LatencyMs", texts::p99_latency, if_known(tally.latencies.quantile(0.99)),
-      milliseconds_unit, if_holds(none_rejected, in_ms(time_quantile_law(options_, 0.99))));
-  add("staleReads", texts::stale_reads, if_known(tally.stale_share()), percent_unit,
-      if_holds(none_rejected, stale_share_law(options_)));
-  add("capacity", capacity_label, capacity, per_second);
-  add("ceiling", has_slow_replica() ? texts::ceiling_if_not_slow : texts::ceiling,
-      peak_rate(nodes() - 1), per_second);
-  add("speedup", texts::speedup, speedup(nodes() - 1), times);
-  add("failedShare", texts::failed, share(tally.failed, tally.sent), percent_unit);
-  add("refusedShare", texts::refused_share, share(tally.refused, tally.attempts), percent_unit);
-  add("wastedShare", texts::wasted, share(tally.wasted, tally.wasted + tally.answered()),
-      percent_unit);
-  add("attemptsPerRequest", texts::attempts, share(tally.attempts, tally.sent), plain_number);
+  std::vector<Metric> metrics{
+      {"throughput", texts::throughput, if_known(tally.throughput()), per_second,
+       if_holds(analytic_applies, answers)},
+      {"readThroughput", texts::read_throughput, if_known(tally.read_throughput()), per_second,
+       if_holds(analytic_applies && answers && all_written, std::min(reads, capacity))},
+      {"meanLatencyMs", texts::mean_latency, if_known(tally.mean_ms()), milliseconds_unit,
+       if_holds(none_rejected, in_ms(mean_time_law(options_)))},
+      {"p99LatencyMs", texts::p99_latency, if_known(tally.latencies.quantile(0.99)),
+       milliseconds_unit, if_holds(none_rejected, in_ms(time_quantile_law(options_, 0.99)))},
+      {"staleReads", texts::stale_reads, if_known(tally.stale_share()), percent_unit,
+       if_holds(none_rejected, stale_share_law(options_))},
+      {"capacity", capacity_label, capacity, per_second},
+      {"ceiling", has_slow_replica() ? texts::ceiling_if_not_slow : texts::ceiling,
+       peak_rate(nodes() - 1), per_second},
+      {"speedup", texts::speedup, speedup(nodes() - 1), times},
+      {"failedShare", texts::failed, share(tally.failed, tally.sent), percent_unit},
+      {"refusedShare", texts::refused_share, share(tally.refused, tally.attempts), percent_unit},
+      {"wastedShare", texts::wasted, share(tally.wasted, tally.wasted + tally.answered()),
+       percent_unit},
+      {"attemptsPerRequest", texts::attempts, share(tally.attempts, tally.sent), plain_number}};
   const bool unanswered = tally.refused + tally.failed + tally.wasted > 0;
   if (unanswered && tally.throughput() < 0.97 * rate) {
     find_metric(metrics, "throughput").tone = find_metric(metrics, "readThroughput").tone =

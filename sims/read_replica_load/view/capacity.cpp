@@ -6,7 +6,6 @@
 #include "read_replica_load/texts.hpp"
 #include "read_replica_load/view/view.hpp"
 #include "stage/cast/cast.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims::replica_scene {
 namespace {

@@ -3,7 +3,6 @@
 #include "random/distributions.hpp"
 #include "repair/read_repair.hpp"
 #include "repair/replicated_rows.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims {
 

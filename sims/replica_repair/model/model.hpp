@@ -70,8 +70,6 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   /// How many rows that is true of. After the next write, the loss is old news and this returns 0.
   std::uint32_t newly_lost() const;
   bool is_repaired(NodeId node, RowId row) const;
-  /// Whether the latest command is a read that returns a deleted row.
-  bool is_reading_revived() const { return read_result() == ReadResult::revived; }
   bool is_healthy(NodeId node) const {
     return protocol_.up(node) && missed_writes(node) == 0 && !has_revived(node) &&
            newly_lost() == 0;
@@ -99,7 +97,6 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
 
   /// The selected row, which Edit, Delete and Read act on.
   RowId current_row() const { return selected_ - 1; }
-  bool is_selected(RowId row) const { return selected_ == row + 1; }
 
   /// Whether any message has been sent since the latest command.
   bool has_new_messages() const { return last_message() > before_command_; }
@@ -160,7 +157,6 @@ class ReplicaRepair : public ProtocolModelOf<ReplicaRepair, ReplicatedRows> {
   void read();
   void compare();
   void skip(Move move, int hours, const char* event, Text words);
-  void note_repairs(NodeId node, Mechanism mechanism);
   bool is_revived(NodeId node, RowId row) const;
   bool has_newer_copy(NodeId node, RowId row) const;
   bool can_check(std::uint32_t index) const;

@@ -10,6 +10,7 @@ namespace microsims {
 namespace texts = replica_repair_texts;
 
 using distributed::simulation::Happening;
+using Mechanism = ReplicaRepair::Mechanism;
 
 namespace {
 
@@ -28,19 +29,17 @@ struct ArrivalEvent {
   const char* id = "";
   Text words{};
   MarkKind mark = MarkKind::settled;
+  Mechanism mechanism = Mechanism::none;  // if the message can repair a copy
 };
-constexpr ArrivalEvent arrival_events[] = {{"written", texts::written, MarkKind::write},
-                                           {"hint-kept", texts::hint_kept, MarkKind::act},
-                                           {"handed-back", texts::handed_back},
-                                           {},
-                                           {},
-                                           {"repaired", texts::repaired},
-                                           {},
-                                           {"compared", texts::compared}};
-
-std::string name(NodeId node) {
-  return node_name(static_cast<int>(node));
-}
+constexpr ArrivalEvent arrival_events[] = {
+    {"written", texts::written, MarkKind::write},
+    {"hint-kept", texts::hint_kept, MarkKind::act},
+    {"handed-back", texts::handed_back, MarkKind::settled, Mechanism::handoff},
+    {},
+    {},
+    {"repaired", texts::repaired, MarkKind::settled, Mechanism::read_repair},
+    {},
+    {"compared", texts::compared, MarkKind::settled, Mechanism::anti_entropy}};
 
 }  // namespace
 
@@ -75,29 +74,22 @@ std::string ReplicaRepair::arrow_label(const Message& message) const {
 void ReplicaRepair::record_messages() {
   for (const auto& [what, at, packet] : protocol_.take_trace()) {
     track_message(what, at, packet, static_cast<std::uint8_t>(packet.kind));
-    if (what != Happening::arrived) continue;
-    arrived_.push_back({packet.to, packet.kind});
-  }
-}
-
-void ReplicaRepair::note_repairs(NodeId node, Mechanism mechanism) {
-  for (RowId row = 0; row < rows; ++row) {
-    const std::uint64_t version = protocol_.copy(node, row).version;
-    if (version <= std::exchange(versions_[node][row], version)) continue;
-    repairs_.push_back({node, row, mechanism});
+    if (what == Happening::arrived) arrived_.push_back({packet.to, packet.kind});
   }
 }
 
 void ReplicaRepair::record_new_events(Milliseconds at) {
-  using Kind = RowMessage::Kind;
   for (const auto& [node, kind] : std::exchange(arrived_, {})) {
     const ArrivalEvent& event = arrival_events[static_cast<std::size_t>(kind)];
-    if (kind == Kind::hand_back) note_repairs(node, Mechanism::handoff);
-    if (kind == Kind::repair) note_repairs(node, Mechanism::read_repair);
-    if (kind == Kind::rows) note_repairs(node, Mechanism::anti_entropy);
     if (*event.id == 0) continue;
-    record_.mark(at, event.mark, event.id, fill(event.words, {{"node", name(node)}}),
-                 static_cast<int>(node) + 1);
+    for (RowId row = 0; event.mechanism != Mechanism::none && row < rows; ++row) {
+      const std::uint64_t version = protocol_.copy(node, row).version;
+      if (version > std::exchange(versions_[node][row], version))
+        repairs_.push_back({node, row, event.mechanism});
+    }
+    const auto index = static_cast<int>(node);
+    record_.mark(at, event.mark, event.id, fill(event.words, {{"node", node_name(index)}}),
+                 index + 1);
   }
   if (revived() > revived_) {
     record_.mark(at, MarkKind::conflict, "came-back", texts::came_back);

@@ -1,7 +1,6 @@
 #include "replica_repair/view/view.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "replica_repair/staging.hpp"
 #include "replica_repair/texts.hpp"
@@ -23,7 +22,8 @@ using Kind = RowMessage::Kind;
 using Mechanism = ReplicaRepair::Mechanism;
 
 Color color_of(const ReplicaRepair& album, Kind kind) {
-  if (kind == Kind::repair && album.is_reading_revived()) return Color::bad;
+  if (kind == Kind::repair && album.read_result() == ReplicaRepair::ReadResult::revived)
+    return Color::bad;
   // Indexed by Kind.
   constexpr Color colors[] = {Color::write, Color::write, Color::good, Color::read,
                               Color::read,  Color::good,  Color::peer, Color::peer};
@@ -185,7 +185,7 @@ struct AlbumScene : Shelves {
   void draw_number(RowId row) const {
     const Box lowest = plan.shelves.photo(replica_count - 1, row).inset_by(-0.12f * em);
     const Box tab{lowest.x, shelf_of(0).y - 1.25f * em, lowest.width, 1.2f * em};
-    if (album.is_selected(row) &&
+    if (album.current_row() == row &&
         (board.offers({"photo", row + 1.0}) || board.offers({"delete", {}}))) {
       board.box({tab.x, tab.y, tab.width, lowest.bottom() - tab.y}, 5,
                 {mixed(board.theme().board, board.hue(Color::read).fill, 0.3f)});

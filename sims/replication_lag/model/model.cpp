@@ -1,9 +1,6 @@
 #include "replication_lag/model/model.hpp"
 
-#include <algorithm>
-
 #include "replication_lag/text_lists.hpp"
-#include "stage/model/words.hpp"
 
 namespace microsims {
 
@@ -60,15 +57,13 @@ void ReplicationLag::declare() {
       .shown(Shown::never)
       .when([this] { return !full(); }, texts::run_is_full);
   controls_.group({});
-  Control& crash = controls_.button("crash-leader", texts::crash_leader, MarkKind::cut, [this] {
-    act([this] { crash_or_restart(protocol_.leader(), false); });
-  });
-  crash.shown(Shown::never)
-      .when(
-          [this] {
-            return protocol_.cluster().up(protocol_.leader()) && protocol_.cluster().live() > 1;
-          },
-          texts::last_one_up);
+  const auto crash = [this] { act([this] { crash_or_restart(protocol_.leader(), false); }); };
+  const auto can_crash = [this] {
+    return protocol_.cluster().up(protocol_.leader()) && live_nodes() > 1;
+  };
+  controls_.button("crash-leader", texts::crash_leader, MarkKind::cut, crash)
+      .shown(Shown::never)
+      .when(can_crash, texts::last_one_up);
 
   controls_.group(texts::section_client);
   controls_.choice("remedy", texts::remedy, remedy_, remedies)

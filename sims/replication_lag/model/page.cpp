@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "internal/lists.hpp"
 #include "replication_lag/model/model.hpp"
 
 namespace microsims {
@@ -54,10 +55,9 @@ ReplicationLag::Page ReplicationLag::page() const {
     // Numbers give the order of sending, but a delayed write comes later in the log, or not at all.
     const bool is_logged = cluster.is_newer(write.number, 0);
     const bool was_seen = is_logged && !cluster.is_newer(write.number, outcome.seen);
-    const auto& loaded = loaded_comments_;
     if (write.lost && (&write == own || (visitors && acknowledged))) {
       add(OnPhone::lost);
-    } else if (std::find(loaded.begin(), loaded.end(), write.number) != loaded.end()) {
+    } else if (distributed::contains(loaded_comments_, write.number)) {
       add(OnPhone::there);
     } else if (write.lost) {
       continue;

@@ -1,6 +1,5 @@
 // The model's output: names, events, metrics and state().
 
-#include <algorithm>
 #include <cmath>
 #include <span>
 
@@ -16,8 +15,6 @@ using distributed::simulation::never, distributed::simulation::to_milliseconds;
 namespace texts = replication_lag_texts;
 
 namespace {
-
-constexpr const char* mode_ids[] = {"asynchronous", "semi-synchronous", "synchronous"};
 
 // In the order of ReplicaSetEvent::Kind; the entry for a read covers only fresh reads.
 struct EventText {
@@ -145,20 +142,17 @@ std::vector<Metric> ReplicationLag::metrics() const {
                       texts::furthest_behind,
                       to_milliseconds(protocol_.furthest_behind()),
                       {milliseconds_unit.name, 1, 0}};
-  const auto count = [](const char* id, Text label, double value) {
-    return Metric{id, label, value, plain_number, {}, value > 0 ? Tone::bad : Tone::plain};
-  };
-  Metric lost = count("lostWrites", texts::lost_writes, double(protocol_.lost_last()));
+  Metric lost = count_metric("lostWrites", texts::lost_writes, double(protocol_.lost_last()), true);
   lost.expected = protocol_.lost_by_law();
   const int stale = protocol_.reads_that_are(&ReplicaSet::Outcome::stale);
   const int backwards = protocol_.reads_that_are(&ReplicaSet::Outcome::backwards);
-  return {waited, behind, count("staleReads", texts::stale_reads, stale),
-          count("backwardReads", texts::backward_reads, backwards), lost};
+  return {waited, behind, count_metric("staleReads", texts::stale_reads, stale, true),
+          count_metric("backwardReads", texts::backward_reads, backwards, true), lost};
 }
 
 void ReplicationLag::state(Json& json) const {
   const SingleLeader& cluster = protocol_.cluster();
-  json.member("mode", mode_ids[static_cast<int>(settings_.mode)]);
+  json.member("mode", controls_.find("mode")->chosen());
   json.member("degraded", cluster.degraded());
   json.member("leader", id(protocol_.leader()));
   json.member("clockMs", ms(protocol_.now()));

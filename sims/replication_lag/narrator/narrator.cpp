@@ -268,13 +268,6 @@ std::string about_unacknowledged_loss(const ReplicationLag& site) {
               {{"comment", lost}, {"kept", kept}});
 }
 
-std::string about_lost_copy(const ReplicationLag& site) {
-  const WriteRecord& own = *site.set().last_own();
-  const NodeId node = *replica_with_lost_copy(site);
-  return fill(texts::lost_with_copy,
-              {{"comment", site.comment_name(own.number)}, {"node", site.name(node)}});
-}
-
 StatusLine after_loss(std::string_view news, const ReplicationLag& site) {
   return {.news = joined(about_page(site), news), .control = "write"};
 }
@@ -336,7 +329,10 @@ StatusLine status_for(Situation situation, const ReplicationLag& site) {
     case Situation::lost_unacknowledged:
       return after_loss(about_unacknowledged_loss(site), site);
     case Situation::lost_with_copy:
-      return after_loss(about_lost_copy(site), site);
+      return after_loss(
+          fill(texts::lost_with_copy, {{"comment", site.comment_name(set.last_own()->number)},
+                                       {"node", site.name(*replica_with_lost_copy(site))}}),
+          site);
     case Situation::lost_though_saved:
       return after_loss(texts::lost_though_saved, site);
 

@@ -27,12 +27,10 @@ News news_of(const ReplicationLag& site, const WriteRecord& write) {
   if (site.set().has_returned(write))
     return {Tone::plain, texts::write_returned, texts::returned_because};
   if (known == never) {
-    if (!write.confirmed && site.survived_failover(write))
+    if (write.confirmed ? !site.moving() : site.survived_failover(write))
       return {Tone::plain, texts::no_answer, words(texts::had_by)};
     if (write.lost && !write.confirmed)
       return {Tone::bad, texts::write_is_gone, words(texts::gone_untold)};
-    if (write.confirmed && !site.moving())
-      return {Tone::plain, texts::no_answer, words(texts::had_by)};
     return {Tone::plain, write.confirmed ? texts::done_comes : texts::not_confirmed,
             words(texts::had_by)};
   }
@@ -79,13 +77,12 @@ News news_of(const ReplicationLag& site, const NodeRead& read) {
 News latest_news(const ReplicationLag& site) {
   const auto& reads = site.set().cluster().reads();
   const WriteRecord* write = site.set().last_own();
-  if (reads.empty() || (write && write->sent_at > reads.back().sent_at)) {
-    if (write) return news_of(site, *write);
-    if (const std::string lost = losses(site); !lost.empty())
-      return {Tone::bad, texts::others_lose, lost};
-    return {Tone::plain, texts::nothing_yet, texts::all_began};
-  }
-  return news_of(site, reads.back());
+  if (write && (reads.empty() || write->sent_at > reads.back().sent_at))
+    return news_of(site, *write);
+  if (!reads.empty()) return news_of(site, reads.back());
+  if (const std::string lost = losses(site); !lost.empty())
+    return {Tone::bad, texts::others_lose, lost};
+  return {Tone::plain, texts::nothing_yet, texts::all_began};
 }
 
 std::string lag_words(const ReplicationLag& site, NodeId node) {

@@ -125,8 +125,7 @@ struct SiteScene {
       return;
     if (own && own->acknowledged_at != never)
       return draw_request(leader, true, texts::phone_saved, Color::good);
-    if (own && own->confirmed) return draw_request(leader, true, texts::group_write, Color::write);
-    draw_request(leader, false, texts::group_write, Color::write);
+    draw_request(leader, own && own->confirmed, texts::group_write, Color::write);
   }
 
   std::optional<float> delivery_to(NodeId node) const {

@@ -102,7 +102,7 @@ TEST_CASE("A leader that was cut off isn't called healthy, and all its lost writ
     for (int write = 0; write < 2; ++write) play::press(model, "write");
     model.advance(wait);
     play::press_and_wait(model, "heal", 100);
-    CHECK(model.unseated() == 0);
+    CHECK(model.episode().unseated == 0);
     if (wait == 100)
       CHECK(play::narrated(model).status_line().news ==
             joined(texts::all_healed, fill(texts::writes_are_gone, {{"count", 2}})));

@@ -106,7 +106,7 @@ TEST_CASE("Leader Election: on the default seed, cutting the leader off shows tw
     model.advance(60);
     CHECK_THAT(play::narrated(model).prompt(), HasSentence(key::advise_heal));
     REQUIRE_FALSE(model.controls().press("heal"));
-    watch(model, [&] { return !model.discarded().empty(); });
+    watch(model, [&] { return !model.episode().discarded.empty(); });
     CHECK_THAT(play::narrated(model).prompt(), HasSentence(key::write_is_gone));
   }
 }

@@ -76,7 +76,8 @@ TEST_CASE("Replica Repair: read repair spreads a tombstone, or the photo once th
   Session session{*find_sim("replica-repair"), 1};
   session.navigator().play_freely();
   play::moves(session, "node-3-down=true delete ... days-later node-3-down=false read ...");
-  CHECK(static_cast<const ReplicaRepair&>(session.model()).is_reading_revived());
+  CHECK(static_cast<const ReplicaRepair&>(session.model()).read_result() ==
+        ReplicaRepair::ReadResult::revived);
 }
 
 TEST_CASE("Replica Repair: moves in the wrong order say what to do instead", "[replica-repair]") {
