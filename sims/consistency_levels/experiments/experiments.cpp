@@ -41,7 +41,8 @@ void draw_ladder(const Canvas& canvas, const Box& box, const CheckedHistory& jud
                           : holds   ? theme.text
                                     : theme.red.text,
                  .max_width = width - 28});
-    if (!holds && canvas.is_hovered(row)) canvas.tooltip(judged.why_not(level));
+    if (!holds && canvas.is_hovered(row))
+      canvas.tooltip(judged.why_not(level, judged.what_breaks(level)));
   }
 }
 
@@ -76,21 +77,6 @@ void drag_operations(Canvas& canvas, const HistoryRows& rows, const ConsistencyL
     const Control& reads = *model.controls().find("reads");
     canvas.set("reads", history[place].value < reads.range().max ? history[place].value + 1. : 0.);
   }
-}
-
-// Draws a history with the list of levels beside or below it.
-HistoryRows draw_judged(const Canvas& canvas, const Box& box, const CheckedHistory& judged,
-                        int chosen) {
-  const bool narrow = box.width < phone_width;
-  const Box rows = narrow ? Box{box.x, box.y, box.width, 90}
-                          : Box{box.x, box.center().y - 66, box.width - 210, 132};
-  const Box ladder = narrow ? Box{box.x, rows.bottom() + 6, box.width, 5 * rung_height}
-                            : Box{box.right() - 186, box.y, 186, box.height};
-  const HistoryRows history(canvas, rows, judged.history, ConsistencyLevels::clients);
-  history.draw(canvas, judged.places, chosen);
-  if (!narrow) canvas.muted_text({rows.right(), rows.bottom() + 12}, t::time_axis, Align::right);
-  draw_ladder(canvas, ladder, judged, narrow ? 2 : 1);
-  return history;
 }
 
 }  // namespace
@@ -159,7 +145,17 @@ void draw_draft(Canvas& canvas, const Box& box, const ConsistencyLevels& model) 
   const CheckedHistory& draft = model.draft();
   canvas.answer().lines = {ConsistencyLevels::verdict(draft), model.draft_words()};
   if (!canvas.for_print()) canvas.answer().lines.emplace_back(t::drag);
-  drag_operations(canvas, draw_judged(canvas, box, draft, model.chosen()), model);
+  // The list of levels is beside the history, or below it.
+  const bool narrow = box.width < phone_width;
+  const Box rows = narrow ? Box{box.x, box.y, box.width, 90}
+                          : Box{box.x, box.center().y - 66, box.width - 210, 132};
+  const Box ladder = narrow ? Box{box.x, rows.bottom() + 6, box.width, 5 * rung_height}
+                            : Box{box.right() - 186, box.y, 186, box.height};
+  const HistoryRows history(canvas, rows, draft.history);
+  history.draw(canvas, draft.places, model.chosen());
+  if (!narrow) canvas.muted_text({rows.right(), rows.bottom() + 12}, t::time_axis, Align::right);
+  draw_ladder(canvas, ladder, draft, narrow ? 2 : 1);
+  drag_operations(canvas, history, model);
 }
 
 // One row per guarantee. On a phone, the visitors' runs get their own heading above the home team's.

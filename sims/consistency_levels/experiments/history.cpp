@@ -18,8 +18,8 @@ constexpr float least_scale = 11, most_scale = 26;  // so that the shortest bar 
 }  // namespace
 
 HistoryRows::HistoryRows(const Canvas& canvas, const Box& box,
-                         const distributed::history::History& history, std::uint32_t client_count)
-    : history_(history), clients_(client_count), box_(box) {
+                         const distributed::history::History& history)
+    : history_(history), box_(box) {
   float name_width = 0;
   for (const Text name : t::people) {
     name_width = std::max(name_width, canvas.text_width(name, TextSize::small) + 10);
@@ -38,7 +38,7 @@ Box HistoryRows::bar(std::size_t place) const {
     return plot_.x + scale_ * static_cast<float>(std::max(time, from_) - from_);
   };
   const std::int64_t end = operation.answered() ? operation.answer : to_ + 1;
-  const float pitch = box_.height / static_cast<float>(clients_);
+  const float pitch = box_.height / std::size(t::people);
   const float y = box_.y + pitch * static_cast<float>(operation.client);
   const float left = x(operation.call), height = std::min(pitch - 4, 26.f);
   return {left, y + (pitch - height) / 2, std::min(x(end), plot_.right()) - left, height};
@@ -47,8 +47,8 @@ Box HistoryRows::bar(std::size_t place) const {
 void HistoryRows::draw(const Canvas& canvas, const std::vector<std::size_t>& violating,
                        int selected) const {
   const Theme& theme = canvas.theme();
-  const float pitch = box_.height / static_cast<float>(clients_);
-  for (std::uint32_t client = 0; client < clients_; ++client) {
+  const float pitch = box_.height / std::size(t::people);
+  for (std::uint32_t client = 0; client < std::size(t::people); ++client) {
     const float y = box_.y + pitch * (static_cast<float>(client) + 0.5f);
     canvas.text({box_.x, y}, t::people[client], {.size = TextSize::small});
     canvas.draw_list().AddLine({plot_.x, y}, {plot_.right(), y}, faded(theme.line, 0.5f));

@@ -18,8 +18,7 @@ namespace microsims {
 class HistoryRows {
  public:
   /// The history's times must be evenly spaced. If it doesn't fit, the oldest part is left out.
-  HistoryRows(const Canvas& canvas, const Box& box, const distributed::history::History& history,
-              std::uint32_t clients);
+  HistoryRows(const Canvas& canvas, const Box& box, const distributed::history::History& history);
 
   /// An operation's bounds. The width is 0 if it was left out.
   Box bar(std::size_t operation) const;
@@ -31,7 +30,6 @@ class HistoryRows {
 
  private:
   const distributed::history::History& history_;
-  std::uint32_t clients_;
   Box box_, plot_;
   float scale_;  // pixels for a unit of time
   std::int64_t from_ = 0, to_ = 0;

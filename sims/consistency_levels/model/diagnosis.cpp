@@ -18,6 +18,12 @@ bool sees_only(const ConsistencyLevels& model, NodeId client, std::uint32_t key)
   return seen && unseen && seen->write != 0 && unseen->write == 0;
 }
 
+// Null unless the latest call is a finished read.
+const StoreCall* latest_read(const ConsistencyLevels& model) {
+  const auto& calls = model.store().calls();
+  return calls.empty() ? nullptr : judged_read(model, model.client_of(calls.back()));
+}
+
 }  // namespace
 
 bool has_two_orders(const ConsistencyLevels& model) {
@@ -33,11 +39,6 @@ const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client) {
   if (!first || first->answered_at != last->sent_at || !model.missed_by(*first)) return last;
   return !model.missed_by(*last) || model.anomaly_of(*first) < model.anomaly_of(*last) ? first
                                                                                        : last;
-}
-
-const StoreCall* latest_read(const ConsistencyLevels& model) {
-  const auto& calls = model.store().calls();
-  return calls.empty() ? nullptr : judged_read(model, model.client_of(calls.back()));
 }
 
 bool has_blind_reply(const ConsistencyLevels& model) {

@@ -31,8 +31,6 @@ bool is_stalled(const ConsistencyLevels& model, const StoreCall& call);
 /// The client's last call if it is a finished read. A reload with replies is two reads, and this returns
 /// the one that violates the weaker guarantee.
 const StoreCall* judged_read(const ConsistencyLevels& model, NodeId client);
-/// The read that the scene judges, or null unless the latest call is a finished read.
-const StoreCall* latest_read(const ConsistencyLevels& model);
 /// Whether Ann and Ben each see only their own write, which no single order explains.
 bool has_two_orders(const ConsistencyLevels& model);
 /// Whether Ben replied before he had read the post, so that the reply doesn't depend on it.

@@ -1,6 +1,7 @@
 #include "consistency_levels/model/model.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "consistency_levels/text_lists.hpp"
 #include "order/stable_sort.hpp"
@@ -66,6 +67,14 @@ unsigned rungs_that_hold(const History& history, std::int64_t quiet) {
   return holds;
 }
 
+// Judging takes cubic time, so it is skipped for a read of the only value that its register has had.
+bool may_change_verdict(const ConsistencyLevels& model, std::size_t place) {
+  const StoreCall& call = model.store().calls()[place];
+  const bool is_write = call.kind == Operation::write;
+  if (!call.answered()) return is_write && place >= model.live().history.size();
+  return is_write || model.number_of(UINT32_MAX, call.key) > (call.write == 0 ? 0u : 1u);
+}
+
 }  // namespace
 
 void CheckedHistory::take(History now, std::int64_t agreed) {
@@ -87,7 +96,6 @@ void CheckedHistory::take(History now, std::int64_t agreed) {
   number(agreed);
   history = std::move(now);
   quiet = agreed;
-  judge();
 }
 
 std::vector<std::size_t> CheckedHistory::what_breaks(std::size_t level) const {
@@ -111,7 +119,7 @@ void CheckedHistory::judge() {
   witness.clear();
   if (broken == 0) return;
   places = what_breaks(broken - 1);
-  witness = describe_witness(broken - 1, places);
+  witness = why_not(broken - 1, places);
 }
 
 bool CheckedHistory::has_read() const {
@@ -251,6 +259,10 @@ void ConsistencyLevels::declare_draft() {
       .in_experiment(t::ask_history);
 
   controls_.group(t::change);
+  const auto note_edit = [this] {
+    is_draft_edited_ = true;
+    is_draft_judged_ = false;
+  };
   controls_.slider("operation", t::operation, operation_, {1, 1, 1})
       .in_experiment(t::ask_history)
       .range = [this] {
@@ -266,7 +278,7 @@ void ConsistencyLevels::declare_draft() {
         selected_operation().call += by;
         selected_operation().answer += by;
       });
-  begins.in_experiment(t::ask_history).on_change([this] { change_draft(); });
+  begins.in_experiment(t::ask_history).on_change(note_edit);
   begins.when([this] { return !draft_.history.empty() && selected_operation().answered(); },
               t::nothing_to_move);
   const auto written = [this] {
@@ -280,7 +292,7 @@ void ConsistencyLevels::declare_draft() {
         return draft_.history.empty() ? 0 : static_cast<double>(selected_operation().value);
       },
       [this](double read) { selected_operation().value = static_cast<std::uint32_t>(read); });
-  value.in_experiment(t::ask_history).on_change([this] { change_draft(); });
+  value.in_experiment(t::ask_history).on_change(note_edit);
   value.when(
       [this] {
         return !draft_.history.empty() && selected_operation().kind == Operation::read &&
@@ -334,16 +346,17 @@ Range ConsistencyLevels::start_time_range() {
 
 void ConsistencyLevels::take(const History& history, std::int64_t quiet, bool changed) {
   is_draft_edited_ = changed;
-  draft_ = {};
+  is_draft_judged_ = false;
   draft_.take(history, quiet);
   operation_ = std::clamp(operation_, 1, std::max(1, static_cast<int>(draft_.history.size())));
 }
 
-void ConsistencyLevels::change_draft() {
-  is_draft_edited_ = true;
-  CheckedHistory edited{.history = std::move(draft_.history), .quiet = draft_.quiet};
-  edited.judge();
-  draft_ = std::move(edited);
+const CheckedHistory& ConsistencyLevels::draft() const {
+  if (!std::exchange(is_draft_judged_, true)) {
+    draft_ = {.history = draft_.history, .quiet = draft_.quiet};
+    draft_.judge();
+  }
+  return draft_;
 }
 
 void ConsistencyLevels::show_example() {
@@ -417,8 +430,10 @@ int ConsistencyLevels::lane_of(NodeId node, NodeId) const {
 }
 
 void ConsistencyLevels::record_new_events(Milliseconds at) {
+  bool needs_judging = false;
   const std::size_t waiting = waiting_.size();
   std::erase_if(waiting_, [&](std::size_t place) {
+    needs_judging |= may_change_verdict(*this, place);
     const bool answered = protocol_.calls()[place].answered();
     if (answered) record_response(at, protocol_.calls()[place]);
     return answered;
@@ -429,6 +444,7 @@ void ConsistencyLevels::record_new_events(Milliseconds at) {
   if (waiting_.size() == waiting && live_.history.size() == protocol_.calls().size()) return;
   const unsigned held = live_.holds;
   live_.take(protocol_.history(), converged_at_);
+  if (needs_judging) live_.judge();
   if ((held & ~live_.holds) != 0) record_violation(at, held);
   if (!is_draft_edited_) take(live_.history, live_.quiet, false);
   std::erase_if(reloads_, [this](std::size_t place) {

@@ -39,18 +39,15 @@ struct CheckedHistory {
   std::vector<std::size_t> places{};     // the operations that violate it
   std::string witness{};                 // those operations, as a sentence
 
-  /// Replaces the history, renumbers its times as 0, 2, 4, … and judges it.
+  /// Replaces the history and renumbers its times as 0, 2, 4, …, but keeps the verdict.
   void take(History now, std::int64_t agreed);
   void judge();
   bool is(std::size_t level) const { return (holds >> level & 1) != 0; }
   /// Only a read can violate a level.
   bool has_read() const;
-  /// Explains in a sentence how the history violates a level.
-  std::string why_not(std::size_t level) const;
-
- private:
   std::vector<std::size_t> what_breaks(std::size_t level) const;
-  std::string describe_witness(std::size_t level, const std::vector<std::size_t>& by) const;
+  /// Explains in a sentence how those operations violate the level.
+  std::string why_not(std::size_t level, const std::vector<std::size_t>& by) const;
 };
 
 class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore> {
@@ -127,7 +124,7 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   const Named& level() const;
   distributed::replication::Service service() const { return level_; }
   /// The editable history in Experiments, its selected operation, and its explanation.
-  const CheckedHistory& draft() const { return draft_; }
+  const CheckedHistory& draft() const;
   int chosen() const { return operation_ - 1; }
   std::string draft_words() const;
   struct Cost {
@@ -175,7 +172,6 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   Range start_time_range();
   void take(const History& history, std::int64_t quiet, bool changed);
   void show_example();
-  void change_draft();
 
   static constexpr int lag_ms = 100;
 
@@ -189,7 +185,9 @@ class ConsistencyLevels : public HoldingModelOf<ConsistencyLevels, TunableStore>
   bool answers_alone_ = false;        // whether the last call would survive a partition
   LastEvent last_event_;
   std::int64_t converged_at_ = Operation::none;
-  CheckedHistory live_, draft_;
+  CheckedHistory live_;
+  mutable CheckedHistory draft_;  // draft() judges it, because only the last one is ever shown
+  mutable bool is_draft_judged_ = false;
   bool is_draft_edited_ = false;  // the draft differs from the live history
   int operation_ = 1;
   int is_ = rung("sequential") + 1, is_not_ = rung("linearizable") + 1;  // the sliders count from 1

@@ -126,7 +126,7 @@ std::string ConsistencyLevels::verdict(const CheckedHistory& judged) {
 }
 
 std::string ConsistencyLevels::draft_words() const {
-  if (!is_draft_edited_ || !draft_.history.empty()) return draft_.witness;
+  if (!is_draft_edited_ || !draft_.history.empty()) return draft().witness;
   const auto name = [](int level) { return rungs[static_cast<std::size_t>(level - 1)].name; };
   return fill(is_ == is_not_ ? t::none_itself : t::none,
               {{"level", name(is_)}, {"other", name(is_not_)}});
@@ -180,7 +180,7 @@ void ConsistencyLevels::state(Json& json) const {
   write_levels(live_);
   json.key("draft").object([&] {
     json.member("operations", draft_.history.size());
-    write_levels(draft_);
+    write_levels(draft());
   });
   write_metrics(json, metrics());
 }

@@ -62,18 +62,13 @@ std::string witness_of(const History& history, const std::vector<std::size_t>& p
 
 }  // namespace
 
-std::string CheckedHistory::describe_witness(std::size_t level,
-                                             const std::vector<std::size_t>& by) const {
+std::string CheckedHistory::why_not(std::size_t level, const std::vector<std::size_t>& by) const {
   std::string what = witness_of(history, by);
   if (level != rung("eventual") || quiet == Operation::none) return what;
   if (by.size() == 2 && history[by[0]].kind == Operation::read) {
     return fill(t::witness_differ, {{"a", history[by[0]].value}, {"b", history[by[1]].value}});
   }
   return by.size() == 1 ? what : fill(t::witness_at_rest, {{"sentence", what}});
-}
-
-std::string CheckedHistory::why_not(std::size_t level) const {
-  return describe_witness(level, what_breaks(level));
 }
 
 }  // namespace microsims

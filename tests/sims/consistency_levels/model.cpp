@@ -10,6 +10,7 @@
 #include "../wander.hpp"
 #include "consistency_levels/narrator/summary.hpp"
 #include "consistency_levels/texts.hpp"
+#include "random/distributions.hpp"
 #include "stage/narration/presenter.hpp"
 
 using namespace microsims;
@@ -286,6 +287,29 @@ TEST_CASE("Screen-reader text always agrees with the checkers", "[consistency-le
     ++said[question ? 0 : news.tone == Tone::good ? 1 : news.head == sentence::no.view() ? 2 : 3];
   });
   for (const int times : said) CHECK(times > 10);
+}
+
+TEST_CASE("The verdict is up to date, although not every read is judged", "[consistency-levels]") {
+  for (std::uint64_t seed = 0; seed < 80; ++seed) {
+    ConsistencyLevels levels{seed};
+    distributed::Generator rng{seed};
+    apply_command(levels, {"level", std::string{play::options_of(levels, "level")[seed % 4]}});
+    std::vector<std::string> moves;
+    for (const Control& control : levels.controls().all()) {
+      if (is_listed(control.id, "post,reply-to-post,read-*,deliver-*"))
+        moves.emplace_back(control.id);
+    }
+    if (seed % 5 == 0) moves.emplace_back("write");
+    for (int i = 0; i < 80; ++i) {
+      const std::string& move =
+          moves[distributed::uniform_below(rng, static_cast<std::uint32_t>(moves.size()))];
+      if (levels.controls().find(move)->is_enabled()) apply_command(levels, {move, {}});
+      levels.run(i % 3 == 0 ? 100ms : 3000ms);
+      CheckedHistory afresh{.history = levels.live().history, .quiet = levels.live().quiet};
+      afresh.judge();
+      REQUIRE(levels.live().holds == afresh.holds);
+    }
+  }
 }
 
 TEST_CASE("Operations that fit no single order are listed by client", "[consistency-levels]") {
