@@ -11,19 +11,9 @@ namespace {
 
 using tasks::doomed, tasks::lost, tasks::note, tasks::won;
 
-// Whether one transaction committed before the other began, which rules out any anomaly.
-bool is_serial(const IsolationLevels& run) {
-  const auto& log = run.database().log();
-  for (const tx::Execution& execution : log) {
-    if (execution.transaction != log.front().transaction) return false;
-    if (execution.statement.ends_transaction()) return true;
-  }
-  return false;
-}
-
 tasks::Status outcome_of(const IsolationLevels& run, Text anomaly, Text no_anomaly) {
   if (run.shows_anomaly()) return won(anomaly, {{"outcome", outcome_text(run)}});
-  return run.verdict() || is_serial(run) ? lost(no_anomaly) : tasks::Status{};
+  return run.verdict() || run.is_serial() ? lost(no_anomaly) : tasks::Status{};
 }
 
 // At read committed, the only newer version that a read can miss is an uncommitted one.
@@ -64,7 +54,7 @@ tasks::Status doctors_goal(const tasks::Attempt&, const IsolationLevels& run) {
 
 tasks::Status strict_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {
   if (attempt.count("aborted") > 0) return won(texts::strict_result);
-  return is_serial(run) ? lost(texts::doctors_serial) : tasks::Status{};
+  return run.is_serial() ? lost(texts::doctors_serial) : tasks::Status{};
 }
 
 tasks::Status quiet_goal(const tasks::Attempt& attempt, const IsolationLevels& run) {

@@ -15,8 +15,8 @@ using sharding_scene::Layout, sharding_scene::Part;
 using tasks::Attempt, tasks::lost, tasks::miss, tasks::note, tasks::Status, tasks::won;
 
 // The result of adding one shard, once its rows have arrived.
-Status added_shard(const Attempt& attempt, const ShardingStrategies& table, Text progress,
-                   Text result) {
+template <const Text& progress, const Text& result>
+Status added_shard(const Attempt& attempt, const ShardingStrategies& table) {
   if (attempt.count("moved") > 0) {
     const int source = table.table().before()[table.table().moved_row(0)];
     return won(result, {{"moved", table.table().change().moved},
@@ -25,18 +25,6 @@ Status added_shard(const Attempt& attempt, const ShardingStrategies& table, Text
   }
   return attempt.count("add-shard,split-*") > 0 ? note(progress, {{"shards", table.shards()}})
                                                 : Status{};
-}
-
-Status hash_goal(const Attempt& attempt, const ShardingStrategies& table) {
-  return added_shard(attempt, table, texts::hash_moving, texts::hash_result);
-}
-
-Status ring_goal(const Attempt& attempt, const ShardingStrategies& table) {
-  return added_shard(attempt, table, texts::ring_moving, texts::ring_result);
-}
-
-Status range_goal(const Attempt& attempt, const ShardingStrategies& table) {
-  return added_shard(attempt, table, texts::range_moving, texts::range_result);
 }
 
 Status scan_goal(const Attempt& attempt, const ShardingStrategies& table) {
@@ -55,7 +43,7 @@ Status signup_goal(const Attempt& attempt, const ShardingStrategies& table) {
 
 Status lookup_goal(const Attempt& attempt, const ShardingStrategies& table) {
   if (attempt.count("query-failed") > 0) return won(texts::lookup_result);
-  if (table.controls().find("directory-down")->flag()) return note(texts::lookup_down);
+  if (table.is_directory_down()) return note(texts::lookup_down);
   return attempt.count("query-answered") > 0 ? miss(texts::lookup_answered) : Status{};
 }
 
@@ -96,20 +84,20 @@ const tasks::Story& sharding_strategies_story() {
       .steps = {{.texts = texts::tasks::hash(),
                  .controls = "add-shard",
                  .shows = show(Layout::single, Part::empty_slot),
-                 .goal = goal<hash_goal>,
+                 .goal = goal<added_shard<texts::hash_moving, texts::hash_result>>,
                  .solution = "add-shard ..."},
                 {.texts = texts::tasks::ring(),
                  .settings = "hash-by=ring",
                  .controls = "add-shard",
                  .shows = show(Layout::single, Part::empty_slot),
                  .correct = 2,
-                 .goal = goal<ring_goal>,
+                 .goal = goal<added_shard<texts::ring_moving, texts::ring_result>>,
                  .solution = "add-shard ..."},
                 {.texts = texts::tasks::range(),
                  .settings = "strategy=range",
                  .controls = "split-*",
                  .shows = show(Layout::single, Part::empty_slot, Part::boundary),
-                 .goal = goal<range_goal>,
+                 .goal = goal<added_shard<texts::range_moving, texts::range_result>>,
                  .solution = "split-after-35 ..."},
                 {.texts = texts::tasks::scan(),
                  .settings = "strategy=range&query=range",

@@ -235,8 +235,7 @@ void TwoPhaseCommit::apply_decision(NodeId id, const CommitMessage& decision) {
 
 void TwoPhaseCommit::check_for_partial_commit() {
   bool& is_partial = nodes_[coordinator].is_partial;
-  if (is_partial || shards_in(Phase::committed).empty() || shards_in(Phase::aborted_alone).empty())
-    return;
+  if (is_partial || !has_shard_in(Phase::committed) || !has_shard_in(Phase::aborted_alone)) return;
   is_partial = true;
   mark(MarkKind::conflict, "half", texts::half_has_changed);
 }
@@ -278,7 +277,7 @@ NodeId TwoPhaseCommit::victim() const {
 
 TwoPhaseCommit::Money TwoPhaseCommit::money() const {
   Money money;
-  const bool has_begun = !shards_in(Phase::committed).empty();
+  const bool has_begun = has_shard_in(Phase::committed);
   for (NodeId shard = 1; shard < size(); ++shard) {
     money.sum += balance(shard);
     money.missing -= node(shard).commits * change(shard);

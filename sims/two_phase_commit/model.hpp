@@ -94,6 +94,9 @@ class TwoPhaseCommit : public NodesModelOf<TwoPhaseCommit, CommitNode, CommitMes
     return shards;
   }
 
+  bool has_shard_in(Phase phase) const { return !shards_in(phase).empty(); }
+  /// Whether a shard has voted yes and has yet to commit or abort.
+  bool has_locks() const { return has_shard_in(Phase::prepared) || has_shard_in(Phase::blocked); }
   bool all_shards_in(Phase phase) const { return shards_in(phase).size() == size() - 1; }
   /// A shard's phase in the latest transfer, which is idle until it hears of that transfer.
   Phase phase_of(NodeId shard) const {

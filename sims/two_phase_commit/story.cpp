@@ -14,20 +14,15 @@ using Phase = CommitNode::Phase;
 constexpr std::string_view all_voted = "deliver-1 deliver-2 deliver-3 ...";
 constexpr int total_to_forge = 1050;
 
-bool any_in(const TwoPhaseCommit& bank, Phase phase) {
-  return !bank.shards_in(phase).empty();
-}
-
 bool is_settled(const TwoPhaseCommit& bank) {
-  return !any_in(bank, Phase::idle) && !any_in(bank, Phase::prepared) &&
-         !any_in(bank, Phase::blocked);
+  return !bank.has_shard_in(Phase::idle) && !bank.has_locks();
 }
 
 tasks::Status commit_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {
   if (attempt.count("done") > 0) return won(texts::commit_result);
   if (attempt.count("aborted") > 0) return lost(texts::yes_was_missing);
   if (attempt.count("committed") > 0) return note(texts::commit_decided);
-  return any_in(bank, Phase::prepared) ? note(texts::commit_voted) : tasks::Status{};
+  return bank.has_shard_in(Phase::prepared) ? note(texts::commit_voted) : tasks::Status{};
 }
 
 tasks::Status veto_goal(const tasks::Attempt& attempt, const TwoPhaseCommit& bank) {

@@ -124,16 +124,6 @@ Situation situation_at_rest(const ConsistencyLevels& model) {
                                                                       : Situation::replicating;
 }
 
-Situation situation_in(const ConsistencyLevels& model) {
-  const StoreCall* read = returned_read(model);
-  // The Causal level hides a reply on purpose, which is a situation of its own.
-  if (read && !hides_reply(model, read->node) && model.missed_by(*read) &&
-      !model.live().is(rung("linearizable")))
-    return situation_after_miss(model, *read);
-  const StoreCall* waiting = model.waiting_call();
-  return waiting ? situation_while_waiting(model, *waiting) : situation_at_rest(model);
-}
-
 std::string about_call(Text words, const StoreCall& call) {
   return fill(words,
               {{"name", t::people[ConsistencyLevels::client_of(call)]}, {"node", call.node + 1}});
@@ -240,7 +230,13 @@ StatusLine status_for(Situation situation, const ConsistencyLevels& model) {
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class FeedNarrator final : public NarratorOf<ConsistencyLevels, Situation> {
   Situation situation_of(const ConsistencyLevels& model) const override {
-    return situation_in(model);
+    const StoreCall* read = returned_read(model);
+    // The Causal level hides a reply on purpose, which is a situation of its own.
+    if (read && !hides_reply(model, read->node) && model.missed_by(*read) &&
+        !model.live().is(rung("linearizable")))
+      return situation_after_miss(model, *read);
+    const StoreCall* waiting = model.waiting_call();
+    return waiting ? situation_while_waiting(model, *waiting) : situation_at_rest(model);
   }
   Narration narrate(Situation situation, const ConsistencyLevels& model) const override {
     if (model.is_full()) return {{.news = full_run, .control = "reset"}};

@@ -18,7 +18,6 @@ std::string with_full_stop(const std::string& words) {
 
 // Reports whether the client that read last saw its own latest write.
 News news_in(const ConsistencyLevels& model) {
-  if (!model.live().has_read()) return {Tone::plain, t::question, t::copies};
   const StoreCall *own = nullptr, *read = nullptr;
   for (const StoreCall& call : model.store().calls()) {
     if (call.kind == Operation::read && call.answered()) read = &call;

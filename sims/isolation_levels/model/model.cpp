@@ -38,7 +38,13 @@ void IsolationLevels::declare() {
                                                                        : texts::why_ended;
               });
   }
-  controls_.button("retry", texts::retry, [this] { retry(); })
+  const auto retry = [this] {
+    const int client = aborted_client().value_or(0);
+    schedule_.retry(client);
+    verdict_.reset();
+    snapshots_[client].clear();
+  };
+  controls_.button("retry", texts::retry, retry)
       .shown(Shown::in_scene)
       .when([this] { return aborted_client().has_value(); }, texts::why_no_retry);
   controls_.button("start-over", texts::start_over, [this] { start_over(); })
@@ -74,13 +80,6 @@ void IsolationLevels::start_over() {
   verdict_.reset();
   snapshots_ = {};
   cleared_order_.clear();
-}
-
-void IsolationLevels::retry() {
-  const int client = aborted_client().value_or(0);
-  schedule_.retry(client);
-  verdict_.reset();
-  snapshots_[client].clear();
 }
 
 void IsolationLevels::step(int client) {
@@ -147,6 +146,14 @@ void IsolationLevels::deliver(Milliseconds until, Milliseconds latest) {
     record_.end(flight.number, Delivery::arrived, at);
     for (const Message& reply : flight.replies) send(reply, at, {});
   }
+}
+
+bool IsolationLevels::is_serial() const {
+  for (const tx::Execution& execution : database().log()) {
+    if (execution.transaction != database().log().front().transaction) return false;
+    if (execution.statement.ends_transaction()) return true;
+  }
+  return false;
 }
 
 std::optional<int> IsolationLevels::aborted_client() const {

@@ -40,6 +40,8 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   /// The checker's verdict, once both transactions have ended.
   const std::optional<tx::Verdict>& verdict() const { return verdict_; }
   bool shows_anomaly() const { return verdict_ && !verdict_->is_serializable(); }
+  /// Whether one transaction committed before the other began, which rules out any anomaly.
+  bool is_serial() const;
   /// The client whose current transaction has aborted, if any.
   std::optional<int> aborted_client() const;
   /// The client that ran the first write, or -1.
@@ -96,7 +98,6 @@ class IsolationLevels : public ModelOf<IsolationLevels> {
   void change_level();
   void start_over();
   void step(int client);
-  void retry();
   void log_event(const tx::Execution& execution);
   /// Delivers the messages that are due by `until`, but none later than `latest`.
   void deliver(Milliseconds until, Milliseconds latest);

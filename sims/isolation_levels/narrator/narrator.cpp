@@ -28,15 +28,6 @@ std::optional<int> retrying_client(const IsolationLevels& run) {
   return std::nullopt;
 }
 
-// Whether one transaction committed before the other's first statement, with no retry.
-bool ran_one_by_one(const IsolationLevels& run) {
-  const std::vector<tx::Execution>& log = run.database().log();
-  int turns = 1;
-  for (std::size_t i = 1; i < log.size(); ++i)
-    turns += log[i].transaction != log[i - 1].transaction;
-  return turns == 2;
-}
-
 // What the latest statement did, including to a write that was waiting for it.
 std::string statement_news(const IsolationLevels& run) {
   const std::vector<tx::Execution>& log = run.database().log();
@@ -77,7 +68,7 @@ class IsolationNarrator final : public NarratorOf<IsolationLevels, Situation> {
     if (run.aborted_client()) return Situation::aborted;
     if (run.shows_anomaly()) return Situation::anomaly;
     if (run.verdict()) {
-      if (ran_one_by_one(run)) return Situation::no_overlap;
+      if (run.is_serial()) return Situation::no_overlap;
       const bool needed_atomic = run.is_atomic() && run.level() == tx::Level::read_committed;
       return needed_atomic ? Situation::atomic_updates : Situation::serializable;
     }

@@ -65,11 +65,12 @@ Situation ending_of(const Retries& shop) {
   return static_cast<Situation>(static_cast<int>(outcome) - 1);
 }
 
-Situation first_attempt_at(Operation operation) {
+Situation sending(const Attempt& attempt) {
   // Indexed by Operation.
   constexpr Situation situations[] = {Situation::charging, Situation::reserving,
                                       Situation::refunding};
-  return situations[static_cast<std::size_t>(operation)];
+  return attempt.number > 1 ? Situation::retrying
+                            : situations[static_cast<std::size_t>(attempt.operation)];
 }
 
 const Write* crashed_write(const Checkout& checkout, Operation operation) {
@@ -107,7 +108,7 @@ Situation situation_while_waiting(const Message& waiting, const Retries& shop) {
   const Attempt& attempt = shop.checkout().attempts().back();
   if (shop.outcome() != Outcome::none || shop.message(attempt.request) != &waiting)
     return Situation::message_waits;
-  return attempt.number > 1 ? Situation::retrying : first_attempt_at(attempt.operation);
+  return sending(attempt);
 }
 
 bool was_last_attempt_interrupted(const Checkout& checkout) {
@@ -142,9 +143,7 @@ std::optional<Situation> progress_of(const Retries& shop) {
   if (!shop.is_server_up()) return Situation::down;
   if (shop.status() != Status::waiting) return Situation::late_messages;
   if (silence) return silence;
-  if (const auto effect = effect_of_keys(shop)) return effect;
-  const Attempt& attempt = shop.checkout().attempts().back();
-  return attempt.number > 1 ? Situation::retrying : first_attempt_at(attempt.operation);
+  return effect_of_keys(shop).value_or(sending(shop.checkout().attempts().back()));
 }
 
 std::string introduction(const Retries& shop) {

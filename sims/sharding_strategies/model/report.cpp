@@ -33,12 +33,6 @@ std::string shard_id(NodeId shard) {
   return phrase({"shard-", shard});
 }
 
-std::vector<int> all_shards(const ShardingStrategies& model) {
-  std::vector<int> shards(static_cast<std::size_t>(model.shards()));
-  std::iota(shards.begin(), shards.end(), 1);
-  return shards;
-}
-
 }  // namespace
 
 std::vector<Metric> ShardingStrategies::metrics() const {
@@ -264,7 +258,9 @@ void ShardingStrategies::state(Json& json) const {
   json.member("strategy", id_of(texts::strategies, scheme_.strategy));
   json.member("shardKey", id_of(texts::columns, scheme_.column()));
   const std::vector<std::size_t> counts = table().counts(), others = table(1).counts();
-  json.objects("shards", all_shards(*this), [&](int shard) {
+  std::vector<int> all_shards(static_cast<std::size_t>(shards()));
+  std::iota(all_shards.begin(), all_shards.end(), 1);
+  json.objects("shards", all_shards, [&](int shard) {
     const auto place = static_cast<std::size_t>(shard);
     json.member("id", shard_id(static_cast<NodeId>(shard)));
     json.member("label", fill(texts::shard_number, {{"shard", shard}}));
@@ -289,7 +285,7 @@ void ShardingStrategies::state(Json& json) const {
   json.key("beside").object([&] {
     json.member("strategy", id_of(texts::strategies, beside_));
     json.member("moved", table(1).change().moved);
-    json.objects("shards", all_shards(*this), [&](int shard) {
+    json.objects("shards", all_shards, [&](int shard) {
       json.member("id", shard_id(static_cast<NodeId>(shard)));
       json.member("rows", others[static_cast<std::size_t>(shard)]);
       json.member("asked", asked_of(shard, 1) != nullptr);

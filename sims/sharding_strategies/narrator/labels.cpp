@@ -36,16 +36,6 @@ std::string counter(const ShardingStrategies& model) {
                                {"rows", model.table().users().size()}});
 }
 
-std::string describe_comparison(const ShardingStrategies& model, int side) {
-  const ShardedTable::Change& change = model.table(side).change();
-  if (change.kind != ShardingStrategies::Kind::joined) return {};
-  const auto& [analytic, least] = change.expected;
-  return phrase(
-      {analytic ? phrase({" ", fill(texts::told_predicted, {{"rows", number_text(*analytic, 1)}})})
-                : "",
-       " ", fill(texts::told_least, {{"least", least}})});
-}
-
 std::string rule(const ShardingStrategies& model, int side) {
   const Scheme& scheme = model.table(side).scheme();
   Text rule = scheme.strategy == Strategy::hash
@@ -74,16 +64,14 @@ std::string row_tooltip(const ShardingStrategies& model, std::uint32_t row, int 
     append(words, {"\n", fill(texts::row_hash,
                               {{"key", text(scheme.column())}, {"hash", std::to_string(hash)}})});
   const auto place = [&](std::uint8_t shard, int of) {
-    return by_mod ? fill(texts::row_mod, {{"shards", of},
-                                          {"rest", ShardingStrategies::display_number(shard)},
-                                          {"shard", ShardingStrategies::display_number(shard)}})
-                  : fill(texts::row_shard, {{"shard", ShardingStrategies::display_number(shard)}});
+    const int number = ShardingStrategies::display_number(shard);
+    return fill(by_mod ? texts::row_mod : texts::row_shard,
+                {{"shards", of}, {"rest", number}, {"shard", number}});
   };
   append(words, {"\n", place(placed.owners()[row], model.shards())});
   if (!placed.moved(row)) return words;
-  const int before = placed.change().kind == ShardingStrategies::Kind::joined ? model.shards() - 1
-                                                                              : model.shards() + 1;
-  append(words, {"\n", fill(texts::row_before, {{"place", place(placed.before()[row], before)}})});
+  append(words, {"\n", fill(texts::row_before,
+                            {{"place", place(placed.before()[row], model.shards() - 1)}})});
   return words;
 }
 
@@ -91,10 +79,8 @@ std::string shard_tooltip(const ShardingStrategies& model, int shard, std::size_
   std::string words = fill(texts::shard_told, {{"shard", ShardingStrategies::display_number(shard)},
                                                {"rows", rows},
                                                {"contents", model.contents(shard, side)}});
-  if (shard <= model.shards()) {
-    const std::size_t next = model.table(side).next_hundred()[static_cast<std::size_t>(shard)];
-    append(words, {"\n", fill(texts::shard_next, {{"rows", next}})});
-  }
+  const std::size_t next = model.table(side).next_hundred()[static_cast<std::size_t>(shard)];
+  append(words, {"\n", fill(texts::shard_next, {{"rows", next}})});
   const ShardingStrategies::Asked::Shard* asked = model.asked_of(shard, side);
   if (asked && side == 0) {
     append(words, {"\n", fill(texts::shard_answered, {{"ms", number_text(asked->ms, 0)}})});

@@ -11,8 +11,6 @@ Text by_strategy(const ShardingStrategies& model, int side);
 std::string rule(const ShardingStrategies& model, int side = 0);
 /// "Rows moved: 12 of 60", counting the rows that have arrived.
 std::string counter(const ShardingStrategies& model);
-/// The expected and minimum number of moves, after a leading space. Empty before resharding.
-std::string describe_comparison(const ShardingStrategies& model, int side);
 std::string row_tooltip(const ShardingStrategies& model, std::uint32_t row, int side = 0);
 std::string shard_tooltip(const ShardingStrategies& model, int shard, std::size_t rows,
                           int side = 0);

@@ -88,43 +88,19 @@ Situation situation_after_query(const ShardingStrategies& model) {
              : Situation::query_answered;
 }
 
-Situation situation_of_rows_in_flight(const ShardingStrategies& model) {
-  switch (model.table().change().kind) {
-    case Change::inserted:
-      return Situation::inserting;
-    case Change::moved_by_hand:
-      return Situation::moving_country;
-    default:
-      return Situation::shard_joining;
-  }
-}
-
 Situation situation_of_table(const ShardingStrategies& model) {
   if (model.hot_spot(0) || model.hot_spot(1)) return Situation::hot_spot;
+  const bool is_moving = model.has_rows_in_flight();
   switch (model.table().change().kind) {
     case Change::none:
       return model.has_grown() ? Situation::laid_out_again : Situation::opening;
     case Change::inserted:
-      return Situation::inserted;
+      return is_moving ? Situation::inserting : Situation::inserted;
     case Change::moved_by_hand:
-      return Situation::country_moved;
+      return is_moving ? Situation::moving_country : Situation::country_moved;
     default:
-      return Situation::resharded;
+      return is_moving ? Situation::shard_joining : Situation::resharded;
   }
-}
-
-Situation situation_in(const ShardingStrategies& model) {
-  const auto& asked = model.asked();
-  if (model.query_in_flight()) {
-    const bool needs_lookup = asked && (asked->failed() || asked->route.lookup);
-    return needs_lookup ? Situation::asking_directory : Situation::asking_shards;
-  }
-  if (model.change_failed()) return Situation::directory_blocks_change;
-  if (asked) return situation_after_query(model);
-  if (model.is_directory_down()) return Situation::directory_down;
-  if (model.has_directory_restarted()) return Situation::directory_restarted;
-  return model.has_rows_in_flight() ? situation_of_rows_in_flight(model)
-                                    : situation_of_table(model);
 }
 
 // Fills in how many shards each side contacted.
@@ -183,10 +159,10 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
       return fill(texts::joined, {{"shard", ShardingStrategies::display_number(shards)}});
 
     case Situation::hot_spot: {
-      std::string news = hot_spot_news(model, model.hot_spot(0) ? 0 : 1);
+      const int other = model.hot_spot(0) ? 1 : 0;
+      std::string news = hot_spot_news(model, 1 - other);
       if (model.table().change().kind != Change::inserted) return news;
       // The other side's answer matters too, if only this one is hot.
-      const int other = model.hot_spot(0) ? 1 : 0;
       if (!model.hot_spot(other) && model.table().scheme().key != Column::user_id &&
           model.shards_contacted(other) > 1) {
         return joined(fill(texts::inserts_spread, {{"by", by_strategy(model, other)},
@@ -202,8 +178,8 @@ std::string news_of(Situation situation, const ShardingStrategies& model) {
       return joined(texts::country_went, as_sentence(counter(model)));
     case Situation::resharded:
       return as_sentence(model.change_summary());
-    case Situation::
-        laid_out_again:  // fresh ranges are even, which hides where the next rows will go
+    case Situation::laid_out_again:
+      // Fresh ranges are even, which hides where the next rows will go.
       return joined(texts::laid_out_again, key_assessment(model));
     case Situation::opening:
       return fill(
@@ -221,7 +197,15 @@ const char* next_control(const ShardingStrategies& model) {
 // NOLINTNEXTLINE(cppcoreguidelines-virtual-class-destructor): the check overlooks `final`
 class ShardingNarrator final : public NarratorOf<ShardingStrategies, Situation> {
   Situation situation_of(const ShardingStrategies& model) const override {
-    return situation_in(model);
+    const auto& asked = model.asked();
+    if (model.query_in_flight())
+      return asked->failed() || asked->route.lookup ? Situation::asking_directory
+                                                    : Situation::asking_shards;
+    if (model.change_failed()) return Situation::directory_blocks_change;
+    if (asked) return situation_after_query(model);
+    if (model.is_directory_down()) return Situation::directory_down;
+    if (model.has_directory_restarted()) return Situation::directory_restarted;
+    return situation_of_table(model);
   }
 
   Narration narrate(Situation situation, const ShardingStrategies& model) const override {

@@ -22,7 +22,9 @@ std::string describe(const ShardingStrategies& model) {
          {" ", fill(texts::told_counts, {{"counts", rows}}), " ", as_sentence(counter(model))});
   const ShardedTable::Change& change = model.table().change();
   if (change.kind == ShardingStrategies::Kind::joined) {
-    text += describe_comparison(model, 0);
+    const auto& [law, least] = change.expected;
+    if (law) append(text, {" ", fill(texts::told_predicted, {{"rows", number_text(*law, 1)}})});
+    append(text, {" ", fill(texts::told_least, {{"least", least}})});
     append(text, {" ", fill(texts::told_beside,
                             {{"beside", by_strategy(model, 1)}, {"others", model.landed(1)}})});
   }

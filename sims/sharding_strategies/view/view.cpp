@@ -199,7 +199,7 @@ struct ShardingScene {
   }
 
   void draw_directory() const {
-    const bool is_down = model.controls().find("directory-down")->flag();
+    const bool is_down = model.is_directory_down();
     draw_idle_wire(board, to_directory, is_down);
     if (is_single) draw_lookup_table(is_down);
     Chip chip = crash_chip({"directory-down", !is_down}, !is_down, "");

@@ -43,10 +43,6 @@ enum class Situation {
 
 using Phase = CommitNode::Phase;
 
-bool has_shard_in(const TwoPhaseCommit& bank, Phase phase) {
-  return !bank.shards_in(phase).empty();
-}
-
 bool has_peer_answered(const TwoPhaseCommit& bank) {
   for (NodeId shard = 1; shard < bank.size(); ++shard) {
     if (bank.phase_of(shard) != Phase::idle && bank.node(shard).learned_from != 0) return true;
@@ -65,7 +61,7 @@ Situation blocked_situation(const TwoPhaseCommit& bank) {
   const auto shards = bank.shards_in(Phase::blocked);
   if (std::none_of(shards.begin(), shards.end(), [&](NodeId shard) { return bank.up(shard); }))
     return Situation::blocked_and_down;
-  const bool one_knows = has_shard_in(bank, Phase::committed) || has_shard_in(bank, Phase::aborted);
+  const bool one_knows = bank.has_shard_in(Phase::committed) || bank.has_shard_in(Phase::aborted);
   if (one_knows && !bank.asks_peers()) return Situation::blocked_without_asking;
   return bank.node(shards[0]).has_asked ? Situation::blocked_after_asking : Situation::blocked;
 }
@@ -73,20 +69,18 @@ Situation blocked_situation(const TwoPhaseCommit& bank) {
 // What came of shards aborting alone, if any did and the coordinator hasn't aborted too.
 std::optional<Situation> harm_of(const TwoPhaseCommit& bank) {
   const CommitNode& self = bank.node(coordinator);
-  if (!has_shard_in(bank, Phase::aborted_alone) || self.phase == Phase::aborted)
-    return std::nullopt;
+  if (!bank.has_shard_in(Phase::aborted_alone) || self.phase == Phase::aborted) return std::nullopt;
   // The amount isn't final while a shard has yet to apply its part.
-  const bool is_final = !has_shard_in(bank, Phase::prepared) && !has_shard_in(bank, Phase::blocked);
-  if (self.is_partial && is_final)
+  if (self.is_partial && !bank.has_locks())
     return amount_skipped(bank) > 0 ? Situation::money_lost : Situation::money_created;
   return bank.is_decided() ? Situation::commit_lost : Situation::aborted_alone;
 }
 
 Situation situation_in_progress(const TwoPhaseCommit& bank) {
   const CommitNode& self = bank.node(coordinator);
-  if (!bank.up(coordinator) && has_shard_in(bank, Phase::blocked)) return blocked_situation(bank);
+  if (!bank.up(coordinator) && bank.has_shard_in(Phase::blocked)) return blocked_situation(bank);
   // After a shard has aborted alone, the coordinator's decision matters more than who learned it how.
-  if (has_peer_answered(bank) && !has_shard_in(bank, Phase::aborted_alone))
+  if (has_peer_answered(bank) && !bank.has_shard_in(Phase::aborted_alone))
     return Situation::peer_answered;
   if (!bank.up(coordinator)) return Situation::coordinator_down;
   if (self.phase == Phase::asking)
@@ -99,7 +93,7 @@ Situation situation_in_progress(const TwoPhaseCommit& bank) {
 
 Situation situation_at_rest(const TwoPhaseCommit& bank) {
   const CommitNode& self = bank.node(coordinator);
-  if (has_shard_in(bank, Phase::blocked)) return blocked_situation(bank);
+  if (bank.has_shard_in(Phase::blocked)) return blocked_situation(bank);
   if (self.was_undecided) return Situation::decision_forgotten;
   if (self.phase == Phase::aborted)
     return self.was_refused ? Situation::refused : Situation::vote_missing;
@@ -193,9 +187,9 @@ std::string sentence_for(Situation situation, const TwoPhaseCommit& bank) {
 
 // For a status line that has no room for the situation's own sentence.
 std::string brief_sentence(const TwoPhaseCommit& bank) {
-  if (has_shard_in(bank, Phase::aborted_alone))
+  if (bank.has_shard_in(Phase::aborted_alone))
     return about_shards_in(Phase::aborted_alone, texts::no_harm, bank);
-  if (has_shard_in(bank, Phase::blocked))
+  if (bank.has_shard_in(Phase::blocked))
     return about_shards_in(Phase::blocked, texts::still_in_doubt, bank);
   return {};
 }
@@ -243,7 +237,7 @@ std::string answer(const TwoPhaseCommit& bank) {
 }
 
 bool needs_restart(const TwoPhaseCommit& bank) {
-  return !bank.is_by_hand() && !bank.up(coordinator) && has_shard_in(bank, Phase::blocked);
+  return !bank.is_by_hand() && !bank.up(coordinator) && bank.has_shard_in(Phase::blocked);
 }
 
 Text advice(Situation situation, const TwoPhaseCommit& bank) {
@@ -267,7 +261,7 @@ Text obstacle(Situation situation, const TwoPhaseCommit& bank) {
   }
   if (bank.moving()) return {};
   const auto& awaited = bank.node(coordinator).awaited;
-  if (awaited.empty() || has_shard_in(bank, Phase::blocked)) return {};
+  if (awaited.empty() || bank.has_shard_in(Phase::blocked)) return {};
   for (const NodeId shard : awaited) {
     if (bank.is_decided() && !bank.up(shard)) return texts::awaits_restart;
   }
