@@ -144,12 +144,12 @@ void Placement::remove_shard(const Users& users) {
 }
 
 void Placement::take_in(const Users& users) {
-  const std::vector<std::size_t> rows = rows_of_values(users);
+  // Counting the rows takes a pass over the table, which only a lookup table needs.
+  const std::uint32_t values = users.values(scheme_.column());
+  if (values < owners_.size() || scheme_.strategy >= Strategy::directory)
+    return deal_rest(owners_, rows_of_values(users), shards_);  // throws for another table
   if (scheme_.strategy == Strategy::hash) return assign_by_hash(users);
-  if (scheme_.strategy == Strategy::range) {
-    return owners_.empty() ? place(users, shards_) : owners_.resize(rows.size(), owners_.back());
-  }
-  deal_rest(owners_, rows, shards_);
+  owners_.empty() ? place(users, shards_) : owners_.resize(values, owners_.back());
 }
 
 std::optional<std::size_t> Placement::move_logical(const Users& users) {

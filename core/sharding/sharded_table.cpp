@@ -48,8 +48,16 @@ void ShardedTable::insert(std::uint32_t rows) {
   more.add(rows);
   Placement next = *placement_;
   next.take_in(more);
+  // The old rows stay where they are.
+  before_ = owners_;
+  before_.resize(more.size());
+  const Column column = scheme().column();
+  for (std::uint32_t row = users_->size(); row < more.size(); ++row)
+    owners_.push_back(static_cast<std::uint8_t>(next.owner(more.value(row, column))));
+  next_hundred_ = newcomers(more, next, 100);
   users_ = std::make_shared<const Users>(std::move(more));
-  take(next, {.kind = Change::Kind::inserted});
+  placement_ = std::make_shared<const Placement>(std::move(next));
+  change_ = {.kind = Change::Kind::inserted, .rows = rows};
 }
 
 void ShardedTable::take(const Placement& next, Change change) {

@@ -34,6 +34,10 @@ std::string UserQuery::condition() const {
 
 std::uint32_t UserQuery::rows(const Users& users) const {
   if (kind == QueryKind::join) return users.size();
+  if (column == Column::user_id) {  // the row's own number
+    const std::uint32_t end = std::min(high, users.size());
+    return end - std::min(low, end);
+  }
   std::uint32_t found = 0;
   for (std::uint32_t row = 0; row < users.size(); ++row) {
     const std::uint32_t value = users.value(row, column);

@@ -22,8 +22,10 @@ constexpr Country all_countries[Users::countries] = {
     {"eu/es", "ES", 3},  {"eu/fr", "FR", 6}, {"eu/gb", "GB", 8}};
 
 std::string digits(std::uint64_t number, std::size_t width) {
-  std::string text = phrase({number});
-  return text.size() < width ? std::string(width - text.size(), '0') + text : text;
+  std::string text;
+  for (; number > 0 || text.size() < width; number /= 10)
+    text.push_back(static_cast<char>('0' + number % 10));
+  return {text.rbegin(), text.rend()};
 }
 
 // The day as a date, day 0 is 2024-01-01 (H. Hinnant, "chrono-compatible low-level date
@@ -103,7 +105,7 @@ std::vector<std::size_t> Users::rows_of_values(Column column) const {
 
 std::string Users::key(Column column, std::uint32_t value) {
   check_value(column, value);
-  if (column == Column::user_id) return phrase({"u", digits(std::uint64_t{value} + 1, 7)});
+  if (column == Column::user_id) return digits(std::uint64_t{value} + 1, 7).insert(0, 1, 'u');
   return column == Column::country ? all_countries[value].key : text(column, value);
 }
 
